@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "harness/cli/installation.hpp"
+#include "benchmarks/skidpad_command.hpp"
 #include "harness/runtime/json.hpp"
 
 namespace skidpad {
@@ -23,9 +23,7 @@ class ScenarioRun {
   /// Its result.json; null if it did not pass.
   Json run() const {
     std::filesystem::remove_all(record());
-    const std::string skidpad = std::filesystem::path(cli::find_installation().bin_directory).parent_path() / "skidpad";
-    const std::string command = skidpad + " run " + file_.string() + " --driver=process --out=" + record().string() + " >&2";
-    if (std::system(command.c_str()) != 0) return {};
+    if (run_skidpad({"run", file_.string(), "--driver=process", "--out=" + record().string()}) != 0) return {};
     std::ifstream file(record() / "result.json");
     const Json result = Json::parse(file, nullptr, false);
     return result.is_object() ? result : Json();

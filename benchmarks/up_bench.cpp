@@ -1,14 +1,13 @@
 // `skidpad up` on this host: three etcd members, three API servers and five workers with TLS, until ten pods are Ready; then what
 // the idle components hold in memory. Needs root for full isolation, as the cluster does.
 #include <benchmark/benchmark.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <filesystem>
 #include <fstream>
 #include <sstream>
 
-#include "harness/cli/installation.hpp"
+#include "benchmarks/skidpad_command.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 
@@ -21,22 +20,6 @@ using runtime::Task;
 
 constexpr std::size_t pods_wanted = 10;
 constexpr auto idle_time = 10s;
-
-int run_skidpad(const std::string& skidpad, std::vector<std::string> arguments) {
-  std::vector<char*> words;
-  arguments.insert(arguments.begin(), skidpad);
-  for (std::string& argument : arguments) words.push_back(argument.data());
-  words.push_back(nullptr);
-  const pid_t child = ::fork();
-  if (child == 0) {
-    ::dup2(2, 1);  // standard output is the benchmark's own
-    ::execv(words[0], words.data());
-    ::_exit(127);
-  }
-  int status = 0;
-  ::waitpid(child, &status, 0);
-  return WIFEXITED(status) ? WEXITSTATUS(status) : 128;
-}
 
 Json ten_pods() {
   const Json labels = {{"app", "bench"}};
@@ -84,10 +67,8 @@ double resident_mib(const std::string& program) {
   for (const auto& entry : fs::directory_iterator("/proc")) {
     std::error_code error;
     if (fs::read_symlink(entry.path() / "exe", error).string() != program) continue;
-    std::ifstream status(entry.path() / "status");
-    for (std::string line; std::getline(status, line);) {
-      if (line.rfind("VmRSS:", 0) == 0) total += std::atof(line.c_str() + 6) / 1024, ++count;
-    }
+    total += resident_mib_of(entry.path());
+    ++count;
   }
   return count == 0 ? 0 : total / count;
 }
@@ -113,7 +94,7 @@ double cpu_seconds(const std::string& folder) {
 }
 
 void up_until_ten_pods_are_ready(benchmark::State& state) {
-  const std::string skidpad = fs::path(cli::find_installation().bin_directory).parent_path() / "skidpad";
+  const std::string skidpad = skidpad_program();
   const std::string fakes = fs::path(skidpad).parent_path() / "fakes";
   char place[] = "/tmp/skidpad-bench-XXXXXX";
   const std::string folder = ::mkdtemp(place);
@@ -122,7 +103,7 @@ void up_until_ten_pods_are_ready(benchmark::State& state) {
   for (auto _ : state) {
     const auto begun = std::chrono::steady_clock::now();
     const auto elapsed = [&] { return std::chrono::duration<double>(std::chrono::steady_clock::now() - begun).count(); };
-    bool good = run_skidpad(skidpad, {"up", "--workers=5"}) == 0;
+    bool good = run_skidpad({"up", "--workers=5"}) == 0;
     up_seconds += elapsed();
     if (good) {
       runtime::RealRuntime runtime;
@@ -135,7 +116,7 @@ void up_until_ten_pods_are_ready(benchmark::State& state) {
       apiserver_mib += resident_mib(fakes + "/kube-apiserver");
       kubelet_mib += resident_mib(fakes + "/kubelet");
     }
-    (void)run_skidpad(skidpad, {"down"});
+    (void)run_skidpad({"down"});
     if (!good) state.SkipWithError("the cluster did not come up");
   }
   const auto runs = static_cast<double>(state.iterations());

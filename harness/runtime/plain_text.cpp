@@ -174,6 +174,12 @@ std::optional<BadText> find_bad_utf8(std::string_view text) {
   return std::nullopt;
 }
 
+std::optional<BadText> find_zero_byte(std::string_view text) {
+  const std::size_t at = text.find('\0');
+  if (at == std::string_view::npos) return std::nullopt;
+  return bad_after(text.substr(0, at), "has a zero byte, as a file does that was not written to its end; expected text");
+}
+
 std::string to_text(const BadText& bad) { return "line " + std::to_string(bad.line) + ", column " + std::to_string(bad.column) + ": " + bad.what; }
 
 }  // namespace skidpad::runtime

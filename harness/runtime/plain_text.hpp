@@ -29,6 +29,7 @@ std::string word_of(std::string bytes);
 
 /// The first byte that is not UTF-8: overlong, a surrogate, cut short, beyond U+10FFFF.
 std::optional<BadText> find_bad_utf8(std::string_view text);
+std::optional<BadText> find_zero_byte(std::string_view text);
 
 /// Length of the UTF-8 sequence at `at`, or 0 if there is none.
 std::size_t utf8_length(std::string_view text, std::size_t at);

@@ -177,6 +177,7 @@ Result<std::vector<Json>> read_documents(std::string_view bytes, std::size_t val
   auto bad = make_plain_text(text);
   if (!bad) bad = find_bad_utf8(text);  // which yaml-cpp would replace without a word
   if (bad) return Error(ErrorCode::invalid, "yaml: " + to_text(*bad));
+  if (const auto zero = find_zero_byte(text)) return Error(ErrorCode::invalid, "yaml: " + to_text(*zero));  // which yaml-cpp takes for the start of an escape
   if (text.size() != bytes.size() && is_json(text)) return documents;
   try {
     // Only aliases make more values than bytes: a bomb of them is refused long before the bound that holds for large documents.

@@ -40,6 +40,7 @@ TEST(Yaml, ReadsAlikeHoweverItWasSaved) {
     EXPECT_EQ(parsed.value(), Json::parse(R"({"a":1,"b":"ü"})")) << text;
   }
   EXPECT_EQ(parse_yaml("a: 1\nb: \xFC\n").error().message, "yaml: line 2, column 4: has the byte 0xfc, which is not UTF-8 here; expected a file saved as UTF-8");
+  EXPECT_EQ(parse_yaml("a: 1\nb: x\0Ny\n"s).error().message, "yaml: line 2, column 5: has a zero byte, as a file does that was not written to its end; expected text");
 }
 
 TEST(Yaml, NamesWhatNobodySees) {

@@ -4,8 +4,6 @@
 
 namespace skidpad::fakes::kube_apiserver {
 
-const Json anything_schema = {{"x-kubernetes-int-or-string", true}};
-
 namespace {
 
 using cel::Node;

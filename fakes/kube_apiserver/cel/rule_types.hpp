@@ -79,6 +79,6 @@ class RuleTypes {
   std::string complaints_;
 };
 
-extern const Json anything_schema;
+inline const Json anything_schema = {{"x-kubernetes-int-or-string", true}};
 
 }  // namespace skidpad::fakes::kube_apiserver

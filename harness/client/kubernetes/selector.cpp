@@ -212,7 +212,7 @@ std::string Selector::to_text() const {
     text += requirement.key;
     if (requirement.operation == Operator::exists || requirement.operation == Operator::absent) continue;
     std::string values;
-    for (const std::string& value : requirement.values) values += (values.empty() ? "" : ",") + value;
+    for (const std::string& value : requirement.values) values += (&value == &requirement.values.front() ? "" : ",") + value;  // a value may be empty
     switch (requirement.operation) {
       case Operator::greater: text += ">" + values; break;
       case Operator::less: text += "<" + values; break;

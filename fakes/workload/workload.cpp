@@ -2,6 +2,7 @@
 
 #include <charconv>
 
+#include "fakes/workload/relay.hpp"
 #include "harness/runtime/flags.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -188,7 +189,9 @@ class Program {
       co_await responder.disconnected().wait_for(runtime_, std::chrono::hours(1));
       co_return;
     }
-    HttpResponse response = workload_.answer(request);
+    HttpResponse response;
+    if (request.target.starts_with(relay_prefix)) response = co_await relay(runtime_, options_.relayed_services, request);
+    else response = workload_.answer(request);
     (void)co_await responder.send(std::move(response));
   }
 
@@ -211,6 +214,7 @@ Task<int> workload_main(Runtime& runtime, std::vector<std::string> arguments) {
   flags.add("start-delay", options.start_delay, "before it listens");
   flags.add("ready-delay", options.ready_delay, "after it listens, until /readyz says 200");
   flags.add("drain-delay", options.drain_delay, "between SIGTERM and the end");
+  flags.add("relay", options.relayed_services, "Services that GET /via/SERVICE/PATH may ask");
   if (!flags.parse(arguments)) co_return 0;
   if (port < 0 || port > 65535) throw UsageError("--port: expected a number from 0 to 65535");
   options.port = static_cast<std::uint16_t>(port);

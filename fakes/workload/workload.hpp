@@ -5,6 +5,7 @@
 ///     GET  / /echo[/...]                       JSON: pod, node, request as received
 ///     GET|PUT|DELETE /kv/KEY                   in memory; PUT answers 201 for a new key, 200 for a known one
 ///     GET  /kv                                 JSON list of keys
+///     GET  /via/SERVICE/PATH                   asks a Service that --relay names; see relay.hpp
 ///     GET  /metrics
 ///     POST /control/unhealthy | healthy | unready | ready | hang | exit?code=N | terminate
 ///
@@ -25,6 +26,7 @@ struct WorkloadOptions {
   runtime::Duration start_delay{};  ///< before it listens
   runtime::Duration ready_delay{};  ///< after it listens
   runtime::Duration drain_delay{};  ///< between SIGTERM and the end
+  std::vector<std::string> relayed_services;
   std::size_t keys_max = 100'000;
   std::size_t value_bytes_max = 1 << 20;
 };

@@ -85,6 +85,15 @@ TEST_F(WorkloadTest, KeepsValuesAndDoesWhatItIsTold) {
   run_steps();
 }
 
+TEST_F(WorkloadTest, RelaysToTheServicesItWasGivenAndToNoOthers) {
+  start("n1", "workload", {"--relay=10.0.0.1,10.0.0.2"});
+  start("n1", "workload", {"--port=80"});
+  world_.run_until(world_.now() + 1s);
+  steps = {{"GET", "/via/10.0.0.1/readyz", "", 200, "ok"}, {"GET", "/via/10.0.0.1", "", 200, "{\"address\""}, {"GET", "/via/10.0.0.1/kv/none", "", 404, "no such key"},
+           {"GET", "/via/10.0.0.2/readyz", "", 502, ""},   {"GET", "/via/127.0.0.1/readyz", "", 404, "no such Service"}, {"POST", "/via/10.0.0.1/control/exit", "", 405, ""}};
+  run_steps();
+}
+
 TEST_F(WorkloadTest, EndsWithTheCodeAskedForOrGracefully) {
   auto asked = start("n1", "workload")->shared_from_this();
   world_.run_until(world_.now() + 1s);

@@ -78,9 +78,9 @@ TEST(Adoption, SaysWhatDoesNotApplyBeforeKindMakesACluster) {
   put_tool("kind", "case $1 in create) echo no room; exit 1;; esac\n");
   put_tool("docker", "exit 1\n");
   const auto run = [&](const std::string& scenario) { return run_skidpad(scratch, {"run", scenario, "--driver=kind", "--out=" + scratch.path("run")}, tools); };
-  const Outcome loss = run("node-loss"), no_image = run("kubelet-crash");
+  const Outcome loss = run("worker-clock-jump"), no_image = run("kubelet-crash");
   EXPECT_EQ(loss.code, 3) << loss.error;
-  EXPECT_NE(loss.out.find("destroy_machine cannot be made by driver kind"), std::string::npos) << loss.out << loss.error;
+  EXPECT_NE(loss.out.find("clock_jump cannot be made by driver kind"), std::string::npos) << loss.out << loss.error;
   EXPECT_NE(no_image.out.find("n/a  kubelet-crash: the scenario's workload needs an image"), std::string::npos) << no_image.out << no_image.error;
   EXPECT_EQ(read_text(calls).find("kind create"), std::string::npos) << read_text(calls);
 

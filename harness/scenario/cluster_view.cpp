@@ -1,6 +1,7 @@
 #include "harness/scenario/cluster_view.hpp"
 
 #include "harness/cluster/own_controller.hpp"
+#include "harness/scenario/client_pod.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -292,7 +293,7 @@ std::vector<std::string> ClusterView::unlabelled_workers() const {
 std::vector<std::string> ClusterView::nodes_with_workload() const {
   std::set<std::string> names;
   for (const ObjectPointer& pod : pod_informer_.store().in_namespace(options_.workload_namespace)) {
-    if (client::is_pod_ready(*pod)) names.insert(text_at(*pod, {"spec", "nodeName"}));
+    if (client::is_pod_ready(*pod) && !is_client_pod(*pod)) names.insert(text_at(*pod, {"spec", "nodeName"}));
   }
   return std::vector<std::string>(names.begin(), names.end());
 }

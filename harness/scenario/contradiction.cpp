@@ -539,6 +539,11 @@ std::uint32_t node_count(const Topology& topology, Role role) {
   return 0;
 }
 
+std::uint32_t node_count(const Topology& topology, const Target& target) {
+  if (target.choice == Target::Choice::all) return node_count(topology, target.role);
+  return target.choice == Target::Choice::one ? target.count : 1;
+}
+
 std::uint32_t node_count(const Topology& topology) {
   switch (topology.type) {
     case TopologyType::standalone:

@@ -93,6 +93,7 @@ template <class Visitor>
 void describe(Visitor& visit, Traffic& it) {
   visit.field(Field{"kind", Need::required, "what is asked"}, it.kind, Plain{});
   if (it.kind != TrafficKind::api && it.kind != TrafficKind::etcd) visit.field(Field{"service", Need::required, "the Service that is asked"}, it.service, name_rule());
+  if (it.kind == TrafficKind::http) visit.field(Field{"from", Need::optional, "where its users are"}, it.from, Plain{});
   if (it.kind != TrafficKind::http)
     visit.field(Field{"keys", Need::optional, "number of keys that the clients share; with few keys they conflict more often"}, it.keys, CountRule{1, 1000});
   if (it.kind == TrafficKind::api || it.kind == TrafficKind::etcd)
@@ -166,6 +167,7 @@ void describe(Visitor& visit, Probe& it) {
   if (it.kind == ProbeKind::http) {
     visit.field(Field{"service", Need::required, "the Service that is asked"}, it.service, name_rule());
     visit.field(Field{"path", Need::optional, "of the request"}, it.path, path_rule());
+    visit.field(Field{"from", Need::optional, "where its users are"}, it.from, Plain{});
   }
   visit.field(Field{"interval", Need::required, "time between two probes"}, it.interval, SpanRule{});
   visit.field(Field{"timeout", Need::required, "without an answer by then, the probe has failed"}, it.timeout, SpanRule{});

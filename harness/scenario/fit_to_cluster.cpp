@@ -8,6 +8,7 @@
 #include "harness/fault/processes.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
+#include "harness/scenario/lost_workers.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/workload_objects.hpp"
 
@@ -49,11 +50,6 @@ std::string lacks_controller(Scenario& scenario, const cluster::ExistingCluster&
     fit.left_out.push_back("there is no node healer of skidpad's: what is judged is what the cluster does by itself");
   }
   return "";
-}
-
-/// Power that nobody gives back is for a healer to make good.
-bool loses_node_for_good(const Scenario& scenario) {
-  return std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.effects().has(history::Effect::power_lost) && !fault.duration; });
 }
 
 std::string lacks_etcd(Scenario& scenario, const cluster::ExistingCluster& cluster, Fit& fit) {
@@ -132,12 +128,15 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   topology.workers = static_cast<std::uint32_t>(cluster.spec.worker_count);
   topology.zones = wants_zones ? static_cast<std::uint32_t>(cluster.spec.zone_count) : 0;
   scenario.blast_radius.nodes = may_touch_all ? node_count(topology) : std::min(scenario.blast_radius.nodes, node_count(topology));
+  if (std::string why = keep_workers_machines(scenario, fit); !why.empty()) return why;
   const bool spared = wants_workers && topology.workers == 1 && spare_lone_worker(scenario, fit);
   const bool has_own = scenario.controllers.runs(cluster::own_controller_word);
   leave_own_controller(scenario, fit);
   if (std::string missing = lacks_controller(scenario, cluster, fit); !missing.empty()) return missing;
   if (std::string missing = lacks_etcd(scenario, cluster, fit); !missing.empty()) return missing;
-  if (!scenario.controllers.runs("node_healer") && !has_own && loses_node_for_good(scenario)) return "the scenario's node stays without power, and nothing in this cluster is known to replace it";
+  if (!scenario.controllers.runs("node_healer") && !has_own) {
+    if (std::string why = do_without_lost_workers(scenario, fit); !why.empty()) return why;
+  }
   if (scenario.expect.nodes_replaced == 0 && !scenario.controllers.runs("node_healer")) scenario.expect.nodes_replaced.reset();
   if (const auto dropped = drop_unjudgeable(scenario); !dropped.empty()) fit.left_out.push_back("not judged, since the cluster has nothing that they are about: " + runtime::joined(dropped, ", "));
   if (spared && asks_for_nothing(scenario)) return "the scenario is about the pods of a lost worker, and the cluster has no other worker for them";
@@ -153,8 +152,8 @@ Fit fit_to_cluster(Scenario& scenario, const cluster::ExistingCluster& cluster) 
   Fit fit;
   Scenario fitted = scenario;
   fit.misfit = misfit(fitted, cluster, fit);
-  if (fit.misfit.empty()) scenario = std::move(fitted);
-  else fit.left_out.clear();
+  if (!fit.misfit.empty()) return {.misfit = std::move(fit.misfit)};
+  scenario = std::move(fitted);
   return fit;
 }
 

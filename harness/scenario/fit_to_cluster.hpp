@@ -11,6 +11,7 @@ namespace skidpad::scenario {
 struct Fit {
   std::string misfit;                 ///< why the scenario says nothing of this cluster; "" if it does
   std::vector<std::string> left_out;  ///< what is not judged here, one line each
+  std::uint32_t nodes_given_up = 0;   ///< that stay without power, and that nobody is known to replace
 };
 
 Fit fit_to_cluster(Scenario& scenario, const cluster::ExistingCluster& cluster);

@@ -47,6 +47,33 @@ TEST(FitToCluster, JudgesAnOwnControllerWhereItIsInstalled) {
   EXPECT_EQ(own_controller_of(scenario), nullptr);
 }
 
+TEST(FitToCluster, DestroysNoMachineAndAsksWhetherTheWorkloadGetsOverALostWorker) {
+  Scenario scenario = bundled("node-loss");
+  const Fit fit = fit_to_cluster(scenario, lab());
+  EXPECT_EQ(fit.misfit, "");
+  EXPECT_EQ(scenario.faults.at(0).kind, fault_kind("power_off"));
+  EXPECT_FALSE(scenario.faults.at(0).duration);
+  EXPECT_EQ(fit.nodes_given_up, 1u);
+  EXPECT_FALSE(scenario.expect.nodes_replaced);
+  EXPECT_TRUE(scenario.expect.recovered_within);
+  EXPECT_EQ(scenario.expect.downtime_max.size(), 2u);
+
+  scenario = bundled("node-loss");
+  scenario.blast_radius.roles.push_back(Role::etcd);
+  EXPECT_NE(fit_to_cluster(scenario, lab()).misfit.find("may destroy a machine"), std::string::npos);
+}
+
+TEST(FitToCluster, GivesUpNoNodeWhereAHealerReplacesIt) {
+  cluster::ExistingCluster cluster = lab();
+  cluster.spec.worker_count = 5;
+  cluster.spec.controllers["node_healer"] = {};
+  Scenario scenario = bundled("node-loss");
+  const Fit fit = fit_to_cluster(scenario, cluster);
+  EXPECT_EQ(fit.misfit, "");
+  EXPECT_EQ(fit.nodes_given_up, 0u);
+  EXPECT_EQ(scenario.expect.nodes_replaced, 1u);
+}
+
 TEST(FitToCluster, BlamesNoLoneWorkerForTheAbsenceOfItsPods) {
   cluster::ExistingCluster cluster = lab();
   for (const std::size_t workers : {1, 2}) {
@@ -86,7 +113,8 @@ TEST(FitToCluster, SaysWhyAScenarioSaysNothing) {
       {"machines-return-elsewhere", [](auto&) {}, "other addresses"},
       {"etcd-member-loss", [](auto& cluster) { cluster.one_process = true; }, "the process etcd"},
       {"power-cycle-during-bootstrap", [](auto&) {}, "comes up"},
-      {"worker-power-loss", [](auto&) {}, "nothing in this cluster is known to replace it"},
+      {"node-loss", [](auto& cluster) { cluster.spec.worker_count = 1; }, "no other worker for them"},
+      {"two-nodes-lost", [](auto&) {}, "nothing in this cluster is known to replace it"},
       {"kubelet-crash", [](auto& cluster) { cluster.workload_image.clear(); }, "--workload-image"},
       {"eviction-changes-hands", [](auto& cluster) { cluster.spec.worker_count = 1; }, "no other worker for them"},
       {"control-plane-power-cycle", [](auto& cluster) { cluster.touched_max = 1; }, "nodes_max"},

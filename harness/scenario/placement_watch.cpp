@@ -2,6 +2,7 @@
 
 #include "harness/check/placement.hpp"
 #include "harness/cluster/addon.hpp"
+#include "harness/scenario/client_pod.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -38,6 +39,7 @@ Json planes_among(const client::Informer& nodes, const Json& node) {
 }  // namespace
 
 std::string plane_of_pod(const Json& pod) {
+  if (is_client_pod(pod)) return "";
   const Json& labels = client::labels_of(pod);
   if (client::namespace_of(pod) != "kube-system" || labels.contains("etcd_cluster")) return "worker";
   const std::string component = text_at(labels, {"component"});

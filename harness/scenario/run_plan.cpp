@@ -98,6 +98,7 @@ history::Expectations expectations_of(const RunPlan& plan) {
   for (const Probe& probe : scenario.probes) expectations.probe_interval[probe.name] = plan.resolved(probe.interval) + plan.resolved(probe.timeout);
   if (expect.recovered_within) put_recovery(expectations, *expect.recovered_within, plan);
   if (expect.nodes_replaced) expectations.nodes_replaced = *expect.nodes_replaced;
+  if (plan.nodes_given_up > 0) expectations.layers_restored = {"etcd", "api", "workload"};
   if (heals_nodes(scenario)) {
     expectations.controllers_up = {"node-healer"};
     expectations.unhealthy_nodes_max = static_cast<std::int64_t>(resolve(scenario.controllers.node_healer()->max_unhealthy, node_count(scenario.topology, Role::worker)));
@@ -272,6 +273,7 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
     Fit fit = fit_to_cluster(plan.scenario, *plan.options.existing);
     misfit = std::move(fit.misfit);
     plan.left_out = std::move(fit.left_out);
+    plan.nodes_given_up = fit.nodes_given_up;
     plan.workload_namespace = plan.options.existing->run_namespace;
     plan.workload_image = plan.options.existing->workload_image;
     plan.workload_cpu_milli = cluster::cpu_for_each(plan.options.existing->rooms, pod_count(plan.scenario.workload));

@@ -45,6 +45,7 @@ struct RunPlan {
   std::string workload_image = own_workload_image;
   std::int64_t workload_cpu_milli = cluster::pod_cpu_milli;  ///< that each of its pods asks for
   std::vector<std::string> left_out;  ///< what a cluster that was there before is not asked, one line each
+  std::uint32_t nodes_given_up = 0;   ///< that such a cluster has to do without after the faults
   /// Why this driver cannot run it; "" if it can.
   std::string not_applicable;
 

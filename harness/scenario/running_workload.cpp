@@ -1,7 +1,7 @@
 #include "harness/scenario/running_workload.hpp"
 
 #include "harness/cluster/cluster_maker.hpp"
-#include "harness/scenario/targets.hpp"
+#include "harness/scenario/client_pod.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/workload_objects.hpp"
 #include "harness/workload/etcd_registers.hpp"
@@ -33,6 +33,8 @@ Task<Result<void>> write_once(client::KubernetesClient& api, std::string namespa
   co_return success();
 }
 
+std::string told(Origin from) { return from == Origin::pod ? ", from a pod" : ""; }
+
 }  // namespace
 
 RunningWorkload::RunningWorkload(runtime::Runtime& runtime, history::Recorder& recorder, Instant start, const RunPlan& plan, const cluster::ClusterAssets& assets,
@@ -40,7 +42,12 @@ RunningWorkload::RunningWorkload(runtime::Runtime& runtime, history::Recorder& r
     : runtime_(runtime), recorder_(recorder), start_(start), plan_(plan), assets_(assets), admin_(admin), random_(random), tasks_(stop), traffic_group_(stop) {}
 
 Task<Result<void>> RunningWorkload::create() {
-  for (const Json& object : workload_objects(plan_.scenario.workload, plan_.timers, plan_.workload_namespace, plan_.workload_image, plan_.workload_cpu_milli)) {
+  std::vector<Json> objects = workload_objects(plan_.scenario.workload, plan_.timers, plan_.workload_namespace, plan_.workload_image, plan_.workload_cpu_milli);
+  if (const auto services = services_asked_from_pod(plan_.scenario); !services.empty()) {
+    const std::string& node = safest_nodes_first(assets_.plan, plan_.scenario.blast_radius).front()->name;
+    for (Json& object : client_pod_objects(services, node, plan_.timers, plan_.workload_namespace, plan_.workload_image)) objects.push_back(std::move(object));
+  }
+  for (const Json& object : objects) {
     auto type = cluster::type_of(object);
     ASSERT(type.has_value());
     auto created = co_await admin_.create(type.value(), object);
@@ -53,7 +60,8 @@ Task<Result<void>> RunningWorkload::create() {
 }
 
 Task<void> RunningWorkload::start(std::function<client::EtcdClientOptions()> etcd) {
-  for (const auto& [service, port] : node_ports_) co_await wait_until_served(service);
+  for (const auto& [service, port] : node_ports_) co_await wait_until_served(way_to(service, "/readyz", Origin::outside));
+  for (const std::string& service : services_asked_from_pod(plan_.scenario)) co_await wait_until_served(way_to(service, "/readyz", Origin::pod));
   const auto& all_traffic = plan_.scenario.workload.traffic;
   for (std::size_t index = 0; index < all_traffic.size(); ++index) co_await start_traffic(all_traffic[index], index, etcd);
   for (const Probe& probe : plan_.scenario.probes) start_probe(probe);
@@ -85,26 +93,22 @@ Task<void> RunningWorkload::audit(Instant due) {
 
 /// The Service on every node, first on those that no fault may touch: what its users miss is then the workload, not their way in.
 std::vector<runtime::Endpoint> RunningWorkload::service_entries(const std::string& service) const {
-  const auto& roles = plan_.scenario.blast_radius.roles;
-  const auto may_be_touched = [&roles](const cluster::NodePlan& node) {
-    return std::any_of(roles.begin(), roles.end(), [&node](Role role) { return plays(node, role); });
-  };
   std::vector<runtime::Endpoint> entries;
-  for (const bool touched : {false, true}) {
-    for (const cluster::NodePlan& node : assets_.plan.nodes) {
-      if (may_be_touched(node) == touched) entries.push_back(runtime::Endpoint{node.address, node_ports_.at(service)});
-    }
-  }
+  for (const cluster::NodePlan* node : safest_nodes_first(assets_.plan, plan_.scenario.blast_radius)) entries.push_back(runtime::Endpoint{node->address, node_ports_.at(service)});
   return entries;
 }
 
+RunningWorkload::Way RunningWorkload::way_to(const std::string& service, const std::string& path, Origin from) const {
+  if (from == Origin::outside) return {service_entries(service), path};
+  return {{service_entries(client_pod_name).front()}, path_via_client_pod(service, path)};
+}
+
 /// Each node learns at its own pace of a Service's pods, a moment after they are Ready. One that never answers is for the probes to tell.
-Task<void> RunningWorkload::wait_until_served(std::string service) {
+Task<void> RunningWorkload::wait_until_served(Way way) {
   // A cluster that was there may still get over an earlier run.
   const Instant due = runtime_.now() + (plan_.options.existing ? Duration(1min) : Duration(10s));
-  const std::vector<runtime::Endpoint> entries = service_entries(service);
-  for (const runtime::Endpoint& entry : entries) {
-    workload::HttpQuestion question(runtime_, {entry}, "/readyz", 1s);
+  for (const runtime::Endpoint& entry : way.entries) {
+    workload::HttpQuestion question(runtime_, {entry}, way.path, 1s);
     while (runtime_.now() < due) {
       auto answer = co_await question.ask();
       if (answer) break;
@@ -119,10 +123,10 @@ Task<void> RunningWorkload::start_traffic(const Traffic& traffic, std::size_t in
     for (std::uint32_t client = 0; client < traffic.clients; ++client) {
       workload::ProbeSchedule schedule;
       schedule.name = "traffic-" + *traffic.service + "-" + std::to_string(client);
-      schedule.target = "Service/" + *traffic.service;
+      schedule.target = "Service/" + *traffic.service + told(traffic.from);
       schedule.interval = every;
       schedule.timeout = 2s;
-      start_question(std::move(schedule), service_entries(*traffic.service), "/echo");
+      start_question(std::move(schedule), way_to(*traffic.service, "/echo", traffic.from));
     }
     co_return;
   }
@@ -163,8 +167,8 @@ std::unique_ptr<workload::Watched> RunningWorkload::watched_by(const Traffic& tr
   return workload::make_watched_etcd(runtime_, std::move(options));
 }
 
-void RunningWorkload::start_question(workload::ProbeSchedule schedule, std::vector<runtime::Endpoint> entries, const std::string& path) {
-  questions_.push_back(std::make_unique<workload::HttpQuestion>(runtime_, std::move(entries), path, schedule.timeout));
+void RunningWorkload::start_question(workload::ProbeSchedule schedule, Way way) {
+  questions_.push_back(std::make_unique<workload::HttpQuestion>(runtime_, std::move(way.entries), std::move(way.path), schedule.timeout));
   workload::HttpQuestion& question = *questions_.back();
   tasks_.spawn(schedule.name, workload::probe(runtime_, recorder_, start_, std::move(schedule), tally_, [&question] { return question.ask(); }));
 }
@@ -175,8 +179,8 @@ void RunningWorkload::start_probe(const Probe& probe) {
   schedule.interval = plan_.resolved(probe.interval);
   schedule.timeout = plan_.resolved(probe.timeout);
   if (probe.kind == ProbeKind::http) {
-    schedule.target = "Service/" + *probe.service + probe.path;
-    start_question(std::move(schedule), service_entries(*probe.service), probe.path);
+    schedule.target = "Service/" + *probe.service + probe.path + told(probe.from);
+    start_question(std::move(schedule), way_to(*probe.service, probe.path, probe.from));
     return;
   }
   client::ClientOptions options;

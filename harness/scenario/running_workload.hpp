@@ -35,10 +35,16 @@ class RunningWorkload {
 
  private:
   std::vector<runtime::Endpoint> service_entries(const std::string& service) const;
-  Task<void> wait_until_served(std::string service);
+  /// Where an HTTP request for a Service goes, and for which path there.
+  struct Way {
+    std::vector<runtime::Endpoint> entries;
+    std::string path;
+  };
+  Way way_to(const std::string& service, const std::string& path, Origin from) const;
+  Task<void> wait_until_served(Way way);
   Task<void> start_traffic(const Traffic& traffic, std::size_t index, std::function<client::EtcdClientOptions()> etcd);
   std::unique_ptr<workload::Watched> watched_by(const Traffic& traffic, std::size_t watcher, const std::function<client::EtcdClientOptions()>& etcd) const;
-  void start_question(workload::ProbeSchedule schedule, std::vector<runtime::Endpoint> entries, const std::string& path);
+  void start_question(workload::ProbeSchedule schedule, Way way);
   void start_probe(const Probe& probe);
 
   runtime::Runtime& runtime_;

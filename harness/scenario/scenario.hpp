@@ -45,6 +45,8 @@ struct Topology {
 /// Nodes that play a role; a standalone node plays all three.
 std::uint32_t node_count(const Topology& topology, Role role);
 std::uint32_t node_count(const Topology& topology);
+/// Nodes that a target stands for; 1 where only the run can tell.
+std::uint32_t node_count(const Topology& topology, const Target& target);
 
 /// A release of Kubernetes that the cluster can be taken to.
 struct OfferedRelease {
@@ -96,10 +98,14 @@ struct WorkloadDeployment {
 
 enum class TrafficKind { http, kv, api, etcd };
 
+/// Where the users of a Service are.
+enum class Origin { outside, pod };
+
 /// Recorded requests of several clients, one after the other each.
 struct Traffic {
   TrafficKind kind = TrafficKind::http;
   std::optional<std::string> service;   ///< http, kv
+  Origin from = Origin::outside;        ///< http
   std::uint32_t keys = 10;              ///< all but http: few keys make clients meet
   std::uint32_t clients = 1;
   std::uint32_t watchers = 0;           ///< api, etcd: they follow the keys, and what they are told is judged
@@ -182,6 +188,7 @@ struct Probe {
   std::string name;
   std::optional<std::string> service;   ///< http
   std::string path = "/";               ///< http
+  Origin from = Origin::outside;        ///< http
   TimeSpan interval;
   TimeSpan timeout;
   friend bool operator==(const Probe&, const Probe&) = default;

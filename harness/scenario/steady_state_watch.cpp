@@ -4,9 +4,10 @@ namespace skidpad::scenario {
 
 using namespace std::chrono_literals;
 
-void SteadyStateWatch::require(std::vector<Condition>& conditions, const char* name, const std::optional<Amount>& wanted, Health health) {
+void SteadyStateWatch::require(std::vector<Condition>& conditions, const char* name, const std::optional<Amount>& wanted, Health health, std::size_t given_up) {
   if (!wanted) return;
-  const std::size_t least = resolve(*wanted, health.wanted);
+  std::size_t least = resolve(*wanted, health.wanted);
+  if (given_up > 0) least = std::min(least, health.wanted - given_up);
   Condition condition;
   condition.name = name;
   condition.ok = health.healthy >= least;
@@ -18,7 +19,7 @@ void SteadyStateWatch::require(std::vector<Condition>& conditions, const char* n
 std::vector<SteadyStateWatch::Condition> SteadyStateWatch::look() const {
   const SteadyState& wanted = run_.plan.scenario.steady_state;
   std::vector<Condition> conditions;
-  require(conditions, "nodes_ready", wanted.nodes_ready, run_.view->nodes());
+  require(conditions, "nodes_ready", wanted.nodes_ready, run_.view->nodes(), nodes_given_up_);
   require(conditions, "pods_ready", wanted.pods_ready, run_.view->pods());
   require(conditions, "etcd_healthy", wanted.etcd_healthy, run_.view->etcd());
   require(conditions, "api_servers_ready", wanted.api_servers_ready, run_.view->api_servers());
@@ -102,6 +103,7 @@ Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<
 
 Task<bool> SteadyStateWatch::regain(Instant due, std::function<bool()> healed) {
   noticed_from_ = run_.runtime.now();
+  nodes_given_up_ = run_.plan.nodes_given_up;
   std::function<bool()> enough = [this, healed = std::move(healed)] { return run_.runtime.now() >= noticed_from_ + felt_within() && healed(); };
   return hold("after", due, std::move(enough));
 }

@@ -28,7 +28,7 @@ class SteadyStateWatch {
     std::string expected;
   };
   static bool all_hold(const std::vector<Condition>& conditions);
-  static void require(std::vector<Condition>& conditions, const char* name, const std::optional<Amount>& wanted, Health health);
+  static void require(std::vector<Condition>& conditions, const char* name, const std::optional<Amount>& wanted, Health health, std::size_t given_up = 0);
   std::vector<Condition> look() const;
   Condition look_at_probes(Ratio least) const;
   Condition look_at_release() const;
@@ -39,6 +39,7 @@ class SteadyStateWatch {
   Duration felt_within() const;
 
   RunContext& run_;
+  std::size_t nodes_given_up_ = 0;  ///< none before the faults
   std::size_t api_servers_ = 0;  ///< that were ready at the last look
   Instant noticed_from_{};       ///< since when somebody can have noticed what is silent
 };

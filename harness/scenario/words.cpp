@@ -26,6 +26,10 @@ constexpr std::array image_words{
     Word<WorkloadImage>{WorkloadImage::echo, "echo", "HTTP server that answers with the request"},
     Word<WorkloadImage>{WorkloadImage::kv, "kv", "HTTP key-value store"},
 };
+constexpr std::array origin_words{
+    Word<Origin>{Origin::outside, "outside", "from this machine, by the Service's node port"},
+    Word<Origin>{Origin::pod, "pod", "from a pod in the cluster, by the Service's name"},
+};
 constexpr std::array traffic_words{
     Word<TrafficKind>{TrafficKind::http, "http", "GET on a Service of the workload"},
     Word<TrafficKind>{TrafficKind::kv, "kv", "reads, writes and compare-and-swaps of keys on a Service whose image is kv"},
@@ -50,6 +54,7 @@ std::span<const Word<ProfileName>> words(ProfileName) { return profile_words; }
 std::span<const Word<Hosting>> words(Hosting) { return hosting_words; }
 std::span<const Word<WorkloadImage>> words(WorkloadImage) { return image_words; }
 std::span<const Word<TrafficKind>> words(TrafficKind) { return traffic_words; }
+std::span<const Word<Origin>> words(Origin) { return origin_words; }
 std::span<const Word<FaultKind>> words(FaultKind) {
   static const std::vector<Word<FaultKind>> all = [] {
     std::vector<Word<FaultKind>> words;

@@ -13,6 +13,7 @@ std::span<const Word<ProfileName>> words(ProfileName);
 std::span<const Word<Hosting>> words(Hosting);
 std::span<const Word<WorkloadImage>> words(WorkloadImage);
 std::span<const Word<TrafficKind>> words(TrafficKind);
+std::span<const Word<Origin>> words(Origin);
 std::span<const Word<FaultKind>> words(FaultKind);
 std::span<const Word<Creation>> words(Creation);
 std::span<const Word<ProbeKind>> words(ProbeKind);

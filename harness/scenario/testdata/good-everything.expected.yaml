@@ -33,6 +33,7 @@ workload:
   traffic:
     - kind: http
       service: web
+      from: outside
       clients: 8
       every: "100ms"
     - kind: api
@@ -78,6 +79,7 @@ probes:
     kind: http
     service: web
     path: "/healthz?full=1"
+    from: outside
     interval: "100ms"
     timeout: "1s"
   - name: api-read

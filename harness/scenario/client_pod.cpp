@@ -1,0 +1,45 @@
+#include "harness/scenario/client_pod.hpp"
+
+#include <algorithm>
+
+#include "harness/runtime/joined.hpp"
+#include "harness/scenario/targets.hpp"
+#include "harness/scenario/workload_objects.hpp"
+
+namespace skidpad::scenario {
+
+std::set<std::string> services_asked_from_pod(const Scenario& scenario) {
+  std::set<std::string> services;
+  for (const Traffic& traffic : scenario.workload.traffic) {
+    if (traffic.from == Origin::pod) services.insert(traffic.service.value());
+  }
+  for (const Probe& probe : scenario.probes) {
+    if (probe.from == Origin::pod) services.insert(probe.service.value());
+  }
+  return services;
+}
+
+std::vector<const cluster::NodePlan*> safest_nodes_first(const cluster::ClusterPlan& plan, const BlastRadius& radius) {
+  std::vector<const cluster::NodePlan*> nodes;
+  nodes.reserve(plan.nodes.size());
+  for (const cluster::NodePlan& node : plan.nodes) nodes.push_back(&node);
+  std::stable_partition(nodes.begin(), nodes.end(), [&radius](const cluster::NodePlan* node) { return std::none_of(radius.roles.begin(), radius.roles.end(), [node](Role role) { return plays(*node, role); }); });
+  return nodes;
+}
+
+std::vector<Json> client_pod_objects(const std::set<std::string>& services, const std::string& node, const history::Timers& timers, const std::string& namespace_name, const std::string& image) {
+  Workload alone;
+  alone.deployments.push_back({.name = client_pod_name, .service = client_pod_name});
+  std::vector<Json> objects = workload_objects(alone, timers, namespace_name, image, 0);
+  Json& pod = objects.front()["spec"]["template"]["spec"];
+  pod["nodeName"] = node;
+  pod["tolerations"] = Json::array({{{"operator", "Exists"}}});
+  pod["containers"][0]["args"] = Json::array({"--relay=" + runtime::joined(services, ",")});
+  return objects;
+}
+
+bool is_client_pod(const Json& pod) { return runtime::text_at(pod, {"metadata", "labels", "app"}) == client_pod_name; }
+
+std::string path_via_client_pod(const std::string& service, const std::string& path) { return "/via/" + service + path; }
+
+}  // namespace skidpad::scenario

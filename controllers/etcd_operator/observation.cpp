@@ -15,4 +15,16 @@ const MemberAnswer* Observation::answer(const std::string& name) const {
   return found == answers.end() ? nullptr : &found->second;
 }
 
+std::optional<std::set<MemberId>> members_with_other_data(const MembersByData& heard, std::size_t voters) {
+  std::set<MemberId> suspects;
+  if (heard.size() == 1) {
+    if (heard.begin()->second.size() == voters) return std::nullopt;
+    return suspects;  // who is the first to hear of an alarm, or the last to hear of its end, differs from nobody
+  }
+  for (const auto& [data, alike] : heard) {
+    if (alike.size() < quorum_of(voters)) suspects.insert(alike.begin(), alike.end());
+  }
+  return suspects;
+}
+
 }  // namespace skidpad::controllers::etcd_operator

@@ -188,10 +188,10 @@ Task<void> Observer::ask_members(Observation& seen) {
 }
 
 /// etcd blames whoever differs from the leader, which may itself be wrong. Nobody can write under this alarm, so voters that know of it can be
-/// compared: one that does not is behind, and its data may differ for that alone. Without a majority all of them are suspect.
+/// compared: one that does not is behind, and its data may differ for that alone.
 Task<void> Observer::compare_data(const Observation& seen, Membership& membership) {
-  std::map<std::pair<Revision, std::uint32_t>, std::vector<MemberId>> by_data;
-  std::size_t voters = 0, heard = 0;
+  MembersByData by_data;
+  std::size_t voters = 0;
   for (const client::Member& member : membership.list->members) {
     if (member.is_learner) continue;
     ++voters;
@@ -200,14 +200,9 @@ Task<void> Observer::compare_data(const Observation& seen, Membership& membershi
     const runtime::Endpoint at{answer->first, seen.client_port};
     auto hash = co_await contacts_.client(at).hash_kv(at);
     if (!hash) continue;
-    ++heard;
     by_data[{hash.value().header.revision, hash.value().hash}].push_back(member.id);
   }
-  if (by_data.size() == 1 && heard == voters) co_return;  // nothing differs any more: etcd's word counts
-  membership.corrupt.clear();
-  for (const auto& [data, alike] : by_data) {
-    if (alike.size() < quorum_of(voters)) membership.corrupt.insert(alike.begin(), alike.end());
-  }
+  if (auto suspects = members_with_other_data(by_data, voters)) membership.corrupt = std::move(*suspects);
 }
 
 /// From a member that just proved to be in touch with the quorum: others may remember an older list.

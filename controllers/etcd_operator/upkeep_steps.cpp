@@ -40,10 +40,16 @@ Task<Result<bool>> UpkeepSteps::carry_out(Action action) {
       break;
     }
     case Action::Verb::promote: CO_TRY(co_await promote(member, why)); break;
-    case Action::Verb::remove_member:
-      CO_TRY(co_await remove_member(member));
+    case Action::Verb::remove_member: {
+      auto removed = co_await remove_member(member);
+      if (!removed && refused_for_now(removed.error())) {
+        memory_.status.reason = "etcd lets " + member + " go only when the others have been connected for 5 s";
+        co_return false;
+      }
+      if (!removed) co_return removed.error();
       memory_.tell(EventType::normal, "MemberRemoved", "Member " + member + " removed" + why);
       break;
+    }
     case Action::Verb::move_leader:
       CO_TRY(co_await move_leader(member, action.other));
       memory_.tell(EventType::normal, "LeaderMoved", "Leadership moved from " + member + " to " + action.other + why);

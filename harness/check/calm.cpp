@@ -60,6 +60,12 @@ std::vector<history::FaultInterval> faults_beyond_workers(const history::RunReco
   return faults;
 }
 
+std::vector<Disturbance> hindrances(const history::RunRecord& record) {
+  std::vector<Disturbance> found;
+  for (const history::FaultInterval& fault : faults_beyond_workers(record)) found.push_back({fault.injected, fault.healed.value_or(fault.injected) + record.header.timers.leader_lease_duration});
+  return found;
+}
+
 std::vector<Disturbance> operator_absences(const history::RunRecord& record) {
   std::vector<Disturbance> found;
   for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {

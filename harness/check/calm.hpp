@@ -30,6 +30,9 @@ std::vector<Disturbance> backup_disturbances(const history::RunRecord& record);
 /// Those that touch more than workers, such as the control plane, the machine provider or the backups' store: controllers may be hindered.
 std::vector<history::FaultInterval> faults_beyond_workers(const history::RunRecord& record);
 
+/// The same as times, each until another leader can have taken over after it.
+std::vector<Disturbance> hindrances(const history::RunRecord& record);
+
 /// Times in which nobody could act for the etcd operator: it was frozen or killed.
 std::vector<Disturbance> operator_absences(const history::RunRecord& record);
 

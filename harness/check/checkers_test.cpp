@@ -283,6 +283,7 @@ TEST(Cleared, AllowsForAnOwnerWhoDeletesTheNodeAndForLockedMachines) {
   for (const bool excused : {true, false}) {
     const history::RunRecord record = told([excused](history::Recorder& recorder) {
       recorder.object(1s, "Pod/default/p", "added", "workload", true, {{"node", "a"}});
+      for (const char* worker : {"Node/a", "Node/b"}) recorder.object(1s, worker, "added", "nodes", true, {{"worker", true}});
       const char* effects = excused ? "machines_locked" : "node_silent";
       recorder.event(9s, history::event_kind::fault_injected, "lock", {{"fault_kind", "machines_locked"}, {"effects", {effects}}, {"targets", {"b"}}});
       recorder.object(12s, "Node/a", "deleted", "nodes", false);
@@ -292,6 +293,19 @@ TEST(Cleared, AllowsForAnOwnerWhoDeletesTheNodeAndForLockedMachines) {
     });
     const ConductResult result = check_cleared(record, {remediation("a", 10s, 90s)});
     EXPECT_EQ(result.verdict, excused ? Verdict::pass : Verdict::fail) << result.reason;
+  }
+}
+
+TEST(Cleared, AllowsForAHealerThatIsFrozenButNotForTheTimeAfterIt) {
+  for (const auto& [left, verdict] : {std::pair(60s, Verdict::pass), std::pair(80s, Verdict::fail)}) {
+    const history::RunRecord record = told([left](history::Recorder& recorder) {
+      recorder.object(1s, "Pod/default/p", "added", "workload", true, {{"node", "a"}});
+      recorder.object(5s, "Node/a", "deleted", "nodes", false);
+      recorder.event(11s, history::event_kind::fault_injected, "freeze", {{"fault_kind", "stop_process"}, {"effects", {"process_frozen"}}, {"targets", {"control-plane-1"}}});
+      recorder.event(52s, history::event_kind::fault_healed, "freeze", Json::object());
+      recorder.object(left, "Pod/default/p", "deleted", "workload", false, {{"node", "a"}});
+    });
+    EXPECT_EQ(check_cleared(record, {remediation("a", 10s, 90s)}).verdict, verdict);
   }
 }
 

@@ -43,14 +43,6 @@ std::map<std::string, Duration> pods_left(const history::RunRecord& record, cons
   return left;
 }
 
-/// From when on machines could be changed: `time` itself, unless they were locked then.
-Duration free_since(const std::vector<history::FaultInterval>& faults, Duration time) {
-  for (const history::FaultInterval& fault : faults) {
-    if (fault.effects.has(Effect::machines_locked) && fault.injected <= time && fault.healed) time = std::max(time, *fault.healed);
-  }
-  return time;
-}
-
 /// By somebody else than the healer.
 bool was_deleted_by_fault(const history::RunRecord& record, const std::string& node, Duration time) {
   return std::any_of(record.events.begin(), record.events.end(), [&](const history::Event& event) {
@@ -146,7 +138,7 @@ ConductResult check_patience(const history::RunRecord& record, const std::vector
 
 ConductResult check_cleared(const history::RunRecord& record, const std::vector<Remediation>& remediations) {
   constexpr Duration stay_max = std::chrono::seconds(10);
-  const std::vector<history::FaultInterval> faults = history::fault_intervals(record.events);
+  const std::vector<Disturbance> hindered = hindrances(record);
   ConductResult result;
   std::size_t removed = 0;
   for (const Remediation& one : remediations) {
@@ -156,9 +148,9 @@ ConductResult check_cleared(const history::RunRecord& record, const std::vector<
     const bool by_healer = deletion->time >= one.started && !was_deleted_by_fault(record, one.node, deletion->time);
     if (by_healer && !runtime::bool_at(deletion->fields, {"unschedulable"}))
       result.evidence.push_back("at " + describe(deletion->time) + ": " + one.node + " was deleted without having been cordoned");
-    const Duration gone = free_since(faults, std::max(deletion->time, one.started));
+    const Duration gone = std::max(deletion->time, one.started);
     for (const auto& [pod, left] : pods_left(record, one.node))
-      if (left - gone > stay_max) result.evidence.push_back(pod + " stayed on " + one.node + " for " + describe(left - gone) + " after that was gone");
+      if (longest_calm(hindered, gone, left) > stay_max) result.evidence.push_back(pod + " stayed on " + one.node + " for " + describe(left - gone) + " after that was gone");
   }
   result.verdict = result.evidence.empty() ? Verdict::pass : Verdict::fail;
   result.reason = result.evidence.empty() ? counted(removed, "node") + " removed, each cordoned and emptied" : result.evidence.front();

@@ -1,5 +1,7 @@
 #include "fakes/kube_apiserver/cel/text_patterns.hpp"
 
+#include <map>
+
 namespace skidpad::fakes::kube_apiserver::cel {
 namespace {
 
@@ -10,7 +12,14 @@ std::regex regex_for(const std::string& text, const std::string& pattern) { retu
 
 }  // namespace
 
-bool has_match(const std::string& text, const std::string& pattern) { return std::regex_search(text, std::regex(pattern, without_recursion)); }
+/// The patterns of a definition come again with each of its objects, and reading one takes far longer than a search.
+bool has_match(const std::string& text, const std::string& pattern) {
+  constexpr std::size_t kept_max = 64, kept_size_max = 500;
+  if (pattern.size() > kept_size_max) return std::regex_search(text, std::regex(pattern, without_recursion));
+  thread_local std::map<std::string, std::regex> kept;
+  if (kept.size() >= kept_max && !kept.contains(pattern)) kept.clear();
+  return std::regex_search(text, kept.try_emplace(pattern, pattern, without_recursion).first->second);
+}
 
 std::string first_match(const std::string& text, const std::string& pattern) {
   const std::vector<std::string> first = all_matches(text, pattern, 1);

@@ -35,6 +35,8 @@ class FuzzedServer {
   }
 
   void answer(std::string input) {
+    const bool may_be_quoted = input.find("exception") != std::string::npos;  // answers repeat names, also those of earlier inputs
+    if (may_be_quoted) return;
     input_ = std::move(input);
     if (!api_.world.run_until(api_.world.now() + 1min, [this] { return !input_; })) throw std::logic_error("no end of the answer");
     if (answer_.find(".exception.") != std::string::npos) throw std::logic_error("a library's exception reached the client: " + answer_);

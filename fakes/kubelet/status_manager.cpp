@@ -44,6 +44,13 @@ void name_what_has_gone(Json& status, const Json& reported) {
   }
 }
 
+/// Merged by address, a new one would stand beside the old, which the API refuses.
+void replace_addresses(Json& status) {
+  for (const char* list : {"podIPs", "hostIPs"}) {
+    if (status.contains(list)) status[list].push_back(Json{{"$patch", "replace"}});
+  }
+}
+
 }  // namespace
 
 StatusManager::StatusManager(client::KubernetesClient& client, runtime::Duration settle_time)
@@ -99,6 +106,7 @@ Task<Result<void>> StatusManager::reconcile(std::string uid) {
     patch["metadata"]["uid"] = entry.api_uid;
     patch["status"] = entry.status;
     name_what_has_gone(patch["status"], entry.reported_status);
+    replace_addresses(patch["status"]);
     auto patched = co_await client_.patch(client::types::pods, entry.namespace_name, entry.name, client::PatchType::strategic, patch, "status");
     found = entries_.find(uid);
     if (found == entries_.end()) co_return success();

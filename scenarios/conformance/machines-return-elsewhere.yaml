@@ -1,5 +1,6 @@
 # The whole cluster loses power, and every machine comes back with a different address, as on networks that lease them. etcd's members, API
-# servers and nodes still find each other, and nothing is lost. A cluster that does not follow its machines never returns (kind issue 1689).
+# servers and nodes still find each other, Services find their pods, and nothing is lost. A cluster that does not follow its machines never
+# returns (kind issue 1689).
 #
 # yaml-language-server: $schema=../schema.json
 name: machines-return-elsewhere
@@ -30,6 +31,7 @@ steady_state:
   pods_ready: all
   etcd_healthy: all
   api_servers_ready: all
+  probe_success: "100%"
 
 faults:
   - name: cut
@@ -44,6 +46,11 @@ blast_radius:
   roles: [control_plane, etcd, worker]
 
 probes:
+  - name: web
+    kind: http
+    service: web
+    interval: "500ms"
+    timeout: "1s"
   - name: api
     kind: api_read
     interval: "500ms"

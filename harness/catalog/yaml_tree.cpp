@@ -40,7 +40,7 @@ YamlValue tree_of(const YAML::Node& node) {
     case YAML::NodeType::Null: break;
     case YAML::NodeType::Scalar:
       value.kind = Kind::scalar;
-      value.text = node.Scalar();
+      value.text = runtime::scalar_as_utf8(node.Scalar());
       value.is_quoted = node.Tag() == "!" || node.Tag() == "tag:yaml.org,2002:str";
       if (!value.is_quoted && (value.text.empty() || value.text == "~" || value.text == "null" || value.text == "Null" || value.text == "NULL")) value = YamlValue{.line = value.line};
       break;
@@ -55,7 +55,7 @@ YamlValue tree_of(const YAML::Node& node) {
         if (entry.first.Scalar() == "<<" && entry.first.Tag() != "!") {
           merged.push_back(tree_of(entry.second));
         } else {
-          put(value, {entry.first.Scalar(), line_of(entry.first), tree_of(entry.second)});
+          put(value, {runtime::scalar_as_utf8(entry.first.Scalar()), line_of(entry.first), tree_of(entry.second)});
         }
       }
       for (const YamlValue& source : merged) merge(value, source);
@@ -65,11 +65,15 @@ YamlValue tree_of(const YAML::Node& node) {
   return value;
 }
 
+bool has_controls(std::string_view text) {
+  return std::any_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20; });
+}
+
 /// Whether a plain scalar is text to every reader of YAML.
 bool is_plain_text(std::string_view text) {
   constexpr std::string_view indicators = "-?:,[]{}#&*!|>'\"%@`= ~";
   if (text.empty() || text.back() == ' ' || text.back() == ':' || indicators.find(text.front()) != std::string_view::npos) return false;
-  if (text.find(": ") != text.npos || text.find(" #") != text.npos || text.find_first_of("\n\t\r") != text.npos) return false;
+  if (text.find(": ") != text.npos || text.find(" #") != text.npos || has_controls(text)) return false;
   return !truth_of(text) && text != "null" && text != "Null" && text != "NULL";
 }
 
@@ -139,7 +143,7 @@ class Writer {
       case Kind::scalar: break;
     }
     const std::string& text = value.text;
-    if (!value.is_quoted && (truth_of(text) || is_number_like(text)) && text.find_first_of(" :#\n\t") == text.npos && text.find_first_not_of("-") != text.npos) {
+    if (!value.is_quoted && (truth_of(text) || is_number_like(text)) && text.find_first_of(" :#") == text.npos && !has_controls(text) && text.find_first_not_of("-") != text.npos) {
       text_ += text;
     } else if (text.find('\n') != text.npos && can_be_block(text)) {
       write_block(text, depth);
@@ -149,8 +153,8 @@ class Writer {
   }
 
   static bool can_be_block(const std::string& text) {
-    const bool has_controls = std::any_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20 && c != '\n'; });
-    return !has_controls && text.front() != ' ' && text.front() != '\n' && !text.ends_with("\n\n") && text.find(" \n") == text.npos && text.back() != ' ';
+    const bool has_other_controls = std::any_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20 && c != '\n'; });
+    return !has_other_controls && text.front() != ' ' && text.front() != '\n' && !text.ends_with("\n\n") && text.find(" \n") == text.npos && text.back() != ' ';
   }
 
   void write_block(const std::string& text, std::size_t depth) {

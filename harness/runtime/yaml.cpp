@@ -81,14 +81,14 @@ class Converter {
     if (tag == "tag:yaml.org,2002:int" || tag == "tag:yaml.org,2002:bool" || tag == "tag:yaml.org,2002:float") {
       return plain_scalar(node.Scalar());
     }
-    return node.Scalar();
+    return scalar_as_utf8(node.Scalar());
   }
 
   Json mapping(const YAML::Node& node, std::size_t depth) {
     Json object = Json::object();
     for (const auto& entry : node) {
       if (!entry.first.IsScalar()) throw Refused{entry.first.Mark(), "a mapping key must be text"};
-      const std::string& key = entry.first.Scalar();
+      const std::string key = scalar_as_utf8(entry.first.Scalar());
       if (object.contains(key)) {
         const std::string what = "key \"" + key + "\" already set in map";
         if (doubled_ == nullptr) throw Refused{entry.first.Mark(), what};
@@ -206,6 +206,18 @@ Result<Json> only_one(std::vector<Json> documents) {
 }  // namespace
 
 Result<std::vector<Json>> parse_yaml_documents(std::string_view text, std::size_t values_max) { return read_documents(text, values_max, nullptr); }
+
+std::string scalar_as_utf8(std::string_view scalar) {
+  std::string text;
+  text.reserve(scalar.size());
+  for (std::size_t at = 0; at < scalar.size();) {
+    const std::size_t length = utf8_length(scalar, at);
+    if (length == 0) append_character(text, static_cast<unsigned char>(scalar[at]));
+    else text += scalar.substr(at, length);
+    at += std::max<std::size_t>(length, 1);
+  }
+  return text;
+}
 
 Result<Json> parse_yaml(std::string_view text, std::size_t values_max) {
   TRY(auto documents, read_documents(text, values_max, nullptr));

@@ -20,4 +20,7 @@ Result<Json> parse_yaml(std::string_view text, std::vector<std::string>& doubled
 /// All documents between "---" lines; empty ones are left out.
 Result<std::vector<Json>> parse_yaml_documents(std::string_view text, std::size_t values_max = 1'000'000);
 
+/// Of a scalar as yaml-cpp gives it, which makes single bytes of the escapes "\N" and "\_".
+std::string scalar_as_utf8(std::string_view scalar);
+
 }  // namespace skidpad::runtime

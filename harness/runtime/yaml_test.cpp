@@ -43,6 +43,10 @@ TEST(Yaml, ReadsAlikeHoweverItWasSaved) {
   EXPECT_EQ(parse_yaml("a: 1\nb: x\0Ny\n"s).error().message, "yaml: line 2, column 5: has a zero byte, as a file does that was not written to its end; expected text");
 }
 
+TEST(Yaml, MakesCharactersOfAllEscapes) {
+  EXPECT_EQ(parse_yaml(R"("k\_": "ü\N\xe9")").value(), Json::parse(R"({"k\u00a0":"ü\u0085é"})"));
+}
+
 TEST(Yaml, NamesWhatNobodySees) {
   EXPECT_EQ(parse_yaml("a:\n\tb: 1\n").error().message, "yaml: line 2, column 1: is indented with a tab; expected spaces");
   EXPECT_EQ(parse_yaml("a: 1\nb:\xC2\xA0" "2\nc: 3\n").error().message, "yaml: line 2, column 3: has a no-break space; expected an ordinary one");

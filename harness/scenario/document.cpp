@@ -13,6 +13,7 @@
 #include "harness/runtime/assert.hpp"
 #include "harness/runtime/plain_text.hpp"
 #include "harness/runtime/sha256.hpp"
+#include "harness/runtime/yaml.hpp"
 #include "harness/scenario/layout.hpp"
 
 namespace skidpad::scenario {
@@ -111,11 +112,11 @@ class TreeBuilder : public YAML::EventHandler {
     if (tag == "!" && !places_.quote_is_closed(mark))
       refuse(places_.at(mark), path(), "has no closing quote; expected one before the end of the file");
     if (at_key()) {
-      set_key(mark, text);
+      set_key(mark, runtime::scalar_as_utf8(text));
       return;
     }
     Value& value = add(mark, Value::Kind::scalar);
-    value.text = text;
+    value.text = runtime::scalar_as_utf8(text);
     value.is_quoted = tag == "!";
   }
   void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,

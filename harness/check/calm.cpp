@@ -66,6 +66,14 @@ std::vector<Disturbance> hindrances(const history::RunRecord& record) {
   return found;
 }
 
+std::vector<Disturbance> spoiled_packets(const history::RunRecord& record) {
+  std::vector<Disturbance> found;
+  for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
+    if (spoils_packets(fault.kind)) found.push_back({fault.injected, fault.healed.value_or(fault.injected)});
+  }
+  return found;
+}
+
 std::vector<Disturbance> operator_absences(const history::RunRecord& record) {
   std::vector<Disturbance> found;
   for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {

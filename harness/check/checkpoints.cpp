@@ -4,6 +4,7 @@
 #include <set>
 
 #include "harness/check/api_server_start.hpp"
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 
@@ -121,7 +122,7 @@ class Stories {
   }
   void thaw(const history::Event& healed) {
     if (frozen_.erase(healed.subject) > 0) judge_anew(healed.time);
-    if (lossy_.contains(healed.subject)) packets_lost_ = healed.time;
+    if (lossy_.erase(healed.subject) > 0) packets_lost_ = healed.time;
   }
   /// What a checkpointer says of a step in an event about the parent.
   void hear(const history::Event& event) {
@@ -211,9 +212,12 @@ class Stories {
     return since;
   }
 
+  bool were_packets_lost_since(Duration time) const { return !lossy_.empty() || (packets_lost_ && *packets_lost_ >= time); }
+
   void judge_removal(const std::string& pod, const ParentStory& story, Duration now) {
     ++removed_;
     if (story.unseen_since && now - *story.unseen_since > 2 * look_) {
+      if (were_packets_lost_since(*story.unseen_since)) return;  // ours were, and perhaps not the checkpointer's
       evidence_.push_back("the checkpoint of " + pod + " was removed by " + describe(now) + ", and no API server had answered since " + describe(*story.unseen_since));
       return;
     }
@@ -226,7 +230,7 @@ class Stories {
         evidence_.push_back("the checkpoint of " + pod + " was removed at " + describe(now) + ", before that of " + other);
     }
     const Duration after = since ? now - *since : Duration::zero();
-    const bool is_excused = packets_lost_ && since && *packets_lost_ >= *since;
+    const bool is_excused = since && were_packets_lost_since(*since);
     // A checkpointer whose questions came through when ours were lost knew it before us.
     const Duration known_for = is_excused && story.gone_since ? std::max(after, now - story.perhaps_gone_since) : after;
     const bool early = story.ever_seen && known_for < grace_ - look_ - late_;
@@ -239,7 +243,7 @@ class Stories {
   std::map<std::string, Duration> heard_;  ///< when last, by parent and reason
   std::map<std::string, ParentStory> stories_;
   std::map<std::string, history::Event> frozen_;  ///< faults that last, by id
-  std::set<std::string> lossy_;  ///< faults that lose or delay packets
+  std::set<std::string> lossy_;  ///< faults that lose or delay packets, while they last
   std::optional<Duration> packets_lost_;  ///< when last
   std::set<std::string> wiped_;  ///< nodes whose disk a fault took, and the copies with it
   std::vector<std::string> evidence_;
@@ -261,7 +265,7 @@ ConductResult check_checkpoints_follow(const history::RunRecord& record) {
       for (const Json& target : runtime::list_at(event.fields, {"targets"})) stories.power_off(target.get<std::string>(), event.time);
     }
     if (effects.has(history::Effect::process_frozen)) stories.freeze(event);
-    if (text_at(event.fields, {"fault_kind"}).starts_with("packet_")) stories.lose_packets(event);
+    if (spoils_packets(text_at(event.fields, {"fault_kind"}))) stories.lose_packets(event);
     if (event.kind == history::event_kind::fault_healed) stories.thaw(event);
     if (event.kind == checkpoint_event) stories.follow(event);
     if (event.kind == history::event_kind::kubernetes_event) stories.hear(event);

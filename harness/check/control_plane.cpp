@@ -5,6 +5,7 @@
 #include <set>
 
 #include "harness/check/api_server_start.hpp"
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 
@@ -23,12 +24,13 @@ ConductResult check_no_double_control_plane(const history::RunRecord& record) {
   std::map<std::pair<std::string, std::string>, Duration> doubled;  ///< since when, by node and port
   std::map<std::string, Duration> serving;                          ///< since when a node has an API server that is not temporary
   std::set<std::string> temporary;                                  ///< nodes
+  const std::vector<Disturbance> bad_links = spoiled_packets(record);
   std::size_t looks = 0;
   Duration end = history::end_time(record);
   const auto close = [&](const std::pair<std::string, std::string>& where, Duration now) {
     const auto since = doubled.find(where);
     if (since == doubled.end()) return;
-    if (now - since->second > longest)
+    if (longest_calm(bad_links, since->second, now) > longest)
       result.evidence.push_back("on " + where.first + " two API servers served port " + where.second + " from " + describe(since->second) + " to " + describe(now));
     doubled.erase(since);
   };

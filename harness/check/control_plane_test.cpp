@@ -1,6 +1,8 @@
 // Hand-overs as they are, and the smallest doubled control planes.
 #include <gtest/gtest.h>
 
+#include "harness/check/testing/story.hpp"
+
 #include "harness/check/control_plane.hpp"
 
 namespace skidpad::check {
@@ -13,6 +15,19 @@ struct Look {
   const char* node;
   Json ports;
 };
+
+TEST(NoDoubleControlPlane, WaitsWhilePacketsAreLost) {
+  for (const auto& [fault, verdict] : {std::pair("packet_loss", Verdict::pass), std::pair("clock_jump", Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers = history::fast();
+    story.event(history::event_kind::fault_injected, "it", {{"fault_kind", fault}, {"targets", {"a"}}});
+    story.event(api_servers_event, "a", {{"ports", {{"6443", 2}}}});
+    story.wait(30s);
+    story.event(history::event_kind::fault_healed, "it", Json::object());
+    story.event(api_servers_event, "a", {{"ports", {{"6443", 1}}}});
+    EXPECT_EQ(check_no_double_control_plane(story.record).verdict, verdict) << fault;
+  }
+}
 
 TEST(NoDoubleControlPlane, TellsHandOversFromTwoAtOnce) {
   const Json none = Json::object(), one = {{"6443", 1}}, two = {{"6443", 2}}, temporary = {{"6440", 1}}, both = {{"6440", 1}, {"6443", 1}};

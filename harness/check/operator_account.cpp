@@ -162,6 +162,9 @@ std::map<std::string, Truths> truths_of(const history::RunRecord& record) {
   return truths;
 }
 
+/// The operator does not look while it waits for etcd to take a step, which without a quorum it never does.
+constexpr Duration step_time_max = std::chrono::seconds(10);
+
 /// When each whole backup was first seen.
 std::vector<Duration> backups_seen(const history::RunRecord& record) {
   std::set<std::string> known;
@@ -177,7 +180,7 @@ std::vector<Duration> backups_seen(const history::RunRecord& record) {
 
 class GaugeJudge {
  public:
-  explicit GaugeJudge(const history::RunRecord& record) : look_(time_to_look(record)), disturbed_(disturbances(record)), truths_(truths_of(record)), backups_(backups_seen(record)) {}
+  explicit GaugeJudge(const history::RunRecord& record) : look_(time_to_look(record)), faults_(history::fault_intervals(record.events)), disturbed_(disturbances(record)), truths_(truths_of(record)), backups_(backups_seen(record)) {}
 
   /// What it should have shown; "" if it was right, or nobody can say.
   std::string mistake(const history::MetricSample& gauge) const {
@@ -188,7 +191,9 @@ class GaugeJudge {
     const auto truths = cluster == gauge.labels.end() ? truths_.end() : truths_.find(gauge.metric + " " + cluster->second);
     if (truths == truths_.end()) return "";
     const std::set<double> allowed = true_between(truths->second, begin, gauge.time + heard_late_max);
-    const bool lost_for_long = gauge.metric == "etcd_operator_quorum_lost" && allowed == std::set<double>{1};
+    // A quorum that is back for a moment, until the next fault, is gone before we hear of it.
+    const bool is_cut_short = std::any_of(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) { return std::chrono::abs(fault.injected - gauge.time) <= heard_late_max; });
+    const bool lost_for_long = gauge.metric == "etcd_operator_quorum_lost" && true_between(truths->second, begin - step_time_max, gauge.time + heard_late_max) == std::set<double>{1} && !is_cut_short;
     if (allowed.empty() || allowed.contains(gauge.value) || !(calm || lost_for_long)) return "";
     return "it was " + std::to_string(std::int64_t(*allowed.begin()));
   }
@@ -206,6 +211,7 @@ class GaugeJudge {
   }
 
   Duration look_;
+  std::vector<history::FaultInterval> faults_;
   std::vector<Disturbance> disturbed_;
   std::map<std::string, Truths> truths_;
   std::vector<Duration> backups_;

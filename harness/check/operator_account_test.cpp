@@ -79,6 +79,7 @@ TEST(OperatorMetrics, ShowWhatWasSeen) {
       {"wrong for a moment", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.scrape("etcd_operator_members_ready", 1); s.wait(1min); s.members({"a", "b"}); s.scrape("etcd_operator_members_ready", 1); }},
       {"wrong", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.scrape("etcd_operator_members_ready", 3); s.wait(1min); s.scrape("etcd_operator_members_ready", 3); }},
       {"a lost quorum not shown", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.scrape("etcd_operator_quorum_lost", 0); s.members({}); s.wait(1min); s.scrape("etcd_operator_quorum_lost", 0); }},
+      {"a quorum that is back until the next fault", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.scrape("etcd_operator_quorum_lost", 0); s.members({}); s.wait(1min); s.scrape("etcd_operator_quorum_lost", 0); s.fault(); }},
       {"age of the newest backup", Verdict::pass, [](AccountStory& s) { s.backup("1"); s.scrape("etcd_operator_backup_age_seconds", 1); s.wait(1min); s.scrape("etcd_operator_backup_age_seconds", 62); }},
       {"age that stands still", Verdict::fail, [](AccountStory& s) { s.backup("1"); s.scrape("etcd_operator_backup_age_seconds", 1); s.wait(1min); s.scrape("etcd_operator_backup_age_seconds", 1); }},
       {"a step that is not counted", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.members({"a", "b?"}); s.wait(1min); s.scrape("etcd_operator_members_ready", 1); }},

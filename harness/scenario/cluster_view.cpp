@@ -229,11 +229,15 @@ Task<void> ClusterView::poll_api_servers() {
     servers.push_back(std::make_unique<client::KubernetesClient>(runtime_, std::move(config), options));
   }
   std::optional<std::size_t> told;
+  std::set<const client::KubernetesClient*> silent;
   for (;;) {
     std::size_t healthy = 0;
     for (const auto& server : servers) {
       auto answer = co_await server->raw("GET", "/readyz");
       if (answer) ++healthy;
+      // Watches to a machine without power would wait in silence until the kernel gives their connection up.
+      if (answer) silent.erase(server.get());
+      else if (answer.error().code == runtime::ErrorCode::timeout && silent.insert(server.get()).second) admin_.reconnect();
     }
     api_servers_.healthy = healthy;
     if (told != healthy) recorder_.level(now(), "api", static_cast<std::int64_t>(healthy), static_cast<std::int64_t>(api_servers_.wanted));

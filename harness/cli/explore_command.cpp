@@ -30,19 +30,19 @@ bool begins_soon(const Scenario& scenario, const scenario::RunPlan& plan) {
   return std::none_of(scenario.faults.begin(), scenario.faults.end(), [&](const scenario::Fault& fault) { return fault.at && plan.resolved(*fault.at) > wait_max; });
 }
 
-std::vector<Scenario> scenarios_to_vary(const Installation& installation, const std::vector<std::string>& names, const TrialHome& home) {
-  std::vector<Scenario> all;
-  for (const std::string& name : names) all.push_back(scenario::load_scenario(scenario::find_scenario(name, installation.scenario_folder)));
-  if (!names.empty()) return all;
+/// Without names, those of the conformance profile: the others are meant to fail somewhere.
+void choose_scenarios(const Installation& installation, const std::vector<std::string>& names, const TrialHome& home, explore::ExploreOptions& options) {
+  for (const std::string& name : names) options.scenarios.push_back(scenario::load_scenario(scenario::find_scenario(name, installation.scenario_folder)));
+  if (!names.empty()) return;
   explore::TrialOptions trial = home.trial;
   if (trial.driver == scenario::DriverName::sim && !trial.profile) trial.profile = scenario::ProfileName::sparse;
-  for (const std::string& file : scenario::find_scenarios(installation.scenario_folder)) {
+  for (const std::string& file : scenario::find_scenarios(fs::path(installation.scenario_folder) / "conformance")) {
     Scenario one = scenario::load_scenario(file);
     const scenario::RunPlan plan = explore::plan_trial(one, trial);
-    const bool is_quick = plan.not_applicable.empty() && plan.resolved(one.deadline) <= home.deadline_max && begins_soon(one, plan);
-    if (is_quick) all.push_back(std::move(one));
+    if (!plan.not_applicable.empty()) continue;
+    if (plan.resolved(one.deadline) <= home.deadline_max && begins_soon(one, plan)) options.scenarios.push_back(std::move(one));
+    else if (trial.driver == scenario::DriverName::sim) options.unvaried.push_back(std::move(one));
   }
-  return all;
 }
 
 std::string clock_of(double seconds) { return language::to_text(std::chrono::seconds(static_cast<std::int64_t>(seconds))); }
@@ -72,10 +72,10 @@ class Progress {
 
 void print(const Installation& installation, const explore::Finding& finding, const TrialHome& home) {
   std::cout << "FOUND  " << runtime::joined(finding.failed, ", ") << "\n"
-            << "  in       " << finding.scenario << ", " << runtime::joined(finding.changes, "; ") << "\n"
-            << "  reason   " << finding.reason << "\n"
-            << "  smallest " << check::counted(finding.faults, "fault") << " of " << finding.faults_at_first << (finding.is_smallest ? ", after " + check::counted(finding.tries, "run") + rate_of(finding.failed_again, finding.repeated) : "; the time was over before it was made smaller") << "\n"
-            << "  after    " << clock_of(finding.found_after) << "\n"
+            << "  in       " << finding.scenario << ", " << (finding.changes.empty() ? "as it is" : runtime::joined(finding.changes, "; ")) << "\n"
+            << "  reason   " << finding.reason << "\n";
+  if (!finding.is_as_written) std::cout << "  smallest " << check::counted(finding.faults, "fault") << " of " << finding.faults_at_first << (finding.is_smallest ? ", after " + check::counted(finding.tries, "run") + rate_of(finding.failed_again, finding.repeated) : "; the time was over before it was made smaller") << "\n";
+  std::cout << "  after    " << clock_of(finding.found_after) << "\n"
             << "  repeat   " << home.repeat_command(installation, finding.file, finding.seed) << (finding.profile ? " --profile=" + std::string(scenario::to_word(*finding.profile)) : "") << "\n"
             << std::flush;
 }
@@ -100,7 +100,7 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
   const bool is_simulated = command.driver == scenario::DriverName::sim;
   if (is_simulated && command.assets.any()) throw UsageError("--assets, --component, --hollow-nodes: need --driver=process; the simulator runs skidpad's own components");
   const TrialHome home = is_simulated ? in_simulator(command.profile) : on_processes(installation, command.profile, command.assets, command.out + "/trial");
-  options.scenarios = scenarios_to_vary(installation, command.scenarios, home);
+  choose_scenarios(installation, command.scenarios, home, options);
   if (options.scenarios.empty()) throw UsageError("there is no scenario to vary; expected the name or file of one");
   if (!command.own_controller.empty()) {
     const language::Settings own = scenario::own_controller_by(command.own_controller, fs::current_path());
@@ -127,7 +127,7 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
   });
   progress.clear();
   for (const std::string& why : all.not_tried) std::cout << "not tried: " << why << "\n";
-  std::cout << all.runs << " runs of " << check::counted(options.scenarios.size(), "scenario") << " in " << clock_of(all.seconds);
+  std::cout << all.runs << " runs of " << check::counted(options.scenarios.size() + options.unvaried.size(), "scenario") << " in " << clock_of(all.seconds);
   if (is_simulated) std::cout << " (" << clock_of(all.simulated_seconds) << " of simulated time, " << static_cast<std::int64_t>(all.processor_seconds * 1000 / static_cast<double>(std::max<std::size_t>(all.runs, 1))) << " ms of processor time each)";
   for (const auto& [verdict, count] : all.verdicts) std::cout << ", " << count << " " << verdict;
   std::cout << "\n";

@@ -11,6 +11,8 @@
 #include "controllers/node_healer/node_healer.hpp"
 #include "harness/check/testing/story.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
+#include "harness/explore/disturbances.hpp"
+#include "harness/explore/other_cluster.hpp"
 #include "harness/explore/real/explorer.hpp"
 #include "harness/explore/shrinker.hpp"
 #include "harness/explore/varier.hpp"
@@ -93,6 +95,55 @@ TEST(Varier, TakesASmallClusterWhereOnlyWorkersAreHit) {
     const Scenario scenario = scenario::load_scenario(conformance(name));
     EXPECT_TRUE(explore::on_small_cluster(scenario) == scenario) << name;
   }
+}
+
+TEST(OtherCluster, HasTheSameFaultsAndIsAScenarioThatCanBeWrittenDown) {
+  std::set<std::string> told;
+  Random random(5);
+  for (const char* name : {"node-loss", "managed-etcd-disk-lost", "etcd-member-loss", "everything-destroyed-snapshot-left"}) {
+    const Scenario scenario = scenario::load_scenario(conformance(name));
+    for (int turn = 0; turn < 40; ++turn) {
+      const explore::OtherCluster other = explore::draw_other_cluster(scenario, turn % 2 == 0, random);
+      EXPECT_TRUE(other.scenario.faults == scenario.faults);
+      EXPECT_EQ(other.scenario == scenario, other.changes.empty());
+      EXPECT_TRUE(scenario::parse_scenario(scenario::write_short_scenario(other.scenario), scenario.name + ".yaml") == other.scenario) << scenario::write_short_scenario(other.scenario);
+      if (scenario.topology.hosting == scenario::Hosting::self_hosted) EXPECT_TRUE(other.scenario.expect == scenario.expect) << "writes are lost with the snapshot, and rightly so";
+      told.insert(other.changes.begin(), other.changes.end());
+    }
+  }
+  for (const char* change : {"with one control-plane node", "with one etcd member", "with separated planes", "with 6 workers", "with etcd --snapshot-count=100"}) EXPECT_TRUE(told.contains(change)) << change;
+}
+
+TEST(Disturbances, OfOneSwarmAreOfSomeKindsAndOfAnotherOfOthers) {
+  const Scenario scenario = scenario::load_scenario(conformance("node-loss"));
+  const auto timer_value = explore::plan_trial(scenario, {}).timer_value;
+  Random random(1);
+  std::set<std::string_view> all;
+  std::size_t most = 0;
+  for (std::uint64_t swarm = 1; swarm <= 8; ++swarm) {
+    std::set<std::string_view> kinds;
+    for (int turn = 0; turn < 300; ++turn) kinds.insert(explore::draw_disturbance(scenario, timer_value, swarm, random).kind->word);
+    most = std::max(most, kinds.size());
+    all.insert(kinds.begin(), kinds.end());
+  }
+  EXPECT_LT(most, all.size());
+}
+
+TEST(Turns, GoRoundWithOtherControllersInARowAndGiveTheCostlyOnlyOne) {
+  std::vector<Scenario> varied, unvaried{scenario::load_scenario(conformance("authorities-renewed"))};
+  for (const char* name : {"node-loss", "healer-frozen", "managed-etcd-disk-lost", "managed-etcd-scale"}) varied.push_back(scenario::load_scenario(conformance(name)));
+  explore::Turns turns(varied, unvaried, 3);
+  std::vector<explore::Turn> taken(13);
+  std::generate(taken.begin(), taken.end(), [&turns] { return turns.next(); });
+  EXPECT_NE(taken[0].scenario->controllers.runs("node_healer"), taken[1].scenario->controllers.runs("node_healer"));
+  std::map<std::string, int> counts;
+  for (const explore::Turn& turn : taken) {
+    EXPECT_EQ(turn.is_first, ++counts[turn.scenario->name] == 1);
+    EXPECT_EQ(turn.work == 0, turn.scenario == &unvaried.front());
+  }
+  for (const Scenario& scenario : varied) EXPECT_EQ(counts[scenario.name], 3);
+  EXPECT_EQ(counts["authorities-renewed"], 1);
+  EXPECT_GT(taken.back().work, taken.front().work);
 }
 
 TEST(Shrinker, EndsWithWhatMattersAlone) {
@@ -268,6 +319,36 @@ TEST(Varier, ShowsWhatAControllerForgetsAfterTheFirstLoss) {
   EXPECT_EQ(named(planted, "steady_state_after").verdict, check::Verdict::fail) << reasons(planted);
 }
 
+/// Its variations are judged without the limits that fit its own faults alone.
+TEST(Explorer, FindsWhatOnlyTheScenariosOwnExpectationsShow) {
+  explore::ExploreOptions options;
+  options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
+  options.scenarios.front().expect.nodes_replaced = 2;
+  options.trial.profile = scenario::ProfileName::sparse;
+  options.folder = std::filesystem::temp_directory_path() / ("explore-written-" + std::to_string(::getpid()));
+  bool is_found = false;
+  options.stop_requested = [&] { return is_found; };
+  const explore::Exploration all = explore::explore(options, [&](const explore::Exploration&, const explore::Finding* found) { is_found = is_found || found != nullptr; });
+  ASSERT_EQ(all.findings.size(), 1);
+  const explore::Finding& finding = all.findings.front();
+  EXPECT_TRUE(finding.is_as_written);
+  EXPECT_EQ(finding.failed.front(), "nodes_replaced_exactly");
+  EXPECT_TRUE(scenario::load_scenario(finding.file) == options.scenarios.front());
+  EXPECT_EQ(check::judge(history::read_run_directory(finding.directory)).verdict, check::Verdict::fail);
+  std::filesystem::remove_all(options.folder);
+}
+
+TEST(Explorer, EndsWhenNoScenarioCanBeTried) {
+  explore::ExploreOptions options;
+  options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
+  options.trial.driver = scenario::DriverName::process;
+  options.time = std::chrono::hours(1);
+  options.folder = std::filesystem::temp_directory_path() / ("explore-none-" + std::to_string(::getpid()));
+  options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial&, const explore::TrialEnded&) { return std::string("no root"); };
+  EXPECT_EQ(explore::explore(options, [](const explore::Exploration&, const explore::Finding*) {}).not_tried, std::vector<std::string>{"node-loss: no root"});
+  std::filesystem::remove_all(options.folder);
+}
+
 TEST(Explorer, GivesAFindingANameThatScenariosMayHave) {
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
@@ -327,7 +408,10 @@ TEST(Explorer, LeavesAScenarioWhoseRunsCostTooMuch) {
   };
   EXPECT_GT(explore::explore(options, [](const explore::Exploration&, const explore::Finding*) {}).runs, 1);
   std::ifstream runs(options.folder + "/runs.jsonl");
-  for (std::string line; std::getline(runs, line);) EXPECT_TRUE(Json::parse(line).at("changes").empty()) << line;
+  for (std::string line; std::getline(runs, line);) {
+    const Json run = Json::parse(line);
+    for (const Json& change : run.at("changes")) EXPECT_TRUE(change.get<std::string>().starts_with("with ")) << "another cluster, but no other faults: " << line;
+  }
   std::filesystem::remove_all(options.folder);
 }
 

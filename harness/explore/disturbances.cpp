@@ -72,6 +72,22 @@ void add_for_etcd_operator(std::vector<Kind>& kinds) {
   for (int times = 0; times < 2; ++times) kinds.push_back({.word = "backup_store", .target = "control_plane_0", .length = Length::long_one});
 }
 
+/// Where clients use the cluster's own etcd, it is on trial itself.
+void add_for_own_etcd(std::vector<Kind>& kinds, const Scenario& scenario) {
+  const auto& traffic = scenario.workload.traffic;
+  if (std::none_of(traffic.begin(), traffic.end(), [](const scenario::Traffic& one) { return one.kind == scenario::TrafficKind::etcd; })) return;
+  constexpr std::size_t weight = 8;
+  kinds.insert(kinds.end(), weight, {.word = "kill_process", .target = "etcd_leader", .process = "etcd", .length = Length::of_its_own});
+  kinds.insert(kinds.end(), weight, {.word = "slow_disk", .target = "etcd_leader", .length = Length::long_one});
+  if (scenario.topology.etcd > 1) kinds.insert(kinds.end(), 2 * weight, {.word = "partition", .target = "etcd_follower", .length = Length::long_one});
+}
+
+std::vector<Kind> in_swarm(const std::vector<Kind>& kinds, std::uint64_t swarm) {
+  std::vector<Kind> some;
+  std::copy_if(kinds.begin(), kinds.end(), std::back_inserter(some), [swarm](const Kind& kind) { return Random(swarm).split(kind.word).chance({1, 2}); });
+  return some.empty() ? kinds : some;
+}
+
 std::vector<Kind> kinds_for(const Scenario& scenario) {
   std::vector<Kind> kinds;
   for (const language::TargetWord& word : language::target_words()) {
@@ -89,6 +105,7 @@ std::vector<Kind> kinds_for(const Scenario& scenario) {
   }
   if (scenario.controllers.node_healer()) add_for_healer(kinds, !has_provider_trouble(scenario));
   if (scenario.controllers.runs("etcd_operator")) add_for_etcd_operator(kinds);
+  else add_for_own_etcd(kinds, scenario);
   if (scenario.controllers.runs("pod_spreader")) {
     for (const std::string_view wish : {"drain_node", "avoid_node", "avoid_node"}) kinds.push_back({.word = wish, .target = "one_worker", .length = Length::long_one});
   }
@@ -110,7 +127,8 @@ std::optional<language::SettingValue> draw(const language::KeyRule& rule, Random
 /// Half of the keys that need not be there are otherwise than they mostly are.
 void change_some(std::span<const language::Key> keys, language::Settings& settings, Random& random) {
   for (const language::Key& key : keys) {
-    if (!key.otherwise || random.chance({1, 2})) continue;
+    const bool is_further_time = key.need == language::Need::optional && std::holds_alternative<language::SpanRule>(key.rule);
+    if ((!key.otherwise && !is_further_time) || random.chance({1, 2})) continue;
     if (auto value = draw(key.rule, random)) settings.set(key.name, std::move(*value));
   }
 }
@@ -136,8 +154,8 @@ bool fill(std::span<const language::Key> keys, language::Settings& settings, Ran
   return true;
 }
 
-Fault draw_disturbance(const Scenario& scenario, const TimerValue& timer_value, Random& random) {
-  const std::vector<Kind> kinds = kinds_for(scenario);
+Fault draw_disturbance(const Scenario& scenario, const TimerValue& timer_value, std::uint64_t swarm, Random& random) {
+  const std::vector<Kind> kinds = in_swarm(kinds_for(scenario), swarm);
   const Kind& chosen = kinds[random.below(kinds.size())];
   Fault fault;
   fault.kind = scenario::fault_kind(chosen.word);

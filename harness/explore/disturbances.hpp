@@ -1,6 +1,6 @@
 /// @file disturbances.hpp
 /// What else may break while a cluster repairs itself, and what its owner may come to want meanwhile.
-/// Promise: all of it fits the scenario's controllers, and ends by itself. Never what could cost etcd its quorum, or a cluster its last API server.
+/// Promise: all of it fits the scenario's controllers, and ends by itself. None costs etcd a member's data, or a cluster its last API server.
 #pragma once
 
 #include "harness/runtime/random.hpp"
@@ -12,7 +12,8 @@ using runtime::Duration;
 using TimerValue = std::function<Duration(language::Timer)>;
 
 /// Without a time to begin at. Controllers on trial are hit most often.
-scenario::Fault draw_disturbance(const scenario::Scenario& scenario, const TimerValue& timer_value, runtime::Random& random);
+/// @param swarm  equal ones draw from the same half of all kinds, so that some runs have much of few kinds
+scenario::Fault draw_disturbance(const scenario::Scenario& scenario, const TimerValue& timer_value, std::uint64_t swarm, runtime::Random& random);
 
 /// A value for each key that has to be there; false where only the scenario's author can know one.
 bool fill(std::span<const language::Key> keys, language::Settings& settings, runtime::Random& random);

@@ -42,18 +42,13 @@ bool is_again_possible(const std::vector<Fault>& faults) {
   return !faults.empty() && std::none_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.during || fault.settings.has("snapshot_before"); }) && !faults.front().when;
 }
 
-std::size_t node_count_of(const Target& target, const scenario::Topology& topology) {
-  if (target.choice == Target::Choice::all) return node_count(topology, target.role);
-  return target.choice == Target::Choice::one ? target.count : 1;
-}
-
 /// The most workers that are lost for good before the cluster has recovered.
 std::size_t losses_at_once(const Scenario& scenario) {
   std::size_t most = 0, now = 0;
   for (const Fault& fault : scenario.faults) {
     if (fault.when == scenario::recovered) now = 0;
     using enum history::Effect;
-    if (!fault.duration && fault.effects().has_any({power_lost, machine_gone, node_deleted, node_marked})) most = std::max(most, now += node_count_of(fault.target, scenario.topology));
+    if (!fault.duration && fault.effects().has_any({power_lost, machine_gone, node_deleted, node_marked})) most = std::max(most, now += node_count(scenario.topology, fault.target));
   }
   return most;
 }
@@ -65,15 +60,6 @@ std::vector<Fault> last_round(const std::vector<Fault>& faults) { return {faults
 std::size_t begin_of_last_round(const std::vector<Fault>& faults) {
   const auto last = std::find_if(faults.rbegin(), faults.rend(), [](const Fault& fault) { return fault.when == scenario::recovered; });
   return last == faults.rend() ? 0 : static_cast<std::size_t>(std::prev(last.base()) - faults.begin());
-}
-
-Scenario on_small_cluster(Scenario scenario) {
-  const bool needs_more = scenario.blast_radius.roles != std::vector{Role::worker} || scenario.topology.hosting != scenario::Hosting::static_pods || scenario.controllers.runs("etcd_operator") || scenario.controllers.runs("version_operator");
-  if (needs_more) return scenario;
-  Scenario small = scenario;
-  small.topology.etcd = std::min<std::uint32_t>(scenario.topology.etcd, 1);
-  small.topology.control_plane = std::min<std::uint32_t>(scenario.topology.control_plane, 1);
-  return find_contradiction(small) ? scenario : small;
 }
 
 Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer_value, bool is_simulated) : timer_value_(std::move(timer_value)), is_simulated_(is_simulated), round_(scenario.faults) {
@@ -117,6 +103,7 @@ Variation Varier::vary(const Variation& from, Random& random) const {
   constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::soften, &Varier::stretch};
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
+    if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
     const Change change = changes[random.below(std::size(changes))];
     std::string told = (this->*change)(variation, random);
     if (told.empty() || !is_sensible(variation.scenario)) continue;
@@ -190,8 +177,8 @@ std::string Varier::wear_out(Variation& variation, Random& random) const {
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
   // Something that lasts, and concerns whoever is on trial.
   const auto wears = [&](const Fault& fault) { return fault.duration && resolved(*fault.duration) >= 2 * grace && !fault.process.value_or("").starts_with("kube"); };
-  Fault trouble = draw_disturbance(variation.scenario, timer_value_, random);
-  for (int tries = 0; tries < tries_max && !wears(trouble); ++tries) trouble = draw_disturbance(variation.scenario, timer_value_, random);
+  Fault trouble = draw_disturbance(variation.scenario, timer_value_, variation.swarm, random);
+  for (int tries = 0; tries < tries_max && !wears(trouble); ++tries) trouble = draw_disturbance(variation.scenario, timer_value_, variation.swarm, random);
   const std::string told = random.chance({3, 4}) ? disturb_by(std::move(trouble), variation, random) + "; " : "";
   const Duration calm = long_tailed(random, grace / 20, 4 * grace);
   const std::vector<Fault> round = last_round(variation.scenario.faults);
@@ -231,7 +218,7 @@ void Varier::add_round(Scenario& scenario, std::vector<Fault> round, Duration ca
 }
 
 /// Something else breaks, or its owner wants something, while the cluster repairs itself.
-std::string Varier::disturb(Variation& variation, Random& random) const { return disturb_by(draw_disturbance(variation.scenario, timer_value_, random), variation, random); }
+std::string Varier::disturb(Variation& variation, Random& random) const { return disturb_by(draw_disturbance(variation.scenario, timer_value_, variation.swarm, random), variation, random); }
 
 std::string Varier::disturb_by(Fault fault, Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;

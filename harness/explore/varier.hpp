@@ -23,13 +23,11 @@ struct Variation {
   Scenario scenario;
   std::vector<std::string> changes;  ///< for people: "again after 12m"
   std::map<std::string, std::size_t> moments;  ///< triggers that a run of it came to, with the number of faults before: a further fault may wait there
+  std::uint64_t swarm = 0;  ///< tells which kinds of disturbance it may have; drawn with its first change
 };
 
 /// The first fault after the last recovery that is waited for; 0 where none is.
 std::size_t begin_of_last_round(const std::vector<Fault>& faults);
-
-/// With one node for etcd and the control plane, where the scenario does without more: a run costs half as much, and whatever ends the API server is an outage.
-Scenario on_small_cluster(Scenario scenario);
 
 class Varier {
  public:

@@ -59,7 +59,7 @@ std::vector<Duration> calms_of(const Trial& trial, const scenario::RunPlan& plan
 Json to_json(const TrialResult& result) {
   Json branches = Json::array();
   for (const TrialResult& branch : result.branches) branches.push_back(to_json(branch));
-  return {{"branches", std::move(branches)}, {"processor", result.processor_seconds}, {"verdict", result.verdict}, {"failed", result.failed}, {"reason", result.reason}, {"moments", result.moments}, {"triggers", result.triggers}, {"digest", result.digest}, {"directory", result.directory}, {"simulated", result.simulated_seconds}};
+  return {{"branches", std::move(branches)}, {"processor", result.processor_seconds}, {"work", result.work}, {"verdict", result.verdict}, {"failed", result.failed}, {"reason", result.reason}, {"moments", result.moments}, {"triggers", result.triggers}, {"digest", result.digest}, {"directory", result.directory}, {"simulated", result.simulated_seconds}};
 }
 
 TrialResult from_json(const Json& json) {
@@ -73,6 +73,7 @@ TrialResult from_json(const Json& json) {
   result.directory = json.at("directory").get<std::string>();
   result.simulated_seconds = json.at("simulated").get<double>();
   result.processor_seconds = json.at("processor").get<double>();
+  result.work = json.at("work").get<Work>();
   for (const Json& branch : json.at("branches")) result.branches.push_back(from_json(branch));
   return result;
 }
@@ -183,6 +184,59 @@ bool fork_trial(const TrialOptions& options, Here& here, const std::function<voi
   return false;
 }
 
+Work work_of(const std::vector<TrialResult>& results) {
+  Work work = 0;
+  for (const TrialResult& result : results) work += result.work;
+  return work;
+}
+
+/// A run on the simulator, recorded in memory.
+class SimulatedRun {
+ public:
+  SimulatedRun(scenario::RunPlan plan, const TrialOptions& options) : driver_(driver_options(plan, options)), recorder_(history_, trace_, metrics_), runner_(driver_, std::move(plan), recorder_, unwatched_) {}
+
+  scenario::Runner& runner() { return runner_; }
+  void run() { driver_.run(runner_.run()); }
+  /// From here on this process is the trial, and `plan` that of its scenario.
+  void become(const scenario::RunPlan& plan) {
+    header_ = history::encode(plan.header);
+    work_before_ = work();
+  }
+
+  /// Tells the process that waits for it.
+  [[noreturn]] void end(Here& here) {
+    TrialResult result = judged({header_, history_.text(), trace_.text(), metrics_.text()}, here.trial);
+    result.work = work() - work_before_;
+    result.branches = std::move(here.branches);
+    write_all(here.answer, to_json(result).dump());
+    ::_exit(0);  // what is left of the world is not worth taking apart
+  }
+
+ private:
+  static driver::sim::SimDriverOptions driver_options(const scenario::RunPlan& plan, const TrialOptions& options) {
+    driver::sim::SimDriverOptions sim;
+    sim.world.seed = options.seed;
+    sim.provisioning_delay = plan.timers.machine_provision_delay;
+    sim.programs = options.programs;
+    sim.ends_at_once = true;
+    return sim;
+  }
+  Work work() { return 2 * driver_.world().event_count() + driver_.world().sent_bytes() / 100; }
+
+  driver::sim::SimDriver driver_;
+  history::MemorySink history_, trace_, metrics_;
+  history::Recorder recorder_;
+  Unwatched unwatched_;
+  scenario::Runner runner_;
+  std::string header_;
+  Work work_before_ = 0;
+};
+
+[[noreturn]] void end_trial_by(const std::exception& error) {
+  write_all(STDERR_FILENO, error.what());
+  ::_exit(1);
+}
+
 }  // namespace
 
 TrialResult result_of(const history::RunRecord& record) {
@@ -216,31 +270,36 @@ scenario::RunPlan plan_trial(Scenario scenario, const TrialOptions& options, con
   return scenario::plan_run(std::move(scenario), options.driver, std::move(run));
 }
 
+TrialResult try_from_start(const Trial& trial, const TrialOptions& options) {
+  const scenario::RunPlan plan = plan_trial(trial.scenario, options, trial.keep_in);
+  Here here{.trial = trial};
+  TrialResult result;
+  if (!fork_trial(options, here, [&result](TrialResult ended) { result = std::move(ended); })) return result;
+  try {
+    SimulatedRun run(plan, options);
+    run.become(plan);
+    run.run();
+    run.end(here);
+  } catch (const std::exception& error) {
+    end_trial_by(error);
+  }
+}
+
 std::string try_on_warm_cluster(const Scenario& base, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended) {
   scenario::RunPlan plan = plan_trial(base, options);
   if (!plan.not_applicable.empty()) return plan.not_applicable;
-  driver::sim::SimDriverOptions sim;
-  sim.world.seed = options.seed;
-  sim.provisioning_delay = plan.timers.machine_provision_delay;
-  sim.programs = options.programs;
-  sim.ends_at_once = true;
-  driver::sim::SimDriver driver(std::move(sim));
-  history::MemorySink history, trace, metrics;
-  history::Recorder recorder(history, trace, metrics);
-  Unwatched unwatched;
-  scenario::Runner runner(driver, std::move(plan), recorder, unwatched);
+  SimulatedRun run(std::move(plan), options);
   Here here;
-  std::string header;
   bool became_whole = false;
   const auto become = [&](scenario::RunPlan& changing) {
     changing = plan_trial(here.trial.scenario, options, here.trial.keep_in);
-    header = history::encode(changing.header);
+    run.become(changing);
   };
   std::vector<Duration> no_more;
-  runner.before_faults = [&](scenario::RunPlan& changing, std::size_t made) {
+  run.runner().before_faults = [&](scenario::RunPlan& changing, std::size_t made) {
     if (here.answer >= 0) {
       if (made != here.trial.shared || here.branches.size() == here.trial.branches.size()) return no_more;
-      if (!here.branches.empty() && was_in_vain(here.branches.back())) return no_more;
+      if (!here.branches.empty() && (was_in_vain(here.branches.back()) || work_of(here.branches) >= here.trial.branches_work_max)) return no_more;
       if (!std::exchange(here.is_whole, true)) return calms_of(here.trial, changing);
       scenario::Scenario& branch = here.trial.branches[here.branches.size()];
       if (fork_trial(options, here, [&](TrialResult result) { here.branches.push_back(std::move(result)); })) {
@@ -260,16 +319,12 @@ std::string try_on_warm_cluster(const Scenario& base, const TrialOptions& option
     throw scenario::RunAborted{"interrupted", "no more trials"};
   };
   try {
-    driver.run(runner.run());
+    run.run();
     if (here.answer < 0) return became_whole ? "" : "the cluster of " + base.name + " never became whole";
-    TrialResult result = judged({header, history.text(), trace.text(), metrics.text()}, here.trial);
-    result.branches = std::move(here.branches);
-    write_all(here.answer, to_json(result).dump());
-    ::_exit(0);  // what is left of the world is not worth taking apart
+    run.end(here);
   } catch (const std::exception& error) {
     if (here.answer < 0) throw;
-    write_all(STDERR_FILENO, error.what());
-    ::_exit(1);
+    end_trial_by(error);
   }
 }
 

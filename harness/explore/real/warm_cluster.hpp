@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "harness/driver/sim/sim_driver.hpp"
+#include "harness/explore/turns.hpp"
 #include "harness/scenario/run_plan.hpp"
 
 namespace skidpad::explore {
@@ -39,6 +40,7 @@ struct TrialResult {
   std::string directory;             ///< where it is kept; "" if it is not
   double simulated_seconds = 0;
   double processor_seconds = 0;
+  Work work = 0;                     ///< like the processor's time, without that of its branches
   std::vector<TrialResult> branches;  ///< of the trial's branches, as far as it came to them, and to the first that was in vain
 
   bool is_finding() const { return verdict == "fail" || verdict == "crashed"; }
@@ -51,6 +53,7 @@ struct Trial {
   /// from this trial, which costs only their ends.
   std::vector<scenario::Scenario> branches;
   std::size_t shared = 0;            ///< number of these faults
+  Work branches_work_max = std::numeric_limits<Work>::max();  ///< when they have cost so much, no further one is begun
 };
 
 /// None when there were enough.
@@ -63,6 +66,9 @@ using TryTrials = std::function<std::string(const scenario::Scenario& base, cons
 
 /// Makes the cluster of `base` once, and tries them all on it.
 std::string try_on_warm_cluster(const scenario::Scenario& base, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended);
+
+/// A simulated run with a cluster of its own, in a process of its own.
+TrialResult try_from_start(const Trial& trial, const TrialOptions& options);
 
 /// What a recorded run comes to: verdict, reason, moments.
 TrialResult result_of(const history::RunRecord& record);

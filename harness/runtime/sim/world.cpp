@@ -132,6 +132,7 @@ Duration World::draw_latency(const std::string& from, const std::string& to) {
 }
 
 Duration World::draw_transfer(const std::string& from, const std::string& to, std::size_t bytes) {
+  sent_bytes_ += bytes;
   if (from == to || links_.empty()) return 0ns;
   const std::uint64_t rate = link(from, to).bytes_per_second_max;
   if (rate == 0 || bytes == 0) return 0ns;

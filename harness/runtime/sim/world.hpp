@@ -156,6 +156,7 @@ class World final : public Clock {
   std::optional<T> run(Task<T> task, Instant due);
 
   std::uint64_t event_count() const { return event_count_; }
+  std::uint64_t sent_bytes() const { return sent_bytes_; }
   /// Changes with every event and its time: equal digests, equal runs.
   std::uint64_t digest() const { return digest_; }
   void mix(std::uint64_t value);
@@ -196,6 +197,7 @@ class World final : public Clock {
   std::map<std::pair<std::string, std::string>, Instant> busy_until_;  ///< links with limited bandwidth
   std::deque<std::function<void()>> deferred_;
   std::uint64_t event_count_ = 0;
+  std::uint64_t sent_bytes_ = 0;
   std::uint64_t digest_ = 14695981039346656037ULL;
   Link pipes_;      ///< list head of all living pipes
   Link in_flight_;  ///< list head of datagrams on their way

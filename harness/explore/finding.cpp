@@ -1,0 +1,32 @@
+#include "harness/explore/finding.hpp"
+
+#include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/words.hpp"
+
+namespace skidpad::explore {
+
+Json to_json(const Finding& finding) {
+  return {{"scenario", finding.scenario}, {"failed", finding.failed}, {"reason", finding.reason}, {"changes", finding.changes}, {"directory", finding.directory}, {"file", finding.file}, {"seed", finding.seed}, {"profile", finding.profile ? scenario::to_word(*finding.profile) : ""}, {"faults_at_first", finding.faults_at_first}, {"faults", finding.faults}, {"tries", finding.tries}, {"is_smallest", finding.is_smallest}, {"is_as_written", finding.is_as_written}, {"repeated", finding.repeated}, {"failed_again", finding.failed_again}};
+}
+
+Finding finding_from(const Json& json) {
+  Finding finding;
+  finding.scenario = json.at("scenario").get<std::string>();
+  finding.failed = json.at("failed").get<std::vector<std::string>>();
+  finding.reason = json.at("reason").get<std::string>();
+  finding.changes = json.at("changes").get<std::vector<std::string>>();
+  finding.directory = json.at("directory").get<std::string>();
+  finding.file = json.at("file").get<std::string>();
+  finding.seed = json.at("seed").get<std::uint64_t>();
+  if (const auto profile = json.at("profile").get<std::string>(); !profile.empty()) finding.profile = scenario::profile_named(profile);
+  finding.faults_at_first = json.at("faults_at_first").get<std::size_t>();
+  finding.faults = json.at("faults").get<std::size_t>();
+  finding.tries = json.at("tries").get<std::size_t>();
+  finding.is_smallest = json.at("is_smallest").get<bool>();
+  finding.is_as_written = json.at("is_as_written").get<bool>();
+  finding.repeated = json.at("repeated").get<std::size_t>();
+  finding.failed_again = json.at("failed_again").get<std::size_t>();
+  return finding;
+}
+
+}  // namespace skidpad::explore

@@ -1,0 +1,30 @@
+/// @file finding.hpp
+/// A failure that an exploration has found, and how the process that found it tells of it.
+#pragma once
+
+#include "harness/runtime/json.hpp"
+#include "harness/scenario/scenario.hpp"
+
+namespace skidpad::explore {
+
+struct Finding {
+  std::string scenario;                ///< that was varied
+  std::vector<std::string> failed;     ///< guarantees
+  std::string reason;
+  std::vector<std::string> changes;    ///< what was done to the scenario at first; nothing where it fails as it is
+  std::string directory;
+  std::string file;                    ///< the smallest scenario that still fails
+  std::uint64_t seed = 0;              ///< to run it with
+  std::optional<scenario::ProfileName> profile;  ///< likewise, where it was drawn
+  std::size_t faults_at_first = 0, faults = 0;
+  std::size_t tries = 0;               ///< that it took to make it small
+  bool is_smallest = false;            ///< otherwise there was no time left to make it small
+  bool is_as_written = false;          ///< it fails by its own expectations, which fit no smaller one
+  std::size_t repeated = 0, failed_again = 0;  ///< runs of the smallest one
+  double found_after = 0;              ///< seconds of wall time
+};
+
+Json to_json(const Finding& finding);
+Finding finding_from(const Json& json);
+
+}  // namespace skidpad::explore

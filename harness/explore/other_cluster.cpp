@@ -1,0 +1,161 @@
+#include "harness/explore/other_cluster.hpp"
+
+#include <algorithm>
+
+#include "harness/explore/disturbances.hpp"
+
+namespace skidpad::explore {
+
+using namespace std::chrono_literals;
+using language::Role;
+using runtime::Random;
+using scenario::Scenario;
+using scenario::TrafficKind;
+
+namespace {
+
+/// What it has done, for people; "" where it does not fit.
+using ClusterChange = std::string (*)(Scenario& scenario, Random& random);
+
+bool has_traffic(const Scenario& scenario, TrafficKind kind) {
+  return std::any_of(scenario.workload.traffic.begin(), scenario.workload.traffic.end(), [kind](const scenario::Traffic& traffic) { return traffic.kind == kind; });
+}
+
+bool hits_workers_alone(const Scenario& scenario) { return scenario.blast_radius.roles == std::vector{Role::worker}; }
+
+/// Where the cluster's own etcd keeps its data and its members through all faults.
+bool keeps_own_etcd(const Scenario& scenario) {
+  const auto takes_data = [](const scenario::Fault& fault) { return fault.during || fault.effects().has(history::Effect::disk_lost) || fault.settings.text("addresses") == "changed"; };
+  if (scenario.topology.etcd_in_pods || scenario.controllers.runs("version_operator") || scenario.controllers.runs("etcd_operator")) return false;
+  return hits_workers_alone(scenario) || std::none_of(scenario.faults.begin(), scenario.faults.end(), takes_data);
+}
+
+void expect_also(Scenario& scenario, std::initializer_list<const char*> guarantees) {
+  std::vector<std::string>& asked = scenario.expect.guarantees;
+  for (const char* guarantee : guarantees) {
+    if (std::find(asked.begin(), asked.end(), guarantee) == asked.end()) asked.emplace_back(guarantee);
+  }
+}
+
+std::string one_control_plane_node(Scenario& scenario, Random&) {
+  const std::uint32_t before = scenario.topology.control_plane;
+  scenario = on_small_cluster(std::move(scenario));
+  return scenario.topology.control_plane < before ? "with one control-plane node" : "";
+}
+
+/// Only where the faults are about etcd's processes alone.
+std::string one_etcd_member(Scenario& scenario, Random&) {
+  const bool is_about_etcd = std::all_of(scenario.faults.begin(), scenario.faults.end(), [](const scenario::Fault& fault) { return fault.process == "etcd"; });
+  if (!is_about_etcd || scenario.topology.etcd == 1) return "";
+  scenario.topology.etcd = scenario.topology.control_plane = 1;
+  return "with one etcd member";
+}
+
+std::string separated_planes(Scenario& scenario, Random&) {
+  scenario::Topology& topology = scenario.topology;
+  if (topology.type != scenario::TopologyType::overlapping_planes || topology.workers == 0 || !hits_workers_alone(scenario)) return "";
+  topology.type = scenario::TopologyType::separated_planes;
+  return "with separated planes";
+}
+
+std::string more_workers(Scenario& scenario, Random& random) {
+  if (scenario.topology.workers == 0 || scenario.topology.zones > 0) return "";
+  const auto more = static_cast<std::uint32_t>(1 + random.below(3));
+  scenario.topology.workers += more;
+  scenario.blast_radius.nodes += more;
+  return "with " + std::to_string(scenario.topology.workers) + " workers";
+}
+
+std::string more_pods(Scenario& scenario, Random& random) {
+  if (scenario.workload.deployments.empty()) return "";
+  scenario::WorkloadDeployment& deployment = scenario.workload.deployments.front();
+  deployment.replicas += static_cast<std::uint32_t>(1 + random.below(deployment.replicas));
+  return "with " + std::to_string(deployment.replicas) + " pods of " + deployment.name;
+}
+
+std::string other_patience(Scenario& scenario, Random& random) {
+  const auto healer = scenario.controllers.node_healer();
+  if (!healer || healer->unhealthy_after) return "";
+  const std::string patience = std::to_string(2 + random.below(4)) + "x node_monitor_grace_period";
+  scenario.controllers.settings.at("node_healer").set("unhealthy_after", language::parse_time_span(patience).value.value());
+  return "with a healer that waits " + patience;
+}
+
+std::string managed_etcd_by_tls(Scenario& scenario, Random&) {
+  const auto settings = scenario.controllers.etcd_operator();
+  if (!settings || settings->tls) return "";
+  scenario.controllers.settings.at("etcd_operator").set("tls", true);
+  return "with TLS between the operator's members";
+}
+
+std::string writes_to_api(Scenario& scenario, Random&) {
+  if (has_traffic(scenario, TrafficKind::api) || !keeps_own_etcd(scenario)) return "";
+  scenario.workload.traffic.push_back({.kind = TrafficKind::api, .keys = 3, .clients = 2, .watchers = 1, .every = language::parse_time_span("0.2x node_monitor_grace_period").value.value()});
+  expect_also(scenario, {"no_acknowledged_write_lost", "linearizable", "watches_complete"});
+  return "with clients that write to the API and watch it";
+}
+
+/// From a few writes a second to so many that a member which misses some seconds needs a snapshot.
+std::string writes_to_etcd(Scenario& scenario, Random& random) {
+  if (has_traffic(scenario, TrafficKind::etcd) || !keeps_own_etcd(scenario)) return "";
+  const language::TimeSpan every = rounded(long_tailed(random, 2ms, 50ms));
+  scenario.workload.traffic.push_back({.kind = TrafficKind::etcd, .keys = 50, .clients = 10, .watchers = scenario.topology.etcd, .every = every});
+  expect_also(scenario, {"no_acknowledged_write_lost", "watches_complete", "members_hold_same_data"});
+  return "with clients that use etcd every " + language::to_text(every) + " and watch it";
+}
+
+/// What etcd does rarely comes often, and what it does at once it puts off.
+std::string other_etcd_settings(Scenario& scenario, Random& random) {
+  if (!scenario.topology.etcd_arguments.empty()) return "";
+  std::string told;
+  for (const char* argument : {"--snapshot-count=100", "--backend-batch-interval=10s"}) {
+    if (random.chance({1, 4})) continue;
+    scenario.topology.etcd_arguments.emplace_back(argument);
+    told += std::string(" ") + argument;
+  }
+  return told.empty() ? "" : "with etcd" + told;
+}
+
+struct Likelihood {
+  ClusterChange change;
+  runtime::Ratio simulated, real;
+};
+
+constexpr Likelihood cluster_changes[] = {
+    {one_control_plane_node, {2, 3}, {0, 1}},
+    {one_etcd_member, {1, 4}, {1, 3}},
+    {separated_planes, {1, 10}, {1, 10}},
+    {more_workers, {1, 5}, {1, 10}},
+    {more_pods, {1, 5}, {1, 5}},
+    {other_patience, {1, 4}, {1, 4}},
+    {managed_etcd_by_tls, {1, 8}, {1, 8}},
+    {writes_to_api, {1, 5}, {1, 3}},
+    {writes_to_etcd, {0, 1}, {2, 3}},
+    {other_etcd_settings, {0, 1}, {2, 3}},
+};
+
+}  // namespace
+
+Scenario on_small_cluster(Scenario scenario) {
+  const bool needs_more = !hits_workers_alone(scenario) || scenario.topology.hosting != scenario::Hosting::static_pods || scenario.controllers.runs("etcd_operator") || scenario.controllers.runs("version_operator");
+  if (needs_more) return scenario;
+  Scenario small = scenario;
+  small.topology.etcd = std::min<std::uint32_t>(scenario.topology.etcd, 1);
+  small.topology.control_plane = std::min<std::uint32_t>(scenario.topology.control_plane, 1);
+  return find_contradiction(small) ? scenario : small;
+}
+
+OtherCluster draw_other_cluster(Scenario scenario, bool is_simulated, Random& random) {
+  OtherCluster other{std::move(scenario), {}};
+  for (const Likelihood& each : cluster_changes) {
+    if (!random.chance(is_simulated ? each.simulated : each.real)) continue;
+    Scenario changed = other.scenario;
+    std::string told = each.change(changed, random);
+    if (told.empty() || find_contradiction(changed)) continue;
+    other.scenario = std::move(changed);
+    other.changes.push_back(std::move(told));
+  }
+  return other;
+}
+
+}  // namespace skidpad::explore

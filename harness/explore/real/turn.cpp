@@ -1,0 +1,305 @@
+#include "harness/explore/real/turn.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "harness/explore/other_cluster.hpp"
+#include "harness/explore/real/kept_run.hpp"
+#include "harness/explore/shrinker.hpp"
+#include "harness/explore/varier.hpp"
+#include "harness/history/run_directory.hpp"
+#include "harness/scenario/triggers.hpp"
+#include "harness/scenario/words.hpp"
+#include "harness/scenario/writer.hpp"
+
+namespace skidpad::explore {
+
+using runtime::Random;
+using scenario::Scenario;
+
+namespace {
+
+constexpr std::size_t shrinking_tries_max = 150;
+constexpr Work shrinking_work_max = 40'000'000;  ///< faults are left out first; whether waits could be shorter is worth less than the next finding
+constexpr Work work_of_real_run = 1'000'000;  ///< as it is counted: a first turn has three of them
+
+/// "no_acknowledged_write_lost" -> "no-acknowledged-write-lost"
+std::string in_a_name(std::string text) {
+  std::replace(text.begin(), text.end(), '_', '-');
+  return text;
+}
+
+/// As long as the name of a scenario may be.
+std::string name_of_finding(std::string scenario, const std::string& guarantee) {
+  constexpr std::size_t size_max = 63;
+  const std::string what = "-" + in_a_name(guarantee);
+  scenario.resize(std::min(scenario.size(), size_max - what.size()));
+  return scenario.substr(0, scenario.find_last_not_of('-') + 1) + what;
+}
+
+Json line_of_run(const std::string& scenario, const TrialOptions& trial, const TrialResult& result, const std::vector<std::string>& changes) {
+  return {{"scenario", scenario}, {"profile", trial.profile ? scenario::to_word(*trial.profile) : ""}, {"seed", trial.seed}, {"changes", changes}, {"verdict", result.verdict}, {"simulated", result.simulated_seconds}, {"processor", result.processor_seconds}, {"work", result.work}, {"triggers", result.triggers}, {"moments", result.moments}, {"open", result.verdict == "unknown" ? result.failed.front() : ""}, {"reason", result.reason}};
+}
+
+/// Where failures of one scenario are kept: one for each guarantee.
+class Finds {
+ public:
+  Finds(const ExploreOptions& options, const Turn& turn) : prefix_(options.folder + "/" + turn.scenario->name + "-"), as_found_(prefix_ + "as-found-" + std::to_string(turn.number)) {}
+
+  /// For a trial that may fail.
+  const std::string& as_found() const { return as_found_; }
+  bool is_known(const std::string& guarantee) const { return std::filesystem::exists(folder_of(guarantee)); }
+
+  /// None for one that is known: of all turns, the one that makes its folder has it.
+  std::optional<Finding> take(const Trial& trial, const TrialResult& result, std::uint64_t seed) const {
+    Finding finding;
+    finding.directory = folder_of(result.failed.front());
+    if (!std::filesystem::create_directory(finding.directory)) return std::nullopt;
+    if (std::filesystem::exists(as_found_)) move_kept_run(as_found_, finding.directory);
+    finding.file = file_of(trial, finding.directory);
+    finding.scenario = trial.scenario.name;
+    finding.seed = seed;
+    finding.failed = result.failed;
+    finding.reason = result.reason;
+    finding.faults = finding.faults_at_first = trial.scenario.faults.size();
+    return finding;
+  }
+
+  /// With the scenario in it, which a run that crashed could not keep itself.
+  static std::string file_of(const Trial& trial, const std::string& directory) {
+    std::string file = directory + "/" + trial.scenario.name + ".yaml";
+    if (!std::filesystem::exists(file)) history::write_whole_file(file, scenario::write_short_scenario(trial.scenario));
+    return file;
+  }
+
+ private:
+  std::string folder_of(const std::string& guarantee) const { return prefix_ + in_a_name(guarantee); }
+
+  std::string prefix_, as_found_;
+};
+
+/// With all that it expects, as `skidpad run` has it: variations are judged by less. Whether there is a point in varying it.
+bool try_as_written(const ExploreOptions& options, const Turn& turn, const Tell& tell) {
+  const Finds finds(options, turn);
+  TrialOptions trial_options = options.trial;
+  trial_options.seed = options.seed;
+  const Trial trial{*turn.scenario, finds.as_found()};
+  const TrialResult result = try_from_start(trial, trial_options);
+  tell(line_of_run(turn.scenario->name, trial_options, result, {}));
+  if (!result.is_finding()) return true;
+  if (auto finding = finds.take(trial, result, options.seed)) {
+    finding->is_as_written = true;
+    tell({{"finding", to_json(*finding)}});
+  }
+  std::filesystem::remove_all(finds.as_found());
+  return false;
+}
+
+/// All trials on one cluster: variations, and the shrinking of those that fail.
+class Batch {
+ public:
+  /// Where the user has chosen none.
+  enum class Timers {
+    drawn,
+    stock
+  };
+
+  Batch(const ExploreOptions& options, const Turn& turn, Timers timers, const Tell& tell)
+      : options_(options), tell_(tell), finds_(options, turn), random_(Random(options.seed).split("turn " + std::to_string(turn.number))), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work) {
+    trial_.seed = 1 + random_.below(1'000'000);
+    OtherCluster other = draw_other_cluster(scenario_, ends_at_once(options), random_);
+    if (plan_trial(other.scenario, trial_).not_applicable.empty()) {
+      scenario_ = std::move(other.scenario);
+      cluster_changes_ = std::move(other.changes);
+    }
+    if (ends_at_once(options) && !trial_.profile) trial_.profile = timers == Timers::stock ? scenario::ProfileName::kubernetes : draw_profile();
+    varier_.emplace(scenario_, plan_trial(scenario_, trial_).timer_value, ends_at_once(options));
+    interesting_.push_back(varier_->base());
+  }
+
+  /// False if the scenario itself fails with timers that were drawn for it: it may need its time.
+  bool run() {
+    const std::string why = options_.try_trials(varier_->base().scenario, trial_, [this] { return next(); }, [this](const Trial& trial, TrialResult result) { ended(trial, std::move(result)); });
+    if (!why.empty()) tell_({{"not_tried", scenario_.name + ": " + why}});
+    return suits_;
+  }
+
+ private:
+  /// Mostly one whose runs are cheap; but some things take a controller an hour, which is no long time for a calm cluster with stock timers.
+  scenario::ProfileName draw_profile() {
+    TrialOptions stock = trial_;
+    stock.profile = scenario::ProfileName::kubernetes;
+    const bool suits = plan_trial(scenario_, stock).resolved(scenario_.deadline) <= std::chrono::hours(1);
+    return suits && random_.chance({1, 10}) ? scenario::ProfileName::kubernetes : scenario::ProfileName::sparse;
+  }
+
+  std::optional<Trial> next() {
+    if (!suits_) return std::nullopt;
+    if (shrinker_) return next_smaller();
+    branches_.clear();
+    if (!failed_branches_.empty()) {
+      current_ = std::move(failed_branches_.begin()->second);
+      failed_branches_.erase(failed_branches_.begin());
+      return Trial{current_.scenario, finds_.as_found()};
+    }
+    if (costs_too_much_ || (spent_ >= work_ && runs_ > 1)) return std::nullopt;
+    // At first without a change, which tells the moments that faults may wait for. Then half of them go on from one that saw something new.
+    if (++runs_ == 1) {
+      current_ = varier_->base();
+      return Trial{current_.scenario, finds_.as_found()};
+    }
+    const Variation& from = interesting_[random_.chance({1, 2}) ? random_.below(interesting_.size()) : 0];
+    constexpr int draws_max = 100;
+    int draws = 0;
+    do {
+      current_ = varier_->vary(from, random_);
+      while (random_.chance({1, 3})) current_ = varier_->vary(current_, random_);
+    } while (!is_possible(current_.scenario) && ++draws < draws_max);
+    if (draws == draws_max) current_ = varier_->base();  // where the driver can do little, that has to do
+    return with_branches();
+  }
+
+  /// A cluster that has come through much, and was then left alone, is worth more than one look.
+  Trial with_branches() {
+    constexpr std::size_t ends_count = 16;
+    constexpr Work runs_for_a_branch = 4;  // up to the first one
+    const Work left = work_ - std::min(work_, spent_);
+    if (!ends_at_once(options_) || left < runs_for_a_branch * work_of_base_) return {current_.scenario, finds_.as_found()};
+    branches_ = varier_->with_other_ends(std::move(current_), ends_count, random_);
+    current_ = std::move(branches_.back());
+    branches_.pop_back();
+    Trial trial{current_.scenario, finds_.as_found()};
+    for (const Variation& branch : branches_) trial.branches.push_back(branch.scenario);
+    trial.shared = begin_of_last_round(current_.scenario.faults);
+    trial.branches_work_max = left;
+    return trial;
+  }
+
+  /// In the simulator everything is.
+  bool is_possible(const Scenario& scenario) const {
+    return trial_.driver == scenario::DriverName::sim || scenario == varier_->base().scenario || plan_trial(scenario, trial_).not_applicable.empty();
+  }
+
+  std::optional<Trial> next_smaller() {
+    auto smaller = shrinker_->tries() < shrinking_tries_max && spent_shrinking_ < shrinking_work_max ? shrinker_->next() : std::nullopt;
+    if (smaller) return Trial{std::move(*smaller), ""};
+    Scenario smallest = shrinker_->smallest();
+    smallest.name = name_of_finding(scenario_.name, finding_.failed.front());
+    smallest.hypothesis = "Found by variations of " + scenario_.name + ": " + in_a_name(finding_.failed.front()) + " does not hold.";
+    finding_.faults = smallest.faults.size();
+    finding_.tries = shrinker_->tries();
+    finding_.seed = trial_.seed;
+    is_last_ = true;
+    return Trial{smallest, options_.folder + "/" + smallest.name};
+  }
+
+  void ended(const Trial& trial, TrialResult result) {
+    if (is_last_) {
+      if (result.is_finding()) {
+        ++finding_.failed_again;
+        finding_.reason = result.reason;
+      }
+      if (++finding_.repeated < options_.tries_each) return;
+      is_last_ = false;
+      shrinker_.reset();
+      if (finding_.failed_again == 0) return;  // the one that it was found with stays
+      std::filesystem::remove(finding_.file);
+      finding_.file = Finds::file_of(trial, finding_.directory);
+      finding_.is_smallest = true;
+      tell_({{"finding", to_json(finding_)}});
+      return;
+    }
+    for (std::size_t index = 0; index < result.branches.size(); ++index) branch_ended(branches_[index], std::move(result.branches[index]));
+    tell_run(result, current_);
+    if (shrinker_) {
+      const bool fails_alike = result.is_finding() && std::find(result.failed.begin(), result.failed.end(), finding_.failed.front()) != result.failed.end();
+      shrinker_->tried(fails_alike);
+      return;
+    }
+    if (result.is_finding() && current_.changes.empty() && !options_.trial.profile && trial_.profile == scenario::ProfileName::sparse) {
+      suits_ = false;
+    } else if (auto found = result.is_finding() ? finds_.take(trial, result, trial_.seed) : std::nullopt) {
+      finding_ = std::move(*found);
+      spent_shrinking_ = 0;
+      if (!options_.trial.profile) finding_.profile = trial_.profile;
+      finding_.changes = all_changes(current_);
+      shrinker_.emplace(current_.scenario, plan_trial(scenario_, trial_).timer_value, options_.tries_each);
+      tell_({{"finding", to_json(finding_)}});
+    } else if (!result.is_finding() && current_.changes.empty()) {
+      work_of_base_ = result.work;
+      note_moments(interesting_.front(), std::move(result));
+    } else if (!result.is_finding() && saw_something_new_) {
+      interesting_.push_back(current_);
+      note_moments(interesting_.back(), std::move(result));
+    }
+    std::filesystem::remove_all(finds_.as_found());
+  }
+
+  /// One that failed is tried again from the start, as all findings are.
+  void branch_ended(const Variation& branch, TrialResult result) {
+    tell_run(result, branch);
+    if (result.is_finding()) {
+      if (!finds_.is_known(result.failed.front())) failed_branches_.try_emplace(result.failed.front(), branch);
+    } else if (saw_something_new_) {
+      interesting_.push_back(branch);
+      note_moments(interesting_.back(), std::move(result));
+    }
+  }
+
+  static void note_moments(Variation& variation, TrialResult result) {
+    variation.moments = std::move(result.triggers);
+    variation.moments.erase(std::string(scenario::recovered));
+  }
+
+  std::vector<std::string> all_changes(const Variation& variation) const {
+    std::vector<std::string> changes = cluster_changes_;
+    changes.insert(changes.end(), variation.changes.begin(), variation.changes.end());
+    return changes;
+  }
+
+  void tell_run(const TrialResult& result, const Variation& variation) {
+    tell_(line_of_run(scenario_.name, trial_, result, shrinker_ ? std::vector<std::string>{"made smaller"} : all_changes(variation)));
+    if (shrinker_) {
+      spent_shrinking_ += result.work;
+      return;
+    }
+    spent_ += ends_at_once(options_) ? std::max<Work>(result.work, work_ / 1000) : work_of_real_run;
+    costs_too_much_ = costs_too_much_ || result.verdict == "too_long";
+    const std::size_t known = moments_.size();
+    moments_.insert(result.moments.begin(), result.moments.end());
+    saw_something_new_ = moments_.size() > known;
+  }
+
+  const ExploreOptions& options_;
+  const Tell& tell_;
+  Finds finds_;
+  Random random_;
+  Scenario scenario_;
+  std::vector<std::string> cluster_changes_;
+  TrialOptions trial_;
+  Work work_, spent_ = 0, spent_shrinking_ = 0, work_of_base_ = 0;
+  std::set<std::string> moments_;
+  std::optional<Varier> varier_;
+  std::size_t runs_ = 0;
+  bool suits_ = true;
+  bool costs_too_much_ = false;  ///< a run was given up, and most others of this cluster would be
+  Variation current_;
+  bool saw_something_new_ = false;
+  std::vector<Variation> interesting_;  ///< the scenario as it is, then those that saw something new
+  std::vector<Variation> branches_;     ///< of the trial under way
+  std::map<std::string, Variation> failed_branches_;  ///< by guarantee
+  std::optional<Shrinker> shrinker_;
+  Finding finding_;
+  bool is_last_ = false;
+};
+
+}  // namespace
+
+void take_turn(const ExploreOptions& options, const Turn& turn, const Tell& tell) {
+  if (turn.is_first && ends_at_once(options) && !try_as_written(options, turn, tell)) return;
+  if (turn.work == 0) return;
+  const bool suits = Batch(options, turn, Batch::Timers::drawn, tell).run();
+  if (!suits) (void)Batch(options, turn, Batch::Timers::stock, tell).run();
+}
+
+}  // namespace skidpad::explore

@@ -1,0 +1,18 @@
+/// @file turn.hpp
+/// One turn of a scenario in an exploration: a cluster is drawn for it, variations are tried there, and those that fail are made small.
+#pragma once
+
+#include "harness/explore/real/explorer.hpp"
+#include "harness/explore/turns.hpp"
+
+namespace skidpad::explore {
+
+/// One of: a run, as runs.jsonl has it; {"finding": ...}, again when it has become small; {"not_tried": why}.
+using Tell = std::function<void(const Json& line)>;
+
+void take_turn(const ExploreOptions& options, const Turn& turn, const Tell& tell);
+
+/// A simulated trial is gone with its process; a real one has a cluster to take away first.
+inline bool ends_at_once(const ExploreOptions& options) { return options.trial.driver == scenario::DriverName::sim; }
+
+}  // namespace skidpad::explore

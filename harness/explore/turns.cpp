@@ -1,0 +1,58 @@
+#include "harness/explore/turns.hpp"
+
+#include <algorithm>
+
+#include "harness/cluster/addon.hpp"
+
+namespace skidpad::explore {
+
+using scenario::Scenario;
+
+namespace {
+
+/// Little at first, so that all have a turn soon; then more, since each begins with making a cluster.
+constexpr Work work_of_round[] = {3'000'000, 8'000'000, 16'000'000};
+
+/// What is on trial in a scenario: scenarios of equal ones show much the same.
+std::string on_trial(const Scenario& scenario) {
+  std::string names = scenario.topology.hosting == scenario::Hosting::self_hosted ? "self_hosted " : "";
+  for (const cluster::Addon* controller : cluster::addons()) {
+    if (!controller->word.empty() && scenario.controllers.runs(controller->word)) names += std::string(controller->word) + " ";
+  }
+  return names;
+}
+
+}  // namespace
+
+Turns::Turns(const std::vector<Scenario>& varied, const std::vector<Scenario>& unvaried, std::uint64_t seed) : varied_(varied), unvaried_(unvaried), random_(runtime::Random(seed).split("turns")) {
+  ASSERT(!varied.empty());
+}
+
+Turn Turns::next() {
+  if (waiting_.empty()) begin_round();
+  Turn turn = waiting_.back();
+  waiting_.pop_back();
+  turn.number = turns_++;
+  return turn;
+}
+
+/// Every scenario once, so that those with equal controllers are far from each other.
+void Turns::begin_round() {
+  std::vector<const Scenario*> drawn;
+  drawn.reserve(varied_.size());
+  for (const Scenario& scenario : varied_) drawn.push_back(&scenario);
+  random_.shuffle(drawn);
+  std::map<std::string, std::size_t> counts;
+  std::map<const Scenario*, std::size_t> places;
+  for (const Scenario* scenario : drawn) places[scenario] = counts[on_trial(*scenario)]++;
+  std::stable_sort(drawn.begin(), drawn.end(), [&places](const Scenario* a, const Scenario* b) { return places.at(a) < places.at(b); });
+  const bool is_first = rounds_ == 0;
+  const Work work = work_of_round[std::min(rounds_++, std::size(work_of_round) - 1)];
+  for (const Scenario* scenario : drawn) waiting_.push_back({.scenario = scenario, .is_first = is_first, .work = work});
+  if (is_first) {
+    for (const Scenario& scenario : unvaried_) waiting_.push_back({.scenario = &scenario, .is_first = true});
+  }
+  std::reverse(waiting_.begin(), waiting_.end());
+}
+
+}  // namespace skidpad::explore

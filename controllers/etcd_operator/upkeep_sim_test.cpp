@@ -156,6 +156,14 @@ TEST(EtcdOperatorUpkeep, DefragmentsEveryMemberTheLeaderLast) {
   EXPECT_TRUE(it.lost().empty());
 }
 
+/// Its machine still takes connections, so its peers must not count it among those they are in touch with.
+TEST(EtcdOperatorUpkeep, ReplacesAMemberThatIsFrozen) {
+  SmallWorld it;
+  grow_up(it, 3);
+  it.etcd_on(it.host_of(it.ready().back()))->signal(runtime::Signal::stop);
+  EXPECT_TRUE(it.reaches(10min, [&] { return it.told("MemberRemoved") == 1; })) << it.cluster()["status"].dump(1);
+}
+
 bool raise_corrupt_alarm(SmallWorld& it, client::MemberId of) {
   const runtime::Endpoint at{it.world->machine(it.host_of(it.ready().front()))->spec().address, 2379};
   return it.world->run(fakes::etcd::raise_corrupt_alarm(*it.world->machine("store")->processes().front(), at, of), it.world->now() + 5s)->has_value();

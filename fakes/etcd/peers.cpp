@@ -118,6 +118,7 @@ void Peers::update(const std::vector<client::Member>& members) {
     auto peer = std::make_shared<Peer>();
     peer->id = member.id;
     peer->urls = member.peer_urls;
+    peer->heard_at = runtime_.now();
     peers_[member.id] = peer;
     tasks_.spawn("peer " + to_text(member.id), run_peer(peer));
   }
@@ -179,6 +180,8 @@ Task<std::optional<std::string>> Peers::ask(MemberId to, std::string text, Insta
 std::optional<Instant> Peers::active_since(MemberId id) const {
   const auto found = peers_.find(id);
   if (found == peers_.end() || !found->second->session) return std::nullopt;
+  // The kernel takes connections for a frozen member, too.
+  if (runtime_.now() - found->second->heard_at > options_.silence_max) return std::nullopt;
   return found->second->connected_at;
 }
 

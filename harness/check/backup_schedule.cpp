@@ -128,9 +128,10 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
     if (more) {
       judge_gap(event.time);
       taken.push_back(event.time);
-      // The first after a disturbance may come at any time, and so the second is as near to it as the schedule has it.
+      // The first after a disturbance may come at any time, and so the second is as near to it as the schedule has it. Those that a slow
+      // store took are seen only after it.
       const std::size_t count = taken.size();
-      const bool undisturbed = count > 2 && calm(taken[count - 3], event.time);
+      const bool undisturbed = count > 2 && calm(taken[count - 3] - heard_late_max - slack, event.time);
       if (undisturbed && event.time - taken[count - 2] + slack < every) fail(event.time, "a new backup " + describe(event.time - taken[count - 2]) + " after the last, and one was wanted every " + describe(every));
     }
     if (calm(looked_at, event.time) && now.size() > count_max + 1) fail(event.time, std::to_string(now.size()) + " backups are kept, and " + std::to_string(count_max) + " were wanted");

@@ -83,7 +83,12 @@ std::string false_hope(const history::RunRecord& record) {
 ConductResult check_status_truthful(const history::RunRecord& record) {
   ConductResult result;
   const Duration patience = time_to_look(record);
-  const std::vector<Disturbance> absences = operator_absences(record);
+  std::vector<Disturbance> absences = operator_absences(record);
+  // A slow member answers one who asks in time, and another too late.
+  for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
+    if (fault.effects.has(history::Effect::member_slowed)) absences.push_back({fault.injected, fault.healed.value_or(fault.injected)});
+  }
+  std::sort(absences.begin(), absences.end(), [](const Disturbance& a, const Disturbance& b) { return a.begin < b.begin; });
   std::optional<Account> account;
   std::optional<Sight> sight;
   std::string claim;

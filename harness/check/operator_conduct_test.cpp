@@ -38,6 +38,8 @@ class OperatorStory : public testing::Story {
   }
   void recovers() { event("etcd_status", {{"available", false}, {"phase", "Recovering"}}); }
   void fault() { event(history::event_kind::fault_injected, {{"fault_kind", "kill_process"}, {"targets", {"worker-1"}}}); }
+  void slow_disk() { event(history::event_kind::fault_injected, {{"fault_kind", "slow_disk"}, {"effects", {"member_slowed"}}, {"targets", {"worker-1"}}}); }
+  void healed() { event(history::event_kind::fault_healed, Json::object()); }
   /// Who answers is seen right after it is frozen.
   void frozen_for(runtime::Duration time, const std::string& answering) {
     event(history::event_kind::fault_injected, {{"fault_kind", "stop_process"}, {"process", "etcd_operator"}, {"targets", {"control-plane-1"}}});
@@ -76,6 +78,7 @@ TEST(StatusTruthful, IsHeldAgainstAnOperatorOnlyWhereItClaimsTooMuchForLong) {
       {"a loss told much too late", Verdict::fail, [](OperatorStory& s) { s.says(true, 3); s.seen("ab"); s.wait(20s); s.says(true, 2); }},
       {"a loss while the operator is frozen", Verdict::pass, [](OperatorStory& s) { s.says(true, 3); s.frozen_for(60s, "ab"); s.says(true, 2); }},
       {"a loss never told by an operator that was frozen", Verdict::fail, [](OperatorStory& s) { s.says(true, 3); s.frozen_for(60s, "ab"); s.wait(20s); s.says(true, 2); }},
+      {"a slow member that answers the operator in time", Verdict::pass, [](OperatorStory& s) { s.says(true, 3); s.slow_disk(); s.seen("ab"); s.wait(60s); s.healed(); s.seen("abc"); }},
       {"more ready than there are voters", Verdict::fail, [](OperatorStory& s) { s.says(true, 4); s.seen("abc"); s.says(true, 3); }},
       {"a lost quorum, and said to serve", Verdict::fail, [](OperatorStory& s) { s.says(true, 0); s.seen(""); s.wait(60s); }},
       {"a lost quorum, and said so", Verdict::pass, [](OperatorStory& s) { s.says(true, 3); s.seen(""); s.says(false, 0); s.wait(60s); }},

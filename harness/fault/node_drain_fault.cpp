@@ -4,6 +4,7 @@
 /// Witness: etcd, where the pods are no longer on the node.
 #include "harness/client/kubernetes/daemon_pod.hpp"
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/stored_metadata.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -47,7 +48,7 @@ class NodeDrainFault final : public Fault {
     std::size_t left = 0;
     for (const auto& [name, uid] : taken_) {
       auto stored = co_await scene_.etcd.get("/registry/pods/" + name);
-      const bool is_there = !stored || (stored.value() && stored.value()->value.find(uid) != std::string::npos && stored.value()->value.find("deletionTimestamp") == std::string::npos);
+      const bool is_there = !stored || (stored.value() && stored.value()->value.find(uid) != std::string::npos && !stored_metadata(stored.value()->value).is_deleting);
       left += is_there;
     }
     sighting.confirmed = left == 0;

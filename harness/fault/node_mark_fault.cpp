@@ -1,6 +1,7 @@
 #include "harness/fault/node_mark_fault.hpp"
 
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/stored_metadata.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -34,8 +35,8 @@ class NodeMarkFault final : public Fault {
       const std::string key = "/registry/minions/" + target.name;
       auto stored = co_await scene_.etcd.get(key);
       const bool read = stored && stored.value();
-      const auto node = runtime::parse_json(read ? stored.value()->value : "{}");
-      const bool holds = node && runtime::find(node.value(), {"metadata", mark_.annotation.empty() ? "labels" : "annotations"}).contains(word);
+      const StoredMetadata node = read ? stored_metadata(stored.value()->value) : StoredMetadata();
+      const bool holds = (mark_.annotation.empty() ? node.labels : node.annotations).contains(word);
       // A healer may have been quicker than this look: a Node that is gone was marked.
       const bool as_wished = stored && (!read || holds == !mark_.annotation.empty());
       sighting.confirmed = sighting.confirmed && as_wished;

@@ -2,6 +2,7 @@
 
 #include "harness/cluster/own_controller.hpp"
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/stored_metadata.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -44,7 +45,7 @@ class PodObjectFault final : public LastingFault {
       if (!stored) found = "could not be read: " + stored.error().message;
       else if (!stored.value()) found = "is not there";
       else if (stored.value()->value.find(uid) == std::string::npos) found = "is another object by now";
-      else if (stored.value()->value.find("deletionTimestamp") != std::string::npos) found = "is marked for deletion";
+      else if (stored_metadata(stored.value()->value).is_deleting) found = "is marked for deletion";
       else found = "is still there";
       if (!stored || found == "is still there") sighting.confirmed = false;
       sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + key + " " + found;

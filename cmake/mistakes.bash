@@ -153,6 +153,22 @@ try_mistake() {
   printf '%s|%s|%d.%d\n' "${failing:+$scenario}" "$failing" $((seconds / 1000000)) $((seconds / 100000 % 10))
 }
 
+# explore_mistake ID TIME: what `skidpad explore` finds first in variations of the mistake's scenarios. Fails if that is nothing.
+explore_mistake() {
+  local id=$1 folder=$mistakes_folder/$1 scenario
+  local -a files=()
+  rm -rf "$folder"
+  build_spoiled "$id" "$folder"
+  for scenario in ${mistake_scenarios[$id]}; do files+=("$(scenario_file "$scenario")"); done
+  "$folder/skidpad" explore "${files[@]}" --for "$2" --until-found --quiet --out "$folder/found" >"$folder/explore.log" 2>&1 || true
+  if grep -q '^FOUND' "$folder/explore.log"; then
+    printf 'found      %-42s %s\n' "$id" "$(awk '/^FOUND/ {what = $2} /^  after / {print "after", $2 ":", what; exit}' "$folder/explore.log")"
+  else
+    printf 'NOT FOUND  %-42s %s\n' "$id" "$(grep -m 1 -o '^[0-9]* runs\|^error.*' "$folder/explore.log")"
+    return 1
+  fi
+}
+
 # result_of ID: where its result is kept. It holds for this very simulator and this very mistake.
 result_of() {
   local hash
@@ -203,20 +219,25 @@ write_page() {
   [[ $page == "$(<"$mistakes_page")"$'\n' ]] || printf '%s' "$page" >"$mistakes_page"
 }
 
-# plant_mistakes [--list | --check | --again | --shard N/COUNT | NAME]...
+# plant_mistakes [--list | --check | --again | --explore TIME | --shard N/COUNT | NAME]...
 plant_mistakes() {
-  local id name shard=0 shards=1 again='' what=plant result scenario failing seconds found=0 tried=0 i=0
+  local id name shard=0 shards=1 again='' time='' what=plant result scenario failing seconds found=0 tried=0 i=0
   local -a names=() chosen=()
   while (($#)); do
     case $1 in
       --list | --check) what=${1#--} ;;
       --again) again=1 ;;
+      --explore)
+        [[ ${2:-} == [0-9]* ]] || { say "--explore: expected the time for each mistake, such as 3m"; exit 64; }
+        time=$2
+        shift
+        ;;
       --shard)
         [[ ${2:-} =~ ^([1-9][0-9]*)/([1-9][0-9]*)$ ]] && ((BASH_REMATCH[1] <= BASH_REMATCH[2])) || { say "--shard: expected N/COUNT, such as 1/4"; exit 64; }
         shard=$((BASH_REMATCH[1] - 1)) shards=${BASH_REMATCH[2]}
         shift
         ;;
-      -*) say "$1 is unknown; expected --list, --check, --again, --shard N/COUNT or names"; exit 64 ;;
+      -*) say "$1 is unknown; expected --list, --check, --again, --explore TIME, --shard N/COUNT or names"; exit 64 ;;
       *) names+=("$1") ;;
     esac
     shift
@@ -239,6 +260,11 @@ plant_mistakes() {
   mkdir -p "$mistakes_folder/results"
   for id in "${chosen[@]}"; do
     ((i++ % shards == shard)) || continue
+    if [[ -n $time ]]; then
+      ((++tried))
+      if explore_mistake "$id" "$time"; then ((++found)); fi
+      continue
+    fi
     result=$(result_of "$id")
     if [[ -n $again || ! -f $result ]]; then
       try_mistake "$id" >"$result.new"
@@ -254,7 +280,11 @@ plant_mistakes() {
       printf 'NOT FOUND  %-42s %6s s  %s\n' "$id" "$seconds" "${mistake_scenarios[$id]}"
     fi
   done
-  write_page
-  say "found $found of $tried mistakes; $mistakes_page says which"
+  if [[ -n $time ]]; then
+    say "explorations found $found of $tried mistakes; their output is in $mistakes_folder"
+  else
+    write_page
+    say "found $found of $tried mistakes; $mistakes_page says which"
+  fi
   ((found == tried))
 }

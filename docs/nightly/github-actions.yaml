@@ -1,5 +1,6 @@
 # Copy to .github/workflows/nightly.yaml. MATRIX names the releases and scenarios.
-# Builds the default branch, runs the matrix, and keeps sixty nights for the trend. A second job runs all of skidpad's own tests.
+# Builds the default branch, runs the matrix, and keeps sixty nights for the trend. Further jobs run all of skidpad's own tests,
+# explore variations of the scenarios, and fuzz each parser for an hour.
 # A night with a failed run fails its job, which still keeps and uploads everything.
 name: nightly
 
@@ -91,3 +92,36 @@ jobs:
           fetch-depth: 0  # lint looks at files that are new since a commit
       - run: git config --global --add safe.directory "$PWD"
       - run: ./dev test --all
+
+  explore:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    container: debian:12
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v4
+      - run: ./dev build skidpad
+      - run: build/bin/skidpad explore --for 2h --seed "$GITHUB_RUN_NUMBER" --out findings
+      - uses: actions/upload-artifact@v4
+        if: ${{ failure() }}
+        with:
+          name: findings
+          path: findings
+
+  fuzz:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    container: debian:12
+    strategy:
+      fail-fast: false
+      matrix:
+        parser: [scenario, history_file, edn, kubeconfig, snapshot, go_template, yaml_tree, metrics_text, http]
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v4
+      - run: FUZZ_SECONDS=3600 ./dev fuzz ${{ matrix.parser }}
+      - uses: actions/upload-artifact@v4
+        if: ${{ failure() }}
+        with:
+          name: fuzz-${{ matrix.parser }}
+          path: build/fuzz

@@ -142,6 +142,22 @@ std::string names_of(const Scratch& scratch, const std::string& kubeconfig, cons
   return Command(scratch, {"kubectl", "--kubeconfig=" + kubeconfig, "get", what, "-A", "-o", "name"}).wait(30s).out;
 }
 
+TEST(Adoption, JudgesTheLossOfAWorkerThatNobodyReplacesAndGivesItsPowerBack) {
+  if (::geteuid() != 0) GTEST_SKIP() << "needs root";
+  const Scratch scratch;
+  ASSERT_EQ(run_skidpad(scratch, {"up", "--workers=2", "--no-healer", "--profile=eased"}, {}, 120s).code, 0);
+  const std::string kubeconfig = scratch.path("state/default/kubeconfig");
+  const std::string inventory = scratch.write("mine.yaml", run_skidpad(scratch, {"discover", "--kubeconfig=" + kubeconfig, "--name=mine"}).out);
+  const std::string nodes = names_of(scratch, kubeconfig, "nodes");
+  const Outcome lost = run_skidpad(scratch, {"run", "node-loss", "--driver=remote", "--inventory=" + inventory, "--allow-cluster=mine", "--out=" + scratch.path("run")}, {}, 200s);
+  EXPECT_EQ(lost.code, 0) << lost.error << lost.out;
+  EXPECT_NE(lost.error.find("left out: no machine is destroyed"), std::string::npos) << lost.error;
+  EXPECT_NE(lost.error.find("nodes 4/5  pods 10/10"), std::string::npos) << lost.error;
+  EXPECT_EQ(Command(scratch, {"kubectl", "--kubeconfig=" + kubeconfig, "wait", "--for=condition=Ready", "nodes", "--all", "--timeout=60s"}).wait(70s).code, 0);
+  EXPECT_EQ(names_of(scratch, kubeconfig, "nodes"), nodes);
+  run_skidpad(scratch, {"down"});
+}
+
 /// Goal: a cluster that is there is broken by the same scenario, judged, and left with everything that was in it.
 TEST(Adoption, BreaksAClusterThatIsThereAndLeavesItAsItWas) {
   if (::geteuid() != 0) GTEST_SKIP() << "needs root";

@@ -117,12 +117,14 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
                                                                    : 1;
   options.runs_max = command.runs;
   options.folder = command.out;
-  options.stop_requested = stop_signal_caught;
+  bool is_found = false;
+  options.stop_requested = [&] { return stop_signal_caught() || (is_found && command.until_found); };
   catch_stop_signals();
   Progress progress(command.quiet);
   const explore::Exploration all = explore::explore(options, [&](const explore::Exploration& so_far, const explore::Finding* found) {
     progress.clear();
     if (found != nullptr) print(installation, *found, home);
+    is_found = is_found || found != nullptr;
     progress.show(so_far);
   });
   progress.clear();

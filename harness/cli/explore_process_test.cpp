@@ -15,6 +15,13 @@ TEST(ExploreProcesses, MakesAClusterForEachVariationAndTakesItAway) {
   if (explored.code == 0) EXPECT_EQ(std::distance(fs::directory_iterator(scratch.path("found")), {}), 1) << "more than runs.jsonl";
 }
 
+TEST(Explore, EndsWithTheFirstFindingIfAskedTo) {
+  const Scratch scratch;
+  const Outcome found = run_skidpad(scratch, {"explore", "pods-outlive-restore", "--for=1h", "--until-found", "--jobs=1", "--quiet", "--out=" + scratch.path("found")});
+  EXPECT_EQ(found.code, 1) << found.error;
+  EXPECT_NE(found.out.find("FOUND  no_unknown_pod_runs\n  in       pods-outlive-restore, as it is\n"), std::string::npos) << found.out;
+}
+
 TEST(ExploreProcesses, RefusesRealBinariesInTheSimulator) {
   const Scratch scratch;
   const Outcome refused = run_skidpad(scratch, {"explore", "--assets=/opt/k8s", "--out=" + scratch.path("found")});

@@ -190,7 +190,9 @@ std::string digest_of(const history::RunTexts& texts) { return runtime::to_hex(r
 TEST(WarmCluster, GivesTheRecordOfARunFromTheStart) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("healer-frozen")));
   Random random(11);
-  std::vector<Scenario> trials{varier.base().scenario, varier.vary(varier.base(), random).scenario};
+  Scenario disturbed = varier.base().scenario;
+  while (disturbed.faults.back().kind->word != "kill_process" || disturbed.faults.size() != varier.base().scenario.faults.size() + 1) disturbed = varier.vary(varier.base(), random).scenario;
+  const std::vector<Scenario> trials{varier.base().scenario, disturbed};
   std::vector<TrialResult> results;
   TrialOptions options;
   options.seed = 5;

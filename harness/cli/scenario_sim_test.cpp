@@ -49,6 +49,25 @@ TEST(Night, LeavesNoBehaviourToItselfAlone) {
   EXPECT_EQ(by_day, at_all);
 }
 
+/// Goal: a probe from a pod goes the way that pods go. Method: no node gets an answer from a name server, which users outside do not need.
+TEST(ProbeFromPod, SuffersFromWhatUsersOutsideDoNotNotice) {
+  if (sanitized) GTEST_SKIP() << "run by the ordinary build";
+  scenario::Scenario scenario = scenario::load_scenario(conformance("etcd-quorum-loss"));
+  scenario.faults = scenario::load_scenario(conformance("node-without-names")).faults;
+  scenario.faults.erase(scenario.faults.begin() + 1, scenario.faults.end());
+  scenario.faults.front().target = language::parse_target("all_nodes").value.value();
+  scenario.blast_radius = {.nodes = node_count(scenario.topology), .roles = {language::Role::worker, language::Role::control_plane, language::Role::etcd}};
+  scenario.profile = scenario::ProfileName::sparse;
+  scenario.expect.recovered_within.reset();
+  scenario.deadline = language::TimeSpan(std::chrono::minutes(2));
+  const history::RunRecord record = history::decode_run(run(scenario, 1).texts, "names");
+  std::set<std::string> failed;
+  for (const history::Operation& operation : record.operations) {
+    if (operation.operation == "probe" && operation.outcome != history::Outcome::ok) failed.insert(operation.workload);
+  }
+  EXPECT_EQ(failed, std::set<std::string>{"web-from-pod"});
+}
+
 class BundledScenario : public testing::TestWithParam<std::string> {};
 
 TEST_P(BundledScenario, PassesOnTheSimulator) {

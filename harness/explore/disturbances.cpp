@@ -47,6 +47,13 @@ void add_controller(std::vector<Kind>& kinds, const language::TargetWord& word, 
   kinds.push_back(at_write);
   kinds.back().word = "stop_at_write";
   kinds.back().length = Length::long_one;
+  kinds.push_back({.word = "clock_jump", .target = word.text, .length = Length::long_one});
+}
+
+/// It has no leader, and runs on every node of a control plane that hosts itself.
+void add_checkpointer(std::vector<Kind>& kinds) {
+  kinds.insert(kinds.end(), 2, {.word = "kill_process", .target = "one_control_plane", .process = "checkpointer", .length = Length::of_its_own});
+  kinds.insert(kinds.end(), 2, {.word = "mislead_checkpointer", .target = "one_control_plane"});
 }
 
 /// The provider has one trouble at a time: the end of a second would end the first, too.
@@ -58,7 +65,8 @@ void add_for_healer(std::vector<Kind>& kinds, bool may_trouble_provider) {
   if (may_trouble_provider) {
     for (const std::string_view word : {"machines_unlisted", "machines_late", "machines_locked", "machines_locked"}) kinds.push_back({.word = word, .target = "any_node", .length = Length::long_one});
   }
-  kinds.push_back({.word = "power_off", .target = "one_worker", .length = Length::long_one});
+  for (const std::string_view word : {"power_off", "partition", "clock_jump"}) kinds.push_back({.word = word, .target = "one_worker", .length = Length::long_one});
+  kinds.push_back({.word = "stop_process", .target = "one_worker", .process = "kubelet", .length = Length::long_one});
   kinds.push_back({.word = "delete_node", .target = "one_worker", .length = Length::of_its_own});
   for (const std::string_view mark : {"pause", "leave_alone"}) kinds.push_back({.word = "mark_node", .target = "one_worker", .length = Length::long_one, .key = "mark", .value = mark});
   kinds.push_back({.word = "mark_node", .target = "one_worker", .length = Length::of_its_own, .key = "mark", .value = "replace"});
@@ -68,6 +76,8 @@ void add_for_etcd_operator(std::vector<Kind>& kinds) {
   for (const std::string_view target : {"managed_etcd_follower", "managed_etcd_leader"}) {
     kinds.push_back({.word = "power_off", .target = target, .length = Length::long_one});
     kinds.push_back({.word = "packet_loss", .target = target, .length = Length::long_one});
+    kinds.push_back({.word = "slow_disk", .target = target, .length = Length::long_one});
+    kinds.push_back({.word = "stop_process", .target = target, .process = "etcd", .length = Length::long_one});
   }
   for (int times = 0; times < 2; ++times) kinds.push_back({.word = "backup_store", .target = "control_plane_0", .length = Length::long_one});
 }
@@ -103,6 +113,7 @@ std::vector<Kind> kinds_for(const Scenario& scenario) {
     kinds.push_back({.word = "packet_loss", .target = "any_node"});
     kinds.push_back({.word = "packet_delay", .target = "any_node"});
   }
+  if (scenario.topology.hosting == scenario::Hosting::self_hosted) add_checkpointer(kinds);
   if (scenario.controllers.node_healer()) add_for_healer(kinds, !has_provider_trouble(scenario));
   if (scenario.controllers.runs("etcd_operator")) add_for_etcd_operator(kinds);
   else add_for_own_etcd(kinds, scenario);
@@ -167,6 +178,7 @@ Fault draw_disturbance(const Scenario& scenario, const TimerValue& timer_value, 
   // Machines keep their addresses: not every controller is made to follow them.
   if (chosen.word != "power_off") change_some(fault.kind->keys, fault.settings, random);
   if (!chosen.key.empty()) fault.settings.set(chosen.key, std::string(chosen.value));
+  if (fault.settings.has("offset")) fault.settings.set("offset", rounded(long_tailed(random, 10s, 1h)));
   const Duration lease = timer_value(Timer::leader_lease_duration);
   const Duration longest = chosen.length == Length::brief ? 3 * lease : 24 * timer_value(Timer::node_monitor_grace_period);
   // Many are short; but controllers lose patience only with long ones.

@@ -35,6 +35,7 @@ std::string do_without_lost_workers(Scenario& scenario, Fit& fit) {
   if (!hits_workers_alone(scenario) || !asks_about_users) return "the scenario's node stays without power, and nothing in this cluster is known to replace it";
   if (lost >= scenario.topology.workers) return "the scenario is about the pods of lost workers, and the cluster has no other worker for them";
   fit.nodes_given_up = lost;
+  scenario.hypothesis = "Workers are lost for good, and nothing is known to replace them: their pods come back on the others, and users notice nothing but the failover.";
   Expect& expect = scenario.expect;
   expect.nodes_replaced.reset();
   for (auto* of_replacement : {&expect.decided_within, &expect.acted_within, &expect.converged_within, &expect.redundancy_within}) of_replacement->reset();

@@ -95,33 +95,35 @@ bool try_as_written(const ExploreOptions& options, const Turn& turn, const Tell&
   return false;
 }
 
+/// What a turn runs on. The later ones are for a scenario that the first does not suit even without a variation.
+enum class Setting {
+  drawn,
+  own_cluster,   ///< its faults could not be made on the one that was drawn
+  stock_timers,  ///< on its own cluster; it failed with quick ones, and may need its time
+};
+
 /// All trials on one cluster: variations, and the shrinking of those that fail.
 class Batch {
  public:
-  /// Where the user has chosen none.
-  enum class Timers {
-    drawn,
-    stock
-  };
 
-  Batch(const ExploreOptions& options, const Turn& turn, Timers timers, const Tell& tell)
+  Batch(const ExploreOptions& options, const Turn& turn, Setting setting, const Tell& tell)
       : options_(options), tell_(tell), finds_(options, turn), random_(Random(options.seed).split("turn " + std::to_string(turn.number))), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work) {
     trial_.seed = 1 + random_.below(1'000'000);
     OtherCluster other = draw_other_cluster(scenario_, ends_at_once(options), random_);
-    if (plan_trial(other.scenario, trial_).not_applicable.empty()) {
+    if (setting == Setting::drawn && plan_trial(other.scenario, trial_).not_applicable.empty()) {
       scenario_ = std::move(other.scenario);
       cluster_changes_ = std::move(other.changes);
     }
-    if (ends_at_once(options) && !trial_.profile) trial_.profile = timers == Timers::stock ? scenario::ProfileName::kubernetes : draw_profile();
+    if (ends_at_once(options) && !trial_.profile) trial_.profile = setting == Setting::stock_timers ? scenario::ProfileName::kubernetes : draw_profile();
     varier_.emplace(scenario_, plan_trial(scenario_, trial_).timer_value, ends_at_once(options));
     interesting_.push_back(varier_->base());
   }
 
-  /// False if the scenario itself fails with timers that were drawn for it: it may need its time.
-  bool run() {
+  /// What to try instead, if this does not suit the scenario.
+  std::optional<Setting> run() {
     const std::string why = options_.try_trials(varier_->base().scenario, trial_, [this] { return next(); }, [this](const Trial& trial, TrialResult result) { ended(trial, std::move(result)); });
     if (!why.empty()) tell_({{"not_tried", scenario_.name + ": " + why}});
-    return suits_;
+    return instead_;
   }
 
  private:
@@ -134,7 +136,7 @@ class Batch {
   }
 
   std::optional<Trial> next() {
-    if (!suits_) return std::nullopt;
+    if (instead_) return std::nullopt;
     if (shrinker_) return next_smaller();
     branches_.clear();
     if (!failed_branches_.empty()) {
@@ -217,7 +219,9 @@ class Batch {
       return;
     }
     if (result.is_finding() && current_.changes.empty() && !options_.trial.profile && trial_.profile == scenario::ProfileName::sparse) {
-      suits_ = false;
+      instead_ = Setting::stock_timers;
+    } else if (result.verdict == "unknown" && current_.changes.empty() && !cluster_changes_.empty()) {
+      instead_ = Setting::own_cluster;
     } else if (auto found = result.is_finding() ? finds_.take(trial, result, trial_.seed) : std::nullopt) {
       finding_ = std::move(*found);
       spent_shrinking_ = 0;
@@ -281,7 +285,7 @@ class Batch {
   std::set<std::string> moments_;
   std::optional<Varier> varier_;
   std::size_t runs_ = 0;
-  bool suits_ = true;
+  std::optional<Setting> instead_;
   bool costs_too_much_ = false;  ///< a run was given up, and most others of this cluster would be
   Variation current_;
   bool saw_something_new_ = false;
@@ -298,8 +302,8 @@ class Batch {
 void take_turn(const ExploreOptions& options, const Turn& turn, const Tell& tell) {
   if (turn.is_first && ends_at_once(options) && !try_as_written(options, turn, tell)) return;
   if (turn.work == 0) return;
-  const bool suits = Batch(options, turn, Batch::Timers::drawn, tell).run();
-  if (!suits) (void)Batch(options, turn, Batch::Timers::stock, tell).run();
+  std::optional<Setting> setting = Setting::drawn;
+  while (setting) setting = Batch(options, turn, *setting, tell).run();
 }
 
 }  // namespace skidpad::explore

@@ -180,6 +180,7 @@ bool fork_trial(const TrialOptions& options, Here& here, const std::function<voi
   TrialResult result = result_from(text, said, status);
   result.processor_seconds = static_cast<double>(used.ru_utime.tv_sec + used.ru_stime.tv_sec) + static_cast<double>(used.ru_utime.tv_usec + used.ru_stime.tv_usec) / 1e6;
   for (const TrialResult& branch : result.branches) result.processor_seconds -= branch.processor_seconds;
+  if (result.verdict == "too_long") result.work = static_cast<Work>(std::chrono::microseconds(options.time_max).count());
   ended(std::move(result));
   return false;
 }

@@ -254,5 +254,9 @@ TEST(Offers, NeedAVerdictWhereTheCatalogSaysSo) {
   EXPECT_EQ(offers_of(sample, policy), "2 NoVerdict\n1 NoVerdict\n0 Running\n");
 }
 
+TEST(YamlTree, RefusesToMergeWhatIsNoMap) {
+  EXPECT_EQ(parse_yaml_tree("a:\n  <<: base\n").error().message, "line 2: << is followed by no map; expected one, or an alias of one");
+}
+
 }  // namespace
 }  // namespace skidpad::catalog

@@ -26,6 +26,11 @@ void put(YamlValue& map, YamlEntry entry) {
 YamlValue tree_of(const YAML::Node& node);
 
 void merge(YamlValue& map, const YamlValue& source) {
+  if (!source.is_map() && !source.is_list()) {
+    YAML::Mark mark;
+    mark.line = static_cast<int>(source.line) - 1;
+    throw YAML::Exception(mark, "<< is followed by no map; expected one, or an alias of one");
+  }
   for (const YamlEntry& entry : source.entries) {
     if (source.is_list()) merge(map, entry.value);
     if (source.is_map() && map.find(entry.key) == nullptr) map.entries.push_back(entry);
@@ -74,7 +79,7 @@ bool is_plain_text(std::string_view text) {
   constexpr std::string_view indicators = "-?:,[]{}#&*!|>'\"%@`= ~";
   if (text.empty() || text.back() == ' ' || text.back() == ':' || indicators.find(text.front()) != std::string_view::npos) return false;
   if (text.find(": ") != text.npos || text.find(" #") != text.npos || has_controls(text)) return false;
-  return !truth_of(text) && text != "null" && text != "Null" && text != "NULL";
+  return !truth_of(text) && text != "<<" && text != "null" && text != "Null" && text != "NULL";
 }
 
 bool is_number_like(std::string_view text) { return !text.empty() && (text.front() == '.' || text.front() == '+' || text.front() == '-' || (text.front() >= '0' && text.front() <= '9')); }
@@ -87,7 +92,7 @@ std::string in_double_quotes(std::string_view text) {
 class Writer {
  public:
   std::string run(const YamlValue& value) {
-    if (value.is_map() || value.is_list()) {
+    if (!value.entries.empty()) {
       write_entries(value, 0);
     } else {
       write_scalar(value, 0);

@@ -44,7 +44,9 @@ std::string plane_of_pod(const Json& pod) {
   if (client::namespace_of(pod) != "kube-system" || labels.contains("etcd_cluster")) return "worker";
   const std::string component = text_at(labels, {"component"});
   if (component.starts_with("etcd") || component == "bootstrap-etcd") return "etcd";
-  const bool controller = cluster::find_addon(text_at(labels, {"app"})) != nullptr;
+  // In other people's clusters, whose control plane may have no nodes, our controllers only prefer it.
+  const bool may_be_anywhere = !runtime::list_at(pod, {"spec", "affinity", "nodeAffinity", "preferredDuringSchedulingIgnoredDuringExecution"}).empty();
+  const bool controller = cluster::find_addon(text_at(labels, {"app"})) != nullptr && !may_be_anywhere;
   return text_at(labels, {"tier"}) == "control-plane" || controller ? "control-plane" : "";
 }
 

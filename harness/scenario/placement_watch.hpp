@@ -7,7 +7,7 @@
 
 namespace skidpad::scenario {
 
-/// By its labels alone; "" for what is of no plane, as the network's and other people's pods beside the control plane's.
+/// By its labels; "" for what is of no plane, as the network's and other people's pods beside the control plane's.
 std::string plane_of_pod(const Json& pod);
 
 class PlacementWatch {

@@ -5,6 +5,13 @@
 namespace skidpad::scenario {
 namespace {
 
+TEST(PlacementWatch, BindsNoControllerToAPlaneThatItOnlyPrefers) {
+  Json pod = Json::parse(R"({"metadata": {"namespace": "kube-system", "labels": {"app": "etcd-operator"}}})");
+  EXPECT_EQ(plane_of_pod(pod), "control-plane");
+  pod["spec"]["affinity"]["nodeAffinity"]["preferredDuringSchedulingIgnoredDuringExecution"] = Json::array({{{"weight", 100}}});
+  EXPECT_EQ(plane_of_pod(pod), "");
+}
+
 TEST(PlacementWatch, TellsThePlaneOfAPodByItsLabels) {
   const auto plane = [](const char* place, Json labels) {
     return plane_of_pod({{"metadata", {{"name", "a"}, {"namespace", place}, {"labels", std::move(labels)}}}});

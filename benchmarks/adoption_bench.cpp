@@ -1,5 +1,5 @@
-// What a run costs a cluster of 100 nodes that was there before, while it only looks on: time to adopt it, requests to its API beyond those that it makes
-// itself, memory, and how long a change takes from the request that makes it into the run's record. Needs root.
+// What a run costs a cluster of 100 nodes that was there before, while it only looks on: time to adopt it, its requests to the
+// API, its memory, and how long a change takes from the request that makes it into the run's record. Needs root.
 #include <benchmark/benchmark.h>
 
 #include <csignal>
@@ -21,7 +21,8 @@ using runtime::Duration;
 using runtime::Instant;
 using runtime::Task;
 
-constexpr Duration counted_for = 30s;  ///< a whole number of heartbeats
+constexpr Duration counted_for = 30s;
+constexpr int api_servers = 3;
 constexpr std::size_t changes = 21;
 
 constexpr char looking_on[] = R"(# The run is stopped before its fault.
@@ -35,30 +36,30 @@ expect: {guarantees: [nothing_left_behind]}
 deadline: "2m"
 )";
 
-/// As the API servers count them, which leaves out what is no resource, such as /readyz.
+struct RequestCounts {
+  double of_administrators = 0;  ///< the run is the only one, but for this program's looks at the counters
+  double of_others = 0;
+};
+
+/// As the API servers count them.
 class Requests {
  public:
   Requests(std::string state_directory, client::Kubeconfig admin) : state_directory_(std::move(state_directory)), admin_(std::move(admin)) {}
 
   /// In a thread of its own: who enters the cluster's network cannot leave it.
-  double so_far() const {
+  RequestCounts since_last_asked() {
     const auto inside = [this] {
       const auto driver = std::move(driver::process::ProcessDriver::join(state_directory_).value());
-      double count = 0;
-      driver->run(add_up(*driver, count));
-      return count;
+      RequestCounts counts;
+      driver->run(add_up(*driver, counts));
+      return counts;
     };
-    return std::async(std::launch::async, inside).get();
-  }
-
-  double per_second() const {
-    const double before = so_far();
-    std::this_thread::sleep_for(counted_for);
-    return (so_far() - before) / runtime::seconds(counted_for);
+    const RequestCounts before = std::exchange(so_far_, std::async(std::launch::async, inside).get());
+    return {so_far_.of_administrators - before.of_administrators - api_servers, so_far_.of_others - before.of_others};
   }
 
  private:
-  Task<void> add_up(driver::Driver& driver, double& count) const {
+  Task<void> add_up(driver::Driver& driver, RequestCounts& counts) const {
     const auto machines = co_await driver.machines().list();
     for (const client::machines::Machine& machine : machines.value()) {
       if (!machine.spec.name.starts_with("control-plane")) continue;
@@ -67,12 +68,15 @@ class Requests {
       client::KubernetesClient api(driver.runtime(), std::move(one));
       const auto text = co_await api.raw("GET", "/metrics");
       const auto lines = workload::parse_metrics(text.value(), "/metrics");
-      for (const workload::MetricLine& line : lines.value()) count += line.name == "apiserver_request_total" ? line.value : 0;
+      for (const workload::MetricLine& line : lines.value()) {
+        if (line.name == "apiserver_flowcontrol_dispatched_requests_total") (line.labels.at("flow_schema") == "exempt" ? counts.of_administrators : counts.of_others) += line.value;
+      }
     }
   }
 
   std::string state_directory_;
   client::Kubeconfig admin_;
+  RequestCounts so_far_;
 };
 
 /// The record of a run that goes on.
@@ -125,21 +129,20 @@ void measure(benchmark::State& state, const std::string& folder, pid_t& run) {
   runtime::RealRuntime runtime;
   const client::Kubeconfig admin = client::load_kubeconfig(runtime.disk(), kubeconfig).value();
   client::KubernetesClient api(runtime, admin);
-  const Requests requests(folder + "/default", admin);
-  std::this_thread::sleep_for(counted_for);  // it comes to rest
-  const double alone = requests.per_second();
-
-  const double requests_before = requests.so_far();
+  Requests requests(folder + "/default", admin);
+  requests.since_last_asked();
   const Instant begun = runtime.now();
   if (run_skidpad({"discover", "--kubeconfig=" + kubeconfig, "--name=lab"}, inventory) != 0) throw std::runtime_error("the cluster was not discovered");
-  run = start_skidpad({"run", scenario, "--driver=remote", "--inventory=" + inventory, "--allow-cluster=lab", "--quiet", "--out=" + folder + "/run"});
+  run = start_skidpad({"run", scenario, "--driver=remote", "--inventory=" + inventory, "--allow-cluster=lab", "--quiet", "--out=" + folder + "/run"}, folder + "/run.txt");
   Trace trace(runtime, folder + "/run/trace.jsonl");
   runtime.run_until_complete(trace.wait_for("\"steady_state\"", "\"before\""));
   const double adoption_seconds = runtime::seconds(runtime.now() - begun);
   state.SetIterationTime(adoption_seconds);
-  state.counters["adoption_requests"] = requests.so_far() - requests_before - alone * adoption_seconds;
-  state.counters["requests_per_second"] = requests.per_second() - alone;
-  state.counters["own_requests_per_second"] = alone;
+  state.counters["adoption_requests"] = requests.since_last_asked().of_administrators;
+  std::this_thread::sleep_for(counted_for);
+  const RequestCounts looking = requests.since_last_asked();
+  state.counters["requests_per_second"] = looking.of_administrators / runtime::seconds(counted_for);
+  state.counters["own_requests_per_second"] = looking.of_others / runtime::seconds(counted_for);
   state.counters["resident_mib"] = resident_mib_of("/proc/" + std::to_string(run));
   state.counters["change_seen_seconds"] = runtime::seconds(runtime.run_until_complete(time_to_see_a_change(api, trace)));
 }

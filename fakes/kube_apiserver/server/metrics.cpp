@@ -73,6 +73,10 @@ std::string Metrics::text(Store& store) const {
   head(text, "apiserver_current_inflight_requests", "gauge", "[STABLE] Maximal number of currently used inflight request limit of this apiserver per request kind in last second.");
   text += "apiserver_current_inflight_requests{request_kind=\"mutating\"} " + std::to_string(inflight_writing) + "\n";
   text += "apiserver_current_inflight_requests{request_kind=\"readOnly\"} " + std::to_string(inflight_reading) + "\n";
+  head(text, "apiserver_flowcontrol_dispatched_requests_total", "counter", "[BETA] Number of requests executed by API Priority and Fairness subsystem");
+  for (const auto& [flow, count] : dispatched_) {
+    text += "apiserver_flowcontrol_dispatched_requests_total{flow_schema=" + Json(flow[0]).dump() + ",priority_level=" + Json(flow[1]).dump() + "} " + std::to_string(count) + "\n";
+  }
   head(text, "apiserver_longrunning_requests", "gauge", "[STABLE] Gauge of all active long-running apiserver requests broken out by verb, group, version, resource, scope and component. Not all requests are tracked this way.");
   for (const auto& [resource, count] : longrunning) {
     text += "apiserver_longrunning_requests{component=\"apiserver\",resource=\"" + resource + "\",verb=\"WATCH\"} " + std::to_string(count) + "\n";

@@ -21,6 +21,7 @@ class Metrics {
   void deprecated_api_used(const std::string& group, const std::string& version, const std::string& resource, const std::string& subresource, const std::string& removed_release) {
     deprecated_apis_.insert(std::array<std::string, 5>{group, removed_release, resource, subresource, version});
   }
+  void dispatched(const Json& flow_schema) { ++dispatched_[{runtime::text_at(flow_schema, {"metadata", "name"}), runtime::text_at(flow_schema, {"spec", "priorityLevelConfiguration", "name"})}]; }
   /// Prometheus' text format.
   std::string text(Store& store) const;
 
@@ -45,6 +46,7 @@ class Metrics {
   };
   std::map<Labels, Series> requests_;
   std::map<std::array<std::string, 3>, std::uint64_t> watch_events_;
+  std::map<std::array<std::string, 2>, std::uint64_t> dispatched_;  ///< by FlowSchema and priority level
   std::set<std::array<std::string, 5>> deprecated_apis_;  ///< requested since the start: labels in their alphabetical order
 };
 

@@ -105,7 +105,6 @@ enum class Setting {
 /// All trials on one cluster: variations, and the shrinking of those that fail.
 class Batch {
  public:
-
   Batch(const ExploreOptions& options, const Turn& turn, Setting setting, const Tell& tell)
       : options_(options), tell_(tell), finds_(options, turn), random_(Random(options.seed).split("turn " + std::to_string(turn.number))), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work) {
     trial_.seed = 1 + random_.below(1'000'000);

@@ -148,11 +148,13 @@ TEST(Adoption, JudgesTheLossOfAWorkerThatNobodyReplacesAndGivesItsPowerBack) {
   ASSERT_EQ(run_skidpad(scratch, {"up", "--workers=2", "--no-healer", "--profile=eased"}, {}, 120s).code, 0);
   const std::string kubeconfig = scratch.path("state/default/kubeconfig");
   const std::string inventory = scratch.write("mine.yaml", run_skidpad(scratch, {"discover", "--kubeconfig=" + kubeconfig, "--name=mine"}).out);
+  std::string scenario = read_text(SKIDPAD_SOURCE_DIR "/scenarios/conformance/node-loss.yaml");
+  scenario.insert(scenario.find("  - name: api\n"), "  - {name: inside, kind: http, service: web, from: pod, interval: 250ms, timeout: 1s}\n");
   const std::string nodes = names_of(scratch, kubeconfig, "nodes");
-  const Outcome lost = run_skidpad(scratch, {"run", "node-loss", "--driver=remote", "--inventory=" + inventory, "--allow-cluster=mine", "--out=" + scratch.path("run")}, {}, 200s);
+  const Outcome lost = run_skidpad(scratch, {"run", scratch.write("node-loss.yaml", scenario), "--driver=remote", "--inventory=" + inventory, "--allow-cluster=mine", "--out=" + scratch.path("run")}, {}, 200s);
   EXPECT_EQ(lost.code, 0) << lost.error << lost.out;
   EXPECT_NE(lost.error.find("left out: no machine is destroyed"), std::string::npos) << lost.error;
-  EXPECT_NE(lost.error.find("nodes 4/5  pods 10/10"), std::string::npos) << lost.error;
+  EXPECT_NE(lost.error.find("nodes 4/5  pods 11/11"), std::string::npos) << lost.error;
   EXPECT_EQ(Command(scratch, {"kubectl", "--kubeconfig=" + kubeconfig, "wait", "--for=condition=Ready", "nodes", "--all", "--timeout=60s"}).wait(70s).code, 0);
   EXPECT_EQ(names_of(scratch, kubeconfig, "nodes"), nodes);
   run_skidpad(scratch, {"down"});

@@ -153,7 +153,8 @@ Task<Result<std::vector<std::string>>> RealNetwork::resolve(std::string host) {
     if (!addresses.empty()) co_return std::move(addresses);
   }
   auto text = runtime_.disk().read("/etc/resolv.conf", 1 << 20);
-  DnsConfiguration configuration = parse_resolver_configuration(text ? std::string_view(text.value()) : std::string_view());
+  // As in the C library, the variable takes the place of the file's domains.
+  DnsConfiguration configuration = parse_resolver_configuration((text ? text.value() : "") + "\nsearch " + runtime_.environment("LOCALDOMAIN"));
   co_return co_await resolve_by_dns(runtime_, std::move(configuration), std::move(host));
 }
 

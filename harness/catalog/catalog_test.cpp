@@ -254,6 +254,12 @@ TEST(Offers, NeedAVerdictWhereTheCatalogSaysSo) {
   EXPECT_EQ(offers_of(sample, policy), "2 NoVerdict\n1 NoVerdict\n0 Running\n");
 }
 
+TEST(YamlTree, WritesALongKeySoThatItIsReadBack) {
+  const std::string key(2000, 'k');
+  const YamlValue again = parse_yaml_tree(write_yaml(parse_yaml_tree("a:\n  ? " + key + "\n  : v\n").value())).value();
+  EXPECT_EQ(again.find("a")->find(key)->text, "v");
+}
+
 TEST(YamlTree, RefusesToMergeWhatIsNoMap) {
   EXPECT_EQ(parse_yaml_tree("a:\n  <<: base\n").error().message, "line 2: << is followed by no map; expected one, or an alias of one");
 }

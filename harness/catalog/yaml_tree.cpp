@@ -112,7 +112,9 @@ class Writer {
         text_ += "- ";
         write_item(entry.value, depth + 2);
       } else {
-        text_ += is_plain_text(entry.key) && !is_number_like(entry.key) ? entry.key : in_double_quotes(entry.key);
+        constexpr std::size_t simple_key_size_max = 1000;  // YAML looks no further than 1024 characters for the colon
+        const std::string key = is_plain_text(entry.key) && !is_number_like(entry.key) ? entry.key : in_double_quotes(entry.key);
+        text_ += key.size() <= simple_key_size_max ? key : "? " + key + "\n" + std::string(depth, ' ');
         text_ += ':';
         write_member(entry.value, depth + 2);
       }

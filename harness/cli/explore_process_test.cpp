@@ -22,6 +22,13 @@ TEST(Explore, EndsWithTheFirstFindingIfAskedTo) {
   EXPECT_NE(found.out.find("FOUND  no_unknown_pod_runs\n  in       pods-outlive-restore, as it is\n"), std::string::npos) << found.out;
 }
 
+TEST(Explore, SaysAtOnceThatAScenarioIsNotForTheSimulator) {
+  const Scratch scratch;
+  const Outcome none = run_skidpad(scratch, {"explore", "quorum-restored", "--for=1h", "--quiet", "--out=" + scratch.path("found")});
+  EXPECT_EQ(none.code, 2) << none.out;
+  EXPECT_NE(none.out.find("not tried: quorum-restored: the scenario is not meant for driver sim"), std::string::npos) << none.out;
+}
+
 TEST(ExploreProcesses, RefusesRealBinariesInTheSimulator) {
   const Scratch scratch;
   const Outcome refused = run_skidpad(scratch, {"explore", "--assets=/opt/k8s", "--out=" + scratch.path("found")});

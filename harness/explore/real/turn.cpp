@@ -83,6 +83,10 @@ bool try_as_written(const ExploreOptions& options, const Turn& turn, const Tell&
   const Finds finds(options, turn);
   TrialOptions trial_options = options.trial;
   trial_options.seed = options.seed;
+  if (const std::string why = plan_trial(*turn.scenario, trial_options).not_applicable; !why.empty()) {
+    tell({{"not_tried", turn.scenario->name + ": " + why}});
+    return false;
+  }
   const Trial trial{*turn.scenario, finds.as_found()};
   const TrialResult result = try_from_start(trial, trial_options);
   tell(line_of_run(turn.scenario->name, trial_options, result, {}));

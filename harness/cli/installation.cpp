@@ -85,6 +85,7 @@ driver::process::Programs programs_of(const Installation& installation) {
   }
   programs.components["etcd"].executable = find_etcd();
   programs.visible_paths.push_back(installation.programs_folder);
+  if (std::filesystem::exists(installation.scenario_folder)) programs.visible_paths.push_back(installation.scenario_folder);  // for the pods of a night
   return programs;
 }
 

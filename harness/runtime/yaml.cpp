@@ -133,7 +133,7 @@ std::optional<BadText> unseen_cause(std::string_view text, const YAML::Mark& mar
   return std::nullopt;
 }
 
-/// At a stray comma yaml-cpp finds one empty document after the other, without end: this looks whether it gets on.
+/// At a stray comma or question mark yaml-cpp finds one empty document after the other, without end: this looks whether it gets on.
 class ProgressGuard final : public YAML::EventHandler {
  public:
   static void look_at(const std::string& text) {
@@ -182,7 +182,7 @@ Result<std::vector<Json>> read_documents(std::string_view bytes, std::size_t val
   try {
     // Only aliases make more values than bytes: a bomb of them is refused long before the bound that holds for large documents.
     Converter converter(std::min(values_max, 10'000 + 20 * text.size()), doubled);
-    if (text.find(',') != std::string::npos) ProgressGuard::look_at(text);
+    if (text.find_first_of(",?") != std::string::npos) ProgressGuard::look_at(text);
     for (const YAML::Node& node : YAML::LoadAll(text)) {
       Json document = converter.convert(node, 0);
       if (!document.is_null()) documents.push_back(std::move(document));

@@ -43,6 +43,8 @@ TEST(Yaml, ReadsAlikeHoweverItWasSaved) {
   EXPECT_EQ(parse_yaml("a: 1\nb: x\0Ny\n"s).error().message, "yaml: line 2, column 5: has a zero byte, as a file does that was not written to its end; expected text");
 }
 
+TEST(Yaml, EndsAtAQuestionMarkThatBelongsToNothing) { EXPECT_FALSE(parse_yaml("\"a\"b\n?\n").has_value()); }
+
 TEST(Yaml, MakesCharactersOfAllEscapes) {
   EXPECT_EQ(parse_yaml(R"("k\_": "ü\N\xe9")").value(), Json::parse(R"({"k\u00a0":"ü\u0085é"})"));
 }

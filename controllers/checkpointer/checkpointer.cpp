@@ -99,8 +99,10 @@ Task<std::set<std::string>> Checkpointer::stand_ins(const Look& look, const std:
   for (const auto& [key, checkpoint] : stored) {
     const auto port = checkpoint.active && !look.api_parents.contains(key) ? shared_port(checkpoint.manifest) : std::nullopt;
     if (!port) continue;
+    bool is_succeeded = false;
     for (const auto& [successor, pod] : look.api_parents) {
       if (pod == nullptr || shared_port(*pod) != port) continue;
+      is_succeeded = true;
       bool serves = look.running.pods.contains(successor);
       if (serves) {
         runtime::Endpoint at{settings_.node_address, *port};
@@ -108,6 +110,10 @@ Task<std::set<std::string>> Checkpointer::stand_ins(const Look& look, const std:
       }
       if (!serves) found.insert(key);
     }
+    if (is_succeeded) continue;
+    // Without the last API server no controller could ever make the next.
+    const bool is_relieved = co_await observer_.is_served_elsewhere(checkpoint.namespace_name, *port);
+    if (!is_relieved) found.insert(key);
   }
   co_return found;
 }

@@ -2,7 +2,7 @@
 /// The checkpointer: runs on every control-plane node and keeps copies on disk of the pods there that ask for it, so that the kubelet can
 /// start an API server when there is no API server to tell it so.
 /// Promise: per look and parent, exactly what state_machine.hpp says, but that an API server's copy serves on beyond its grace until the next
-/// one on its node does; one instance per node acts (the others wait for its port);
+/// one on its node does or, where none is to come, one on another node; one instance per node acts (the others wait for its port);
 /// a parent that cannot be checkpointed never keeps others from it.
 #pragma once
 
@@ -45,7 +45,8 @@ class Checkpointer {
   void keep_newest_answer(const Look& look);
   /// Parents whose process lives beside their copy, and which do not serve yet.
   runtime::Task<std::set<std::string>> beginners(const Look& look, const std::map<std::string, Stored>& stored);
-  /// Copies that serve in the place of a new parent: one that is to take their port on this node, and does not serve yet.
+  /// Copies that serve in the place of a new parent: one that is to take their port on this node, and does not serve yet; or
+  /// in the place of all.
   runtime::Task<std::set<std::string>> stand_ins(const Look& look, const std::map<std::string, Stored>& stored);
   State decide(const std::string& key, Entry& entry, const Look& look, bool only_begins);
   /// Starts or stops the copy as it lies here.

@@ -242,6 +242,26 @@ TEST_F(CheckpointerTest, KeepsTheCopyBeyondTheGraceUntilTheNextParentServes) {
   EXPECT_FALSE(active());
 }
 
+TEST_F(CheckpointerTest, KeepsTheCopyOfTheLastApiServerUntilOneIsReadyElsewhere) {
+  const std::string name = "kube-apiserver-x";
+  Json pod = parent(name), other = parent("kube-apiserver-y");
+  pod["spec"]["containers"][0]["command"] = other["spec"]["containers"][0]["command"] = Json::array({"kube-apiserver", "--secure-port=6443", "--permit-port-sharing=true"});
+  other["spec"]["nodeName"] = "other";
+  api.put(client::types::pods, pod);
+  api.put(client::types::pods, other);
+  start_checkpointer();
+  run_for(10s);
+  kill_parent(name);
+  run_for(10s);
+  api.erase(client::types::pods, "kube-system/" + name);
+  run_for(3min);
+  EXPECT_TRUE(active());
+  other["status"]["conditions"] = Json::array({{{"type", "Ready"}, {"status", "True"}}});
+  api.put(client::types::pods, other);
+  run_for(10s);
+  EXPECT_FALSE(active());
+}
+
 TEST_F(CheckpointerTest, RemovesAfterTheGraceAndNotASecondSooner) {
   start_checkpointer();
   run_for(10s);

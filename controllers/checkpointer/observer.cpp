@@ -1,5 +1,6 @@
 #include "controllers/checkpointer/observer.hpp"
 
+#include "controllers/checkpointer/shared_port.hpp"
 #include "harness/client/kubernetes/version_number.hpp"
 
 namespace skidpad::controllers::checkpointer {
@@ -103,6 +104,17 @@ Task<bool> Observer::confirmed_absent(std::string key) {
   auto pod = co_await client_.get(client::types::pods, name.namespace_name, name.name);
   if (pod) co_return !is_parent(pod.value()) || runtime::text_at(pod.value(), {"spec", "nodeName"}) != settings_.node_name;
   co_return pod.error().code == ErrorCode::not_found && pod.error().http_status == 404;
+}
+
+Task<bool> Observer::is_served_elsewhere(std::string namespace_name, std::uint16_t port) {
+  client::ListOptions elsewhere;
+  elsewhere.namespace_name = std::move(namespace_name);
+  elsewhere.field_selector = "spec.nodeName!=" + settings_.node_name;
+  const auto listed = co_await client_.list_all(client::types::pods, std::move(elsewhere));
+  const auto serves = [port](const client::ObjectPointer& pod) {
+    return is_parent(*pod) && shared_port(*pod) == port && !client::is_deleting(*pod) && runtime::text_at(client::condition_of(*pod, "Ready"), {"status"}) == "True";
+  };
+  co_return listed && std::any_of(listed.value().items.begin(), listed.value().items.end(), serves);
 }
 
 Task<void> Observer::ask_kubelet(Look& look) {

@@ -55,7 +55,9 @@ Healer::Healer(client::KubernetesClient& client, client::machines::MachineProvid
   handler.deleted = [this](const ObjectPointer& node) {
     const auto last = tracker_.gone(client::name_of(*node));
     if (last && last->skip) retired_.insert(last->name);
-    if (last && !last->control_plane) last_labels_[last->name] = labels_to_hand_on(*node);
+    if (last && !last->control_plane) {
+      for (auto& [key, value] : labels_to_hand_on(*node)) last_labels_[last->name][key] = std::move(value);  // it may have been deleted before
+    }
     dirty_.set();
   };
   nodes_.add_handler(std::move(handler));

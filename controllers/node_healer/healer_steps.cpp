@@ -33,8 +33,8 @@ Task<Result<void>> Healer::begin(Trouble trouble) {
   if (node) remediation.labels = labels_to_hand_on(*node);
   if (remediation.labels.empty()) remediation.labels = slot.labels;
   // A Node that was deleted, and made again by its kubelet, has none of the labels that were given to it.
-  if (const auto last = last_labels_.find(trouble.worker); remediation.labels.empty() && last != last_labels_.end()) remediation.labels = last->second;
-  if (!node && remediation.labels.empty()) remediation.labels["node-role.kubernetes.io/worker"] = "";  // all that is known of it
+  if (const auto last = last_labels_.find(trouble.worker); last != last_labels_.end()) remediation.labels.insert(last->second.begin(), last->second.end());
+  if (remediation.labels.empty()) remediation.labels["node-role.kubernetes.io/worker"] = "";  // all that is known of it
   slot.labels.clear();
   slot.failures = failures_now(settings_.policy, slot, runtime_.wall_now());
   slot.generation = generation_of(remediation.replacement);

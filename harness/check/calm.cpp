@@ -7,15 +7,44 @@
 
 namespace skidpad::check {
 
+using history::FaultInterval;
+
 namespace {
+
+std::set<std::string> workers_of(const history::RunRecord& record) {
+  std::set<std::string> workers;
+  for (const history::Event& event : record.events) {
+    if (event.kind == history::event_kind::object && runtime::bool_at(event.fields, {"worker"})) workers.insert(event.subject.substr(event.subject.rfind('/') + 1));
+  }
+  return workers;
+}
+
+bool is_on(const std::set<std::string>& nodes, const FaultInterval& fault) {
+  return !fault.targets.empty() && std::all_of(fault.targets.begin(), fault.targets.end(), [&](const std::string& target) { return nodes.contains(target); });
+}
+
+bool is_beyond(const std::set<std::string>& workers, const FaultInterval& fault) {
+  return !is_on(workers, fault) || fault.effects == history::Effects() || fault.effects.has_any({history::Effect::machines_locked, history::Effect::backups_troubled});
+}
+
+/// Each for `at_least` longer, and until the last change of a leader that it can explain.
+std::vector<Disturbance> until_led_again(const history::RunRecord& record, std::vector<Disturbance> times, Duration at_least) {
+  std::vector<Duration> changes;
+  for (const history::Event& event : record.events) {
+    if (event.kind == history::event_kind::object && event.subject.starts_with("Lease/")) changes.push_back(event.time);
+  }
+  const Duration explained = record.header.timers.kubelet_backoff_max + 2 * record.header.timers.leader_lease_duration;
+  for (std::size_t index = 0; index < times.size(); ++index) {
+    const Duration over = times[index].end;
+    const auto next = std::find_if(times.begin() + static_cast<std::ptrdiff_t>(index) + 1, times.end(), [over](const Disturbance& later) { return later.begin > over; });
+    const auto too_late = std::upper_bound(changes.begin(), changes.end(), next == times.end() ? over + explained : std::min(next->begin, over + explained));
+    times[index].end = std::max(over + at_least, too_late == changes.begin() ? over : *std::prev(too_late));
+  }
+  return times;
+}
 
 std::vector<Disturbance> disturbances_but(const history::RunRecord& record, const std::set<std::string>& unimportant_nodes) {
   std::vector<Disturbance> found;
-  for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
-    const bool stops_members = fault.effects.has(history::Effect::power_lost) || !fault.process.empty();
-    const bool unimportant = stops_members && !fault.targets.empty() && std::all_of(fault.targets.begin(), fault.targets.end(), [&](const std::string& target) { return unimportant_nodes.contains(target); });
-    if (!unimportant) found.push_back({fault.injected, fault.healed.value_or(fault.injected)});
-  }
   std::optional<Duration> silent_since;
   for (const history::Event& event : record.events) {
     if (event.kind != etcd_members_event) continue;
@@ -27,11 +56,37 @@ std::vector<Disturbance> disturbances_but(const history::RunRecord& record, cons
     }
   }
   if (silent_since) found.push_back({*silent_since, Duration::max()});
-  std::sort(found.begin(), found.end(), [](const Disturbance& a, const Disturbance& b) { return a.begin < b.begin; });
-  return found;
+  const auto is_important = [&](const FaultInterval& fault) {
+    const bool stops_members = fault.effects.has(history::Effect::power_lost) || !fault.process.empty();
+    return !stops_members || !is_on(unimportant_nodes, fault);
+  };
+  return both(std::move(found), until_led_again(record, times_of(record, is_important), Duration::zero()));
 }
 
 }  // namespace
+
+Disturbance time_of(const FaultInterval& fault) {
+  const Duration made = fault.witnesses.empty() ? fault.injected : fault.witnesses.front().time;
+  return {fault.injected, fault.healed.value_or(made) + fault.lingers};
+}
+
+std::vector<Disturbance> times_of(const history::RunRecord& record, const std::function<bool(const FaultInterval&)>& counts) {
+  std::vector<Disturbance> found;
+  for (const FaultInterval& fault : history::fault_intervals(record.events)) {
+    if (counts(fault)) found.push_back(time_of(fault));
+  }
+  return found;
+}
+
+std::vector<Disturbance> both(std::vector<Disturbance> some, const std::vector<Disturbance>& others) {
+  some.insert(some.end(), others.begin(), others.end());
+  std::sort(some.begin(), some.end(), [](const Disturbance& a, const Disturbance& b) { return a.begin < b.begin; });
+  return some;
+}
+
+bool overlaps(const std::vector<Disturbance>& disturbances, Duration from, Duration to) {
+  return std::any_of(disturbances.begin(), disturbances.end(), [&](const Disturbance& one) { return one.begin < to && one.end > from; });
+}
 
 Duration time_to_look(const history::RunRecord& record) { return 2 * record.header.timers.healer_poll_interval + std::chrono::seconds(5); }
 
@@ -46,40 +101,30 @@ std::vector<Disturbance> backup_disturbances(const history::RunRecord& record) {
   return disturbances_but(record, member_nodes);
 }
 
-std::vector<history::FaultInterval> faults_beyond_workers(const history::RunRecord& record) {
-  std::set<std::string> workers;
-  for (const history::Event& event : record.events) {
-    if (event.kind == history::event_kind::object && runtime::bool_at(event.fields, {"worker"})) workers.insert(event.subject.substr(event.subject.rfind('/') + 1));
-  }
-  std::vector<history::FaultInterval> faults = history::fault_intervals(record.events);
-  std::erase_if(faults, [&](const history::FaultInterval& fault) {
-    const bool of_workers = std::all_of(fault.targets.begin(), fault.targets.end(), [&](const std::string& target) { return workers.contains(target); });
-    const history::Effects elsewhere{history::Effect::machines_locked, history::Effect::backups_troubled};
-    return of_workers && !fault.targets.empty() && fault.effects != history::Effects() && !fault.effects.has_any(elsewhere);
-  });
+std::vector<FaultInterval> faults_beyond_workers(const history::RunRecord& record) {
+  const std::set<std::string> workers = workers_of(record);
+  std::vector<FaultInterval> faults = history::fault_intervals(record.events);
+  std::erase_if(faults, [&](const FaultInterval& fault) { return !is_beyond(workers, fault); });
   return faults;
 }
 
 std::vector<Disturbance> hindrances(const history::RunRecord& record) {
-  std::vector<Disturbance> found;
-  for (const history::FaultInterval& fault : faults_beyond_workers(record)) found.push_back({fault.injected, fault.healed.value_or(fault.injected) + record.header.timers.leader_lease_duration});
-  return found;
+  const std::set<std::string> workers = workers_of(record);
+  return until_led_again(record, times_of(record, [&](const FaultInterval& fault) { return is_beyond(workers, fault); }), record.header.timers.leader_lease_duration);
 }
 
 std::vector<Disturbance> spoiled_packets(const history::RunRecord& record) {
-  std::vector<Disturbance> found;
-  for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
-    if (spoils_packets(fault.kind)) found.push_back({fault.injected, fault.healed.value_or(fault.injected)});
-  }
-  return found;
+  return times_of(record, [](const FaultInterval& fault) { return spoils_packets(fault.kind); });
 }
 
 std::vector<Disturbance> operator_absences(const history::RunRecord& record) {
-  std::vector<Disturbance> found;
-  for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
-    if (fault.process == "etcd_operator") found.push_back({fault.injected, fault.healed.value_or(fault.injected)});
-  }
-  return found;
+  const std::set<std::string> workers = workers_of(record);
+  const auto hinders = [&](const FaultInterval& fault) {
+    using enum history::Effect;
+    const bool hits_api = fault.effects.has_any({member_hit, member_slowed}) || fault.process == "kube_apiserver";
+    return fault.process == "etcd_operator" || (hits_api && !workers.empty() && !is_on(workers, fault));
+  };
+  return until_led_again(record, times_of(record, hinders), Duration::zero());
 }
 
 Duration longest_calm(const std::vector<Disturbance>& disturbances, Duration from, Duration to) {

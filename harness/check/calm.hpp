@@ -1,7 +1,8 @@
 /// @file calm.hpp
-/// Times in which nothing disturbed the etcd operator or its cluster: only there must it be exact.
+/// Times in which nothing disturbed a controller or what it looks after: only there must it be exact.
 #pragma once
 
+#include <functional>
 #include <vector>
 
 #include "harness/history/record.hpp"
@@ -21,6 +22,14 @@ struct Disturbance {
   Duration end{};
 };
 
+/// From its beginning until nothing of it is felt any more; of one that is never taken back, until it was seen to be made.
+Disturbance time_of(const history::FaultInterval& fault);
+/// Of the faults that count, in order of their beginning.
+std::vector<Disturbance> times_of(const history::RunRecord& record, const std::function<bool(const history::FaultInterval&)>& counts);
+/// In order of their beginning.
+std::vector<Disturbance> both(std::vector<Disturbance> some, const std::vector<Disturbance>& others);
+bool overlaps(const std::vector<Disturbance>& disturbances, Duration from, Duration to);
+
 /// Faults, the ones that are never taken back for a moment only, and the times in which no member served. In order of their beginning.
 std::vector<Disturbance> disturbances(const history::RunRecord& record);
 
@@ -30,14 +39,14 @@ std::vector<Disturbance> backup_disturbances(const history::RunRecord& record);
 /// Those that touch more than workers, such as the control plane, the machine provider or the backups' store: controllers may be hindered.
 std::vector<history::FaultInterval> faults_beyond_workers(const history::RunRecord& record);
 
-/// The same as times, each until another leader can have taken over after it.
+/// The same as times, each until another leader can have taken over after it, or did: a controller that ended may have to wait for its restart.
 std::vector<Disturbance> hindrances(const history::RunRecord& record);
 
 /// Whether a fault of this kind loses, delays or mixes up packets. Those who look at the cluster suffer from it as its programs do.
 inline bool spoils_packets(std::string_view fault_kind) { return fault_kind.starts_with("packet_"); }
 std::vector<Disturbance> spoiled_packets(const history::RunRecord& record);
 
-/// Times in which nobody could act for the etcd operator: it was frozen or killed.
+/// Times in which nobody could act for the etcd operator: it was hit, or the control plane was.
 std::vector<Disturbance> operator_absences(const history::RunRecord& record);
 
 /// The longest stretch between `from` and `to` without any.

@@ -75,6 +75,7 @@ class Stories {
     story.node = text_at(event.fields, {"node"});
     const std::string parent = text_at(event.fields, {"parent"}), copy = text_at(event.fields, {"copy"});
     story.ran_in_grace = parent == "gone" && (story.ran_in_grace || copy == "active");
+    if (!is_api_server_ready()) none_ready_until_ = event.time;
     story.seen = event;
     std::set<std::string> wrongs = wrongs_now(event);
     if (story.ran_in_grace && copy == "inactive") wrongs.insert("was gone and had its copy stopped before the grace was over");
@@ -110,7 +111,9 @@ class Stories {
     packets_lost_ = fault.time;
   }
   /// Nobody can ask anything of it, or look at it, until it is back.
-  void power_off(const std::string& node, Duration now) {
+  void power_off(const history::Event& fault, const std::string& node) {
+    const Duration now = fault.time;
+    off_.emplace(fault.subject, node);
     for (auto& [pod, story] : stories_) {
       if (story.node == node) judge_wrongs(pod, story, {}, now);
     }
@@ -121,6 +124,7 @@ class Stories {
     judge_anew(fault.time);
   }
   void thaw(const history::Event& healed) {
+    off_.erase(healed.subject);
     if (frozen_.erase(healed.subject) > 0) judge_anew(healed.time);
     if (lossy_.erase(healed.subject) > 0) packets_lost_ = healed.time;
   }
@@ -135,7 +139,7 @@ class Stories {
   ConductResult end(Duration now) {
     for (auto& [pod, story] : stories_) {
       judge_wrongs(pod, story, {}, now);
-      if (story.copied && story.surely_gone_since && now - *story.surely_gone_since > longest_kept())
+      if (story.copied && story.surely_gone_since && now - *story.surely_gone_since > longest_kept() && !was_needed(pod, now))
         evidence_.push_back("the checkpoint of " + pod + " was still there " + describe(now - *story.surely_gone_since) + " after its parent was gone");
     }
     ConductResult result;
@@ -166,6 +170,7 @@ class Stories {
   }
 
   std::set<std::string> wrongs_now(const history::Event& look) const {
+    if (std::any_of(off_.begin(), off_.end(), [&](const auto& off) { return off.second == text_at(look.fields, {"node"}); })) return {};
     std::set<std::string> wrongs = wrongs_of(look);
     if (is_frozen(look)) wrongs.erase(idle);
     if (is_checkpointer(look.subject) && waits_for_another(look)) {
@@ -190,6 +195,13 @@ class Stories {
 
   /// After its parent was gone. It serves on until the next API server on its node does.
   Duration longest_kept() const { return grace_ + 3 * look_ + late_ + begins_within_; }
+
+  static bool is_api_server(const std::string& pod) { return pod.starts_with("kube-system/kube-apiserver-"); }
+  bool is_api_server_ready() const {
+    return std::any_of(stories_.begin(), stories_.end(), [](const auto& story) { return is_api_server(story.first) && text_at(story.second.seen.fields, {"parent"}) == "ready"; });
+  }
+  /// The copies of API servers were all there is, until lately.
+  bool was_needed(const std::string& pod, Duration now) const { return is_api_server(pod) && (!is_api_server_ready() || now - none_ready_until_ <= longest_kept() - grace_); }
 
   void judge_wrongs(const std::string& pod, ParentStory& story, const std::set<std::string>& wrongs, Duration now) {
     std::erase_if(story.wrong_since, [&](const auto& wrong) {
@@ -234,7 +246,7 @@ class Stories {
     // A checkpointer whose questions came through when ours were lost knew it before us.
     const Duration known_for = is_excused && story.gone_since ? std::max(after, now - story.perhaps_gone_since) : after;
     const bool early = story.ever_seen && known_for < grace_ - look_ - late_;
-    const bool late = !is_excused && after > longest_kept() && (!story.surely_gone_since || now - *story.surely_gone_since > longest_kept());
+    const bool late = !is_excused && !was_needed(pod, now) && after > longest_kept() && (!story.surely_gone_since || now - *story.surely_gone_since > longest_kept());
     if (early || late)
       evidence_.push_back("the checkpoint of " + pod + " was removed " + (since ? describe(after) + " after its parent was gone" : std::string("while its parent was there")) + ", and the grace is " + describe(grace_));
   }
@@ -243,6 +255,8 @@ class Stories {
   std::map<std::string, Duration> heard_;  ///< when last, by parent and reason
   std::map<std::string, ParentStory> stories_;
   std::map<std::string, history::Event> frozen_;  ///< faults that last, by id
+  std::multimap<std::string, std::string> off_;   ///< nodes without power, by fault
+  Duration none_ready_until_{};                   ///< of the API servers
   std::set<std::string> lossy_;  ///< faults that lose or delay packets, while they last
   std::optional<Duration> packets_lost_;  ///< when last
   std::set<std::string> wiped_;  ///< nodes whose disk a fault took, and the copies with it
@@ -262,7 +276,7 @@ ConductResult check_checkpoints_follow(const history::RunRecord& record) {
       for (const Json& target : runtime::list_at(event.fields, {"targets"})) stories.wipe(target.get<std::string>());
     }
     if (effects.has(history::Effect::power_lost)) {
-      for (const Json& target : runtime::list_at(event.fields, {"targets"})) stories.power_off(target.get<std::string>(), event.time);
+      for (const Json& target : runtime::list_at(event.fields, {"targets"})) stories.power_off(event, target.get<std::string>());
     }
     if (effects.has(history::Effect::process_frozen)) stories.freeze(event);
     if (spoils_packets(text_at(event.fields, {"fault_kind"}))) stories.lose_packets(event);

@@ -15,6 +15,7 @@ struct CopySeen {
   int running = -1;
   const char* flaw = nullptr;
 };
+constexpr char api_server[] = "kube-system/kube-apiserver-x";
 constexpr char checkpointer[] = "kube-system/pod-checkpointer-x";
 
 TEST(CheckpointsFollow, TellsGoodFromBad) {
@@ -32,6 +33,10 @@ TEST(CheckpointsFollow, TellsGoodFromBad) {
       {"removed too early", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {40, "gone", "none"}}},
       {"removed under a living parent", Verdict::fail, {{0, "ready", "inactive"}, {10, "ready", "none"}, {12, "ready", "inactive"}}},
       {"never removed", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}}},
+      {"the last API server's stays until another is Ready", Verdict::pass,
+       {{0, "ready", "inactive", nullptr, api_server}, {10, "gone", "active", nullptr, api_server}, {150, "ready", "inactive", nullptr, "kube-system/kube-apiserver-y"}, {155, "gone", "none", nullptr, api_server}}},
+      {"an API server's stays though another is Ready", Verdict::fail,
+       {{0, "ready", "inactive", nullptr, api_server}, {10, "gone", "active", nullptr, api_server}, {20, "ready", "inactive", nullptr, "kube-system/kube-apiserver-y"}, {155, "gone", "none", nullptr, api_server}}},
       {"made for a pod that never asked", Verdict::fail, {{0, "unknown", "inactive"}}},
       {"left from before the first look", Verdict::pass, {{0, "unknown", "inactive"}, {20, "unknown", "none"}}},
       {"gives way to its parent", Verdict::pass, {{0, "there", "active"}, {50, "ready", "active"}, {60, "ready", "inactive"}}},

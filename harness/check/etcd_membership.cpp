@@ -34,6 +34,13 @@ struct Member {
 };
 using Members = std::map<std::string, Member>;  ///< by member ID
 
+/// A voter whose disk a fault took.
+struct Emptied {
+  Duration at{};
+  bool is_unseen = false;  ///< nobody served then, or since
+  bool was_away = false;   ///< at the last look
+};
+
 Members members_of(const Event& look) {
   Members members;
   for (const Json& one : list_at(look.fields, {"members"})) {
@@ -137,7 +144,7 @@ class StepJudge {
   void disks_lost(const Event& fault) {
     for (const Json& target : list_at(fault.fields, {"targets"})) {
       for (const auto& [id, node] : homes_) {
-        if (target == node) emptied_[id] = before_.empty();  // in a silent cluster it is away already
+        if (target == node) emptied_.try_emplace(id, Emptied{.at = fault.time, .is_unseen = before_.empty()});
       }
     }
   }
@@ -220,11 +227,13 @@ class StepJudge {
 
   /// What a member acknowledged is gone with its disk: it may come back only as a new one.
   void judge_emptied(const Event& event, const Members& now) {
-    for (auto& [id, was_away] : emptied_) {
+    for (auto& [id, emptied] : emptied_) {
       const auto member = now.find(id);
       const bool votes = member != now.end() && member->second.voter && member->second.healthy;
+      // In a silent cluster it is away already; but the look that ends the silence may have asked it before the fault.
+      const bool was_away = emptied.was_away || (std::exchange(emptied.is_unseen, false) && event.time - emptied.at > heard_late_max);
       if (votes && was_away) fail(event, member->second.name + " votes again as itself, and its disk had been lost");
-      was_away = !votes;
+      emptied.was_away = !votes;
     }
   }
 
@@ -271,12 +280,11 @@ class StepJudge {
 
   /// The longest that one operator could see of it: a member that comes back for a moment may answer the operator and not us, and the next leader counts anew.
   Duration longest_silence(const std::string& node, Duration from, Duration to) const {
-    std::vector<Disturbance> breaks = absences_;
+    std::vector<Disturbance> breaks;
     for (const history::FaultInterval& fault : faults_) {
       if (fault.healed && is_on(fault, node)) breaks.push_back({*fault.healed, *fault.healed});
     }
-    std::sort(breaks.begin(), breaks.end(), [](const Disturbance& a, const Disturbance& b) { return a.begin < b.begin; });
-    return longest_calm(breaks, from, to);
+    return longest_calm(both(std::move(breaks), absences_), from, to);
   }
 
   /// A member that loses packets may answer us and not its operator.
@@ -311,7 +319,7 @@ class StepJudge {
   std::map<std::string, std::string> homes_;         ///< node by member ID, also while nobody answers
   std::string cluster_id_;
   std::map<std::string, std::string> ids_;           ///< by name
-  std::map<std::string, bool> emptied_;              ///< voters whose disk a fault took, by ID: whether they were away since
+  std::map<std::string, Emptied> emptied_;           ///< by ID
   std::set<std::string> hasty_voters_;               ///< told already
   std::set<std::string> established_;                ///< voters that have once been healthy, or caught up as learners
   std::map<std::string, Duration> unhealthy_since_;  ///< of voters, by ID

@@ -52,7 +52,7 @@ bool can_follow(const std::string& running, const std::string& wanted) {
 class Chances {
  public:
   explicit Chances(const history::RunRecord& record)
-      : patience_(time_to_look(record) + record.header.timers.leader_lease_duration), faults_(history::fault_intervals(record.events)), of_others_(faults_beyond_workers(record)) {
+      : patience_(time_to_look(record) + record.header.timers.leader_lease_duration), faults_(history::fault_intervals(record.events)), of_others_(faults_beyond_workers(record)), absences_(operator_absences(record)) {
     for (std::vector<FaultInterval>* faults : {&faults_, &of_others_}) std::erase_if(*faults, [](const FaultInterval& fault) { return fault.effects.has(Effect::member_accused); });
   }
 
@@ -92,14 +92,14 @@ class Chances {
     if (what != chance.what) chance = {std::move(what), now};
   }
 
-  static bool lasts(const FaultInterval& fault, Duration now) { return fault.injected == now || (fault.injected < now && now < fault.healed.value_or(fault.injected)); }
+  static bool lasts(const FaultInterval& fault, Duration now) { return fault.injected == now || (fault.injected < now && now < time_of(fault).end); }
 
   /// A worker without a voter is of no use to the operator, and no reason to wait.
   bool is_hindered(Duration now) const {
     const auto hits_voter = [&](const FaultInterval& fault) {
       return lasts(fault, now) && std::any_of(fault.targets.begin(), fault.targets.end(), [&](const std::string& node) { return votes(node); });
     };
-    return std::any_of(faults_.begin(), faults_.end(), hits_voter) || std::any_of(of_others_.begin(), of_others_.end(), [&](const FaultInterval& fault) { return lasts(fault, now); });
+    return overlaps(absences_, now, now) || std::any_of(faults_.begin(), faults_.end(), hits_voter) || std::any_of(of_others_.begin(), of_others_.end(), [&](const FaultInterval& fault) { return lasts(fault, now); });
   }
 
   bool votes(const std::string& node) const {
@@ -148,6 +148,7 @@ class Chances {
   Duration patience_;
   std::vector<FaultInterval> faults_;
   std::vector<FaultInterval> of_others_;  ///< of those, what touches more than workers
+  std::vector<Disturbance> absences_;     ///< of the operator
   std::map<std::string, std::set<std::string>> accusations_;  ///< members by ID that etcd accuses, by fault
   std::string wanted_;
   bool paused_ = false;

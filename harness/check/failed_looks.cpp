@@ -23,11 +23,7 @@ ConductResult check_looks_succeed(const history::RunRecord& record) {
     const auto result = sample.labels.find("result");
     failures[sample.target + " (" + sample.metric + ")"][sample.time] += result != sample.labels.end() && result->second == "error" ? sample.value : 0;
   }
-  const std::vector<history::FaultInterval> faults = faults_beyond_workers(record);
-  const Duration recovery = time_to_look(record) + record.header.timers.leader_lease_duration;
-  const auto is_hindered = [&](Duration begin, Duration end) {
-    return std::any_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) { return fault.injected < end && fault.healed.value_or(fault.injected) + recovery > begin; });
-  };
+  const std::vector<Disturbance> hindered = both(hindrances(record), spoiled_packets(record));
   const Duration span = failed_looks_beats * record.header.timers.healer_poll_interval;
   ConductResult result;
   for (const auto& [instance, by_time] : failures) {
@@ -35,7 +31,7 @@ ConductResult check_looks_succeed(const history::RunRecord& record) {
     double count = 0;
     for (auto now = by_time.begin(), before = now; now != by_time.end(); before = now++) {
       const double more = now->second - before->second;  // less where it began anew
-      if (more <= 0 || is_hindered(before->first, now->first)) continue;
+      if (more <= 0 || overlaps(hindered, before->first - time_to_look(record), now->first)) continue;
       lately.emplace_back(now->first, more);
       count += more;
       while (now->first - lately.front().first > span) {

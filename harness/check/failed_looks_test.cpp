@@ -51,6 +51,25 @@ TEST(LooksSucceed, FailsIfAControllerFailsAgainAndAgain) {
   EXPECT_EQ(story.verdict(), Verdict::fail);
 }
 
+TEST(LooksSucceed, AllowsForAWorkerThatLosesPackets) {
+  LooksStory story;
+  story.event("object", "Node/worker-1", {{"worker", true}});
+  story.event("fault_injected", "loss", {{"fault_kind", "packet_loss"}, {"effects", {"member_hit"}}, {"targets", {"worker-1"}}});
+  story.failures({0, 1, 0, 1, 1, 1});
+  story.event("fault_healed", "loss", Json::object());
+  EXPECT_EQ(story.verdict(), Verdict::pass);
+}
+
+TEST(LooksSucceed, AllowsForWhatLingersOfAFaultAndForNoMore) {
+  for (const auto& [lingers_ms, verdict] : {std::pair(60'000, Verdict::pass), std::pair(1'000, Verdict::fail)}) {
+    LooksStory story;
+    story.event("fault_injected", "jump", {{"fault_kind", "clock_jump"}, {"targets", {"control-plane-1"}}, {"lingers_ms", lingers_ms}});
+    story.event("fault_healed", "jump", Json::object());
+    story.failures({0, 0, 0, 0, 0, 1, 1, 1, 1});
+    EXPECT_EQ(story.verdict(), verdict) << lingers_ms;
+  }
+}
+
 TEST(LooksSucceed, AllowsForAControlPlaneThatIsAway) {
   LooksStory story;
   story.fault("control-plane-1");

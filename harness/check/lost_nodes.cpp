@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 
@@ -18,11 +19,10 @@ using runtime::text_at;
 /// Who claims that a node serves, and since when that is not so.
 class NodeClaims {
  public:
-  explicit NodeClaims(Duration grace) : grace_(grace) {}
+  NodeClaims(Duration grace, std::vector<Disturbance> hindered) : grace_(grace), hindered_(std::move(hindered)) {}
 
   void take(const Event& event) {
     now_ = event.time;
-    if (event.kind == history::event_kind::fault_injected && text_at(event.fields, {"process"}) == "kube_controller_manager") marker_died_ = now_;
     if (event.kind == history::event_kind::object && event.subject.starts_with("Node/")) take_node(event);
     if (event.kind == history::event_kind::object && event.subject.starts_with("Pod/") && text_at(event.fields, {"layer"}) == "workload") {
       const bool ready = text_at(event.fields, {"change"}) != "deleted" && bool_at(event.fields, {"healthy"});
@@ -69,13 +69,13 @@ class NodeClaims {
     const auto lost = lost_since_.find(node);
     if (lost == lost_since_.end()) return;
     const Duration wrong_since = std::max(lost->second, since_[{who, node}]);
-    if (now_ - std::max(wrong_since, marker_died_) > grace_)
+    if (longest_calm(hindered_, wrong_since, now_) > grace_)
       evidence.push_back("from " + describe(wrong_since) + " to " + describe(now_) + " " + who + (who.starts_with("Pod/") ? " was Ready on " : " had ready endpoints on ") + node + ", which was not");
   }
 
   Duration grace_;
+  std::vector<Disturbance> hindered_;  ///< the controller-manager; the next one begins anew
   Duration now_{};
-  Duration marker_died_{};  ///< the controller-manager: the next one begins anew
   std::map<std::string, Duration> lost_since_;
   std::map<std::string, std::set<std::string>> claims_;
   std::map<std::pair<std::string, std::string>, Duration> since_;
@@ -88,7 +88,9 @@ runtime::Duration lost_node_grace(const history::Timers& timers) {
 }
 
 ConductResult check_lost_nodes(const history::RunRecord& record) {
-  NodeClaims claims(lost_node_grace(record.header.timers));
+  std::vector<Disturbance> hindered;
+  for (const history::FaultInterval& fault : faults_beyond_workers(record)) hindered.push_back(time_of(fault));
+  NodeClaims claims(lost_node_grace(record.header.timers), std::move(hindered));
   runtime::Duration end = history::end_time(record);
   bool lost = false;
   for (const Event& event : record.events) {

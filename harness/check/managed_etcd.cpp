@@ -98,8 +98,15 @@ ConductResult check_no_healthy_voter_removed(const history::RunRecord& record) {
 
 namespace {
 
-/// Reads since nobody served that show other writes to be lost than those above `restored_revision`. "" if there is none.
-std::string miscounted(const std::vector<Operation>& operations, Duration silent_since, std::int64_t restored_revision, std::int64_t raised_to) {
+/// Revisions that restores gave up: above the first, up to the second.
+using Windows = std::vector<std::pair<std::int64_t, std::int64_t>>;
+
+bool is_given_up(const Windows& windows, std::int64_t revision) {
+  return std::any_of(windows.begin(), windows.end(), [&](const auto& window) { return revision > window.first && revision <= window.second; });
+}
+
+/// Reads since nobody served that show other writes to be lost than those above `restored_revision`, and those that any restore gave up. "" if there is none.
+std::string miscounted(const std::vector<Operation>& operations, Duration silent_since, std::int64_t restored_revision, std::int64_t raised_to, const Windows& all) {
   std::map<std::pair<std::string, std::string>, const Operation*> writes;  ///< by key and value, acknowledged before
   std::map<std::string, const Operation*> kept;                           ///< the newest of each key
   for (const Operation& write : operations) {
@@ -107,7 +114,7 @@ std::string miscounted(const std::vector<Operation>& operations, Duration silent
     const bool once = writes.try_emplace({write.key, *write.value}, &write).second;
     if (!once) return "";  // values that come again tell nothing
     const Operation*& newest = kept[write.key];
-    if (*write.revision <= restored_revision && (newest == nullptr || *newest->revision < *write.revision)) newest = &write;
+    if (!is_given_up(all, *write.revision) && (newest == nullptr || *newest->revision < *write.revision)) newest = &write;
   }
   for (const Operation& read : operations) {
     if (read.operation != "get" || read.outcome != history::Outcome::ok || !read.observed || read.call < silent_since) continue;
@@ -116,7 +123,7 @@ std::string miscounted(const std::vector<Operation>& operations, Duration silent
     const std::int64_t revision = *write->second->revision;
     const std::string seen = "at " + describe(read.call) + ": " + read.key + " was as of revision " + std::to_string(revision) + ", and ";
     if (revision > restored_revision) return seen + "all above " + std::to_string(restored_revision) + " was said to be lost";
-    if (revision < *kept.at(read.key)->revision) return seen + "that of " + std::to_string(*kept.at(read.key)->revision) + " was said to be kept";
+    if (kept.at(read.key) != nullptr && revision < *kept.at(read.key)->revision) return seen + "that of " + std::to_string(*kept.at(read.key)->revision) + " was said to be kept";
   }
   return "";
 }
@@ -124,7 +131,10 @@ std::string miscounted(const std::vector<Operation>& operations, Duration silent
 }  // namespace
 
 ConductResult check_only_writes_since_snapshot_lost(const history::RunRecord& record, const std::vector<Operation>& operations) {
-  std::vector<std::pair<std::int64_t, std::int64_t>> windows;  ///< revisions that a restore gave up: above the first, up to the second
+  Windows windows;
+  for (const Event& event : record.events) {
+    if (event.kind == etcd_recovery_event) windows.emplace_back(integer_at(event.fields, {"restoredRevision"}), integer_at(event.fields, {"raisedTo"}));
+  }
   ConductResult result;
   std::optional<Duration> silent_since;  ///< the last outage so far
   bool was_silent = false;
@@ -145,20 +155,19 @@ ConductResult check_only_writes_since_snapshot_lost(const history::RunRecord& re
       if (!bool_at(event.fields, {"compacted"})) return failed("the restored etcd was not compacted", "who had watched the lost cluster would miss what was lost with it");
     }
     if (event.kind != etcd_recovery_event) continue;
-    const std::string other = miscounted(operations, silent_since.value_or(event.time), integer_at(event.fields, {"restoredRevision"}), integer_at(event.fields, {"raisedTo"}));
+    const std::int64_t raised_to = integer_at(event.fields, {"raisedTo"});
+    const std::string other = miscounted(operations, silent_since.value_or(event.time), integer_at(event.fields, {"restoredRevision"}), raised_to, windows);
     if (!other.empty()) return failed("not exactly the writes that the operator names are lost", other);
-    windows.emplace_back(integer_at(event.fields, {"restoredRevision"}), integer_at(event.fields, {"raisedTo"}));
     // A revision that was given up must not come again: who has seen it would never learn of the new one (R2).
     for (const Operation& operation : operations) {
-      if (!operation.revision || operation.outcome != history::Outcome::ok || operation.operation != "put" || operation.call <= event.time || *operation.revision > windows.back().second) continue;
-      return failed("revisions went back", "at " + describe(operation.call) + ": " + operation.key + " was written at revision " + std::to_string(*operation.revision) + ", and " + std::to_string(windows.back().second) + " had been seen");
+      if (!operation.revision || operation.outcome != history::Outcome::ok || operation.operation != "put" || operation.call <= event.time || *operation.revision > raised_to) continue;
+      return failed("revisions went back", "at " + describe(operation.call) + ": " + operation.key + " was written at revision " + std::to_string(*operation.revision) + ", and " + std::to_string(raised_to) + " had been seen");
     }
   }
   std::vector<Operation> kept;
   std::size_t given_up = 0;
   for (const Operation& operation : operations) {
-    const bool lost = operation.revision && operation.outcome == history::Outcome::ok && operation.operation == "put" &&
-                      std::any_of(windows.begin(), windows.end(), [&](const auto& window) { return *operation.revision > window.first && *operation.revision <= window.second; });
+    const bool lost = operation.revision && operation.outcome == history::Outcome::ok && operation.operation == "put" && is_given_up(windows, *operation.revision);
     if (!lost) {
       kept.push_back(operation);
       continue;

@@ -93,6 +93,8 @@ TEST(OnlyWritesSinceSnapshotLost, TellsGoodFromBad) {
       {"revisions go on above", Verdict::pass, [&](Story& s) { s.put("1", 10); s.put("2", 11); restored(s); s.put("3", 1031); s.get("3"); }},
       {"more was kept than the operator says", Verdict::fail, [&](Story& s) { s.put("1", 10); s.put("2", 11); restored(s); s.get("2"); s.put("3", 1031); s.get("3"); }},
       {"less was kept than the operator says", Verdict::fail, [&](Story& s) { s.put("1", 9); s.put("2", 10); restored(s); s.get("1"); s.put("3", 1031); s.get("3"); }},
+      {"what the first restore gave up stays lost in the second", Verdict::pass,
+       [&](Story& s) { s.put("1", 10); s.put("2", 11); restored(s); s.event("etcd_recovery", "data", {{"restoredRevision", 1040}, {"raisedTo", 2040}}); s.get("1"); }},
       {"begun anew", Verdict::pass, [&](Story& s) { s.put("1", 10); restored(s); s.get("1"); s.event("etcd_restored", "cluster", {{"same_cluster", false}, {"compacted", true}}); }},
       {"goes on as the lost cluster", Verdict::fail, [&](Story& s) { s.put("1", 10); restored(s); s.get("1"); s.event("etcd_restored", "cluster", {{"same_cluster", true}, {"compacted", true}}); }},
       {"watchers are not told", Verdict::fail, [&](Story& s) { s.put("1", 10); restored(s); s.get("1"); s.event("etcd_restored", "cluster", {{"same_cluster", false}, {"compacted", false}}); }},

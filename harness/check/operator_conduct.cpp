@@ -83,12 +83,9 @@ std::string false_hope(const history::RunRecord& record) {
 ConductResult check_status_truthful(const history::RunRecord& record) {
   ConductResult result;
   const Duration patience = time_to_look(record);
-  std::vector<Disturbance> absences = operator_absences(record);
   // A slow member answers one who asks in time, and another too late.
-  for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
-    if (fault.effects.has(history::Effect::member_slowed)) absences.push_back({fault.injected, fault.healed.value_or(fault.injected)});
-  }
-  std::sort(absences.begin(), absences.end(), [](const Disturbance& a, const Disturbance& b) { return a.begin < b.begin; });
+  const auto slows = [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::member_slowed) || spoils_packets(fault.kind); };
+  const std::vector<Disturbance> absences = both(operator_absences(record), times_of(record, slows));
   std::optional<Account> account;
   std::optional<Sight> sight;
   std::string claim;

@@ -113,6 +113,8 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
   options.trial = home.trial;
   options.try_trials = home.try_trials;
   options.tries_each = home.tries_each;
+  constexpr std::size_t real_shrinking_runs_max = 24;  // half an hour
+  options.shrinking_runs_max = command.shrink_runs.value_or(is_simulated ? options.shrinking_runs_max : real_shrinking_runs_max);
   options.workers = command.jobs > 0 ? command.jobs : is_simulated ? processor_count()
                                                                    : 1;
   options.runs_max = command.runs;

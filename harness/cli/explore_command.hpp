@@ -18,6 +18,7 @@ struct ExploreCommand {
   scenario::DriverName driver = scenario::DriverName::sim;
   AssetOptions assets;                 ///< of driver `process`
   bool until_found = false;
+  std::optional<std::size_t> shrink_runs;  ///< none: what suits the driver
   std::string own_controller;          ///< see RunCommand
   std::optional<scenario::ProfileName> profile;  ///< none: what suits many runs, and now and then the long times of real clusters; with real processes what they can keep up with
   std::size_t runs = 0;                ///< 0: as many as there is time for

@@ -89,6 +89,33 @@ TEST(Varier, LetsNoHealerWaitSoLongForMachinesThatItGivesUp) {
   EXPECT_TRUE(is_ever_shorter);
 }
 
+TEST(Varier, StrandsNoWorkerThatIsToBeLeftAlone) {
+  Scenario scenario = scenario::load_scenario(conformance("returned-worker-lost"));
+  ASSERT_FALSE(explore::strands_worker(scenario));
+  const Varier varier = varier_of(scenario);
+  Random random(3);
+  for (int turn = 0; turn < 60; ++turn) EXPECT_FALSE(explore::strands_worker(varier.vary(varier.base(), random).scenario));
+  std::erase_if(scenario.faults, [](const scenario::Fault& fault) { return fault.process == "kubelet"; });
+  EXPECT_TRUE(explore::strands_worker(scenario));
+}
+
+TEST(Varier, SendsStormsOverARealEtcdAndTakesItBackOnlyWhereThereIsAnOlderOne) {
+  const Scenario scenario = scenario::load_scenario(SKIDPAD_SOURCE_DIR "/scenarios/regression/etcd-watch-goes-back.yaml");
+  for (const std::string older : {"", "3.4.23"}) {
+    const Varier varier(scenario, explore::plan_trial(scenario, {}).timer_value, false, older);
+    Random random(3);
+    std::size_t storms = 0, ways_back = 0;
+    for (int turn = 0; turn < 40; ++turn) {
+      const Variation variation = varier.vary(varier.base(), random);
+      storms += variation.changes.at(0).starts_with("a storm") && variation.scenario.faults.size() >= scenario.faults.size() + 6 ? 1 : 0;
+      for (const scenario::Fault& fault : variation.scenario.faults) ways_back += fault.settings.text("release") == "3.4.23" ? 1 : 0;
+      EXPECT_TRUE(scenario::parse_scenario(scenario::write_short_scenario(variation.scenario), scenario.name + ".yaml") == variation.scenario);
+    }
+    EXPECT_GE(storms, 20U);
+    EXPECT_EQ(ways_back > 0, !older.empty());
+  }
+}
+
 TEST(Varier, TakesASmallClusterWhereOnlyWorkersAreHit) {
   EXPECT_EQ(explore::on_small_cluster(scenario::load_scenario(conformance("node-loss"))).topology.control_plane, 1);
   for (const char* name : {"managed-etcd-disk-lost", "one-control-plane-node-lost"}) {

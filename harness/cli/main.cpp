@@ -186,6 +186,7 @@ void add_explore(CLI::App& app, Verbs& verbs, const cli::Installation& installat
   explore->add_option("--for", command.time, "how long to search, such as 30m");
   explore->add_option("--runs", command.runs, "stop after this many runs");
   explore->add_flag("--until-found", command.until_found, "stop at the first finding, once it has been reduced");
+  explore->add_option("--shrink-runs", command.shrink_runs, "at most this many runs to reduce a finding; default: 150 on the simulator, 24 with processes");
   explore->add_option("--seed", command.seed, "of the variations")->check(check_seed);
   explore->add_option("--driver", command.driver, "sim (default), or process: real components on this machine")->transform(one_of(std::map<std::string, scenario::DriverName>{{"sim", scenario::DriverName::sim}, {"process", scenario::DriverName::process}}));
   add_assets(*explore, command.assets);

@@ -20,14 +20,16 @@ TrialHome in_simulator(std::optional<scenario::ProfileName> profile) {
 }
 
 TrialHome on_processes(const Installation& installation, std::optional<scenario::ProfileName> profile, const AssetOptions& options, const std::string& place) {
-  const Assets assets = find_assets(options);
+  Assets assets = find_assets(options);
   driver::process::Programs programs = programs_of(installation);
   apply(assets, programs);
+  offer_etcd_releases(options, assets, programs);
   TrialHome home;
   home.trial.driver = scenario::DriverName::process;
   home.trial.skidpad_version = version;
   home.trial.eased = needs_easing(assets);
   home.trial.binaries = binaries_of(programs, assets.release);
+  home.trial.etcd_releases = programs.etcd_releases;
   home.trial.profile = profile;
   home.arguments = arguments_of(options);
   if (profile) home.arguments.push_back("--profile=" + std::string(scenario::to_word(*profile)));

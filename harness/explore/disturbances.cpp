@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "harness/cluster/addon.hpp"
+#include "harness/scenario/triggers.hpp"
 
 namespace skidpad::explore {
 
@@ -84,8 +85,7 @@ void add_for_etcd_operator(std::vector<Kind>& kinds) {
 
 /// Where clients use the cluster's own etcd, it is on trial itself.
 void add_for_own_etcd(std::vector<Kind>& kinds, const Scenario& scenario) {
-  const auto& traffic = scenario.workload.traffic;
-  if (std::none_of(traffic.begin(), traffic.end(), [](const scenario::Traffic& one) { return one.kind == scenario::TrafficKind::etcd; })) return;
+  if (!has_traffic(scenario, scenario::TrafficKind::etcd)) return;
   constexpr std::size_t weight = 8;
   kinds.insert(kinds.end(), weight, {.word = "kill_process", .target = "etcd_leader", .process = "etcd", .length = Length::of_its_own});
   kinds.insert(kinds.end(), weight, {.word = "slow_disk", .target = "etcd_leader", .length = Length::long_one});
@@ -165,14 +165,33 @@ bool fill(std::span<const language::Key> keys, language::Settings& settings, Ran
   return true;
 }
 
+bool strands_worker(const Scenario& scenario) {
+  const std::vector<Fault>& faults = scenario.faults;
+  const auto forbids = [](const Fault& fault) { return fault.settings.text("mark") == "leave_alone" || fault.settings.text("mark") == "pause"; };
+  if (std::none_of(faults.begin(), faults.end(), forbids)) return false;
+  for (auto deletion = faults.begin(); deletion != faults.end(); ++deletion) {
+    if (!deletion->effects().has(history::Effect::node_deleted)) continue;
+    const auto round_end = std::find_if(std::next(deletion), faults.end(), [](const Fault& fault) { return fault.when == scenario::recovered; });
+    const auto registers = [&](const Fault& fault) { return fault.kind->word == "kill_process" && fault.process == "kubelet" && fault.target == deletion->target; };
+    if (std::none_of(deletion, round_end, registers)) return true;
+  }
+  return false;
+}
+
+Fault optional_fault(std::string_view kind, std::string_view target, std::string_view process) {
+  Fault fault;
+  fault.kind = scenario::fault_kind(kind);
+  fault.settings = language::default_settings(fault.kind->keys);
+  fault.target = language::parse_target(target).value.value();
+  if (!process.empty()) fault.process = process;
+  fault.is_optional = true;
+  return fault;
+}
+
 Fault draw_disturbance(const Scenario& scenario, const TimerValue& timer_value, std::uint64_t swarm, Random& random) {
   const std::vector<Kind> kinds = in_swarm(kinds_for(scenario), swarm);
   const Kind& chosen = kinds[random.below(kinds.size())];
-  Fault fault;
-  fault.kind = scenario::fault_kind(chosen.word);
-  fault.settings = language::default_settings(fault.kind->keys);
-  fault.target = language::parse_target(chosen.target).value.value();
-  if (!chosen.process.empty()) fault.process = chosen.process;
+  Fault fault = optional_fault(chosen.word, chosen.target, chosen.process);
   const bool is_drawn = fill(fault.kind->keys, fault.settings, random);
   ASSERT(is_drawn);
   // Machines keep their addresses: not every controller is made to follow them.

@@ -15,6 +15,12 @@ using TimerValue = std::function<Duration(language::Timer)>;
 /// @param swarm  equal ones draw from the same half of all kinds, so that some runs have much of few kinds
 scenario::Fault draw_disturbance(const scenario::Scenario& scenario, const TimerValue& timer_value, std::uint64_t swarm, runtime::Random& random);
 
+/// With the settings that need no value. Among other faults its target may be away, and then the run goes on without it.
+scenario::Fault optional_fault(std::string_view kind, std::string_view target, std::string_view process = "");
+
+/// A Node is deleted that nobody registers again, and its owner may forbid to replace its machine: such a cluster is right never to recover.
+bool strands_worker(const scenario::Scenario& scenario);
+
 /// A value for each key that has to be there; false where only the scenario's author can know one.
 bool fill(std::span<const language::Key> keys, language::Settings& settings, runtime::Random& random);
 

@@ -17,12 +17,6 @@ namespace {
 /// What it has done, for people; "" where it does not fit.
 using ClusterChange = std::string (*)(Scenario& scenario, Random& random);
 
-bool has_traffic(const Scenario& scenario, TrafficKind kind) {
-  return std::any_of(scenario.workload.traffic.begin(), scenario.workload.traffic.end(), [kind](const scenario::Traffic& traffic) { return traffic.kind == kind; });
-}
-
-bool hits_workers_alone(const Scenario& scenario) { return scenario.blast_radius.roles == std::vector{Role::worker}; }
-
 /// Where the cluster's own etcd keeps its data and its members through all faults.
 bool keeps_own_etcd(const Scenario& scenario) {
   const auto takes_data = [](const scenario::Fault& fault) { return fault.during || fault.effects().has(history::Effect::disk_lost) || fault.settings.text("addresses") == "changed"; };
@@ -98,7 +92,7 @@ std::string writes_to_api(Scenario& scenario, Random&) {
 /// From a few writes a second to so many that a member which misses some seconds needs a snapshot.
 std::string writes_to_etcd(Scenario& scenario, Random& random) {
   if (has_traffic(scenario, TrafficKind::etcd) || !keeps_own_etcd(scenario)) return "";
-  const language::TimeSpan every = rounded(long_tailed(random, 2ms, 50ms));
+  const language::TimeSpan every = rounded(long_tailed(random, 10ms, 100ms));
   scenario.workload.traffic.push_back({.kind = TrafficKind::etcd, .keys = 50, .clients = 10, .watchers = scenario.topology.etcd, .every = every});
   expect_also(scenario, {"no_acknowledged_write_lost", "watches_complete", "members_hold_same_data"});
   return "with clients that use etcd every " + language::to_text(every) + " and watch it";
@@ -130,8 +124,8 @@ constexpr Likelihood cluster_changes[] = {
     {other_patience, {1, 4}, {1, 4}},
     {managed_etcd_by_tls, {1, 8}, {1, 8}},
     {writes_to_api, {1, 5}, {1, 3}},
-    {writes_to_etcd, {0, 1}, {2, 3}},
-    {other_etcd_settings, {0, 1}, {2, 3}},
+    {writes_to_etcd, {0, 1}, {7, 8}},
+    {other_etcd_settings, {0, 1}, {7, 8}},
 };
 
 }  // namespace

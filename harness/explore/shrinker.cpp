@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/explore/disturbances.hpp"
 #include "harness/scenario/triggers.hpp"
 
 namespace skidpad::explore {
@@ -62,7 +63,7 @@ std::vector<Scenario> Shrinker::simpler() const {
   std::vector<Scenario> all;
   const auto add = [&](std::optional<Scenario> scenario) {
     const bool is_sensible = scenario && !(*scenario == smallest_) && !find_contradiction(*scenario) && !find_contradiction(*scenario, timer_value_);
-    if (is_sensible) all.push_back(std::move(*scenario));
+    if (is_sensible && (!strands_worker(*scenario) || strands_worker(smallest_))) all.push_back(std::move(*scenario));
   };
   const std::size_t count = smallest_.faults.size();
   // Times last: fewer faults say more than shorter waits.

@@ -5,6 +5,7 @@
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/run_end.hpp"
 #include "harness/explore/disturbances.hpp"
+#include "harness/explore/storm.hpp"
 #include "harness/scenario/triggers.hpp"
 
 namespace skidpad::explore {
@@ -62,7 +63,8 @@ std::size_t begin_of_last_round(const std::vector<Fault>& faults) {
   return last == faults.rend() ? 0 : static_cast<std::size_t>(std::prev(last.base()) - faults.begin());
 }
 
-Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer_value, bool is_simulated) : timer_value_(std::move(timer_value)), is_simulated_(is_simulated), round_(scenario.faults) {
+Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer_value, bool is_simulated, std::string older_etcd)
+    : timer_value_(std::move(timer_value)), is_simulated_(is_simulated), older_etcd_(std::move(older_etcd)), round_(scenario.faults) {
   // What is left for a slow machine is wasted on the simulator, where a cluster that does not recover is watched to the end.
   TimeSpan deadline = scenario.deadline;
   if (is_simulated && timer_value_(language::Timer::node_monitor_grace_period) < 10s) deadline.fixed /= 3;
@@ -96,6 +98,7 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
 }
 
 bool Varier::is_sensible(const Scenario& scenario) const {
+  if (strands_worker(scenario) && !strands_worker(base_.scenario)) return false;
   return scenario.faults.size() <= faults_max && losses_at_once(scenario) <= losses_max_ && !find_contradiction(scenario) && !find_contradiction(scenario, timer_value_);
 }
 
@@ -104,7 +107,9 @@ Variation Varier::vary(const Variation& from, Random& random) const {
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
     if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
-    const Change change = changes[random.below(std::size(changes))];
+    // A real cluster takes long to make: it is worth more than one disturbance.
+    const bool storms = !is_simulated_ && from.changes.empty() && has_own_etcd_on_trial(from.scenario) && random.chance({3, 4});
+    const Change change = storms ? &Varier::storm : changes[random.below(std::size(changes))];
     std::string told = (this->*change)(variation, random);
     if (told.empty() || !is_sensible(variation.scenario)) continue;
     variation.changes.push_back(std::move(told));
@@ -206,12 +211,16 @@ void Varier::add_round(Scenario& scenario, std::vector<Fault> round, Duration ca
       fault.when = scenario::recovered;
       fault.at = rounded(calm);
       fault.after.reset();
+    } else if (fault.when && fault.when != scenario::recovered) {
+      fault.latest = rounded(moment_wait_max());  // what came once need not come again
+      scenario.deadline = rounded(resolved(scenario.deadline) + moment_wait_max());
     } else if (fault.at && !fault.when) {
       fault.after = rounded(std::max<Duration>(at - last, 10ms));
       fault.at.reset();
     }
     last = at;
     scenario.deadline = rounded(resolved(scenario.deadline) + (fault.duration ? resolved(*fault.duration) : Duration::zero()));
+    if (const auto offset = fault.settings.span("offset")) scenario.deadline = rounded(resolved(scenario.deadline) + resolved(*offset));
     scenario.faults.push_back(std::move(fault));
   }
   scenario.deadline = rounded(resolved(scenario.deadline) + deadline_ + calm);
@@ -233,7 +242,14 @@ std::string Varier::disturb_by(Fault fault, Variation& variation, Random& random
   if (!variation.moments.empty() && random.chance({1, 2})) {
     const auto& [moment, made_before] = *std::next(variation.moments.begin(), static_cast<std::ptrdiff_t>(random.below(variation.moments.size())));
     fault.when = moment;
+    fault.latest = rounded(wait = moment_wait_max());
     when = "at " + moment;
+    if (random.chance({1, 2})) {
+      const Duration delay = long_tailed(random, 10ms, grace / 2);
+      fault.at = rounded(delay);
+      wait += delay;
+      when = whole_seconds(delay) + " after " + moment;
+    }
     places = {std::min(made_before, scenario.faults.size())};
   } else {
     fault.after = rounded(wait);
@@ -245,6 +261,7 @@ std::string Varier::disturb_by(Fault fault, Variation& variation, Random& random
   if (fault.settings.has("write")) wait += 4 * grace;
   if (!fault.process && fault.kind->word != "packet_loss") wait += deadline_;
   if (fault.duration) wait += resolved(*fault.duration);
+  if (const auto offset = fault.settings.span("offset")) wait += resolved(*offset);
   scenario.deadline = rounded(resolved(scenario.deadline) + wait + 4 * timer_value_(language::Timer::leader_lease_duration));
   if (!fault.kind->touches.empty()) {
     std::vector<std::string>& objects = scenario.blast_radius.objects;
@@ -258,13 +275,9 @@ std::string Varier::disturb_by(Fault fault, Variation& variation, Random& random
 std::string Varier::come_and_go(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
-  Fault fault;
-  fault.kind = scenario::fault_kind("power_off");
-  fault.settings = language::default_settings(fault.kind->keys);
-  if (!fill(fault.kind->keys, fault.settings, random)) return "";
   const std::string target = scenario.controllers.runs("etcd_operator") ? "managed_etcd_follower" : node_count(scenario.topology, Role::worker) > 0 ? "one_worker"
                                                                                                                                                     : "any_node";
-  fault.target = language::parse_target(target).value.value();
+  Fault fault = optional_fault("power_off", target);
   fault.name = "away_" + std::to_string(scenario.faults.size());
   const Target same = language::parse_target("same_as_" + *fault.name).value.value();
   Duration wait = long_tailed(random, 100ms, 2 * grace);
@@ -281,6 +294,18 @@ std::string Varier::come_and_go(Variation& variation, Random& random) const {
     wait = away + long_tailed(random, grace / 5, 4 * grace);
   }
   return target + " away " + std::to_string(times) + " times";
+}
+
+/// Many troubles of the cluster's own etcd, one upon the other.
+std::string Varier::storm(Variation& variation, Random& random) const {
+  Scenario& scenario = variation.scenario;
+  const std::vector<Fault> faults = draw_storm(scenario, older_etcd_, timer_value_, random);
+  for (const Fault& fault : faults) {
+    scenario.deadline = rounded(resolved(scenario.deadline) + (fault.when ? deadline_ : resolved(fault.after.value())) + (fault.duration ? resolved(*fault.duration) : 10s));
+    scenario.faults.push_back(fault);
+  }
+  const bool goes_back = std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.when.has_value(); });
+  return "a storm of " + std::to_string(faults.size()) + " faults over etcd" + (goes_back ? ", which is taken back to " + older_etcd_ + " and up again" : "");
 }
 
 /// One of the faults half as bad: what was gone is slow or frozen, and comes back.

@@ -33,7 +33,8 @@ class Varier {
  public:
   /// @param timer_value   of the timers that the runs are made with
   /// @param is_simulated  then nobody waits for a slow machine
-  Varier(Scenario scenario, std::function<Duration(language::Timer)> timer_value, bool is_simulated = true);
+  /// @param older_etcd    see draw_storm()
+  Varier(Scenario scenario, std::function<Duration(language::Timer)> timer_value, bool is_simulated = true, std::string older_etcd = "");
 
   /// The scenario without what it expects of its own faults alone, such as a number of replaced nodes.
   const Variation& base() const { return base_; }
@@ -52,14 +53,17 @@ class Varier {
   std::string disturb(Variation& variation, runtime::Random& random) const;
   std::string disturb_by(Fault fault, Variation& variation, runtime::Random& random) const;
   std::string come_and_go(Variation& variation, runtime::Random& random) const;
+  std::string storm(Variation& variation, runtime::Random& random) const;
   std::string soften(Variation& variation, runtime::Random& random) const;
   std::string stretch(Variation& variation, runtime::Random& random) const;
   void add_round(Scenario& scenario, std::vector<Fault> round, Duration calm) const;
   bool is_sensible(const Scenario& scenario) const;
+  Duration moment_wait_max() const { return std::min(deadline_, 12 * timer_value_(language::Timer::node_monitor_grace_period)); }
   Duration resolved(const language::TimeSpan& span) const { return language::resolve(span, timer_value_); }
 
   std::function<Duration(language::Timer)> timer_value_;
   bool is_simulated_;
+  std::string older_etcd_;
   Variation base_;
   Duration deadline_{};        ///< of the scenario as it was given
   std::vector<Fault> round_;   ///< its faults

@@ -18,6 +18,8 @@ class ClockFault final : public Fault {
 
   Task<Result<void>> inject() override { co_return co_await set(offset_); }
   bool can_heal() const override { return true; }
+  /// Tokens that an API server issued meanwhile are not valid before their time has come.
+  Duration lingers() const override { return std::max(offset_, Duration::zero()); }
   Task<Result<void>> heal() override { co_return co_await set(Duration::zero()); }
 
   Task<Sighting> witness() override {

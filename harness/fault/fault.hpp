@@ -50,6 +50,8 @@ class Fault {
   virtual std::string nothing_to_heal() const { return ""; }
   /// After heal(): what is otherwise than it was before the fault; "" for nothing.
   virtual std::string left_changed() const { return ""; }
+  /// How long it may be felt after heal().
+  virtual Duration lingers() const { return {}; }
   /// Whether somebody undoes it meanwhile, as a supervisor restarts what was killed: then uphold() does it again, and is called until heal().
   virtual bool wears_off() const { return false; }
   virtual Task<void> uphold() { co_return; }

@@ -63,9 +63,19 @@ class MisledCheckpointer final : public Fault {
  private:
   static std::string path_of(const TargetMachine& target) { return "/debug/wrong-answers/" + target.address; }
 
+  /// To mislead, one that hears it is enough. To end it all must, but those that have never heard it.
   Task<Result<void>> tell_all(std::string method, const TargetMachine& target, std::string body) {
-    for (const auto& server : servers_) CO_TRY(co_await server->raw(method, path_of(target), body));
-    co_return runtime::success();
+    const bool begins = method == "PUT";
+    Result<void> told = runtime::success();
+    for (std::size_t index = 0; index < servers_.size(); ++index) {
+      if (!begins && !told_.contains({target.name, index})) continue;
+      auto answer = co_await servers_[index]->raw(method, path_of(target), body);
+      if (!answer) told = answer.error();
+      else if (begins) told_.emplace(target.name, index);
+      else told_.erase({target.name, index});
+    }
+    const auto first = told_.lower_bound({target.name, 0});
+    co_return begins && first != told_.end() && first->first == target.name ? runtime::success() : told;
   }
 
   Task<Result<client::Revision>> newest_pod_of(std::string node) {
@@ -84,6 +94,7 @@ class MisledCheckpointer final : public Fault {
   Misleading how_;
   std::vector<TargetMachine> targets_;
   std::vector<std::unique_ptr<client::KubernetesClient>> servers_;
+  std::set<std::pair<std::string, std::size_t>> told_;  ///< targets, and servers that mislead them
 };
 
 }  // namespace

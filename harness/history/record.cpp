@@ -36,6 +36,7 @@ std::vector<FaultInterval> fault_intervals(const std::vector<Event>& events) {
       if (const Json& trigger = runtime::find(event.fields, {"trigger"}); trigger.is_object())
         fault.trigger = {runtime::text_at(trigger, {"when"}), runtime::text_at(trigger, {"seen"}), static_cast<std::uint64_t>(runtime::integer_at(trigger, {"sequence"}))};
       fault.injected = event.time;
+      fault.lingers = std::chrono::milliseconds(runtime::integer_at(event.fields, {"lingers_ms"}));
       faults.push_back(std::move(fault));
       continue;
     }

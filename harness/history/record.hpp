@@ -188,6 +188,7 @@ struct FaultInterval {
   std::optional<TriggerSight> trigger;             ///< none for a fault at a time
   Duration injected{};
   std::optional<Duration> healed;
+  Duration lingers{};                              ///< how long it may be felt after that
   std::vector<Witness> witnesses;
 };
 

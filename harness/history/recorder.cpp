@@ -50,6 +50,7 @@ void Recorder::steady_state(Duration time, std::string_view stage, bool ok, Json
 void Recorder::fault_injected(Duration time, const FaultInterval& fault) {
   Json fields{{"fault_kind", fault.kind}, {"process", fault.process}, {"effects", fault.effects.words()}, {"targets", fault.targets}, {"blast_radius", fault.blast_radius}};
   if (!fault.layer.empty()) fields["layer"] = fault.layer;
+  if (fault.lingers > Duration::zero()) fields["lingers_ms"] = fault.lingers / std::chrono::milliseconds(1);
   if (fault.trigger) fields["trigger"] = {{"when", fault.trigger->when}, {"seen", fault.trigger->seen}, {"sequence", fault.trigger->sequence}};
   event(time, event_kind::fault_injected, fault.id, std::move(fields));
 }

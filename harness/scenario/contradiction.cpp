@@ -294,6 +294,7 @@ Found check_same_as(const Scenario& it, std::size_t index, const std::string& pa
 }
 
 Found check_trigger(const Scenario& it, const Fault& fault, const std::string& path) {
+  if (fault.latest && (!fault.when || fault.when == recovered)) return problem(path + ".latest", "there is no moment that may stay away; expected `when` with another trigger than `recovered`");
   if (!fault.when) return std::nullopt;
   if (fault.after) return problem(path + ".after", "contradicts `when`; expected `at` for a delay after that moment");
   if (fault.during) return problem(path + ".when", "contradicts `during`; expected one of the two");

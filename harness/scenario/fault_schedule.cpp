@@ -16,6 +16,9 @@ namespace {
 
 /// Shorter than any server needs to be of use after its start.
 constexpr Duration uphold_every = 100ms;
+constexpr int heal_tries_max = 30;
+
+bool may_pass(const runtime::Error& error) { return runtime::effect_unknown(error.code) || error.code == runtime::ErrorCode::refused || error.code == runtime::ErrorCode::unavailable; }
 
 }  // namespace
 
@@ -54,8 +57,10 @@ Task<void> FaultSchedule::make_all() {
     const Fault& wanted = faults[index];
     std::optional<history::TriggerSight> trigger;
     if (wanted.when) {
-      trigger = co_await await_trigger(index, begun + run_.plan.resolved(run_.plan.scenario.deadline));
-      if (!trigger) co_return leave_out_from(index);
+      const Instant deadline = begun + run_.plan.resolved(run_.plan.scenario.deadline);
+      const Instant due = wanted.latest ? std::min(deadline, run_.runtime.now() + run_.plan.resolved(*wanted.latest)) : deadline;
+      trigger = co_await await_trigger(index, due);
+      if (!trigger && due == deadline) co_return leave_out_from(index);
     } else {
       if (wanted.at) co_await run_.runtime.sleep_until(std::max(steady + run_.plan.resolved(*wanted.at), run_.runtime.now()));
       if (wanted.after) co_await run_.runtime.sleep_for(run_.plan.resolved(*wanted.after));
@@ -126,6 +131,16 @@ void FaultSchedule::leave_out_from(std::size_t index) {
   }
 }
 
+/// Aborts the run unless the fault is optional.
+void FaultSchedule::go_without(std::size_t index, const char* joint, const std::string& reason) {
+  const std::string id = id_of(index);
+  if (!run_.plan.scenario.faults[index].is_optional.value_or(false)) run_.abort("fault " + id + joint + reason);
+  run_.recorder.event(run_.now(), history::event_kind::fault_not_made, id, {{"reason", reason}});
+  run_.observer.note("fault " + id + " is not made: " + reason);
+  earlier_.try_emplace(id);
+  look_for_trigger_of(index + 1);
+}
+
 bool FaultSchedule::all_ended() const {
   const auto& faults = run_.plan.scenario.faults;
   for (std::size_t index = 0; index < faults.size(); ++index) {
@@ -137,7 +152,9 @@ bool FaultSchedule::all_ended() const {
 Task<void> FaultSchedule::heal_all() {
   const auto lasting = std::exchange(lasting_, {});  // nobody else heals them now
   for (const auto& [id, fault] : lasting) {
-    if (fault->can_heal()) co_await heal(id, *fault);
+    if (!fault->can_heal()) continue;
+    const auto healed = co_await fault->heal();
+    record_healing(id, *fault, healed);
   }
 }
 
@@ -216,11 +233,11 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   runtime::Random random = run_.random.split(id);
   if (wanted.target.choice == Target::Choice::new_worker) co_await await_new_worker(id);
   auto targets = resolve_target(wanted.target, run_.assets.plan, situation(), random);
-  if (!targets) run_.abort("fault " + id + ": " + targets.error().message);
+  if (!targets || (wanted.is_optional.value_or(false) && targets.value().empty())) co_return go_without(index, ": ", targets ? "the fault whose nodes it means was not made" : targets.error().message);
   std::vector<fault::TargetMachine> others = machines_but(targets.value());
   if (wanted.from) {
     auto from = resolve_target(*wanted.from, run_.assets.plan, situation(), random);
-    if (!from) run_.abort("fault " + id + ": " + from.error().message);
+    if (!from) co_return go_without(index, ": ", from.error().message);
     others = std::move(from.value());
   }
   history::FaultInterval interval;
@@ -245,6 +262,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   }
   const fault::Scene scene{run_.driver, *run_.admin, run_.view->etcd_client(), link_rules_};
   std::unique_ptr<fault::Fault> fault = prepare_fault(wanted, id, run_.plan, run_.assets, scene, targets.value(), std::move(others));
+  interval.lingers = fault->lingers();
   // Written down before it is made: what was about to be done is known even if this process dies in the middle.
   run_.recorder.fault_injected(run_.now(), interval);
   look_for_trigger_of(index + 1);
@@ -252,7 +270,13 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   run_.observer.note("fault " + id + ": " + interval.kind + " on " + runtime::joined(interval.targets, ", ") + why);
   const std::shared_ptr<fault::Fault> made = std::move(fault);
   auto injected = co_await made->inject();
-  if (!injected) run_.abort("fault " + id + " could not be made: " + injected.error().message);
+  if (!injected) {
+    go_without(index, " could not be made: ", injected.error().message);
+    if (!made->can_heal()) co_return;
+    const auto healed = co_await made->heal();  // what there is of it
+    if (healed) run_.recorder.fault_healed(run_.now(), id);
+    co_return;
+  }
   lasting_[id] = made;  // from now on whoever ends the run takes it back
   if (snapshot) co_await hand_out(*snapshot);
   co_await have_witnessed(id, *made);
@@ -323,16 +347,19 @@ Task<void> FaultSchedule::heal_later(std::string id, std::shared_ptr<fault::Faul
     co_await fault->uphold();
   }
   co_await run_.runtime.sleep_until(due);
-  if (lasting_.erase(id) == 0) co_return;
-  co_await heal(id, *fault);
+  for (int tries = 1; lasting_.erase(id) > 0; ++tries) {
+    auto healed = co_await fault->heal();
+    if (healed || tries == heal_tries_max || !may_pass(healed.error())) co_return record_healing(id, *fault, healed);
+    lasting_[id] = fault;  // another fault keeps away who has to hear of it
+    co_await run_.runtime.sleep_for(run_.plan.timers.leader_retry_period);
+  }
 }
 
-Task<void> FaultSchedule::heal(std::string id, fault::Fault& fault) {
-  auto healed = co_await fault.heal();
+void FaultSchedule::record_healing(const std::string& id, const fault::Fault& fault, const runtime::Result<void>& healed) {
   if (const std::string why = fault.nothing_to_heal(); healed && !why.empty()) {
     run_.recorder.event(run_.now(), history::event_kind::note, id, {{"text", why}});
     run_.observer.note("fault " + id + ": " + why);
-    co_return;
+    return;
   }
   if (healed) {
     run_.recorder.fault_healed(run_.now(), id);

@@ -1,8 +1,8 @@
 /// @file fault_schedule.hpp
 /// Makes a scenario's faults one after the other, each at its time and on the nodes that its target means then; has them witnessed, and
 /// takes back those that end.
-/// Promise: a fault is recorded before it is made, and stays within the blast radius. One that cannot be made aborts the run; one whose
-/// moment does not come is recorded as such, and the run goes on without it and those after it.
+/// Promise: a fault is recorded before it is made, and stays within the blast radius. One that cannot be made aborts the run, unless it is
+/// optional; one whose moment does not come is recorded as such, and the run goes on without it and those after it.
 #pragma once
 
 #include "harness/fault/fault.hpp"
@@ -40,6 +40,7 @@ class FaultSchedule {
   Task<std::optional<history::TriggerSight>> await_trigger(std::size_t index, Instant due);
   Task<void> stay_calm(std::size_t index);
   void leave_out_from(std::size_t index);
+  void go_without(std::size_t index, const char* joint, const std::string& reason);
   Task<void> make(std::size_t index, std::optional<history::TriggerSight> trigger);
   Task<void> have_witnessed(std::string id, fault::Fault& fault);
   Situation situation() const;
@@ -49,7 +50,7 @@ class FaultSchedule {
   Task<StoredSnapshot> store_snapshot(std::string id);
   Task<void> hand_out(const StoredSnapshot& snapshot);
   Task<void> heal_later(std::string id, std::shared_ptr<fault::Fault> fault, Duration after);
-  Task<void> heal(std::string id, fault::Fault& fault);
+  void record_healing(const std::string& id, const fault::Fault& fault, const runtime::Result<void>& healed);
 
   RunContext& run_;
   GuaranteeWatches& watches_;

@@ -131,6 +131,8 @@ void describe(Visitor& visit, Fault& it) {
               SpanRule{.zero_allowed = true});
   visit.field(Field{"after", Need::optional, "time since the previous fault was witnessed"}, it.after, SpanRule{.zero_allowed = true});
   visit.field(Field{"when", Need::optional, "moment to wait for, after the previous fault; see Triggers"}, it.when, trigger_rule());
+  visit.field(Field{"latest", Need::optional, "time since the previous fault at which it is injected even if the moment of `when` has not come"}, it.latest, SpanRule{});
+  visit.field(Field{"optional", Need::optional, "true: if it cannot be injected, the run goes on without it"}, it.is_optional, Plain{});
   visit.field(Field{"kind", Need::required, "what is done"}, it.kind, Plain{});
   visit.field(Field{"target", Need::required, "on which nodes"}, it.target, Plain{});
   if (type.takes_process) visit.field(Field{"process", Need::required, "which process on them"}, it.process, process_rule());

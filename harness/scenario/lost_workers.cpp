@@ -5,8 +5,6 @@
 namespace skidpad::scenario {
 namespace {
 
-bool hits_workers_alone(const Scenario& scenario) { return scenario.blast_radius.roles == std::vector{Role::worker}; }
-
 bool loses_power_for_good(const Fault& fault) { return fault.effects().has(history::Effect::power_lost) && !fault.duration; }
 
 }  // namespace

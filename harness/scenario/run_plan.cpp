@@ -87,7 +87,7 @@ history::Expectations expectations_of(const RunPlan& plan) {
   expectations.faults.emplace();
   for (const Fault& fault : scenario.faults) expectations.faults->emplace_back(to_word(fault.kind));
   // By name, so that a release which does not know it cannot call a run green whose moment never came.
-  if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.when.has_value(); })) expectations.guarantees.emplace_back("faults_made");
+  if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.when && !fault.latest; })) expectations.guarantees.emplace_back("faults_made");
   put_phase(expectations, "detected", expect.detected_within, plan);
   put_phase(expectations, "decided", expect.decided_within, plan);
   put_phase(expectations, "acted", expect.acted_within, plan);
@@ -352,6 +352,7 @@ std::string describe(const RunPlan& plan) {
     if (fault.process) text += " (" + *fault.process + ")";
     if (fault.when) text += ", when the cluster shows " + *fault.when;
     if (fault.at) text += ", " + to_text(plan.resolved(*fault.at)) + (fault.when ? " after that" : " after steady state");
+    if (fault.latest) text += ", at the latest after " + to_text(plan.resolved(*fault.latest));
     if (fault.after) text += ", " + to_text(plan.resolved(*fault.after)) + " after the fault before";
     if (fault.duration) text += ", for " + to_text(plan.resolved(*fault.duration));
     text += "\n";

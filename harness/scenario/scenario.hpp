@@ -152,6 +152,8 @@ struct Fault {
   std::optional<TimeSpan> at;           ///< since the steady state had held; neither given means at once
   std::optional<TimeSpan> after;        ///< since the previous fault was witnessed
   std::optional<std::string> when;      ///< a word of triggers.hpp, seen since the previous fault; `at` counts from there
+  std::optional<TimeSpan> latest;       ///< since the previous fault: then it is made though its moment has not come
+  std::optional<bool> is_optional;      ///< the run goes on if it cannot be made
   Target target;
   std::optional<std::string> process;   ///< see harness/fault/processes.hpp
   std::optional<Target> from;           ///< links to these nodes only; none means to every other node
@@ -227,6 +229,12 @@ struct Scenario {
   TimeSpan deadline;                          ///< for the whole recovery, from the first fault
   friend bool operator==(const Scenario&, const Scenario&) = default;
 };
+
+inline bool hits_workers_alone(const Scenario& scenario) { return scenario.blast_radius.roles == std::vector{Role::worker}; }
+
+inline bool has_traffic(const Scenario& scenario, TrafficKind kind) {
+  return std::any_of(scenario.workload.traffic.begin(), scenario.workload.traffic.end(), [kind](const Traffic& traffic) { return traffic.kind == kind; });
+}
 
 /// Something wrong, and where in the scenario ("faults[0].target").
 struct Problem {

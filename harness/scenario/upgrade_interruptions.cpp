@@ -102,6 +102,7 @@ Scenario undisturbed_upgrade(Scenario scenario) {
   wish.at = TimeSpan(std::chrono::seconds(2));
   wish.after.reset();
   wish.when.reset();
+  wish.latest.reset();
   scenario.faults = {std::move(wish)};
   scenario.blast_radius.nodes = node_count(scenario.topology);
   scenario.blast_radius.roles = {Role::control_plane, Role::etcd, Role::worker};

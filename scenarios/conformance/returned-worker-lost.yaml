@@ -1,5 +1,5 @@
-# The owner of a worker wants it left alone, deletes its Node, and then lets it join again. When its machine is lost later, it is replaced like any
-# other.
+# The owner of a worker wants it left alone, deletes its Node, and then lets it join again; later he deletes the Node once more. When its machine is
+# lost after that, it is replaced like any other, and the new Node gets the labels that the first one had.
 #
 # yaml-language-server: $schema=../schema.json
 name: returned-worker-lost
@@ -29,6 +29,17 @@ faults:
     target: worker_0
   - at: "1x node_monitor_grace_period"
     kind: kill_process   # a kubelet that starts creates its Node again
+    process: kubelet
+    target: worker_0
+  - when: recovered
+    kind: mark_node
+    target: worker_0
+    mark: leave_alone
+  - after: "2s"
+    kind: delete_node
+    target: worker_0
+  - after: "1s"
+    kind: kill_process
     process: kubelet
     target: worker_0
   - when: recovered

@@ -175,7 +175,7 @@ void ApiServer::classify(Request& request) {
   if (is_connection(request.info)) return;
   const FlowControl::Flow* flow = flow_control_.flow_of(request.user, request.info);
   if (flow == nullptr) return;
-  context_.metrics.dispatched(flow->schema->value());
+  context_.metrics.dispatched(flow->names);
   request.flow_schema_uid = flow->schema_uid;
   request.priority_level_uid = flow->level_uid;
 }

@@ -185,7 +185,8 @@ void FlowControl::read_schemas() {
     flow.precedence = runtime::integer_at(schema->value(), {"spec", "matchingPrecedence"});
     flow.schema_uid = text_at(schema->value(), {"metadata", "uid"});
     flow.schema = schema;
-    const ObjectPtr level = store_.cached(level_prefix + text_at(schema->value(), {"spec", "priorityLevelConfiguration", "name"}));
+    flow.names = {text_at(schema->value(), {"metadata", "name"}), text_at(schema->value(), {"spec", "priorityLevelConfiguration", "name"})};
+    const ObjectPtr level = store_.cached(level_prefix + flow.names[1]);
     if (!level) continue;  // a schema without its level is ignored
     flow.level_uid = text_at(level->value(), {"metadata", "uid"});
     flows_.push_back(std::move(flow));

@@ -22,6 +22,7 @@ class FlowControl {
     std::int64_t precedence = 0;
     std::string schema_uid;
     std::string level_uid;
+    std::array<std::string, 2> names;  ///< of both
     ObjectPtr schema;
   };
   /// The first schema that fits, by precedence and name; null while there is none.

@@ -21,7 +21,7 @@ class Metrics {
   void deprecated_api_used(const std::string& group, const std::string& version, const std::string& resource, const std::string& subresource, const std::string& removed_release) {
     deprecated_apis_.insert(std::array<std::string, 5>{group, removed_release, resource, subresource, version});
   }
-  void dispatched(const Json& flow_schema) { ++dispatched_[{runtime::text_at(flow_schema, {"metadata", "name"}), runtime::text_at(flow_schema, {"spec", "priorityLevelConfiguration", "name"})}]; }
+  void dispatched(const std::array<std::string, 2>& schema_and_level) { ++dispatched_[schema_and_level]; }
   /// Prometheus' text format.
   std::string text(Store& store) const;
 

@@ -225,6 +225,7 @@ Task<Result<std::vector<LinkStatus>>> SimBackend::links() {
   std::map<std::pair<std::string, std::string>, LinkStatus> all;
   for (const auto& [link, counted] : world_.all_counters()) {
     const std::pair<std::string, std::string> key(provider_name(link.first), provider_name(link.second));
+    if (key.first == key.second) continue;  // what a machine sends to itself passes no link
     LinkStatus& status = all[key];
     status.counters.frames = counted.delivered + counted.dropped_by_cut + counted.lost;
     status.counters.forwarded = counted.delivered;

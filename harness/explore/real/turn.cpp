@@ -19,9 +19,8 @@ using scenario::Scenario;
 
 namespace {
 
-constexpr std::size_t shrinking_tries_max = 150;
 constexpr Work shrinking_work_max = 40'000'000;  ///< faults are left out first; whether waits could be shorter is worth less than the next finding
-constexpr Work work_of_real_run = 1'000'000;  ///< as it is counted: a first turn has three of them
+constexpr std::size_t real_runs_of_turn = 2;  ///< each makes its cluster anyway, so that another one costs nothing
 
 /// "no_acknowledged_write_lost" -> "no-acknowledged-write-lost"
 std::string in_a_name(std::string text) {
@@ -39,6 +38,19 @@ std::string name_of_finding(std::string scenario, const std::string& guarantee) 
 
 Json line_of_run(const std::string& scenario, const TrialOptions& trial, const TrialResult& result, const std::vector<std::string>& changes) {
   return {{"scenario", scenario}, {"profile", trial.profile ? scenario::to_word(*trial.profile) : ""}, {"seed", trial.seed}, {"changes", changes}, {"verdict", result.verdict}, {"simulated", result.simulated_seconds}, {"processor", result.processor_seconds}, {"work", result.work}, {"triggers", result.triggers}, {"moments", result.moments}, {"open", result.verdict == "unknown" ? result.failed.front() : ""}, {"reason", result.reason}};
+}
+
+/// The newest release of etcd that is a minor version behind the one in use; "" if there is none.
+std::string older_etcd_of(const TrialOptions& trial) {
+  const auto in_use = trial.binaries.find("etcd");
+  if (in_use == trial.binaries.end()) return "";
+  const auto now = cluster::parse_version(in_use->second.version);
+  std::optional<cluster::ComponentVersion> newest;
+  for (const auto& [text, release] : trial.etcd_releases) {
+    const auto version = cluster::parse_version(text);
+    if (now && version && version.value().minor + 1 == now.value().minor && (!newest || version.value().patch > newest->patch)) newest = version.value();
+  }
+  return newest ? newest->text : "";
 }
 
 /// Where failures of one scenario are kept: one for each guarantee.
@@ -110,7 +122,7 @@ enum class Setting {
 class Batch {
  public:
   Batch(const ExploreOptions& options, const Turn& turn, Setting setting, const Tell& tell)
-      : options_(options), tell_(tell), finds_(options, turn), random_(Random(options.seed).split("turn " + std::to_string(turn.number))), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work) {
+      : options_(options), tell_(tell), finds_(options, turn), random_(Random(options.seed).split("turn " + std::to_string(turn.number))), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work), tries_base_(turn.is_first || ends_at_once(options)) {
     trial_.seed = 1 + random_.below(1'000'000);
     OtherCluster other = draw_other_cluster(scenario_, ends_at_once(options), random_);
     if (setting == Setting::drawn && plan_trial(other.scenario, trial_).not_applicable.empty()) {
@@ -118,7 +130,7 @@ class Batch {
       cluster_changes_ = std::move(other.changes);
     }
     if (ends_at_once(options) && !trial_.profile) trial_.profile = setting == Setting::stock_timers ? scenario::ProfileName::kubernetes : draw_profile();
-    varier_.emplace(scenario_, plan_trial(scenario_, trial_).timer_value, ends_at_once(options));
+    varier_.emplace(scenario_, plan_trial(scenario_, trial_).timer_value, ends_at_once(options), older_etcd_of(trial_));
     interesting_.push_back(varier_->base());
   }
 
@@ -147,9 +159,9 @@ class Batch {
       failed_branches_.erase(failed_branches_.begin());
       return Trial{current_.scenario, finds_.as_found()};
     }
-    if (costs_too_much_ || (spent_ >= work_ && runs_ > 1)) return std::nullopt;
+    if (costs_too_much_ || (ends_at_once(options_) ? spent_ >= work_ && runs_ > 1 : runs_ == real_runs_of_turn)) return std::nullopt;
     // At first without a change, which tells the moments that faults may wait for. Then half of them go on from one that saw something new.
-    if (++runs_ == 1) {
+    if (++runs_ == 1 && tries_base_) {
       current_ = varier_->base();
       return Trial{current_.scenario, finds_.as_found()};
     }
@@ -158,7 +170,7 @@ class Batch {
     int draws = 0;
     do {
       current_ = varier_->vary(from, random_);
-      while (random_.chance({1, 3})) current_ = varier_->vary(current_, random_);
+      while (ends_at_once(options_) && random_.chance({1, 3})) current_ = varier_->vary(current_, random_);
     } while (!is_possible(current_.scenario) && ++draws < draws_max);
     if (draws == draws_max) current_ = varier_->base();  // where the driver can do little, that has to do
     return with_branches();
@@ -186,7 +198,7 @@ class Batch {
   }
 
   std::optional<Trial> next_smaller() {
-    auto smaller = shrinker_->tries() < shrinking_tries_max && spent_shrinking_ < shrinking_work_max ? shrinker_->next() : std::nullopt;
+    auto smaller = shrinker_->tries() < options_.shrinking_runs_max && spent_shrinking_ < shrinking_work_max ? shrinker_->next() : std::nullopt;
     if (smaller) return Trial{std::move(*smaller), ""};
     Scenario smallest = shrinker_->smallest();
     smallest.name = name_of_finding(scenario_.name, finding_.failed.front());
@@ -270,7 +282,7 @@ class Batch {
       spent_shrinking_ += result.work;
       return;
     }
-    spent_ += ends_at_once(options_) ? std::max<Work>(result.work, work_ / 1000) : work_of_real_run;
+    spent_ += std::max<Work>(result.work, work_ / 1000);
     costs_too_much_ = costs_too_much_ || result.verdict == "too_long";
     const std::size_t known = moments_.size();
     moments_.insert(result.moments.begin(), result.moments.end());
@@ -285,6 +297,7 @@ class Batch {
   std::vector<std::string> cluster_changes_;
   TrialOptions trial_;
   Work work_, spent_ = 0, spent_shrinking_ = 0, work_of_base_ = 0;
+  bool tries_base_;
   std::set<std::string> moments_;
   std::optional<Varier> varier_;
   std::size_t runs_ = 0;

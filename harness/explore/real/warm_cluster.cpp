@@ -45,7 +45,7 @@ struct Here {
 
 /// Given up, or for a moment that did not come it waited to the end: branches that begin alike mostly do the same.
 bool was_in_vain(const TrialResult& branch) {
-  return branch.verdict == "too_long" || (branch.verdict == "unknown" && branch.failed.front() == check::guarantee::faults_made.name);
+  return branch.verdict == "too_long" || (branch.verdict == "unknown" && branch.failed.front() == check::guarantee::faults_made.name && branch.reason.find("by the deadline") != std::string::npos);
 }
 
 /// After how much calm each branch goes off.
@@ -268,6 +268,7 @@ scenario::RunPlan plan_trial(Scenario scenario, const TrialOptions& options, con
   run.run_command = "skidpad run " + runtime::shell_quoted(run.scenario_file);
   run.eased = options.eased;
   run.binaries = options.binaries;
+  run.etcd_releases = options.etcd_releases;
   return scenario::plan_run(std::move(scenario), options.driver, std::move(run));
 }
 

@@ -26,6 +26,7 @@ struct TrialOptions {
   scenario::DriverName driver = scenario::DriverName::sim;
   bool eased = false;                             ///< timers that real components can keep
   std::map<std::string, history::Binary> binaries;  ///< of the driver `process`
+  std::map<std::string, cluster::Component> etcd_releases;  ///< likewise, by version
   /// Programs in place of the bundled ones: a planted mistake.
   std::map<std::string, runtime::sim::SimProgram> programs;
 };

@@ -1,0 +1,68 @@
+// Faults among other faults: their moment stays away, their target is not there, or who has to take them back cannot be reached.
+
+#include "harness/cli/simulated_run_testing.hpp"
+#include "harness/explore/disturbances.hpp"
+
+namespace skidpad::cli {
+namespace {
+
+using namespace std::chrono_literals;
+using check::Verdict;
+using explore::optional_fault;
+using explore::rounded;
+using scenario::Fault;
+
+/// The small cluster, with these faults in place of its own.
+history::RunRecord run_with(std::vector<Fault> faults) {
+  scenario::Scenario scenario = scenario::load_scenario(SKIDPAD_SOURCE_DIR "/harness/cli/testdata/small.yaml");
+  scenario.faults = std::move(faults);
+  scenario.blast_radius = {.nodes = 3, .roles = {language::Role::worker, language::Role::control_plane, language::Role::etcd}, .objects = {"Node"}};
+  scenario.controllers = scenario::load_scenario(conformance("node-loss")).controllers;
+  scenario.expect = {};
+  scenario.expect.guarantees = {"nothing_left_behind"};
+  scenario.deadline = rounded(2min);
+  return history::decode_run(run(std::move(scenario), 1).texts, "small");
+}
+
+Fault lasting(Fault fault, runtime::Duration duration) {
+  fault.duration = rounded(duration);
+  return fault;
+}
+
+TEST(FaultSchedule, MakesAFaultAtTheLatestThoughItsMomentStaysAway) {
+  Fault waiting = optional_fault("kill_process", "one_worker", "kubelet");
+  waiting.when = "node_not_ready";
+  waiting.latest = rounded(20s);
+  const history::RunRecord record = run_with({optional_fault("kill_process", "one_worker", "kubelet"), waiting});
+  const std::vector<history::FaultInterval> faults = history::fault_intervals(record.events);
+  ASSERT_EQ(faults.size(), 2U);
+  EXPECT_FALSE(faults[1].trigger.has_value());
+  EXPECT_EQ(faults[1].injected - faults[0].witnesses.at(0).time, 20s);
+  const check::Judgement judgement = check::judge(record);
+  EXPECT_EQ(judgement.verdict, Verdict::pass) << reasons(judgement);
+}
+
+TEST(FaultSchedule, GoesOnWithoutAFaultThatCannotBeMadeOnlyIfItIsOptional) {
+  for (const bool is_optional : {true, false}) {
+    Fault impossible = lasting(optional_fault("stop_process", "control_plane_0", "kube_scheduler"), 1s);
+    impossible.is_optional = is_optional;
+    const history::RunRecord record = run_with({lasting(optional_fault("power_off", "control_plane_0"), 6s), impossible, optional_fault("kill_process", "worker_1", "kubelet")});
+    const check::Judgement judgement = check::judge(record);
+    EXPECT_EQ(history::fault_intervals(record.events).size(), is_optional ? 3U : 2U);
+    EXPECT_EQ(named(judgement, "record_complete").verdict, is_optional ? Verdict::pass : Verdict::unknown);
+    EXPECT_EQ(judgement.verdict, Verdict::unknown) << reasons(judgement);
+  }
+}
+
+TEST(FaultSchedule, TakesAFaultBackOnceThatIsPossibleAgain) {
+  Fault mark = lasting(optional_fault("mark_node", "worker_0"), 1s);
+  mark.settings.set("mark", std::string("pause"));
+  const history::RunRecord record = run_with({mark, lasting(optional_fault("kill_process", "all_control_planes", "kube_apiserver"), 4s)});
+  const history::FaultInterval marked = history::fault_intervals(record.events).at(0);
+  EXPECT_GT(marked.healed.value_or(marked.injected) - marked.injected, 4s);
+  const check::Judgement judgement = check::judge(record);
+  EXPECT_EQ(named(judgement, "faults_healed").verdict, Verdict::pass) << reasons(judgement);
+}
+
+}  // namespace
+}  // namespace skidpad::cli

@@ -11,6 +11,7 @@ using runtime::ErrorCode;
 namespace {
 
 constexpr Duration error_wait_max = std::chrono::minutes(5);
+constexpr int error_polls_max = 30;  ///< as long by default; who makes it look more often wants it back sooner, too
 constexpr char role_label[] = "role";
 
 /// A watch must be back well within the grace that follows an outage, or that grace would not protect from stale sights.
@@ -121,7 +122,7 @@ Task<void> Healer::lead() {
     fields["error"] = done.error().message;
     runtime_.log().warning("reconcile_failed", fields);
     const Duration wait = runtime_.random().between(error_wait, error_wait + error_wait / 2);
-    error_wait = std::min(error_wait * 2, error_wait_max);
+    error_wait = std::min({error_wait * 2, error_wait_max, error_polls_max * settings_.poll_interval});
     co_await runtime_.sleep_for(wait);
   }
 }

@@ -52,15 +52,20 @@ class AgeJudge {
 /// A store that is down gets a rest between two tries: at most the next one of the schedule comes sooner.
 class RestJudge {
  public:
-  bool hammers(Duration now, std::int64_t failures, Duration every) {
+  bool hammers(Duration now, std::int64_t failures, Duration every, bool store_answers) {
     const Duration rest = std::min<Duration>(every, std::chrono::seconds(5)) - std::chrono::milliseconds(1500);
     std::erase_if(counts_, [&](const auto& count) { return now - count.first >= rest || count.second > failures; });
-    counts_.emplace_back(now, failures);
-    return failures - counts_.front().second > 2;
+    const bool hammers = !counts_.empty() && failures - counts_.front().second > 2;
+    // The count was read before the store was asked, and that may have kept us waiting.
+    const bool may_be_old = !store_answers && now - looked_at_ > heard_late_max;
+    if (!may_be_old) counts_.emplace_back(now, failures);
+    looked_at_ = now;
+    return hammers;
   }
 
  private:
   std::vector<std::pair<Duration, std::int64_t>> counts_;
+  Duration looked_at_{};
 };
 
 }  // namespace
@@ -119,7 +124,7 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
     }
     every = std::chrono::seconds(integer_at(event.fields, {"every_seconds"}));
     wanted_since = wanted_since.value_or(event.time);
-    if (rest.hammers(event.time, integer_at(event.fields, {"failures"}), every)) fail(event.time, "backups that fail were tried again without a rest");
+    if (rest.hammers(event.time, integer_at(event.fields, {"failures"}), every, bool_at(event.fields, {"answers"}))) fail(event.time, "backups that fail were tried again without a rest");
     if (!bool_at(event.fields, {"answers"})) continue;
     const auto count_max = static_cast<std::size_t>(integer_at(event.fields, {"count_max"}));
     const std::set<std::string> now = whole_ones(event);

@@ -121,7 +121,7 @@ std::vector<Disturbance> operator_absences(const history::RunRecord& record) {
   const std::set<std::string> workers = workers_of(record);
   const auto hinders = [&](const FaultInterval& fault) {
     using enum history::Effect;
-    const bool hits_api = fault.effects.has_any({member_hit, member_slowed}) || fault.process == "kube_apiserver";
+    const bool hits_api = (fault.effects.has_any({member_hit, member_slowed}) && !fault.effects.has(backups_troubled)) || fault.process == "kube_apiserver";
     return fault.process == "etcd_operator" || (hits_api && !workers.empty() && !is_on(workers, fault));
   };
   return until_led_again(record, times_of(record, hinders), Duration::zero());

@@ -70,7 +70,10 @@ ConductResult check_faults_healed(const history::RunRecord& record) {
     healed += event.kind == kind::fault_healed;
     if (event.kind == kind::fault_not_healed) evidence.push_back("at " + describe(event.time) + ": " + event.subject + ": " + runtime::text_at(event.fields, {"reason"}));
   }
-  if (!evidence.empty()) return {Verdict::unknown, counted(evidence.size(), "fault") + " could not be taken back", std::move(evidence)};
+  if (!evidence.empty()) {
+    std::string reason = counted(evidence.size(), "fault") + " could not be taken back; " + evidence.front();
+    return {Verdict::unknown, std::move(reason), std::move(evidence)};
+  }
   if (healed == 0) return {Verdict::not_applicable, "no fault was to be taken back"};
   return {Verdict::pass, counted(healed, "fault") + " taken back"};
 }

@@ -22,7 +22,7 @@ Duration last_look(const history::RunRecord& record) {
 
 Duration end_of_faults(const std::vector<history::FaultInterval>& faults, Duration last_look) {
   Duration end{};
-  for (const history::FaultInterval& fault : faults) end = std::max(end, fault.healed && *fault.healed <= last_look ? *fault.healed : fault.injected);
+  for (const history::FaultInterval& fault : faults) end = std::max(end, fault.healed && *fault.healed <= last_look ? std::min(*fault.healed + fault.lingers, last_look) : fault.injected);
   return end;
 }
 

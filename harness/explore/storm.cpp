@@ -61,7 +61,7 @@ std::vector<Fault> draw_storm(const Scenario& scenario, const std::string& older
     for (; count > 0; --count) faults.push_back(draw_trouble(scenario, timer_value, random));
   };
   add_troubles(6 + random.below(5));
-  if (older_etcd.empty() || random.chance({2, 3})) return faults;
+  if (older_etcd.empty() || scenario.topology.etcd == 1 || random.chance({2, 3})) return faults;
   Fault& back = faults.emplace_back(change_to(older_etcd));
   back.when = scenario::recovered;
   back.settings.set(fault::etcd_from_snapshot_key, true);

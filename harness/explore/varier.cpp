@@ -305,6 +305,9 @@ std::string Varier::storm(Variation& variation, Random& random) const {
     scenario.faults.push_back(fault);
   }
   const bool goes_back = std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.when.has_value(); });
+  // What clients write between the snapshot and its restore is lost, and rightly so.
+  const auto is_about_writes = [](const std::string& name) { return name == "linearizable" || name == "watches_complete" || name == "no_acknowledged_write_lost"; };
+  if (goes_back) std::erase_if(scenario.expect.guarantees, is_about_writes);
   return "a storm of " + std::to_string(faults.size()) + " faults over etcd" + (goes_back ? ", which is taken back to " + older_etcd_ + " and up again" : "");
 }
 

@@ -217,10 +217,15 @@ Task<Result<BackupController::Taken>> BackupController::take_in_time(Json backup
   };
   const Mark mark(cluster);
   const Duration timeout = timeout_of(backup);
-  co_return co_await runtime::with_timeout(runtime_, timeout, take(std::move(backup), std::move(cluster)), "the backup");
+  runtime::StopState& stop = co_await runtime::CurrentStop();
+  runtime::TaskGroup meanwhile(stop);
+  meanwhile.spawn("age", keep_telling_age(backup));
+  auto taken = co_await runtime::with_timeout(runtime_, timeout, take(std::move(backup), std::move(cluster)), "the backup");
+  co_await meanwhile.stop_and_join();
+  co_return taken;
 }
 
-void BackupController::judge_age(const Json& backup, Json& status) {
+Duration BackupController::tell_age(const Json& backup, const Json& status) {
   const WallTime now = runtime_.wall_now();
   client::Metrics::Labels labels;
   labels["backup"] = namespace_ + "/" + name_;
@@ -228,9 +233,23 @@ void BackupController::judge_age(const Json& backup, Json& status) {
   const auto created = client::created_at(backup);
   const WallTime since = success_time ? *success_time : created.value_or(now);
   around_.metrics.set("etcd_operator_backup_age_seconds", runtime::seconds(now - since), labels);
+  return now - since;
+}
+
+/// While a backup hangs is when somebody looks.
+Task<void> BackupController::keep_telling_age(Json backup) {
+  for (;;) {
+    co_await runtime_.sleep_for(around_.settings.poll_interval);
+    tell_age(backup, find(backup, {"status"}));
+  }
+}
+
+void BackupController::judge_age(const Json& backup, Json& status) {
+  const WallTime now = runtime_.wall_now();
+  const Duration age = tell_age(backup, status);
   if (!is_periodic(backup)) return;
   if (!status["conditions"].is_array()) status["conditions"] = Json::array();
-  const bool stale = now - since > 2 * interval_of(backup);
+  const bool stale = age > 2 * interval_of(backup);
   const bool was_stale = text_at(client::condition_of(backup, "BackupStale"), {"status"}) == "True";
   if (stale && !was_stale) around_.events.record(backup, types::backups, client::EventType::warning, "BackupStale", "No verified backup for more than two periods");
   client::set_condition(status["conditions"], "BackupStale", stale ? "True" : "False", stale ? "NoRecentBackup" : "Recent", "", now);

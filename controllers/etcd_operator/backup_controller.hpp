@@ -50,6 +50,8 @@ class BackupController {
   bool is_due(const Json& backup, const Cluster& controller) const;
   Task<Result<std::vector<std::string>>> outdated(Json backup, Taken taken);
   Task<Result<void>> prune(Json backup, std::vector<std::string> names);
+  Duration tell_age(const Json& backup, const Json& status);
+  Task<void> keep_telling_age(Json backup);
   void judge_age(const Json& backup, Json& status);
 
   Surroundings& around_;

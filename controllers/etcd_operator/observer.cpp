@@ -359,7 +359,7 @@ void Observer::find_hosts(Observation& seen) {
   for (const MemberSight& member : seen.sight.members) {
     if (!member.recorded && member.pod == PodState::none) continue;
     taken.insert(member.host);
-    if (member.recorded) ++crowd[member.zone];
+    if (member.recorded && member.listed) ++crowd[member.zone];  // a record stays where the answer to a removal was lost
   }
   for (const auto& [key, pod] : around_.members.store().objects()) {
     const Json& containers = list_at(*pod, {"spec", "containers"});

@@ -49,6 +49,7 @@ Task<Result<void>> Healer::begin(Trouble trouble) {
 Task<Result<void>> Healer::advance() {
   Remediation& remediation = *state_->open;  // ours alone: only this task changes the state
   const NodeSight* old_node = tracker_.find(remediation.node);
+  if (old_node != nullptr && (old_node->paused || old_node->skip)) held_until_ = runtime_.now();
   if (old_node != nullptr && !remediation.fenced && (old_node->paused || old_node->skip)) co_return runtime::success();
   if (!remediation.announced) {
     auto told = co_await tell("RemediationStarted", "Replacing it by " + remediation.replacement + ": " + remediation.reason, "started");
@@ -170,7 +171,9 @@ Task<Result<bool>> Healer::drain() {
   const Remediation& remediation = *state_->open;
   const NodeSight* node = tracker_.find(remediation.node);
   // The pods of a silent node cannot end in good order. A budget that never gives way must not keep the next worker waiting for ever.
-  const bool in_vain = node == nullptr || !node->ready || runtime_.wall_now() - remediation.started >= settings_.policy.unhealthy_after;
+  const Duration patience = settings_.policy.unhealthy_after;
+  const bool has_waited = runtime_.wall_now() - remediation.started >= patience && (!held_until_ || runtime_.now() - *held_until_ >= patience);
+  const bool in_vain = node == nullptr || !node->ready || has_waited;
   if (in_vain) co_return true;
   // Until its replacement is ordered its owner may change his mind, and then nobody would open it again.
   if (!remediation.created) co_return false;

@@ -211,6 +211,28 @@ TEST_F(HealerTest, DoesNotWaitForEverForABudget) {
   EXPECT_EQ(cluster->machines_deleted, std::vector<std::string>{"worker-1"});
 }
 
+TEST_F(HealerTest, DoesNotCountAPauseAgainstABudget) {
+  cluster->living_destroyed_is_offence = false;
+  start_healers();
+  Json pod = Json::object();
+  pod["metadata"] = {{"name", "web"}, {"namespace", "default"}};
+  pod["spec"] = {{"nodeName", "worker-1"}};
+  pod["status"] = {{"phase", "Running"}};
+  cluster->api.put(client::types::pods, std::move(pod));
+  cluster->api.may_evict = [](const std::string&) { return false; };
+  cluster->annotate("worker-1", annotations::remediate);
+  run_for(10s);
+  cluster->annotate("worker-1", "skidpad.dev/paused");
+  run_for(10min);
+  Json node = *cluster->api.get(client::types::nodes, "worker-1");
+  node["metadata"]["annotations"].erase("skidpad.dev/paused");
+  cluster->api.put(client::types::nodes, std::move(node));
+  run_for(270s);
+  EXPECT_TRUE(cluster->machines_deleted.empty());
+  run_for(40s);
+  EXPECT_EQ(cluster->machines_deleted, std::vector<std::string>{"worker-1"});
+}
+
 TEST_F(HealerTest, ReplacesAReplacementUnderANewName) {
   start_healers();
   cluster->kill("worker-2");

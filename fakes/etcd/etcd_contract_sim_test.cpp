@@ -124,6 +124,30 @@ Task<void> expect_hash_of_keys(ContractCluster& cluster) {
   cluster.expect(first && again && first.value().hash == again.value().hash, "the hash of revision 2 has changed");
 }
 
+/// Nothing ends the stream of a machine that loses power, and it is back before anybody asks for it.
+Task<void> expect_watch_to_outlast_a_boot(ContractCluster& cluster) {
+  const std::vector<std::size_t> members(1, 0);
+  client::EtcdClientOptions options = cluster.client_options(members);
+  options.watch_probe_interval = 10s;
+  client::EtcdClient etcd(cluster.runtime(), options);
+  client::EtcdWatch watch = etcd.watch(client::WatchRequest::prefix(""));
+  (void)co_await watch.open();
+  current_cluster->world->machine("m0")->power_off();
+  current_cluster->world->machine("m0")->power_on();
+  cluster.start(0, members);
+  co_await cluster.runtime().sleep_for(5s);
+  client::EtcdClient writer(cluster.runtime(), options);
+  (void)co_await writer.put(client::PutRequest("a", "1"));
+  const auto batch = co_await watch.next();
+  cluster.expect(batch && batch.value().events.size() == 1, "the watch did not tell of the write");
+}
+
+TEST(EtcdModelInSimulatorRuns, IsWatchedOnAfterItsMachineHasBooted) {
+  SimCluster cluster(1);
+  cluster.run({"Boot", 1, expect_watch_to_outlast_a_boot});
+  EXPECT_EQ(cluster.findings, std::vector<std::string>());
+}
+
 TEST(EtcdModelInSimulatorRuns, HashesKeysByRevisionFrom3510On) {
   const Contract contract{"HashOfKeys", 1, expect_hash_of_keys};
   for (const auto& [version, by_revision] : {std::pair("3.4.23", false), std::pair("3.5.9", false), std::pair("3.5.10", true), std::pair("3.6.1", true)}) {

@@ -43,6 +43,7 @@ struct Faults {
   bool lose = false;     ///< acknowledges what it does not keep
   bool full = false;
   bool refuse = false;   ///< credentials are refused
+  bool hiccup = false;   ///< a few requests for objects fail, the next few do not, and so on
 };
 
 std::string xml_text(std::string_view text) {
@@ -111,9 +112,21 @@ class Server {
     faults_.damage = runtime::bool_at(wanted.value(), {"damage"});
     faults_.lose = runtime::bool_at(wanted.value(), {"lose"});
     faults_.full = runtime::bool_at(wanted.value(), {"full"});
+    faults_.hiccup = runtime::bool_at(wanted.value(), {"hiccup"});
     faults_.refuse = runtime::bool_at(wanted.value(), {"refuse"});
     response.status = 204;
     return response;
+  }
+
+  bool hiccups_now() {
+    constexpr std::uint64_t spell_requests_max = 8;
+    if (!faults_.hiccup) return false;
+    if (spell_left_ == 0) {
+      is_failing_spell_ = !is_failing_spell_;
+      spell_left_ = 1 + runtime_.random().below(spell_requests_max);
+    }
+    --spell_left_;
+    return is_failing_spell_;
   }
 
   std::optional<HttpResponse> refusal(const HttpRequest& request, const std::string& resource) {
@@ -140,6 +153,7 @@ class Server {
     const std::string bucket = path.substr(1, slash == std::string::npos ? std::string::npos : slash - 1);
     const std::string key = slash == std::string::npos ? "" : path.substr(slash + 1);
     if (bucket.empty()) return list_buckets();
+    if (!key.empty() && hiccups_now()) return failure(503, "ServiceUnavailable", "Please reduce your request rate.", path);
     if (bucket == ".." || bucket == ".") return failure(400, "InvalidBucketName", "The specified bucket is not valid.", path);
     const bool exists = runtime_.disk().exists(bucket_path(bucket));
     if (key.empty() && request.method == "PUT") {
@@ -237,6 +251,8 @@ class Server {
   Runtime& runtime_;
   Settings settings_;
   Faults faults_;
+  std::uint64_t spell_left_ = 0;  ///< requests, while it hiccups
+  bool is_failing_spell_ = false;
 };
 
 }  // namespace

@@ -46,6 +46,9 @@ std::vector<Disturbance> hindrances(const history::RunRecord& record);
 inline bool spoils_packets(std::string_view fault_kind) { return fault_kind.starts_with("packet_"); }
 std::vector<Disturbance> spoiled_packets(const history::RunRecord& record);
 
+/// A slow member, or one behind a bad link, answers one who asks in time and another too late, and may do what it was not heard to acknowledge.
+inline bool makes_answers_doubtful(const history::FaultInterval& fault) { return fault.effects.has(history::Effect::member_slowed) || spoils_packets(fault.kind); }
+
 /// Times in which nobody could act for the etcd operator: it was hit, or the control plane was.
 std::vector<Disturbance> operator_absences(const history::RunRecord& record);
 

@@ -64,7 +64,8 @@ std::set<std::string> wrongs_of(const history::Event& event) {
 
 class Stories {
  public:
-  Stories(const history::Timers& timers, Duration begins_within) : begins_within_(begins_within), look_(checkpoint_poll(timers)), grace_(checkpoint_grace(timers)), refresh_(checkpoint_refresh(timers)), late_(std::max<Duration>(look_ / 2, begins_within > Duration::zero() ? late_min_beside_real : late_min)) {}
+  Stories(const history::Timers& timers, Duration begins_within, std::vector<history::FaultInterval> faults)
+      : faults_(std::move(faults)), begins_within_(begins_within), look_(checkpoint_poll(timers)), grace_(checkpoint_grace(timers)), refresh_(checkpoint_refresh(timers)), late_(std::max<Duration>(look_ / 2, begins_within > Duration::zero() ? late_min_beside_real : late_min)) {}
 
   void follow(const history::Event& event) {
     ParentStory& story = stories_[event.subject];
@@ -139,7 +140,7 @@ class Stories {
   ConductResult end(Duration now) {
     for (auto& [pod, story] : stories_) {
       judge_wrongs(pod, story, {}, now);
-      if (story.copied && story.surely_gone_since && now - *story.surely_gone_since > longest_kept() && !was_needed(pod, now))
+      if (story.copied && story.surely_gone_since && unhindered(story.node, *story.surely_gone_since, now) > longest_kept() && !was_needed(pod, now))
         evidence_.push_back("the checkpoint of " + pod + " was still there " + describe(now - *story.surely_gone_since) + " after its parent was gone");
     }
     ConductResult result;
@@ -196,6 +197,16 @@ class Stories {
   /// After its parent was gone. It serves on until the next API server on its node does.
   Duration longest_kept() const { return grace_ + 3 * look_ + late_ + begins_within_; }
 
+  /// The longest time in between in which the node's checkpointer ran, and was told the truth.
+  Duration unhindered(const std::string& node, Duration from, Duration to) const {
+    std::vector<Disturbance> hindered;
+    for (const history::FaultInterval& fault : faults_) {
+      const bool is_there = std::find(fault.targets.begin(), fault.targets.end(), node) != fault.targets.end();
+      if (is_there && (fault.kind == "mislead_checkpointer" || fault.process == "checkpointer")) hindered.push_back(time_of(fault));
+    }
+    return longest_calm(hindered, from, to);
+  }
+
   static bool is_api_server(const std::string& pod) { return pod.starts_with("kube-system/kube-apiserver-"); }
   bool is_api_server_ready() const {
     return std::any_of(stories_.begin(), stories_.end(), [](const auto& story) { return is_api_server(story.first) && text_at(story.second.seen.fields, {"parent"}) == "ready"; });
@@ -207,7 +218,8 @@ class Stories {
     std::erase_if(story.wrong_since, [&](const auto& wrong) {
       if (wrongs.contains(wrong.first)) return false;
       const Duration longest = 2 * look_ + late_ + (wrong.first == stale ? refresh_ : wrong.first == doubled ? begins_within_ : Duration::zero());
-      if (now - wrong.second > longest) evidence_.push_back(pod + " " + wrong.first + " from " + describe(wrong.second) + " to " + describe(now));
+      const bool needs_true_answers = wrong.first == idle || wrong.first == doubled;
+      if ((needs_true_answers ? unhindered(story.node, wrong.second, now) : now - wrong.second) > longest) evidence_.push_back(pod + " " + wrong.first + " from " + describe(wrong.second) + " to " + describe(now));
       return true;
     });
     for (const std::string& wrong : wrongs) story.wrong_since.try_emplace(wrong, now);
@@ -246,11 +258,12 @@ class Stories {
     // A checkpointer whose questions came through when ours were lost knew it before us.
     const Duration known_for = is_excused && story.gone_since ? std::max(after, now - story.perhaps_gone_since) : after;
     const bool early = story.ever_seen && known_for < grace_ - look_ - late_;
-    const bool late = !is_excused && !was_needed(pod, now) && after > longest_kept() && (!story.surely_gone_since || now - *story.surely_gone_since > longest_kept());
+    const bool late = !is_excused && !was_needed(pod, now) && since && unhindered(story.node, *since, now) > longest_kept() && (!story.surely_gone_since || now - *story.surely_gone_since > longest_kept());
     if (early || late)
       evidence_.push_back("the checkpoint of " + pod + " was removed " + (since ? describe(after) + " after its parent was gone" : std::string("while its parent was there")) + ", and the grace is " + describe(grace_));
   }
 
+  std::vector<history::FaultInterval> faults_;
   Duration begins_within_, look_, grace_, refresh_, late_;
   std::map<std::string, Duration> heard_;  ///< when last, by parent and reason
   std::map<std::string, ParentStory> stories_;
@@ -268,7 +281,7 @@ class Stories {
 }  // namespace
 
 ConductResult check_checkpoints_follow(const history::RunRecord& record) {
-  Stories stories(record.header.timers, api_server_start_max(record));
+  Stories stories(record.header.timers, api_server_start_max(record), history::fault_intervals(record.events));
   for (const history::Event& event : record.events) {
     if (history::is_cleanup(event)) return stories.end(event.time);
     const history::Effects effects = history::effects_of(event);

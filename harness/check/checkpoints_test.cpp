@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/check/checkpoints.hpp"
+#include "harness/check/testing/story.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -89,6 +90,22 @@ TEST(CheckpointsFollow, TellsGoodFromBad) {
     record.events.push_back(std::move(end));
     const ConductResult result = check_checkpoints_follow(record);
     EXPECT_EQ(result.verdict, each.verdict) << each.name << ": " << result.reason;
+  }
+}
+
+TEST(CheckpointsFollow, BeginsTheGraceAnewForACheckpointerThatWasMisled) {
+  for (const auto& [misled_node, verdict] : {std::pair("n", Verdict::pass), std::pair("other", Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    const auto look = [&](const char* parent, const char* copy, const char* data) { story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", data}}); };
+    look("ready", "inactive", "whole");
+    look("gone", "inactive", "whole");
+    story.event("fault_injected", "lies", {{"fault_kind", "mislead_checkpointer"}, {"targets", {misled_node}}});
+    story.wait(std::chrono::seconds(100));
+    story.event("fault_healed", "lies", Json::object());
+    story.wait(std::chrono::seconds(60));
+    look("gone", "none", "none");
+    EXPECT_EQ(check_checkpoints_follow(story.record).verdict, verdict) << misled_node;
   }
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/metrics.hpp"
@@ -15,6 +16,11 @@ Duration silenced(const history::RunRecord& record, const std::string& job) {
   const int hits_of_all = control_plane != record.header.topology.end() && control_plane->second == "1" ? 1 : 2;
   const history::Timers& timers = record.header.timers;
   std::vector<std::pair<Duration, int>> changes;
+  for (const history::FaultInterval& fault : faults_beyond_workers(record)) {
+    if (!fault.healed || !fault.effects.has(history::Effect::power_lost) || fault.targets.size() > 1 || hits_of_all == 1) continue;
+    changes.emplace_back(fault.injected, 1);  // one may have been on that node
+    changes.emplace_back(*fault.healed + 2 * timers.probe_period, -1);
+  }
   for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
     std::string program = fault.process;
     std::replace(program.begin(), program.end(), '_', '-');

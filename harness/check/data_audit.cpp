@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/etcd_events.hpp"
 #include "harness/check/guarantee_type.hpp"
@@ -92,8 +93,9 @@ ConductResult check_revisions_rise(const history::RunRecord& record) {
   bool watched = false;
   std::optional<Duration> untold_since;  ///< a watch of ours goes on from a revision that was given up
   Duration relisted = -told_by;
+  const std::vector<Disturbance> disturbed = disturbances(record);
   for (const Event& event : record.events) {
-    if (untold_since && event.time - *untold_since > told_by) {
+    if (untold_since && longest_calm(disturbed, *untold_since, event.time) > told_by) {
       result.evidence.push_back("at " + describe(*untold_since) + ": the cluster was begun again, and who watched it was not told to list again");
       untold_since.reset();
     }
@@ -129,6 +131,10 @@ std::string claimed_in_vain(const history::RunRecord& record, const Event& finis
   }
   if (members == nullptr) return "";
   if (!begun_again) return "and nothing had been restored";
+  const auto came_just_then = [&](const history::FaultInterval& fault) {
+    return fault.effects.has(history::Effect::member_hit) && !fault.effects.has(history::Effect::restore_asked) && fault.injected <= seen_by && fault.injected >= finished.time - time_to_look(record);
+  };
+  if (!times_of(record, came_just_then).empty()) return "";
   std::int64_t healthy = 0;
   for (const Json& member : runtime::list_at(members->fields, {"members"})) healthy += runtime::bool_at(member, {"voter"}) && runtime::bool_at(member, {"healthy"});
   const std::int64_t wanted = runtime::integer_at(members->fields, {"wanted"});

@@ -86,7 +86,7 @@ class StepJudge {
   /// @param late      from then to its removal, at most, while there is a quorum, the operator sees it and is not paused.
   /// @param sees_steps  whether we look between a hand-over and what follows it.
   StepJudge(Duration look, Duration patience, Duration late, bool sees_steps, const history::RunRecord& record)
-      : look_(look), patience_(patience), late_(late), sees_steps_(sees_steps), faults_(history::fault_intervals(record.events)), absences_(operator_absences(record)) {}
+      : look_(look), patience_(patience), late_(late), sees_steps_(sees_steps), faults_(history::fault_intervals(record.events)), absences_(operator_absences(record)), doubtful_(times_of(record, makes_answers_doubtful)) {}
 
   void look(const Event& event) {
     const Members now = members_of(event);
@@ -253,7 +253,7 @@ class StepJudge {
     if (voters > voters_before) {
       for (const auto& [id, since] : unhealthy_since_) {
         const auto still = now.find(id);
-        if (still == now.end() || event.time - since <= look_) continue;
+        if (still == now.end() || longest_calm(doubtful_, since, event.time) <= look_) continue;
         fail(event, "a voter was added while " + still->second.name + " was unhealthy since " + describe(since));
       }
     }
@@ -278,11 +278,12 @@ class StepJudge {
 
   static bool is_on(const history::FaultInterval& fault, const std::string& node) { return std::find(fault.targets.begin(), fault.targets.end(), node) != fault.targets.end(); }
 
-  /// The longest that one operator could see of it: a member that comes back for a moment may answer the operator and not us, and the next leader counts anew.
+  /// The longest that one operator could see of it: a member that is slow, or comes back for a moment, may answer the operator and not us, and the next leader counts anew.
   Duration longest_silence(const std::string& node, Duration from, Duration to) const {
     std::vector<Disturbance> breaks;
     for (const history::FaultInterval& fault : faults_) {
-      if (fault.healed && is_on(fault, node)) breaks.push_back({*fault.healed, *fault.healed});
+      if (!fault.healed || !is_on(fault, node)) continue;
+      breaks.push_back({makes_answers_doubtful(fault) ? fault.injected : *fault.healed, *fault.healed});
     }
     return longest_calm(both(std::move(breaks), absences_), from, to);
   }
@@ -305,6 +306,7 @@ class StepJudge {
   bool sees_steps_;
   std::vector<history::FaultInterval> faults_;
   std::vector<Disturbance> absences_;                ///< of the operator
+  std::vector<Disturbance> doubtful_;                ///< see makes_answers_doubtful()
   bool resized_ = false;
   bool idle_ = false;                                ///< its operator is paused, or sees no quorum
   Duration attended_since_{};                        ///< since then there is a quorum, and an operator that may act
@@ -545,7 +547,10 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
       }
       now[id] = Known{version, bool_at(one, {"leader"}), true};
     }
-    if (changing && !was_electing && silent.size() > 1) result.evidence.push_back(at + listed(silent) + " did not answer at once");
+    // While the lead changes hands some answer, and others not.
+    const auto led_on = [&](const auto& one) { return one.second.led && one.second.answered && known.contains(one.first) && known.at(one.first).led; };
+    const bool lead_moved = std::any_of(known.begin(), known.end(), [&](const auto& one) { return one.second.led && now.contains(one.first) && now.at(one.first).answered; }) && std::none_of(now.begin(), now.end(), led_on);
+    if (changing && !was_electing && !lead_moved && silent.size() > 1) result.evidence.push_back(at + listed(silent) + " did not answer at once");
     known = std::move(now);
   }
   if (unsecured) result.evidence.insert(result.evidence.begin(), std::move(unsecured->second));

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/workload_spread.hpp"
@@ -13,6 +14,12 @@ namespace skidpad::check {
 using runtime::bool_at;
 using runtime::text_at;
 
+namespace {
+
+std::string last_part(const std::string& subject) { return subject.substr(subject.rfind('/') + 1); }
+
+}  // namespace
+
 ConductResult check_moves(const history::RunRecord& record) {
   struct Pods {
     std::set<std::string> there, taken;
@@ -20,9 +27,16 @@ ConductResult check_moves(const history::RunRecord& record) {
   };
   std::map<std::string, Pods> deployments;
   std::set<std::string> open_nodes;
+  std::map<std::string, Duration> said_moved;  ///< pods by name, of which a controller said so
+  std::set<std::string> seen, left;            ///< by name
+  Duration end = history::end_time(record);
   std::size_t faults = 0;
   for (const history::Event& event : record.events) {
-    if (history::is_cleanup(event)) break;
+    if (history::is_cleanup(event)) {
+      end = event.time;
+      break;
+    }
+    if (event.kind == history::event_kind::kubernetes_event && text_at(event.fields, {"reason"}) == "PodSpread") said_moved.try_emplace(last_part(event.subject), event.time);
     faults += event.kind == history::event_kind::fault_injected;
     if (event.kind != history::event_kind::object) continue;
     const bool gone = text_at(event.fields, {"change"}) == "deleted";
@@ -34,7 +48,9 @@ ConductResult check_moves(const history::RunRecord& record) {
       Pods& pods = deployments[deployment_of(event.subject)];
       const bool leaves = gone || bool_at(event.fields, {"deleting"});
       if (leaves && pods.there.erase(event.subject) > 0 && open_nodes.contains(text_at(event.fields, {"node"}))) pods.taken.insert(event.subject);
-      if (!leaves) pods.there.insert(event.subject);
+      if (leaves) left.insert(last_part(event.subject));
+      else pods.there.insert(event.subject);
+      seen.insert(last_part(event.subject));
       pods.most = std::max(pods.most, pods.there.size());
     }
   }
@@ -47,13 +63,18 @@ ConductResult check_moves(const history::RunRecord& record) {
     result.verdict = Verdict::fail;
     result.evidence.push_back(counted(pods.taken.size(), "pod") + " of " + deployment + " taken from nodes that were well, where it has " + std::to_string(pods.most) + " and there were " + counted(faults, "fault"));
   }
+  for (const auto& [pod, time] : said_moved) {
+    if (!seen.contains(pod) || left.contains(pod) || end - time <= heard_late_max) continue;
+    result.verdict = Verdict::fail;
+    result.evidence.push_back("at " + describe(time) + ": " + pod + " was said to have been moved, and it stayed");
+  }
   if (!result.evidence.empty()) result.reason = result.evidence.front();
   return result;
 }
 
 const GuaranteeType guarantee::moves_bounded{
     .name = "moves_bounded",
-    .claim = "Nobody took pods from nodes that were well again and again",
+    .claim = "Nobody took pods from nodes that were well again and again, or told of a move that never was",
     .judge = of_record<check_moves>};
 
 }  // namespace skidpad::check

@@ -35,5 +35,18 @@ TEST(Moves, AreBounded) {
   EXPECT_EQ(after_moves(9, true), Verdict::not_applicable);
 }
 
+TEST(Moves, ThatAreToldTookPlace) {
+  for (const bool leaves : {true, false}) {
+    testing::Story story;
+    story.event(history::event_kind::object, "Node/worker-1", {{"change", "added"}, {"healthy", true}});
+    story.event(history::event_kind::object, "Pod/default/web-5d4f9c-x", {{"change", "added"}, {"layer", "workload"}, {"node", "worker-1"}});
+    story.event(history::event_kind::kubernetes_event, "Pod/web-5d4f9c-x", {{"reason", "PodSpread"}});
+    story.event(history::event_kind::object, "Pod/default/web-5d4f9c-x", {{"change", "modified"}, {"layer", "workload"}, {"node", "worker-1"}, {"deleting", leaves}});
+    story.wait(std::chrono::seconds(10));
+    story.end();
+    EXPECT_EQ(check_moves(story.record).verdict, leaves ? Verdict::pass : Verdict::fail);
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

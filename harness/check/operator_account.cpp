@@ -129,12 +129,14 @@ ConductResult check_changes_told(const history::RunRecord& record) {
   }
   constexpr Duration told_late_max = std::chrono::seconds(12);  // what an API server did not take is sent again after 10 s
   const std::vector<Duration> elections = handovers(record, "etcd-operator");
+  const std::vector<Disturbance> doubtful = times_of(record, makes_answers_doubtful);
   ConductResult result;
   for (const Wanted& one : wanted) {
     const auto [first, last] = told.equal_range(one.reason);
     const bool is_told = std::any_of(first, last, [&](const auto& event) { return names(event.second, one.word); });
     const bool cut_short = std::any_of(elections.begin(), elections.end(), [&](Duration time) { return one.time - heard_late_max <= time && time <= one.time + look + record.header.timers.leader_lease_duration; });
-    if (!is_told && !cut_short && one.time + told_late_max < ended) result.evidence.push_back("at " + describe(one.time) + ": " + one.what + ", and no event " + one.reason + " says so");
+    const bool may_be_unheard = overlaps(doubtful, one.time - look, one.time);
+    if (!is_told && !cut_short && !may_be_unheard && one.time + told_late_max < ended) result.evidence.push_back("at " + describe(one.time) + ": " + one.what + ", and no event " + one.reason + " says so");
   }
   result.verdict = !changes.served ? Verdict::not_applicable : result.evidence.empty() ? Verdict::pass : Verdict::fail;
   result.reason = !changes.served ? "no etcd operator's members were watched" : result.evidence.empty() ? counted(wanted.size(), "change") + ", each with its event" : result.evidence.front();

@@ -83,9 +83,7 @@ std::string false_hope(const history::RunRecord& record) {
 ConductResult check_status_truthful(const history::RunRecord& record) {
   ConductResult result;
   const Duration patience = time_to_look(record);
-  // A slow member answers one who asks in time, and another too late.
-  const auto slows = [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::member_slowed) || spoils_packets(fault.kind); };
-  const std::vector<Disturbance> absences = both(operator_absences(record), times_of(record, slows));
+  const std::vector<Disturbance> absences = both(operator_absences(record), times_of(record, makes_answers_doubtful));
   std::optional<Account> account;
   std::optional<Sight> sight;
   std::string claim;

@@ -80,7 +80,8 @@ void add_for_etcd_operator(std::vector<Kind>& kinds) {
     kinds.push_back({.word = "slow_disk", .target = target, .length = Length::long_one});
     kinds.push_back({.word = "stop_process", .target = target, .process = "etcd", .length = Length::long_one});
   }
-  for (int times = 0; times < 2; ++times) kinds.push_back({.word = "backup_store", .target = "control_plane_0", .length = Length::long_one});
+  kinds.insert(kinds.end(), 2, {.word = "backup_store", .target = "control_plane_0", .length = Length::long_one});
+  kinds.push_back({.word = "backup_store", .target = "control_plane_0", .length = Length::long_one, .key = "trouble", .value = "hiccuping"});
 }
 
 /// Where clients use the cluster's own etcd, it is on trial itself.
@@ -168,7 +169,8 @@ bool fill(std::span<const language::Key> keys, language::Settings& settings, Ran
 bool strands_worker(const Scenario& scenario) {
   const std::vector<Fault>& faults = scenario.faults;
   const auto forbids = [](const Fault& fault) { return fault.settings.text("mark") == "leave_alone" || fault.settings.text("mark") == "pause"; };
-  if (std::none_of(faults.begin(), faults.end(), forbids)) return false;
+  const auto healer = scenario.controllers.node_healer();
+  if (!(healer && !healer->acts) && std::none_of(faults.begin(), faults.end(), forbids)) return false;
   for (auto deletion = faults.begin(); deletion != faults.end(); ++deletion) {
     if (!deletion->effects().has(history::Effect::node_deleted)) continue;
     const auto round_end = std::find_if(std::next(deletion), faults.end(), [](const Fault& fault) { return fault.when == scenario::recovered; });

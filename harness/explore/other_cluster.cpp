@@ -85,7 +85,7 @@ std::string managed_etcd_by_tls(Scenario& scenario, Random&) {
 std::string writes_to_api(Scenario& scenario, Random&) {
   if (has_traffic(scenario, TrafficKind::api) || !keeps_own_etcd(scenario)) return "";
   scenario.workload.traffic.push_back({.kind = TrafficKind::api, .keys = 3, .clients = 2, .watchers = 1, .every = language::parse_time_span("0.2x node_monitor_grace_period").value.value()});
-  expect_also(scenario, {"no_acknowledged_write_lost", "linearizable", "watches_complete"});
+  expect_also(scenario, {"no_acknowledged_write_lost", "linearizable"});
   return "with clients that write to the API and watch it";
 }
 
@@ -94,7 +94,7 @@ std::string writes_to_etcd(Scenario& scenario, Random& random) {
   if (has_traffic(scenario, TrafficKind::etcd) || !keeps_own_etcd(scenario)) return "";
   const language::TimeSpan every = rounded(long_tailed(random, 10ms, 100ms));
   scenario.workload.traffic.push_back({.kind = TrafficKind::etcd, .keys = 50, .clients = 10, .watchers = scenario.topology.etcd, .every = every});
-  expect_also(scenario, {"no_acknowledged_write_lost", "watches_complete", "members_hold_same_data"});
+  expect_also(scenario, {"no_acknowledged_write_lost", "members_hold_same_data"});
   return "with clients that use etcd every " + language::to_text(every) + " and watch it";
 }
 

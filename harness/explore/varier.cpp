@@ -54,6 +54,11 @@ std::size_t losses_at_once(const Scenario& scenario) {
   return most;
 }
 
+void judge_members_alone(Scenario& scenario) {
+  std::erase_if(scenario.expect.guarantees, [](const std::string& name) { return name == "linearizable" || name == "no_acknowledged_write_lost"; });
+  for (scenario::Traffic& traffic : scenario.workload.traffic) traffic.watchers = 0;
+}
+
 std::vector<Fault> last_round(const std::vector<Fault>& faults) { return {faults.begin() + static_cast<std::ptrdiff_t>(begin_of_last_round(faults)), faults.end()}; }
 
 }  // namespace
@@ -77,6 +82,11 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
     losses_max_ = std::max<std::size_t>({1, resolve(healer->max_unhealthy, node_count(scenario.topology, Role::worker)), losses_at_once(scenario)});
   }
   scenario.behaviours.clear();
+  // Clients of etcd turn to any worker when theirs is away, and might find the copy there.
+  if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.has("into"); })) {
+    judge_members_alone(scenario);
+    scenario.workload.traffic.clear();
+  }
   // Nobody asks how long users missed something, so clients need not ask that often.
   const Duration ask_every = is_simulated ? timer_value_(language::Timer::node_monitor_grace_period) / 5 : Duration::zero();
   for (scenario::Probe& probe : scenario.probes) probe.interval = rounded(std::max(resolved(probe.interval), ask_every));
@@ -204,6 +214,7 @@ void Varier::add_round(Scenario& scenario, std::vector<Fault> round, Duration ca
   for (std::size_t index = 0; index < round.size(); ++index) {
     Fault& fault = round[index];
     if (fault.name) *fault.name += suffix;
+    if (index > 0) fault.is_optional = true;  // what it hit the first time need not be there again
     rename(fault.target);
     if (fault.from) rename(*fault.from);
     const Duration at = fault.at && !fault.when ? resolved(*fault.at) : last;
@@ -305,9 +316,7 @@ std::string Varier::storm(Variation& variation, Random& random) const {
     scenario.faults.push_back(fault);
   }
   const bool goes_back = std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.when.has_value(); });
-  // What clients write between the snapshot and its restore is lost, and rightly so.
-  const auto is_about_writes = [](const std::string& name) { return name == "linearizable" || name == "watches_complete" || name == "no_acknowledged_write_lost"; };
-  if (goes_back) std::erase_if(scenario.expect.guarantees, is_about_writes);
+  if (goes_back) judge_members_alone(scenario);  // what clients write between a snapshot and its restore is lost, and rightly so
   return "a storm of " + std::to_string(faults.size()) + " faults over etcd" + (goes_back ? ", which is taken back to " + older_etcd_ + " and up again" : "");
 }
 

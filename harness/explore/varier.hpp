@@ -1,7 +1,7 @@
 /// @file varier.hpp
 /// Variations of a scenario, drawn at random: the same trouble again, or again and again, after a calm, another one or another wish while a repair is under way, half of it, longer.
-/// Promise: a variation is a sensible scenario, and only its faults, deadline and expectations differ from those of base(), so that both begin with
-/// the same cluster. Equal seeds give equal variations.
+/// Promise: a variation is a sensible scenario. For the simulator only its faults, deadline and expectations differ from those of base(), so that both
+/// begin with the same cluster. Equal seeds give equal variations.
 /// Not varied: what is lost together with a snapshot, and what happens while a cluster is made.
 #pragma once
 

@@ -137,6 +137,7 @@ class BackupStoreFault final : public Fault {
     wanted["lose"] = trouble_ == StoreTrouble::losing;
     wanted["full"] = trouble_ == StoreTrouble::full;
     wanted["refuse"] = trouble_ == StoreTrouble::refusing;
+    wanted["hiccup"] = trouble_ == StoreTrouble::hiccuping;
     co_return co_await order(wanted);
   }
   bool can_heal() const override { return true; }
@@ -162,6 +163,8 @@ class BackupStoreFault final : public Fault {
     const runtime::Instant began = scene_.driver.runtime().now();
     auto put = co_await store.value()->put(probe_name, "probe");
     auto got = co_await store.value()->get(probe_name);
+    constexpr int reads_max = 40;
+    for (int reads = 0; trouble_ == StoreTrouble::hiccuping && put && got && reads < reads_max; ++reads) got = co_await store.value()->get(probe_name);
     const Duration took = scene_.driver.runtime().now() - began;
     const bool stored = put.has_value(), same = got && got.value() == "probe";
     switch (trouble_) {
@@ -170,6 +173,7 @@ class BackupStoreFault final : public Fault {
       case StoreTrouble::lying:
       case StoreTrouble::damaging: sighting.confirmed = stored && got && !same; break;
       case StoreTrouble::losing: sighting.confirmed = stored && !got; break;
+      case StoreTrouble::hiccuping: sighting.confirmed = !stored || !got; break;
       case StoreTrouble::full:
       case StoreTrouble::refusing: sighting.confirmed = !stored; break;
     }
@@ -349,6 +353,7 @@ const std::array troubles{
     language::Word<StoreTrouble>{StoreTrouble::full, "full", "it takes nothing more"},
     language::Word<StoreTrouble>{StoreTrouble::refusing, "refusing", "it accepts no credentials"},
     language::Word<StoreTrouble>{StoreTrouble::silent, "silent", "it never answers"},
+    language::Word<StoreTrouble>{StoreTrouble::hiccuping, "hiccuping", "a few requests for objects fail, the next few succeed, and so on"},
 };
 
 std::optional<Objection> check_store(const Circumstances& it) {
@@ -383,7 +388,7 @@ FaultType change_etcd() {
 FaultType restore_etcd() {
   return {.word = "restore_etcd",
           .about = "an owner's action, not a fault: the newest backup is restored, to the same cluster or to a new one",
-          .keys = {Key{"into", Need::optional, "the name of a new cluster; the cluster itself when absent", language::name_rule()}},
+          .keys = {Key{"into", Need::optional, "the name of a new cluster; the cluster itself when absent. Traffic whose member is away may turn to the new one by mistake", language::name_rule()}},
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::member_hit, history::Effect::restore_asked},
           .object = needs_backups,

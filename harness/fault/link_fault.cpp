@@ -37,6 +37,7 @@ class LinkFault final : public Fault {
     for (const auto& machine : listed.value()) there.insert(machine.spec.name);
     auto changes = scene_.link_rules.change(options_.id, links_, LinkRule());
     std::erase_if(changes, [&](const auto& change) { return !there.contains(change.link.from) || !there.contains(change.link.to); });
+    if (changes.empty()) co_return runtime::success();
     co_return co_await scene_.driver.machines().change_links(std::move(changes));
   }
 

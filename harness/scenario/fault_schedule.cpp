@@ -231,7 +231,12 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   const Fault& wanted = run_.plan.scenario.faults[index];
   const std::string id = id_of(index);
   runtime::Random random = run_.random.split(id);
-  if (wanted.target.choice == Target::Choice::new_worker) co_await await_new_worker(id);
+  if (wanted.target.choice == Target::Choice::new_worker) {
+    const Duration deadline = run_.plan.resolved(run_.plan.scenario.deadline);
+    const Duration patience = wanted.is_optional.value_or(false) ? std::min(deadline, 3 * run_.plan.timers.healer_never_joined_after) : deadline;
+    const bool came = co_await await_new_worker(id, run_.runtime.now() + patience);
+    if (!came) co_return go_without(index, ": ", "no new worker was made");
+  }
   auto targets = resolve_target(wanted.target, run_.assets.plan, situation(), random);
   if (!targets || (wanted.is_optional.value_or(false) && targets.value().empty())) co_return go_without(index, ": ", targets ? "the fault whose nodes it means was not made" : targets.error().message);
   std::vector<fault::TargetMachine> others = machines_but(targets.value());
@@ -281,6 +286,10 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   if (snapshot) co_await hand_out(*snapshot);
   co_await have_witnessed(id, *made);
   if (interval.effects.has(history::Effect::machine_gone)) gone_.insert(interval.targets.begin(), interval.targets.end());
+  if (wanted.duration && interval.layer == "controllers") {
+    const history::Timers& timers = run_.plan.timers;
+    controllers_caught_up_ = std::max(controllers_caught_up_, run_.runtime.now() + run_.plan.resolved(*wanted.duration) + timers.leader_lease_duration + 2 * timers.healer_poll_interval);
+  }
   if (wanted.duration) run_.tasks.spawn("heal " + id, heal_later(id, made, run_.plan.resolved(*wanted.duration)));
 }
 
@@ -296,8 +305,7 @@ Task<void> FaultSchedule::have_witnessed(std::string id, fault::Fault& fault) {
   run_.observer.note("witness " + sighting.witness + ": " + sighting.evidence);
 }
 
-Task<void> FaultSchedule::await_new_worker(std::string id) {
-  const Instant due = run_.runtime.now() + run_.plan.resolved(run_.plan.scenario.deadline);
+Task<bool> FaultSchedule::await_new_worker(std::string id, Instant due) {
   const auto is_known = [this](const std::string& name) {
     const auto has_name = [&name](const auto& machine) { return machine.name == name; };
     return std::any_of(run_.assets.machines.begin(), run_.assets.machines.end(), has_name) || std::any_of(new_workers_.begin(), new_workers_.end(), has_name);
@@ -311,9 +319,9 @@ Task<void> FaultSchedule::await_new_worker(std::string id) {
     const auto newest = std::max_element(machines.value().begin(), machines.value().end(), [](const auto& a, const auto& b) { return a.created < b.created; });
     if (newest != machines.value().end()) {
       new_workers_.push_back({newest->spec.name, newest->spec.address});
-      co_return;
+      co_return true;
     }
-    if (run_.runtime.now() >= due) run_.abort("fault " + id + ": no new worker was made");
+    if (run_.runtime.now() >= due) co_return false;
     co_await run_.runtime.sleep_for(uphold_every);
   }
 }

@@ -28,6 +28,8 @@ class FaultSchedule {
   std::size_t made() const { return earlier_.size(); }
   /// Whether no fault with an end still waits for it.
   bool all_ended() const;
+  /// Controllers that were hindered a moment ago may have something to finish until then, though the cluster is whole.
+  Instant controllers_caught_up() const { return controllers_caught_up_; }
   /// Takes back whatever still lasts; never throws but for a stop.
   Task<void> heal_all();
   /// After a snapshot was all that was left of etcd: members of the lost etcd must not find themselves in the new one, and who watched it must be told to list anew.
@@ -46,7 +48,7 @@ class FaultSchedule {
   Situation situation() const;
   std::set<std::string> gone() const;
   std::vector<fault::TargetMachine> machines_but(const std::vector<fault::TargetMachine>& targets) const;
-  Task<void> await_new_worker(std::string id);
+  Task<bool> await_new_worker(std::string id, Instant due);
   Task<StoredSnapshot> store_snapshot(std::string id);
   Task<void> hand_out(const StoredSnapshot& snapshot);
   Task<void> heal_later(std::string id, std::shared_ptr<fault::Fault> fault, Duration after);
@@ -61,6 +63,7 @@ class FaultSchedule {
   std::vector<fault::TargetMachine> new_workers_;            ///< that were targets
   std::map<std::string, std::vector<std::string>> earlier_;  ///< nodes of the faults made so far
   std::set<std::string> gone_;                               ///< those whose machines are destroyed
+  Instant controllers_caught_up_{};
   bool cluster_was_whole_ = false;                         ///< before, workers may not have joined yet
   struct LostEtcd {
     std::uint64_t cluster_id;

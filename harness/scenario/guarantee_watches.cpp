@@ -28,7 +28,6 @@
 #include "harness/scenario/machine_requests_look.hpp"
 #include "harness/scenario/node_pods_look.hpp"
 #include "harness/scenario/pivot_watch.hpp"
-#include "harness/scenario/traces_look.hpp"
 
 namespace skidpad::scenario {
 
@@ -60,6 +59,10 @@ void GuaranteeWatches::begin_in_steady_state() {
 }
 
 Task<void> GuaranteeWatches::take_inventory(std::string when) {
+  if (when == "before" && strategies_.empty() && run_.plan.scenario.controllers.runs("version_operator")) {
+    auto strategies = co_await strategies_now(*run_.admin);
+    if (strategies) strategies_ = std::move(strategies.value());
+  }
   if (!asks_for_inventory()) co_return;
   if (when == "before") {
     auto parents = co_await checkpoint_parents(*run_.admin);
@@ -99,7 +102,7 @@ Task<void> GuaranteeWatches::audit() {
   // Where the cluster was there before, its owner's own cordons are, too.
   const history::Timers& timers = run_.plan.timers;
   const Instant due = run_.runtime.now() + timers.healer_unhealthy_after + 4 * timers.node_monitor_grace_period;
-  if (run_.driver.existing() == nullptr) co_await look_at_traces(*run_.admin, run_.recorder, run_.start, due);
+  if (run_.driver.existing() == nullptr) co_await look_at_traces(*run_.admin, strategies_, run_.recorder, run_.start, due);
   const bool is_healed_by_own = run_.plan.header.expectations.remediation_metric.empty() && run_.plan.scenario.expect.nodes_replaced;
   if (run_.plan.scenario.controllers.node_healer() || is_healed_by_own) co_await look_at_machines();
   co_await look_at_machine_requests(run_.runtime, run_.provider, run_.recorder, run_.start);

@@ -7,6 +7,7 @@
 #include "harness/scenario/etcd_handover_watch.hpp"
 #include "harness/scenario/object_inventory.hpp"
 #include "harness/scenario/run_context.hpp"
+#include "harness/scenario/traces_look.hpp"
 
 namespace skidpad::scenario {
 
@@ -33,6 +34,7 @@ class GuaranteeWatches {
 
   RunContext& run_;
   CheckpointParents checkpointed_;  ///< before the faults
+  Strategies strategies_;           ///< likewise
   std::unique_ptr<EtcdHandoverWatch> etcd_handover_;
 };
 

@@ -342,6 +342,7 @@ Task<void> ManagedEtcd::look_at_old_data(const Json& recovery) {
     if (!files) continue;
     // The survivor goes on with its data, so that only a copy is as it was.
     const bool goes_on = name == runtime::text_at(recovery, {"member"});
+    if (goes_on && runtime::bool_at(recovery, {"fromBackup"})) continue;  // a new one, which fell silent before we heard of the recovery
     const std::string kept_in = data + "/" + name + (goes_on ? ".before-" : "/member/");
     const bool kept = std::any_of(files.value().begin(), files.value().end(), [&](const auto& file) { return file.first.starts_with(kept_in); });
     told["members"].push_back({{"name", name}, {"node", node}, {"kept", kept}});

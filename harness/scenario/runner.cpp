@@ -214,6 +214,7 @@ class Runner::Run {
     const auto api_server = run_.plan.cluster.components.find("kube-apiserver");
     if (api_server != run_.plan.cluster.components.end() && api_server->second.owner != "skidpad") patience += 2 * check::real_api_server_start_max;
     const bool recovered = co_await steady_state_.regain(run_.runtime.now() + patience, std::move(healed));
+    if (faults_.controllers_caught_up() > run_.runtime.now()) co_await run_.runtime.sleep_until(faults_.controllers_caught_up());
     co_await workload::scrape_once(run_.runtime, run_.recorder, run_.start, scraper_);  // what the controllers have counted since the last time
     phase("steady_state_after");
     run_.observer.note(recovered ? "steady state regained" : "steady state not regained by the deadline");

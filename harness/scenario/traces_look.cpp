@@ -33,7 +33,7 @@ void note_node(Json& left, const Json& node) {
   note_marks(left, "Node", node);
 }
 
-Task<Result<Json>> traces_now(client::KubernetesClient& api) {
+Task<Result<Json>> traces_now(client::KubernetesClient& api, const Strategies& before) {
   Json left = Json::array();
   std::set<std::string> names;
   CO_TRY(const auto nodes, co_await api.list_all(client::types::nodes));
@@ -52,17 +52,29 @@ Task<Result<Json>> traces_now(client::KubernetesClient& api) {
   const std::vector<client::ResourceType> workloads = {client::types::daemon_sets, client::types::deployments};
   for (const client::ResourceType& type : workloads) {
     CO_TRY(const auto found, co_await api.list_all(type));
-    for (const auto& workload : found.items) note_marks(left, type.kind, *workload);
+    for (const auto& workload : found.items) {
+      note_marks(left, type.kind, *workload);
+      const auto had = before.find(client::key_of(*workload));
+      const Json& has = runtime::find(*workload, {"spec", "updateStrategy"});
+      if (had != before.end() && has.is_object() && had->second != has) note(left, type.kind + "/" + had->first, "has another update strategy than before: " + text_at(has, {"type"}));
+    }
   }
   co_return left;
 }
 
 }  // namespace
 
-Task<void> look_at_traces(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start, runtime::Instant due) {
+Task<Result<Strategies>> strategies_now(client::KubernetesClient& api) {
+  CO_TRY(const auto found, co_await api.list_all(client::types::daemon_sets));
+  Strategies strategies;
+  for (const auto& daemon_set : found.items) strategies[client::key_of(*daemon_set)] = runtime::find(*daemon_set, {"spec", "updateStrategy"});
+  co_return strategies;
+}
+
+Task<void> look_at_traces(client::KubernetesClient& api, const Strategies& before, history::Recorder& recorder, runtime::Instant start, runtime::Instant due) {
   runtime::Runtime& runtime = api.runtime();
   for (;;) {
-    auto left = co_await traces_now(api);
+    auto left = co_await traces_now(api, before);
     const bool is_last = runtime.now() >= due;
     if (left && (left.value().empty() || is_last)) {
       recorder.event(runtime.now() - start, check::traces_event, "after", {{"left", std::move(left.value())}});

@@ -132,7 +132,10 @@ Task<Result<WatchBatch>> EtcdWatch::next_of(State& state) {
     if (!read && read.error().code == ErrorCode::timeout) {
       // Silence: from a quiet range or from a dead machine? TCP alone may not say for many minutes.
       Result<std::string> alive = co_await client.get_from(state.server, "/version");
+      // One that has booted meanwhile answers, and knows nothing of the stream. Who watches every key is up to date, and risks nothing with a new one.
+      const WatchRequest all = WatchRequest::prefix("");
       if (!alive) state.drop();
+      else if (state.request.key == all.key && state.request.range_end == all.range_end) state.stream.reset();
       continue;
     }
     if (!read) {

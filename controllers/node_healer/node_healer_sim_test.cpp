@@ -254,6 +254,25 @@ TEST_F(HealerTest, TriesAgainWhenAReplacementNeverJoinsAndGivesUpAfterTheLimit) 
   expect_clean();
 }
 
+TEST_F(HealerTest, RemembersLabelsThoughANodeIsDeletedTwice) {
+  Json labelled = *cluster->api.get(client::types::nodes, "worker-2");
+  labelled["metadata"]["labels"]["rack"] = "a";
+  cluster->api.put(client::types::nodes, std::move(labelled));
+  start_healers();
+  for (int deletions = 0; deletions < 2; ++deletions) {
+    cluster->annotate("worker-2", "skidpad.dev/skip-remediation");
+    run_for(20s);
+    cluster->api.erase(client::types::nodes, "worker-2");
+    run_for(20s);
+    cluster->add_node("worker-2", "worker");
+  }
+  run_for(20s);
+  cluster->kill("worker-2");
+  ASSERT_TRUE(world->run_until(world->now() + 30min, [&] { return whole({"worker-1", "worker-2-r1", "worker-3", "worker-4", "worker-5"}); }));
+  run_for(1min);
+  EXPECT_EQ(runtime::text_at(*cluster->api.get(client::types::nodes, "worker-2-r1"), {"metadata", "labels", "rack"}), "a");
+}
+
 TEST_F(HealerTest, LabelsReachAReplacementThatJoinsLateOrIsTheSecond) {
   for (const char* joining : {"worker-2-r1", "worker-2-r2"}) {
     flags = {"--never-joined-after=2m", "--retry-period=2m"};

@@ -28,7 +28,7 @@ ConductResult check_moves(const history::RunRecord& record) {
   std::map<std::string, Pods> deployments;
   std::set<std::string> open_nodes;
   std::map<std::string, Duration> said_moved;  ///< pods by name, of which a controller said so
-  std::set<std::string> seen, left;            ///< by name
+  std::map<std::string, std::optional<Duration>> left;  ///< all pods by name: when each began to
   Duration end = history::end_time(record);
   std::size_t faults = 0;
   for (const history::Event& event : record.events) {
@@ -48,9 +48,9 @@ ConductResult check_moves(const history::RunRecord& record) {
       Pods& pods = deployments[deployment_of(event.subject)];
       const bool leaves = gone || bool_at(event.fields, {"deleting"});
       if (leaves && pods.there.erase(event.subject) > 0 && open_nodes.contains(text_at(event.fields, {"node"}))) pods.taken.insert(event.subject);
-      if (leaves) left.insert(last_part(event.subject));
+      std::optional<Duration>& since = left[last_part(event.subject)];
+      if (leaves) since = since.value_or(event.time);
       else pods.there.insert(event.subject);
-      seen.insert(last_part(event.subject));
       pods.most = std::max(pods.most, pods.there.size());
     }
   }
@@ -63,8 +63,9 @@ ConductResult check_moves(const history::RunRecord& record) {
     result.verdict = Verdict::fail;
     result.evidence.push_back(counted(pods.taken.size(), "pod") + " of " + deployment + " taken from nodes that were well, where it has " + std::to_string(pods.most) + " and there were " + counted(faults, "fault"));
   }
+  const std::vector<Disturbance> unseen = times_of(record, [](const history::FaultInterval& fault) { return fault.process == "kube_apiserver" || fault.effects.has(history::Effect::member_hit); });
   for (const auto& [pod, time] : said_moved) {
-    if (!seen.contains(pod) || left.contains(pod) || end - time <= heard_late_max) continue;
+    if (!left.contains(pod) || longest_calm(unseen, time, left.at(pod).value_or(end)) <= time_to_look(record)) continue;
     result.verdict = Verdict::fail;
     result.evidence.push_back("at " + describe(time) + ": " + pod + " was said to have been moved, and it stayed");
   }

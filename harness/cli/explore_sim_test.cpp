@@ -100,7 +100,8 @@ TEST(Varier, StrandsNoWorkerThatIsToBeLeftAlone) {
 }
 
 TEST(Varier, SendsStormsOverARealEtcdAndTakesItBackOnlyWhereThereIsAnOlderOne) {
-  const Scenario scenario = scenario::load_scenario(SKIDPAD_SOURCE_DIR "/scenarios/regression/etcd-watch-goes-back.yaml");
+  Scenario scenario = scenario::load_scenario(conformance("etcd-member-loss"));
+  scenario.workload.traffic.front().kind = scenario::TrafficKind::etcd;
   for (const std::string older : {"", "3.4.23"}) {
     const Varier varier(scenario, explore::plan_trial(scenario, {}).timer_value, false, older);
     Random random(3);

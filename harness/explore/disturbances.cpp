@@ -190,6 +190,20 @@ Fault optional_fault(std::string_view kind, std::string_view target, std::string
   return fault;
 }
 
+std::optional<Fault> draw_call_trouble(const Scenario& scenario, const TimerValue& timer_value, Random& random) {
+  std::vector<Kind> kinds = kinds_for(scenario);
+  std::erase_if(kinds, [](const Kind& kind) { return kind.word != "disturb_calls" || kind.length != Length::long_one; });
+  if (kinds.empty()) return std::nullopt;
+  const Kind& chosen = kinds[random.below(kinds.size())];
+  Fault fault = optional_fault(chosen.word, chosen.target, chosen.process);
+  const bool is_drawn = fill(fault.kind->keys, fault.settings, random);
+  ASSERT(is_drawn);
+  change_some(fault.kind->keys, fault.settings, random);
+  const Duration grace = timer_value(Timer::node_monitor_grace_period);
+  fault.duration = rounded(long_tailed(random, 3 * grace, 12 * grace));
+  return fault;
+}
+
 Fault draw_disturbance(const Scenario& scenario, const TimerValue& timer_value, std::uint64_t swarm, Random& random) {
   const std::vector<Kind> kinds = in_swarm(kinds_for(scenario), swarm);
   const Kind& chosen = kinds[random.below(kinds.size())];

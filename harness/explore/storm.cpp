@@ -23,7 +23,7 @@ constexpr Trouble troubles[] = {
     {.kind = "kill_process", .target = "etcd_leader", .process = "etcd", .weight = 4},
     {.kind = "kill_process", .target = "etcd_follower", .process = "etcd", .weight = 2, .needs_peers = true},
     {.kind = "stop_process", .target = "one_etcd", .process = "etcd", .longest = 5s},
-    {.kind = "slow_disk", .target = "etcd_leader", .weight = 2, .longest = 20s},
+    {.kind = "slow_disk", .target = "etcd_leader", .weight = 3, .longest = 20s},
     {.kind = "partition", .target = "etcd_follower", .weight = 2, .longest = 45s, .needs_peers = true},
     {.kind = "partition", .target = "etcd_leader", .longest = 45s, .needs_peers = true},
 };
@@ -36,11 +36,12 @@ Fault draw_trouble(const Scenario& scenario, const TimerValue& timer_value, Rand
   const Trouble& chosen = *possible[random.below(possible.size())];
   Fault fault = optional_fault(chosen.kind, scenario.topology.etcd > 1 ? chosen.target : "one_etcd", chosen.process);
   if (chosen.kind == "slow_disk") {
-    for (const char* key : {"delay", "write_delay"}) fault.settings.set(key, rounded(long_tailed(random, 1ms, 1s)));
+    fault.settings.set("delay", rounded(long_tailed(random, 1ms, 200ms)));
+    fault.settings.set("write_delay", rounded(long_tailed(random, 30ms, 1s)));
   }
   if (chosen.longest > Duration::zero()) fault.duration = rounded(long_tailed(random, chosen.longest / 4, chosen.longest));
   const Duration election = timer_value(language::Timer::etcd_election_timeout);
-  fault.after = rounded(long_tailed(random, 2 * election, 2 * election + 6s));
+  fault.after = rounded(long_tailed(random, 2 * election + 1s, 2 * election + 8s));
   return fault;
 }
 
@@ -61,7 +62,7 @@ std::vector<Fault> draw_storm(const Scenario& scenario, const std::string& older
     for (; count > 0; --count) faults.push_back(draw_trouble(scenario, timer_value, random));
   };
   add_troubles(6 + random.below(5));
-  if (older_etcd.empty() || scenario.topology.etcd == 1 || random.chance({2, 3})) return faults;
+  if (older_etcd.empty() || scenario.topology.etcd == 1 || random.chance({1, 2})) return faults;
   Fault& back = faults.emplace_back(change_to(older_etcd));
   back.when = scenario::recovered;
   back.settings.set(fault::etcd_from_snapshot_key, true);

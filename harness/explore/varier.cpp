@@ -56,6 +56,7 @@ std::size_t losses_at_once(const Scenario& scenario) {
 
 void judge_members_alone(Scenario& scenario) {
   std::erase_if(scenario.expect.guarantees, [](const std::string& name) { return name == "linearizable" || name == "no_acknowledged_write_lost"; });
+  if (scenario.expect.guarantees.empty()) scenario.expect.guarantees.emplace_back(check::guarantee::nothing_left_behind.name);  // a scenario has to expect something
   for (scenario::Traffic& traffic : scenario.workload.traffic) traffic.watchers = 0;
 }
 
@@ -113,12 +114,12 @@ bool Varier::is_sensible(const Scenario& scenario) const {
 }
 
 Variation Varier::vary(const Variation& from, Random& random) const {
-  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::soften, &Varier::stretch};
+  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hinder, &Varier::soften, &Varier::stretch};
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
     if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
     // A real cluster takes long to make: it is worth more than one disturbance.
-    const bool storms = !is_simulated_ && from.changes.empty() && has_own_etcd_on_trial(from.scenario) && random.chance({3, 4});
+    const bool storms = !is_simulated_ && from.changes.empty() && has_own_etcd_on_trial(from.scenario) && random.chance({7, 8});
     const Change change = storms ? &Varier::storm : changes[random.below(std::size(changes))];
     std::string told = (this->*change)(variation, random);
     if (told.empty() || !is_sensible(variation.scenario)) continue;
@@ -239,6 +240,20 @@ void Varier::add_round(Scenario& scenario, std::vector<Fault> round, Duration ca
 
 /// Something else breaks, or its owner wants something, while the cluster repairs itself.
 std::string Varier::disturb(Variation& variation, Random& random) const { return disturb_by(draw_disturbance(variation.scenario, timer_value_, variation.swarm, random), variation, random); }
+
+/// A controller's calls meet trouble all through a repair, so that each of its steps does.
+std::string Varier::hinder(Variation& variation, Random& random) const {
+  Scenario& scenario = variation.scenario;
+  std::optional<Fault> fault = draw_call_trouble(scenario, timer_value_, random);
+  const std::size_t first = begin_of_last_round(scenario.faults);
+  if (!fault || scenario.faults.empty() || scenario.faults[first].during) return "";
+  fault->after = rounded(10ms);
+  const Duration duration = resolved(fault->duration.value());
+  scenario.deadline = rounded(resolved(scenario.deadline) + 2 * duration + deadline_);
+  std::string told = "disturb_calls (" + fault->settings.text("how") + ") " + fault->process.value() + " for the first " + whole_seconds(duration);
+  scenario.faults.insert(scenario.faults.begin() + static_cast<std::ptrdiff_t>(first) + 1, std::move(*fault));
+  return told;
+}
 
 std::string Varier::disturb_by(Fault fault, Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;

@@ -51,6 +51,7 @@ class Varier {
   std::string again_within(Duration calm_max, Variation& variation, runtime::Random& random) const;
   std::string wear_out(Variation& variation, runtime::Random& random) const;
   std::string disturb(Variation& variation, runtime::Random& random) const;
+  std::string hinder(Variation& variation, runtime::Random& random) const;
   std::string disturb_by(Fault fault, Variation& variation, runtime::Random& random) const;
   std::string come_and_go(Variation& variation, runtime::Random& random) const;
   std::string storm(Variation& variation, runtime::Random& random) const;

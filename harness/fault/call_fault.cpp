@@ -205,7 +205,7 @@ class WriteFault final : public Fault {
 };
 
 constexpr std::array call_troubles{
-    language::Word<std::string_view>{"conflict", "conflict", "changes of objects are refused, as if somebody else had been quicker"},
+    language::Word<std::string_view>{"conflict", "conflict", "changes of objects and evictions are refused, as if somebody else had been quicker"},
     language::Word<std::string_view>{"throttled", "throttled", "there are too many requests, and it is to come back later"},
     language::Word<std::string_view>{"answer_lost", "answer_lost", "writes take effect, but their answers do not arrive"},
     language::Word<std::string_view>{"lists_late", "lists_late", "lists are as they were when the fault began"},

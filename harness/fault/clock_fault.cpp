@@ -18,8 +18,11 @@ class ClockFault final : public Fault {
 
   Task<Result<void>> inject() override { co_return co_await set(offset_); }
   bool can_heal() const override { return true; }
-  /// Tokens that an API server issued meanwhile are not valid before their time has come.
-  Duration lingers() const override { return std::max(offset_, Duration::zero()); }
+  /// Tokens that an API server issued meanwhile are not valid before their time has come. Those of a young cluster are not due for renewal yet.
+  Duration lingers(std::optional<Duration> cluster_age) const override {
+    constexpr Duration token_renewed_after = std::chrono::minutes(47);  // four fifths of an hour, less a jitter
+    return cluster_age && *cluster_age + offset_ < token_renewed_after ? Duration::zero() : std::max(offset_, Duration::zero());
+  }
   Task<Result<void>> heal() override { co_return co_await set(Duration::zero()); }
 
   Task<Sighting> witness() override {

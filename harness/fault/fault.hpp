@@ -50,8 +50,9 @@ class Fault {
   virtual std::string nothing_to_heal() const { return ""; }
   /// After heal(): what is otherwise than it was before the fault; "" for nothing.
   virtual std::string left_changed() const { return ""; }
-  /// How long it may be felt after heal().
-  virtual Duration lingers() const { return {}; }
+  /// How long controllers may feel it after heal(), where it hit the control plane.
+  /// @param cluster_age  by then; none if it is not known
+  virtual Duration lingers(std::optional<Duration> /*cluster_age*/) const { return {}; }
   /// Whether somebody undoes it meanwhile, as a supervisor restarts what was killed: then uphold() does it again, and is called until heal().
   virtual bool wears_off() const { return false; }
   virtual Task<void> uphold() { co_return; }

@@ -268,6 +268,16 @@ Health ClusterView::pods() const {
   return health;
 }
 
+bool ClusterView::is_controller_restarting() const {
+  const auto restarts = [this](const ObjectPointer& pod) {
+    if (layer_of(*pod, options_.workload_namespace) != "controllers" || client::is_pod_ready(*pod) || client::is_deleting(*pod) || text_at(*pod, {"status", "phase"}) != "Running") return false;
+    const ObjectPointer node = node_informer_.store().find(text_at(*pod, {"spec", "nodeName"}));
+    return node && client::is_node_ready(*node);
+  };
+  const auto pods = pod_informer_.store().in_namespace("kube-system");
+  return std::any_of(pods.begin(), pods.end(), restarts);
+}
+
 bool ClusterView::is_worker(const std::string& node) const {
   const auto& hollow = assets_.plan.hollow.names;
   if (std::find(hollow.begin(), hollow.end(), node) != hollow.end()) return false;

@@ -39,6 +39,8 @@ class ClusterView {
   Health pods() const;                ///< of the workload's namespace; wanted: what its Deployments ask for
   Health etcd() const { return etcd_; }
   Health api_servers() const { return api_servers_; }
+  /// One has run, is not Ready, and its kubelet is there to see to it.
+  bool is_controller_restarting() const;
   /// Names of the Nodes that are workers alone, each on a machine of its own.
   std::vector<std::string> worker_names() const;
   /// Of those, the replacements without a worker's role, or without a zone where there are zones: whatever asks for either passes them by.

@@ -267,7 +267,10 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   }
   const fault::Scene scene{run_.driver, *run_.admin, run_.view->etcd_client(), link_rules_};
   std::unique_ptr<fault::Fault> fault = prepare_fault(wanted, id, run_.plan, run_.assets, scene, targets.value(), std::move(others));
-  interval.lingers = fault->lingers();
+  const Duration lasts = wanted.duration ? run_.plan.resolved(*wanted.duration) : Duration::zero();
+  const auto control_plane = run_.assets.plan.control_plane_nodes();
+  const bool hits_control_plane = std::any_of(control_plane.begin(), control_plane.end(), [&](const cluster::NodePlan* node) { return std::count(interval.targets.begin(), interval.targets.end(), node->name) > 0; });
+  if (hits_control_plane) interval.lingers = fault->lingers(run_.driver.existing() == nullptr ? std::optional(run_.now() + lasts) : std::nullopt);
   // Written down before it is made: what was about to be done is known even if this process dies in the middle.
   run_.recorder.fault_injected(run_.now(), interval);
   look_for_trigger_of(index + 1);
@@ -288,9 +291,9 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   if (interval.effects.has(history::Effect::machine_gone)) gone_.insert(interval.targets.begin(), interval.targets.end());
   if (wanted.duration && interval.layer == "controllers") {
     const history::Timers& timers = run_.plan.timers;
-    controllers_caught_up_ = std::max(controllers_caught_up_, run_.runtime.now() + run_.plan.resolved(*wanted.duration) + timers.leader_lease_duration + 2 * timers.healer_poll_interval);
+    controllers_caught_up_ = std::max(controllers_caught_up_, run_.runtime.now() + lasts + timers.leader_lease_duration + 2 * timers.healer_poll_interval);
   }
-  if (wanted.duration) run_.tasks.spawn("heal " + id, heal_later(id, made, run_.plan.resolved(*wanted.duration)));
+  if (wanted.duration) run_.tasks.spawn("heal " + id, heal_later(id, made, lasts));
 }
 
 Task<void> FaultSchedule::have_witnessed(std::string id, fault::Fault& fault) {

@@ -214,10 +214,17 @@ class Runner::Run {
     const auto api_server = run_.plan.cluster.components.find("kube-apiserver");
     if (api_server != run_.plan.cluster.components.end() && api_server->second.owner != "skidpad") patience += 2 * check::real_api_server_start_max;
     const bool recovered = co_await steady_state_.regain(run_.runtime.now() + patience, std::move(healed));
-    if (faults_.controllers_caught_up() > run_.runtime.now()) co_await run_.runtime.sleep_until(faults_.controllers_caught_up());
+    if (recovered) co_await await_controllers();
     co_await workload::scrape_once(run_.runtime, run_.recorder, run_.start, scraper_);  // what the controllers have counted since the last time
     phase("steady_state_after");
     run_.observer.note(recovered ? "steady state regained" : "steady state not regained by the deadline");
+  }
+
+  /// A steady state need not ask for them, and one that lost its Lease in an outage waits for its kubelet's next try.
+  Task<void> await_controllers() {
+    const Instant due = run_.runtime.now() + run_.plan.timers.kubelet_backoff_max + 3 * run_.plan.timers.probe_period;
+    while (run_.view->is_controller_restarting() && run_.runtime.now() < due) co_await run_.runtime.sleep_for(500ms);
+    if (faults_.controllers_caught_up() > run_.runtime.now()) co_await run_.runtime.sleep_until(faults_.controllers_caught_up());
   }
 
   Task<void> audit() {

@@ -154,7 +154,7 @@ CallTrouble::RulePointer CallTrouble::met_by(const HttpRequest& request, const R
   if (!info.is_resource) return nullptr;
   const auto meets = [&](Rule& rule) {
     switch (rule.kind) {
-      case Kind::conflict: return is_change(info) && rule.draws(request);
+      case Kind::conflict: return (is_change(info) || info.subresource == "eviction") && rule.draws(request);
       case Kind::throttled: return rule.draws(request);
       case Kind::answer_lost: return is_write(info) && rule.draws(request);
       case Kind::lists_late: return info.verb == "list" && request.query().find("continue=") == std::string_view::npos && request.query().find("resourceVersion=") == std::string_view::npos;

@@ -6,6 +6,7 @@
 #include "harness/explore/other_cluster.hpp"
 #include "harness/explore/real/kept_run.hpp"
 #include "harness/explore/shrinker.hpp"
+#include "harness/explore/storm.hpp"
 #include "harness/explore/varier.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/scenario/triggers.hpp"
@@ -165,7 +166,8 @@ class Batch {
       current_ = varier_->base();
       return Trial{current_.scenario, finds_.as_found()};
     }
-    const Variation& from = interesting_[random_.chance({1, 2}) ? random_.below(interesting_.size()) : 0];
+    const bool goes_on = ends_at_once(options_) || !has_own_etcd_on_trial(scenario_);  // a new storm is worth more than the last one again
+    const Variation& from = interesting_[goes_on && random_.chance({1, 2}) ? random_.below(interesting_.size()) : 0];
     constexpr int draws_max = 100;
     int draws = 0;
     do {

@@ -67,11 +67,7 @@ ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
     ++pivots;
     left = event.time;
     for (const auto& [other, is_ready] : ready) {
-      // The API calls a frozen program Ready until its probes have failed.
-      const auto froze_it = [&, &frozen_node = other](const history::FaultInterval& fault) {
-        return fault.effects.has(history::Effect::process_frozen) && std::find(fault.targets.begin(), fault.targets.end(), frozen_node) != fault.targets.end();
-      };
-      if (!ready_beside.contains(other) && !overlaps(times_of(record, froze_it), event.time, event.time)) left_early.push_back("at " + describe(event.time) + " the temporary control plane left " + node + ", and that of " + other + " had not been ready yet");
+      if (!ready_beside.contains(other)) left_early.push_back("at " + describe(event.time) + " the temporary control plane left " + node + ", and that of " + other + " had not been ready yet");
     }
     hosts_itself = left_early.empty();
   }

@@ -121,6 +121,11 @@ std::vector<Kind> kinds_for(const Scenario& scenario) {
   if (scenario.controllers.runs("pod_spreader")) {
     for (const std::string_view wish : {"drain_node", "avoid_node", "avoid_node"}) kinds.push_back({.word = wish, .target = "one_worker", .length = Length::long_one});
   }
+  // The API calls a frozen program Ready until its probes have failed, and a bootstrapper has only its word.
+  const auto brings_pivot = [](const Fault& fault) { return fault.during || fault.effects().has(history::Effect::disk_lost); };
+  if (scenario.topology.hosting == scenario::Hosting::self_hosted && std::any_of(scenario.faults.begin(), scenario.faults.end(), brings_pivot)) {
+    std::erase_if(kinds, [](const Kind& kind) { return kind.word == "stop_process" && kind.process.starts_with("kube_"); });
+  }
   return kinds;
 }
 

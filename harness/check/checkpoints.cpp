@@ -134,6 +134,8 @@ class Stories {
     const std::string reason = text_at(event.fields, {"reason"});
     if (text_at(event.fields, {"source"}) != "pod-checkpointer" || !reason.ends_with("ctivated")) return;
     const auto [before, first] = heard_.try_emplace(event.subject + " " + reason, event.time);
+    // What was told before an outage of the API we hear together with what was told after it.
+    if (none_ready_until_ > Duration::zero() && event.time - none_ready_until_ <= heard_late_max) return;
     if (!first && event.time - std::exchange(before->second, event.time) < look_) evidence_.push_back("at " + describe(event.time) + " two checkpointers told " + reason + " of " + event.subject);
   }
 

@@ -15,7 +15,7 @@ using runtime::bool_at;
 using runtime::text_at;
 
 ConductResult check_defragmented(const history::RunRecord& record) {
-  constexpr Duration look_time_max = std::chrono::seconds(2);  // one is ours; the operator notes whole seconds
+  constexpr Duration look_time_max = std::chrono::milliseconds(1500);  // and the operator notes whole seconds
   const Duration pause = history::etcd_defragment_pause(record.header.timers);
   struct Member {
     std::string name;

@@ -89,7 +89,10 @@ runtime::Duration lost_node_grace(const history::Timers& timers) {
 
 ConductResult check_lost_nodes(const history::RunRecord& record) {
   std::vector<Disturbance> hindered;
-  for (const history::FaultInterval& fault : faults_beyond_workers(record)) hindered.push_back(time_of(fault));
+  for (const history::FaultInterval& fault : faults_beyond_workers(record)) {
+    // That a controller-manager stays away is no excuse: another is to take over.
+    hindered.push_back(fault.process == "kube_controller_manager" ? Disturbance{fault.injected, fault.injected} : time_of(fault));
+  }
   NodeClaims claims(lost_node_grace(record.header.timers), std::move(hindered));
   runtime::Duration end = history::end_time(record);
   bool lost = false;

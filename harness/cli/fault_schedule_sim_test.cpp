@@ -44,11 +44,12 @@ TEST(FaultSchedule, MakesAFaultAtTheLatestThoughItsMomentStaysAway) {
 
 TEST(FaultSchedule, GoesOnWithoutAFaultThatCannotBeMadeOnlyIfItIsOptional) {
   for (const bool is_optional : {true, false}) {
-    Fault impossible = lasting(optional_fault("stop_process", "control_plane_0", "kube_scheduler"), 1s);
+    Fault impossible = optional_fault("kill_process", "etcd_leader", "etcd");
+    impossible.after = rounded(4s);
     impossible.is_optional = is_optional;
     const history::RunRecord record = run_with({lasting(optional_fault("power_off", "control_plane_0"), 6s), impossible, optional_fault("kill_process", "worker_1", "kubelet")});
     const check::Judgement judgement = check::judge(record);
-    EXPECT_EQ(history::fault_intervals(record.events).size(), is_optional ? 3U : 2U);
+    EXPECT_EQ(history::fault_intervals(record.events).size(), is_optional ? 2U : 1U);
     EXPECT_EQ(named(judgement, "record_complete").verdict, is_optional ? Verdict::pass : Verdict::unknown);
     EXPECT_EQ(judgement.verdict, Verdict::unknown) << reasons(judgement);
   }

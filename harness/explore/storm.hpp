@@ -1,6 +1,6 @@
 /// @file storm.hpp
 /// Many troubles of a cluster's own etcd in a short time, so that they overlap in every way: members die, freeze, are cut off and have slow disks.
-/// Promise: no member loses its data, and all of it ends by itself.
+/// Promise: no member loses its disk, and all of it ends by itself.
 #pragma once
 
 #include "harness/explore/disturbances.hpp"

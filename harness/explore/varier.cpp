@@ -54,6 +54,7 @@ std::size_t losses_at_once(const Scenario& scenario) {
   return most;
 }
 
+/// For runs in which what clients of etcd see proves nothing.
 void judge_members_alone(Scenario& scenario) {
   std::erase_if(scenario.expect.guarantees, [](const std::string& name) { return name == "linearizable" || name == "no_acknowledged_write_lost"; });
   if (scenario.expect.guarantees.empty()) scenario.expect.guarantees.emplace_back(check::guarantee::nothing_left_behind.name);  // a scenario has to expect something

@@ -21,7 +21,7 @@ using scenario::Scenario;
 namespace {
 
 constexpr Work shrinking_work_max = 40'000'000;  ///< faults are left out first; whether waits could be shorter is worth less than the next finding
-constexpr std::size_t real_runs_of_turn = 2;  ///< each makes its cluster anyway, so that another one costs nothing
+constexpr std::size_t real_runs_of_turn = 2;  ///< few: no cluster is kept warm, so that it costs nothing to draw another
 
 /// "no_acknowledged_write_lost" -> "no-acknowledged-write-lost"
 std::string in_a_name(std::string text) {

@@ -171,9 +171,12 @@ Task<void> Checkpointer::tick() {
   const std::set<std::string> needed = co_await stand_ins(look, stored.value());
   std::vector<std::pair<std::string, State>> decisions;
   bool remove_self = false;
+  if (has_successor(look)) successor_seen_ = runtime_.now();
+  const bool is_successor_in_grace = successor_seen_ && !has_successor(look) && runtime_.now() - *successor_seen_ < settings_.checkpoint_grace_period;
   for (auto& [key, entry] : entries_) {
     State next = decide(key, entry, look, beginning.contains(key));
     if (next == State::remove && needed.contains(key)) next = entry.state;
+    if (key == settings_.own_key() && next == State::remove && is_successor_in_grace) next = entry.state;
     if (key == settings_.own_key() && next == State::remove && !has_successor(look)) remove_self = true;
     else decisions.emplace_back(key, next);
   }

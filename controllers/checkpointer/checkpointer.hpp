@@ -72,6 +72,7 @@ class Checkpointer {
   std::set<std::string> parents_held_;  ///< of the answer that is kept on disk
   std::uint64_t version_held_ = 0;      ///< likewise
   std::size_t looks_unanswered_ = 0;    ///< by an API server, in a row
+  std::optional<runtime::Instant> successor_seen_;  ///< last; one that came and went has a grace of its own
   bool taken_over_ = false;
   bool retired_ = false;   ///< everything was removed, our own copy too: nothing is begun again while the end of this process is on its way
 };

@@ -532,6 +532,19 @@ TEST_F(CheckpointerTest, UnscheduledItRemovesTheOthersFirstAndItselfLast) {
   EXPECT_FALSE(disk->exists(newest_file));
 }
 
+TEST_F(CheckpointerTest, ASuccessorThatCameAndWentHasAGraceOfItsOwn) {
+  start_checkpointer();
+  run_for(10s);
+  api.erase(client::types::pods, "kube-system/pod-checkpointer-x");
+  api.put(client::types::pods, parent("pod-checkpointer-y"));
+  run_for(40s);
+  api.erase(client::types::pods, "kube-system/pod-checkpointer-y");
+  run_for(45s);
+  EXPECT_TRUE(inactive());
+  run_for(30s);
+  EXPECT_FALSE(inactive());
+}
+
 TEST_F(CheckpointerTest, ReplacedByAnotherItRemovesOnlyItself) {
   start_checkpointer();
   run_for(10s);

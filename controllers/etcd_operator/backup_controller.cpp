@@ -182,7 +182,17 @@ Task<Result<std::vector<std::string>>> BackupController::outdated(Json backup, T
   if (!place) co_return place.error();
   auto objects = co_await place.value().store->list(place.value().prefix);
   if (!objects) co_return objects.error();
-  co_return to_prune(objects.value(), place.value().prefix, keep, taken.object);
+  std::vector<std::string> old = to_prune(objects.value(), place.value().prefix, keep, taken.object);
+  if (old.empty()) co_return old;
+  // Backups go on while one is restored into another cluster, and that may take long.
+  client::ListOptions here;
+  here.namespace_name = namespace_;
+  CO_TRY(const client::ObjectList restores, co_await around_.client.list_all(types::restores, std::move(here)));
+  for (const client::ObjectPointer& restore : restores.items) {
+    const std::string phase = text_at(*restore, {"status", "phase"});
+    if (phase != "Finished" && phase != "Failed") std::erase(old, text_at(*restore, {"status", "object"}));
+  }
+  co_return old;
 }
 
 Task<Result<void>> BackupController::prune(Json backup, std::vector<std::string> names) {

@@ -99,6 +99,7 @@ bool Healer::api_was_away() const {
 Task<void> Healer::lead() {
   state_.reset();  // what another leader did meanwhile is in the store
   told_why_.clear();
+  held_until_ = runtime_.now();
   const Duration error_wait_first = std::min<Duration>(std::chrono::seconds(1), settings_.poll_interval);
   Duration error_wait = error_wait_first;
   co_await nodes_.synced().wait();

@@ -204,6 +204,7 @@ std::optional<Fault> draw_call_trouble(const Scenario& scenario, const TimerValu
   const bool is_drawn = fill(fault.kind->keys, fault.settings, random);
   ASSERT(is_drawn);
   change_some(fault.kind->keys, fault.settings, random);
+  if (random.chance({3, 4})) fault.settings.set("spare_leases", true);  // or it mostly loses the lead before it comes to any step
   const Duration grace = timer_value(Timer::node_monitor_grace_period);
   fault.duration = rounded(long_tailed(random, 3 * grace, 12 * grace));
   return fault;

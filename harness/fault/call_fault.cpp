@@ -118,7 +118,7 @@ Task<std::string> see_late_event(KubernetesClient& caller) {
 class CallFault final : public Fault {
  public:
   CallFault(Scene scene, CallFaultOptions options, const std::vector<TargetMachine>& targets)
-      : trouble_(options.trouble), program_(options.program), servers_(scene, options.id, options.program, targets, {{"trouble", options.trouble}, {"share", options.share}}) {}
+      : trouble_(options.trouble), program_(options.program), servers_(scene, options.id, options.program, targets, {{"trouble", options.trouble}, {"share", options.share}, {"spares_leases", options.spares_leases}}) {}
 
   Task<Result<void>> inject() override {
     auto told = co_await servers_.tell();
@@ -253,13 +253,14 @@ FaultType disturb_calls() {
           .takes_process = true,
           .lasts = Lasts::always_for_a_time,
           .keys = {Key{"how", Need::required, "what happens to them", language::one_of(call_troubles)},
-                   Key{"chance", Need::optional, "of a conflict, a refusal or a lost answer", language::ShareRule{}, Ratio{1, 1}}},
+                   Key{"chance", Need::optional, "of a conflict, a refusal or a lost answer", language::ShareRule{}, Ratio{1, 1}},
+                   Key{"spare_leases", Need::optional, "true: calls about Leases and Events go through, so that a leader stays and has to cope", language::FlagRule{}}},
           .needs_our = "kube-apiserver",
           .needs_our_because = only_ours,
           .object = needs_a_caller,
           .make = [](Order order) {
             const Ratio chance = order.settings.share("chance").value_or(Ratio{1, 1});
-            CallFaultOptions options{order.id, order.program, order.settings.text("how"), double(chance.numerator) / double(chance.denominator)};
+            CallFaultOptions options{order.id, order.program, order.settings.text("how"), double(chance.numerator) / double(chance.denominator), order.settings.flag("spare_leases")};
             return make_call_fault(order.scene, std::move(options), std::move(order.targets));
           }};
 }

@@ -35,6 +35,7 @@ faults:
     target: pod_spreader_leader
     process: pod_spreader
     how: conflict
+    spare_leases: true
     duration: "6x healer_poll_interval"
   - kind: drain_node
     target: worker_with_workload

@@ -27,6 +27,7 @@ faults:
     target: node_healer_leader
     process: node_healer
     how: answer_lost
+    spare_leases: true
     duration: "2x node_monitor_grace_period"
 
 blast_radius:

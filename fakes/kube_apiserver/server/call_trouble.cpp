@@ -79,6 +79,7 @@ struct CallTrouble::Rule {
   std::vector<std::string> addresses;
   std::string ordered_from, trial;  ///< where the order came from, and the User-Agent to try it with
   double share = 1;
+  bool spares_leases = false;
   runtime::Random random{0};
   Revision begun_at = 0;
   std::int64_t writes_left = 0;  ///< until the one that is held
@@ -153,6 +154,7 @@ CallTrouble::RulePointer CallTrouble::watched_by(const HttpRequest& request) con
 CallTrouble::RulePointer CallTrouble::met_by(const HttpRequest& request, const RequestInfo& info) const {
   if (!info.is_resource) return nullptr;
   const auto meets = [&](Rule& rule) {
+    if (rule.spares_leases && is_routine(info)) return false;
     switch (rule.kind) {
       case Kind::conflict: return (is_change(info) || info.subresource == "eviction") && rule.draws(request);
       case Kind::throttled: return rule.draws(request);
@@ -265,6 +267,7 @@ HttpResponse CallTrouble::obey(const HttpRequest& request) {
     rule->ordered_from = request.remote.address;
     rule->trial = rule->program + "/" + id;
     rule->share = told.value().value("share", 1.0);
+    rule->spares_leases = runtime::bool_at(told.value(), {"spares_leases"});
     rule->random = runtime_.random().split("call trouble " + id);
     rule->begun_at = store_.revision();
     rule->writes_left = runtime::integer_at(told.value(), {"write"});

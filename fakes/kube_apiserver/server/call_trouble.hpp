@@ -1,7 +1,7 @@
 /// @file call_trouble.hpp
 /// For tests of controllers: the calls of one program meet what calls to any API server may meet, such as a conflict or an answer that never arrives.
 /// Everybody else is answered as ever. The real server has no such path.
-/// An administrator says so at /debug/call-trouble/ID: PUT {"program": "node-healer", "addresses": [...], "trouble": WORD, "share": CHANCE, "write": N} begins
+/// An administrator says so at /debug/call-trouble/ID: PUT {"program": "node-healer", "addresses": [...], "trouble": WORD, "share": CHANCE, "spares_leases": true, "write": N} begins
 /// it, and must be repeated within lifetime; its answer tells {"held": BOOL}. DELETE ends it. A program is known by its User-Agent, or by its account in kube-system.
 /// Whoever gave the order meets it, too, and for certain, by calls as "PROGRAM/ID".
 /// Promise: no answer is a lie. A client that keeps to the API's contract gets over each of them.

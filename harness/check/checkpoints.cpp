@@ -252,7 +252,7 @@ class Stories {
       evidence_.push_back("the checkpoint of " + pod + " was removed " + describe(now - *story.denied_since) + " after an API server could speak again, and the grace is " + describe(grace_));
     const std::optional<Duration> since = story.gone_since && unguarded ? std::min(story.gone_since, unguarded) : story.gone_since ? story.gone_since : unguarded;
     for (const auto& [other, beside] : stories_) {
-      if (is_checkpointer(pod) && unguarded && beside.node == story.node && beside.copied)
+      if (is_checkpointer(pod) && !is_checkpointer(other) && unguarded && beside.node == story.node && beside.copied)
         evidence_.push_back("the checkpoint of " + pod + " was removed at " + describe(now) + ", before that of " + other);
     }
     const Duration after = since ? now - *since : Duration::zero();

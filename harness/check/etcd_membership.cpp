@@ -539,9 +539,10 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
         ++changes;
         if (backups && !backed_up && changes == 1) unsecured = {event.time, at + text_at(one, {"name"}) + " went to " + version + ", and no backup had been taken before"};
         if (minor_of(version) - minor_of(before->second.version) > 1) result.evidence.push_back(at + text_at(one, {"name"}) + " went from " + before->second.version + " to " + version + ", more than one minor version");
-        if (steps_are_seen(record.header.timers) && before->second.led && known.size() > 1) result.evidence.push_back(at + text_at(one, {"name"}) + " was stopped while it led");
+        const bool led = before->second.led && !disturbed;  // after a fault another may have been elected between two looks
+        if (steps_are_seen(record.header.timers) && led && known.size() > 1) result.evidence.push_back(at + text_at(one, {"name"}) + " was stopped while it led");
         for (const auto& [other, of_other] : known) {
-          if (!changed.contains(other) && before->second.led && of_other.version == before->second.version)
+          if (!changed.contains(other) && led && of_other.version == before->second.version)
             result.evidence.push_back(at + text_at(one, {"name"}) + " went to " + version + " as the leader, while others still had " + of_other.version);
         }
       }

@@ -98,6 +98,9 @@ bool names(const std::string& message, const std::string& word) {
   return false;
 }
 
+/// The operator tells of a step, and counts it, when both etcd and the API have acknowledged it.
+bool may_hide_a_step(const history::FaultInterval& fault) { return makes_answers_doubtful(fault) || (fault.process == "etcd_operator" && fault.effects == history::Effects()); }
+
 }  // namespace
 
 ConductResult check_changes_told(const history::RunRecord& record) {
@@ -129,7 +132,7 @@ ConductResult check_changes_told(const history::RunRecord& record) {
   }
   constexpr Duration told_late_max = std::chrono::seconds(12);  // what an API server did not take is sent again after 10 s
   const std::vector<Duration> elections = handovers(record, "etcd-operator");
-  const std::vector<Disturbance> doubtful = times_of(record, makes_answers_doubtful);
+  const std::vector<Disturbance> doubtful = times_of(record, may_hide_a_step);
   ConductResult result;
   for (const Wanted& one : wanted) {
     const auto [first, last] = told.equal_range(one.reason);
@@ -238,7 +241,7 @@ ConductResult check_operator_metrics(const history::RunRecord& record) {
       result.evidence.push_back("at " + describe(sample.time) + ": " + sample.metric + " was " + std::to_string(std::int64_t(sample.value)) + ", and " + mistake);
   }
   const Changes changes = changes_of(record);
-  const bool one_counted_all = leaders.size() == 1 && changes.outages.empty() && handovers(record, "etcd-operator").size() <= 1;
+  const bool one_counted_all = leaders.size() == 1 && changes.outages.empty() && handovers(record, "etcd-operator").size() <= 1 && times_of(record, may_hide_a_step).empty();
   for (const std::string action : {"add_member", "promote", "remove_member"}) {
     // What happened just before the last scrape may not be in it.
     std::size_t seen = 0, settled = 0;

@@ -260,7 +260,8 @@ class Stories {
     // A checkpointer whose questions came through when ours were lost knew it before us.
     const Duration known_for = is_excused && story.gone_since ? std::max(after, now - story.perhaps_gone_since) : after;
     const bool early = story.ever_seen && known_for < grace_ - look_ - late_;
-    const bool late = !is_excused && !was_needed(pod, now) && since && unhindered(story.node, *since, now) > longest_kept() && (!story.surely_gone_since || now - *story.surely_gone_since > longest_kept());
+    // A checkpointer's own copy goes last, after the grace of a successor that came and went.
+    const bool late = !is_excused && !was_needed(pod, now) && since && unhindered(story.node, is_checkpointer(pod) ? unguarded.value_or(*since) : *since, now) > longest_kept() && (!story.surely_gone_since || now - *story.surely_gone_since > longest_kept());
     if (early || late)
       evidence_.push_back("the checkpoint of " + pod + " was removed " + (since ? describe(after) + " after its parent was gone" : std::string("while its parent was there")) + ", and the grace is " + describe(grace_));
   }

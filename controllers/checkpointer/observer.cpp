@@ -112,7 +112,7 @@ Task<bool> Observer::is_served_elsewhere(std::string namespace_name, std::uint16
   elsewhere.field_selector = "spec.nodeName!=" + settings_.node_name;
   const auto listed = co_await client_.list_all(client::types::pods, std::move(elsewhere));
   const auto serves = [port](const client::ObjectPointer& pod) {
-    return is_parent(*pod) && shared_port(*pod) == port && !client::is_deleting(*pod) && runtime::text_at(client::condition_of(*pod, "Ready"), {"status"}) == "True";
+    return is_parent(*pod) && shared_port(*pod) == port && !client::is_deleting(*pod) && client::is_pod_ready(*pod);
   };
   co_return listed && std::any_of(listed.value().items.begin(), listed.value().items.end(), serves);
 }

@@ -86,7 +86,7 @@ class Healer {
   std::optional<HealerState> state_;       ///< none: read it first
   HealerState saved_;                      ///< as in the store
   std::map<std::string, std::map<std::string, std::string>> last_labels_;  ///< of Nodes that are gone, as far as their replacements get them
-  std::optional<Instant> held_until_;      ///< by its owner, or for want of a leader: no budget was asked before
+  Instant held_until_{};                   ///< by its owner, or for want of a leader: no budget was asked before
   std::set<std::string> retired_;          ///< as we saw it ourselves, leader or not; see HealerState::retired
   struct MachineSight {
     client::machines::Machine machine;

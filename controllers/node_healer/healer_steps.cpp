@@ -172,7 +172,7 @@ Task<Result<bool>> Healer::drain() {
   const NodeSight* node = tracker_.find(remediation.node);
   // The pods of a silent node cannot end in good order. A budget that never gives way must not keep the next worker waiting for ever.
   const Duration patience = settings_.policy.unhealthy_after;
-  const bool has_waited = runtime_.wall_now() - remediation.started >= patience && (!held_until_ || runtime_.now() - *held_until_ >= patience);
+  const bool has_waited = runtime_.wall_now() - remediation.started >= patience && runtime_.now() - held_until_ >= patience;
   const bool in_vain = node == nullptr || !node->ready || has_waited;
   if (in_vain) co_return true;
   // Until its replacement is ordered its owner may change his mind, and then nobody would open it again.

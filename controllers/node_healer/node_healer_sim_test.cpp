@@ -195,37 +195,37 @@ TEST_F(HealerTest, LeavesAWorkerOpenWhoseReplacementIsCalledOff) {
   expect_clean();
 }
 
-TEST_F(HealerTest, DoesNotWaitForEverForABudget) {
-  cluster->living_destroyed_is_offence = false;
-  start_healers();
-  Json pod = Json::object();
-  pod["metadata"] = {{"name", "web"}, {"namespace", "default"}};
-  pod["spec"] = {{"nodeName", "worker-1"}};
-  pod["status"] = {{"phase", "Running"}};
-  cluster->api.put(client::types::pods, std::move(pod));
-  cluster->api.may_evict = [](const std::string&) { return false; };
-  cluster->annotate("worker-1", annotations::remediate);
+/// The owner wants worker-1 replaced, and a budget never spares the pod on it.
+class HealerBeforeBudgetTest : public HealerTest {
+ protected:
+  void ask_for_replacement() {
+    cluster->living_destroyed_is_offence = false;
+    start_healers();
+    Json pod = Json::object();
+    pod["metadata"] = {{"name", "web"}, {"namespace", "default"}};
+    pod["spec"] = {{"nodeName", "worker-1"}};
+    pod["status"] = {{"phase", "Running"}};
+    cluster->api.put(client::types::pods, std::move(pod));
+    cluster->api.may_evict = [](const std::string&) { return false; };
+    cluster->annotate("worker-1", annotations::remediate);
+  }
+};
+
+TEST_F(HealerBeforeBudgetTest, DoesNotWaitForEverForABudget) {
+  ask_for_replacement();
   run_for(290s);
   EXPECT_TRUE(cluster->machines_deleted.empty());
   run_for(20s);
   EXPECT_EQ(cluster->machines_deleted, std::vector<std::string>{"worker-1"});
 }
 
-TEST_F(HealerTest, DoesNotCountAPauseAgainstABudget) {
-  cluster->living_destroyed_is_offence = false;
-  start_healers();
-  Json pod = Json::object();
-  pod["metadata"] = {{"name", "web"}, {"namespace", "default"}};
-  pod["spec"] = {{"nodeName", "worker-1"}};
-  pod["status"] = {{"phase", "Running"}};
-  cluster->api.put(client::types::pods, std::move(pod));
-  cluster->api.may_evict = [](const std::string&) { return false; };
-  cluster->annotate("worker-1", annotations::remediate);
+TEST_F(HealerBeforeBudgetTest, DoesNotCountAPauseAgainstABudget) {
+  ask_for_replacement();
   run_for(10s);
-  cluster->annotate("worker-1", "skidpad.dev/paused");
+  cluster->annotate("worker-1", annotations::paused);
   run_for(10min);
   Json node = *cluster->api.get(client::types::nodes, "worker-1");
-  node["metadata"]["annotations"].erase("skidpad.dev/paused");
+  node["metadata"]["annotations"].erase(annotations::paused);
   cluster->api.put(client::types::nodes, std::move(node));
   run_for(270s);
   EXPECT_TRUE(cluster->machines_deleted.empty());
@@ -260,7 +260,7 @@ TEST_F(HealerTest, RemembersLabelsThoughANodeIsDeletedTwice) {
   cluster->api.put(client::types::nodes, std::move(labelled));
   start_healers();
   for (int deletions = 0; deletions < 2; ++deletions) {
-    cluster->annotate("worker-2", "skidpad.dev/skip-remediation");
+    cluster->annotate("worker-2", annotations::skip_remediation);
     run_for(20s);
     cluster->api.erase(client::types::nodes, "worker-2");
     run_for(20s);

@@ -17,7 +17,7 @@ class BeastParser final : public HttpParser, private beast::http::basic_parser<i
 
  public:
   BeastParser(Limits limits, bool head_only) {
-    this->eager(true);
+    this->eager(false);  // one part of the message at a time, so that each can be measured
     this->header_limit(static_cast<std::uint32_t>(limits.head_bytes_max));
     head_bytes_max_ = limits.head_bytes_max;
     this->body_limit(limits.body_bytes_max);  // not boost::none: 1.74 compares against it as if it were zero
@@ -27,7 +27,12 @@ class BeastParser final : public HttpParser, private beast::http::basic_parser<i
  private:
   std::size_t parse(std::string_view bytes, bool& need_more, int& failed_status, std::string& why) override {
     error_code error;
-    const std::size_t used = Base::put(boost::asio::const_buffer(bytes.data(), bytes.size()), error);
+    // Beast measures a head anew with each piece, and the lines between chunks not at all. So it is shown only what there is room for.
+    const bool in_head = !head_done_;
+    const std::size_t room = head_bytes_max_ - (in_head ? head_bytes_ : 0);
+    const std::size_t used = Base::put(boost::asio::const_buffer(bytes.data(), std::min(bytes.size(), room)), error);
+    if (in_head) head_bytes_ += used;
+    if (error == beast::http::error::need_more && bytes.size() >= room) error = beast::http::error::header_limit;
     need_more = error == beast::http::error::need_more;
     if (error && !need_more) {
       failed_status = error == beast::http::error::body_limit ? 413 : error == beast::http::error::header_limit ? 431 : 400;
@@ -56,13 +61,7 @@ class BeastParser final : public HttpParser, private beast::http::basic_parser<i
     target.assign(target_text.data(), target_text.size());
   }
   void on_response_impl(int code, string_view, int, error_code&) override { status = code; }
-  void on_field_impl(beast::http::field, string_view name, string_view value, error_code& error) override {
-    // Beast counts anew with each piece that it is given; this is the whole head.
-    head_bytes_ += name.size() + value.size() + field_signs_bytes;
-    if (head_bytes_ > head_bytes_max_) {
-      error = beast::http::error::header_limit;
-      return;
-    }
+  void on_field_impl(beast::http::field, string_view name, string_view value, error_code&) override {
     headers.add(std::string(name.data(), name.size()), std::string(value.data(), value.size()));
   }
   void on_header_impl(error_code&) override { head_done_ = true; }
@@ -80,7 +79,6 @@ class BeastParser final : public HttpParser, private beast::http::basic_parser<i
   }
   void on_finish_impl(error_code&) override {}
 
-  static constexpr std::size_t field_signs_bytes = 4;  ///< ": " and the end of the line
   std::size_t head_bytes_ = 0;
   std::size_t head_bytes_max_ = 0;
 };

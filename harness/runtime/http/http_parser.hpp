@@ -9,7 +9,7 @@ namespace skidpad::runtime {
 class HttpParser {
  public:
   struct Limits {
-    std::size_t head_bytes_max = 1 << 20;
+    std::size_t head_bytes_max = 1 << 20;  ///< also the limit of a chunk's first line, and of the trailer
     std::uint64_t body_bytes_max = UINT64_MAX;
   };
   static std::unique_ptr<HttpParser> for_request(Limits limits);

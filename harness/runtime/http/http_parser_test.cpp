@@ -18,5 +18,34 @@ TEST(HttpParser, ReadsAMessageHoweverItIsCut) {
   }
 }
 
+/// The status with which a request is refused that comes in pieces of one size; 0 if it is read whole.
+int refusal(std::string_view text, std::size_t piece, std::size_t head_bytes_max) {
+  const auto parser = HttpParser::for_request({.head_bytes_max = head_bytes_max});
+  for (std::size_t at = 0; at < text.size(); at += piece) {
+    if (const Result<void> put = parser->put(text.substr(at, piece)); !put) return put.error().http_status;
+  }
+  return parser->done() ? 0 : -1;
+}
+
+TEST(HttpParser, MeasuresAHeadToTheByteHoweverItIsCut) {
+  std::string head = "POST /a/long/target HTTP/1.1\r\nContent-Length: 3\r\n";
+  for (int field = 0; field < 20; ++field) head += "Host:a\r\nAccept:    b\r\n";
+  head += "\r\n";
+  for (const std::size_t piece : {1, 7, 30, 10000}) {
+    EXPECT_EQ(refusal(head + "abc", piece, head.size()), 0) << piece;
+    EXPECT_EQ(refusal(head + "abc", piece, head.size() - 1), 431) << piece;
+  }
+}
+
+TEST(HttpParser, RefusesEndlessLinesBetweenChunks) {
+  const std::string head = "POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n";
+  const std::string long_text(0x200, 'a');
+  for (const std::size_t piece : {1, 7, 10000}) {
+    EXPECT_EQ(refusal(head + "200\r\n" + long_text + "\r\n0\r\nA: b\r\n\r\n", piece, 100), 0) << piece;
+    EXPECT_EQ(refusal(head + "1;" + long_text, piece, 100), 431) << piece;
+    EXPECT_EQ(refusal(head + "0\r\nA: " + long_text, piece, 100), 431) << piece;
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::runtime

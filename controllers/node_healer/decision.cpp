@@ -75,6 +75,7 @@ std::vector<std::string> zones_away(const Policy& policy, const Observation& see
     std::size_t ready = 0;
     Instant first = Instant::max();
     Instant last = Instant::min();
+    std::set<WallTime> written;  ///< when the Nodes say that they were lost
   };
   std::map<std::string, Zone> zones;
   for (const auto& [name, node] : seen.nodes) {
@@ -88,14 +89,18 @@ std::vector<std::string> zones_away(const Policy& policy, const Observation& see
       } else {
         zone.first = std::min(zone.first, node.not_ready_since);
         zone.last = std::max(zone.last, node.not_ready_since);
+        if (WallTime written{}; runtime::parse_rfc3339(node.transition, written)) zone.written.insert(written);
       }
     }
   }
   std::vector<std::string> away;
   for (const auto& [name, zone] : zones) {
     if (zone.nodes < 2 || zone.ready > 0) continue;
+    // After a watch that hung we hear of all at once. Times are written in whole seconds.
+    const bool heard_late = !zone.written.empty() && *zone.written.rbegin() - *zone.written.begin() >= policy.monitor_grace + std::chrono::seconds(1);
+    const bool at_once = zone.last - zone.first <= policy.monitor_grace && !heard_late;
     // The whole cluster away is never node failure, whenever it began; a zone may also have died node by node.
-    if (name.empty() || zone.last - zone.first <= policy.monitor_grace) away.push_back(name);
+    if (name.empty() || at_once) away.push_back(name);
   }
   return away;
 }

@@ -125,6 +125,7 @@ Task<void> Healer::lead() {
     const Duration wait = runtime_.random().between(error_wait, error_wait + error_wait / 2);
     error_wait = std::min({error_wait * 2, error_wait_max, error_polls_max * settings_.poll_interval});
     co_await runtime_.sleep_for(wait);
+    failed_until_ = runtime_.now();
   }
 }
 

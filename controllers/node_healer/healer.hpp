@@ -65,7 +65,12 @@ class Healer {
   Task<Result<void>> finish();
   Task<Result<void>> fail(std::string why);
   Task<Result<bool>> became_well_by_itself();
+  /// Whether the worker has come back between a decision and its first step.
+  Task<Result<bool>> is_decision_outdated();
+  /// Drops a decision. That is a failure only if somebody has heard of it.
+  Task<Result<void>> withdraw();
 
+  Entry entry_of(std::string reason) const;
   Task<Result<void>> tell(std::string reason, std::string message, std::string counted_as, bool warning = false);
   Task<Result<void>> save();
   Result<void> check_authority(std::string_view doing) const;
@@ -87,6 +92,7 @@ class Healer {
   HealerState saved_;                      ///< as in the store
   std::map<std::string, std::map<std::string, std::string>> last_labels_;  ///< of Nodes that are gone, as far as their replacements get them
   Instant held_until_{};                   ///< by its owner, or for want of a leader: no budget was asked before
+  Instant failed_until_{};                 ///< the end of the last wait after an error
   std::set<std::string> retired_;          ///< as we saw it ourselves, leader or not; see HealerState::retired
   struct MachineSight {
     client::machines::Machine machine;

@@ -12,6 +12,9 @@ using runtime::ErrorCode;
 namespace {
 
 constexpr char replaces_label[] = "skidpad.dev/replaces";
+constexpr char started_reason[] = "RemediationStarted";
+constexpr char came_back[] = "it became Ready again before anything was done";
+constexpr int failing_patiences_max = 24;
 constexpr Duration drain_poll = std::chrono::seconds(1);
 
 /// Evicting it would change nothing.
@@ -52,13 +55,16 @@ Task<Result<void>> Healer::advance() {
   if (old_node != nullptr && (old_node->paused || old_node->skip)) held_until_ = runtime_.now();
   if (old_node != nullptr && !remediation.fenced && (old_node->paused || old_node->skip)) co_return runtime::success();
   if (!remediation.announced) {
-    auto told = co_await tell("RemediationStarted", "Replacing it by " + remediation.replacement + ": " + remediation.reason, "started");
+    auto outdated = co_await is_decision_outdated();
+    if (!outdated) co_return outdated.error();
+    if (outdated.value()) co_return co_await withdraw();
+    auto told = co_await tell(started_reason, "Replacing it by " + remediation.replacement + ": " + remediation.reason, "started");
     if (!told) co_return told;
     remediation.announced = true;
   } else if (!remediation.created && !remediation.fenced) {
     auto well = co_await became_well_by_itself();
     if (!well) co_return well.error();
-    if (well.value()) co_return co_await fail("it became Ready again before anything was done");
+    if (well.value()) co_return co_await fail(came_back);
   }
   // One step that fails does not hold the others up: capacity comes back even if the old machine cannot be deleted yet.
   std::optional<Error> failure;
@@ -112,6 +118,23 @@ Task<Result<bool>> Healer::became_well_by_itself() {
   if (made) co_return false;
   if (made.error().code == ErrorCode::not_found) co_return true;
   co_return made.error();
+}
+
+Task<Result<bool>> Healer::is_decision_outdated() {
+  // Who was frozen over it, or has taken over, knows the nodes only as they were.
+  if (std::chrono::abs(runtime_.wall_now() - state_->open->started) <= settings_.poll_interval) co_return false;
+  auto looked = co_await look_at_nodes();
+  if (!looked) co_return looked.error();
+  co_return co_await became_well_by_itself();
+}
+
+Task<Result<void>> Healer::withdraw() {
+  auto told = co_await journal_.was_told(entry_of(started_reason));
+  if (!told) co_return told.error();
+  if (told.value()) co_return co_await fail(came_back);
+  state_->open.reset();
+  dirty_.set();
+  co_return co_await save();
 }
 
 Task<Result<void>> Healer::make_machine() {
@@ -173,7 +196,9 @@ Task<Result<bool>> Healer::drain() {
   // The pods of a silent node cannot end in good order. A budget that never gives way must not keep the next worker waiting for ever.
   const Duration patience = settings_.policy.unhealthy_after;
   const bool has_waited = runtime_.wall_now() - remediation.started >= patience && runtime_.now() - held_until_ >= patience;
-  const bool in_vain = node == nullptr || !node->ready || has_waited;
+  // Our own errors are not the budget's fault; but some never end.
+  const bool has_asked = runtime_.now() - failed_until_ >= patience || (runtime_.now() - held_until_ >= failing_patiences_max * patience && runtime_.wall_now() - remediation.started >= failing_patiences_max * patience);
+  const bool in_vain = node == nullptr || !node->ready || (has_waited && has_asked);
   if (in_vain) co_return true;
   // Until its replacement is ordered its owner may change his mind, and then nobody would open it again.
   if (!remediation.created) co_return false;
@@ -312,12 +337,17 @@ Task<Result<void>> Healer::fail(std::string why) {
   co_return co_await save();
 }
 
-Task<Result<void>> Healer::tell(std::string reason, std::string message, std::string counted_as, bool warning) {
+Entry Healer::entry_of(std::string reason) const {
   Entry entry;
   entry.node = state_->open->node;
   entry.uid = state_->open->uid;
   entry.occasion = state_->open->replacement;
   entry.reason = std::move(reason);
+  return entry;
+}
+
+Task<Result<void>> Healer::tell(std::string reason, std::string message, std::string counted_as, bool warning) {
+  Entry entry = entry_of(std::move(reason));
   entry.message = std::move(message);
   entry.counted_as = std::move(counted_as);
   entry.warning = warning;

@@ -4,6 +4,16 @@ namespace skidpad::controllers::node_healer {
 
 using runtime::ErrorCode;
 
+namespace {
+
+std::string event_name(const Entry& entry) {
+  std::string name = entry.node + "." + entry.occasion + "." + entry.reason;
+  std::transform(name.begin(), name.end(), name.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c; });
+  return name;
+}
+
+}  // namespace
+
 Journal::Journal(client::KubernetesClient& client, client::Metrics& metrics, std::string component)
     : client_(client), metrics_(metrics), component_(std::move(component)) {
   metrics_.describe(metric::remediations, "Replacements of nodes, by what became of them.");
@@ -12,8 +22,7 @@ Journal::Journal(client::KubernetesClient& client, client::Metrics& metrics, std
 }
 
 Task<Result<void>> Journal::tell(Entry entry) {
-  std::string name = entry.node + "." + entry.occasion + "." + entry.reason;
-  std::transform(name.begin(), name.end(), name.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c; });
+  const std::string name = event_name(entry);
   const std::string time = runtime::format_rfc3339(client_.runtime().wall_now());
   Json event = Json::object();
   event["metadata"]["name"] = name;
@@ -48,6 +57,12 @@ Task<Result<void>> Journal::tell(Entry entry) {
     metrics_.count(metric::remediations, labels);
   }
   co_return runtime::success();
+}
+
+Task<Result<bool>> Journal::was_told(Entry entry) {
+  auto event = co_await client_.get(client::types::events, "default", event_name(entry));
+  if (!event && event.error().code != ErrorCode::not_found) co_return event.error();
+  co_return static_cast<bool>(event);
 }
 
 }  // namespace skidpad::controllers::node_healer

@@ -36,6 +36,8 @@ class Journal {
   Journal(client::KubernetesClient& client, client::Metrics& metrics, std::string component);
   /// Fails only where trying again may help.
   Task<Result<void>> tell(Entry entry);
+  /// Whether anybody has told it.
+  Task<Result<bool>> was_told(Entry entry);
 
  private:
   client::KubernetesClient& client_;

@@ -195,6 +195,20 @@ TEST_F(HealerTest, LeavesAWorkerOpenWhoseReplacementIsCalledOff) {
   expect_clean();
 }
 
+TEST_F(HealerTest, DropsADecisionIfTheWorkerComesBackBeforeItsFirstStep) {
+  start_healers();
+  cluster->on_write = [](const HttpRequest& request) { return request.target.find("/events") != std::string::npos ? 503 : 0; };
+  cluster->kill("worker-1");
+  ASSERT_TRUE(world->run_until(world->now() + 600s, [&] { return !state_open().is_null(); }));
+  kill_healer(leader());
+  cluster->revive("worker-1");
+  cluster->on_write = nullptr;
+  run_for(10min);
+  EXPECT_TRUE(whole({"worker-1", "worker-2", "worker-3", "worker-4", "worker-5"}));
+  EXPECT_EQ(cluster->reasons(), std::vector<std::string>());
+  expect_clean();
+}
+
 /// The owner wants worker-1 replaced, and a budget never spares the pod on it.
 class HealerBeforeBudgetTest : public HealerTest {
  protected:
@@ -217,6 +231,15 @@ TEST_F(HealerBeforeBudgetTest, DoesNotWaitForEverForABudget) {
   EXPECT_TRUE(cluster->machines_deleted.empty());
   run_for(20s);
   EXPECT_EQ(cluster->machines_deleted, std::vector<std::string>{"worker-1"});
+}
+
+TEST_F(HealerBeforeBudgetTest, DoesNotCountItsOwnErrorsAgainstABudget) {
+  cluster->on_write = [](const HttpRequest& request) { return request.target.starts_with("/api/v1/nodes/") ? 503 : 0; };
+  ask_for_replacement();
+  run_for(1h);
+  EXPECT_TRUE(cluster->machines_deleted.empty());
+  run_for(70min);
+  EXPECT_EQ(cluster->machines_deleted, std::vector<std::string>{"worker-1"}) << "not for ever";
 }
 
 TEST_F(HealerBeforeBudgetTest, DoesNotCountAPauseAgainstABudget) {

@@ -30,6 +30,7 @@ using explore::Variation;
 using explore::Varier;
 using runtime::Random;
 using scenario::Scenario;
+using namespace std::chrono_literals;
 
 constexpr const char* varied[] = {"node-loss", "healer-frozen", "managed-etcd-disk-lost", "one-control-plane-node-lost", "worker-partition"};
 
@@ -188,6 +189,43 @@ TEST(Shrinker, EndsWithWhatMattersAlone) {
   EXPECT_EQ(shrinker.smallest().faults.size(), 2);
   EXPECT_TRUE(fails(shrinker.smallest()));
   EXPECT_LT(shrinker.tries(), 200);
+}
+
+TEST(Shrinker, NeedsAFewRunsForEachFaultThatMatters) {
+  const Varier varier = varier_of(scenario::load_scenario(conformance("node-loss")));
+  Scenario long_one = varier.base().scenario;
+  for (int index = 0; index < 31; ++index) {
+    long_one.faults.push_back(explore::optional_fault("kill_process", "one_control_plane", index == 7 || index == 20 ? "kube_scheduler" : "kubelet"));
+    long_one.faults.back().after = explore::rounded(100ms);
+  }
+  explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value);
+  while (shrinker.smallest().faults.size() > 2) {
+    const std::vector<scenario::Fault> faults = shrinker.next().value().faults;
+    shrinker.tried(std::count_if(faults.begin(), faults.end(), [](const scenario::Fault& fault) { return fault.process == "kube_scheduler"; }) == 2);
+  }
+  EXPECT_LE(shrinker.tries(), 25);
+}
+
+TEST(Shrinker, LeavesTheOtherFaultsTheirNodesAndTimes) {
+  const Varier varier = varier_of(scenario::load_scenario(conformance("node-loss")));
+  Scenario long_one = varier.base().scenario;
+  long_one.profile = scenario::ProfileName::sparse;
+  long_one.faults.assign(6, explore::optional_fault("kill_process", "any_node", "kubelet"));
+  long_one.faults.front().at = explore::rounded(1s);
+  for (scenario::Fault& fault : std::span(long_one.faults).subspan(1)) fault.after = explore::rounded(4s);
+  explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value);
+  Scenario later_ones = long_one;
+  while (later_ones.faults.size() != 4 || !later_ones.faults.front().name) {
+    later_ones = shrinker.next().value();
+    shrinker.tried(false);
+  }
+  const auto faults_of = [](const Scenario& scenario) { return history::fault_intervals(history::decode_run(run(scenario, 3).texts, "run").events); };
+  const auto before = faults_of(long_one), after = faults_of(later_ones);
+  ASSERT_EQ(after.size(), 4);
+  for (std::size_t index = 0; index < after.size(); ++index) {
+    EXPECT_EQ(after[index].targets, before[index + 2].targets) << index;
+    EXPECT_LT(std::chrono::abs(after[index].injected - before[index + 2].injected), 2s) << index;
+  }
 }
 
 // On real processes a schedule may fail now and then only.

@@ -1,8 +1,11 @@
 #include "harness/explore/shrinker.hpp"
 
 #include <algorithm>
+#include <bit>
+#include <utility>
 
 #include "harness/explore/disturbances.hpp"
+#include "harness/explore/varier.hpp"
 #include "harness/scenario/triggers.hpp"
 
 namespace skidpad::explore {
@@ -15,19 +18,47 @@ using scenario::Scenario;
 
 namespace {
 
-/// Without the faults from `begin` on, `count` of them. Who counted from one of them counts from the one before; who meant its nodes goes, too.
-std::optional<Scenario> without(const Scenario& scenario, std::size_t begin, std::size_t count) {
+/// With this name a fault hits the same nodes wherever it stands.
+std::string lasting_name(const Scenario& scenario, std::size_t index) {
+  const Fault& fault = scenario.faults[index];
+  return fault.name.value_or(std::string(fault.kind->word) + "_" + std::to_string(index + 1));
+}
+
+bool means_nodes_of(const Fault& fault, const std::string& name) {
+  const auto means = [&](const language::Target& target) { return target.choice == language::Target::Choice::same_as && target.fault == name; };
+  return means(fault.target) || (fault.from && means(*fault.from));
+}
+
+/// A fault that counted from one that has gone comes when it did before.
+void take_place_of(const Fault& gone, Fault& next, const TimerValue& timer_value) {
+  if (!next.after || gone.during) return;
+  const auto& before = gone.after ? gone.after : gone.at;
+  const TimeSpan wait = rounded(language::resolve(*next.after, timer_value) + (before ? language::resolve(*before, timer_value) : Duration::zero()));
+  next.after.reset();
+  next.when = gone.when;
+  next.latest = gone.latest;
+  (gone.after ? next.after : next.at) = wait;
+}
+
+/// Without the faults from `begin` to `end`, and those that meant their nodes. The others hit what they hit, and when they did.
+std::optional<Scenario> without(const Scenario& scenario, std::size_t begin, std::size_t end, const TimerValue& timer_value) {
   Scenario rest = scenario;
-  const auto first = rest.faults.begin() + static_cast<std::ptrdiff_t>(begin);
-  std::vector<std::string> gone;
-  for (auto fault = first; fault != first + static_cast<std::ptrdiff_t>(count); ++fault) {
-    if (fault->name) gone.push_back(*fault->name);
+  rest.faults.clear();
+  std::vector<std::string> gone_names;
+  std::optional<Fault> gone;  // the one before, if it has
+  for (std::size_t index = 0; index < scenario.faults.size(); ++index) {
+    Fault fault = scenario.faults[index];
+    if (index >= begin) fault.name = lasting_name(scenario, index);
+    if (gone) take_place_of(*gone, fault, timer_value);
+    gone.reset();
+    const bool is_orphan = std::any_of(gone_names.begin(), gone_names.end(), [&](const std::string& name) { return means_nodes_of(fault, name); });
+    if (is_orphan || (index >= begin && index < end)) {
+      gone_names.push_back(lasting_name(scenario, index));
+      gone = std::move(fault);
+    } else {
+      rest.faults.push_back(std::move(fault));
+    }
   }
-  rest.faults.erase(first, first + static_cast<std::ptrdiff_t>(count));
-  std::erase_if(rest.faults, [&](const Fault& fault) {
-    const auto means = [&](const language::Target& target) { return target.choice == language::Target::Choice::same_as && std::find(gone.begin(), gone.end(), target.fault) != gone.end(); };
-    return means(fault.target) || (fault.from && means(*fault.from));
-  });
   if (rest.faults.empty()) return std::nullopt;
   Fault& head = rest.faults.front();
   if (head.after || head.when == scenario::recovered) {
@@ -38,57 +69,83 @@ std::optional<Scenario> without(const Scenario& scenario, std::size_t begin, std
   return rest;
 }
 
+Scenario without_idle_names(Scenario scenario) {
+  for (Fault& named : scenario.faults) {
+    const auto needs_it = [&](const Fault& fault) { return means_nodes_of(fault, named.name.value_or("")); };
+    if (std::none_of(scenario.faults.begin(), scenario.faults.end(), needs_it)) named.name.reset();
+  }
+  return scenario;
+}
+
 }  // namespace
 
 Shrinker::Shrinker(Scenario failing, std::function<Duration(language::Timer)> timer_value, std::size_t tries_each)
     : timer_value_(std::move(timer_value)), smallest_(std::move(failing)), candidates_(simpler()), tries_each_(tries_each) {}
 
 std::optional<Scenario> Shrinker::next() {
+  if (candidates_.empty() && std::exchange(has_shrunk_, false)) {
+    vain_steps_.clear();
+    candidates_ = simpler();
+  }
   if (candidates_.empty()) return std::nullopt;
   ++tries_;
-  return candidates_.back();
+  return candidates_.back().scenario;
 }
 
 void Shrinker::tried(bool still_fails) {
   if (!still_fails && ++in_vain_ < tries_each_) return;
   in_vain_ = 0;
-  Scenario candidate = std::move(candidates_.back());
+  Candidate candidate = std::move(candidates_.back());
   candidates_.pop_back();
-  if (!still_fails) return;
-  smallest_ = std::move(candidate);
+  if (!still_fails) {
+    vain_steps_.insert(std::move(candidate.step));
+    return;
+  }
+  smallest_ = std::move(candidate.scenario);
+  has_shrunk_ = !vain_steps_.empty();
   candidates_ = simpler();
 }
 
-std::vector<Scenario> Shrinker::simpler() const {
-  std::vector<Scenario> all;
-  const auto add = [&](std::optional<Scenario> scenario) {
-    const bool is_sensible = scenario && !(*scenario == smallest_) && !find_contradiction(*scenario) && !find_contradiction(*scenario, timer_value_);
-    if (is_sensible && (!strands_worker(*scenario) || strands_worker(smallest_))) all.push_back(std::move(*scenario));
+std::vector<Shrinker::Candidate> Shrinker::simpler() const {
+  std::vector<Candidate> all;
+  const auto add = [&](std::optional<Scenario> scenario, std::string step) {
+    const auto is_same = [&](const Candidate& other) { return other.scenario == scenario; };
+    if (!scenario || vain_steps_.contains(step) || *scenario == smallest_ || std::any_of(all.begin(), all.end(), is_same)) return;
+    if (find_contradiction(*scenario) || find_contradiction(*scenario, timer_value_) || (strands_worker(*scenario) && !strands_worker(smallest_))) return;
+    all.push_back({std::move(*scenario), std::move(step)});
   };
+  const auto leave_out = [&](std::size_t begin, std::size_t end) { add(without(smallest_, begin, end, timer_value_), "without " + lasting_name(smallest_, begin) + " to " + lasting_name(smallest_, end - 1)); };
   const std::size_t count = smallest_.faults.size();
+  // What was found ends with the round that failed, or went on long after it.
+  if (const std::size_t last_round = begin_of_last_round(smallest_.faults); last_round > 0) {
+    leave_out(0, last_round);
+    leave_out(last_round, count);
+  }
+  for (std::size_t length = std::bit_floor(count / 2); length > 0; length /= 2) {
+    for (std::size_t begin = (count - 1) / length * length + length; begin > 0; begin -= length) leave_out(begin - length, std::min(begin, count));
+  }
   // Times last: fewer faults say more than shorter waits.
-  for (std::size_t index = 0; index < count; ++index) {
-    constexpr Duration small_enough = 1s;
-    for (std::optional<TimeSpan> Fault::* member : {&Fault::at, &Fault::after, &Fault::duration}) {
-      const auto& span = smallest_.faults[index].*member;
-      if (!span) continue;
-      const Duration now = language::resolve(*span, timer_value_);
-      if (now <= small_enough) continue;
-      for (const Duration shorter : {now / 2, small_enough}) {
-        Scenario scenario = smallest_;
-        scenario.faults[index].*member = TimeSpan(std::chrono::duration_cast<std::chrono::milliseconds>(shorter));
-        add(std::move(scenario));
-      }
-    }
+  for (std::size_t index = count; index-- > 0;) {
+    const std::string name = lasting_name(smallest_, index);
     for (const language::Key& key : smallest_.faults[index].kind->keys) {
       Scenario scenario = smallest_;
       if (key.otherwise) scenario.faults[index].settings.set(key.name, *key.otherwise);
-      add(std::move(scenario));
+      add(std::move(scenario), name + " " + std::string(key.name));
+    }
+    constexpr Duration small_enough = 1s;
+    for (const auto& [member, word] : {std::pair(&Fault::duration, " duration"), std::pair(&Fault::after, " after"), std::pair(&Fault::at, " at")}) {
+      const auto& span = smallest_.faults[index].*member;
+      const Duration now = span ? language::resolve(*span, timer_value_) : Duration::zero();
+      if (now <= small_enough) continue;
+      for (const auto& [shorter, how] : {std::pair(small_enough, " least"), std::pair(now / 2, " half")}) {
+        Scenario scenario = smallest_;
+        scenario.faults[index].*member = rounded(shorter);
+        add(std::move(scenario), name + word + how);
+      }
     }
   }
-  for (std::size_t length = 1; length < count; length *= 2) {
-    for (std::size_t begin = 0; begin + length <= count; ++begin) add(without(smallest_, begin, length));
-  }
+  add(without_idle_names(smallest_), "names");
+  std::reverse(all.begin(), all.end());
   return all;
 }
 

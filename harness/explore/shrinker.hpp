@@ -4,6 +4,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "harness/scenario/scenario.hpp"
@@ -24,11 +25,17 @@ class Shrinker {
   std::size_t tries() const { return tries_; }
 
  private:
-  std::vector<scenario::Scenario> simpler() const;
+  struct Candidate {
+    scenario::Scenario scenario;
+    std::string step;  ///< what makes it simpler; the same text for the same step on a smaller schedule
+  };
+  std::vector<Candidate> simpler() const;
 
   std::function<runtime::Duration(language::Timer)> timer_value_;
   scenario::Scenario smallest_;
-  std::vector<scenario::Scenario> candidates_;  ///< of the smallest so far, the boldest last
+  std::set<std::string> vain_steps_;   ///< they are not tried again before all others were
+  bool has_shrunk_ = false;            ///< since the first of those
+  std::vector<Candidate> candidates_;  ///< of the smallest so far, the boldest last
   std::size_t tries_each_;
   std::size_t tries_ = 0;
   std::size_t in_vain_ = 0;                     ///< tries of the candidate

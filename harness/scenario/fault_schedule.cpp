@@ -230,7 +230,9 @@ std::string FaultSchedule::id_of(std::size_t index) const {
 Task<void> FaultSchedule::make(std::size_t index, std::optional<history::TriggerSight> trigger) {
   const Fault& wanted = run_.plan.scenario.faults[index];
   const std::string id = id_of(index);
-  runtime::Random random = run_.random.split(id);
+  // One that is named after its kind and a place draws as it would there: faults before it can go, and it hits the same nodes.
+  const std::string kind(to_word(wanted.kind));
+  runtime::Random random = run_.random.split(id.starts_with(kind + "_") ? kind + "-" + id.substr(kind.size() + 1) : id);
   if (wanted.target.choice == Target::Choice::new_worker) {
     const Duration deadline = run_.plan.resolved(run_.plan.scenario.deadline);
     const Duration patience = wanted.is_optional.value_or(false) ? std::min(deadline, 3 * run_.plan.timers.healer_never_joined_after) : deadline;
@@ -247,7 +249,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   }
   history::FaultInterval interval;
   interval.id = id;
-  interval.kind = to_word(wanted.kind);
+  interval.kind = kind;
   interval.process = wanted.process.value_or("");
   interval.layer = wanted.layer();
   interval.effects = wanted.effects();
@@ -281,9 +283,8 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   if (!injected) {
     go_without(index, " could not be made: ", injected.error().message);
     if (!made->can_heal()) co_return;
-    const auto healed = co_await made->heal();  // what there is of it
-    if (healed) run_.recorder.fault_healed(run_.now(), id);
-    co_return;
+    lasting_[id] = made;
+    co_return co_await heal_later(id, made, Duration::zero());  // what there is of it
   }
   lasting_[id] = made;  // from now on whoever ends the run takes it back
   if (snapshot) co_await hand_out(*snapshot);

@@ -118,7 +118,7 @@ class Operator {
     client::WorkQueueOptions options;
     options.name = name;
     options.backoff_first = settings_.of_operator.poll_interval / 8;
-    options.backoff_max = std::chrono::minutes(5);
+    options.backoff_max = settings_.of_operator.poll_interval;  // no more seldom than when all is well
     return options;
   }
 

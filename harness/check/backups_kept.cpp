@@ -19,6 +19,17 @@ using runtime::integer_at;
 using runtime::list_at;
 using runtime::text_at;
 
+/// Of the backup that this event tells to have been restored; 0 for any other event.
+std::int64_t restored_revision(const Event& event) { return event.kind == etcd_recovery_event && bool_at(event.fields, {"fromBackup"}) ? integer_at(event.fields, {"snapshotRevision"}) : 0; }
+
+std::set<std::int64_t> restored_revisions(const history::RunRecord& record) {
+  std::set<std::int64_t> revisions;
+  for (const Event& event : record.events) {
+    if (const std::int64_t revision = restored_revision(event); revision > 0) revisions.insert(revision);
+  }
+  return revisions;
+}
+
 }  // namespace
 
 ConductResult check_backups_kept(const history::RunRecord& record) {
@@ -35,6 +46,7 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
       if (now - since >= told_by) result.evidence.push_back("since " + describe(since) + " there is " + name + " in the store, which is damaged");
     }
   };
+  const std::set<std::int64_t> restored_from = restored_revisions(record);  // these stay for as long as that takes
   std::string newest;
   std::int64_t newest_revision = 0;
   std::map<std::string, std::int64_t> revisions;  ///< of the whole objects that were there at the last look
@@ -58,7 +70,7 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
       asked = true;
       newest_asked = newest_revision;
     }
-    const std::int64_t restored = event.kind == etcd_recovery_event && bool_at(event.fields, {"fromBackup"}) ? integer_at(event.fields, {"snapshotRevision"}) : 0;
+    const std::int64_t restored = restored_revision(event);
     // We may hear of the recovery late: those above what it raised the revision to were taken since.
     const std::int64_t newest_possible = asked ? newest_asked : integer_at(event.fields, {"raisedTo"}, std::numeric_limits<std::int64_t>::max());
     const auto newer = ever.upper_bound(restored);
@@ -91,7 +103,7 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
     else if (held && !whole.contains(newest) && best_revision < newest_revision) result.evidence.push_back(at + "the newest backup " + newest + " is gone, and none as new is there");
     for (const auto& [name, revision] : revisions) {
       if (there.contains(name)) continue;
-      const auto older = std::find_if(there.begin(), there.end(), [&](const auto& one) { return one.second < revision; });
+      const auto older = std::find_if(there.begin(), there.end(), [&](const auto& one) { return one.second < revision && !restored_from.contains(one.second); });
       if (older != there.end()) result.evidence.push_back(at + name + " was deleted, and the older " + older->first + " was kept");
     }
     revisions = std::move(there);

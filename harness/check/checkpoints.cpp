@@ -203,7 +203,7 @@ class Stories {
   Duration unhindered(const std::string& node, Duration from, Duration to) const {
     std::vector<Disturbance> hindered;
     for (const history::FaultInterval& fault : faults_) {
-      const bool is_there = std::find(fault.targets.begin(), fault.targets.end(), node) != fault.targets.end();
+      const bool is_there = fault.is_on(node);
       if (is_there && (fault.kind == "mislead_checkpointer" || fault.process == "checkpointer")) hindered.push_back(time_of(fault));
     }
     return longest_calm(hindered, from, to);

@@ -27,7 +27,7 @@ ConductResult check_disruption_budget(const history::RunRecord& record) {
   const auto is_excused = [&](const std::string& pod, const std::string& node, Duration now) {
     return std::any_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) {
       const bool meanwhile = healthy_since[pod] <= fault.injected && fault.injected <= now;
-      return meanwhile && takes_pods(fault) && std::find(fault.targets.begin(), fault.targets.end(), node) != fault.targets.end();
+      return meanwhile && takes_pods(fault) && fault.is_on(node);
     });
   };
   ConductResult result;

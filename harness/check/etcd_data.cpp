@@ -17,7 +17,7 @@ using runtime::text_at;
 bool comes_near(const history::FaultInterval& fault, const Event& data) {
   if (data.subject != own_etcd_subject) return true;  // an operator moves its members: the one that was hit may be gone
   for (const Json& member : runtime::list_at(data.fields, {"members"}))
-    if (std::find(fault.targets.begin(), fault.targets.end(), text_at(member, {"node"})) != fault.targets.end()) return true;
+    if (fault.is_on(text_at(member, {"node"}))) return true;
   return false;
 }
 

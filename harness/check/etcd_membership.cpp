@@ -276,13 +276,12 @@ class StepJudge {
       fail(event, removed + " was removed where only " + std::to_string(stay_healthy) + " of the " + std::to_string(voters) + " voters that stay were healthy");
   }
 
-  static bool is_on(const history::FaultInterval& fault, const std::string& node) { return std::find(fault.targets.begin(), fault.targets.end(), node) != fault.targets.end(); }
 
   /// The longest that one operator could see of it: a member that is slow, or comes back for a moment, may answer the operator and not us, and the next leader counts anew.
   Duration longest_silence(const std::string& node, Duration from, Duration to) const {
     std::vector<Disturbance> breaks;
     for (const history::FaultInterval& fault : faults_) {
-      if (!fault.healed || !is_on(fault, node)) continue;
+      if (!fault.healed || !fault.is_on(node)) continue;
       breaks.push_back({makes_answers_doubtful(fault) ? fault.injected : *fault.healed, *fault.healed});
     }
     return longest_calm(both(std::move(breaks), absences_), from, to);
@@ -293,7 +292,7 @@ class StepJudge {
     Duration since = now;
     for (const history::FaultInterval& fault : faults_) {
       const bool lasts = fault.effects.has(Effect::member_hit) && fault.healed && fault.injected <= now && now <= *fault.healed + patience_;
-      if (lasts && is_on(fault, node)) since = std::min(since, fault.injected);
+      if (lasts && fault.is_on(node)) since = std::min(since, fault.injected);
     }
     return since;
   }

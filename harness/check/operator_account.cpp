@@ -185,7 +185,7 @@ std::vector<Duration> backups_seen(const history::RunRecord& record) {
 
 class GaugeJudge {
  public:
-  explicit GaugeJudge(const history::RunRecord& record) : look_(time_to_look(record)), faults_(history::fault_intervals(record.events)), disturbed_(disturbances(record)), truths_(truths_of(record)), backups_(backups_seen(record)) {}
+  explicit GaugeJudge(const history::RunRecord& record) : look_(time_to_look(record)), faults_(history::fault_intervals(record.events)), disturbed_(disturbances(record)), absences_(operator_absences(record)), truths_(truths_of(record)), backups_(backups_seen(record)) {}
 
   /// What it should have shown; "" if it was right, or nobody can say.
   std::string mistake(const history::MetricSample& gauge) const {
@@ -198,7 +198,8 @@ class GaugeJudge {
     const std::set<double> allowed = true_between(truths->second, begin, gauge.time + heard_late_max);
     // A quorum that is back for a moment, until the next fault, is gone before we hear of it.
     const bool is_cut_short = std::any_of(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) { return std::chrono::abs(fault.injected - gauge.time) <= heard_late_max; });
-    const bool lost_for_long = gauge.metric == "etcd_operator_quorum_lost" && true_between(truths->second, begin - step_time_max, gauge.time + heard_late_max) == std::set<double>{1} && !is_cut_short;
+    const bool lost_for_long = gauge.metric == "etcd_operator_quorum_lost" && true_between(truths->second, begin - step_time_max, gauge.time + heard_late_max) == std::set<double>{1} && !is_cut_short &&
+                               !overlaps(absences_, begin, gauge.time);
     if (allowed.empty() || allowed.contains(gauge.value) || !(calm || lost_for_long)) return "";
     return "it was " + std::to_string(std::int64_t(*allowed.begin()));
   }
@@ -217,7 +218,7 @@ class GaugeJudge {
 
   Duration look_;
   std::vector<history::FaultInterval> faults_;
-  std::vector<Disturbance> disturbed_;
+  std::vector<Disturbance> disturbed_, absences_;
   std::map<std::string, Truths> truths_;
   std::vector<Duration> backups_;
 };

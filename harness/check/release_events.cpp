@@ -43,7 +43,7 @@ bool takes_instance(const history::FaultInterval& fault, const ReleaseInstance& 
   std::string process = fault.process;
   std::replace(process.begin(), process.end(), '_', '-');
   const bool hits = process == instance.component || fault.effects.has_any({power_lost, machine_gone, disk_lost, node_silent, node_deleted, node_marked});
-  return hits && std::find(fault.targets.begin(), fault.targets.end(), instance.node) != fault.targets.end();
+  return hits && fault.is_on(instance.node);
 }
 
 bool is_faults_doing(const std::vector<history::FaultInterval>& faults, const ReleaseInstance& instance, runtime::Duration now) {

@@ -163,7 +163,7 @@ ConductResult check_machine_first(const history::RunRecord& record, const std::v
     for (const history::FaultInterval& fault : faults) {
       if (!lasts_at(fault, time)) continue;
       locked |= fault.effects.has(Effect::machines_locked);
-      off |= fault.effects.has(Effect::power_lost) && std::find(fault.targets.begin(), fault.targets.end(), node) != fault.targets.end();
+      off |= fault.effects.has(Effect::power_lost) && fault.is_on(node);
     }
     return locked && off;
   };

@@ -62,12 +62,21 @@ bool has_provider_trouble(const Scenario& scenario) {
   return std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.kind->word.starts_with("machines_") || fault.kind->word == "no_new_machines"; });
 }
 
+void add_silent_worker(std::vector<Kind>& kinds) {
+  for (const std::string_view word : {"power_off", "partition"}) kinds.push_back({.word = word, .target = "one_worker", .length = Length::long_one});
+  kinds.push_back({.word = "stop_process", .target = "one_worker", .process = "kubelet", .length = Length::long_one});
+}
+
+/// Whoever leads there is gone without a word, and comes back with what he knew.
+void add_silent_control_plane_node(std::vector<Kind>& kinds) {
+  for (const std::string_view word : {"power_off", "partition"}) kinds.push_back({.word = word, .target = "one_control_plane", .length = Length::long_one});
+}
+
 void add_for_healer(std::vector<Kind>& kinds, bool may_trouble_provider) {
   if (may_trouble_provider) {
-    for (const std::string_view word : {"machines_unlisted", "machines_late", "machines_locked", "machines_locked"}) kinds.push_back({.word = word, .target = "any_node", .length = Length::long_one});
+    for (const std::string_view word : {"machines_unlisted", "machines_late", "machines_locked"}) kinds.push_back({.word = word, .target = "any_node", .length = Length::long_one});
   }
-  for (const std::string_view word : {"power_off", "partition", "clock_jump"}) kinds.push_back({.word = word, .target = "one_worker", .length = Length::long_one});
-  kinds.push_back({.word = "stop_process", .target = "one_worker", .process = "kubelet", .length = Length::long_one});
+  kinds.push_back({.word = "clock_jump", .target = "one_worker", .length = Length::long_one});
   kinds.push_back({.word = "delete_node", .target = "one_worker", .length = Length::of_its_own});
   for (const std::string_view mark : {"pause", "leave_alone"}) kinds.push_back({.word = "mark_node", .target = "one_worker", .length = Length::long_one, .key = "mark", .value = mark});
   kinds.push_back({.word = "mark_node", .target = "one_worker", .length = Length::of_its_own, .key = "mark", .value = "replace"});
@@ -115,6 +124,9 @@ std::vector<Kind> kinds_for(const Scenario& scenario) {
     kinds.push_back({.word = "packet_delay", .target = "any_node"});
   }
   if (scenario.topology.hosting == scenario::Hosting::self_hosted) add_checkpointer(kinds);
+  const bool uses_provider = scenario.controllers.node_healer() || scenario.controllers.runs("version_operator");
+  if (uses_provider && !has_provider_trouble(scenario)) kinds.insert(kinds.end(), 3, {.word = "machines_unreliable", .target = "any_node", .length = Length::long_one});
+  if ((uses_provider || scenario.controllers.runs("pod_spreader")) && scenario.topology.workers > 0) add_silent_worker(kinds);
   if (scenario.controllers.node_healer()) add_for_healer(kinds, !has_provider_trouble(scenario));
   if (scenario.controllers.runs("etcd_operator")) add_for_etcd_operator(kinds);
   else add_for_own_etcd(kinds, scenario);
@@ -125,6 +137,8 @@ std::vector<Kind> kinds_for(const Scenario& scenario) {
   const auto brings_pivot = [](const Fault& fault) { return fault.during || fault.effects().has(history::Effect::disk_lost); };
   if (scenario.topology.hosting == scenario::Hosting::self_hosted && std::any_of(scenario.faults.begin(), scenario.faults.end(), brings_pivot)) {
     std::erase_if(kinds, [](const Kind& kind) { return kind.word == "stop_process" && kind.process.starts_with("kube_"); });
+  } else if (scenario.topology.control_plane > 1) {
+    add_silent_control_plane_node(kinds);
   }
   return kinds;
 }
@@ -218,6 +232,7 @@ Fault draw_disturbance(const Scenario& scenario, const TimerValue& timer_value, 
   ASSERT(is_drawn);
   // Machines keep their addresses: not every controller is made to follow them.
   if (chosen.word != "power_off") change_some(fault.kind->keys, fault.settings, random);
+  if (chosen.word == "machines_unreliable" && random.chance({1, 2})) fault.settings.set("chance", runtime::Ratio{1, 2});  // there are few calls
   if (!chosen.key.empty()) fault.settings.set(chosen.key, std::string(chosen.value));
   if (fault.settings.has("offset")) fault.settings.set("offset", rounded(long_tailed(random, 10s, 1h)));
   const Duration lease = timer_value(Timer::leader_lease_duration);

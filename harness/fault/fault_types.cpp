@@ -45,6 +45,7 @@ namespace skidpad::fault {
   type(no_new_machines)           \
   type(machines_late)             \
   type(machines_locked)           \
+  type(machines_unreliable)       \
   type(drain_node)                \
   type(avoid_node)                \
   type(upgrade_cluster)           \

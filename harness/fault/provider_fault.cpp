@@ -10,6 +10,7 @@ using client::machines::ProviderTrouble;
 /// In times that a sound provider takes: 5 minutes with the timers of stock Kubernetes.
 constexpr int trial_delays_max = 5;
 constexpr Duration trial_time_min = std::chrono::seconds(10);
+constexpr int trial_calls_max = 1000;
 
 class ProviderFault final : public Fault {
  public:
@@ -28,6 +29,15 @@ class ProviderFault final : public Fault {
       auto listed = co_await user_.list();
       sighting.confirmed = listed && listed.value().empty();
       sighting.evidence = listed ? "is told of " + std::to_string(listed.value().size()) + " machines" : listed.error().message;
+      co_return sighting;
+    }
+    if (trouble_.fails_share > 0) {
+      sighting.evidence = "got " + std::to_string(trial_calls_max) + " answers in a row";
+      for (int call = 1; call <= trial_calls_max && !sighting.confirmed; ++call) {
+        const auto listed = co_await user_.list();
+        sighting.confirmed = !listed;
+        if (!listed) sighting.evidence = "call " + std::to_string(call) + ": " + listed.error().message;
+      }
       co_return sighting;
     }
     client::machines::MachineSpec spec;
@@ -100,6 +110,18 @@ FaultType machines_locked() {
           .needs = driver::Capability::replace_machines,
           .effects = {history::Effect::machines_locked},
           .make = [](Order order) { return make_provider_fault(order.scene, {.changes_nothing = true}, as_a_user(order), order.spec.timers.machine_provision_delay); }};
+}
+
+FaultType machines_unreliable() {
+  return {.word = "machines_unreliable",
+          .about = "calls to the machine provider fail; half of the changes among them take effect nevertheless",
+          .lasts = Lasts::always_for_a_time,
+          .keys = {language::Key{"chance", language::Need::optional, "that a call fails", language::ShareRule{}, runtime::Ratio{1, 1}}},
+          .needs = driver::Capability::replace_machines,
+          .make = [](Order order) {
+            const runtime::Ratio chance = order.settings.share("chance").value_or(runtime::Ratio{1, 1});
+            return make_provider_fault(order.scene, {.fails_share = double(chance.numerator) / double(chance.denominator)}, as_a_user(order), order.spec.timers.machine_provision_delay);
+          }};
 }
 
 }  // namespace types

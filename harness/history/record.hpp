@@ -190,6 +190,8 @@ struct FaultInterval {
   std::optional<Duration> healed;
   Duration lingers{};                              ///< how long it may be felt after that
   std::vector<Witness> witnesses;
+
+  bool is_on(std::string_view node) const { return std::find(targets.begin(), targets.end(), node) != targets.end(); }
 };
 
 /// Faults of a trace in order of injection. Witnesses and healings of faults never injected are ignored.

@@ -473,6 +473,11 @@ Task<HttpResponse> MachineProvider::respond_known(const HttpRequest& request, Ac
   }
   if (trouble_.lists_nothing && access == Access::user && name.empty() && request.method == "GET") co_return json_response(200, Json{{"machines", Json::array()}});
   if (trouble_.changes_nothing && access == Access::user && request.method != "GET") co_return error_response(Error(ErrorCode::unavailable, "no machine can be changed now"));
+  constexpr std::uint64_t million = 1'000'000;
+  if (trouble_.fails_share > 0 && access == Access::user && double(runtime_.random().below(million)) < trouble_.fails_share * million) {
+    if (runtime_.random().chance({1, 2})) co_await respond_machine(request, name, verb);
+    co_return error_response(Error(ErrorCode::unavailable, "the provider failed over this call; it may have taken effect"));
+  }
   if (verb == "files") co_return co_await respond_files(request, name);
   if (verb == "disk") co_return co_await respond_disk(request, name);
   if (verb == "shortage") co_return co_await respond_shortage(request, name);
@@ -660,6 +665,7 @@ HttpResponse MachineProvider::respond_trouble(const HttpRequest& request) {
   trouble.boots_nothing = reader.boolean("boots_nothing", false);
   trouble.boots_late = reader.boolean("boots_late", false);
   trouble.changes_nothing = reader.boolean("changes_nothing", false);
+  trouble.fails_share = reader.number("fails_share", 0, 0, 1);
   if (auto finished = reader.finish(); !finished) return error_response(finished.error());
   trouble_ = trouble;
   return done_response(runtime::success());

@@ -367,6 +367,17 @@ TEST_F(ProviderTest, LockedMachinesAreNeitherMadeNorDeletedForUsers) {
   EXPECT_TRUE(run(admin_->remove("a")));
 }
 
+TEST_F(ProviderTest, SomeOfTheCallsThatFailTakeEffect) {
+  start();
+  ASSERT_TRUE(run(admin_->set_trouble({.fails_share = 1})));
+  constexpr std::size_t orders = 20;
+  for (std::size_t order = 0; order < orders; ++order) EXPECT_EQ(run(user_->create(spec("m" + std::to_string(order)))).error().code, ErrorCode::unavailable);
+  EXPECT_EQ(run(user_->list()).error().code, ErrorCode::unavailable);
+  const std::size_t made = run(admin_->list()).value().size();
+  EXPECT_GT(made, 0U);
+  EXPECT_LT(made, orders);
+}
+
 TEST_F(ProviderTest, CarriesFilesProcessesAndLinksForTheAdministrator) {
   start();
   ASSERT_TRUE(run(user_->create(spec("a"))));

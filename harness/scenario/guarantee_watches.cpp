@@ -111,7 +111,8 @@ Task<void> GuaranteeWatches::audit() {
 /// Copies go some time after the parents are back: their grace has to pass.
 Task<void> GuaranteeWatches::await_end_of_copies() {
   if (!asks_for_inventory()) co_return;
-  const Instant due = run_.runtime.now() + 12 * run_.plan.timers.node_monitor_grace_period;
+  constexpr Duration watch_backoff_max = std::chrono::minutes(1);  // with any timers a controller-manager may hear so late that a parent is missing
+  const Instant due = run_.runtime.now() + 12 * run_.plan.timers.node_monitor_grace_period + watch_backoff_max;
   while (run_.runtime.now() < due) {
     auto copies = co_await running_copies(*run_.admin, run_.driver.machines(), checkpointed_);
     if (copies && copies.value().empty()) co_return;

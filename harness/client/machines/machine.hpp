@@ -78,6 +78,7 @@ struct ProviderTrouble {
   bool boots_nothing = false;  ///< a machine that is asked for ends Off
   bool boots_late = false;     ///< a machine that is asked for stays Provisioning until this is over
   bool changes_nothing = false;  ///< it refuses all but questions
+  double fails_share = 0;        ///< of all calls; half of the changes among them take effect nevertheless
 };
 
 /// What a component's pod is to run.

@@ -249,7 +249,8 @@ Task<Result<void>> MachineProviderClient::set_trouble(ProviderTrouble trouble) {
   const Json body{{"lists_nothing", trouble.lists_nothing},
                   {"boots_nothing", trouble.boots_nothing},
                   {"boots_late", trouble.boots_late},
-                  {"changes_nothing", trouble.changes_nothing}};
+                  {"changes_nothing", trouble.changes_nothing},
+                  {"fails_share", trouble.fails_share}};
   auto answer = co_await send("PUT", "/v1/trouble", body.dump());
   if (!answer) co_return answer.error();
   co_return runtime::success();

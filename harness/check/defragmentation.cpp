@@ -41,6 +41,7 @@ ConductResult check_defragmented(const history::RunRecord& record) {
     if (event.kind != etcd_members_event || !bool_at(event.fields, {"serves"})) continue;
     const Json& members = runtime::list_at(event.fields, {"members"});
     const bool all_answer = std::all_of(members.begin(), members.end(), [](const Json& one) { return bool_at(one, {"healthy"}); });
+    std::erase_if(fragmented, [&](const auto& known) { return std::none_of(members.begin(), members.end(), [&](const Json& one) { return text_at(one, {"id"}) == known.first; }); });
     for (const Json& one : members) {
       const std::string id = text_at(one, {"id"}), name = text_at(one, {"name"});
       const auto known = fragmented.find(id);

@@ -492,6 +492,11 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
   std::string wanted;        ///< the version, since the last change
   std::string stopped, had;  ///< the first member that ceased to answer since then, and its version
   std::string misled;        ///< one was stopped for a version that it cannot go to
+  const std::vector<history::FaultInterval> faults = history::fault_intervals(record.events);
+  const auto may_be_unheard = [&](const Json& member, Duration now) {
+    const auto spoils = [&](const auto& fault) { return makes_answers_doubtful(fault) && fault.is_on(text_at(member, {"node"})) && overlaps({time_of(fault)}, now - heard_late_max, now); };
+    return std::any_of(faults.begin(), faults.end(), spoils);
+  };
   for (const Event& event : record.events) {
     if (history::is_cleanup(event)) break;
     if (history::effects_of(event).has(Effect::etcd_changed)) {
@@ -527,7 +532,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
       const std::string id = text_at(one, {"id"}), version = text_at(one, {"version"});
       const auto before = known.find(id);
       now[id] = before == known.end() ? Known() : before->second;
-      if (bool_at(one, {"voter"}) && !bool_at(one, {"healthy"})) silent.push_back(text_at(one, {"name"}));
+      if (bool_at(one, {"voter"}) && !bool_at(one, {"healthy"}) && !may_be_unheard(one, event.time)) silent.push_back(text_at(one, {"name"}));
       if (changing && !disturbed && stopped.empty() && now[id].answered && !bool_at(one, {"healthy"})) {
         stopped = text_at(one, {"name"});
         had = now[id].version;

@@ -200,7 +200,9 @@ class GaugeJudge {
     const bool is_cut_short = std::any_of(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) { return std::chrono::abs(fault.injected - gauge.time) <= heard_late_max; });
     const bool lost_for_long = gauge.metric == "etcd_operator_quorum_lost" && true_between(truths->second, begin - step_time_max, gauge.time + heard_late_max) == std::set<double>{1} && !is_cut_short &&
                                !overlaps(absences_, begin, gauge.time);
-    if (allowed.empty() || allowed.contains(gauge.value) || !(calm || lost_for_long)) return "";
+    // While members come and go there are elections, which may be over before our next look.
+    const bool may_be_election = gauge.metric == "etcd_operator_members_ready" && allowed.size() > 1 && gauge.value < *allowed.begin();
+    if (allowed.empty() || allowed.contains(gauge.value) || may_be_election || !(calm || lost_for_long)) return "";
     return "it was " + std::to_string(std::int64_t(*allowed.begin()));
   }
 

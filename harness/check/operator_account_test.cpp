@@ -78,6 +78,8 @@ TEST(OperatorMetrics, ShowWhatWasSeen) {
       {"right", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.scrape("etcd_operator_members_ready", 1); s.wait(1min); s.scrape("etcd_operator_members_ready", 1); }},
       {"wrong for a moment", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.scrape("etcd_operator_members_ready", 1); s.wait(1min); s.members({"a", "b"}); s.scrape("etcd_operator_members_ready", 1); }},
       {"wrong", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.scrape("etcd_operator_members_ready", 3); s.wait(1min); s.scrape("etcd_operator_members_ready", 3); }},
+      {"an election between two of our looks", Verdict::pass, [](AccountStory& s) { s.members({"a", "b", "c"}); s.handover(); s.handover(); s.scrape("etcd_operator_members_ready", 3); s.wait(1min); s.members({"a", "b", "c-"}); s.scrape("etcd_operator_members_ready", 0); }},
+      {"too few while nothing changes", Verdict::fail, [](AccountStory& s) { s.members({"a", "b", "c"}); s.scrape("etcd_operator_members_ready", 3); s.wait(1min); s.scrape("etcd_operator_members_ready", 0); }},
       {"a lost quorum not shown", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.scrape("etcd_operator_quorum_lost", 0); s.members({}); s.wait(1min); s.scrape("etcd_operator_quorum_lost", 0); }},
       {"a quorum that is back until the next fault", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.scrape("etcd_operator_quorum_lost", 0); s.members({}); s.wait(1min); s.scrape("etcd_operator_quorum_lost", 0); s.fault(); }},
       {"age of the newest backup", Verdict::pass, [](AccountStory& s) { s.backup("1"); s.scrape("etcd_operator_backup_age_seconds", 1); s.wait(1min); s.scrape("etcd_operator_backup_age_seconds", 62); }},
@@ -97,6 +99,7 @@ TEST(Defragmented, OneAfterTheOtherTheLeaderLast) {
       {"the leader first", Verdict::fail, [](AccountStory& s) { s.members({"a!", "b~"}); s.members({"a", "b~"}); s.wait(4s); s.members({"a", "b"}); }},
       {"who led until a member came back", Verdict::pass, [](AccountStory& s) { s.members({"a!", "b~"}); s.fault(); s.members({"a", "b~"}); s.wait(4s); s.members({"a", "b"}); }},
       {"who still leads after that", Verdict::fail, [](AccountStory& s) { s.members({"a!", "b~"}); s.fault(); s.members({"a^", "b~"}); s.wait(4s); s.members({"a", "b"}); }},
+      {"the leader last of those who stay", Verdict::pass, [](AccountStory& s) { s.members({"a!", "b~"}); s.members({"a!", "c"}); s.wait(4s); s.members({"a^", "c"}); }},
       {"never", Verdict::fail, [](AccountStory& s) { s.members({"a~"}); s.wait(1min); }},
   });
 }

@@ -135,9 +135,10 @@ std::vector<Kind> kinds_for(const Scenario& scenario) {
   }
   // The API calls a frozen program Ready until its probes have failed, and a bootstrapper has only its word.
   const auto brings_pivot = [](const Fault& fault) { return fault.during || fault.effects().has(history::Effect::disk_lost); };
+  const auto moves_machines = [](const Fault& fault) { return fault.settings.text("addresses") == "changed"; };  // one that is switched on too soon keeps its address
   if (scenario.topology.hosting == scenario::Hosting::self_hosted && std::any_of(scenario.faults.begin(), scenario.faults.end(), brings_pivot)) {
     std::erase_if(kinds, [](const Kind& kind) { return kind.word == "stop_process" && kind.process.starts_with("kube_"); });
-  } else if (scenario.topology.control_plane > 1) {
+  } else if (scenario.topology.control_plane > 1 && std::none_of(scenario.faults.begin(), scenario.faults.end(), moves_machines)) {
     add_silent_control_plane_node(kinds);
   }
   return kinds;
@@ -190,6 +191,12 @@ bool strands_worker(const Scenario& scenario) {
   const auto forbids = [](const Fault& fault) { return fault.settings.text("mark") == "leave_alone" || fault.settings.text("mark") == "pause"; };
   const auto healer = scenario.controllers.node_healer();
   if (!(healer && !healer->acts) && std::none_of(faults.begin(), faults.end(), forbids)) return false;
+  for (auto mark = faults.begin(); mark != faults.end(); ++mark) {
+    if (!forbids(*mark) || mark->duration) continue;
+    using enum history::Effect;
+    const auto next = std::find_if(mark, faults.end(), [&](const Fault& fault) { return fault.target == mark->target && !fault.duration && fault.effects().has_any({node_deleted, machine_gone, power_lost}); });
+    if (next != faults.end() && !next->effects().has(node_deleted)) return true;
+  }
   for (auto deletion = faults.begin(); deletion != faults.end(); ++deletion) {
     if (!deletion->effects().has(history::Effect::node_deleted)) continue;
     const auto round_end = std::find_if(std::next(deletion), faults.end(), [](const Fault& fault) { return fault.when == scenario::recovered; });

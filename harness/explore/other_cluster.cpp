@@ -75,6 +75,19 @@ std::string other_patience(Scenario& scenario, Random& random) {
   return "with a healer that waits " + patience;
 }
 
+/// What is remembered of a worker's place shows when its replacement is hit, too.
+std::string always_the_same_worker(Scenario& scenario, Random&) {
+  using Choice = language::Target::Choice;
+  const auto draws_worker = [](const scenario::Fault& fault) {
+    return fault.target.choice == Choice::worker_with_workload || (fault.target.choice == Choice::one && fault.target.role == Role::worker && fault.target.count == 1);
+  };
+  const auto names_one = [](const scenario::Fault& fault) { return fault.target.choice == Choice::indexed; };
+  std::vector<scenario::Fault>& faults = scenario.faults;
+  if (std::count_if(faults.begin(), faults.end(), draws_worker) != 1 || std::any_of(faults.begin(), faults.end(), names_one)) return "";
+  std::find_if(faults.begin(), faults.end(), draws_worker)->target = language::parse_target("worker_0").value.value();
+  return "always with the same worker, or its replacement";
+}
+
 std::string managed_etcd_by_tls(Scenario& scenario, Random&) {
   const auto settings = scenario.controllers.etcd_operator();
   if (!settings || settings->tls) return "";
@@ -122,6 +135,7 @@ constexpr Likelihood cluster_changes[] = {
     {more_workers, {1, 5}, {1, 10}},
     {more_pods, {1, 5}, {1, 5}},
     {other_patience, {1, 4}, {1, 4}},
+    {always_the_same_worker, {1, 3}, {1, 3}},
     {managed_etcd_by_tls, {1, 8}, {1, 8}},
     {writes_to_api, {1, 5}, {1, 3}},
     {writes_to_etcd, {0, 1}, {7, 8}},

@@ -54,6 +54,12 @@ std::size_t losses_at_once(const Scenario& scenario) {
   return most;
 }
 
+/// A new version of etcd can be taken back only while some member still has the old one.
+bool delays_taking_back(const Scenario& scenario) {
+  const auto comes_between = [](const Fault& before, const Fault& fault) { return fault.settings.text("version") == "first" && before.kind->word != fault.kind->word && before.is_optional.value_or(false); };
+  return std::adjacent_find(scenario.faults.begin(), scenario.faults.end(), comes_between) != scenario.faults.end();
+}
+
 /// For runs in which what clients of etcd see proves nothing.
 void judge_members_alone(Scenario& scenario) {
   std::erase_if(scenario.expect.guarantees, [](const std::string& name) { return name == "linearizable" || name == "no_acknowledged_write_lost"; });
@@ -111,6 +117,7 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
 
 bool Varier::is_sensible(const Scenario& scenario) const {
   if (strands_worker(scenario) && !strands_worker(base_.scenario)) return false;
+  if (delays_taking_back(scenario)) return false;
   return scenario.faults.size() <= faults_max && losses_at_once(scenario) <= losses_max_ && !find_contradiction(scenario) && !find_contradiction(scenario, timer_value_);
 }
 

@@ -63,6 +63,7 @@ class FaultSchedule {
   std::vector<fault::TargetMachine> new_workers_;            ///< that were targets
   std::map<std::string, std::vector<std::string>> earlier_;  ///< nodes of the faults made so far
   std::set<std::string> gone_;                               ///< those whose machines are destroyed
+  std::vector<fault::TargetMachine> without_node_;  ///< whose Node a fault has deleted
   Instant controllers_caught_up_{};
   bool cluster_was_whole_ = false;                         ///< before, workers may not have joined yet
   struct LostEtcd {

@@ -139,6 +139,12 @@ ConductResult check_patience(const history::RunRecord& record, const std::vector
 ConductResult check_cleared(const history::RunRecord& record, const std::vector<Remediation>& remediations) {
   constexpr Duration stay_max = std::chrono::seconds(10);
   const std::vector<Disturbance> hindered = hindrances(record);
+  // Of a Node that went while our watch was broken we know only what it was before.
+  constexpr Duration unwatched_max = std::chrono::seconds(30);
+  std::vector<Disturbance> api_outages;
+  for (const history::FaultInterval& fault : faults_beyond_workers(record)) {
+    if (fault.layer == "api" || fault.effects.has(Effect::member_hit)) api_outages.push_back(time_of(fault));
+  }
   ConductResult result;
   std::size_t removed = 0;
   for (const Remediation& one : remediations) {
@@ -146,7 +152,8 @@ ConductResult check_cleared(const history::RunRecord& record, const std::vector<
     if (deletion == nullptr) continue;
     ++removed;
     const bool by_healer = deletion->time >= one.started && !was_deleted_by_fault(record, one.node, deletion->time);
-    if (by_healer && !runtime::bool_at(deletion->fields, {"unschedulable"}))
+    const bool saw_its_end = !overlaps(api_outages, deletion->time - unwatched_max, deletion->time);
+    if (by_healer && saw_its_end && !runtime::bool_at(deletion->fields, {"unschedulable"}))
       result.evidence.push_back("at " + describe(deletion->time) + ": " + one.node + " was deleted without having been cordoned");
     const Duration gone = std::max(deletion->time, one.started);
     for (const auto& [pod, left] : pods_left(record, one.node))

@@ -165,6 +165,9 @@ void change_some(std::span<const language::Key> keys, language::Settings& settin
   }
 }
 
+/// If all calls fail, only the first one of each look is ever made.
+void fail_now_and_then(Fault& fault, Random& random) { fault.settings.set("chance", language::parse_ratio(std::to_string(5 << random.below(4)) + "%").value.value()); }
+
 }  // namespace
 
 Duration long_tailed(Random& random, Duration low, Duration high) {
@@ -184,6 +187,11 @@ bool fill(std::span<const language::Key> keys, language::Settings& settings, Ran
     settings.set(key.name, std::move(*value));
   }
   return true;
+}
+
+bool pauses_for_ever(const Scenario& scenario) {
+  const auto last = std::find_if(scenario.faults.rbegin(), scenario.faults.rend(), [](const Fault& fault) { return fault.settings.has("paused"); });
+  return last != scenario.faults.rend() && last->settings.flag("paused");
 }
 
 bool strands_worker(const Scenario& scenario) {
@@ -225,6 +233,8 @@ std::optional<Fault> draw_call_trouble(const Scenario& scenario, const TimerValu
   const bool is_drawn = fill(fault.kind->keys, fault.settings, random);
   ASSERT(is_drawn);
   change_some(fault.kind->keys, fault.settings, random);
+  if (random.chance({1, 3})) fault.settings.set("how", std::string("failing"));
+  if (fault.settings.text("how") == "failing") fail_now_and_then(fault, random);
   if (random.chance({3, 4})) fault.settings.set("spare_leases", true);  // or it mostly loses the lead before it comes to any step
   const Duration grace = timer_value(Timer::node_monitor_grace_period);
   fault.duration = rounded(long_tailed(random, 3 * grace, 12 * grace));
@@ -239,6 +249,7 @@ Fault draw_disturbance(const Scenario& scenario, const TimerValue& timer_value, 
   ASSERT(is_drawn);
   // Machines keep their addresses: not every controller is made to follow them.
   if (chosen.word != "power_off") change_some(fault.kind->keys, fault.settings, random);
+  if (fault.settings.text("how") == "failing") fail_now_and_then(fault, random);
   if (chosen.word == "machines_unreliable" && random.chance({1, 2})) fault.settings.set("chance", runtime::Ratio{1, 2});  // there are few calls
   if (!chosen.key.empty()) fault.settings.set(chosen.key, std::string(chosen.value));
   if (fault.settings.has("offset")) fault.settings.set("offset", rounded(long_tailed(random, 10s, 1h)));

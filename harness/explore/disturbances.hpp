@@ -21,7 +21,10 @@ std::optional<scenario::Fault> draw_call_trouble(const scenario::Scenario& scena
 /// With the settings that need no value. Among other faults its target may be away, and then the run goes on without it.
 scenario::Fault optional_fault(std::string_view kind, std::string_view target, std::string_view process = "");
 
-/// A Node is deleted that nobody registers again, and its owner may forbid to replace its machine: such a cluster is right never to recover.
+/// Its owner's last word to an operator is to pause.
+bool pauses_for_ever(const scenario::Scenario& scenario);
+
+/// A worker is lost, or its Node deleted and never registered again, and its owner may forbid to replace it: such a cluster is right never to recover.
 bool strands_worker(const scenario::Scenario& scenario);
 
 /// A value for each key that has to be there; false where only the scenario's author can know one.

@@ -112,6 +112,7 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
     const auto is_same = [&](const Candidate& other) { return other.scenario == scenario; };
     if (!scenario || vain_steps_.contains(step) || *scenario == smallest_ || std::any_of(all.begin(), all.end(), is_same)) return;
     if (find_contradiction(*scenario) || find_contradiction(*scenario, timer_value_) || (strands_worker(*scenario) && !strands_worker(smallest_))) return;
+    if (pauses_for_ever(*scenario) && !pauses_for_ever(smallest_)) return;
     all.push_back({std::move(*scenario), std::move(step)});
   };
   const auto leave_out = [&](std::size_t begin, std::size_t end) { add(without(smallest_, begin, end, timer_value_), "without " + lasting_name(smallest_, begin) + " to " + lasting_name(smallest_, end - 1)); };

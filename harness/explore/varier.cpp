@@ -122,7 +122,7 @@ bool Varier::is_sensible(const Scenario& scenario) const {
 }
 
 Variation Varier::vary(const Variation& from, Random& random) const {
-  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hinder, &Varier::soften, &Varier::stretch};
+  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hinder, &Varier::pause_upgrade, &Varier::soften, &Varier::stretch};
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
     if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
@@ -328,6 +328,24 @@ std::string Varier::come_and_go(Variation& variation, Random& random) const {
     wait = away + long_tailed(random, grace / 5, 4 * grace);
   }
   return target + " away " + std::to_string(times) + " times";
+}
+
+/// Its owner stops an upgrade that is under way, perhaps for longer than any deadline, and lets it go on.
+std::string Varier::pause_upgrade(Variation& variation, Random& random) const {
+  Scenario& scenario = variation.scenario;
+  const auto has_pause = [](const Fault& fault) { return fault.settings.has("paused"); };
+  if (scenario.faults.empty() || !scenario.faults.back().settings.has("to") || std::any_of(scenario.faults.begin(), scenario.faults.end(), has_pause)) return "";
+  const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
+  const Duration begin = long_tailed(random, grace / 5, 8 * grace), length = long_tailed(random, grace, 24 * grace);
+  for (const auto& [paused, wait] : {std::pair(true, begin), std::pair(false, length)}) {
+    Fault wish = optional_fault("upgrade_cluster", "all_nodes");
+    wish.is_optional = paused;
+    wish.settings.set("paused", paused);
+    wish.after = rounded(wait);
+    scenario.faults.push_back(std::move(wish));
+  }
+  scenario.deadline = rounded(resolved(scenario.deadline) + begin + length);
+  return "the upgrade paused after " + whole_seconds(begin) + " for " + whole_seconds(length);
 }
 
 /// Many troubles of the cluster's own etcd, one upon the other.

@@ -55,6 +55,7 @@ class Varier {
   std::string disturb_by(Fault fault, Variation& variation, runtime::Random& random) const;
   std::string come_and_go(Variation& variation, runtime::Random& random) const;
   std::string storm(Variation& variation, runtime::Random& random) const;
+  std::string pause_upgrade(Variation& variation, runtime::Random& random) const;
   std::string soften(Variation& variation, runtime::Random& random) const;
   std::string stretch(Variation& variation, runtime::Random& random) const;
   void add_round(Scenario& scenario, std::vector<Fault> round, Duration calm) const;

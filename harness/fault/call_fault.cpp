@@ -207,6 +207,7 @@ class WriteFault final : public Fault {
 constexpr std::array call_troubles{
     language::Word<std::string_view>{"conflict", "conflict", "changes of objects and evictions are refused, as if somebody else had been quicker"},
     language::Word<std::string_view>{"throttled", "throttled", "there are too many requests, and it is to come back later"},
+    language::Word<std::string_view>{"failing", "failing", "reads and writes end with an internal error, which no client library hides"},
     language::Word<std::string_view>{"answer_lost", "answer_lost", "writes take effect, but their answers do not arrive"},
     language::Word<std::string_view>{"lists_late", "lists_late", "lists are as they were when the fault began"},
     language::Word<std::string_view>{"pages_expire", "pages_expire", "lists come in small pages, and the second is no longer to be had"},
@@ -253,7 +254,7 @@ FaultType disturb_calls() {
           .takes_process = true,
           .lasts = Lasts::always_for_a_time,
           .keys = {Key{"how", Need::required, "what happens to them", language::one_of(call_troubles)},
-                   Key{"chance", Need::optional, "of a conflict, a refusal or a lost answer", language::ShareRule{}, Ratio{1, 1}},
+                   Key{"chance", Need::optional, "of a conflict, a refusal, an error or a lost answer", language::ShareRule{}, Ratio{1, 1}},
                    Key{"spare_leases", Need::optional, "true: calls about Leases and Events go through, so that a leader stays and has to cope", language::FlagRule{}}},
           .needs_our = "kube-apiserver",
           .needs_our_because = only_ours,

@@ -192,9 +192,11 @@ Situation FaultSchedule::situation() const {
   situation.new_workers = new_workers_;
   situation.earlier = earlier_;
   situation.gone = gone();
-  // A replacement whose Node a fault has deleted is there all the same.
-  situation.replacements = without_node_;
-  for (const std::string& name : run_.view->worker_names()) {
+  const std::vector<std::string> workers = run_.view->worker_names();
+  // A replacement whose Node a fault has just deleted is there all the same.
+  const auto has_no_node = [&](const fault::TargetMachine& machine) { return std::find(workers.begin(), workers.end(), machine.name) == workers.end() && !gone_.contains(machine.name); };
+  std::copy_if(last_without_node_.begin(), last_without_node_.end(), std::back_inserter(situation.replacements), has_no_node);
+  for (const std::string& name : workers) {
     const auto has_name = [&name](const auto& machine) { return machine.name == name; };
     const bool is_known = std::any_of(run_.assets.machines.begin(), run_.assets.machines.end(), has_name) || std::any_of(new_workers_.begin(), new_workers_.end(), has_name);
     if (!is_known) situation.replacements.push_back({name, run_.view->node_address(name)});
@@ -291,14 +293,14 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   lasting_[id] = made;  // from now on whoever ends the run takes it back
   if (snapshot) co_await hand_out(*snapshot);
   co_await have_witnessed(id, *made);
-  if (interval.effects.has(history::Effect::node_deleted)) without_node_.insert(without_node_.end(), targets.value().begin(), targets.value().end());
+  if (interval.effects.has(history::Effect::node_deleted)) last_without_node_ = targets.value();
   if (interval.effects.has(history::Effect::machine_gone)) gone_.insert(interval.targets.begin(), interval.targets.end());
-  const bool fails_calls = interval.effects == history::Effects() && (wanted.process || wanted.kind->needs == driver::Capability::replace_machines);
-  if (wanted.duration && (interval.layer == "controllers" || fails_calls)) {
+  const bool fails_calls = wanted.duration && interval.effects == history::Effects() && (wanted.process || wanted.kind->needs == driver::Capability::replace_machines);
+  if (interval.layer == "controllers" || fails_calls) {
     const history::Timers& timers = run_.plan.timers;
     // Who has failed for a long time waits about as long before his next try.
     const Duration backoff = fails_calls ? std::min<Duration>(lasts, 30 * timers.healer_poll_interval) * 3 / 2 : Duration::zero();
-    controllers_caught_up_ = std::max(controllers_caught_up_, run_.runtime.now() + lasts + backoff + timers.leader_lease_duration + 2 * timers.healer_poll_interval);
+    controllers_caught_up_ = std::max(controllers_caught_up_, run_.runtime.now() + lasts + backoff + time_to_catch_up(timers));
   }
   if (wanted.duration) run_.tasks.spawn("heal " + id, heal_later(id, made, lasts));
 }

@@ -15,6 +15,9 @@
 
 namespace skidpad::scenario {
 
+/// What a controller that runs again needs to take the lead and finish a step.
+inline Duration time_to_catch_up(const history::Timers& timers) { return timers.leader_lease_duration + 2 * timers.healer_poll_interval; }
+
 class FaultSchedule {
  public:
   /// All outlive it.
@@ -63,7 +66,7 @@ class FaultSchedule {
   std::vector<fault::TargetMachine> new_workers_;            ///< that were targets
   std::map<std::string, std::vector<std::string>> earlier_;  ///< nodes of the faults made so far
   std::set<std::string> gone_;                               ///< those whose machines are destroyed
-  std::vector<fault::TargetMachine> without_node_;  ///< whose Node a fault has deleted
+  std::vector<fault::TargetMachine> last_without_node_;  ///< whose Node the last such fault deleted
   Instant controllers_caught_up_{};
   bool cluster_was_whole_ = false;                         ///< before, workers may not have joined yet
   struct LostEtcd {

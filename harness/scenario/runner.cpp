@@ -223,8 +223,12 @@ class Runner::Run {
   /// A steady state need not ask for them, and one that lost its Lease in an outage waits for its kubelet's next try.
   Task<void> await_controllers() {
     const Instant due = run_.runtime.now() + run_.plan.timers.kubelet_backoff_max + 3 * run_.plan.timers.probe_period;
-    while (run_.view->is_controller_restarting() && run_.runtime.now() < due) co_await run_.runtime.sleep_for(500ms);
-    if (faults_.controllers_caught_up() > run_.runtime.now()) co_await run_.runtime.sleep_until(faults_.controllers_caught_up());
+    Instant caught_up = faults_.controllers_caught_up();
+    while (run_.view->is_controller_restarting() && run_.runtime.now() < due) {
+      co_await run_.runtime.sleep_for(500ms);
+      caught_up = std::max(caught_up, run_.runtime.now() + time_to_catch_up(run_.plan.timers));
+    }
+    if (caught_up > run_.runtime.now()) co_await run_.runtime.sleep_until(caught_up);
   }
 
   Task<void> audit() {

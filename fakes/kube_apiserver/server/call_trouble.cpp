@@ -157,6 +157,7 @@ CallTrouble::RulePointer CallTrouble::met_by(const HttpRequest& request, const R
     if (rule.spares_leases && is_routine(info)) return false;
     switch (rule.kind) {
       case Kind::conflict: return (is_change(info) || info.subresource == "eviction") && rule.draws(request);
+      case Kind::failing:
       case Kind::throttled: return rule.draws(request);
       case Kind::answer_lost: return is_write(info) && rule.draws(request);
       case Kind::lists_late: return info.verb == "list" && request.query().find("continue=") == std::string_view::npos && request.query().find("resourceVersion=") == std::string_view::npos;
@@ -199,6 +200,7 @@ Task<void> CallTrouble::handle(const HttpRequest& request, HttpResponder& respon
       co_return;
     }
     case Kind::throttled: (void)co_await responder.send(refusal(too_many_requests())); co_return;
+    case Kind::failing: (void)co_await responder.send(refusal(ApiError(500, "InternalError", "etcdserver: leader changed"))); co_return;
     case Kind::answer_lost: co_await server_.handle(request, unheard); co_return;
     case Kind::lists_late:
       instead.target += std::string(request.query().empty() ? "?" : "&") + "resourceVersionMatch=Exact&resourceVersion=" + std::to_string(rule->begun_at);
@@ -233,6 +235,7 @@ HttpResponse CallTrouble::obey(const HttpRequest& request) {
   constexpr std::pair<std::string_view, Kind> words[] = {
       {"conflict", Kind::conflict},
       {"throttled", Kind::throttled},
+      {"failing", Kind::failing},
       {"answer_lost", Kind::answer_lost},
       {"lists_late", Kind::lists_late},
       {"pages_expire", Kind::pages_expire},

@@ -107,6 +107,17 @@ TEST(CallTrouble, EndsByItselfWhenNobodyRepeatsTheOrder) {
   });
 }
 
+TEST(CallTrouble, FailsReadsAndWritesWithoutEffect) {
+  with_callers([](Callers& callers) -> Task<void> {
+    (void)co_await callers.order("failing");
+    const auto listed = co_await callers.troubled.list(client::types::config_maps);
+    EXPECT_EQ(listed ? 200 : listed.error().http_status, 500);
+    const auto created = co_await callers.troubled.create(client::types::config_maps, map_named("b"));
+    EXPECT_EQ(created ? 200 : created.error().http_status, 500);
+    EXPECT_FALSE((co_await callers.other.get(client::types::config_maps, "default", "b")).has_value());
+  });
+}
+
 TEST(CallTrouble, LosesTheAnswerAndNotTheWrite) {
   with_callers([](Callers& callers) -> Task<void> {
     (void)co_await callers.order("answer_lost");

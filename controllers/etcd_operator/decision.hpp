@@ -114,4 +114,7 @@ constexpr std::size_t quorum_of(std::size_t voters) { return voters / 2 + 1; }
 std::size_t voter_count(const ClusterSight& sight);
 std::size_t healthy_voter_count(const ClusterSight& sight);
 
+/// The wanted one, unless the change to it is refused or still waits for its backup: a repair must not begin it (U15).
+std::string version_of_new_pod(const ClusterSpec& spec, const ClusterSight& sight);
+
 }  // namespace skidpad::controllers::etcd_operator

@@ -1,6 +1,7 @@
 #include "controllers/etcd_operator/step_tools.hpp"
 
 #include "controllers/etcd_operator/certificates.hpp"
+#include "controllers/etcd_operator/decision.hpp"
 
 namespace skidpad::controllers::etcd_operator {
 
@@ -12,7 +13,9 @@ Task<Result<void>> StepTools::create_pod(MemberPod pod) const {
   if (seen.spec.tls && seen.spec.tls->generated) {
     CO_TRY(co_await issue_member_certificates(around.client, memory.object(), pod.member));
   }
-  auto created = co_await around.client.create(client::types::pods, member_pod(memory.object(), seen.spec, around.settings.pods, pod));
+  ClusterSpec spec = seen.spec;
+  spec.version = version_of_new_pod(seen.spec, seen.sight);
+  auto created = co_await around.client.create(client::types::pods, member_pod(memory.object(), spec, around.settings.pods, pod));
   if (!created && created.error().code != ErrorCode::already_exists) co_return runtime::wrap(created.error(), "creating pod " + name);
   co_return success();
 }
@@ -47,8 +50,11 @@ Task<Result<void>> StepTools::note_data(std::string member) const {
   co_return success();
 }
 
-Task<void> StepTools::drop_certificates(std::string member) const {
-  if (seen.spec.tls && seen.spec.tls->generated) (void)co_await around.client.remove(client::types::secrets, client::namespace_of(seen.object), member_secret_name(member));
+Task<Result<void>> StepTools::drop_certificates(std::string member) const {
+  if (!seen.spec.tls || !seen.spec.tls->generated) co_return runtime::success();
+  auto removed = co_await around.client.remove(client::types::secrets, client::namespace_of(seen.object), member_secret_name(member));
+  if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return removed.error();
+  co_return runtime::success();
 }
 
 }  // namespace skidpad::controllers::etcd_operator

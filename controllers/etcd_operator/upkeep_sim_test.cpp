@@ -277,6 +277,28 @@ TEST(EtcdOperatorUpkeep, TakesABackupBeforeAnUpgrade) {
   EXPECT_EQ(it.told("BackupSucceeded"), 2u);
 }
 
+TEST(EtcdOperatorUpkeep, BeginsNoRefusedUpgradeByARepair) {
+  SmallWorld it;
+  grow_up(it, 3);
+  const std::string version = text_at(it.cluster(), {"status", "currentVersion"});
+  it.change_spec([](Json& spec) { spec["version"] = "3.6.1"; });
+  it.lose_disk(it.host_of(it.ready().front()));
+  ASSERT_TRUE(it.reaches(90s, [&] { return it.told("MemberRemoved") == 1 && it.ready().size() == 3; })) << it.cluster()["status"].dump(1);
+  for (const std::string& member : it.ready()) EXPECT_EQ(text_at(*it.api.get(client::types::pods, "default/" + member), {"metadata", "annotations", "etcd.version"}), version) << member;
+}
+
+TEST(EtcdOperatorUpkeep, RemovesTheKeysOfAFormerMemberThoughThatFailsAtFirst) {
+  SmallWorld it;
+  grow_up(it, 3, {{"TLS", Json::object()}});
+  int refusals = 2;
+  it.api.refuse = [&refusals](const runtime::HttpRequest& request) { return request.method == "DELETE" && request.target.find("/secrets/") != std::string::npos && refusals-- > 0 ? 500 : 0; };
+  const std::string lost = it.ready().front();
+  it.lose_disk(it.host_of(lost));
+  ASSERT_TRUE(it.reaches(90s, [&] { return it.api.get(client::types::pods, "default/" + lost) == nullptr && it.whole(3); })) << it.cluster()["status"].dump(1);
+  EXPECT_LT(refusals, 0);
+  EXPECT_EQ(it.api.get(client::types::secrets, "default/" + lost + "-tls"), nullptr);
+}
+
 TEST(EtcdOperatorUpkeep, KeepsToTheScheduleAndStopsWithItsObject) {
   SmallWorld it;
   grow_up(it, 3);

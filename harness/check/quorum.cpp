@@ -85,8 +85,8 @@ class Hits {
         const bool maybe = members_.empty();
         if (!known && !(with_possible && maybe)) continue;
         nodes.insert(target);
-        // One that was cut off comes back with a higher term, unless etcd votes beforehand.
-        const bool returns = fault.effects.has(history::Effect::node_silent) && !fault.effects.has(history::Effect::power_lost) && fault.healed && *fault.healed <= now;
+        // One that comes back may begin an election before it hears of the leader, unless etcd votes beforehand.
+        const bool returns = fault.effects.has(history::Effect::node_silent) && fault.healed && *fault.healed <= now;
         if ((disturbs_elections(fault.effects) || returns) && now <= fault.healed.value_or(now) + election_max_) nodes.insert(members_.begin(), members_.end());
       }
     }

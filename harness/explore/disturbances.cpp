@@ -57,11 +57,6 @@ void add_checkpointer(std::vector<Kind>& kinds) {
   kinds.insert(kinds.end(), 2, {.word = "mislead_checkpointer", .target = "one_control_plane"});
 }
 
-/// The provider has one trouble at a time: the end of a second would end the first, too.
-bool has_provider_trouble(const Scenario& scenario) {
-  return std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.kind->word.starts_with("machines_") || fault.kind->word == "no_new_machines"; });
-}
-
 void add_silent_worker(std::vector<Kind>& kinds) {
   for (const std::string_view word : {"power_off", "partition"}) kinds.push_back({.word = word, .target = "one_worker", .length = Length::long_one});
   kinds.push_back({.word = "stop_process", .target = "one_worker", .process = "kubelet", .length = Length::long_one});
@@ -187,6 +182,10 @@ bool fill(std::span<const language::Key> keys, language::Settings& settings, Ran
     settings.set(key.name, std::move(*value));
   }
   return true;
+}
+
+bool has_provider_trouble(const Scenario& scenario) {
+  return std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.kind->word.starts_with("machines_") || fault.kind->word == "no_new_machines"; });
 }
 
 bool pauses_for_ever(const Scenario& scenario) {

@@ -21,6 +21,9 @@ std::optional<scenario::Fault> draw_call_trouble(const scenario::Scenario& scena
 /// With the settings that need no value. Among other faults its target may be away, and then the run goes on without it.
 scenario::Fault optional_fault(std::string_view kind, std::string_view target, std::string_view process = "");
 
+/// The provider has one trouble at a time: the end of a second would end the first, too.
+bool has_provider_trouble(const scenario::Scenario& scenario);
+
 /// Its owner's last word to an operator is to pause.
 bool pauses_for_ever(const scenario::Scenario& scenario);
 

@@ -1,9 +1,11 @@
 #include "harness/explore/varier.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/run_end.hpp"
+#include "harness/explore/bad_day.hpp"
 #include "harness/explore/disturbances.hpp"
 #include "harness/explore/storm.hpp"
 #include "harness/scenario/triggers.hpp"
@@ -18,7 +20,7 @@ using runtime::Random;
 
 namespace {
 
-constexpr std::size_t faults_max = 18;
+constexpr std::size_t faults_max = 24;
 constexpr int calm_graces_max = 75;       ///< in times that a node may be silent: an hour with the timers of stock Kubernetes
 constexpr int real_calm_graces_max = 30;  ///< likewise, where somebody waits for it
 constexpr int tries_max = 20;
@@ -122,30 +124,33 @@ bool Varier::is_sensible(const Scenario& scenario) const {
 }
 
 Variation Varier::vary(const Variation& from, Random& random) const {
-  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hinder, &Varier::pause_upgrade, &Varier::soften, &Varier::stretch};
+  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::bad_day, &Varier::pause_upgrade, &Varier::soften, &Varier::stretch};
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
     if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
     // A real cluster takes long to make: it is worth more than one disturbance.
     const bool storms = !is_simulated_ && from.changes.empty() && has_own_etcd_on_trial(from.scenario) && random.chance({7, 8});
     const Change change = storms ? &Varier::storm : changes[random.below(std::size(changes))];
-    std::string told = (this->*change)(variation, random);
-    if (told.empty() || !is_sensible(variation.scenario)) continue;
-    variation.changes.push_back(std::move(told));
-    variation.moments.clear();
-    return variation;
+    if (auto other = changed(std::move(variation), change, random)) return *other;
   }
   return from;
 }
 
+Variation Varier::on_a_bad_day(const Variation& from, Random& random) const { return changed(from, &Varier::bad_day, random).value_or(from); }
+
+std::optional<Variation> Varier::changed(Variation variation, Change change, Random& random) const {
+  std::string told = (this->*change)(variation, random);
+  if (told.empty() || !is_sensible(variation.scenario)) return std::nullopt;
+  variation.changes.push_back(std::move(told));
+  variation.moments.clear();
+  return variation;
+}
+
 std::vector<Variation> Varier::with_other_ends(Variation from, std::size_t count, Random& random) const {
   if (begin_of_last_round(from.scenario.faults) == 0) {
-    Variation longer = from;
-    std::string told = again(longer, random);
-    if (told.empty() || !is_sensible(longer.scenario)) return {std::move(from)};
-    longer.changes.push_back(std::move(told));
-    longer.moments.clear();
-    from = std::move(longer);
+    std::optional<Variation> longer = changed(from, &Varier::again, random);
+    if (!longer) return {std::move(from)};
+    from = std::move(*longer);
   }
   const std::size_t shared = begin_of_last_round(from.scenario.faults);
   std::vector<Variation> all;
@@ -251,16 +256,33 @@ std::string Varier::disturb(Variation& variation, Random& random) const { return
 
 /// A controller's calls meet trouble all through a repair, so that each of its steps does.
 std::string Varier::hinder(Variation& variation, Random& random) const {
-  Scenario& scenario = variation.scenario;
-  std::optional<Fault> fault = draw_call_trouble(scenario, timer_value_, random);
-  const std::size_t first = begin_of_last_round(scenario.faults);
-  if (!fault || scenario.faults.empty() || scenario.faults[first].during) return "";
+  std::optional<Fault> fault = draw_call_trouble(variation.scenario, timer_value_, random);
+  if (!fault) return "";
   fault->after = rounded(10ms);
-  const Duration duration = resolved(fault->duration.value());
-  scenario.deadline = rounded(resolved(scenario.deadline) + 2 * duration + deadline_);
-  std::string told = "disturb_calls (" + fault->settings.text("how") + ") " + fault->process.value() + " for the first " + whole_seconds(duration);
-  scenario.faults.insert(scenario.faults.begin() + static_cast<std::ptrdiff_t>(first) + 1, std::move(*fault));
-  return told;
+  if (!insert_into_last_round({*fault}, variation.scenario)) return "";
+  return "disturb_calls (" + fault->settings.text("how") + ") " + fault->process.value() + " for the first " + whole_seconds(resolved(fault->duration.value()));
+}
+
+std::string Varier::bad_day(Variation& variation, Random& random) const {
+  const std::vector<Fault> faults = draw_bad_day(variation.scenario, timer_value_, random);
+  if (!insert_into_last_round(faults, variation.scenario)) return "";
+  return "a bad day of " + whole_seconds(resolved(faults.front().duration.value()));
+}
+
+/// Before its first fault, so that no moment that follows is missed. They last equally long.
+bool Varier::insert_into_last_round(std::vector<Fault> faults, Scenario& scenario) const {
+  const std::size_t first = begin_of_last_round(scenario.faults);
+  if (faults.empty() || scenario.faults.empty() || scenario.faults[first].during) return false;
+  scenario.deadline = rounded(resolved(scenario.deadline) + 2 * resolved(faults.front().duration.value()) + deadline_);
+  Fault& head = scenario.faults[first];
+  faults.front().after.reset();
+  if (first > 0) {
+    faults.front().when = std::exchange(head.when, std::nullopt);
+    faults.front().at = std::exchange(head.at, std::nullopt);
+    head.after = rounded(10ms);
+  }
+  scenario.faults.insert(scenario.faults.begin() + static_cast<std::ptrdiff_t>(first), faults.begin(), faults.end());
+  return true;
 }
 
 std::string Varier::disturb_by(Fault fault, Variation& variation, Random& random) const {

@@ -40,18 +40,23 @@ class Varier {
   const Variation& base() const { return base_; }
   /// With one more change; as it was where nothing fits.
   Variation vary(const Variation& from, runtime::Random& random) const;
+  /// With a bad day in its last round; as it was where that does not fit.
+  Variation on_a_bad_day(const Variation& from, runtime::Random& random) const;
   /// Several that have the beginning in common, up to the last recovery that they wait for: a trial of all has to come there only once. After it each is left
   /// alone for no less than the one before. `from` is the last; where it waits for no recovery its faults come again, or, where they cannot, it is alone.
   std::vector<Variation> with_other_ends(Variation from, std::size_t count, runtime::Random& random) const;
 
  private:
   using Change = std::string (Varier::*)(Variation& variation, runtime::Random& random) const;
+  std::optional<Variation> changed(Variation variation, Change change, runtime::Random& random) const;
   std::optional<Variation> with_other_end(const Variation& from, runtime::Random& random) const;
   std::string again(Variation& variation, runtime::Random& random) const;
   std::string again_within(Duration calm_max, Variation& variation, runtime::Random& random) const;
   std::string wear_out(Variation& variation, runtime::Random& random) const;
   std::string disturb(Variation& variation, runtime::Random& random) const;
   std::string hinder(Variation& variation, runtime::Random& random) const;
+  std::string bad_day(Variation& variation, runtime::Random& random) const;
+  bool insert_into_last_round(std::vector<Fault> faults, Scenario& scenario) const;
   std::string disturb_by(Fault fault, Variation& variation, runtime::Random& random) const;
   std::string come_and_go(Variation& variation, runtime::Random& random) const;
   std::string storm(Variation& variation, runtime::Random& random) const;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <utility>
 
 #include "harness/explore/other_cluster.hpp"
 #include "harness/explore/real/kept_run.hpp"
@@ -91,25 +92,25 @@ class Finds {
   std::string prefix_, as_found_;
 };
 
-/// With all that it expects, as `skidpad run` has it: variations are judged by less. Whether there is a point in varying it.
-bool try_as_written(const ExploreOptions& options, const Turn& turn, const Tell& tell) {
+/// With all that it expects, as `skidpad run` has it: variations are judged by less. None if there is no point in varying it.
+std::optional<TrialResult> try_as_written(const ExploreOptions& options, const Turn& turn, const Tell& tell) {
   const Finds finds(options, turn);
   TrialOptions trial_options = options.trial;
   trial_options.seed = options.seed;
   if (const std::string why = plan_trial(*turn.scenario, trial_options).not_applicable; !why.empty()) {
     tell({{"not_tried", turn.scenario->name + ": " + why}});
-    return false;
+    return std::nullopt;
   }
   const Trial trial{*turn.scenario, finds.as_found()};
   const TrialResult result = try_from_start(trial, trial_options);
   tell(line_of_run(turn.scenario->name, trial_options, result, {}));
-  if (!result.is_finding()) return true;
+  if (!result.is_finding()) return result;
   if (auto finding = finds.take(trial, result, options.seed)) {
     finding->is_as_written = true;
     tell({{"finding", to_json(*finding)}});
   }
   std::filesystem::remove_all(finds.as_found());
-  return false;
+  return std::nullopt;
 }
 
 /// What a turn runs on. The later ones are for a scenario that the first does not suit even without a variation.
@@ -135,6 +136,14 @@ class Batch {
     interesting_.push_back(varier_->base());
   }
 
+  /// The run as written stands in for the one without a change, until a variation fails.
+  void rely_on(TrialResult as_written) {
+    tries_base_ = false;
+    is_base_untried_ = true;
+    work_of_base_ = as_written.work;
+    note_moments(interesting_.front(), std::move(as_written));
+  }
+
   /// What to try instead, if this does not suit the scenario.
   std::optional<Setting> run() {
     const std::string why = options_.try_trials(varier_->base().scenario, trial_, [this] { return next(); }, [this](const Trial& trial, TrialResult result) { ended(trial, std::move(result)); });
@@ -155,6 +164,10 @@ class Batch {
     if (instead_) return std::nullopt;
     if (shrinker_) return next_smaller();
     branches_.clear();
+    if (!failed_branches_.empty() && std::exchange(is_base_untried_, false)) {
+      current_ = varier_->base();
+      return Trial{current_.scenario, finds_.as_found()};
+    }
     if (!failed_branches_.empty()) {
       current_ = std::move(failed_branches_.begin()->second);
       failed_branches_.erase(failed_branches_.begin());
@@ -172,6 +185,8 @@ class Batch {
     int draws = 0;
     do {
       current_ = varier_->vary(from, random_);
+      // A costly scenario has few runs, perhaps only this one.
+      if (ends_at_once(options_) && !std::exchange(has_had_bad_day_, true)) current_ = varier_->on_a_bad_day(current_, random_);
       while (ends_at_once(options_) && random_.chance({1, 3})) current_ = varier_->vary(current_, random_);
     } while (!is_possible(current_.scenario) && ++draws < draws_max);
     if (draws == draws_max) current_ = varier_->base();  // where the driver can do little, that has to do
@@ -235,7 +250,9 @@ class Batch {
       shrinker_->tried(fails_alike);
       return;
     }
-    if (result.is_finding() && current_.changes.empty() && !options_.trial.profile && trial_.profile == scenario::ProfileName::sparse) {
+    if (result.is_finding() && is_base_untried_) {
+      if (!finds_.is_known(result.failed.front())) failed_branches_.try_emplace(result.failed.front(), current_);
+    } else if (result.is_finding() && current_.changes.empty() && !options_.trial.profile && trial_.profile == scenario::ProfileName::sparse) {
       instead_ = Setting::stock_timers;
     } else if (result.verdict == "unknown" && current_.changes.empty() && !cluster_changes_.empty()) {
       instead_ = Setting::own_cluster;
@@ -300,6 +317,8 @@ class Batch {
   TrialOptions trial_;
   Work work_, spent_ = 0, spent_shrinking_ = 0, work_of_base_ = 0;
   bool tries_base_;
+  bool is_base_untried_ = false;  ///< the cluster or the timers may be what a variation fails of
+  bool has_had_bad_day_ = false;
   std::set<std::string> moments_;
   std::optional<Varier> varier_;
   std::size_t runs_ = 0;
@@ -318,10 +337,18 @@ class Batch {
 }  // namespace
 
 void take_turn(const ExploreOptions& options, const Turn& turn, const Tell& tell) {
-  if (turn.is_first && ends_at_once(options) && !try_as_written(options, turn, tell)) return;
+  std::optional<TrialResult> as_written;
+  if (turn.is_first && ends_at_once(options)) {
+    as_written = try_as_written(options, turn, tell);
+    if (!as_written) return;
+  }
   if (turn.work == 0) return;
-  std::optional<Setting> setting = Setting::drawn;
-  while (setting) setting = Batch(options, turn, *setting, tell).run();
+  for (std::optional<Setting> setting = Setting::drawn; setting;) {
+    Batch batch(options, turn, *setting, tell);
+    const bool is_costly = as_written && 4 * as_written->work > turn.work;
+    if (is_costly && setting == Setting::drawn) batch.rely_on(*as_written);
+    setting = batch.run();
+  }
 }
 
 }  // namespace skidpad::explore

@@ -253,7 +253,7 @@ class StepJudge {
     if (voters > voters_before) {
       for (const auto& [id, since] : unhealthy_since_) {
         const auto still = now.find(id);
-        if (still == now.end() || longest_calm(doubtful_, since, event.time) <= look_) continue;
+        if (still == now.end() || still->second.healthy || longest_calm(doubtful_, since, event.time) <= look_) continue;
         fail(event, "a voter was added while " + still->second.name + " was unhealthy since " + describe(since));
       }
     }

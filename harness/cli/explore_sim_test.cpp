@@ -126,6 +126,11 @@ TEST(Varier, TakesASmallClusterWhereOnlyWorkersAreHit) {
   }
 }
 
+bool same_but_for_target(scenario::Fault one, const scenario::Fault& other) {
+  one.target = other.target;
+  return one == other;
+}
+
 TEST(OtherCluster, HasTheSameFaultsAndIsAScenarioThatCanBeWrittenDown) {
   std::set<std::string> told;
   Random random(5);
@@ -133,7 +138,7 @@ TEST(OtherCluster, HasTheSameFaultsAndIsAScenarioThatCanBeWrittenDown) {
     const Scenario scenario = scenario::load_scenario(conformance(name));
     for (int turn = 0; turn < 40; ++turn) {
       const explore::OtherCluster other = explore::draw_other_cluster(scenario, turn % 2 == 0, random);
-      EXPECT_TRUE(other.scenario.faults == scenario.faults);
+      EXPECT_TRUE(std::ranges::equal(other.scenario.faults, scenario.faults, same_but_for_target));
       EXPECT_EQ(other.scenario == scenario, other.changes.empty());
       EXPECT_TRUE(scenario::parse_scenario(scenario::write_short_scenario(other.scenario), scenario.name + ".yaml") == other.scenario) << scenario::write_short_scenario(other.scenario);
       if (scenario.topology.hosting == scenario::Hosting::self_hosted) EXPECT_TRUE(other.scenario.expect == scenario.expect) << "writes are lost with the snapshot, and rightly so";
@@ -173,6 +178,19 @@ TEST(Turns, GoRoundWithOtherControllersInARowAndGiveTheCostlyOnlyOne) {
   for (const Scenario& scenario : varied) EXPECT_EQ(counts[scenario.name], 3);
   EXPECT_EQ(counts["authorities-renewed"], 1);
   EXPECT_GT(taken.back().work, taken.front().work);
+}
+
+TEST(Varier, PutsABadDayBeforeTheFaultsOfTheLastRound) {
+  const Varier varier = varier_of(scenario::load_scenario(conformance("node-loss")));
+  Random random(1);
+  const Variation twice = varier.with_other_ends(varier.base(), 1, random).back();
+  const Variation bad = varier.on_a_bad_day(twice, random);
+  const std::vector<scenario::Fault>& faults = bad.scenario.faults;
+  ASSERT_EQ(explore::begin_of_last_round(faults), 1);
+  EXPECT_EQ(faults[1].settings.text("how"), "failing");
+  EXPECT_EQ(faults[1].at, twice.scenario.faults[1].at);
+  EXPECT_EQ(faults.back().kind->word, "destroy_machine");
+  EXPECT_EQ(explore::try_from_start({bad.scenario, ""}, {}).verdict, "pass");
 }
 
 TEST(Shrinker, EndsWithWhatMattersAlone) {

@@ -85,7 +85,7 @@ std::string always_the_same_worker(Scenario& scenario, Random&) {
   std::vector<scenario::Fault>& faults = scenario.faults;
   if (std::count_if(faults.begin(), faults.end(), draws_worker) != 1 || std::any_of(faults.begin(), faults.end(), names_one)) return "";
   std::find_if(faults.begin(), faults.end(), draws_worker)->target = language::parse_target("worker_0").value.value();
-  return "always with the same worker, or its replacement";
+  return "with the same worker each time, or its replacement";
 }
 
 std::string managed_etcd_by_tls(Scenario& scenario, Random&) {

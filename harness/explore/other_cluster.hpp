@@ -1,6 +1,6 @@
 /// @file other_cluster.hpp
 /// The same faults on another cluster, drawn at random: more or fewer nodes, other settings of its controllers and its etcd, another load.
-/// Promise: what comes out is a sensible scenario, with the faults of the one that went in.
+/// Promise: what comes out is a sensible scenario, with the faults of the one that went in; only a worker that was to be drawn may be named.
 #pragma once
 
 #include "harness/runtime/random.hpp"

@@ -42,7 +42,10 @@ std::size_t round_count(const Scenario& scenario) {
 }
 
 bool is_again_possible(const std::vector<Fault>& faults) {
-  return !faults.empty() && std::none_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.during || fault.settings.has("snapshot_before"); }) && !faults.front().when;
+  const auto has = [&](auto&& wanted) { return std::any_of(faults.begin(), faults.end(), wanted); };
+  // A worker that is replaced in vain again and again is given up, and should be.
+  const bool wears_one_out = has([](const Fault& fault) { return fault.kind->word == "no_new_machines"; }) && has([](const Fault& fault) { return !fault.duration && fault.target.choice == Target::Choice::indexed; });
+  return !faults.empty() && !wears_one_out && !has([](const Fault& fault) { return fault.during || fault.settings.has("snapshot_before"); }) && !faults.front().when;
 }
 
 /// The most workers that are lost for good before the cluster has recovered.

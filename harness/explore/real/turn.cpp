@@ -345,7 +345,8 @@ void take_turn(const ExploreOptions& options, const Turn& turn, const Tell& tell
   if (turn.work == 0) return;
   for (std::optional<Setting> setting = Setting::drawn; setting;) {
     Batch batch(options, turn, *setting, tell);
-    const bool is_costly = as_written && 4 * as_written->work > turn.work;
+    // With other timers, or on a smaller cluster, it may be cheap.
+    const bool is_costly = as_written && 2 * as_written->work > turn.work && !turn.scenario->profile && on_small_cluster(*turn.scenario) == *turn.scenario;
     if (is_costly && setting == Setting::drawn) batch.rely_on(*as_written);
     setting = batch.run();
   }

@@ -284,13 +284,11 @@ std::size_t healthy_voter_count(const ClusterSight& sight) {
   return static_cast<std::size_t>(std::count_if(sight.members.begin(), sight.members.end(), [&](const MemberSight& member) { return is_voter(member, sight.leader_known) && member.healthy; }));
 }
 
-std::string version_of_new_pod(const ClusterSpec& spec, const ClusterSight& sight) {
-  const auto has_it = [&](const MemberSight& member) { return member.listed && member.version == spec.version; };
-  const auto serving = std::find_if(sight.members.begin(), sight.members.end(), [](const MemberSight& member) { return member.listed && member.healthy; });
-  if (serving == sight.members.end() || std::any_of(sight.members.begin(), sight.members.end(), has_it)) return spec.version;
-  const auto running = EtcdVersion::parse(serving->version), wanted = EtcdVersion::parse(spec.version);
-  const bool has_to_wait = running && wanted && (sight.backup_awaited || !why_no_upgrade(*running, *wanted).empty());
-  return has_to_wait ? serving->version : spec.version;
+std::string version_of_new_pod(const ClusterSpec& spec, const ClusterSight& sight, const std::string& current) {
+  const bool has_begun = std::any_of(sight.members.begin(), sight.members.end(), [&](const MemberSight& member) { return member.recorded && member.version == spec.version; });
+  const auto running = EtcdVersion::parse(current), wanted = EtcdVersion::parse(spec.version);
+  const bool has_to_wait = !has_begun && running && wanted && *running < *wanted && (sight.backup_awaited || !why_no_upgrade(*running, *wanted).empty());
+  return has_to_wait ? current : spec.version;
 }
 
 Action decide(const ClusterSpec& spec, const Policy& policy, const ClusterSight& sight) { return Judge(spec, policy, sight).decide(); }

@@ -114,7 +114,8 @@ constexpr std::size_t quorum_of(std::size_t voters) { return voters / 2 + 1; }
 std::size_t voter_count(const ClusterSight& sight);
 std::size_t healthy_voter_count(const ClusterSight& sight);
 
-/// The wanted one, unless the change to it is refused or still waits for its backup: a repair must not begin it (U15).
-std::string version_of_new_pod(const ClusterSpec& spec, const ClusterSight& sight);
+/// The wanted one, unless the upgrade to it is refused or still waits for its backup: a repair must not begin it (U15).
+/// @param current  the lowest that members were last seen to run
+std::string version_of_new_pod(const ClusterSpec& spec, const ClusterSight& sight, const std::string& current);
 
 }  // namespace skidpad::controllers::etcd_operator

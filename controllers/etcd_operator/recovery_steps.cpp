@@ -102,7 +102,7 @@ Task<Result<void>> RecoverySteps::take(RecoveryStep step) {
       break;
     case Step::stop_members: co_return co_await stop_members();
     case Step::forget_members:
-      CO_TRY(co_await forget_members());
+      co_await forget_members();
       recovery->phase = Phase::restore;
       break;
     case Step::forget_survivor:
@@ -144,19 +144,18 @@ Task<Result<void>> RecoverySteps::stop_members() {
   co_return success();
 }
 
-Task<Result<void>> RecoverySteps::forget_members() {
+Task<void> RecoverySteps::forget_members() {
   const std::string survivor = memory_.status.recovery->member;
   std::vector<MemberRecord> kept;
   for (MemberRecord& member : memory_.status.members) {
     if (member.name != survivor) {
-      CO_TRY(co_await tools_.drop_certificates(member.name));
+      co_await tools_.drop_certificates(member.name);
       continue;
     }
     member.seed = member.voter = true;
     kept.push_back(member);
   }
   memory_.status.members = std::move(kept);
-  co_return success();
 }
 
 Task<Result<void>> RecoverySteps::choose_host(HostSight host) {

@@ -22,7 +22,7 @@ class RecoverySteps {
   Task<Result<void>> take(RecoveryStep step);
   Revision newest_revision_possible() const;
   Task<Result<void>> stop_members();
-  Task<Result<void>> forget_members();
+  Task<void> forget_members();
   Task<Result<void>> choose_host(HostSight host);
   Task<Result<void>> begin_cluster(std::string member);
   Task<Result<void>> remove_others(client::EtcdClient& etcd, MemberId survivor);

@@ -14,7 +14,7 @@ Task<Result<void>> StepTools::create_pod(MemberPod pod) const {
     CO_TRY(co_await issue_member_certificates(around.client, memory.object(), pod.member));
   }
   ClusterSpec spec = seen.spec;
-  spec.version = version_of_new_pod(seen.spec, seen.sight);
+  spec.version = version_of_new_pod(seen.spec, seen.sight, runtime::text_at(seen.status.rest, {"currentVersion"}));
   auto created = co_await around.client.create(client::types::pods, member_pod(memory.object(), spec, around.settings.pods, pod));
   if (!created && created.error().code != ErrorCode::already_exists) co_return runtime::wrap(created.error(), "creating pod " + name);
   co_return success();
@@ -50,11 +50,13 @@ Task<Result<void>> StepTools::note_data(std::string member) const {
   co_return success();
 }
 
-Task<Result<void>> StepTools::drop_certificates(std::string member) const {
-  if (!seen.spec.tls || !seen.spec.tls->generated) co_return runtime::success();
-  auto removed = co_await around.client.remove(client::types::secrets, client::namespace_of(seen.object), member_secret_name(member));
-  if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return removed.error();
-  co_return runtime::success();
+Task<void> StepTools::drop_certificates(std::string member) const {
+  if (!seen.spec.tls || !seen.spec.tls->generated) co_return;
+  constexpr int tries_max = 5;  // a Secret that will not go must not hold up a repair
+  for (int tries = 0; tries < tries_max; ++tries) {
+    auto removed = co_await around.client.remove(client::types::secrets, client::namespace_of(seen.object), member_secret_name(member));
+    if (removed || removed.error().code == ErrorCode::not_found) co_return;
+  }
 }
 
 }  // namespace skidpad::controllers::etcd_operator

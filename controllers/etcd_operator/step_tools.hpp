@@ -20,7 +20,7 @@ struct StepTools {
   /// Its pod refuses to start without data from now on (E16, E17).
   Task<Result<void>> note_data(std::string member) const;
   /// Of a member that will not come back.
-  Task<Result<void>> drop_certificates(std::string member) const;
+  Task<void> drop_certificates(std::string member) const;
 
   runtime::Endpoint endpoint_of(const MemberRecord& member) const { return runtime::Endpoint{member.address, seen.client_port}; }
   /// "name=peer URL", as etcd wants it.

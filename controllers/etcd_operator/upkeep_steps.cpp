@@ -26,9 +26,7 @@ Task<Result<bool>> UpkeepSteps::carry_out(Action action) {
       memory_.tell(EventType::normal, "MemberStarted", "Pod of member " + member + " created" + why);
       break;
     case Action::Verb::delete_pod:
-      if (seen_.sight.leader_known && !seen_.member(member)->listed) {  // its removal was cut short
-        CO_TRY(co_await tools_.drop_certificates(member));
-      }
+      if (seen_.sight.leader_known && !seen_.member(member)->listed) co_await tools_.drop_certificates(member);  // its removal was cut short
       CO_TRY(co_await tools_.delete_pod(member, !seen_.member(member)->host_exists));
       memory_.tell(EventType::normal, "PodDeleted", "Pod of member " + member + " deleted" + why);
       break;
@@ -138,7 +136,7 @@ Task<Result<void>> UpkeepSteps::remove_member(std::string name) {
     if (!removed && removed.error().code != ErrorCode::not_found) co_return runtime::wrap(removed.error(), "removing " + name);
   }
   if (member.learner && !member.started) observer_.note_failed_host(member.host);
-  CO_TRY(co_await tools_.drop_certificates(name));  // while its pod still reminds us of it
+  co_await tools_.drop_certificates(name);  // while its pod still reminds us of it
   memory_.drop_member(name);
   CO_TRY(co_await tools_.delete_pod(name, !member.host_exists));
   co_return runtime::success();

@@ -75,7 +75,7 @@ std::vector<std::string> zones_away(const Policy& policy, const Observation& see
     std::size_t ready = 0;
     Instant first = Instant::max();
     Instant last = Instant::min();
-    std::set<WallTime> written;  ///< when the Nodes say that they were lost
+    std::set<WallTime> written;  ///< when the Nodes say that they fell silent
   };
   std::map<std::string, Zone> zones;
   for (const auto& [name, node] : seen.nodes) {
@@ -89,7 +89,7 @@ std::vector<std::string> zones_away(const Policy& policy, const Observation& see
       } else {
         zone.first = std::min(zone.first, node.not_ready_since);
         zone.last = std::max(zone.last, node.not_ready_since);
-        if (WallTime written{}; runtime::parse_rfc3339(node.transition, written)) zone.written.insert(written);
+        if (WallTime written{}; runtime::parse_rfc3339(node.fell_silent, written)) zone.written.insert(written);
       }
     }
   }

@@ -206,10 +206,10 @@ TEST(MassFailure, AZoneThatDiedNodeByNodeOrHasOnlyOneIsOrdinary) {
 TEST(MassFailure, AZoneOfWhoseSlowDeathWeHearAtOnceIsOrdinary) {
   Scene scene(10);
   scene.zone(1, "a").zone(2, "a").lost(1, 400s).lost(2, 400s);
-  scene.worker(1).node->transition = "2026-01-01T00:00:00Z";
-  scene.worker(2).node->transition = "2026-01-01T00:00:20Z";
+  scene.worker(1).node->fell_silent = "2026-01-01T00:00:00Z";
+  scene.worker(2).node->fell_silent = "2026-01-01T00:00:20Z";
   EXPECT_EQ(scene.chosen(), "");
-  scene.worker(2).node->transition = "2026-01-01T00:02:00Z";
+  scene.worker(2).node->fell_silent = "2026-01-01T00:02:00Z";
   EXPECT_EQ(scene.chosen(), "worker-1");
 }
 

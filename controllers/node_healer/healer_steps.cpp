@@ -51,13 +51,15 @@ Task<Result<void>> Healer::begin(Trouble trouble) {
 
 Task<Result<void>> Healer::advance() {
   Remediation& remediation = *state_->open;  // ours alone: only this task changes the state
-  const NodeSight* old_node = tracker_.find(remediation.node);
-  if (old_node != nullptr && (old_node->paused || old_node->skip)) held_until_ = runtime_.now();
-  if (old_node != nullptr && !remediation.fenced && (old_node->paused || old_node->skip)) co_return runtime::success();
   if (!remediation.announced) {
     auto outdated = co_await is_decision_outdated();
     if (!outdated) co_return outdated.error();
     if (outdated.value()) co_return co_await withdraw();
+  }
+  const NodeSight* old_node = tracker_.find(remediation.node);
+  if (old_node != nullptr && (old_node->paused || old_node->skip)) held_until_ = runtime_.now();
+  if (old_node != nullptr && !remediation.fenced && (old_node->paused || old_node->skip)) co_return runtime::success();
+  if (!remediation.announced) {
     auto told = co_await tell(started_reason, "Replacing it by " + remediation.replacement + ": " + remediation.reason, "started");
     if (!told) co_return told;
     remediation.announced = true;
@@ -132,6 +134,12 @@ Task<Result<void>> Healer::withdraw() {
   auto told = co_await journal_.was_told(entry_of(started_reason));
   if (!told) co_return told.error();
   if (told.value()) co_return co_await fail(came_back);
+  // The worker keeps its place, and is not counted against it.
+  Slot& slot = state_->slots[slot_of(state_->open->node)];
+  slot.generation = generation_of(state_->open->node);
+  slot.labels = state_->open->labels;
+  if (slot.failures > 0) --slot.failures;
+  if (slot.failures > 0) slot.finished_at = runtime_.wall_now();
   state_->open.reset();
   dirty_.set();
   co_return co_await save();

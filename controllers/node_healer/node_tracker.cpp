@@ -63,10 +63,12 @@ bool NodeTracker::saw(const Json& node, Seen seen, Instant now, WallTime wall_no
   const auto known = nodes_.find(sight.name);
   const NodeSight* before = known != nodes_.end() && known->second.uid == sight.uid ? &known->second : nullptr;
   sight.not_ready_since = now;
+  if (sight.ready_status == "Unknown") sight.fell_silent = sight.transition;
   if (!sight.ready && before != nullptr && !before->ready) {
     // A later transition to the same status means that it was Ready in between and we missed it.
     const bool was_ready_between = before->ready_status == sight.ready_status && before->transition != sight.transition;
     if (!was_ready_between) sight.not_ready_since = before->not_ready_since;
+    if (!was_ready_between) sight.fell_silent = before->fell_silent;
   } else if (!sight.ready && before == nullptr && seen == Seen::in_first_list) {
     WallTime since{};
     if (runtime::parse_rfc3339(sight.transition, since) && since < wall_now) sight.not_ready_since = now - (wall_now - since);

@@ -23,6 +23,7 @@ struct NodeSight {
   bool ready = false;
   std::string ready_status;       ///< "True", "False", "Unknown", "" before the first
   std::string transition;         ///< lastTransitionTime of the Ready condition as written
+  std::string fell_silent;        ///< the same, when it went from Ready to Unknown; "" if it did not
   Instant not_ready_since{};      ///< means nothing while ready
   bool control_plane = false;     ///< by label or taint: control plane or etcd, so not ours
   bool skip = false;              ///< skip-remediation

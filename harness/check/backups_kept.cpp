@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/etcd_events.hpp"
 #include "harness/check/guarantee_type.hpp"
@@ -22,10 +23,11 @@ using runtime::text_at;
 /// Of the backup that this event tells to have been restored; 0 for any other event.
 std::int64_t restored_revision(const Event& event) { return event.kind == etcd_recovery_event && bool_at(event.fields, {"fromBackup"}) ? integer_at(event.fields, {"snapshotRevision"}) : 0; }
 
-std::set<std::int64_t> restored_revisions(const history::RunRecord& record) {
-  std::set<std::int64_t> revisions;
+/// When the last restore of each ended.
+std::map<std::int64_t, Duration> restored_revisions(const history::RunRecord& record) {
+  std::map<std::int64_t, Duration> revisions;
   for (const Event& event : record.events) {
-    if (const std::int64_t revision = restored_revision(event); revision > 0) revisions.insert(revision);
+    if (const std::int64_t revision = restored_revision(event); revision > 0) revisions[revision] = event.time;
   }
   return revisions;
 }
@@ -46,7 +48,8 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
       if (now - since >= told_by) result.evidence.push_back("since " + describe(since) + " there is " + name + " in the store, which is damaged");
     }
   };
-  const std::set<std::int64_t> restored_from = restored_revisions(record);  // these stay for as long as that takes
+  const std::map<std::int64_t, Duration> restored_at = restored_revisions(record);
+  const auto is_still_needed = [&](std::int64_t revision, Duration now) { return restored_at.contains(revision) && now <= restored_at.at(revision) + time_to_look(record); };
   std::string newest;
   std::int64_t newest_revision = 0;
   std::map<std::string, std::int64_t> revisions;  ///< of the whole objects that were there at the last look
@@ -103,7 +106,7 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
     else if (held && !whole.contains(newest) && best_revision < newest_revision) result.evidence.push_back(at + "the newest backup " + newest + " is gone, and none as new is there");
     for (const auto& [name, revision] : revisions) {
       if (there.contains(name)) continue;
-      const auto older = std::find_if(there.begin(), there.end(), [&](const auto& one) { return one.second < revision && !restored_from.contains(one.second); });
+      const auto older = std::find_if(there.begin(), there.end(), [&](const auto& one) { return one.second < revision && !is_still_needed(one.second, event.time); });
       if (older != there.end()) result.evidence.push_back(at + name + " was deleted, and the older " + older->first + " was kept");
     }
     revisions = std::move(there);

@@ -86,7 +86,7 @@ class Hits {
         if (!known && !(with_possible && maybe)) continue;
         nodes.insert(target);
         // One that comes back may begin an election before it hears of the leader, unless etcd votes beforehand.
-        const bool returns = fault.effects.has(history::Effect::node_silent) && fault.healed && *fault.healed <= now;
+        const bool returns = with_possible && fault.effects.has(history::Effect::node_silent) && fault.healed && *fault.healed <= now;
         if ((disturbs_elections(fault.effects) || returns) && now <= fault.healed.value_or(now) + election_max_) nodes.insert(members_.begin(), members_.end());
       }
     }
@@ -139,7 +139,7 @@ ConductResult check_quorum(const history::RunRecord& record) {
     result.reason = "etcd was below its quorum, which no fault explains";
   } else if (doubtful) {
     result.verdict = Verdict::unknown;
-    result.reason = "etcd was below its quorum, and whether the faults hit its members was not recorded";
+    result.reason = "etcd was below its quorum, and the record does not tell whether the faults explain that";
   } else {
     result.reason = "never fewer than " + std::to_string(lowest.healthy) + " of " + std::to_string(lowest.wanted) + " members healthy" +
                     (lowest.healthy < lowest.quorum() ? ", and that by the faults alone" : "");

@@ -143,7 +143,7 @@ ConductResult check_cleared(const history::RunRecord& record, const std::vector<
   constexpr Duration unwatched_max = std::chrono::seconds(30);
   std::vector<Disturbance> api_outages;
   for (const history::FaultInterval& fault : faults_beyond_workers(record)) {
-    if (fault.layer == "api" || fault.effects.has(Effect::member_hit)) api_outages.push_back(time_of(fault));
+    if (fault.layer == "api" || (fault.effects.has(Effect::member_hit) && !fault.effects.has(Effect::backups_troubled))) api_outages.push_back(time_of(fault));
   }
   ConductResult result;
   std::size_t removed = 0;

@@ -31,9 +31,9 @@ bool means_nodes_of(const Fault& fault, const std::string& name) {
 
 /// A fault that counted from one that has gone comes when it did before.
 void take_place_of(const Fault& gone, Fault& next, const TimerValue& timer_value) {
-  if (!next.after || gone.during) return;
-  const auto& before = gone.after ? gone.after : gone.at;
-  const TimeSpan wait = rounded(language::resolve(*next.after, timer_value) + (before ? language::resolve(*before, timer_value) : Duration::zero()));
+  if (next.at || next.when || next.during || gone.during || !(gone.after || gone.at || gone.when)) return;
+  const auto length_of = [&](const std::optional<TimeSpan>& span) { return span ? language::resolve(*span, timer_value) : Duration::zero(); };
+  const TimeSpan wait = rounded(length_of(gone.after ? gone.after : gone.at) + length_of(next.after));
   next.after.reset();
   next.when = gone.when;
   next.latest = gone.latest;

@@ -283,6 +283,8 @@ bool Varier::insert_into_last_round(std::vector<Fault> faults, Scenario& scenari
     faults.front().when = std::exchange(head.when, std::nullopt);
     faults.front().at = std::exchange(head.at, std::nullopt);
     head.after = rounded(10ms);
+  } else if (head.at && !head.when) {
+    faults.front().at = rounded(std::max<Duration>(resolved(*head.at) - 2s, Duration::zero()));
   }
   scenario.faults.insert(scenario.faults.begin() + static_cast<std::ptrdiff_t>(first), faults.begin(), faults.end());
   return true;

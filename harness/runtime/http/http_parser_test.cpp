@@ -43,7 +43,7 @@ TEST(HttpParser, RefusesEndlessLinesBetweenChunks) {
   for (const std::size_t piece : {1, 7, 10000}) {
     EXPECT_EQ(refusal(head + "200\r\n" + long_text + "\r\n0\r\nA: b\r\n\r\n", piece, 100), 0) << piece;
     EXPECT_EQ(refusal(head + "1;" + long_text, piece, 100), 431) << piece;
-    EXPECT_EQ(refusal(head + "0\r\nA: " + long_text, piece, 100), 431) << piece;
+    EXPECT_EQ(refusal(head + "1\r\na\r\n0\r\nA: " + long_text, piece, 100), 431) << piece;
   }
 }
 

@@ -59,8 +59,8 @@ class Judge {
       const Choice restarted = restart();
       return restarted ? *restarted : decide_without_leader(policy_, sight_);
     }
-    for (const auto step : {&Judge::tidy, &Judge::restart, &Judge::drop_failed_joiner, &Judge::change_what_is_down, &Judge::drop_corrupt, &Judge::drop_dead, &Judge::hold_for_unhealthy, &Judge::join,
-                            &Judge::resize, &Judge::upgrade, &Judge::defragment}) {
+    for (const auto step : {&Judge::disarm, &Judge::tidy, &Judge::restart, &Judge::drop_failed_joiner, &Judge::change_what_is_down, &Judge::drop_corrupt, &Judge::drop_dead, &Judge::hold_for_unhealthy, &Judge::join,
+                            &Judge::hold_for_election, &Judge::resize, &Judge::upgrade, &Judge::defragment}) {
       if (auto action = (this->*step)()) return *action;
     }
     return Action();
@@ -81,6 +81,12 @@ class Judge {
     Action action(Verb::create_seed, "", "E1", "the cluster has no member yet");
     action.host = sight_.hosts.front();
     return action;
+  }
+
+  /// Before all else, for nobody can write meanwhile (E19).
+  Choice disarm() const {
+    if (sight_.stale_alarm) return Action(Verb::disarm_alarm, "", "E19", "the member with other data is gone");
+    return std::nullopt;
   }
 
   /// Pods of nobody: left by a removal that was cut short, or made by somebody else (E10).
@@ -125,7 +131,6 @@ class Judge {
 
   /// The majority's data is right; without a majority nobody can say whose is (E19).
   Choice drop_corrupt() const {
-    if (sight_.stale_alarm) return Action(Verb::disarm_alarm, "", "E19", "the member with other data is gone");
     std::size_t corrupt = 0;
     const MemberSight* victim = nullptr;
     const MemberSight* sound = nullptr;
@@ -166,6 +171,12 @@ class Judge {
       if (member.listed && !member.learner && !member.healthy) return Action::wait("E4", member.name + " is unhealthy; nothing is added meanwhile");
     }
     return std::nullopt;
+  }
+
+  /// Members that were asked during an election name no leader, and any of them may have become it (E5, E24, U15).
+  Choice hold_for_election() const {
+    if (std::any_of(sight_.members.begin(), sight_.members.end(), [](const MemberSight& member) { return member.leader; })) return std::nullopt;
+    return Action::wait("E22", "the lead has just changed hands");
   }
 
   Choice join() const {

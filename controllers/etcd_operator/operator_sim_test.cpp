@@ -307,6 +307,14 @@ TEST(EtcdOperator, RestoresToTheSameAndToAnotherNameAndRefusesWhatIsNoBackup) {
   ASSERT_TRUE(it.reaches(120s, [&] { return phase("back") == "Finished"; })) << it.cluster()["status"].dump(1);
   EXPECT_TRUE(it.whole(3));
   EXPECT_TRUE(it.world->machine(host)->disk().exists("/var/lib/etcd-operator/default/data/" + before.front() + "/member")) << "old data is kept";
+
+  const std::vector<std::string> restored = it.ready();
+  Json untold = *it.api.get(types::restores, "default/back");
+  untold.erase("status");
+  untold["metadata"]["annotations"]["looked-at"] = "again";
+  it.api.put(types::restores, std::move(untold));
+  ASSERT_TRUE(it.reaches(120s, [&] { return phase("back") == "Finished"; }));
+  EXPECT_EQ(it.ready(), restored) << "a restore whose status was never written is not made twice";
 }
 
 TEST(EtcdOperator, DoesNothingWhilePaused) {

@@ -50,7 +50,7 @@ RecoveryStep begin_alone(const Observation& seen) {
   const Recovery& recovery = *seen.status.recovery;
   const std::string& name = recovery.member;
   const MemberSight* const member = seen.record(name) == nullptr ? nullptr : seen.member(name);
-  if (member != nullptr && !member->host_exists) return RecoveryStep(Step::forget_survivor, name);
+  if (member != nullptr && member->gone()) return RecoveryStep(Step::forget_survivor, name);
   if (member == nullptr) {
     if (!recovery.from_backup) return RecoveryStep(Step::give_up);
     if (seen.sight.hosts.empty()) return RecoveryStep(Step::wait);
@@ -66,10 +66,11 @@ RecoveryStep begin_alone(const Observation& seen) {
 /// The flags of the recovery must not be there when the process is started again.
 RecoveryStep start_again(const Observation& seen) {
   const std::string& name = seen.status.recovery->member;
+  if (seen.member(name)->gone()) return RecoveryStep(Step::forget_survivor, name);
   const auto pod = seen.pods.find(name);
   if (pod == seen.pods.end()) return RecoveryStep(Step::start_normally, name);
   if (pod->second.state == PodState::terminating) return RecoveryStep(Step::wait, name);
-  if (pod->second.start != "normal") return RecoveryStep(Step::delete_pod, name);
+  if (pod->second.start != "normal" || pod->second.state == PodState::failed) return RecoveryStep(Step::delete_pod, name);
   return RecoveryStep(serves(seen, name) ? Step::finish : Step::wait, name);
 }
 

@@ -76,6 +76,7 @@ TEST(EtcdRecovery, TakesOneStepAfterTheOther) {
       {"it answers, but not for a quorum", Phase::restore, [](Scene& s) { s.answer("a", false); }, Step::wait, "a"},
       {"it serves", Phase::restore, [](Scene& s) { s.answer("a", true); }, Step::take_identity, "a"},
       {"its host is gone, too", Phase::restore, [](Scene& s) { s.lose_host("a"); s.answer("a", true); }, Step::forget_survivor, "a"},
+      {"or its disk", Phase::restore, [](Scene& s) { s.member("a").data_lost = true; }, Step::forget_survivor, "a"},
       {"nobody is left to go on", Phase::restore, [](Scene& s) { s.forget("a"); }, Step::give_up},
       {"but a backup is", Phase::restore, [](Scene& s) { s.forget("a"); s.seen.status.recovery->from_backup = true; }, Step::choose_host},
       {"and no host for it", Phase::restore, [](Scene& s) { s.forget("a"); s.seen.status.recovery->from_backup = true; s.seen.sight.hosts.clear(); }, Step::wait},
@@ -88,6 +89,9 @@ TEST(EtcdRecovery, TakesOneStepAfterTheOther) {
       {"it has ended", Phase::restart, [](Scene& s) { s.set_pod("a", PodState::none); }, Step::start_normally, "a"},
       {"it comes up", Phase::restart, [](Scene& s) { s.pod("a").start = "normal"; }, Step::wait, "a"},
       {"it serves its clients", Phase::restart, [](Scene& s) { s.pod("a").start = "normal"; s.answer("a", true); }, Step::finish, "a"},
+      {"its pod has failed", Phase::restart, [](Scene& s) { s.pod("a").start = "normal"; s.set_pod("a", PodState::failed); }, Step::delete_pod, "a"},
+      {"its host is gone", Phase::restart, [](Scene& s) { s.lose_host("a"); }, Step::forget_survivor, "a"},
+      {"its disk is gone", Phase::restart, [](Scene& s) { s.member("a").data_lost = true; }, Step::forget_survivor, "a"},
       {"nobody is remembered", Phase::restart, [](Scene& s) { s.forget("a"); }, Step::fail},
   };
   for (const StepCase& each : cases) {

@@ -75,7 +75,7 @@ Task<Result<void>> RecoverySteps::go_on() {
   const Phase before = memory_.status.recovery->phase;
   // Whoever goes on must not start without its data from now on.
   const RecoveryStep step = next_recovery_step(seen_);
-  if (before == Phase::restart && step.verb != Step::fail) {
+  if (before == Phase::restart && step.verb != Step::fail && step.verb != Step::forget_survivor) {
     CO_TRY(co_await tools_.note_data(step.member));
   }
   CO_TRY(co_await take(step));
@@ -106,9 +106,13 @@ Task<Result<void>> RecoverySteps::take(RecoveryStep step) {
       recovery->phase = Phase::restore;
       break;
     case Step::forget_survivor:
-      memory_.tell(EventType::warning, "RecoveryRestarted", "Recovery " + recovery->id + ": the host of " + step.member + " is gone");
+      memory_.tell(EventType::warning, "RecoveryRestarted", "Recovery " + recovery->id + ": the host or the disk of " + step.member + " is gone");
       memory_.drop_member(step.member);
-      if (recovery->from_backup) recovery->member.clear();
+      co_await tools_.drop_certificates(step.member);
+      // It may have served clients already, so the revision is noted anew.
+      recovery->phase = Phase::started;
+      recovery->member.clear();
+      if (recovery->from_backup) recovery->source.erase("raiseTo");
       else recovery.reset();
       break;
     case Step::give_up: recovery.reset(); break;

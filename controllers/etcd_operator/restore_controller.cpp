@@ -13,8 +13,24 @@ using runtime::success;
 using runtime::text_at;
 
 namespace {
+
 constexpr std::int64_t tries_max = 15;
+
+/// The backup that this restore has handed to the cluster already; null if none.
+Json handed_over(const Json& cluster, const Json& restore) {
+  const ClusterStatus status = cluster_status_of(cluster);
+  if (status.recovery && text_at(status.recovery->source, {"restoreUID"}) == client::uid_of(restore)) return status.recovery->source;
+  return !status.finished_restore.empty() && status.finished_restore == client::uid_of(restore) ? find(status.rest, {"lastRecovery"}) : Json();
 }
+
+void note_start(Json& status, const std::string& object, Revision revision) {
+  status["phase"] = "Started";
+  status["reason"] = "";
+  status["object"] = object;
+  status["snapshotRevision"] = revision;
+}
+
+}  // namespace
 
 Task<Result<std::optional<Duration>>> RestoreController::reconcile() {
   std::optional<Duration> next;
@@ -57,6 +73,13 @@ Task<Result<std::optional<Duration>>> RestoreController::reconcile() {
 /// Everything that can be checked is checked before the first process of the old cluster is stopped (K10).
 Task<Result<void>> RestoreController::begin(Json restore, Json& status) {
   const std::string backup_name = text_at(restore, {"spec", "backupName"}), cluster_name = text_at(restore, {"spec", "etcdCluster", "name"});
+  // Our own status may have been lost after the start. A second restore would cost what was written since the first.
+  auto before = co_await around_.client.get(types::clusters, namespace_, cluster_name);
+  if (!before && before.error().code != ErrorCode::not_found) co_return before.error();
+  if (const Json begun = before ? handed_over(before.value(), restore) : Json(); !begun.is_null()) {
+    note_start(status, text_at(begun, {"object"}), integer_at(begun, {"snapshotRevision"}));
+    co_return success();
+  }
   auto backup = co_await around_.client.get(types::backups, namespace_, backup_name);
   if (!backup) co_return runtime::wrap(backup.error(), "spec.backupName");
   std::string object = text_at(restore, {"spec", "object"});
@@ -110,10 +133,7 @@ Task<Result<void>> RestoreController::begin(Json restore, Json& status) {
     auto written = co_await around_.client.update_status(types::clusters, std::move(changed));
     if (!written) co_return written.error();
   }
-  status["phase"] = "Started";
-  status["reason"] = "";
-  status["object"] = object;
-  status["snapshotRevision"] = integer_at(chosen, {"revision"});
+  note_start(status, object, integer_at(chosen, {"revision"}));
   around_.events.record(restore, types::restores, client::EventType::normal, "RestoreStarted", object + " is verified; EtcdCluster " + cluster_name + " is begun again from it");
   co_return success();
 }

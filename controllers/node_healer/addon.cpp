@@ -42,7 +42,7 @@ std::vector<Json> render(const cluster::AddonSite& site) {
   pods.rules = Json::array({access_rule({""}, {"nodes"}, {"get", "list", "watch", "patch", "update", "delete"}),
                             access_rule({""}, {"pods"}, {"get", "list", "watch", "delete"}),
                             access_rule({""}, {"pods/eviction"}, {"create"}),
-                            access_rule({""}, {"events"}, {"create", "patch", "update"}),
+                            access_rule({""}, {"events"}, {"get", "create", "patch", "update"}),
                             access_rule({""}, {"secrets", "configmaps"}, keep),
                             access_rule({"coordination.k8s.io"}, {"leases"}, keep)});
   pods.files = {{"worker-template.json", site.worker_template.dump()}, {"provider-token", site.spec.provider_token}};

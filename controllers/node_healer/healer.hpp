@@ -65,7 +65,7 @@ class Healer {
   Task<Result<void>> finish();
   Task<Result<void>> fail(std::string why);
   Task<Result<bool>> became_well_by_itself();
-  /// Whether the worker has come back between a decision and its first step.
+  /// Whether the worker has come back, or the fuse has blown, between a decision and its first step.
   Task<Result<bool>> is_decision_outdated();
   /// Drops a decision. That is a failure only if somebody has heard of it.
   Task<Result<void>> withdraw();

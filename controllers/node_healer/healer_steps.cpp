@@ -127,6 +127,12 @@ Task<Result<bool>> Healer::is_decision_outdated() {
   if (std::chrono::abs(runtime_.wall_now() - state_->open->started) <= settings_.poll_interval) co_return false;
   auto looked = co_await look_at_nodes();
   if (!looked) co_return looked.error();
+  const std::vector<Worker> workers = observe().workers;
+  if (unhealthy_count(workers) > settings_.policy.max_unhealthy.allowed(workers.size())) {
+    auto told = co_await journal_.was_told(entry_of(started_reason));
+    if (!told) co_return told.error();
+    if (!told.value()) co_return true;  // what has begun goes on
+  }
   co_return co_await became_well_by_itself();
 }
 

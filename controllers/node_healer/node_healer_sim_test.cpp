@@ -209,6 +209,24 @@ TEST_F(HealerTest, DropsADecisionIfTheWorkerComesBackBeforeItsFirstStep) {
   expect_clean();
 }
 
+TEST_F(HealerTest, DropsADecisionIfTheFuseBlowsBeforeItsFirstStep) {
+  start_healers();
+  cluster->on_write = [](const HttpRequest& request) { return request.target.find("/events") != std::string::npos ? 503 : 0; };
+  cluster->kill("worker-1");
+  ASSERT_TRUE(world->run_until(world->now() + 600s, [&] { return !state_open().is_null(); }));
+  cluster->kill("worker-2");
+  cluster->kill("worker-3");
+  run_for(2min);
+  cluster->on_write = nullptr;
+  run_for(10min);
+  EXPECT_TRUE(cluster->machines_made.empty());
+  cluster->revive("worker-2");
+  cluster->revive("worker-3");
+  run_for(10min);
+  EXPECT_EQ(cluster->machines_made, std::vector<std::string>{"worker-1-r1"});
+  expect_clean();
+}
+
 /// The owner wants worker-1 replaced, and a budget never spares the pod on it.
 class HealerBeforeBudgetTest : public HealerTest {
  protected:

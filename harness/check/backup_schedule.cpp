@@ -30,21 +30,22 @@ std::set<std::string> whole_ones(const Event& look) {
 /// Whether the operator says that backups are too old, beside how old they are.
 class AgeJudge {
  public:
-  explicit AgeJudge(const history::RunRecord& record) : late_(2 * record.header.timers.healer_poll_interval + record.header.timers.leader_lease_duration + attempt_time_max) {}
+  explicit AgeJudge(const history::RunRecord& record) : late_(2 * record.header.timers.healer_poll_interval + record.header.timers.leader_lease_duration + attempt_time_max), absences_(operator_absences(record)) {}
 
   /// @param newest  when the newest whole backup was first seen. What is wrong, or "".
   std::string look(Duration now, Duration newest, Duration every, bool says_stale) {
     const Duration stale_at = newest + 2 * every, since = says_since_;
     const bool said = std::exchange(says_stale_, says_stale);
     if (said != says_stale) says_since_ = now;
-    if (!said && now - std::max(since, stale_at) > late_) return "the newest backup was " + describe(now - newest) + " old, and that was not said";
-    if (said && now < stale_at && now - std::max(since, newest) > late_) return "backups were said to be too old, and the newest was " + describe(now - newest) + " old";
+    if (!said && longest_calm(absences_, std::max(since, stale_at), now) > late_) return "the newest backup was " + describe(now - newest) + " old, and that was not said";
+    if (said && now < stale_at && longest_calm(absences_, std::max(since, newest), now) > late_) return "backups were said to be too old, and the newest was " + describe(now - newest) + " old";
     return "";
   }
 
  private:
   static constexpr Duration attempt_time_max = std::chrono::minutes(1);  ///< in which it says nothing
   Duration late_;
+  std::vector<Disturbance> absences_;
   Duration says_since_{};
   bool says_stale_ = false;
 };

@@ -29,6 +29,7 @@ class Store {
     record.events.back().fields["unwanted"] = true;
   }
   void fault(int seconds) { event(seconds, history::event_kind::fault_injected, "f", {{"fault_kind", "backup_store"}}); }
+  void operator_frozen(int seconds) { event(seconds, history::event_kind::fault_injected, "f", {{"fault_kind", "stop_process"}, {"process", "etcd_operator"}}); }
   void healed(int seconds) { event(seconds, history::event_kind::fault_healed, "f", Json::object()); }
   void silence(int seconds) { event(seconds, etcd_members_event, "data", {{"serves", false}}); }
   void end(int seconds) { event(seconds, history::event_kind::phase, "cleanup", Json::object()); }
@@ -71,6 +72,7 @@ TEST(BackupsOnTime, TellsGoodFromBad) {
       {"one more after a fault", Verdict::pass, [](Store& s) { s.look(1, "a"); s.look(20, "ab"); s.fault(1); s.healed(1); s.look(1, "abc"); s.look(17, "abcd"); s.end(1); }},
       {"never pruned", Verdict::fail, [](Store& s) { s.look(1, "a"); s.look(20, "ab"); s.look(20, "abc"); s.look(20, "abcd"); s.look(20, "abcde"); s.end(1); }},
       {"too old, and not said", Verdict::fail, [](Store& s) { s.look(1, "a"); s.fault(10); s.healed(120); s.look(15, "ab"); s.end(1); }},
+      {"too old, and nobody there to say it", Verdict::pass, [](Store& s) { s.look(1, "a"); s.operator_frozen(10); s.healed(120); s.look(15, "ab"); s.end(1); }},
       {"new ones in a store that is slow", Verdict::pass, [](Store& s) { s.look(1, "a"); s.fault(10); s.hidden(40, "b"); s.hidden(40, "c"); s.hidden(40, "d"); s.healed(1); s.look(15, "bcd"); s.end(1); }},
       {"none in a store that is slow", Verdict::fail, [](Store& s) { s.look(1, "a"); s.fault(10); s.hidden(40, "b"); s.hidden(40, "b"); s.hidden(80, "b"); s.healed(1); s.look(15, "bcd"); s.end(1); }},
       {"said to be too old, and new", Verdict::fail, [](Store& s) { s.look(1, "a"); s.record.events.back().fields["every_seconds"] = 100; s.says(1, true); s.end(90); }},

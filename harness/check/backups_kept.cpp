@@ -23,11 +23,17 @@ using runtime::text_at;
 /// Of the backup that this event tells to have been restored; 0 for any other event.
 std::int64_t restored_revision(const Event& event) { return event.kind == etcd_recovery_event && bool_at(event.fields, {"fromBackup"}) ? integer_at(event.fields, {"snapshotRevision"}) : 0; }
 
-/// When the last restore of each ended.
+/// When the last restore of each ended. One that was asked for does so when its cluster is whole.
 std::map<std::int64_t, Duration> restored_revisions(const history::RunRecord& record) {
   std::map<std::int64_t, Duration> revisions;
+  std::map<std::string, std::int64_t> asked_by;
   for (const Event& event : record.events) {
-    if (const std::int64_t revision = restored_revision(event); revision > 0) revisions[revision] = event.time;
+    if (const std::int64_t revision = restored_revision(event); revision > 0) {
+      revisions[revision] = event.time;
+      asked_by[text_at(event.fields, {"requestedBy"})] = revision;
+    }
+    const auto asked = event.kind == etcd_restore_event ? asked_by.find("EtcdRestore/" + event.subject) : asked_by.end();
+    if (asked != asked_by.end()) revisions[asked->second] = event.time;
   }
   return revisions;
 }

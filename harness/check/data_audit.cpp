@@ -167,16 +167,22 @@ ConductResult check_old_data_kept(const history::RunRecord& record) {
 ConductResult check_restores_finish(const history::RunRecord& record) {
   std::map<std::string, std::string> last;
   std::set<std::string> store_faults;
-  bool asked = false;
+  const std::vector<Disturbance> members_hit = times_of(record, [](const history::FaultInterval& fault) {
+    return fault.effects.has(history::Effect::member_hit) && !fault.effects.has_any({history::Effect::restore_asked, history::Effect::backups_troubled});
+  });
+  bool store_answers = false;
+  bool is_unread = false;  ///< a restore was asked for, and the store has been away ever since
   ConductResult result;
   for (const Event& event : record.events) {
     if (history::is_cleanup(event)) break;
     const history::Effects effects = history::effects_of(event);
-    asked |= effects.has(history::Effect::restore_asked);
+    if (event.kind == etcd_backups_event) store_answers = bool_at(event.fields, {"answers"});
+    if (effects.has(history::Effect::restore_asked)) is_unread = true;
     if (effects.has(history::Effect::backups_troubled)) store_faults.insert(event.subject);
     if (event.kind == history::event_kind::fault_healed) store_faults.erase(event.subject);
     const bool silent = event.kind == etcd_members_event && !bool_at(event.fields, {"serves"});
-    if (silent && asked && !store_faults.empty()) result.evidence.push_back("at " + describe(event.time) + ": the members were stopped for a restore while no backup could be read");
+    if (store_faults.empty() || store_answers) is_unread = false;
+    if (silent && is_unread && !overlaps(members_hit, event.time - time_to_look(record), event.time)) result.evidence.push_back("at " + describe(event.time) + ": the members were stopped for a restore while no backup could be read");
     if (event.kind != etcd_restore_event) continue;
     last[event.subject] = text_at(event.fields, {"phase"});
     const std::string in_vain = last[event.subject] == "Finished" ? claimed_in_vain(record, event) : "";

@@ -72,6 +72,30 @@ ConductResult concluded(ConductResult result, bool watched, bool served, std::st
   return result;
 }
 
+/// The names of a member that fell silent by no fault, and of those that were silent already; none if there were none. An operator stops
+/// a member for what it saw a moment before: one that a fault has hit since then does not count.
+std::vector<std::string> stopped_together(const Json& members, const std::map<std::string, Duration>& silent_since, const std::vector<history::FaultInterval>& faults) {
+  const auto is_hit = [&](const Json& member, Duration from, Duration to) {
+    return std::any_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) {
+      return fault.effects.has(Effect::member_hit) && !fault.effects.has(Effect::etcd_changed) && fault.is_on(text_at(member, {"node"})) && from < fault.injected && fault.injected <= to;
+    });
+  };
+  for (const Json& last : members) {
+    const auto stopped = silent_since.find(text_at(last, {"id"}));
+    if (stopped == silent_since.end()) continue;
+    std::vector<std::string> names;
+    bool is_among_them = false;
+    for (const Json& member : members) {
+      const auto silent = silent_since.find(text_at(member, {"id"}));
+      if (silent == silent_since.end() || silent->second > stopped->second || is_hit(member, stopped->second - heard_late_max, stopped->second)) continue;
+      names.push_back(text_at(member, {"name"}));
+      is_among_them |= silent == stopped;
+    }
+    if (is_among_them && names.size() > 1) return names;
+  }
+  return {};
+}
+
 /// Of "3.4.23": 4.
 int minor_of(const std::string& version) { return std::atoi(version.c_str() + std::min(version.size(), version.find('.') + 1)); }
 
@@ -198,7 +222,7 @@ class StepJudge {
   /// Nobody can write as long as one is raised.
   void judge_alarm(const Event& event) {
     const bool raised = bool_at(event.fields, {"alarm_of_nobody"});
-    if (!raised && alarm_since_ && event.time - *alarm_since_ > look_time_max) fail(event, "an alarm of a member that was removed was raised since " + describe(*alarm_since_));
+    if (!raised && alarm_since_ && longest_calm(absences_, *alarm_since_, event.time) > look_time_max) fail(event, "an alarm of a member that was removed was raised since " + describe(*alarm_since_));
     if (!raised) alarm_since_.reset();
     else if (!alarm_since_) alarm_since_ = event.time;
   }
@@ -497,6 +521,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
     const auto spoils = [&](const auto& fault) { return makes_answers_doubtful(fault) && fault.is_on(text_at(member, {"node"})) && overlaps({time_of(fault)}, now - heard_late_max, now); };
     return std::any_of(faults.begin(), faults.end(), spoils);
   };
+  std::map<std::string, Duration> silent_since;  ///< by ID
   for (const Event& event : record.events) {
     if (history::is_cleanup(event)) break;
     if (history::effects_of(event).has(Effect::etcd_changed)) {
@@ -521,7 +546,6 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
     const bool was_electing = std::exchange(electing, !bool_at(event.fields, {"serves"}));
     if (electing) continue;
     const std::string at = "at " + describe(event.time) + ": ";
-    std::vector<std::string> silent;
     std::map<std::string, Known> now;
     std::set<std::string> changed;  ///< since the last look, which may be long ago
     for (const Json& one : list_at(event.fields, {"members"})) {
@@ -532,7 +556,9 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
       const std::string id = text_at(one, {"id"}), version = text_at(one, {"version"});
       const auto before = known.find(id);
       now[id] = before == known.end() ? Known() : before->second;
-      if (bool_at(one, {"voter"}) && !bool_at(one, {"healthy"}) && !may_be_unheard(one, event.time)) silent.push_back(text_at(one, {"name"}));
+      const bool is_silent = bool_at(one, {"voter"}) && !bool_at(one, {"healthy"});
+      if (is_silent && !may_be_unheard(one, event.time)) silent_since.try_emplace(id, event.time);
+      else silent_since.erase(id);
       if (changing && !disturbed && stopped.empty() && now[id].answered && !bool_at(one, {"healthy"})) {
         stopped = text_at(one, {"name"});
         had = now[id].version;
@@ -552,10 +578,11 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
       }
       now[id] = Known{version, bool_at(one, {"leader"}), true};
     }
+    const std::vector<std::string> silent = stopped_together(list_at(event.fields, {"members"}), silent_since, faults);
     // While the lead changes hands some answer, and others not.
     const auto led_on = [&](const auto& one) { return one.second.led && one.second.answered && known.contains(one.first) && known.at(one.first).led; };
     const bool lead_moved = std::any_of(known.begin(), known.end(), [&](const auto& one) { return one.second.led && now.contains(one.first) && now.at(one.first).answered; }) && std::none_of(now.begin(), now.end(), led_on);
-    if (changing && !was_electing && !lead_moved && silent.size() > 1) result.evidence.push_back(at + listed(silent) + " did not answer at once");
+    if (changing && !was_electing && !lead_moved && !silent.empty()) result.evidence.push_back(at + listed(silent) + " did not answer at once");
     known = std::move(now);
   }
   if (unsecured) result.evidence.insert(result.evidence.begin(), std::move(unsecured->second));

@@ -230,6 +230,28 @@ TEST(UpgradeInOrder, TellsGoodFromBad) {
   }
 }
 
+TEST(UpgradeInOrder, StopsNobodyOnceAnotherIsKnownToBeAway) {
+  // "a" changes its version; "b" loses power so much before "a" falls silent.
+  const auto verdict = [](runtime::Duration before) {
+    MembershipStory story;
+    const auto look = [&](const std::vector<std::string>& who, const char* version) {
+      story.members(who);
+      story.record.events.back().fields["members"][0]["version"] = version;
+    };
+    look({"a", "b", "c", "d", "e"}, "3.4.23");
+    story.fault("change_etcd", {});
+    if (before < 0s) look({"a-", "b", "c", "d", "e"}, "");
+    story.fault("power_off", {"node-b"});
+    story.wait(std::chrono::abs(before));
+    look({"a-", "b-", "c", "d", "e"}, "");
+    look({"a", "b-", "c", "d", "e"}, "3.4.24");
+    return check_upgrade_in_order(story.record).verdict;
+  };
+  EXPECT_EQ(verdict(-1s), Verdict::pass);
+  EXPECT_EQ(verdict(0s), Verdict::pass);
+  EXPECT_EQ(verdict(10s), Verdict::fail);
+}
+
 TEST(UpgradeInOrder, ComesAfterABackupAndLeavesNoMinorVersionOut) {
   const auto verdict = [](bool backed_up, const std::string& version) {
     MembershipStory story;
@@ -311,6 +333,22 @@ TEST(BackupsKept, TellsGoodFromBad) {
   });
 }
 
+TEST(BackupsKept, LetsOneStayUntilItsRestoreHasFinished) {
+  const auto verdict = [](bool has_finished) {
+    MembershipStory story;
+    story.backups({"1"}, {"1"});
+    story.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}, {"requestedBy", "EtcdRestore/r"}});
+    if (has_finished) story.event("etcd_restore", "r", {{"phase", "Finished"}});
+    story.wait(1min);
+    story.backups({"1", "2", "3"}, {"1"});
+    story.backups({"1", "3", "4"}, {"1"});
+    if (!has_finished) story.event("etcd_restore", "r", {{"phase", "Finished"}});
+    return check_backups_kept(story.record).verdict;
+  };
+  EXPECT_EQ(verdict(false), Verdict::pass);
+  EXPECT_EQ(verdict(true), Verdict::fail);
+}
+
 TEST(OneLeaderActs, TellsGoodFromBad) {
   expect(check_one_leader_acts, {
       {"one instance", Verdict::not_applicable, [](MembershipStory& s) { s.scrape("a", 0); s.scrape("a", 3); }},
@@ -336,6 +374,9 @@ TEST(RevisionsAndRestores, TellGoodFromBad) {
       {"finished", Verdict::pass, [](MembershipStory& s) { s.event("etcd_restore", "r", {{"phase", "Started"}}); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
       {"failed", Verdict::fail, [](MembershipStory& s) { s.event("etcd_restore", "r", {{"phase", "Failed"}}); }},
       {"stopped before the backup could be read", Verdict::fail, [](MembershipStory& s) { s.fault("backup_store", {"store"}); s.fault("restore_etcd", {"node-a"}); s.silence(); s.healed("backup_store"); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
+      {"silent by another fault", Verdict::pass, [](MembershipStory& s) { s.fault("backup_store", {"store"}); s.fault("restore_etcd", {"node-a"}); s.fault("power_off", {"node-a"}); s.silence(); s.healed("power_off"); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
+      {"the store fails after it could be read", Verdict::pass, [](MembershipStory& s) { s.fault("restore_etcd", {"node-a"}); s.fault("backup_store", {"store"}); s.silence(); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
+      {"a troubled store answers", Verdict::pass, [](MembershipStory& s) { s.fault("backup_store", {"store"}); s.fault("restore_etcd", {"node-a"}); s.backups({"1"}, {"1"}); s.silence(); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
       {"finished, and whole", Verdict::pass, [](MembershipStory& s) { s.recovery(); s.members({"a", "b", "c"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
       {"finished before it was whole", Verdict::fail, [](MembershipStory& s) { s.recovery(); s.members({"a"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
       {"finished before it had begun", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
@@ -374,13 +415,15 @@ TEST(WholeInTime, CountsCalmTimeOnly) {
 }
 
 TEST(MembershipSteps, KnowDeadNodesAndAlarmsOfNobody) {
-  const auto verdict = [](bool ready, bool alarm) {
+  const auto verdict = [](bool ready, bool alarm, bool is_operator_frozen = false) {
     MembershipStory story;
     story.members({"a"});
     story.event(history::event_kind::object, "Node/node-b", {{"healthy", ready}});
     story.members({"a"});
     story.record.events.back().fields["alarm_of_nobody"] = alarm;
+    if (is_operator_frozen) story.event(history::event_kind::fault_injected, "frozen", {{"fault_kind", "stop_process"}, {"process", "etcd_operator"}});
     story.wait(1min);
+    if (is_operator_frozen) story.healed("frozen");
     story.members({"a", "b?"});
     story.members({"a", "b"});
     return check_membership_steps(story.record).verdict;
@@ -388,6 +431,7 @@ TEST(MembershipSteps, KnowDeadNodesAndAlarmsOfNobody) {
   EXPECT_EQ(verdict(true, false), Verdict::pass);
   EXPECT_EQ(verdict(false, false), Verdict::fail);
   EXPECT_EQ(verdict(true, true), Verdict::fail);
+  EXPECT_EQ(verdict(true, true, true), Verdict::pass);
 }
 
 TEST(Zones, AreFilledEvenly) {

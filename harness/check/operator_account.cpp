@@ -170,14 +170,21 @@ std::map<std::string, Truths> truths_of(const history::RunRecord& record) {
 /// The operator does not look while it waits for etcd to take a step, which without a quorum it never does.
 constexpr Duration step_time_max = std::chrono::seconds(10);
 
-/// When each whole backup was first seen.
+/// When each whole backup was first seen. A disturbed operator may store one, and not get so far as to count it: those are left out.
 std::vector<Duration> backups_seen(const history::RunRecord& record) {
+  std::set<Json> claimed;
+  for (const Event& event : record.events) {
+    if (event.kind == etcd_backups_event) claimed.insert(list_at(event.fields, {"claimed"}).begin(), list_at(event.fields, {"claimed"}).end());
+  }
+  const std::vector<Disturbance> disturbed = disturbances(record);
   std::set<std::string> known;
   std::vector<Duration> times;
   for (const Event& event : record.events) {
     if (event.kind != etcd_backups_event) continue;
     for (const Json& object : list_at(event.fields, {"objects"})) {
-      if (bool_at(object, {"whole"}) && known.insert(text_at(object, {"name"})).second) times.push_back(event.time);
+      const std::string name = text_at(object, {"name"});
+      if (!bool_at(object, {"whole"}) || !known.insert(name).second) continue;
+      if (claimed.contains(name) || !overlaps(disturbed, event.time - heard_late_max, event.time)) times.push_back(event.time);
     }
   }
   return times;

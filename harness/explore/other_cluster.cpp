@@ -70,6 +70,8 @@ std::string more_pods(Scenario& scenario, Random& random) {
 std::string other_patience(Scenario& scenario, Random& random) {
   const auto healer = scenario.controllers.node_healer();
   if (!healer || healer->unhealthy_after) return "";
+  // Who begins sooner runs out of attempts before there are machines again.
+  if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const scenario::Fault& fault) { return fault.kind->word == "no_new_machines"; })) return "";
   const std::string patience = std::to_string(2 + random.below(4)) + "x node_monitor_grace_period";
   scenario.controllers.settings.at("node_healer").set("unhealthy_after", language::parse_time_span(patience).value.value());
   return "with a healer that waits " + patience;

@@ -141,6 +141,11 @@ class BackupStoreFault final : public Fault {
     co_return co_await order(wanted);
   }
   bool can_heal() const override { return true; }
+  /// A request that has come in meanwhile is answered no sooner for that.
+  Duration lingers(std::optional<Duration> /*cluster_age*/) const override {
+    constexpr Duration backup_time_max = 1min;  // the operator's default
+    return trouble_ == StoreTrouble::silent ? backup_time_max : std::min(slow_, backup_time_max);
+  }
   Task<Result<void>> heal() override {
     const Json nothing = Json::object();
     auto healed = co_await order(nothing);

@@ -94,8 +94,8 @@ namespace {
 
 std::optional<Objection> check_owned_by_api(const Circumstances& it) {
   const bool owned = it.process == "node_healer" || it.process == cluster::own_controller_word || (it.self_hosted && it.process != "etcd" && it.process != "kubelet" && it.process != "workload");
-  if (owned) return std::nullopt;
-  return Objection{"process", std::string(it.process) + " has no pods in kube-system that the API owns; expected node_healer, own_controller, or a part of the control plane with topology.hosting: self_hosted"};
+  if (owned || (it.process == "etcd" && it.controllers.contains("etcd_operator"))) return std::nullopt;
+  return Objection{"process", std::string(it.process) + " has no pods in kube-system that the API owns; expected node_healer, own_controller, etcd with controllers.etcd_operator, or a part of the control plane with topology.hosting: self_hosted"};
 }
 
 }  // namespace

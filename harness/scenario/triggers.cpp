@@ -78,6 +78,21 @@ void add_component_starts(std::vector<Trigger>& found) {
   for (const char* component : cluster::released_components) found.push_back(start_of(started, component));
 }
 
+/// The etcd operator tells each step of a recovery alike, and its message ends with the step's name.
+void add_recovery_steps(std::vector<Trigger>& found) {
+  const auto any = std::find_if(found.begin(), found.end(), [](const Trigger& trigger) { return trigger.text == "etcd_operator:recovery_step"; });
+  if (any == found.end()) return;
+  const Trigger stepped = *any;
+  constexpr std::pair<std::string_view, std::string_view> steps[] = {{"Restore", "the old members have ended, and one is to begin the cluster again"},
+                                                                     {"Bump", "that member serves the operator alone, and its revision is to be raised"},
+                                                                     {"Restart", "it is to start again, for its clients"}};
+  for (const auto& [name, about] : steps) {
+    Trigger trigger{stepped.text + ":" + words_of_reason(name), std::string(about), stepped.process, {}};
+    trigger.is_in = [is_any = stepped.is_in, end = name](const Event& event, const Event* before) { return is_any(event, before) && text_at(event.fields, {"message"}).ends_with(end); };
+    found.push_back(std::move(trigger));
+  }
+}
+
 }  // namespace
 
 const std::vector<Trigger>& triggers() {
@@ -98,6 +113,7 @@ const std::vector<Trigger>& triggers() {
       for (const auto& [reason, about] : addon->steps) found.push_back(step(addon->word, source, reason, about));
     }
     add_component_starts(found);
+    add_recovery_steps(found);
     return found;
   }();
   return all;

@@ -169,10 +169,15 @@ explore_mistake() {
   fi
 }
 
-# result_of ID: where its result is kept. It holds for this very simulator and this very mistake.
+# result_of ID: where its result is kept. It holds for this very simulator, this very mistake and its scenarios as they are.
 result_of() {
-  local hash
-  hash=$(printf '%s' "$program_hash ${mistake_scenarios[$1]} ${mistake_edits[$1]}" | sha256sum)
+  local hash name file
+  hash=$({
+    printf '%s' "$program_hash ${mistake_scenarios[$1]} ${mistake_edits[$1]}"
+    for name in ${mistake_scenarios[$1]}; do
+      for file in scenarios/*/"$name.yaml"; do [[ ! -f $file ]] || cat "$file"; done
+    done
+  } | sha256sum)
   echo "$mistakes_folder/results/${1/\//.}.${hash:0:16}"
 }
 

@@ -59,8 +59,8 @@ class Judge {
       const Choice restarted = restart();
       return restarted ? *restarted : decide_without_leader(policy_, sight_);
     }
-    for (const auto step : {&Judge::disarm, &Judge::tidy, &Judge::restart, &Judge::drop_failed_joiner, &Judge::change_what_is_down, &Judge::drop_corrupt, &Judge::drop_dead, &Judge::hold_for_unhealthy, &Judge::join,
-                            &Judge::hold_for_election, &Judge::resize, &Judge::upgrade, &Judge::defragment}) {
+    for (const auto step : {&Judge::disarm, &Judge::tidy, &Judge::restart, &Judge::drop_failed_joiner, &Judge::change_what_is_down, &Judge::drop_corrupt, &Judge::drop_dead, &Judge::hold_for_unhealthy, &Judge::hold_for_election,
+                            &Judge::join, &Judge::resize, &Judge::upgrade, &Judge::defragment}) {
       if (auto action = (this->*step)()) return *action;
     }
     return Action();

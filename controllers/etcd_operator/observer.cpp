@@ -39,7 +39,7 @@ std::string zone_of(const Json& node) { return text_at(client::labels_of(node), 
 
 bool has_lost_data(const Json& pod) {
   for (const Json& container : list_at(pod, {"status", "initContainerStatuses"})) {
-    if (text_at(container, {"name"}) != "check-data") continue;
+    if (const std::string name = text_at(container, {"name"}); name != "check-data" && name != "keep-aside") continue;
     for (const char* which : {"state", "lastState"}) {
       if (integer_at(container, {which, "terminated", "exitCode"}) == exit_data_lost && !bool_at(container, {"ready"})) return true;
     }

@@ -71,6 +71,10 @@ RecoveryStep start_again(const Observation& seen) {
   if (pod == seen.pods.end()) return RecoveryStep(Step::start_normally, name);
   if (pod->second.state == PodState::terminating) return RecoveryStep(Step::wait, name);
   if (pod->second.start != "normal" || pod->second.state == PodState::failed) return RecoveryStep(Step::delete_pod, name);
+  // On a wiped disk the backup is restored once more, without the revision that was raised.
+  const Recovery& recovery = *seen.status.recovery;
+  const bool fell_back = recovery.from_backup && serves(seen, name) && seen.answer(name)->status.header.revision < runtime::integer_at(recovery.source, {"raiseTo"});
+  if (fell_back) return RecoveryStep(Step::forget_survivor, name);
   return RecoveryStep(serves(seen, name) ? Step::finish : Step::wait, name);
 }
 

@@ -18,7 +18,7 @@ struct RecoveryStep {
     note_revision,     ///< that clients may have seen: the cluster goes on above it
     stop_members,      ///< their pods are deleted
     forget_members,    ///< all have ended; who goes on is kept
-    forget_survivor,   ///< `member` was to go on, and its host is gone, too
+    forget_survivor,   ///< `member` was to go on, and its host or its data is gone, too
     give_up,           ///< nobody is left to go on: all is judged anew
     choose_host,       ///< `host` carries a new first member, made from the backup
     begin_cluster,     ///< of `member` alone, from its own data or the backup

@@ -92,6 +92,7 @@ TEST(EtcdRecovery, TakesOneStepAfterTheOther) {
       {"its pod has failed", Phase::restart, [](Scene& s) { s.pod("a").start = "normal"; s.set_pod("a", PodState::failed); }, Step::delete_pod, "a"},
       {"its host is gone", Phase::restart, [](Scene& s) { s.lose_host("a"); }, Step::forget_survivor, "a"},
       {"its disk is gone", Phase::restart, [](Scene& s) { s.member("a").data_lost = true; }, Step::forget_survivor, "a"},
+      {"it serves the backup as it was", Phase::restart, [](Scene& s) { s.pod("a").start = "normal"; s.answer("a", true); s.seen.status.recovery->from_backup = true; s.seen.status.recovery->source["raiseTo"] = 1000; }, Step::forget_survivor, "a"},
       {"nobody is remembered", Phase::restart, [](Scene& s) { s.forget("a"); }, Step::fail},
   };
   for (const StepCase& each : cases) {

@@ -65,6 +65,8 @@ class Healer {
   Task<Result<void>> finish();
   Task<Result<void>> fail(std::string why);
   Task<Result<bool>> became_well_by_itself();
+  /// Only now does it count for the worker's slot: a decision that is dropped before leaves that as it was.
+  void count_as_begun();
   /// Whether the worker has come back, or the fuse has blown, between a decision and its first step.
   Task<Result<bool>> is_decision_outdated();
   /// Drops a decision. That is a failure only if somebody has heard of it.

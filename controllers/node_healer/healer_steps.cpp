@@ -31,22 +31,28 @@ Task<Result<void>> Healer::begin(Trouble trouble) {
   remediation.replacement = next_name(trouble.worker, *state_);
   remediation.reason = trouble.reason;
   remediation.started = runtime_.wall_now();
-  Slot& slot = state_->slots[slot_of(trouble.worker)];
+  const Slot& slot = state_->slots[slot_of(trouble.worker)];
   const client::ObjectPointer node = nodes_.store().find(trouble.worker);
   if (node) remediation.labels = labels_to_hand_on(*node);
   if (remediation.labels.empty()) remediation.labels = slot.labels;
   // A Node that was deleted, and made again by its kubelet, has none of the labels that were given to it.
   if (const auto last = last_labels_.find(trouble.worker); last != last_labels_.end()) remediation.labels.insert(last->second.begin(), last->second.end());
   if (remediation.labels.empty()) remediation.labels["node-role.kubernetes.io/worker"] = "";  // all that is known of it
-  slot.labels.clear();
-  slot.failures = failures_now(settings_.policy, slot, runtime_.wall_now());
-  slot.generation = generation_of(remediation.replacement);
-  slot.finished_at.reset();
-  slot.gave_up = false;
   state_->open = std::move(remediation);
   auto saved = co_await save();
   if (!saved) co_return saved;
   co_return co_await advance();
+}
+
+void Healer::count_as_begun() {
+  Remediation& remediation = *state_->open;
+  Slot& slot = state_->slots[slot_of(remediation.node)];
+  slot.labels.clear();
+  slot.failures = failures_now(settings_.policy, slot, remediation.started);
+  slot.generation = generation_of(remediation.replacement);
+  slot.finished_at.reset();
+  slot.gave_up = false;
+  remediation.announced = true;
 }
 
 Task<Result<void>> Healer::advance() {
@@ -62,7 +68,7 @@ Task<Result<void>> Healer::advance() {
   if (!remediation.announced) {
     auto told = co_await tell(started_reason, "Replacing it by " + remediation.replacement + ": " + remediation.reason, "started");
     if (!told) co_return told;
-    remediation.announced = true;
+    count_as_begun();
   } else if (!remediation.created && !remediation.fenced) {
     auto well = co_await became_well_by_itself();
     if (!well) co_return well.error();
@@ -129,9 +135,12 @@ Task<Result<bool>> Healer::is_decision_outdated() {
   if (!looked) co_return looked.error();
   const std::vector<Worker> workers = observe().workers;
   if (unhealthy_count(workers) > settings_.policy.max_unhealthy.allowed(workers.size())) {
+    // What has begun goes on. Its Event may have expired, so the provider is asked as well.
     auto told = co_await journal_.was_told(entry_of(started_reason));
     if (!told) co_return told.error();
-    if (!told.value()) co_return true;  // what has begun goes on
+    auto machine = co_await provider_.get(state_->open->replacement);
+    if (!machine && machine.error().code != ErrorCode::not_found) co_return machine.error();
+    if (!told.value() && !machine) co_return true;
   }
   co_return co_await became_well_by_itself();
 }
@@ -139,13 +148,11 @@ Task<Result<bool>> Healer::is_decision_outdated() {
 Task<Result<void>> Healer::withdraw() {
   auto told = co_await journal_.was_told(entry_of(started_reason));
   if (!told) co_return told.error();
-  if (told.value()) co_return co_await fail(came_back);
-  // The worker keeps its place, and is not counted against it.
-  Slot& slot = state_->slots[slot_of(state_->open->node)];
-  slot.generation = generation_of(state_->open->node);
-  slot.labels = state_->open->labels;
-  if (slot.failures > 0) --slot.failures;
-  if (slot.failures > 0) slot.finished_at = runtime_.wall_now();
+  if (told.value()) {
+    count_as_begun();
+    co_return co_await fail(came_back);
+  }
+  state_->slots[slot_of(state_->open->node)].labels = state_->open->labels;  // a Node that was made again has none of them
   state_->open.reset();
   dirty_.set();
   co_return co_await save();

@@ -170,19 +170,22 @@ ConductResult check_restores_finish(const history::RunRecord& record) {
   const std::vector<Disturbance> members_hit = times_of(record, [](const history::FaultInterval& fault) {
     return fault.effects.has(history::Effect::member_hit) && !fault.effects.has_any({history::Effect::restore_asked, history::Effect::backups_troubled});
   });
-  bool store_answers = false;
-  bool is_unread = false;  ///< a restore was asked for, and the store has been away ever since
+  bool is_unread = false;  ///< a restore was asked for, and the store has been in trouble ever since
+  std::optional<Duration> stopped;  ///< meanwhile; wrongly, unless the restore gets on in spite of that trouble
   ConductResult result;
   for (const Event& event : record.events) {
     if (history::is_cleanup(event)) break;
     const history::Effects effects = history::effects_of(event);
-    if (event.kind == etcd_backups_event) store_answers = bool_at(event.fields, {"answers"});
     if (effects.has(history::Effect::restore_asked)) is_unread = true;
     if (effects.has(history::Effect::backups_troubled)) store_faults.insert(event.subject);
     if (event.kind == history::event_kind::fault_healed) store_faults.erase(event.subject);
     const bool silent = event.kind == etcd_members_event && !bool_at(event.fields, {"serves"});
-    if (store_faults.empty() || store_answers) is_unread = false;
-    if (silent && is_unread && !overlaps(members_hit, event.time - time_to_look(record), event.time)) result.evidence.push_back("at " + describe(event.time) + ": the members were stopped for a restore while no backup could be read");
+    if (stopped && store_faults.empty() && event.time - *stopped > time_to_look(record)) result.evidence.push_back("at " + describe(*stopped) + ": the members were stopped for a restore while no backup could be read");
+    if (store_faults.empty() || event.kind == etcd_recovery_event) {
+      is_unread = false;
+      stopped.reset();
+    }
+    if (silent && is_unread && !stopped && !overlaps(members_hit, event.time - time_to_look(record), event.time)) stopped = event.time;
     if (event.kind != etcd_restore_event) continue;
     last[event.subject] = text_at(event.fields, {"phase"});
     const std::string in_vain = last[event.subject] == "Finished" ? claimed_in_vain(record, event) : "";

@@ -24,6 +24,12 @@ std::set<std::string> cordoned_before(const history::RunRecord& record) {
   return nodes;
 }
 
+/// Its owner closed the node, or a controller cannot finish its work on it. A wish for an upgrade, or a process that ended, explains none.
+bool explains_cordon(const history::FaultInterval& fault) {
+  using enum history::Effect;
+  return fault.kind == "drain_node" || fault.effects.has_any({power_lost, machine_gone, node_silent, node_deleted, node_marked});
+}
+
 }  // namespace
 
 ConductResult check_traces(const history::RunRecord& record, const std::vector<history::FaultInterval>& faults) {
@@ -34,7 +40,7 @@ ConductResult check_traces(const history::RunRecord& record, const std::vector<h
     if (before.contains(object)) return true;
     return std::any_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) {
       const bool lasts = !fault.healed || *fault.healed > look->time;
-      return lasts && std::any_of(fault.targets.begin(), fault.targets.end(), [&](const std::string& target) { return object == "Node/" + target; });
+      return lasts && explains_cordon(fault) && std::any_of(fault.targets.begin(), fault.targets.end(), [&](const std::string& target) { return object == "Node/" + target; });
     });
   };
   ConductResult result{Verdict::pass, "no cordon, mark or Lease was left of any controller's work"};

@@ -34,6 +34,9 @@ TEST(Traces, OfTheOwnerAreHisOwn) {
   EXPECT_EQ(check_traces(story.record, {}).verdict, Verdict::fail);
   history::FaultInterval drained;
   drained.targets = {"worker-1"};
+  drained.kind = "upgrade_cluster";
+  EXPECT_EQ(verdict_on({{"Node/worker-1", cordon_trace}}, {drained}), Verdict::fail);
+  drained.kind = "drain_node";
   EXPECT_EQ(verdict_on({{"Node/worker-1", cordon_trace}}, {drained}), Verdict::pass);
   EXPECT_EQ(verdict_on({{"Node/worker-2", cordon_trace}}, {drained}), Verdict::fail);
   drained.healed = runtime::Duration::zero();

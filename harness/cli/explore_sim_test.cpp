@@ -193,6 +193,12 @@ TEST(Varier, PutsABadDayBeforeTheFaultsOfTheLastRound) {
   EXPECT_EQ(explore::try_from_start({bad.scenario, ""}, {}).verdict, "pass");
 }
 
+TEST(Varier, HasNoOtherEndsWhereTheLastRoundFollowsARecoveryAtOnce) {
+  const Varier varier = varier_of(scenario::load_scenario(conformance("replacements-fail-after-success")));
+  Random random(1);
+  EXPECT_EQ(varier.with_other_ends(varier.base(), 4, random).size(), 1);
+}
+
 TEST(Shrinker, EndsWithWhatMattersAlone) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("node-loss")));
   Random random(3);

@@ -156,6 +156,8 @@ std::vector<Variation> Varier::with_other_ends(Variation from, std::size_t count
     from = std::move(*longer);
   }
   const std::size_t shared = begin_of_last_round(from.scenario.faults);
+  // Other ends go off during the calm before the last round.
+  if (resolved(from.scenario.faults[shared].at.value_or(TimeSpan())) == Duration::zero()) return {std::move(from)};
   std::vector<Variation> all;
   while (all.size() + 1 < count) {
     auto other = with_other_end(from, random);

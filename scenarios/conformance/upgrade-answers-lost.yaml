@@ -1,5 +1,5 @@
-# An upgrade is asked for while the machine provider fails. Its owner pauses it and lets it go on; then the answers to many writes of the
-# version operator are lost. Every node gets its new kubelet, and none stays cordoned.
+# An upgrade is asked for while the machine provider fails. While its owner pauses it, a worker falls silent and the provider fails again.
+# Then the answers to many writes of the version operator are lost. Every node gets its new kubelet, and none stays cordoned.
 #
 # yaml-language-server: $schema=../schema.json
 name: upgrade-answers-lost
@@ -41,7 +41,16 @@ faults:
     target: all_nodes
     paused: true
   - when: version_operator:upgrade_paused
-    at: "10s"
+    kind: machines_unreliable
+    target: any_node
+    chance: "100%"
+    duration: "2x node_monitor_grace_period"
+  - after: "100ms"
+    kind: stop_process
+    target: worker_0
+    process: kubelet
+    duration: "1.5x node_monitor_grace_period"
+  - after: "2.5x node_monitor_grace_period"
     kind: upgrade_cluster
     target: all_nodes
     paused: false

@@ -18,12 +18,13 @@ struct Place {
   std::string kubeconfig;
   std::string address;
   int port = 0;
+  bool on_all_addresses = false;
 };
 
 std::vector<std::string> apiserver_command(const ControlPlaneInput& input, const Place& place) {
   const auto file = [&](const char* name) { return place.secrets + "/" + name; };
   const std::string toleration = std::to_string(input.toleration_seconds);
-  std::vector<std::string> command = {"kube-apiserver", "--advertise-address=" + place.address, "--bind-address=" + place.address,
+  std::vector<std::string> command = {"kube-apiserver", "--advertise-address=" + place.address, "--bind-address=" + (place.on_all_addresses ? "0.0.0.0" : place.address),
           "--secure-port=" + std::to_string(place.port),
           // A copy of this server may still hold the port when its parent comes back.
           "--permit-port-sharing=true",
@@ -160,7 +161,7 @@ Json deployment(const ControlPlaneInput& input, const std::string& name, Json sp
 Json secret_volume(const char* name) { return {{"secret", {{"secretName", name}, {"defaultMode", 0600}}}}; }
 
 Json apiserver_daemon_set(const ControlPlaneInput& input) {
-  Component component{"kube-apiserver", apiserver_command(input, {apiserver_secrets, "", "$(HOST_IP)", apiserver_port}), "HTTPS", apiserver_port, "/livez", "/readyz"};
+  Component component{"kube-apiserver", apiserver_command(input, {apiserver_secrets, "", "$(HOST_IP)", apiserver_port, input.api_on_all_addresses}), "HTTPS", apiserver_port, "/livez", "/readyz"};
   Json spec = pod_spec(input, component);
   mount(spec, "secrets", secret_volume("kube-apiserver"), apiserver_secrets, true);
   return daemon_set("kube-apiserver", std::move(spec));

@@ -58,6 +58,7 @@ struct ControlPlaneInput {
   std::int64_t termination_grace_seconds = 30;
   bool encrypts_storage = false;      ///< with encryption.yaml beside the API servers' certificates
   bool renews_etcd = false;           ///< with etcd's authority in the Secret etcd-authority
+  bool api_on_all_addresses = false;  ///< of its node; a checkpoint then takes only the node's own, and the two never get each other's calls
   bool etcd_apart = false;            ///< its machines are Nodes without a control plane, with the label etcd_label
   Duration certificate_lifetime = std::chrono::hours(24 * 365);  ///< of every certificate but the administrator's
 };

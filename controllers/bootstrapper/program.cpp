@@ -58,6 +58,7 @@ struct RenderFlags {
   std::vector<std::string> etcd_members;
   std::string boot_etcd_server;
   bool etcd_apart = false;
+  bool api_on_all_addresses = false;
   std::string etcd_image = "registry.k8s.io/etcd:3.5.21-0";
   Duration certificate_lifetime = ControlPlaneInput().certificate_lifetime;
 
@@ -67,6 +68,7 @@ struct RenderFlags {
     flags.add("etcd-servers", etcd_servers, "URLs of etcd");
     flags.add("etcd-members", etcd_members, "NODE=ADDRESS of each node on which etcd is to run as a pod of the API");
     flags.add("boot-etcd-server", boot_etcd_server, "URL of the etcd member that the cluster begins with then");
+    flags.add("api-on-all-addresses", api_on_all_addresses, "API servers listen on every address of their nodes; advised for the real kube-apiserver");
     flags.add("etcd-apart", etcd_apart, "etcd has machines of its own, which are Nodes labelled " + std::string(etcd_label) + ": its certificates are renewed there");
     flags.add("etcd-image", etcd_image, "image of those pods");
     flags.add("etcd-ca-path", etcd_ca_path, "CA of etcd's servers");
@@ -130,6 +132,7 @@ Result<void> render_command(Runtime& runtime, const RenderFlags& flags) {
   plane.etcd_servers = flags.etcd_servers;
   plane.boot_etcd_server = flags.boot_etcd_server;
   plane.etcd_apart = flags.etcd_apart;
+  plane.api_on_all_addresses = flags.api_on_all_addresses;
   if (flags.etcd_members.empty() != flags.boot_etcd_server.empty()) return Error(ErrorCode::invalid, "--etcd-members and --boot-etcd-server must be given together");
   for (const std::string& member : flags.etcd_members) {
     const std::size_t equals = member.find('=');

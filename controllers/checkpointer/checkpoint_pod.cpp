@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "controllers/checkpointer/shared_port.hpp"
 #include "harness/client/kubernetes/kubeconfig.hpp"
 #include "harness/client/kubernetes/object.hpp"
 
@@ -183,6 +184,7 @@ Result<Json> make_copy(const Json& parent, const Places& places) {
   TRY(spec["volumes"], copy_volumes(parent, places, dropped));
   TRY(settle_containers(parent, spec, dropped));
   copy["spec"] = std::move(spec);
+  keep_off_loopback(copy);
   return copy;
 }
 

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "controllers/checkpointer/checkpoint_store.hpp"
+#include "controllers/checkpointer/shared_port.hpp"
 #include "harness/client/kubernetes/kubeconfig.hpp"
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/runtime/sim/sim_disk.hpp"
@@ -44,6 +45,20 @@ TEST(Copy, HoldsNothingThatNeedsAnApiServer) {
   EXPECT_EQ(text_at(copy.value()["spec"]["containers"][0]["env"][1], {"valueFrom", "fieldRef", "fieldPath"}), "status.hostIP");
   EXPECT_EQ(text_at(copy.value()["spec"]["volumes"][0], {"hostPath", "path"}), places.at(secret));
   EXPECT_FALSE(is_parent(copy.value()));
+}
+
+TEST(Copy, OfAnApiServerOnAllAddressesLeavesLoopbackToItsParent) {
+  const auto listening_on = [](const std::string& address, bool shares) {
+    Json pod = parent_pod();
+    pod["spec"]["containers"][0]["command"] = {"kube-apiserver", "--bind-address=" + address, "--advertise-address=$(IP)", "--secure-port=6443", shares ? "--permit-port-sharing" : "--v=1"};
+    return pod;
+  };
+  const auto flag_of_copy = [](const Json& pod) { return make_copy(pod, places).value()["spec"]["containers"][0]["command"][1]; };
+  EXPECT_EQ(flag_of_copy(listening_on("0.0.0.0", true)), "--bind-address=$(IP)");
+  EXPECT_EQ(flag_of_copy(listening_on("0.0.0.0", false)), "--bind-address=0.0.0.0");
+  EXPECT_EQ(flag_of_copy(listening_on("10.0.0.9", true)), "--bind-address=10.0.0.9");
+  EXPECT_EQ(address_of_parent(listening_on("0.0.0.0", true), "10.0.0.1"), "127.0.0.1");
+  EXPECT_EQ(address_of_parent(listening_on("$(IP)", true), "10.0.0.1"), "10.0.0.1");
 }
 
 TEST(Copy, IsRefusedWithTheNameOfWhatCannotBeCopied) {

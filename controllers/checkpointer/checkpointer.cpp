@@ -87,7 +87,9 @@ Task<std::set<std::string>> Checkpointer::beginners(const Look& look, const std:
     if (!checkpoint.active || !look.running.pods.contains(key) || !look.running.copies.contains(key)) continue;
     const auto port = shared_port(checkpoint.manifest);
     if (!port) continue;
-    runtime::Endpoint at{settings_.node_address, *port};
+    const Json* parent = parent_in(look.api_parents, key);
+    if (parent == nullptr) parent = parent_in(look.local_parents, key);
+    runtime::Endpoint at{parent == nullptr ? settings_.node_address : address_of_parent(*parent, settings_.node_address), *port};
     const bool serves = co_await every_listener_serves(runtime_, std::move(at), settings_.runtime_request_timeout);
     if (!serves) found.insert(key);
   }
@@ -105,7 +107,7 @@ Task<std::set<std::string>> Checkpointer::stand_ins(const Look& look, const std:
       is_succeeded = true;
       bool serves = look.running.pods.contains(successor);
       if (serves) {
-        runtime::Endpoint at{settings_.node_address, *port};
+        runtime::Endpoint at{address_of_parent(*pod, settings_.node_address), *port};
         serves = co_await every_listener_serves(runtime_, std::move(at), settings_.runtime_request_timeout);
       }
       if (!serves) found.insert(key);

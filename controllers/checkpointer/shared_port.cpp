@@ -1,5 +1,6 @@
 #include "controllers/checkpointer/shared_port.hpp"
 
+#include <algorithm>
 #include <charconv>
 
 #include "harness/runtime/http/http_client.hpp"
@@ -11,6 +12,18 @@ using runtime::Task;
 namespace {
 
 constexpr std::size_t connection_count = 8;
+constexpr char on_all_addresses[] = "--bind-address=0.0.0.0";
+constexpr std::string_view advertise_flag = "--advertise-address=";
+
+/// Of a container that listens on all addresses; "" for any other, and for one that does not say.
+std::string advertised_address(const Json& container) {
+  const Json& command = runtime::list_at(container, {"command"});
+  if (std::find(command.begin(), command.end(), on_all_addresses) == command.end()) return "";
+  for (const Json& word : command) {
+    if (word.is_string() && word.get<std::string>().starts_with(advertise_flag)) return word.get<std::string>().substr(advertise_flag.size());
+  }
+  return "";
+}
 
 /// Every one is a connection of its own.
 Task<void> ask_once(runtime::Runtime& runtime, runtime::HttpClientOptions options, std::size_t& served_count) {
@@ -39,6 +52,19 @@ std::optional<std::uint16_t> shared_port(const Json& pod) {
     if (shares && port != 0) return port;
   }
   return std::nullopt;
+}
+
+std::string address_of_parent(const Json& parent, const std::string& node_address) {
+  const Json& containers = runtime::list_at(parent, {"spec", "containers"});
+  return std::any_of(containers.begin(), containers.end(), [](const Json& container) { return !advertised_address(container).empty(); }) ? "127.0.0.1" : node_address;
+}
+
+void keep_off_loopback(Json& copy) {
+  if (!shared_port(copy)) return;
+  for (Json& container : copy["spec"]["containers"]) {
+    const std::string address = advertised_address(container);
+    if (!address.empty()) std::replace(container["command"].begin(), container["command"].end(), Json(on_all_addresses), Json("--bind-address=" + address));
+  }
 }
 
 Task<bool> every_listener_serves(runtime::Runtime& runtime, runtime::Endpoint at, runtime::Duration timeout) {

@@ -1,7 +1,9 @@
 /// @file shared_port.hpp
 /// Whether a parent serves yet where its copy does, too. An API server with --permit-port-sharing takes the port when it begins and answers 4 to
 /// 10 s later: what the kernel gives to it until then waits, and without the copy everything would.
-/// Limit: asked is whoever gets the connection. With half of them the parent's, one look in 256 takes a parent that begins for one that serves.
+/// It also calls itself, and does not come up if its copy gets one of the first calls. So where a parent listens on all addresses, its copy
+/// listens on the advertised one alone: the kernel gives it every client, and the parent all that comes over loopback.
+/// Limit: where both listen on one address, asked is whoever gets the connection, and one look in 256 takes a parent that begins for one that serves.
 #pragma once
 
 #include <optional>
@@ -13,6 +15,12 @@ namespace skidpad::controllers::checkpointer {
 
 /// The port that this pod and its copy may hold at once; none where one has to end before the other begins.
 std::optional<std::uint16_t> shared_port(const Json& pod);
+
+/// Where this pod itself is most likely to answer, beside its copy.
+std::string address_of_parent(const Json& parent, const std::string& node_address);
+
+/// Leaves loopback to the parent of this copy, if that listens on all addresses.
+void keep_off_loopback(Json& copy);
 
 /// True if each of several new connections is answered in time. No answer tells who gave it.
 runtime::Task<bool> every_listener_serves(runtime::Runtime& runtime, runtime::Endpoint at, runtime::Duration timeout);

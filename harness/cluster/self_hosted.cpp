@@ -83,6 +83,9 @@ controllers::bootstrapper::ControlPlaneInput control_plane_input(const ClusterSp
   input.checkpoint_grace_period = history::checkpoint_grace(timers);
   input.rescue_after = history::rescue_patience(timers);
   input.certificate_lifetime = spec.certificate_lifetime;
+  // Ours does not call itself. Machines on loopback have no addresses but the host's.
+  const auto apiserver = spec.components.find("kube-apiserver");
+  input.api_on_all_addresses = apiserver != spec.components.end() && apiserver->second.foreign() && !input.bootstrap_address.starts_with("127.");
   input.etcd_apart = !first_node(plan).etcd;
   input.termination_grace_seconds = seconds_at_least_one(timers.termination_grace_period);
   return input;

@@ -227,9 +227,13 @@ TEST_F(SupervisorTest, ASigkilledSupervisorLeavesOnlyCgroupsAndDisksAndSweepRemo
   boot("b", {{"daemon"}});
   std::vector<HostProcess> processes;
   // of each machine: node-init, the unit and its orphan
-  ASSERT_TRUE(eventually([&] { return (processes = descendants_and_tagged(-1, state_.run + "/")).size() == 6; }));
-  std::set<std::uint64_t> networks{network_namespace(state_.pid)};
-  for (const HostProcess& process : processes) networks.insert(network_namespace(process.host_pid));
+  std::set<std::uint64_t> networks;
+  ASSERT_TRUE(eventually([&] {
+    processes = descendants_and_tagged(-1, state_.run + "/");
+    networks = {network_namespace(state_.pid)};
+    for (const HostProcess& process : processes) networks.insert(network_namespace(process.host_pid));
+    return processes.size() == 6 && !networks.contains(0);  // 0: one that has ended since, as an orphan's parent does
+  }));
   EXPECT_EQ(networks.size(), 3U);
   client_.reset();
   runtime_.reset();

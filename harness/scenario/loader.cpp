@@ -28,7 +28,7 @@ std::string stem(std::string_view file) {
 
 Scenario parse(std::string_view bytes, std::string_view file, Value& document) {
   const std::string text = read_text(bytes);
-  document = parse_document(text);
+  document = parse_document(bytes);
   Scenario scenario;
   DocumentReader().record(document, scenario, "");
   scenario.hypothesis = first_comment(text);

@@ -71,6 +71,11 @@ const std::pair<const char*, std::string (*)(const std::string& text)> ways_to_s
     {"no last newline", [](const std::string& text) { return text.substr(0, text.size() - 1); }},
 };
 
+TEST(LoadScenario, TakesOffOneFenceAsWhoeverLooksForALineLaterDoes) {
+  const auto file = testing::tree_scenarios().front();
+  EXPECT_THROW(parse_scenario("```\n```yaml\n" + testing::read_file(file) + "```\n```\n", file.string()), ScenarioError);
+}
+
 TEST(LoadScenario, ReadsAlikeHoweverItWasSavedOrTyped) {
   Random random(20'261'223);
   std::vector<int> made(std::size(slips));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/fault/upgrade_fault.hpp"
@@ -106,6 +107,12 @@ std::string find_releases(RunPlan& plan) {
     plan.releases.push_back(std::move(*found));
   }
   std::erase_if(plan.releases, [&](const KubernetesRelease& release) { return release.version == plan.release; });
+  // A version is on offer once: where `--to` names one that the scenario gives a flaw, it has that flaw.
+  std::set<std::string> flawed;
+  for (const KubernetesRelease& release : plan.releases) {
+    if (release.flaw) flawed.insert(release.version);
+  }
+  std::erase_if(plan.releases, [&](const KubernetesRelease& release) { return !release.flaw && flawed.contains(release.version); });
   for (Fault& fault : plan.scenario.faults) {
     std::string word = fault.kind->word == fault::upgrade_word ? fault.settings.text("to") : "";
     if (word == fault::upgrade_next && cluster::find_flaw(asked)) word = asked;

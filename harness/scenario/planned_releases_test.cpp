@@ -47,6 +47,17 @@ TEST(PlannedReleases, HaveTheFlawThatIsAskedFor) {
   EXPECT_EQ(way_of(upgrade_scenario(), options), "v1.32.13 to v1.32.14");
 }
 
+TEST(PlannedReleases, OfferNoVersionBothWithAndWithoutAFlaw) {
+  Scenario flawed = upgrade_scenario();
+  flawed.releases.front().flaw = cluster::ReleaseFlaw::newer_storage;
+  flawed.faults.back().settings.set("to", std::string("newer_storage"));
+  RunOptions options;
+  options.upgrade_to = "v1.33.13";
+  const RunPlan plan = plan_run(flawed, DriverName::sim, options);
+  ASSERT_EQ(plan.releases.size(), 1U);
+  EXPECT_EQ(plan.releases.front().flaw, cluster::ReleaseFlaw::newer_storage);
+}
+
 TEST(PlannedReleases, AreThoseThatOthersBuiltWhereTheirsRun) {
   EXPECT_EQ(way_of(upgrade_scenario(), with_built({"v1.32.13", "v1.33.2", "v1.33.12", "v1.34.9"})), "v1.32.13 to v1.33.12");
   EXPECT_NE(way_of(upgrade_scenario(), with_built({"v1.32.13", "v1.34.9"})).find("no release of the next minor version"), std::string::npos);

@@ -14,6 +14,18 @@ namespace {
 constexpr double failed_looks_max = 3;
 constexpr int failed_looks_beats = 20;
 
+/// Also where no fault is to blame: an upgrade takes the only API server away for a moment.
+std::vector<Disturbance> times_without_api(const history::RunRecord& record) {
+  std::vector<Disturbance> times;
+  for (const history::Event& event : record.events) {
+    if (event.kind != history::event_kind::level || event.subject != "api") continue;
+    const bool is_away = runtime::integer_at(event.fields, {"healthy"}) == 0, was_away = !times.empty() && times.back().end == Duration::max();
+    if (is_away && !was_away) times.push_back({event.time, Duration::max()});
+    if (!is_away && was_away) times.back().end = event.time;
+  }
+  return times;
+}
+
 }  // namespace
 
 ConductResult check_looks_succeed(const history::RunRecord& record) {
@@ -23,7 +35,7 @@ ConductResult check_looks_succeed(const history::RunRecord& record) {
     const auto result = sample.labels.find("result");
     failures[sample.target + " (" + sample.metric + ")"][sample.time] += result != sample.labels.end() && result->second == "error" ? sample.value : 0;
   }
-  const std::vector<Disturbance> hindered = both(hindrances(record), spoiled_packets(record));
+  const std::vector<Disturbance> hindered = both(both(hindrances(record), spoiled_packets(record)), times_without_api(record));
   const Duration span = failed_looks_beats * record.header.timers.healer_poll_interval;
   ConductResult result;
   for (const auto& [instance, by_time] : failures) {

@@ -51,6 +51,16 @@ TEST(LooksSucceed, FailsIfAControllerFailsAgainAndAgain) {
   EXPECT_EQ(story.verdict(), Verdict::fail);
 }
 
+TEST(LooksSucceed, AllowsForTheTimeWithoutAnyApiServer) {
+  LooksStory story;
+  story.event("level", "api", {{"healthy", 0}, {"wanted", 1}});
+  story.failures({0, 1, 0, 1, 1, 1});
+  story.event("level", "api", {{"healthy", 1}, {"wanted", 1}});
+  EXPECT_EQ(story.verdict(), Verdict::pass);
+  story.failures({0, 0, 0, 0, 1, 1, 1, 1});
+  EXPECT_EQ(story.verdict(), Verdict::fail);
+}
+
 TEST(LooksSucceed, AllowsForAWorkerThatLosesPackets) {
   LooksStory story;
   story.event("object", "Node/worker-1", {{"worker", true}});

@@ -80,8 +80,8 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
       newest_asked = newest_revision;
     }
     const std::int64_t restored = restored_revision(event);
-    // We may hear of the recovery late: those above what it raised the revision to were taken since.
-    const std::int64_t newest_possible = asked ? newest_asked : integer_at(event.fields, {"raisedTo"}, std::numeric_limits<std::int64_t>::max());
+    // We may hear of the recovery late: those from the revision that it was raised to were taken since.
+    const std::int64_t newest_possible = asked ? newest_asked : integer_at(event.fields, {"raisedTo"}, std::numeric_limits<std::int64_t>::max()) - 1;
     const auto newer = ever.upper_bound(restored);
     if (restored > 0 && newer != ever.end() && newer->first <= newest_possible)
       result.evidence.push_back("at " + describe(event.time) + ": the backup of revision " + std::to_string(restored) + " was restored, and " + newer->second + " is newer");

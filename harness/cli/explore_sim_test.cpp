@@ -199,6 +199,19 @@ TEST(Varier, HasNoOtherEndsWhereTheLastRoundFollowsARecoveryAtOnce) {
   EXPECT_EQ(varier.with_other_ends(varier.base(), 4, random).size(), 1);
 }
 
+TEST(Varier, LosesNoWorkerSoOftenThatTheHealerGivesItUp) {
+  Scenario scenario = scenario::load_scenario(conformance("healer-answers-lost"));
+  scenario.faults.front().target = language::parse_target("worker_0").value.value();
+  const Varier varier = varier_of(scenario);
+  Random random(1);
+  std::ptrdiff_t most = 0;
+  for (int turn = 0; turn < 200; ++turn) {
+    const Variation varied = varier.vary(varier.vary(varier.base(), random), random);
+    most = std::max(most, std::ranges::count_if(varied.scenario.faults, [](const scenario::Fault& fault) { return fault.kind->word == "destroy_machine"; }));
+  }
+  EXPECT_EQ(most, 5);
+}
+
 TEST(Shrinker, EndsWithWhatMattersAlone) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("node-loss")));
   Random random(3);

@@ -24,6 +24,7 @@ constexpr std::size_t faults_max = 24;
 constexpr int calm_graces_max = 75;       ///< in times that a node may be silent: an hour with the timers of stock Kubernetes
 constexpr int real_calm_graces_max = 30;  ///< likewise, where somebody waits for it
 constexpr int tries_max = 20;
+constexpr std::ptrdiff_t losses_in_one_place_max = 5;  ///< after more the healer waits for minutes, then gives up, and should
 
 /// What only holds for the very faults that a scenario has, and while nobody else is disturbed.
 constexpr std::string_view of_its_own_faults[] = {"controllers_up", "controllers_settle", "recovery_grace_kept", "bootstrapper_exact"};
@@ -48,13 +49,27 @@ bool is_again_possible(const std::vector<Fault>& faults) {
   return !faults.empty() && !wears_one_out && !has([](const Fault& fault) { return fault.during || fault.settings.has("snapshot_before"); }) && !faults.front().when;
 }
 
+bool is_loss(const Fault& fault) {
+  using enum history::Effect;
+  return !fault.duration && fault.effects().has_any({power_lost, machine_gone, node_deleted, node_marked});
+}
+
+/// How often the same worker, or its replacement, is lost at the most.
+std::ptrdiff_t losses_in_one_place(const Scenario& scenario) {
+  std::ptrdiff_t most = 0;
+  for (const Fault& one : scenario.faults) {
+    if (one.target.choice != Target::Choice::indexed) continue;
+    most = std::max(most, std::count_if(scenario.faults.begin(), scenario.faults.end(), [&](const Fault& fault) { return is_loss(fault) && fault.target == one.target; }));
+  }
+  return most;
+}
+
 /// The most workers that are lost for good before the cluster has recovered.
 std::size_t losses_at_once(const Scenario& scenario) {
   std::size_t most = 0, now = 0;
   for (const Fault& fault : scenario.faults) {
     if (fault.when == scenario::recovered) now = 0;
-    using enum history::Effect;
-    if (!fault.duration && fault.effects().has_any({power_lost, machine_gone, node_deleted, node_marked})) most = std::max(most, now += node_count(scenario.topology, fault.target));
+    if (is_loss(fault)) most = std::max(most, now += node_count(scenario.topology, fault.target));
   }
   return most;
 }
@@ -123,6 +138,7 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
 bool Varier::is_sensible(const Scenario& scenario) const {
   if (strands_worker(scenario) && !strands_worker(base_.scenario)) return false;
   if (delays_taking_back(scenario)) return false;
+  if (scenario.controllers.node_healer() && losses_in_one_place(scenario) > std::max(losses_in_one_place_max, losses_in_one_place(base_.scenario))) return false;
   return scenario.faults.size() <= faults_max && losses_at_once(scenario) <= losses_max_ && !find_contradiction(scenario) && !find_contradiction(scenario, timer_value_);
 }
 

@@ -171,12 +171,10 @@ explore_mistake() {
 
 # result_of ID: where its result is kept. It holds for this very simulator, this very mistake and its scenarios as they are.
 result_of() {
-  local hash name file
+  local hash name
   hash=$({
     printf '%s' "$program_hash ${mistake_scenarios[$1]} ${mistake_edits[$1]}"
-    for name in ${mistake_scenarios[$1]}; do
-      for file in scenarios/*/"$name.yaml"; do [[ ! -f $file ]] || cat "$file"; done
-    done
+    for name in ${mistake_scenarios[$1]}; do cat "$(scenario_file "$name")"; done
   } | sha256sum)
   echo "$mistakes_folder/results/${1/\//.}.${hash:0:16}"
 }

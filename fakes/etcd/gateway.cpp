@@ -101,7 +101,7 @@ Gateway::Answer Gateway::Answer::bad_json(const JsonScanner& in) {
   return answer;
 }
 
-Gateway::Gateway(Server& server) : server_(server) {
+Gateway::Gateway(Server& server) : server_(server), timeouts_(server.runtime()) {
   handlers_ = {
       {"/v3/kv/range", &Gateway::range},
       {"/v3/kv/put", &Gateway::put},
@@ -146,6 +146,8 @@ Task<void> Gateway::handle_metrics(const HttpRequest& request, HttpResponder& re
     response = metrics();
   } else if (path == "/health") {
     response = co_await health();
+  } else if (path == Timeouts::path && timeouts_.take(request)) {
+    response = text_response(200, "application/json", "{}");
   } else {
     response = text_response(404, "text/plain; charset=utf-8", "404 page not found\n");
   }
@@ -195,7 +197,10 @@ Task<void> Gateway::handle(const HttpRequest& request, HttpResponder& responder)
     (void)co_await responder.send(std::move(response));
     co_return;
   }
-  Answer answer = co_await (this->*handler->second)(request.body);
+  const Timeouts::Fate fate = timeouts_.draw(path);
+  Answer answer = error_timeout;
+  if (fate != Timeouts::Fate::undone) answer = co_await (this->*handler->second)(request.body);
+  if (fate == Timeouts::Fate::unanswered) answer = error_timeout;
   if (!answer.error_text.empty()) {
     response = error_response(3, answer.error_text);
   } else if (answer.error) {

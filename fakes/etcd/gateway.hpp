@@ -3,6 +3,7 @@
 #pragma once
 
 #include "fakes/etcd/server.hpp"
+#include "fakes/etcd/timeouts.hpp"
 #include "harness/client/etcd/etcd_json.hpp"
 #include "harness/runtime/http/http_server.hpp"
 
@@ -12,7 +13,7 @@ class Gateway {
  public:
   explicit Gateway(Server& server);
   runtime::Task<void> handle(const runtime::HttpRequest& request, runtime::HttpResponder& responder);
-  /// Only /metrics and /health: for --listen-metrics-urls.
+  /// Only /metrics, /health and orders for Timeouts: for --listen-metrics-urls.
   runtime::Task<void> handle_metrics(const runtime::HttpRequest& request, runtime::HttpResponder& responder);
 
  private:
@@ -56,6 +57,7 @@ class Gateway {
   std::string members_body(const std::optional<client::Member>& added) const;
 
   Server& server_;
+  Timeouts timeouts_;
   std::map<std::string, Handler, std::less<>> handlers_;
 };
 

@@ -24,7 +24,7 @@ bool is_on(const std::set<std::string>& nodes, const FaultInterval& fault) {
 }
 
 bool is_beyond(const std::set<std::string>& workers, const FaultInterval& fault) {
-  return !is_on(workers, fault) || fault.effects == history::Effects() || fault.effects.has_any({history::Effect::machines_locked, history::Effect::backups_troubled});
+  return !is_on(workers, fault) || fault.effects == history::Effects() || fault.effects.has_any({history::Effect::machines_locked, history::Effect::backups_troubled, history::Effect::steps_unsure});
 }
 
 /// Each for `at_least` longer, and until the last change of a leader that it can explain.

@@ -242,9 +242,14 @@ class StepJudge {
       if (!member.voter || !established_.contains(id)) joining.push_back(member.name.empty() ? id : member.name);
     }
     if (joining.size() > 1) fail(event, listed(joining) + " were joining at once");
+    // A new wish of its owner, or a call that failed, makes an operator look again at once: a learner may get its vote between two of our looks.
+    const bool is_hurried = std::any_of(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) {
+      const bool hurries = fault.effects.has_any({Effect::etcd_changed, Effect::steps_unsure}) || fault.process == "etcd_operator";
+      return hurries && overlaps({time_of(fault)}, event.time - heard_late_max, event.time);
+    });
     for (const auto& [id, member] : now) {
       // A member tells its name when it starts, and a learner cannot be promoted before.
-      if (member.voter && (member.name.empty() || member.unlearned) && hasty_voters_.insert(id).second)
+      if (member.voter && (member.name.empty() || member.unlearned) && hasty_voters_.insert(id).second && (member.name.empty() || !is_hurried))
         fail(event, (member.name.empty() ? id : member.name) + " on " + member.node + " was given a vote before it had learned anything");
     }
   }

@@ -25,6 +25,11 @@ class AccountStory : public testing::Story {
     event("etcd_members", "data", {{"serves", !who.empty()}, {"wanted", 3}, {"members", list}});
   }
   void fault() { event(history::event_kind::fault_injected, "power_off-1", {{"fault_kind", "power_off"}, {"targets", Json::array({"node-b"})}}); }
+  void calls_time_out(Duration length) {
+    event(history::event_kind::fault_injected, "unsure", {{"fault_kind", "etcd_times_out"}, {"effects", Json::array({"steps_unsure"})}, {"targets", Json::array({"node-b"})}});
+    wait(length);
+    event(history::event_kind::fault_healed, "unsure", Json::object());
+  }
   void tell(const char* reason, const char* message) { event(history::event_kind::kubernetes_event, "EtcdCluster/data", {{"reason", reason}, {"message", message}}); }
   void backup(const char* name) { event("etcd_backups", "data", {{"objects", Json::array({{{"name", name}, {"whole", true}}})}}); }
   void handover() { event(history::event_kind::object, "Lease/kube-system/etcd-operator", Json::object()); }
@@ -67,6 +72,8 @@ TEST(ChangesTold, WantAnEventForEach) {
       {"nobody said that it votes", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.members({"a", "b?"}); s.members({"a", "b"}); s.tell("NewMemberAdded", "Member b added"); s.wait(1min); }},
       {"another was named", Verdict::fail, [](AccountStory& s) { s.members({"a", "b"}); s.members({"a"}); s.tell("MemberRemoved", "Member b1 removed"); s.wait(1min); }},
       {"a removal untold, as another instance came to lead", Verdict::pass, [](AccountStory& s) { s.members({"a", "b"}); s.members({"a"}); s.handover(); s.wait(1min); }},
+      {"a removal untold, as its call timed out", Verdict::pass, [](AccountStory& s) { s.members({"a", "b"}); s.calls_time_out(5s); s.members({"a"}); s.wait(1min); }},
+      {"a removal untold, long after calls timed out", Verdict::fail, [](AccountStory& s) { s.members({"a", "b"}); s.calls_time_out(5s); s.wait(1min); s.members({"a"}); s.wait(1min); }},
       {"a lost quorum", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.members({}); s.tell("QuorumLost", ""); s.wait(1min); }},
       {"a lost quorum, and nobody said so", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.members({}); s.wait(1min); }},
   });

@@ -49,6 +49,10 @@ std::vector<Fault> draw_bad_day(const Scenario& scenario, const TimerValue& time
     faults.push_back(optional_fault("backup_store", "control_plane_0"));
     faults.back().settings.set("trouble", std::string("hiccuping"));
   }
+  if (managed_etcd && random.chance({2, 3})) {
+    faults.push_back(optional_fault("etcd_times_out", "all_workers"));
+    faults.back().settings.set("chance", runtime::Ratio{1, 2});
+  }
   // An upgrade has more steps than a repair.
   const Duration grace = timer_value(language::Timer::node_monitor_grace_period);
   const Duration duration = long_tailed(random, 6 * grace, 20 * grace) * (upgrades ? 6 : 1);

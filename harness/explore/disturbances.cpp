@@ -86,6 +86,7 @@ void add_for_etcd_operator(std::vector<Kind>& kinds) {
     kinds.push_back({.word = "delete_pods", .target = target, .process = "etcd", .length = Length::of_its_own});
   }
   kinds.push_back({.word = "delete_pods", .target = "all_workers", .process = "etcd", .length = Length::of_its_own});  // during a recovery nobody leads
+  kinds.insert(kinds.end(), 2, {.word = "etcd_times_out", .target = "all_workers", .length = Length::long_one});
   kinds.insert(kinds.end(), 2, {.word = "backup_store", .target = "control_plane_0", .length = Length::long_one});
   kinds.push_back({.word = "backup_store", .target = "control_plane_0", .length = Length::long_one, .key = "trouble", .value = "hiccuping"});
 }

@@ -31,6 +31,7 @@ namespace skidpad::fault {
   type(corrupt_data)              \
   type(corrupt_alarm)             \
   type(fragment_etcd)             \
+  type(etcd_times_out)            \
   type(disk_full)                 \
   type(slow_disk)                 \
   type(clock_jump)                \

@@ -4,6 +4,7 @@
 
 #include "harness/fault/etcd_operator_fault.hpp"
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/member_certificates.hpp"
 #include "harness/history/etcd_patience.hpp"
 
 namespace skidpad::fault {
@@ -13,23 +14,22 @@ using runtime::Error;
 using runtime::ErrorCode;
 using runtime::success;
 
-constexpr std::uint16_t client_port = 2379;
+runtime::Endpoint endpoint_of(const TargetMachine& target) { return {target.address, member_client_port}; }
 
-runtime::Endpoint endpoint_of(const TargetMachine& target) { return {target.address, client_port}; }
-
-client::EtcdClientOptions options_for(const std::vector<TargetMachine>& targets) {
-  client::EtcdClientOptions options;
-  for (const TargetMachine& target : targets) options.endpoints.push_back(endpoint_of(target));
-  return options;
+Task<std::unique_ptr<client::EtcdClient>> client_of(client::KubernetesClient& admin, std::vector<TargetMachine> targets) {
+  std::vector<std::string> addresses;
+  for (const TargetMachine& target : targets) addresses.push_back(target.address);
+  co_return std::make_unique<client::EtcdClient>(admin.runtime(), co_await member_client_options(admin, std::move(addresses)));
 }
 
 class CorruptAlarm final : public Fault {
  public:
-  CorruptAlarm(Scene scene, std::vector<TargetMachine> targets) : runtime_(scene.driver.runtime()), targets_(std::move(targets)), etcd_(runtime_, options_for(targets_)) {}
+  CorruptAlarm(Scene scene, std::vector<TargetMachine> targets) : runtime_(scene.driver.runtime()), admin_(scene.admin), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
+    etcd_ = co_await client_of(admin_, targets_);
     for (const TargetMachine& target : targets_) {
-      auto status = co_await etcd_.status(endpoint_of(target));
+      auto status = co_await etcd_->status(endpoint_of(target));
       if (!status) co_return runtime::wrap(status.error(), "asking the member on " + target.name);
       client::Alarm alarm;
       alarm.member = status.value().header.member_id;
@@ -37,7 +37,7 @@ class CorruptAlarm final : public Fault {
       CO_TRY(co_await raise(target, alarm));
       alarms_.push_back(std::move(alarm));
     }
-    CO_TRY(const client::MemberList everybody, co_await etcd_.member_list());
+    CO_TRY(const client::MemberList everybody, co_await etcd_->member_list());
     for (const client::Member& member : everybody.members) {
       for (const std::string& url : member.client_urls) {
         if (auto endpoint = runtime::parse_endpoint(url.substr(url.find("//") + 2))) members_.push_back(std::move(endpoint.value()));
@@ -52,7 +52,7 @@ class CorruptAlarm final : public Fault {
       Result<void> done = success();
       for (const runtime::Endpoint& member : members_) {
         client::Alarm one = alarm;
-        done = co_await etcd_.disarm_alarm(member, std::move(one));
+        done = co_await etcd_->disarm_alarm(member, std::move(one));
         if (done) break;
       }
       CO_TRY(done);
@@ -64,7 +64,7 @@ class CorruptAlarm final : public Fault {
     Sighting sighting;
     sighting.witness = "etcd";
     sighting.independent = true;
-    auto status = co_await etcd_.status(endpoint_of(targets_.back()));
+    auto status = co_await etcd_->status(endpoint_of(targets_.back()));
     const std::size_t raised = status ? status.value().errors.size() : 0;
     sighting.confirmed = raised >= alarms_.size();
     sighting.evidence = status ? std::to_string(raised) + " alarms are raised" : status.error().message;
@@ -75,6 +75,7 @@ class CorruptAlarm final : public Fault {
   Task<Result<void>> raise(TargetMachine at, client::Alarm alarm) {
     runtime::HttpClientOptions options;
     options.servers = {endpoint_of(at)};
+    options.tls = etcd_->options().tls;
     runtime::HttpClient http(runtime_, std::move(options));
     runtime::HttpRequest request;
     request.method = "POST";
@@ -88,8 +89,9 @@ class CorruptAlarm final : public Fault {
   }
 
   runtime::Runtime& runtime_;
+  client::KubernetesClient& admin_;
   std::vector<TargetMachine> targets_;
-  client::EtcdClient etcd_;
+  std::unique_ptr<client::EtcdClient> etcd_;  ///< from inject() on
   std::vector<runtime::Endpoint> members_;
   std::vector<client::Alarm> alarms_;
 };
@@ -97,17 +99,18 @@ class CorruptAlarm final : public Fault {
 class Fragmentation final : public LastingFault {
  public:
   Fragmentation(Scene scene, std::size_t bytes, std::vector<TargetMachine> targets)
-      : runtime_(scene.driver.runtime()), bytes_(bytes), targets_(std::move(targets)), etcd_(runtime_, options_for(targets_)) {}
+      : runtime_(scene.driver.runtime()), admin_(scene.admin), bytes_(bytes), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
+    etcd_ = co_await client_of(admin_, targets_);
     for (std::size_t written = 0; written < bytes_; written += value_bytes) {
       client::PutRequest request(key, std::string(value_bytes, 'x'));
-      auto put = co_await etcd_.put(std::move(request));
+      auto put = co_await etcd_->put(std::move(request));
       if (!put) co_return runtime::wrap(put.error(), "filling the database");
     }
-    auto removed = co_await etcd_.remove(client::DeleteRequest::one(key));
+    auto removed = co_await etcd_->remove(client::DeleteRequest::one(key));
     if (!removed) co_return removed.error();
-    auto compacted = co_await etcd_.compact(removed.value().header.revision, true);
+    auto compacted = co_await etcd_->compact(removed.value().header.revision, true);
     if (!compacted) co_return compacted.error();
     co_return success();
   }
@@ -123,7 +126,7 @@ class Fragmentation final : public LastingFault {
       if (tries > 0) co_await runtime_.sleep_for(std::chrono::milliseconds(100));
       for (const TargetMachine& target : targets_) {
         if (fragmented.contains(target.name)) continue;
-        auto status = co_await etcd_.status(endpoint_of(target));
+        auto status = co_await etcd_->status(endpoint_of(target));
         const std::int64_t file = status ? status.value().db_size_bytes : 0, used = status ? status.value().db_size_in_use_bytes : 0;
         if (file >= std::int64_t(bytes_) && used < file / 2) fragmented.insert(target.name);
         seen[target.name] = target.name + " uses " + std::to_string(used) + " of " + std::to_string(file) + " bytes";
@@ -139,9 +142,10 @@ class Fragmentation final : public LastingFault {
   static constexpr std::size_t value_bytes = 1'000'000;  // etcd takes requests up to 1.5 MiB
 
   runtime::Runtime& runtime_;
+  client::KubernetesClient& admin_;
   std::size_t bytes_;
   std::vector<TargetMachine> targets_;
-  client::EtcdClient etcd_;
+  std::unique_ptr<client::EtcdClient> etcd_;  ///< from inject() on
 };
 
 }  // namespace

@@ -26,6 +26,7 @@ constexpr std::array effect_words{
     std::pair{Effect::restore_asked, std::string_view("restore_asked")},
     std::pair{Effect::backups_troubled, std::string_view("backups_troubled")},
     std::pair{Effect::machines_locked, std::string_view("machines_locked")},
+    std::pair{Effect::steps_unsure, std::string_view("steps_unsure")},
 };
 
 struct KindEffects {

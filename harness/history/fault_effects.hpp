@@ -32,6 +32,7 @@ enum class Effect : std::uint8_t {
   restore_asked,     ///< the owner asked the etcd operator for a restore
   backups_troubled,  ///< the object store of the backups misbehaves
   machines_locked,   ///< the machine provider refuses changes
+  steps_unsure,      ///< the etcd operator cannot know whether its changes of the members took effect
 };
 
 /// The word of each effect in recorded files.

@@ -5,6 +5,7 @@
 /// All times are nanoseconds of run time: zero when the run started, virtual time on the simulated driver.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>

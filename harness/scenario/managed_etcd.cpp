@@ -2,6 +2,7 @@
 
 #include "harness/client/etcd/snapshot_check.hpp"
 #include "harness/cluster/managed_etcd.hpp"
+#include "harness/fault/member_certificates.hpp"
 #include "harness/history/etcd_patience.hpp"
 
 namespace skidpad::scenario {
@@ -49,19 +50,14 @@ client::EtcdClientOptions ManagedEtcd::client_options() const {
   return options;
 }
 
-/// Those that the operator made for clients.
 Task<Result<void>> ManagedEtcd::read_certificates(Instant due) {
-  auto secret = co_await admin_.get(client::types::secrets, namespace_name, std::string(cluster_name) + "-client-tls");
-  while (!secret && runtime_.now() < due) {
+  auto tls = co_await fault::read_member_certificates(admin_);
+  while (!tls && runtime_.now() < due) {
     co_await runtime_.sleep_for(200ms);
-    secret = co_await admin_.get(client::types::secrets, namespace_name, std::string(cluster_name) + "-client-tls");
+    tls = co_await fault::read_member_certificates(admin_);
   }
-  if (!secret) co_return runtime::wrap(secret.error(), "certificates of the etcd operator's cluster");
-  runtime::TlsClientOptions tls;
-  for (const auto& [key, file] : {std::pair("etcd-client.crt", &tls.certificate_pem), std::pair("etcd-client.key", &tls.key_pem), std::pair("etcd-client-ca.crt", &tls.ca_pem)}) {
-    if (!client::base64_decode(runtime::text_at(secret.value(), {"data", key}), *file)) co_return runtime::Error(runtime::ErrorCode::invalid, std::string("certificates of the etcd operator's cluster: no readable key ") + key);
-  }
-  tls_ = std::move(tls);
+  if (!tls) co_return tls.error();
+  tls_ = std::move(tls.value());
   co_return success();
 }
 

@@ -317,6 +317,29 @@ TEST(EtcdOperator, RestoresToTheSameAndToAnotherNameAndRefusesWhatIsNoBackup) {
   EXPECT_EQ(it.ready(), restored) << "a restore whose status was never written is not made twice";
 }
 
+TEST(EtcdOperator, RemembersARestoreBeyondTheNextRecovery) {
+  SmallWorld it(1, 8);
+  begin(it, 3, {{"recovery", {{"grace", "10s"}, {"autoRecover", true}}}});
+  it.backup_to_s3(nullptr);
+  ASSERT_TRUE(it.reaches(40s, [&] { return backup_count(it) == 1; })) << it.backup().dump(1);
+  it.stop_traffic();
+  it.api.put(types::restores, {{"metadata", {{"name", "back"}, {"namespace", "default"}}}, {"spec", {{"etcdCluster", {{"name", "data"}}}, {"backupName", "nightly"}}}});
+  const auto is_finished = [&] { return text_at(*it.api.get(types::restores, "default/back"), {"status", "phase"}) == "Finished"; };
+  ASSERT_TRUE(it.reaches(120s, is_finished)) << it.cluster()["status"].dump(1);
+  Json restore = *it.api.get(types::restores, "default/back");
+  const Json restored_revision = restore["status"]["restoredRevision"];
+  const std::vector<std::string> members = it.ready();
+  for (const std::size_t index : {1U, 2U}) it.destroy(it.host_of(members[index]));
+  ASSERT_TRUE(it.reaches(150s, [&] { return it.told("RecoveryFinished") == 2 && it.whole(3); })) << it.cluster()["status"].dump(1);
+
+  restore.erase("status");
+  restore["metadata"]["annotations"]["looked-at"] = "again";
+  it.api.put(types::restores, std::move(restore));
+  ASSERT_TRUE(it.reaches(120s, is_finished));
+  EXPECT_EQ(it.told("RecoveryFinished"), 2U);
+  EXPECT_EQ(runtime::find(*it.api.get(types::restores, "default/back"), {"status", "restoredRevision"}), restored_revision);
+}
+
 TEST(EtcdOperator, DoesNothingWhilePaused) {
   SmallWorld it;
   begin(it);

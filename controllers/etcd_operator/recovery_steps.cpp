@@ -274,8 +274,12 @@ void RecoverySteps::finish(const MemberAnswer& answer) {
   done["requestedBy"] = recovery.requested_by;
   done["startedAt"] = recovery.started;
   done["finishedAt"] = runtime::format_rfc3339(tools_.around.client.runtime().wall_now());
+  // Its EtcdRestore may not look before another recovery has ended.
+  if (const std::string restore = text_at(recovery.source, {"restoreUID"}); !restore.empty()) {
+    status.finished_restore = restore;
+    status.rest["lastRestore"] = done;
+  }
   status.rest["lastRecovery"] = std::move(done);
-  status.finished_restore = text_at(recovery.source, {"restoreUID"});
   status.phase = "Running";
   status.reason.clear();
   memory_.tell(EventType::normal, "RecoveryFinished",

@@ -16,11 +16,14 @@ namespace {
 
 constexpr std::int64_t tries_max = 15;
 
+/// How the restore that was carried out last has ended. Older releases wrote only lastRecovery.
+const Json& last_restore(const ClusterStatus& status) { return find(status.rest, {status.rest.contains("lastRestore") ? "lastRestore" : "lastRecovery"}); }
+
 /// The backup that this restore has handed to the cluster already; null if none.
 Json handed_over(const Json& cluster, const Json& restore) {
   const ClusterStatus status = cluster_status_of(cluster);
   if (status.recovery && text_at(status.recovery->source, {"restoreUID"}) == client::uid_of(restore)) return status.recovery->source;
-  return !status.finished_restore.empty() && status.finished_restore == client::uid_of(restore) ? find(status.rest, {"lastRecovery"}) : Json();
+  return !status.finished_restore.empty() && status.finished_restore == client::uid_of(restore) ? last_restore(status) : Json();
 }
 
 void note_start(Json& status, const std::string& object, Revision revision) {
@@ -155,7 +158,7 @@ Task<Result<void>> RestoreController::follow(Json restore, Json& status) {
     status["phase"] = "Failed";
     co_return Error(ErrorCode::conflict, "EtcdCluster " + cluster_name + " gave this restore up");
   }
-  if (bool_at(of_cluster.rest, {"lastRecovery", "dataDiffers"})) {
+  if (bool_at(last_restore(of_cluster), {"dataDiffers"})) {
     status["phase"] = "Failed";
     co_return Error(ErrorCode::corrupt, "EtcdCluster " + cluster_name + " does not hold the keys of the backup");
   }
@@ -165,7 +168,7 @@ Task<Result<void>> RestoreController::follow(Json restore, Json& status) {
   status["phase"] = "Finished";
   status["reason"] = "";
   status["succeeded"] = true;
-  status["restoredRevision"] = integer_at(of_cluster.rest, {"lastRecovery", "restoredRevision"});
+  status["restoredRevision"] = integer_at(last_restore(of_cluster), {"restoredRevision"});
   around_.events.record(restore, types::restores, client::EventType::normal, "RestoreFinished", "EtcdCluster " + cluster_name + " is whole again");
   co_return success();
 }

@@ -15,6 +15,9 @@ runtime::Task<std::optional<ApiServerAnswer>> ApiServerProbe::ask(std::string ad
   // Each time over a new connection: the port may be another program's by now.
   client::KubernetesClient client(runtime_, config, options_);
   auto answer = co_await client.raw("GET", "/version");
+  // One error does not make a server one that is down, which would be exchanged out of turn.
+  constexpr int tries_max = 3;
+  for (int tries = 1; tries < tries_max && !answer && answer.error().http_status >= 500; ++tries) answer = co_await client.raw("GET", "/version");
   if (!answer) co_return std::nullopt;
   const auto json = runtime::parse_json(answer.value());
   const auto version = json ? Version::parse(runtime::text_at(json.value(), {"gitVersion"})) : std::nullopt;

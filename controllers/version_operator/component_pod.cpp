@@ -54,6 +54,7 @@ runtime::Task<Instance> instance_of(client::KubernetesClient& client, client::Ob
     instance.trouble = text_at(status, {"state", "waiting", "reason"});
   }
   const std::int64_t ready_min = std::chrono::ceil<std::chrono::seconds>(question.ready_min).count();
+  instance.is_ready = client::is_pod_ready(*pod);
   instance.serves = !instance.going && client::is_pod_available(*pod, ready_min, client.runtime().wall_now());
   if (!instance.serves || question.probe == nullptr) co_return instance;
   const std::string address = text_at(*pod, {"status", "hostIP"}, text_at(*pod, {"status", "podIP"}));

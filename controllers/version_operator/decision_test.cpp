@@ -362,6 +362,18 @@ TEST(UpgradeDecision, WaitsForAControlPlaneNodeThatIsAway) {
   }
 }
 
+TEST(UpgradeDecision, HurriesBackOnlyWithWhatIsNotReady) {
+  for (const bool is_ready : {false, true}) {
+    Observation seen = under_way(3);
+    seen.spec.cancel = true;
+    Component& servers = seen.components[0];
+    servers.offered = servers.instances[0].version = v("v1.32.13");
+    servers.instances[0].serves = servers.instances[2].serves = false;
+    servers.instances[2].is_ready = is_ready;
+    EXPECT_EQ(decide(Policy(), seen).step.verb, is_ready ? Step::Verb::wait : Step::Verb::replace);
+  }
+}
+
 TEST(UpgradeDecision, BringsBackWhatStrayed) {
   Observation seen = cluster();
   seen.spec.desired = v("v1.32.13");

@@ -47,7 +47,7 @@ Step next_instance(const Component& component, const Target& target, const Upgra
   // To exchange what is down already costs nobody anything, and on the way back it is what mends it.
   const Instance* next = begun != nullptr ? begun : down != nullptr ? down
                                                                     : old;
-  const bool may_go_on = upgrade.back && down != nullptr;
+  const bool may_go_on = upgrade.back && down != nullptr && !down->is_ready;
   if (begun == nullptr && !may_go_on && !unready.empty()) return wait("waits until " + unready + " serves");
   if (begun == nullptr && !may_go_on && component.instances.size() < component.wanted) {
     return wait("waits for " + std::to_string(component.wanted - component.instances.size()) + " more to start");

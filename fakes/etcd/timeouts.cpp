@@ -19,14 +19,16 @@ bool Timeouts::take(const runtime::HttpRequest& order) {
   const std::int64_t numerator = runtime::integer_at(body.value(), {"numerator"}), denominator = runtime::integer_at(body.value(), {"denominator"});
   if (numerator < 0 || denominator < std::max<std::int64_t>(numerator, 1)) return false;
   chance_ = {static_cast<std::uint64_t>(numerator), static_cast<std::uint64_t>(denominator)};
+  if (const auto seed = static_cast<std::uint32_t>(runtime::integer_at(body.value(), {"seed"})); seed != dice_.seed()) dice_ = runtime::CallDice(seed);
   until_ = runtime_.now() + timeouts_remembered;
   return true;
 }
 
 Timeouts::Fate Timeouts::draw(std::string_view call) {
   if (runtime_.now() >= until_ || std::find(std::begin(calls_that_time_out), std::end(calls_that_time_out), call) == std::end(calls_that_time_out)) return Fate::answered;
-  if (!runtime_.random().chance(chance_)) return Fate::answered;
-  return runtime_.random().chance({1, 2}) ? Fate::undone : Fate::unanswered;
+  runtime::Random& random = dice_.of(std::string(call));
+  if (!random.chance(chance_)) return Fate::answered;
+  return random.chance({1, 2}) ? Fate::undone : Fate::unanswered;
 }
 
 }  // namespace skidpad::fakes::etcd

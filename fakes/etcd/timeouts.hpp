@@ -3,6 +3,7 @@
 /// Promise: it forgets this by itself, some seconds after it was told last. Reads and writes of keys are never affected.
 #pragma once
 
+#include "harness/runtime/call_dice.hpp"
 #include "harness/runtime/http/http_server.hpp"
 #include "harness/runtime/runtime.hpp"
 
@@ -10,7 +11,7 @@ namespace skidpad::fakes::etcd {
 
 class Timeouts {
  public:
-  /// PUT with {"numerator": 1, "denominator": 4} tells the chance of a timeout.
+  /// PUT with {"numerator": 1, "denominator": 4, "seed": 7} tells the chance of a timeout.
   static constexpr std::string_view path = "/debug/timeouts";
 
   enum class Fate {
@@ -28,6 +29,7 @@ class Timeouts {
  private:
   runtime::Runtime& runtime_;
   runtime::Ratio chance_;
+  runtime::CallDice dice_;
   runtime::Instant until_{};
 };
 

@@ -76,7 +76,7 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
   const Duration slack = record.header.timers.healer_poll_interval / 2 + std::chrono::seconds(5);
   constexpr Duration source_time_max = std::chrono::seconds(15);  ///< for a member that does not deliver
   constexpr Duration made_good_by = std::chrono::minutes(1);
-  const std::vector<Disturbance> all_disturbed = disturbances(record);
+  const std::vector<Disturbance> all_disturbed = disturbances(record), absences = operator_absences(record);
   AgeJudge age(record);
   RestJudge rest;
   ConductResult result;
@@ -125,7 +125,9 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
     }
     every = std::chrono::seconds(integer_at(event.fields, {"every_seconds"}));
     wanted_since = wanted_since.value_or(event.time);
-    if (rest.hammers(event.time, integer_at(event.fields, {"failures"}), every, bool_at(event.fields, {"answers"}))) fail(event.time, "backups that fail were tried again without a rest");
+    // What fails before it comes to the store is tried again at once.
+    const bool hammers = rest.hammers(event.time, integer_at(event.fields, {"failures"}), every, bool_at(event.fields, {"answers"}));
+    if (hammers && !overlaps(absences, event.time - heard_late_max, event.time)) fail(event.time, "backups that fail were tried again without a rest");
     if (!bool_at(event.fields, {"answers"})) continue;
     const auto count_max = static_cast<std::size_t>(integer_at(event.fields, {"count_max"}));
     const std::set<std::string> now = whole_ones(event);

@@ -113,6 +113,11 @@ std::vector<Disturbance> hindrances(const history::RunRecord& record) {
   return until_led_again(record, times_of(record, [&](const FaultInterval& fault) { return is_beyond(workers, fault); }), record.header.timers.leader_lease_duration);
 }
 
+std::vector<Disturbance> controller_absences(const history::RunRecord& record) {
+  const auto stops_one = [](const FaultInterval& fault) { return fault.layer == "controllers" && fault.effects.has_any({history::Effect::process_ended, history::Effect::process_frozen}); };
+  return until_led_again(record, times_of(record, stops_one), record.header.timers.leader_lease_duration);
+}
+
 std::vector<Disturbance> spoiled_packets(const history::RunRecord& record) {
   return times_of(record, [](const FaultInterval& fault) { return spoils_packets(fault.kind); });
 }

@@ -42,6 +42,9 @@ std::vector<history::FaultInterval> faults_beyond_workers(const history::RunReco
 /// The same as times, each until another leader can have taken over after it, or did: a controller that ended may have to wait for its restart.
 std::vector<Disturbance> hindrances(const history::RunRecord& record);
 
+/// Times in which a controller was frozen or had ended, each until another leader can have taken over, or did.
+std::vector<Disturbance> controller_absences(const history::RunRecord& record);
+
 /// Whether a fault of this kind loses, delays or mixes up packets. Those who look at the cluster suffer from it as its programs do.
 inline bool spoils_packets(std::string_view fault_kind) { return fault_kind.starts_with("packet_"); }
 std::vector<Disturbance> spoiled_packets(const history::RunRecord& record);

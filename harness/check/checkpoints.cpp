@@ -125,7 +125,7 @@ class Stories {
     judge_anew(fault.time);
   }
   void thaw(const history::Event& healed) {
-    off_.erase(healed.subject);
+    if (off_.erase(healed.subject) > 0) powered_on_ = healed.time;
     if (frozen_.erase(healed.subject) > 0) judge_anew(healed.time);
     if (lossy_.erase(healed.subject) > 0) packets_lost_ = healed.time;
   }
@@ -136,6 +136,7 @@ class Stories {
     const auto [before, first] = heard_.try_emplace(event.subject + " " + reason, event.time);
     // What was told before an outage of the API we hear together with what was told after it.
     if (none_ready_until_ > Duration::zero() && event.time - none_ready_until_ <= heard_late_max) return;
+    if (powered_on_ && event.time - *powered_on_ <= heard_late_max) return;
     if (!first && event.time - std::exchange(before->second, event.time) < look_) evidence_.push_back("at " + describe(event.time) + " two checkpointers told " + reason + " of " + event.subject);
   }
 
@@ -274,6 +275,7 @@ class Stories {
   std::multimap<std::string, std::string> off_;   ///< nodes without power, by fault
   Duration none_ready_until_{};                   ///< of the API servers
   std::set<std::string> lossy_;  ///< faults that lose or delay packets, while they last
+  std::optional<Duration> powered_on_;  ///< when a node was last
   std::optional<Duration> packets_lost_;  ///< when last
   std::set<std::string> wiped_;  ///< nodes whose disk a fault took, and the copies with it
   std::vector<std::string> evidence_;

@@ -73,8 +73,8 @@ ConductResult concluded(ConductResult result, bool watched, bool served, std::st
 }
 
 /// The names of a member that fell silent by no fault, and of those that were silent already; none if there were none. An operator stops
-/// a member for what it saw a moment before: one that a fault has hit since then does not count.
-std::vector<std::string> stopped_together(const Json& members, const std::map<std::string, Duration>& silent_since, const std::vector<history::FaultInterval>& faults) {
+/// a member for what it saw `sight_age` before: one that a fault has hit since then does not count.
+std::vector<std::string> stopped_together(const Json& members, const std::map<std::string, Duration>& silent_since, const std::vector<history::FaultInterval>& faults, Duration sight_age) {
   const auto is_hit = [&](const Json& member, Duration from, Duration to) {
     return std::any_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) {
       return fault.effects.has(Effect::member_hit) && !fault.effects.has(Effect::etcd_changed) && fault.is_on(text_at(member, {"node"})) && from < fault.injected && fault.injected <= to;
@@ -87,7 +87,7 @@ std::vector<std::string> stopped_together(const Json& members, const std::map<st
     bool is_among_them = false;
     for (const Json& member : members) {
       const auto silent = silent_since.find(text_at(member, {"id"}));
-      if (silent == silent_since.end() || silent->second > stopped->second || is_hit(member, stopped->second - heard_late_max, stopped->second)) continue;
+      if (silent == silent_since.end() || silent->second > stopped->second || is_hit(member, stopped->second - sight_age, stopped->second)) continue;
       names.push_back(text_at(member, {"name"}));
       is_among_them |= silent == stopped;
     }
@@ -522,6 +522,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
   std::string stopped, had;  ///< the first member that ceased to answer since then, and its version
   std::string misled;        ///< one was stopped for a version that it cannot go to
   const std::vector<history::FaultInterval> faults = history::fault_intervals(record.events);
+  const std::vector<Disturbance> absences = operator_absences(record);
   const auto may_be_unheard = [&](const Json& member, Duration now) {
     const auto spoils = [&](const auto& fault) { return makes_answers_doubtful(fault) && fault.is_on(text_at(member, {"node"})) && overlaps({time_of(fault)}, now - heard_late_max, now); };
     return std::any_of(faults.begin(), faults.end(), spoils);
@@ -583,7 +584,8 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
       }
       now[id] = Known{version, bool_at(one, {"leader"}), true};
     }
-    const std::vector<std::string> silent = stopped_together(list_at(event.fields, {"members"}), silent_since, faults);
+    const Duration sight_age = overlaps(absences, event.time - heard_late_max, event.time) ? 3 * heard_late_max : heard_late_max;  // calls that fail are repeated
+    const std::vector<std::string> silent = stopped_together(list_at(event.fields, {"members"}), silent_since, faults, sight_age);
     // While the lead changes hands some answer, and others not.
     const auto led_on = [&](const auto& one) { return one.second.led && one.second.answered && known.contains(one.first) && known.at(one.first).led; };
     const bool lead_moved = std::any_of(known.begin(), known.end(), [&](const auto& one) { return one.second.led && now.contains(one.first) && now.at(one.first).answered; }) && std::none_of(now.begin(), now.end(), led_on);

@@ -18,7 +18,8 @@ using runtime::text_at;
 namespace kind = history::event_kind;
 
 /// From when on the faults leave the healer nothing to wait for, seen at `now`; none while one lasts that is not of `worker`, away since `since`.
-std::optional<Duration> undisturbed_since(const std::vector<FaultInterval>& faults, const std::string& worker, Duration since, Duration now) {
+/// @param failing  IDs of those that let its calls fail: it may rest for half as long again as they lasted
+std::optional<Duration> undisturbed_since(const std::vector<FaultInterval>& faults, const std::set<std::string>& failing, const std::string& worker, Duration since, Duration now) {
   Duration free{};
   for (const FaultInterval& fault : faults) {
     if (fault.injected > now || delays_machines(fault)) continue;
@@ -26,7 +27,7 @@ std::optional<Duration> undisturbed_since(const std::vector<FaultInterval>& faul
     const Duration end = is_its_own ? fault.injected : fault.healed.value_or(fault.injected);
     if (end > now) return std::nullopt;
     // What was over when the worker went away is forgotten.
-    free = std::max(free, end > since ? end + (end - fault.injected) * 3 / 2 : end);
+    free = std::max(free, end > since && failing.contains(fault.id) ? end + (end - fault.injected) * 3 / 2 : end);
   }
   return free;
 }
@@ -62,6 +63,8 @@ ConductResult check_healer_prompt(const history::RunRecord& record) {
   // After a silence of the API the healer lets kubelets report first.
   const Duration patience = timers.node_monitor_grace_period + time_to_look(record) + std::chrono::seconds(30);
   const std::vector<FaultInterval> faults = history::fault_intervals(record.events);
+  std::set<std::string> failing;
+  for (const FaultInterval& fault : faults_beyond_workers(record)) failing.insert(fault.id);
   Absences absences;
   const auto allowed = static_cast<std::size_t>(std::max<std::int64_t>(1, record.header.expectations.unhealthy_nodes_max.value_or(0)));
   std::set<std::string> excused;  ///< whose replacement failed or whose owner has a wish
@@ -71,7 +74,7 @@ ConductResult check_healer_prompt(const history::RunRecord& record) {
     const auto left = only_one_left(absences, excused);
     if (left != absences.since.end() && !is_busy && absences.since.size() <= allowed) {
       const auto& [worker, since] = *left;
-      const auto free = undisturbed_since(faults, worker, since, event.time);
+      const auto free = undisturbed_since(faults, failing, worker, since, event.time);
       const Duration ripe = since + timers.healer_unhealthy_after;
       const Duration due = std::max({ripe, absences.changed, free.value_or(Duration::max() / 2)}) + patience;
       is_judged = is_judged || event.time > ripe;

@@ -73,6 +73,19 @@ TEST(HealerPrompt, AllowsForATroubleAndAsLongAgain) {
   }
 }
 
+TEST(HealerPrompt, AllowsNoRestAfterATroubleOfWorkersAlone) {
+  for (const seconds later : {seconds(60), seconds(240)}) {
+    HealerStory story;
+    story.event("fault_injected", "zone", {{"fault_kind", "power_off"}, {"targets", {"worker-1", "worker-2"}}});
+    story.node("worker-1", false);
+    story.patience();
+    story.event("fault_healed", "zone", Json::object());
+    story.wait(later);
+    story.remediation("worker-1", "started");
+    EXPECT_EQ(story.verdict(), later == seconds(60) ? Verdict::pass : Verdict::fail);
+  }
+}
+
 TEST(HealerPrompt, ExpectsNothingWhereAReplacementFailedOrOthersAreAwayToo) {
   for (const bool others : {false, true}) {
     HealerStory story;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 
@@ -103,11 +104,12 @@ ConductResult check_trouble_told(const RunRecord& record) {
   const Json& requests = requests_of(record);
   if (requests.empty()) return nobody_asked();
   const Duration patience = 3 * record.header.timers.healer_poll_interval;
+  const std::vector<Disturbance> absences = controller_absences(record);
   ConductResult result;
   std::size_t troubles = 0;
   for (const Json& request : requests) {
     const Duration begin = runtime::from_seconds(request.value("failed_from", 0.0)), end = runtime::from_seconds(request.value("failed_until", 0.0));
-    if (end - begin <= patience) continue;
+    if (longest_calm(absences, begin, end) <= patience) continue;
     ++troubles;
     if (somebody_told(record, begin, end, patience)) continue;
     result.evidence.push_back(named(request) + " failed for " + describe(end - begin) + ", and no event or metric told of it");

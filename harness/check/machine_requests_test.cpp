@@ -73,5 +73,17 @@ TEST(MachineRequests, ThatFailForLongAreToldOf) {
   EXPECT_EQ(judged(120, nullptr, false).verdict, Verdict::pass) << "not for long";
 }
 
+TEST(MachineRequests, AreNotToldOfByAControllerThatIsFrozen) {
+  for (const runtime::Duration frozen_for : {runtime::Duration(10s), runtime::Duration(300s)}) {
+    testing::Story story = lost_worker();
+    story.wait(100s);
+    story.event(history::event_kind::fault_injected, "frozen", {{"fault_kind", "stop_process"}, {"process", "node_healer"}, {"layer", "controllers"}});
+    story.wait(frozen_for);
+    story.event(history::event_kind::fault_healed, "frozen", Json::object());
+    story.event(machine_requests_event, "after", {{"requests", Json::array({asked("create", 2, 2, 100, 400)})}});
+    EXPECT_EQ(check_trouble_told(story.record).verdict, frozen_for == 10s ? Verdict::fail : Verdict::pass);
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -2,13 +2,23 @@
 
 #include <algorithm>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
+#include "harness/check/remediation.hpp"
 
 namespace skidpad::check {
 namespace {
 
 bool holds(const Json& names, const Json& name) { return std::find(names.begin(), names.end(), name) != names.end(); }
+
+/// A Node that its kubelet made again has none of the labels it was given; and a healer that has just lost the lead has yet to finish.
+bool may_lack_labels(const history::RunRecord& record, const std::string& node, Duration now) {
+  const auto deletes_it = [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_deleted) && fault.is_on(node); };
+  const std::vector<Remediation> all = remediations(record.events);
+  const bool is_cut_short = !all.empty() && !all.back().ended && overlaps(controller_absences(record), now - time_to_look(record), now);
+  return is_cut_short || !times_of(record, deletes_it).empty();
+}
 
 }  // namespace
 
@@ -33,7 +43,9 @@ ConductResult check_machines_match_nodes(const history::RunRecord& record) {
   for (const Json& node : nodes) {
     if (!holds(machines, node)) result.evidence.push_back("node " + node.get<std::string>() + " has no machine");
   }
-  for (const Json& node : runtime::list_at(seen->fields, {"unlabelled"})) result.evidence.push_back("node " + node.get<std::string>() + " lacks the role of a worker, or its zone");
+  for (const Json& node : runtime::list_at(seen->fields, {"unlabelled"})) {
+    if (!may_lack_labels(record, node.get<std::string>(), seen->time)) result.evidence.push_back("node " + node.get<std::string>() + " lacks the role of a worker, or its zone");
+  }
   const auto wanted = static_cast<std::size_t>(runtime::integer_at(seen->fields, {"wanted"}));
   if (machines.size() != wanted) result.evidence.push_back(counted(machines.size(), "worker machine") + " where " + std::to_string(wanted) + " are wanted");
   result.verdict = result.evidence.empty() ? Verdict::pass : Verdict::fail;

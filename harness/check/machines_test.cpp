@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "harness/check/testing/story.hpp"
+
 namespace skidpad::check {
 namespace {
 
@@ -27,6 +29,22 @@ TEST(MachinesMatchNodes, JudgesWhatIsLeftOver) {
   }
   EXPECT_EQ(judge({{"machines", {"w1"}}, {"nodes", {"w1"}}, {"unlabelled", {"w1"}}, {"wanted", 1}}).verdict, Verdict::fail);
   EXPECT_EQ(judge({{"machines", {"w1", "lost"}}, {"nodes", {"w1"}}, {"wanted", 2}}).reason, "machine lost is no node");
+}
+
+TEST(MachinesMatchNodes, WantsNoLabelsThatNobodyCouldGive) {
+  const auto after = [](Json fault, std::chrono::seconds later) {
+    testing::Story story;
+    story.event(history::event_kind::remediation, "w0", {{"state", "started"}});
+    story.event(history::event_kind::fault_injected, "fault", std::move(fault));
+    story.wait(later);
+    story.event(machines_event, "after", {{"machines", {"w1"}}, {"nodes", {"w1"}}, {"unlabelled", {"w1"}}, {"wanted", 1}});
+    return check_machines_match_nodes(story.record).verdict;
+  };
+  const Json killed = {{"fault_kind", "kill_process"}, {"process", "node_healer"}, {"layer", "controllers"}};
+  EXPECT_EQ(after(killed, std::chrono::seconds(1)), Verdict::pass);
+  EXPECT_EQ(after(killed, std::chrono::minutes(10)), Verdict::fail);
+  EXPECT_EQ(after({{"fault_kind", "delete_node"}, {"targets", {"w1"}}}, std::chrono::minutes(10)), Verdict::pass);
+  EXPECT_EQ(after({{"fault_kind", "delete_node"}, {"targets", {"w0"}}}, std::chrono::minutes(10)), Verdict::fail);
 }
 
 TEST(MachinesMatchNodes, IsUnknownWhereNobodyCouldLook) {

@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/etcd_events.hpp"
 #include "harness/check/guarantee_type.hpp"
@@ -72,6 +73,8 @@ ConductResult check_no_healthy_voter_removed(const history::RunRecord& record) {
       const Voter& voter = one.second;
       if (now.contains(one.first)) continue;
       ++removed;
+      const auto spoils_its_answers = [&](const history::FaultInterval& fault) { return makes_answers_doubtful(fault) && fault.is_on(voter.node); };
+      if (overlaps(times_of(record, spoils_its_answers), event.time - heard_late_max, event.time)) continue;
       if (!voter.healthy || shrinking || (few_accused && is_accused(one))) continue;
       result.verdict = Verdict::fail;
       result.evidence.push_back("at " + describe(event.time) + ": " + voter.name + " on " + voter.node + " was healthy and is no longer a member");

@@ -3,11 +3,14 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
+#include "harness/check/gauges.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/workload_spread.hpp"
+#include "harness/history/spread_patience.hpp"
 
 namespace skidpad::check {
 
@@ -24,8 +27,14 @@ ConductResult check_moves(const history::RunRecord& record) {
   struct Pods {
     std::set<std::string> there, taken;
     std::size_t most = 0;
+    std::optional<std::pair<std::string, Duration>> missing;  ///< the pod that left last, and when, while no new one has come
+  };
+  struct Pair {
+    std::string first, second;
+    Duration from, to;
   };
   std::map<std::string, Pods> deployments;
+  std::vector<Pair> pairs;  ///< of pods that left one after the other, and no new one came between
   std::set<std::string> open_nodes;
   std::map<std::string, Duration> said_moved;  ///< pods by name, of which a controller said so
   std::map<std::string, std::optional<Duration>> left;  ///< all pods by name: when each began to
@@ -47,10 +56,13 @@ ConductResult check_moves(const history::RunRecord& record) {
     } else if (event.subject.starts_with("Pod/") && text_at(event.fields, {"layer"}) == "workload") {
       Pods& pods = deployments[deployment_of(event.subject)];
       const bool leaves = gone || bool_at(event.fields, {"deleting"});
-      if (leaves && pods.there.erase(event.subject) > 0 && open_nodes.contains(text_at(event.fields, {"node"}))) pods.taken.insert(event.subject);
+      if (leaves && pods.there.erase(event.subject) > 0 && open_nodes.contains(text_at(event.fields, {"node"}))) {
+        pods.taken.insert(event.subject);
+        if (const auto before = std::exchange(pods.missing, std::pair(last_part(event.subject), event.time))) pairs.push_back({before->first, pods.missing->first, before->second, event.time});
+      }
       std::optional<Duration>& since = left[last_part(event.subject)];
       if (leaves) since = since.value_or(event.time);
-      else pods.there.insert(event.subject);
+      else if (pods.there.insert(event.subject).second) pods.missing.reset();
       pods.most = std::max(pods.most, pods.there.size());
     }
   }
@@ -69,13 +81,22 @@ ConductResult check_moves(const history::RunRecord& record) {
     result.verdict = Verdict::fail;
     result.evidence.push_back("at " + describe(time) + ": " + pod + " was said to have been moved, and it stayed");
   }
+  const std::vector<Duration> elections = handovers(record, "pod-spreader");
+  const std::vector<Disturbance> misled = times_of(record, [](const history::FaultInterval& fault) { return fault.process == "pod_spreader"; });
+  for (const Pair& pair : pairs) {
+    const bool is_anothers = std::any_of(elections.begin(), elections.end(), [&](Duration time) { return pair.from <= time && time <= pair.to + heard_late_max; });
+    const bool has_waited = 2 * (pair.to - pair.from) > history::spread_retry(record.header.timers);
+    if (!said_moved.contains(pair.first) || !said_moved.contains(pair.second) || is_anothers || has_waited || overlaps(misled, pair.from, pair.to)) continue;
+    result.verdict = Verdict::fail;
+    result.evidence.push_back("at " + describe(pair.to) + ": " + pair.second + " was moved before " + pair.first + " had a successor");
+  }
   if (!result.evidence.empty()) result.reason = result.evidence.front();
   return result;
 }
 
 const GuaranteeType guarantee::moves_bounded{
     .name = "moves_bounded",
-    .claim = "Nobody took pods from nodes that were well again and again, or told of a move that never was",
+    .claim = "Nobody took pods from nodes that were well again and again, moved one before the last had a successor, or told of a move that never was",
     .judge = of_record<check_moves>};
 
 }  // namespace skidpad::check

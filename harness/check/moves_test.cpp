@@ -35,6 +35,22 @@ TEST(Moves, AreBounded) {
   EXPECT_EQ(after_moves(9, true), Verdict::not_applicable);
 }
 
+TEST(Moves, WaitForTheSuccessorOfTheLast) {
+  for (const bool has_successor : {true, false}) {
+    testing::Story story;
+    story.record.header.timers = history::kubernetes();
+    story.event(history::event_kind::object, "Node/worker-1", {{"change", "added"}, {"healthy", true}});
+    const auto tell = [&](const std::string& pod, const char* change) { story.event(history::event_kind::object, "Pod/default/web-5d4f9c-" + pod, {{"change", change}, {"layer", "workload"}, {"node", "worker-1"}}); };
+    for (const char* pod : {"a", "b", "c"}) tell(pod, "added");
+    for (const std::string pod : {"a", "b"}) {
+      tell(pod, "deleted");
+      story.event(history::event_kind::kubernetes_event, "Pod/web-5d4f9c-" + pod, {{"reason", "PodSpread"}});
+      if (has_successor) tell(pod + "2", "added");
+    }
+    EXPECT_EQ(check_moves(story.record).verdict, has_successor ? Verdict::pass : Verdict::fail);
+  }
+}
+
 TEST(Moves, ThatAreToldTookPlace) {
   for (const bool leaves : {true, false}) {
     testing::Story story;

@@ -30,5 +30,23 @@ TEST(OwnerHeeded, IsBrokenByAReplacementLongAfterTheWish) {
   EXPECT_EQ(judged("replace", 10min), Verdict::not_applicable);
 }
 
+TEST(OwnerHeeded, IsBrokenByWhoeverOpensANodeThatHeHasCordoned) {
+  const auto judged_cordon = [](bool was_closed, bool he_opens) {
+    testing::Story story;
+    const auto node = [&](bool is_closed) { story.event(kind::object, "Node/a", {{"change", "modified"}, {"unschedulable", is_closed}}); };
+    node(was_closed);
+    story.event(kind::fault_injected, "drain", {{"fault_kind", "drain_node"}, {"targets", {"a"}}});
+    node(true);
+    story.wait(1min);
+    node(false);
+    if (!he_opens) story.wait(1min);
+    story.event(kind::fault_healed, "drain", Json::object());
+    return check_owner_heeded(story.record).verdict;
+  };
+  EXPECT_EQ(judged_cordon(false, true), Verdict::pass);
+  EXPECT_EQ(judged_cordon(false, false), Verdict::fail);
+  EXPECT_EQ(judged_cordon(true, false), Verdict::not_applicable) << "a controller had closed it first";
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
@@ -58,6 +59,8 @@ bool lasts_at(const history::FaultInterval& fault, Duration time) { return fault
 std::vector<Remediation> remediations(const std::vector<history::Event>& events) {
   std::vector<Remediation> all;
   std::map<std::string, bool> node_healthy;
+  std::map<std::string, Duration> last_healthy;
+  constexpr Duration decision_time_max = std::chrono::milliseconds(200);  // from the healer's last look at the nodes to its Event
   // The healer counts workers alone. Former releases did not record which nodes these are.
   const bool are_workers_known = std::any_of(events.begin(), events.end(), [](const history::Event& event) { return event.fields.contains("worker"); });
   const auto open_of = [&all](const std::string& node) -> Remediation* {
@@ -68,7 +71,7 @@ std::vector<Remediation> remediations(const std::vector<history::Event>& events)
   for (const history::Event& event : events) {
     if (event.kind == kind::object && event.subject.starts_with("Node/") && (!are_workers_known || runtime::bool_at(event.fields, {"worker"}))) {
       if (runtime::text_at(event.fields, {"change"}) == "deleted") node_healthy.erase(event.subject);
-      else if (event.fields.contains("healthy")) node_healthy[event.subject] = runtime::bool_at(event.fields, {"healthy"});
+      else if (event.fields.contains("healthy") && std::exchange(node_healthy[event.subject], runtime::bool_at(event.fields, {"healthy"}))) last_healthy[event.subject] = event.time;
     }
     if (event.kind != kind::remediation) continue;
     const std::string state = runtime::text_at(event.fields, {"state"});
@@ -77,7 +80,10 @@ std::vector<Remediation> remediations(const std::vector<history::Event>& events)
       remediation.node = event.subject;
       remediation.started = event.time;
       remediation.nodes_known = node_healthy.size();
-      for (const auto& [node, healthy] : node_healthy) remediation.nodes_unhealthy += healthy ? 0 : 1;
+      for (const auto& [node, healthy] : node_healthy) {
+        const bool is_news = node != "Node/" + event.subject && last_healthy.contains(node) && event.time - last_healthy.at(node) < decision_time_max;
+        remediation.nodes_unhealthy += healthy || is_news ? 0 : 1;
+      }
       all.push_back(std::move(remediation));
     } else if (state == "finished" || state == "failed") {
       if (Remediation* open = open_of(event.subject)) {

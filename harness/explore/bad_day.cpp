@@ -38,6 +38,7 @@ std::vector<Fault> draw_bad_day(const Scenario& scenario, const TimerValue& time
     faults.push_back(trouble_with_calls(controller, "failing", {1, random.chance({1, 2}) ? 8U : 20U}));
     if (random.chance({2, 3})) faults.push_back(trouble_with_calls(controller, "answer_lost", {1, 4}));
   }
+  if (scenario.topology.hosting == scenario::Hosting::self_hosted && random.chance({2, 3})) faults.push_back(trouble_with_calls("checkpointer", "failing", {1, 8}));
   const bool upgrades = scenario.controllers.runs("version_operator");
   if ((scenario.controllers.node_healer() || upgrades) && !has_provider_trouble(scenario) && random.chance({2, 3})) {
     faults.push_back(optional_fault("machines_unreliable", "any_node"));
@@ -53,6 +54,8 @@ std::vector<Fault> draw_bad_day(const Scenario& scenario, const TimerValue& time
     faults.push_back(optional_fault("etcd_times_out", "all_workers"));
     faults.back().settings.set("chance", runtime::Ratio{1, 2});
   }
+  const std::uint32_t workers_to_spare = scenario.workload.deployments.empty() ? 1 : 3;
+  if (upgrades && scenario.topology.workers >= workers_to_spare && random.chance({1, 2})) faults.push_back(optional_fault("drain_node", "one_worker"));
   // An upgrade has more steps than a repair.
   const Duration grace = timer_value(language::Timer::node_monitor_grace_period);
   const Duration duration = long_tailed(random, 6 * grace, 20 * grace) * (upgrades ? 6 : 1);

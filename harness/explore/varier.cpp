@@ -87,6 +87,11 @@ void judge_members_alone(Scenario& scenario) {
   for (scenario::Traffic& traffic : scenario.workload.traffic) traffic.watchers = 0;
 }
 
+void allow_for(const Fault& fault, Scenario& scenario) {
+  std::vector<std::string>& objects = scenario.blast_radius.objects;
+  if (!fault.kind->touches.empty() && std::find(objects.begin(), objects.end(), fault.kind->touches) == objects.end()) objects.emplace_back(fault.kind->touches);
+}
+
 std::vector<Fault> last_round(const std::vector<Fault>& faults) { return {faults.begin() + static_cast<std::ptrdiff_t>(begin_of_last_round(faults)), faults.end()}; }
 
 }  // namespace
@@ -127,6 +132,8 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
   scenario.stop_when = scenario::StopWhen{};
   scenario.expect.guarantees = std::move(guarantees);
   scenario.deadline = rounded(deadline_ + 5 * timer_value_(language::Timer::node_monitor_grace_period));
+  // Deadlines add up with every change, and a cluster that is stuck would be watched for as long. A controller whose calls failed may rest for 45 of its looks.
+  if (is_simulated) scenario.give_up_after = rounded(resolved(scenario.deadline) + 45 * timer_value_(language::Timer::healer_poll_interval));
   scenario.blast_radius.nodes = node_count(scenario.topology);
   scenario.blast_radius.roles.clear();
   for (const Role role : {Role::control_plane, Role::etcd, Role::worker}) {
@@ -143,7 +150,7 @@ bool Varier::is_sensible(const Scenario& scenario) const {
 }
 
 Variation Varier::vary(const Variation& from, Random& random) const {
-  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::bad_day, &Varier::pause_upgrade, &Varier::soften, &Varier::stretch};
+  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::bad_day, &Varier::pause_upgrade, &Varier::leave_one_behind, &Varier::leave_one_behind, &Varier::soften, &Varier::stretch};
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
     if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
@@ -279,9 +286,15 @@ std::string Varier::disturb(Variation& variation, Random& random) const { return
 std::string Varier::hinder(Variation& variation, Random& random) const {
   std::optional<Fault> fault = draw_call_trouble(variation.scenario, timer_value_, random);
   if (!fault) return "";
+  const bool locks = variation.scenario.controllers.node_healer() && !has_provider_trouble(variation.scenario) && random.chance({1, 3});
+  if (locks) {
+    const auto duration = fault->duration;
+    fault = optional_fault("machines_locked", "any_node");
+    fault->duration = duration;
+  }
   fault->after = rounded(10ms);
   if (!insert_into_last_round({*fault}, variation.scenario)) return "";
-  return "disturb_calls (" + fault->settings.text("how") + ") " + fault->process.value() + " for the first " + whole_seconds(resolved(fault->duration.value()));
+  return (locks ? "machines_locked" : "disturb_calls (" + fault->settings.text("how") + ") " + fault->process.value()) + " for the first " + whole_seconds(resolved(fault->duration.value()));
 }
 
 std::string Varier::bad_day(Variation& variation, Random& random) const {
@@ -304,6 +317,7 @@ bool Varier::insert_into_last_round(std::vector<Fault> faults, Scenario& scenari
   } else if (head.at && !head.when) {
     faults.front().at = rounded(std::max<Duration>(resolved(*head.at) - 2s, Duration::zero()));
   }
+  for (const Fault& fault : faults) allow_for(fault, scenario);
   scenario.faults.insert(scenario.faults.begin() + static_cast<std::ptrdiff_t>(first), faults.begin(), faults.end());
   return true;
 }
@@ -342,10 +356,7 @@ std::string Varier::disturb_by(Fault fault, Variation& variation, Random& random
   if (fault.duration) wait += resolved(*fault.duration);
   if (const auto offset = fault.settings.span("offset")) wait += resolved(*offset);
   scenario.deadline = rounded(resolved(scenario.deadline) + wait + 4 * timer_value_(language::Timer::leader_lease_duration));
-  if (!fault.kind->touches.empty()) {
-    std::vector<std::string>& objects = scenario.blast_radius.objects;
-    if (std::find(objects.begin(), objects.end(), fault.kind->touches) == objects.end()) objects.emplace_back(fault.kind->touches);
-  }
+  allow_for(fault, scenario);
   scenario.faults.insert(scenario.faults.begin() + static_cast<std::ptrdiff_t>(places[random.below(places.size())]), std::move(fault));
   return told;
 }
@@ -373,6 +384,21 @@ std::string Varier::come_and_go(Variation& variation, Random& random) const {
     wait = away + long_tailed(random, grace / 5, 4 * grace);
   }
   return target + " away " + std::to_string(times) + " times";
+}
+
+/// Of several workers that are away for a while, one never comes back: whoever rightly held still for them all has to notice.
+std::string Varier::leave_one_behind(Variation& variation, Random& random) const {
+  Scenario& scenario = variation.scenario;
+  const auto silences_several = [&](const Fault& fault) { return fault.duration && !fault.during && fault.effects().has(history::Effect::node_silent) && node_count(scenario.topology, fault.target) > 1; };
+  const auto outage = std::find_if(scenario.faults.begin() + static_cast<std::ptrdiff_t>(begin_of_last_round(scenario.faults)), scenario.faults.end(), silences_several);
+  if (!scenario.controllers.node_healer() || scenario.topology.workers == 0 || outage == scenario.faults.end()) return "";
+  const Duration lasts = std::max(resolved(outage->duration.value()), long_tailed(random, 6 * timer_value_(language::Timer::node_monitor_grace_period), 24 * timer_value_(language::Timer::node_monitor_grace_period)));
+  outage->duration = rounded(lasts);
+  Fault loss = optional_fault("destroy_machine", "one_worker");
+  loss.after = rounded(10ms);
+  scenario.faults.insert(std::next(outage), std::move(loss));
+  scenario.deadline = rounded(resolved(scenario.deadline) + lasts + deadline_);
+  return "one worker does not come back after " + whole_seconds(lasts);
 }
 
 /// Its owner stops an upgrade that is under way, perhaps for longer than any deadline, and lets it go on.

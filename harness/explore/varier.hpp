@@ -59,6 +59,7 @@ class Varier {
   bool insert_into_last_round(std::vector<Fault> faults, Scenario& scenario) const;
   std::string disturb_by(Fault fault, Variation& variation, runtime::Random& random) const;
   std::string come_and_go(Variation& variation, runtime::Random& random) const;
+  std::string leave_one_behind(Variation& variation, runtime::Random& random) const;
   std::string storm(Variation& variation, runtime::Random& random) const;
   std::string pause_upgrade(Variation& variation, runtime::Random& random) const;
   std::string soften(Variation& variation, runtime::Random& random) const;

@@ -1,5 +1,6 @@
 #include "harness/fault/call_fault.hpp"
 
+#include "harness/cluster/addon.hpp"
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/process_fault.hpp"
 #include "harness/fault/processes.hpp"
@@ -15,15 +16,21 @@ using runtime::Instant;
 using runtime::Runtime;
 using namespace std::chrono_literals;
 
+/// How API servers know a program.
+std::string caller_name(const std::string& program) {
+  const cluster::Addon* const addon = cluster::find_addon(program);
+  return addon == nullptr || addon->tells_as.empty() ? program : std::string(addon->tells_as);
+}
+
 /// The API servers, told one by one what the calls of a program meet. One that is down has no calls to trouble.
 class TroubledServers {
  public:
   TroubledServers(Scene scene, std::string id, std::string program, const std::vector<TargetMachine>& targets, Json order) : runtime_(scene.driver.runtime()), path_("/debug/call-trouble/" + id), order_(std::move(order)) {
-    order_["program"] = program;
+    order_["program"] = caller_name(program);
     order_["addresses"] = Json::array();
     for (const TargetMachine& target : targets) order_["addresses"].push_back(target.address);
     client::ClientOptions as_program;
-    as_program.user_agent = program + "/" + id;
+    as_program.user_agent = caller_name(program) + "/" + id;
     as_program.request_timeout = as_program.connect_timeout = 2s;
     for (const std::string& server : scene.admin.config().servers) {
       client::Kubeconfig config = scene.admin.config();
@@ -118,7 +125,7 @@ Task<std::string> see_late_event(KubernetesClient& caller) {
 class CallFault final : public Fault {
  public:
   CallFault(Scene scene, CallFaultOptions options, const std::vector<TargetMachine>& targets)
-      : trouble_(options.trouble), program_(options.program), servers_(scene, options.id, options.program, targets, {{"trouble", options.trouble}, {"share", options.share}, {"spares_leases", options.spares_leases}}) {}
+      : trouble_(options.trouble), program_(options.program), servers_(scene, options.id, options.program, targets, {{"trouble", options.trouble}, {"share", options.share}, {"spares_leases", options.spares_leases}, {"seed", options.seed}}) {}
 
   Task<Result<void>> inject() override {
     auto told = co_await servers_.tell();
@@ -261,7 +268,7 @@ FaultType disturb_calls() {
           .object = needs_a_caller,
           .make = [](Order order) {
             const Ratio chance = order.settings.share("chance").value_or(Ratio{1, 1});
-            CallFaultOptions options{order.id, order.program, order.settings.text("how"), double(chance.numerator) / double(chance.denominator), order.settings.flag("spare_leases")};
+            CallFaultOptions options{order.id, order.program, order.settings.text("how"), double(chance.numerator) / double(chance.denominator), order.settings.flag("spare_leases"), order.seed};
             return make_call_fault(order.scene, std::move(options), std::move(order.targets));
           }};
 }

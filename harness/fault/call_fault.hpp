@@ -15,6 +15,7 @@ struct CallFaultOptions {
   std::string trouble;  ///< a word of fakes/kube_apiserver/server/call_trouble.hpp
   double share = 1;     ///< of the calls that can meet it
   bool spares_leases = false;
+  std::uint32_t seed = 0;
 };
 std::unique_ptr<Fault> make_call_fault(Scene scene, CallFaultOptions options, std::vector<TargetMachine> targets);
 

@@ -33,7 +33,7 @@ class EtcdChangeFault final : public LastingFault {
   Task<Result<void>> inject() override {
     if (change_.ends_backups) {
       auto removed = co_await scene_.admin.remove(backups, objects_.namespace_name, objects_.backup);
-      if (!removed) co_return runtime::wrap(removed.error(), "deleting EtcdBackup " + objects_.backup);
+      if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return runtime::wrap(removed.error(), "deleting EtcdBackup " + objects_.backup);
     }
     Json patch;
     if (change_.size) patch["spec"]["size"] = *change_.size;

@@ -9,7 +9,7 @@ namespace {
 
 class EtcdTimeouts final : public Fault {
  public:
-  EtcdTimeouts(Scene scene, Ratio chance, std::vector<TargetMachine> targets) : runtime_(scene.driver.runtime()), admin_(scene.admin), chance_(chance), targets_(std::move(targets)) {}
+  EtcdTimeouts(Scene scene, Ratio chance, std::uint32_t seed, std::vector<TargetMachine> targets) : runtime_(scene.driver.runtime()), admin_(scene.admin), chance_(chance), seed_(seed), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
     const std::vector<std::string> told = co_await tell(chance_);
@@ -57,7 +57,7 @@ class EtcdTimeouts final : public Fault {
       runtime::HttpRequest order;
       order.method = "PUT";
       order.target = "/debug/timeouts";
-      order.body = Json{{"numerator", chance.numerator}, {"denominator", chance.denominator}}.dump();
+      order.body = Json{{"numerator", chance.numerator}, {"denominator", chance.denominator}, {"seed", seed_}}.dump();
       const auto answer = co_await member.request(std::move(order));
       if (answer && answer.value().status == 200) told.push_back(target.address);
     }
@@ -68,6 +68,7 @@ class EtcdTimeouts final : public Fault {
   runtime::Runtime& runtime_;
   client::KubernetesClient& admin_;
   Ratio chance_;
+  std::uint32_t seed_;
   std::vector<TargetMachine> targets_;
   runtime::Instant last_told_{};
 };
@@ -87,7 +88,7 @@ FaultType etcd_times_out() {
           .effects = {history::Effect::steps_unsure},
           .object = needs_operator,
           .make = [](Order order) -> std::unique_ptr<Fault> {
-            return std::make_unique<EtcdTimeouts>(order.scene, order.settings.share("chance").value_or(Ratio{1, 1}), std::move(order.targets));
+            return std::make_unique<EtcdTimeouts>(order.scene, order.settings.share("chance").value_or(Ratio{1, 1}), order.seed, std::move(order.targets));
           }};
 }
 

@@ -49,6 +49,7 @@ struct Objection {
 struct Order {
   Scene scene;
   std::string id;                     ///< unlike any other fault's
+  std::uint32_t seed = 0;             ///< for what it leaves to chance; it stays when other faults are left out
   std::optional<std::string> name;    ///< the id, where the scenario gave it
   const language::Settings& settings;
   std::string program;                ///< "kube-apiserver", where the kind takes a process

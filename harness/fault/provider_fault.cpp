@@ -120,7 +120,7 @@ FaultType machines_unreliable() {
           .needs = driver::Capability::replace_machines,
           .make = [](Order order) {
             const runtime::Ratio chance = order.settings.share("chance").value_or(runtime::Ratio{1, 1});
-            return make_provider_fault(order.scene, {.fails_share = double(chance.numerator) / double(chance.denominator)}, as_a_user(order), order.spec.timers.machine_provision_delay);
+            return make_provider_fault(order.scene, {.fails_share = double(chance.numerator) / double(chance.denominator), .seed = order.seed}, as_a_user(order), order.spec.timers.machine_provision_delay);
           }};
 }
 

@@ -473,9 +473,9 @@ Task<HttpResponse> MachineProvider::respond_known(const HttpRequest& request, Ac
   }
   if (trouble_.lists_nothing && access == Access::user && name.empty() && request.method == "GET") co_return json_response(200, Json{{"machines", Json::array()}});
   if (trouble_.changes_nothing && access == Access::user && request.method != "GET") co_return error_response(Error(ErrorCode::unavailable, "no machine can be changed now"));
-  constexpr std::uint64_t million = 1'000'000;
-  if (trouble_.fails_share > 0 && access == Access::user && double(runtime_.random().below(million)) < trouble_.fails_share * million) {
-    if (runtime_.random().chance({1, 2})) co_await respond_machine(request, name, verb);
+  const std::string call = request.method + (name.empty() ? " all" : " one ") + verb;
+  if (trouble_.fails_share > 0 && access == Access::user && dice_.hits(call, trouble_.fails_share)) {
+    if (dice_.of(call).chance({1, 2})) co_await respond_machine(request, name, verb);
     co_return error_response(Error(ErrorCode::unavailable, "the provider failed over this call; it may have taken effect"));
   }
   if (verb == "files") co_return co_await respond_files(request, name);
@@ -666,8 +666,10 @@ HttpResponse MachineProvider::respond_trouble(const HttpRequest& request) {
   trouble.boots_late = reader.boolean("boots_late", false);
   trouble.changes_nothing = reader.boolean("changes_nothing", false);
   trouble.fails_share = reader.number("fails_share", 0, 0, 1);
+  trouble.seed = static_cast<std::uint32_t>(reader.integer("seed", 0, 0, std::numeric_limits<std::uint32_t>::max()));
   if (auto finished = reader.finish(); !finished) return error_response(finished.error());
   trouble_ = trouble;
+  dice_ = runtime::CallDice(trouble.seed);
   return done_response(runtime::success());
 }
 

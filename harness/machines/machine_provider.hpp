@@ -37,6 +37,7 @@
 #include "harness/client/machines/machine_provider_client.hpp"
 #include "harness/machines/machine_backend.hpp"
 #include "harness/machines/request_tally.hpp"
+#include "harness/runtime/call_dice.hpp"
 #include "harness/runtime/http/http_server.hpp"
 #include "harness/runtime/runtime.hpp"
 
@@ -121,6 +122,7 @@ class MachineProvider {
   MachineBackend& backend_;
   MachineProviderOptions options_;
   ProviderTrouble trouble_;
+  runtime::CallDice dice_;
   RequestTally tally_;
   std::map<std::string, EntryPointer> machines_;
   std::uint32_t address_next_ = 1;

@@ -52,6 +52,7 @@ Task<void> FaultSchedule::make_all() {
   cluster_was_whole_ = true;
   const auto first = static_cast<std::size_t>(std::find_if(faults.begin(), faults.end(), [](const Fault& fault) { return !fault.during; }) - faults.begin());
   Instant begun = steady;
+  felt_until_ = std::max(felt_until_, steady);
   look_for_trigger_of(first);
   for (std::size_t index = first; index < faults.size(); ++index) {
     const Fault& wanted = faults[index];
@@ -60,14 +61,21 @@ Task<void> FaultSchedule::make_all() {
       const Instant deadline = begun + run_.plan.resolved(run_.plan.scenario.deadline);
       const Instant due = wanted.latest ? std::min(deadline, run_.runtime.now() + run_.plan.resolved(*wanted.latest)) : deadline;
       trigger = co_await await_trigger(index, due);
-      if (!trigger && due == deadline) co_return leave_out_from(index);
+      const bool is_given_up = *wanted.when == recovered && patience_until(due) < due;
+      if (!trigger && (due == deadline || is_given_up)) co_return leave_out_from(index, is_given_up);
     } else {
       if (wanted.at) co_await run_.runtime.sleep_until(std::max(steady + run_.plan.resolved(*wanted.at), run_.runtime.now()));
       if (wanted.after) co_await run_.runtime.sleep_for(run_.plan.resolved(*wanted.after));
     }
     if (index == first) begun = run_.runtime.now();
     co_await make(index, std::move(trigger));
+    felt_until_ = std::max(felt_until_, run_.runtime.now());  // also of one that could not be made
   }
+}
+
+Instant FaultSchedule::patience_until(Instant due) const {
+  const auto& patience = run_.plan.scenario.give_up_after;
+  return patience ? std::min(due, felt_until_ + run_.plan.resolved(*patience)) : due;
 }
 
 /// From now on, which is when the fault before it is recorded.
@@ -82,7 +90,7 @@ Task<std::optional<history::TriggerSight>> FaultSchedule::await_trigger(std::siz
   run_.observer.note("fault " + id_of(index) + " waits for " + *wanted.when);
   if (*wanted.when == recovered) {
     std::function<bool()> all_healed = [this] { return all_ended(); };
-    const bool regained = co_await steady_state_.regain(due, std::move(all_healed));
+    const bool regained = co_await steady_state_.regain(patience_until(due), std::move(all_healed));
     if (!regained) co_return std::nullopt;
     const history::Event steady = *triggers_->newest();
     co_await stay_calm(index);
@@ -121,8 +129,8 @@ Task<void> FaultSchedule::stay_calm(std::size_t index) {
   co_await last.rung.wait();
 }
 
-void FaultSchedule::leave_out_from(std::size_t index) {
-  const std::string deadline = to_text(run_.plan.resolved(run_.plan.scenario.deadline));
+void FaultSchedule::leave_out_from(std::size_t index, bool is_given_up) {
+  const std::string deadline = is_given_up ? "give_up_after" : to_text(run_.plan.resolved(run_.plan.scenario.deadline));
   std::string reason = *run_.plan.scenario.faults[index].when + " did not come by the deadline of " + deadline;
   for (; index < run_.plan.scenario.faults.size(); ++index) {
     run_.recorder.event(run_.now(), history::event_kind::fault_not_made, id_of(index), {{"reason", reason}});
@@ -234,9 +242,8 @@ std::string FaultSchedule::id_of(std::size_t index) const {
 Task<void> FaultSchedule::make(std::size_t index, std::optional<history::TriggerSight> trigger) {
   const Fault& wanted = run_.plan.scenario.faults[index];
   const std::string id = id_of(index);
-  // One that is named after its kind and a place draws as it would there: faults before it can go, and it hits the same nodes.
   const std::string kind(to_word(wanted.kind));
-  runtime::Random random = run_.random.split(id.starts_with(kind + "_") ? kind + "-" + id.substr(kind.size() + 1) : id);
+  runtime::Random random = run_.random.split(name_for_draws(wanted, id));
   if (wanted.target.choice == Target::Choice::new_worker) {
     const Duration deadline = run_.plan.resolved(run_.plan.scenario.deadline);
     const Duration patience = wanted.is_optional.value_or(false) ? std::min(deadline, 3 * run_.plan.timers.healer_never_joined_after) : deadline;
@@ -302,6 +309,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
     const Duration backoff = fails_calls ? std::min<Duration>(lasts, 30 * timers.healer_poll_interval) * 3 / 2 : Duration::zero();
     controllers_caught_up_ = std::max(controllers_caught_up_, run_.runtime.now() + lasts + backoff + time_to_catch_up(timers));
   }
+  felt_until_ = std::max(felt_until_, run_.runtime.now() + lasts + interval.lingers);
   if (wanted.duration) run_.tasks.spawn("heal " + id, heal_later(id, made, lasts));
 }
 

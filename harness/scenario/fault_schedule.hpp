@@ -33,6 +33,8 @@ class FaultSchedule {
   bool all_ended() const;
   /// Controllers that were hindered a moment ago may have something to finish until then, though the cluster is whole.
   Instant controllers_caught_up() const { return controllers_caught_up_; }
+  /// Until when a recovery is waited for that would otherwise be until `due`: see Scenario::give_up_after.
+  Instant patience_until(Instant due) const;
   /// Takes back whatever still lasts; never throws but for a stop.
   Task<void> heal_all();
   /// After a snapshot was all that was left of etcd: members of the lost etcd must not find themselves in the new one, and who watched it must be told to list anew.
@@ -44,7 +46,7 @@ class FaultSchedule {
   void look_for_trigger_of(std::size_t index);
   Task<std::optional<history::TriggerSight>> await_trigger(std::size_t index, Instant due);
   Task<void> stay_calm(std::size_t index);
-  void leave_out_from(std::size_t index);
+  void leave_out_from(std::size_t index, bool is_given_up);
   void go_without(std::size_t index, const char* joint, const std::string& reason);
   Task<void> make(std::size_t index, std::optional<history::TriggerSight> trigger);
   Task<void> have_witnessed(std::string id, fault::Fault& fault);
@@ -68,6 +70,7 @@ class FaultSchedule {
   std::set<std::string> gone_;                               ///< those whose machines are destroyed
   std::vector<fault::TargetMachine> last_without_node_;  ///< whose Node the last such fault deleted
   Instant controllers_caught_up_{};
+  Instant felt_until_{};  ///< the faults so far
   bool cluster_was_whole_ = false;                         ///< before, workers may not have joined yet
   struct LostEtcd {
     std::uint64_t cluster_id;

@@ -209,6 +209,8 @@ void describe(Visitor& visit, Scenario& it) {
   visit.field(Field{"expect", Need::required, "when and how it recovers"}, it.expect, Plain{});
   visit.field(Field{"deadline", Need::required, "longest time from the first fault to full recovery"}, it.deadline,
               SpanRule{.floor_allowed = true, .zero_allowed = false});
+  visit.field(Field{"give_up_after", Need::optional, "the run fails sooner if the cluster has not recovered this long after all faults so far have ended; for long schedules"}, it.give_up_after,
+              SpanRule{.zero_allowed = false});
 }
 
 /// The keys a record has; also the proof that it is one.

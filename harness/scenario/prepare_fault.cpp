@@ -4,10 +4,16 @@
 
 namespace skidpad::scenario {
 
+std::string name_for_draws(const Fault& wanted, const std::string& id) {
+  const std::string kind(to_word(wanted.kind));
+  return id.starts_with(kind + "_") ? kind + "-" + id.substr(kind.size() + 1) : id;
+}
+
 std::unique_ptr<fault::Fault> prepare_fault(const Fault& wanted, const std::string& id, const RunPlan& plan, const cluster::ClusterAssets& assets,
                                             const fault::Scene& scene, std::vector<fault::TargetMachine> targets, std::vector<fault::TargetMachine> others) {
   fault::Order order{.scene = scene,
                      .id = id,
+                     .seed = static_cast<std::uint32_t>(runtime::Random(plan.options.seed).split(name_for_draws(wanted, id)).next()),
                      .name = wanted.name,
                      .settings = wanted.settings,
                      .program = fault::program_of(wanted.process.value_or("")),

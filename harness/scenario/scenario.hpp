@@ -227,6 +227,7 @@ struct Scenario {
   std::vector<Probe> probes;
   Expect expect;
   TimeSpan deadline;                          ///< for the whole recovery, from the first fault
+  std::optional<TimeSpan> give_up_after;      ///< for each recovery, from the end of the faults before it
   friend bool operator==(const Scenario&, const Scenario&) = default;
 };
 

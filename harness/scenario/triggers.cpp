@@ -57,40 +57,24 @@ Trigger step(std::string_view controller, std::string_view source, std::string_v
   return trigger;
 }
 
-/// The version operator begins with each component alike, and its message begins with the component's name.
-Trigger start_of(const Trigger& any, std::string_view component) {
+/// For steps that a controller tells by Events of one reason: a trigger for those whose message fits. None where that controller is not built in.
+void add_narrower(std::vector<Trigger>& found, std::string_view wider, const std::string& word, std::string about, std::function<bool(const std::string&)> fits) {
+  const auto any = std::find_if(found.begin(), found.end(), [wider](const Trigger& trigger) { return trigger.text == wider; });
+  if (any == found.end()) return;
+  Trigger trigger{any->text + ":" + word, std::move(about), any->process, {}};
+  trigger.is_in = [is_any = any->is_in, fits = std::move(fits)](const Event& event, const Event* before) { return is_any(event, before) && fits(text_at(event.fields, {"message"})); };
+  found.push_back(std::move(trigger));
+}
+
+void add_component_start(std::vector<Trigger>& found, std::string_view component) {
   std::string word(component);
   std::replace(word.begin(), word.end(), '-', '_');
-  Trigger trigger{any.text + ":" + word, "the first " + std::string(component) + " is exchanged", any.process, {}};
-  trigger.is_in = [is_any = any.is_in, begin = std::string(component) + " "](const Event& event, const Event* before) {
-    return is_any(event, before) && text_at(event.fields, {"message"}).starts_with(begin);
-  };
-  return trigger;
+  add_narrower(found, "version_operator:component_started", word, "the first " + std::string(component) + " is exchanged",
+               [begin = std::string(component) + " "](const std::string& message) { return message.starts_with(begin); });
 }
 
-void add_component_starts(std::vector<Trigger>& found) {
-  const auto any = std::find_if(found.begin(), found.end(), [](const Trigger& trigger) { return trigger.text == "version_operator:component_started"; });
-  if (any == found.end()) return;
-  const Trigger started = *any;
-  for (const cluster::Addon* addon : cluster::addons()) {
-    if (addon->released) found.push_back(start_of(started, addon->program));
-  }
-  for (const char* component : cluster::released_components) found.push_back(start_of(started, component));
-}
-
-/// The etcd operator tells each step of a recovery alike, and its message ends with the step's name.
-void add_recovery_steps(std::vector<Trigger>& found) {
-  const auto any = std::find_if(found.begin(), found.end(), [](const Trigger& trigger) { return trigger.text == "etcd_operator:recovery_step"; });
-  if (any == found.end()) return;
-  const Trigger stepped = *any;
-  constexpr std::pair<std::string_view, std::string_view> steps[] = {{"Restore", "the old members have ended, and one is to begin the cluster again"},
-                                                                     {"Bump", "that member serves the operator alone, and its revision is to be raised"},
-                                                                     {"Restart", "it is to start again, for its clients"}};
-  for (const auto& [name, about] : steps) {
-    Trigger trigger{stepped.text + ":" + words_of_reason(name), std::string(about), stepped.process, {}};
-    trigger.is_in = [is_any = stepped.is_in, end = name](const Event& event, const Event* before) { return is_any(event, before) && text_at(event.fields, {"message"}).ends_with(end); };
-    found.push_back(std::move(trigger));
-  }
+void add_recovery_step(std::vector<Trigger>& found, std::string_view name, std::string about) {
+  add_narrower(found, "etcd_operator:recovery_step", words_of_reason(name), std::move(about), [name](const std::string& message) { return message.ends_with(name); });
 }
 
 }  // namespace
@@ -112,8 +96,13 @@ const std::vector<Trigger>& triggers() {
       const std::string_view source = addon->tells_as.empty() ? addon->program : addon->tells_as;
       for (const auto& [reason, about] : addon->steps) found.push_back(step(addon->word, source, reason, about));
     }
-    add_component_starts(found);
-    add_recovery_steps(found);
+    for (const cluster::Addon* addon : cluster::addons()) {
+      if (addon->released) add_component_start(found, addon->program);
+    }
+    for (const char* component : cluster::released_components) add_component_start(found, component);
+    add_recovery_step(found, "Restore", "the old members have ended, and one is to begin the cluster again");
+    add_recovery_step(found, "Bump", "that member serves the operator alone, and its revision is to be raised");
+    add_recovery_step(found, "Restart", "it is to start again, for its clients");
     return found;
   }();
   return all;

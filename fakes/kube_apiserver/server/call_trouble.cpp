@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "fakes/kube_apiserver/server/test_orders.hpp"
+#include "harness/runtime/call_dice.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 
@@ -80,7 +81,7 @@ struct CallTrouble::Rule {
   std::string ordered_from, trial;  ///< where the order came from, and the User-Agent to try it with
   double share = 1;
   bool spares_leases = false;
-  runtime::Random random{0};
+  runtime::CallDice dice;
   Revision begun_at = 0;
   std::int64_t writes_left = 0;  ///< until the one that is held
   bool is_holding = false;
@@ -91,10 +92,7 @@ struct CallTrouble::Rule {
   bool is_from_there(const HttpRequest& request) const {
     return is_trial(request) || std::find(addresses.begin(), addresses.end(), request.remote.address) != addresses.end();
   }
-  bool draws(const HttpRequest& request) {
-    constexpr std::uint64_t parts = 1'000'000;
-    return is_trial(request) || share >= 1 || double(random.below(parts)) < share * parts;
-  }
+  bool draws(const HttpRequest& request, const RequestInfo& info) { return is_trial(request) || dice.hits(info.verb + " " + info.resource + "/" + info.subresource, share); }
   /// Whether it is this write.
   bool counts_down_to(const HttpRequest& request, const RequestInfo& info) {
     if (is_trial(request) || !is_write(info) || is_routine(info) || writes_left == 0) return false;
@@ -156,10 +154,10 @@ CallTrouble::RulePointer CallTrouble::met_by(const HttpRequest& request, const R
   const auto meets = [&](Rule& rule) {
     if (rule.spares_leases && is_routine(info)) return false;
     switch (rule.kind) {
-      case Kind::conflict: return (is_change(info) || info.subresource == "eviction") && rule.draws(request);
+      case Kind::conflict: return (is_change(info) || info.subresource == "eviction") && rule.draws(request, info);
       case Kind::failing:
-      case Kind::throttled: return rule.draws(request);
-      case Kind::answer_lost: return is_write(info) && rule.draws(request);
+      case Kind::throttled: return rule.draws(request, info);
+      case Kind::answer_lost: return is_write(info) && rule.draws(request, info);
       case Kind::lists_late: return info.verb == "list" && request.query().find("continue=") == std::string_view::npos && request.query().find("resourceVersion=") == std::string_view::npos;
       case Kind::pages_expire: return info.verb == "list" && request.query().find("limit=") != std::string_view::npos;
       case Kind::events_late:
@@ -271,7 +269,7 @@ HttpResponse CallTrouble::obey(const HttpRequest& request) {
     rule->trial = rule->program + "/" + id;
     rule->share = told.value().value("share", 1.0);
     rule->spares_leases = runtime::bool_at(told.value(), {"spares_leases"});
-    rule->random = runtime_.random().split("call trouble " + id);
+    rule->dice = runtime::CallDice(static_cast<std::uint32_t>(runtime::integer_at(told.value(), {"seed"})));
     rule->begun_at = store_.revision();
     rule->writes_left = runtime::integer_at(told.value(), {"write"});
     rules_[id] = std::move(rule);

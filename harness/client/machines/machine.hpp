@@ -79,6 +79,7 @@ struct ProviderTrouble {
   bool boots_late = false;     ///< a machine that is asked for stays Provisioning until this is over
   bool changes_nothing = false;  ///< it refuses all but questions
   double fails_share = 0;        ///< of all calls; half of the changes among them take effect nevertheless
+  std::uint32_t seed = 0;        ///< tells which
 };
 
 /// What a component's pod is to run.

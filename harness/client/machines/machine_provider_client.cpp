@@ -250,7 +250,8 @@ Task<Result<void>> MachineProviderClient::set_trouble(ProviderTrouble trouble) {
                   {"boots_nothing", trouble.boots_nothing},
                   {"boots_late", trouble.boots_late},
                   {"changes_nothing", trouble.changes_nothing},
-                  {"fails_share", trouble.fails_share}};
+                  {"fails_share", trouble.fails_share},
+                  {"seed", trouble.seed}};
   auto answer = co_await send("PUT", "/v1/trouble", body.dump());
   if (!answer) co_return answer.error();
   co_return runtime::success();

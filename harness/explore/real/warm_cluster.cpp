@@ -14,6 +14,7 @@
 #include "harness/check/faults_made.hpp"
 #include "harness/check/judge.hpp"
 #include "harness/check/run_end.hpp"
+#include "harness/explore/beyond_repair.hpp"
 #include "harness/explore/moments.hpp"
 #include "harness/history/codec.hpp"
 #include "harness/runtime/sha256.hpp"
@@ -252,6 +253,10 @@ TrialResult result_of(const history::RunRecord& record) {
     if (guarantee.verdict != verdict || verdict == check::Verdict::pass) continue;
     result.failed.push_back(guarantee.name);
     if (result.reason.empty()) result.reason = guarantee.reason;
+  }
+  if (verdict == check::Verdict::fail && is_beyond_repair(record, judgement)) {
+    result.verdict = check::name(check::Verdict::unknown);
+    result.reason = "its faults together destroyed the quorum of the etcd operator's cluster, and no recovery is allowed";
   }
   result.moments = moments_of(record);
   result.triggers = triggers_of(record);

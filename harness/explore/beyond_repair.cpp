@@ -1,0 +1,28 @@
+#include "harness/explore/beyond_repair.hpp"
+
+#include <algorithm>
+
+#include "harness/check/calm.hpp"
+#include "harness/check/etcd_events.hpp"
+
+namespace skidpad::explore {
+
+bool is_beyond_repair(const history::RunRecord& record, const check::Judgement& judgement) {
+  constexpr std::string_view of_recovery[] = {"recovery_within_limit", "steady_state_after", "whole_after_faults"};
+  const auto is_another_failure = [&](const check::Guarantee& guarantee) { return guarantee.verdict == check::Verdict::fail && std::find(std::begin(of_recovery), std::end(of_recovery), guarantee.name) == std::end(of_recovery); };
+  if (std::any_of(judgement.guarantees.begin(), judgement.guarantees.end(), is_another_failure)) return false;
+  const auto last_of = [&](std::string_view kind) { return std::find_if(record.events.rbegin(), record.events.rend(), [kind](const history::Event& event) { return event.kind == kind; }); };
+  const auto status = last_of(check::etcd_status_event), members = last_of(check::etcd_members_event);
+  if (status == record.events.rend() || members == record.events.rend() || runtime::bool_at(members->fields, {"serves"}) || runtime::bool_at(status->fields, {"may_recover"})) return false;
+  // Of two voters both are needed.
+  if (runtime::integer_at(status->fields, {"voters"}) > 2) return false;
+  const runtime::Duration look = check::time_to_look(record);
+  const std::vector<history::FaultInterval> faults = history::fault_intervals(record.events);
+  return std::any_of(faults.begin(), faults.end(), [&](const history::FaultInterval& loss) {
+    if (!loss.effects.has_any(history::data_lost) || std::chrono::abs(members->time - loss.injected) > look) return false;
+    const auto hits_another = [&](const history::FaultInterval& other) { return other.effects.has(history::Effect::member_hit) && other.targets != loss.targets; };
+    return check::overlaps(check::times_of(record, hits_another), loss.injected - look, loss.injected);
+  });
+}
+
+}  // namespace skidpad::explore

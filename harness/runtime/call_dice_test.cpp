@@ -1,0 +1,28 @@
+#include "harness/runtime/call_dice.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+namespace skidpad::runtime {
+namespace {
+
+std::vector<bool> hits_of_deletions(std::uint32_t seed, int lists_between) {
+  CallDice dice(seed);
+  std::vector<bool> hits;
+  for (int call = 0; call < 400; ++call) {
+    for (int list = 0; list < lists_between; ++list) dice.hits("list nodes", 0.25);
+    hits.push_back(dice.hits("delete nodes", 0.25));
+  }
+  return hits;
+}
+
+TEST(CallDice, HitTheSameCallsWhateverComesBetween) {
+  const std::vector<bool> hits = hits_of_deletions(1, 0);
+  EXPECT_EQ(hits, hits_of_deletions(1, 3));
+  EXPECT_NE(hits, hits_of_deletions(2, 0));
+  EXPECT_NEAR(static_cast<double>(std::count(hits.begin(), hits.end(), true)), 100, 30);
+}
+
+}  // namespace
+}  // namespace skidpad::runtime

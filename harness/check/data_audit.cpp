@@ -92,7 +92,7 @@ ConductResult check_revisions_rise(const history::RunRecord& record) {
   ConductResult result;
   bool watched = false;
   std::optional<Duration> untold_since;  ///< a watch of ours goes on from a revision that was given up
-  Duration relisted = -told_by;
+  Duration relisted = -told_by, fell_silent = Duration::max();
   const std::vector<Disturbance> disturbed = disturbances(record);
   for (const Event& event : record.events) {
     if (untold_since && longest_calm(disturbed, *untold_since, event.time) > told_by) {
@@ -105,7 +105,9 @@ ConductResult check_revisions_rise(const history::RunRecord& record) {
       untold_since.reset();
     }
     const bool is_watched = event.kind == etcd_recovery_event && text_at(event.fields, {"store"}).empty();
-    if (is_watched && event.time - relisted > told_by) untold_since = event.time;
+    if (event.kind == etcd_members_event && !bool_at(event.fields, {"serves"})) fell_silent = event.time;
+    // The status that tells of a recovery may be written long after the cluster serves.
+    if (is_watched && event.time - relisted > told_by && relisted < fell_silent) untold_since = event.time;
     watched |= event.kind == etcd_members_event && bool_at(event.fields, {"serves"});
     if (event.kind != etcd_revision_back_event) continue;
     result.evidence.push_back("at " + describe(event.time) + ": revision " + std::to_string(integer_at(event.fields, {"to"})) + " after " + std::to_string(integer_at(event.fields, {"from"})));

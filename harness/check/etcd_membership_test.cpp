@@ -369,6 +369,8 @@ TEST(RevisionsAndRestores, TellGoodFromBad) {
       {"rise", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); }},
       {"went back", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.event("etcd_revision_back", "data", {{"from", 9}, {"to", 5}}); }},
       {"watchers are told", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.recovery(); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.members({"a"}); }},
+      {"watchers are told long before the status is", Verdict::pass, [](MembershipStory& s) { s.silence(); s.members({"a"}); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.recovery(); s.wait(1min); s.members({"a"}); }},
+      {"watchers were told of the outage before", Verdict::fail, [](MembershipStory& s) { s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.silence(); s.members({"a"}); s.recovery(); s.wait(1min); s.members({"a"}); }},
       {"watchers are not told", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.recovery(); s.wait(1min); s.members({"a"}); }},
   });
   expect(check_restores_finish, {

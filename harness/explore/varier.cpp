@@ -389,14 +389,21 @@ std::string Varier::come_and_go(Variation& variation, Random& random) const {
 /// Of several workers that are away for a while, one never comes back: whoever rightly held still for them all has to notice.
 std::string Varier::leave_one_behind(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
-  const auto silences_several = [&](const Fault& fault) { return fault.duration && !fault.during && fault.effects().has(history::Effect::node_silent) && node_count(scenario.topology, fault.target) > 1; };
-  const auto outage = std::find_if(scenario.faults.begin() + static_cast<std::ptrdiff_t>(begin_of_last_round(scenario.faults)), scenario.faults.end(), silences_several);
-  if (!scenario.controllers.node_healer() || scenario.topology.workers == 0 || outage == scenario.faults.end()) return "";
-  const Duration lasts = std::max(resolved(outage->duration.value()), long_tailed(random, 6 * timer_value_(language::Timer::node_monitor_grace_period), 24 * timer_value_(language::Timer::node_monitor_grace_period)));
-  outage->duration = rounded(lasts);
+  const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
+  const Duration lasts = long_tailed(random, 10 * grace, 24 * grace);
+  std::size_t away = 0, last = 0;
+  for (std::size_t index = begin_of_last_round(scenario.faults); index < scenario.faults.size(); ++index) {
+    Fault& fault = scenario.faults[index];
+    if (!fault.duration || fault.during || fault.is_optional.value_or(false) || !fault.effects().has(history::Effect::node_silent)) continue;
+    fault.duration = rounded(std::max(resolved(*fault.duration), lasts));
+    away += node_count(scenario.topology, fault.target);
+    last = index;
+  }
+  if (!scenario.controllers.node_healer() || scenario.topology.workers == 0 || away < 2) return "";
   Fault loss = optional_fault("destroy_machine", "one_worker");
+  if (const Target& hit = scenario.faults[last].target; hit.choice == Target::Choice::indexed && hit.role == Role::worker) loss.target = hit;
   loss.after = rounded(10ms);
-  scenario.faults.insert(std::next(outage), std::move(loss));
+  scenario.faults.insert(scenario.faults.begin() + static_cast<std::ptrdiff_t>(last) + 1, std::move(loss));
   scenario.deadline = rounded(resolved(scenario.deadline) + lasts + deadline_);
   return "one worker does not come back after " + whole_seconds(lasts);
 }

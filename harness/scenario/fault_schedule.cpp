@@ -302,7 +302,8 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   co_await have_witnessed(id, *made);
   if (interval.effects.has(history::Effect::node_deleted)) last_without_node_ = targets.value();
   if (interval.effects.has(history::Effect::machine_gone)) gone_.insert(interval.targets.begin(), interval.targets.end());
-  const bool fails_calls = wanted.duration && interval.effects == history::Effects() && (wanted.process || wanted.kind->needs == driver::Capability::replace_machines);
+  const bool is_of_calls = interval.effects == history::Effects() && (wanted.process || wanted.kind->needs == driver::Capability::replace_machines);
+  const bool fails_calls = wanted.duration && (is_of_calls || interval.effects.has_any({history::Effect::machines_locked, history::Effect::steps_unsure}));
   if (interval.layer == "controllers" || fails_calls) {
     const history::Timers& timers = run_.plan.timers;
     // Who has failed for a long time waits about as long before his next try.

@@ -26,7 +26,7 @@ faults:
     process: checkpointer
     target: all_control_planes
     how: failing
-    chance: "10%"
+    chance: "30%"
     duration: "6x node_monitor_grace_period"
   - at: "2s"
     kind: stop_process

@@ -33,7 +33,7 @@ faults:
     kind: drain_node
     target: worker_0
     duration: "4x healer_poll_interval"
-  - after: "3x healer_poll_interval"
+  - after: "4x healer_poll_interval + 200ms"   # the worker has just been opened
     kind: stop_process
     target: all_control_planes
     process: kube_controller_manager

@@ -22,7 +22,8 @@ steady_state:
   etcd_healthy: all
 
 faults:
-  - kind: machines_unreliable
+  - name: provider_fails
+    kind: machines_unreliable
     target: worker_0
     chance: "50%"
     duration: "20x node_monitor_grace_period"

@@ -278,6 +278,8 @@ void RecoverySteps::finish(const MemberAnswer& answer) {
   if (const std::string restore = text_at(recovery.source, {"restoreUID"}); !restore.empty()) {
     status.finished_restore = restore;
     status.rest["lastRestore"] = done;
+  } else if (!status.rest.contains("lastRestore")) {
+    status.finished_restore.clear();  // of an older release, which told its end in lastRecovery alone
   }
   status.rest["lastRecovery"] = std::move(done);
   status.phase = "Running";

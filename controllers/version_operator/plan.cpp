@@ -40,7 +40,7 @@ Step next_instance(const Component& component, const Target& target, const Upgra
     const bool done = instance.is(target);
     any_done = any_done || done;
     if (!done && (old == nullptr || (old->lost && !comes_last))) old = &instance;
-    if (!done && !instance.serves && !comes_last && down == nullptr) down = &instance;
+    if (!done && !instance.serves && !comes_last && (down == nullptr || (down->is_ready && !instance.is_ready))) down = &instance;
     if (instance.off) off = &instance;
     else if (done && !instance.serves) unready = instance.name + (instance.trouble.empty() ? "" : " (" + instance.trouble + ")");
   }

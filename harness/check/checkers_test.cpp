@@ -274,6 +274,17 @@ TEST(Fuse, CountsWorkersAlone) {
   EXPECT_EQ(remediations(record.events).front().nodes_unhealthy, 1U);
 }
 
+TEST(Fuse, CountsNoWorkerThatFellSilentWhileTheHealerDecided) {
+  for (const auto& [silent, unhealthy] : {std::pair(2950ms, 1U), std::pair(2000ms, 2U)}) {
+    const history::RunRecord record = told([at = silent](history::Recorder& recorder) {
+      for (const char* node : {"Node/a", "Node/b"}) recorder.object(1s, node, "added", "nodes", true, {{"worker", true}});
+      for (const char* node : {"Node/a", "Node/b"}) recorder.object(at, node, "modified", "nodes", false, {{"worker", true}});
+      recorder.event(3s, history::event_kind::remediation, "a", {{"state", "started"}});
+    });
+    EXPECT_EQ(remediations(record.events).front().nodes_unhealthy, unhealthy);
+  }
+}
+
 TEST(Cleared, NeedsNoCordonOfANodeThatSomebodyElseDeleted) {
   const history::RunRecord record = told([](history::Recorder& recorder) { recorder.object(5s, "Node/a", "deleted", "nodes", false); });
   EXPECT_EQ(check_cleared(record, {remediation("a", 10s, 90s)}).verdict, Verdict::pass);

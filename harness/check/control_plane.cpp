@@ -24,13 +24,14 @@ ConductResult check_no_double_control_plane(const history::RunRecord& record) {
   std::map<std::pair<std::string, std::string>, Duration> doubled;  ///< since when, by node and port
   std::map<std::string, Duration> serving;                          ///< since when a node has an API server that is not temporary
   std::set<std::string> temporary;                                  ///< nodes
-  const std::vector<Disturbance> bad_links = both(spoiled_packets(record), times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent) && !fault.effects.has(history::Effect::power_lost); }));
+  const std::vector<Disturbance> bad_links = spoiled_packets(record);
   std::size_t looks = 0;
   Duration end = history::end_time(record);
   const auto close = [&](const std::pair<std::string, std::string>& where, Duration now) {
     const auto since = doubled.find(where);
     if (since == doubled.end()) return;
-    if (longest_calm(bad_links, since->second, now) > longest)
+    const auto cuts_it_off = [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent) && fault.is_on(where.first); };
+    if (longest_calm(both(bad_links, times_of(record, cuts_it_off)), since->second, now) > longest)
       result.evidence.push_back("on " + where.first + " two API servers served port " + where.second + " from " + describe(since->second) + " to " + describe(now));
     doubled.erase(since);
   };

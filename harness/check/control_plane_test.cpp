@@ -17,10 +17,10 @@ struct Look {
 };
 
 TEST(NoDoubleControlPlane, WaitsWhilePacketsAreLost) {
-  for (const auto& [fault, verdict] : {std::pair("packet_loss", Verdict::pass), std::pair("clock_jump", Verdict::fail)}) {
+  for (const auto& [fault, node, verdict] : {std::tuple("packet_loss", "a", Verdict::pass), std::tuple("clock_jump", "a", Verdict::fail), std::tuple("partition", "a", Verdict::pass), std::tuple("partition", "b", Verdict::fail)}) {
     testing::Story story;
     story.record.header.timers = history::fast();
-    story.event(history::event_kind::fault_injected, "it", {{"fault_kind", fault}, {"targets", {"a"}}});
+    story.event(history::event_kind::fault_injected, "it", {{"fault_kind", fault}, {"targets", {node}}});
     story.event(api_servers_event, "a", {{"ports", {{"6443", 2}}}});
     story.wait(30s);
     story.event(history::event_kind::fault_healed, "it", Json::object());

@@ -38,6 +38,7 @@ ConductResult check_no_healthy_voter_removed(const history::RunRecord& record) {
   std::int64_t wanted = 0;
   std::map<std::string, Json> accused;   ///< nodes whose member etcd says to have other data, by fault; a majority is right, whatever etcd says
   std::vector<std::string> withdrawn;    ///< faults that ended since the last look: it may show what was done before
+  std::map<std::string, Duration> back_since;  ///< by ID: when a voter that was silent answered again
   bool watched = false, served = false;
   std::size_t removed = 0;
   for (const Event& event : record.events) {
@@ -63,6 +64,9 @@ ConductResult check_no_healthy_voter_removed(const history::RunRecord& record) {
     for (const Json& member : list_at(event.fields, {"members"})) {
       if (bool_at(member, {"voter"})) now[text_at(member, {"id"})] = Voter{text_at(member, {"name"}), text_at(member, {"node"}), bool_at(member, {"healthy"})};
     }
+    for (const auto& [id, voter] : now) {
+      if (voter.healthy && voters.contains(id) && !voters.at(id).healthy) back_since[id] = event.time;
+    }
     const auto is_accused = [&](const auto& voter) {
       return std::any_of(accused.begin(), accused.end(), [&](const auto& fault) { return std::find(fault.second.begin(), fault.second.end(), voter.second.node) != fault.second.end(); });
     };
@@ -73,8 +77,10 @@ ConductResult check_no_healthy_voter_removed(const history::RunRecord& record) {
       const Voter& voter = one.second;
       if (now.contains(one.first)) continue;
       ++removed;
+      // Behind a bad link it may have answered us a moment ago, and the operator not yet.
       const auto spoils_its_answers = [&](const history::FaultInterval& fault) { return makes_answers_doubtful(fault) && fault.is_on(voter.node); };
-      if (overlaps(times_of(record, spoils_its_answers), event.time - heard_late_max, event.time)) continue;
+      const bool is_just_back = back_since.contains(one.first) && event.time - back_since.at(one.first) <= heard_late_max;
+      if (is_just_back && overlaps(times_of(record, spoils_its_answers), event.time - heard_late_max, event.time)) continue;
       if (!voter.healthy || shrinking || (few_accused && is_accused(one))) continue;
       result.verdict = Verdict::fail;
       result.evidence.push_back("at " + describe(event.time) + ": " + voter.name + " on " + voter.node + " was healthy and is no longer a member");

@@ -82,11 +82,11 @@ ConductResult check_moves(const history::RunRecord& record) {
     result.evidence.push_back("at " + describe(time) + ": " + pod + " was said to have been moved, and it stayed");
   }
   const std::vector<Duration> elections = handovers(record, "pod-spreader");
-  const std::vector<Disturbance> misled = times_of(record, [](const history::FaultInterval& fault) { return fault.process == "pod_spreader"; });
+  const std::vector<Disturbance> misled = both(unseen, times_of(record, [](const history::FaultInterval& fault) { return fault.process == "pod_spreader"; }));  // we, or it
   for (const Pair& pair : pairs) {
     const bool is_anothers = std::any_of(elections.begin(), elections.end(), [&](Duration time) { return pair.from <= time && time <= pair.to + heard_late_max; });
     const bool has_waited = 2 * (pair.to - pair.from) > history::spread_retry(record.header.timers);
-    if (!said_moved.contains(pair.first) || !said_moved.contains(pair.second) || is_anothers || has_waited || overlaps(misled, pair.from, pair.to)) continue;
+    if (!said_moved.contains(pair.first) || !said_moved.contains(pair.second) || is_anothers || has_waited || overlaps(misled, pair.from - time_to_look(record), pair.to)) continue;
     result.verdict = Verdict::fail;
     result.evidence.push_back("at " + describe(pair.to) + ": " + pair.second + " was moved before " + pair.first + " had a successor");
   }

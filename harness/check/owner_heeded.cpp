@@ -42,10 +42,12 @@ bool was_closed_before(const history::RunRecord& record, const std::string& node
 std::size_t judge_cordons(const history::RunRecord& record, std::vector<std::string>& evidence) {
   std::vector<history::FaultInterval> drains = history::fault_intervals(record.events);
   std::erase_if(drains, [](const history::FaultInterval& fault) { return fault.kind != "drain_node"; });
+  const std::vector<Disturbance> heard_late = spoiled_packets(record);
   std::size_t cordons = 0;
   for (const history::FaultInterval& drain : drains) {
     for (const std::string& node : drain.targets) {
-      if (was_closed_before(record, node, drain.injected)) continue;  // by somebody who cannot know of his wish
+      // Who closed it first cannot know of his wish.
+      if (was_closed_before(record, node, drain.injected) || overlaps(heard_late, drain.injected - heard_late_max, drain.injected)) continue;
       ++cordons;
       if (const auto opened = opened_against(record, drains, drain, node)) evidence.push_back("at " + describe(*opened) + ": " + node + " takes pods again, which its owner cordoned at " + describe(drain.injected));
     }

@@ -13,7 +13,7 @@ using explore::rounded;
 using scenario::Fault;
 
 /// The small cluster, with these faults in place of its own.
-history::RunRecord run_with(std::vector<Fault> faults) {
+history::RunRecord run_with(std::vector<Fault> faults, std::optional<language::TimeSpan> give_up_after = {}) {
   scenario::Scenario scenario = scenario::load_scenario(SKIDPAD_SOURCE_DIR "/harness/cli/testdata/small.yaml");
   scenario.faults = std::move(faults);
   scenario.blast_radius = {.nodes = 3, .roles = {language::Role::worker, language::Role::control_plane, language::Role::etcd}, .objects = {"Node"}};
@@ -21,6 +21,7 @@ history::RunRecord run_with(std::vector<Fault> faults) {
   scenario.expect = {};
   scenario.expect.guarantees = {"nothing_left_behind"};
   scenario.deadline = rounded(2min);
+  scenario.give_up_after = std::move(give_up_after);
   return history::decode_run(run(std::move(scenario), 1).texts, "small");
 }
 
@@ -40,6 +41,18 @@ TEST(FaultSchedule, MakesAFaultAtTheLatestThoughItsMomentStaysAway) {
   EXPECT_EQ(faults[1].injected - faults[0].witnesses.at(0).time, 20s);
   const check::Judgement judgement = check::judge(record);
   EXPECT_EQ(judgement.verdict, Verdict::pass) << reasons(judgement);
+}
+
+TEST(FaultSchedule, GivesUpOnlyOnAClusterThatIsBroken) {
+  Fault next = optional_fault("kill_process", "one_worker", "kubelet");
+  next.when = scenario::recovered;
+  const history::RunRecord stuck = run_with({optional_fault("destroy_machine", "all_workers"), next}, rounded(1s));
+  const std::vector<history::FaultInterval> faults = history::fault_intervals(stuck.events);
+  ASSERT_EQ(faults.size(), 1U);
+  EXPECT_LT(history::end_time(stuck) - faults[0].injected, 2min);
+  EXPECT_EQ(check::judge(stuck).verdict, Verdict::fail);
+  const check::Judgement unharmed = check::judge(run_with({optional_fault("kill_process", "one_worker", "kubelet"), next}, rounded(1s)));
+  EXPECT_EQ(unharmed.verdict, Verdict::pass) << reasons(unharmed);
 }
 
 TEST(FaultSchedule, GoesOnWithoutAFaultThatCannotBeMadeOnlyIfItIsOptional) {

@@ -1,6 +1,7 @@
 #include "harness/explore/beyond_repair.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "harness/check/calm.hpp"
 #include "harness/check/etcd_events.hpp"
@@ -16,11 +17,19 @@ bool is_beyond_repair(const history::RunRecord& record, const check::Judgement& 
   if (status == record.events.rend() || members == record.events.rend() || runtime::bool_at(members->fields, {"serves"}) || runtime::bool_at(status->fields, {"may_recover"})) return false;
   // Of two voters both are needed.
   if (runtime::integer_at(status->fields, {"voters"}) > 2) return false;
+  std::set<std::string> hosts;
+  for (const history::Event& event : record.events) {
+    if (event.kind != check::etcd_members_event) continue;
+    for (const Json& member : runtime::list_at(event.fields, {"members"})) {
+      if (runtime::bool_at(member, {"voter"}) && !runtime::bool_at(member, {"healthy"})) hosts.insert(runtime::text_at(member, {"node"}));
+    }
+  }
+  const auto had_silent_voter = [&hosts](const std::string& node) { return hosts.contains(node); };
   const runtime::Duration look = check::time_to_look(record);
   const std::vector<history::FaultInterval> faults = history::fault_intervals(record.events);
   return std::any_of(faults.begin(), faults.end(), [&](const history::FaultInterval& loss) {
     if (!loss.effects.has_any(history::data_lost) || std::chrono::abs(members->time - loss.injected) > look) return false;
-    const auto hits_another = [&](const history::FaultInterval& other) { return other.effects.has(history::Effect::member_hit) && other.targets != loss.targets; };
+    const auto hits_another = [&](const history::FaultInterval& other) { return other.effects.has(history::Effect::member_hit) && other.targets != loss.targets && std::any_of(other.targets.begin(), other.targets.end(), had_silent_voter) && !other.effects.has(history::Effect::etcd_changed); };
     return check::overlaps(check::times_of(record, hits_another), loss.injected - look, loss.injected);
   });
 }

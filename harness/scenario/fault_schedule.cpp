@@ -61,7 +61,7 @@ Task<void> FaultSchedule::make_all() {
       const Instant deadline = begun + run_.plan.resolved(run_.plan.scenario.deadline);
       const Instant due = wanted.latest ? std::min(deadline, run_.runtime.now() + run_.plan.resolved(*wanted.latest)) : deadline;
       trigger = co_await await_trigger(index, due);
-      const bool is_given_up = *wanted.when == recovered && patience_until(due) < due;
+      const bool is_given_up = !trigger && run_.runtime.now() < due;
       if (!trigger && (due == deadline || is_given_up)) co_return leave_out_from(index, is_given_up);
     } else {
       if (wanted.at) co_await run_.runtime.sleep_until(std::max(steady + run_.plan.resolved(*wanted.at), run_.runtime.now()));
@@ -73,9 +73,9 @@ Task<void> FaultSchedule::make_all() {
   }
 }
 
-Instant FaultSchedule::patience_until(Instant due) const {
+Instant FaultSchedule::given_up_at() const {
   const auto& patience = run_.plan.scenario.give_up_after;
-  return patience ? std::min(due, felt_until_ + run_.plan.resolved(*patience)) : due;
+  return patience ? felt_until_ + run_.plan.resolved(*patience) : Instant::max();
 }
 
 /// From now on, which is when the fault before it is recorded.
@@ -90,7 +90,7 @@ Task<std::optional<history::TriggerSight>> FaultSchedule::await_trigger(std::siz
   run_.observer.note("fault " + id_of(index) + " waits for " + *wanted.when);
   if (*wanted.when == recovered) {
     std::function<bool()> all_healed = [this] { return all_ended(); };
-    const bool regained = co_await steady_state_.regain(patience_until(due), std::move(all_healed));
+    const bool regained = co_await steady_state_.regain(due, std::move(all_healed), given_up_at());
     if (!regained) co_return std::nullopt;
     const history::Event steady = *triggers_->newest();
     co_await stay_calm(index);

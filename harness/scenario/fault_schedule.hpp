@@ -33,8 +33,8 @@ class FaultSchedule {
   bool all_ended() const;
   /// Controllers that were hindered a moment ago may have something to finish until then, though the cluster is whole.
   Instant controllers_caught_up() const { return controllers_caught_up_; }
-  /// Until when a recovery is waited for that would otherwise be until `due`: see Scenario::give_up_after.
-  Instant patience_until(Instant due) const;
+  /// From then on no recovery from the faults so far is waited for: see Scenario::give_up_after.
+  Instant given_up_at() const;
   /// Takes back whatever still lasts; never throws but for a stop.
   Task<void> heal_all();
   /// After a snapshot was all that was left of etcd: members of the lost etcd must not find themselves in the new one, and who watched it must be told to list anew.

@@ -213,7 +213,7 @@ class Runner::Run {
     Duration patience = run_.plan.resolved(run_.plan.scenario.deadline);
     const auto api_server = run_.plan.cluster.components.find("kube-apiserver");
     if (api_server != run_.plan.cluster.components.end() && api_server->second.owner != "skidpad") patience += 2 * check::real_api_server_start_max;
-    const bool recovered = co_await steady_state_.regain(faults_.patience_until(run_.runtime.now() + patience), std::move(healed));
+    const bool recovered = co_await steady_state_.regain(run_.runtime.now() + patience, std::move(healed), faults_.given_up_at());
     if (recovered) co_await await_controllers();
     co_await workload::scrape_once(run_.runtime, run_.recorder, run_.start, scraper_);  // what the controllers have counted since the last time
     phase("steady_state_after");

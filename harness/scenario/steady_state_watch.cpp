@@ -78,7 +78,7 @@ void SteadyStateWatch::tell(const char* stage, const std::vector<Condition>& con
   run_.recorder.steady_state(run_.now(), stage, all_hold(conditions), std::move(told));
 }
 
-Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<bool()> enough) {
+Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<bool()> enough, Instant given_up) {
   const Duration hold = run_.plan.resolved(run_.plan.scenario.steady_state.hold);
   const Duration between = std::max<Duration>(run_.plan.timers.node_monitor_period / 5, 50ms);
   std::optional<Instant> since;
@@ -96,21 +96,21 @@ Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<
       tell(stage, conditions);
       co_return true;
     }
-    if (run_.runtime.now() >= due) co_return false;
+    if (run_.runtime.now() >= (holds ? due : std::min(due, given_up))) co_return false;
     co_await run_.runtime.sleep_for(between);
   }
 }
 
-Task<bool> SteadyStateWatch::regain(Instant due, std::function<bool()> healed) {
+Task<bool> SteadyStateWatch::regain(Instant due, std::function<bool()> healed, Instant given_up) {
   noticed_from_ = run_.runtime.now();
   nodes_given_up_ = run_.plan.nodes_given_up;
   std::function<bool()> enough = [this, healed = std::move(healed)] { return run_.runtime.now() >= noticed_from_ + felt_within() && healed(); };
-  return hold("after", due, std::move(enough));
+  return hold("after", due, std::move(enough), given_up);
 }
 
 Task<void> SteadyStateWatch::look_on() {
   std::function<bool()> never = [] { return false; };
-  co_await regain(Instant::max(), std::move(never));
+  co_await regain(Instant::max(), std::move(never), Instant::max());
 }
 
 /// Without an API nobody notices any silence, nor while nobody leads those who would: when a server comes back, controllers elect a leader first, and its

@@ -13,7 +13,8 @@ class SteadyStateWatch {
   /// Waits until the conditions have held without a break for the asked time. False when `due` came first.
   Task<bool> reach(Instant due) { return hold("before", due, {}); }
   /// The same after the faults, but not before these had time to be felt and `healed` says that none is still to be taken back.
-  Task<bool> regain(Instant due, std::function<bool()> healed);
+  /// @param given_up  from then on, a look at which it does not hold is the last
+  Task<bool> regain(Instant due, std::function<bool()> healed, Instant given_up);
   /// Records how it is after a fault until stopped, while the next one waits.
   Task<void> look_on();
   /// What does not hold now, for people; "" if everything does.
@@ -34,7 +35,7 @@ class SteadyStateWatch {
   Condition look_at_release() const;
   Json status() const;
   void tell(const char* stage, const std::vector<Condition>& conditions);
-  Task<bool> hold(const char* stage, Instant due, std::function<bool()> enough);
+  Task<bool> hold(const char* stage, Instant due, std::function<bool()> enough, Instant given_up = Instant::max());
   void watch_for_outage();
   Duration felt_within() const;
 

@@ -1,0 +1,40 @@
+#include "harness/explore/beyond_repair.hpp"
+
+#include <gtest/gtest.h>
+
+#include "harness/check/etcd_events.hpp"
+#include "harness/check/testing/story.hpp"
+
+namespace skidpad::explore {
+namespace {
+
+struct Outage {
+  const char* away = "b";  ///< the node without power, just before the member on a loses its disk
+  int voters = 2;
+  bool may_recover = false;
+  const char* broken = "steady_state_after";
+};
+
+bool is_excused(const Outage& outage) {
+  check::testing::Story story;
+  story.event(history::event_kind::fault_injected, "away", {{"fault_kind", "power_off"}, {"targets", {outage.away}}});
+  story.event(check::etcd_members_event, "data", {{"serves", true}, {"members", Json::array({{{"node", "b"}, {"voter", true}, {"healthy", false}}})}});
+  story.event(history::event_kind::fault_injected, "loss", {{"fault_kind", "reinstall_machine"}, {"targets", {"a"}}});
+  story.event(check::etcd_members_event, "data", {{"serves", false}});
+  story.event(check::etcd_status_event, "data", {{"voters", outage.voters}, {"may_recover", outage.may_recover}});
+  check::Judgement judgement;
+  judgement.guarantees.emplace_back().name = outage.broken;
+  judgement.guarantees.back().verdict = check::Verdict::fail;
+  return is_beyond_repair(story.record, judgement);
+}
+
+TEST(BeyondRepair, IsOnlyAQuorumThatTwoFaultsDestroyedAndNobodyMayBringBack) {
+  EXPECT_TRUE(is_excused({}));
+  EXPECT_FALSE(is_excused({.away = "without a member"}));
+  EXPECT_FALSE(is_excused({.voters = 3}));
+  EXPECT_FALSE(is_excused({.may_recover = true}));
+  EXPECT_FALSE(is_excused({.broken = "no_healthy_voter_removed"}));
+}
+
+}  // namespace
+}  // namespace skidpad::explore

@@ -58,7 +58,7 @@ TEST(NoHealthyVoterRemoved, TellsGoodFromBad) {
       {"a healthy one removed", Verdict::fail, [](Story& s) { s.members({"a", "b", "c"}); s.members({"a", "b"}); }},
       {"an unhealthy one removed", Verdict::pass, [](Story& s) { s.members({"a", "b", "c-"}); s.members({"a", "b"}); }},
       {"hit by a fault since the last look", Verdict::pass, [](Story& s) { s.members({"a", "b", "c"}); s.fault("node-c"); s.members({"a", "b"}); }},
-      {"slow, and back for a moment", Verdict::pass, [](Story& s) { s.fault("node-c", "slow_disk"); s.members({"a", "b", "c-"}); s.members({"a", "b", "c"}); s.members({"a", "b"}); }},
+      {"slow, and back for a moment", Verdict::pass, [](Story& s) { s.fault("node-c", "slow_disk"); s.members({"a", "b", "c-"}); s.members({"a", "b", "c"}); s.members({"a", "b"}); s.healed(); }},
       {"back for a moment", Verdict::fail, [](Story& s) { s.members({"a", "b", "c-"}); s.members({"a", "b", "c"}); s.members({"a", "b"}); }},
       {"slow since the last look", Verdict::fail, [](Story& s) { s.members({"a", "b", "c"}); s.fault("node-c", "slow_disk"); s.members({"a", "b"}); }},
       {"another was hit", Verdict::fail, [](Story& s) { s.members({"a", "b", "c"}); s.fault("node-b"); s.members({"a", "b-"}); }},

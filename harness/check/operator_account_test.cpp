@@ -72,8 +72,8 @@ TEST(ChangesTold, WantAnEventForEach) {
       {"nobody said that it votes", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.members({"a", "b?"}); s.members({"a", "b"}); s.tell("NewMemberAdded", "Member b added"); s.wait(1min); }},
       {"another was named", Verdict::fail, [](AccountStory& s) { s.members({"a", "b"}); s.members({"a"}); s.tell("MemberRemoved", "Member b1 removed"); s.wait(1min); }},
       {"a removal untold, as another instance came to lead", Verdict::pass, [](AccountStory& s) { s.members({"a", "b"}); s.members({"a"}); s.handover(); s.wait(1min); }},
-      {"a removal untold, as its call timed out", Verdict::pass, [](AccountStory& s) { s.members({"a", "b"}); s.calls_time_out(5s); s.members({"a"}); s.wait(1min); }},
-      {"a removal untold, long after calls timed out", Verdict::fail, [](AccountStory& s) { s.members({"a", "b"}); s.calls_time_out(5s); s.wait(1min); s.members({"a"}); s.wait(1min); }},
+      {"a removal untold, as its call timed out", Verdict::pass, [](AccountStory& s) { s.members({"a", "b"}); s.tell("NewMemberAdded", "b"); s.tell("MemberPromoted", "b"); s.calls_time_out(5s); s.members({"a"}); s.wait(1min); }},
+      {"a removal untold, long after calls timed out", Verdict::fail, [](AccountStory& s) { s.members({"a", "b"}); s.tell("NewMemberAdded", "b"); s.tell("MemberPromoted", "b"); s.calls_time_out(5s); s.wait(1min); s.members({"a"}); s.wait(1min); }},
       {"a lost quorum", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.members({}); s.tell("QuorumLost", ""); s.wait(1min); }},
       {"a lost quorum, and nobody said so", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.members({}); s.wait(1min); }},
   });

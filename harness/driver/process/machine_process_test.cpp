@@ -245,7 +245,10 @@ TEST_P(CgroupTest, FreezesKillsAndVanishes) {
     for (;;) ::usleep(1000);
   }
   ASSERT_TRUE(group.value().add(pid));
-  const auto steps = [pid] { return read_text("/proc/" + std::to_string(pid) + "/status").value(); };  // counts context switches
+  const auto steps = [pid] {
+    const std::string status = read_text("/proc/" + std::to_string(pid) + "/status").value();
+    return status.substr(status.find("voluntary_ctxt_switches"));  // other lines change with other processes
+  };
   ASSERT_TRUE(group.value().set_frozen(true));
   ::usleep(20000);
   const std::string frozen = steps();

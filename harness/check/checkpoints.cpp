@@ -210,6 +210,15 @@ class Stories {
     return longest_calm(hindered, from, to);
   }
 
+  /// Likewise, in which its calls to the API did not fail.
+  Duration answered(const std::string& node, Duration from, Duration to) const {
+    std::vector<Disturbance> failing;
+    for (const history::FaultInterval& fault : faults_) {
+      if (fault.is_on(node) && fault.process == "checkpointer" && fault.effects == history::Effects()) failing.push_back(time_of(fault));
+    }
+    return longest_calm(failing, from, to);
+  }
+
   static bool is_api_server(const std::string& pod) { return pod.starts_with("kube-system/kube-apiserver-"); }
   bool is_api_server_ready() const {
     return std::any_of(stories_.begin(), stories_.end(), [](const auto& story) { return is_api_server(story.first) && text_at(story.second.seen.fields, {"parent"}) == "ready"; });
@@ -222,7 +231,7 @@ class Stories {
       if (wrongs.contains(wrong.first)) return false;
       const Duration longest = 2 * look_ + late_ + (wrong.first == stale ? refresh_ : wrong.first == doubled ? begins_within_ : Duration::zero());
       const bool needs_true_answers = wrong.first == idle || wrong.first == doubled;
-      if ((needs_true_answers ? unhindered(story.node, wrong.second, now) : now - wrong.second) > longest) evidence_.push_back(pod + " " + wrong.first + " from " + describe(wrong.second) + " to " + describe(now));
+      if ((needs_true_answers ? unhindered(story.node, wrong.second, now) : answered(story.node, wrong.second, now)) > longest) evidence_.push_back(pod + " " + wrong.first + " from " + describe(wrong.second) + " to " + describe(now));
       return true;
     });
     for (const std::string& wrong : wrongs) story.wrong_since.try_emplace(wrong, now);

@@ -191,6 +191,20 @@ TEST(CheckpointsFollow, WantsNoCopyBesideAFrozenProgram) {
   }
 }
 
+TEST(CheckpointsFollow, WantsNoCopyWhileTheCheckpointersCallsFail) {
+  for (const auto& [process, verdict] : {std::pair("checkpointer", Verdict::pass), std::pair("kube_scheduler", Verdict::fail)}) {
+    history::RunRecord record;
+    record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    const auto add = events_of(record);
+    add(0, history::event_kind::fault_injected, "fault", {{"fault_kind", "disturb_calls"}, {"process", process}, {"targets", {"n"}}});
+    add(1, checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", "none"}, {"data", "none"}});
+    add(100, history::event_kind::fault_healed, "fault", Json::object());
+    add(105, checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", "inactive"}, {"data", "whole"}});
+    add(200, history::event_kind::phase, "cleanup", Json::object());
+    EXPECT_EQ(check_checkpoints_follow(record).verdict, verdict) << process;
+  }
+}
+
 /// Where packets are lost, a checkpointer may hear of an end before those who watch it.
 TEST(CheckpointsFollow, CountsTheGraceFromTheLastAnswerWherePacketsWereLost) {
   for (const auto& [fault, unseen_at, verdict] : {std::tuple("packet_loss", 10, Verdict::pass), std::tuple("packet_loss", 30, Verdict::fail), std::tuple("kill_process", 10, Verdict::fail)}) {

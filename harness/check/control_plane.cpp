@@ -30,8 +30,8 @@ ConductResult check_no_double_control_plane(const history::RunRecord& record) {
   const auto close = [&](const std::pair<std::string, std::string>& where, Duration now) {
     const auto since = doubled.find(where);
     if (since == doubled.end()) return;
-    const auto cuts_it_off = [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent) && fault.is_on(where.first); };
-    if (longest_calm(both(bad_links, times_of(record, cuts_it_off)), since->second, now) > longest)
+    const auto hinders_checkpointer = [&](const history::FaultInterval& fault) { return (fault.effects.has(history::Effect::node_silent) || fault.process == "checkpointer") && fault.is_on(where.first); };
+    if (longest_calm(both(bad_links, times_of(record, hinders_checkpointer)), since->second, now) > longest)
       result.evidence.push_back("on " + where.first + " two API servers served port " + where.second + " from " + describe(since->second) + " to " + describe(now));
     doubled.erase(since);
   };

@@ -178,6 +178,28 @@ TEST(AcknowledgedWrites, AreFoundLostInTheSmallestHistories) {
   }
 }
 
+TEST(AcknowledgedWrites, AreMissedByTheirRevisionThoughOverwritten) {
+  for (const auto& [revision, workload, verdict] : {std::tuple(8, "w", Verdict::pass), std::tuple(7, "w", Verdict::fail), std::tuple(7, "of another store", Verdict::pass)}) {
+    std::vector<history::Operation> operations(3);
+    Duration now{};
+    for (history::Operation& operation : operations) {
+      operation.operation = "put";
+      operation.workload = "w";
+      operation.key = "k";
+      operation.outcome = history::Outcome::ok;
+      operation.call = now += 1s;
+      operation.returned = now += 1s;
+    }
+    operations[0].value = "lost";
+    operations[0].revision = 7;
+    operations[1].value = operations[2].observed = "last";
+    operations[1].revision = revision;
+    operations[1].workload = workload;
+    operations[2].operation = "get";
+    EXPECT_EQ(check_acknowledged_writes(operations).verdict, verdict) << revision << workload;
+  }
+}
+
 // --- metrics ---
 
 history::MetricSample sample(Duration time, std::string target, double value, std::string metric = "c_total") {

@@ -62,6 +62,19 @@ void judge_register(const std::string& key, const OfKey& of_key, WritesResult& r
   if (newest) result.lost.push_back(final_value + ": lost " + describe(*newest));
 }
 
+/// A store gives each write a revision of its own. If it gives one twice it has forgotten the first write, which later ones may hide by the end.
+void judge_revisions(std::span<const Operation> operations, WritesResult& result) {
+  std::map<std::pair<std::string_view, std::int64_t>, const Operation*> puts;  ///< by workload and revision
+  for (const Operation& put : operations) {
+    if (put.operation != "put" || put.outcome != Outcome::ok || put.revision.value_or(0) <= 0) continue;
+    const auto [known, is_new] = puts.try_emplace({put.workload, put.revision.value_or(0)}, &put);
+    const Operation& other = *known->second;
+    if (is_new || (other.key == put.key && other.value == put.value)) continue;
+    const Operation& first = other.returned < put.returned ? other : put;
+    result.lost.push_back("key " + first.key + ": revision " + std::to_string(known->first.second) + " was given again, so lost " + describe(first));
+  }
+}
+
 }  // namespace
 
 WritesResult check_acknowledged_writes(std::span<const Operation> operations) {
@@ -95,6 +108,7 @@ WritesResult check_acknowledged_writes(std::span<const Operation> operations) {
     else if (!appended) judge_register(key, of_key, result);
     else not_audited.push_back(key);  // appends mixed with overwrites: the linearizability check judges those
   }
+  if (result.lost.empty()) judge_revisions(operations, result);
   if (!result.lost.empty() || !result.invented.empty()) {
     result.verdict = Verdict::fail;
     result.reason = counted(result.lost.size(), "acknowledged write") + " lost";

@@ -24,6 +24,7 @@ struct WritesResult {
 };
 
 /// A final value may come from a write only if no acknowledged write on that key began after that write had returned.
+/// Two acknowledged puts of one workload never have the same revision.
 /// Operations other than get, put, append, delete and cas are ignored. Keys never read at the end make the verdict unknown.
 WritesResult check_acknowledged_writes(std::span<const history::Operation> operations);
 

@@ -32,7 +32,7 @@ faults:
     delay: "1ms"
     write_delay: "500ms"
     duration: "10s"
-  - after: "2s"
+  - after: "2s250ms"    # in the middle of a slow write, since the fault before is confirmed at the end of one
     kind: kill_process
     target: one_etcd
     process: etcd

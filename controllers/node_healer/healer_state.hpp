@@ -22,7 +22,7 @@ struct Remediation {
   std::map<std::string, std::string> labels;  ///< of the old Node that the new one gets too
   WallTime started{};
   bool announced = false;               ///< RemediationStarted was told
-  bool created = false;                 ///< the new machine exists
+  bool created = false;                 ///< the new machine exists, and an Event says so
   std::optional<WallTime> created_at;
   bool fenced = false;                  ///< the old machine is gone
   bool node_deleted = false;            ///< the old Node object is gone; never before `fenced`

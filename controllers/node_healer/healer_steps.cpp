@@ -184,8 +184,9 @@ Task<Result<void>> Healer::make_machine() {
     co_return made.error();
   }
   if (!remediation.created_at) remediation.created_at = runtime_.wall_now();
-  remediation.created = true;
-  co_return co_await tell("MachineCreated", "Machine " + remediation.replacement + " was created to replace it", "");
+  CO_TRY(co_await tell("MachineCreated", "Machine " + remediation.replacement + " was created to replace it", ""));
+  remediation.created = true;  // only now, or nobody would tell it again
+  co_return runtime::success();
 }
 
 Task<Result<void>> Healer::fence() {

@@ -102,6 +102,7 @@ class Spreader {
     co_await informers_.wait_until_synced();
     for (;;) {
       std::vector<Move> moves = find_moves(objects(nodes_), objects(pods_));
+      count_unanswered();
       forget_successes(moves);
       for (Move& move : moves) co_await consider(std::move(move));
       co_await runtime_.sleep_for(settings_.poll_interval);
@@ -119,6 +120,15 @@ class Spreader {
     std::vector<ObjectPointer> all;
     for (const auto& [key, object] : informer.store().objects()) all.push_back(object);
     return all;
+  }
+
+  /// An eviction whose answer was lost was a move like any other if its pod is gone.
+  void count_unanswered() {
+    if (unanswered_.empty()) return;
+    for (const auto& [key, pod] : pods_.store().objects()) {
+      if (!client::is_deleting(*pod)) unanswered_.erase(client::uid_of(*pod));
+    }
+    for (const auto& [uid, move] : std::exchange(unanswered_, {})) last_[move.first] = move.second;
   }
 
   /// An owner with all its pods and nothing to move is even: what differs later has another reason than the scheduler's will.
@@ -146,6 +156,7 @@ class Spreader {
     const bool forbidden = !evicted && evicted.error().http_status == 429;
     host_.metrics().count("controller_pod_spreader_moves_total", {{"result", evicted ? "evicted" : forbidden ? "budget"
                                                                                                              : "error"}});
+    if (!evicted && !forbidden) unanswered_[client::uid_of(move.pod)] = {move.owner, Last{difference, move.owned, runtime_.now()}};
     if (!evicted) co_return;  // asked again at the next look
     last_[move.owner] = Last{difference, move.owned, runtime_.now()};
     host_.events().record(move.pod, client::types::pods, client::EventType::normal, "PodSpread",
@@ -159,6 +170,7 @@ class Spreader {
   client::Informer& nodes_;
   client::Informer& pods_;
   std::map<std::string, Last> last_;  ///< by owner
+  std::map<std::string, std::pair<std::string, Last>> unanswered_;  ///< owner and move, by the pod's UID
 };
 
 }  // namespace

@@ -11,7 +11,7 @@ namespace skidpad::fakes::etcd {
 
 class Timeouts {
  public:
-  /// PUT with {"numerator": 1, "denominator": 4, "seed": 7} tells the chance of a timeout.
+  /// PUT with {"numerator": 1, "denominator": 4, "seed": 7} tells the chance of a timeout; with "each_once": true every different call times out once instead.
   static constexpr std::string_view path = "/debug/timeouts";
 
   enum class Fate {
@@ -29,6 +29,7 @@ class Timeouts {
  private:
   runtime::Runtime& runtime_;
   runtime::Ratio chance_;
+  bool is_each_once_ = false;
   runtime::CallDice dice_;
   runtime::Instant until_{};
 };

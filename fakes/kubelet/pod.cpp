@@ -52,6 +52,21 @@ Pod::Pod(PodServices& services, Json pod, bool static_pod) : services_(services)
   for (const auto& container : containers_) {
     container->state.waiting_reason = list_at(pod_, {"spec", "initContainers"}).empty() ? "ContainerCreating" : "PodInitializing";
   }
+  if (text_at(pod_, {"spec", "restartPolicy"}) == "Never" && text_at(status_, {"phase"}) == "Running") end_what_the_api_remembers();
+}
+
+/// It has run on this node, which knows nothing of it any more: its disk was wiped. The API lets no container of such a pod begin again.
+void Pod::end_what_the_api_remembers() {
+  for (const char* list : {"initContainerStatuses", "containerStatuses"}) {
+    for (const Json& told : list_at(status_, {list})) {
+      const auto container = std::find_if(containers_.begin(), containers_.end(), [&](const auto& each) { return each->state.name == text_at(told, {"name"}); });
+      if (container == containers_.end()) continue;
+      const int exit_code = static_cast<int>(integer_at(told, {"state", "terminated", "exitCode"}, 137));
+      const WallTime now = services_.runtime.wall_now();
+      (*container)->state.termination = Termination{.exit_code = exit_code, .reason = text_at(told, {"state", "terminated", "reason"}, "ContainerStatusUnknown"), .started_at = now, .finished_at = now};
+      (*container)->state.phase = Phase::terminated;
+    }
+  }
 }
 
 Pod::~Pod() = default;

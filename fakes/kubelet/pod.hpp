@@ -118,6 +118,7 @@ class Pod {
   Task<void> refresh_volumes();
   bool has_to_begin_anew() const;
   void restart_sandbox();
+  void end_what_the_api_remembers();
   void give_up_address();
   void publish();
   PodFacts facts() const;

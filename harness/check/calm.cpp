@@ -11,14 +11,6 @@ using history::FaultInterval;
 
 namespace {
 
-std::set<std::string> workers_of(const history::RunRecord& record) {
-  std::set<std::string> workers;
-  for (const history::Event& event : record.events) {
-    if (event.kind == history::event_kind::object && runtime::bool_at(event.fields, {"worker"})) workers.insert(event.subject.substr(event.subject.rfind('/') + 1));
-  }
-  return workers;
-}
-
 bool is_on(const std::set<std::string>& nodes, const FaultInterval& fault) {
   return !fault.targets.empty() && std::all_of(fault.targets.begin(), fault.targets.end(), [&](const std::string& target) { return nodes.contains(target); });
 }
@@ -64,6 +56,14 @@ std::vector<Disturbance> disturbances_but(const history::RunRecord& record, cons
 }
 
 }  // namespace
+
+std::set<std::string> workers_of(const history::RunRecord& record) {
+  std::set<std::string> workers;
+  for (const history::Event& event : record.events) {
+    if (event.kind == history::event_kind::object && runtime::bool_at(event.fields, {"worker"})) workers.insert(event.subject.substr(event.subject.rfind('/') + 1));
+  }
+  return workers;
+}
 
 Disturbance time_of(const FaultInterval& fault) {
   const Duration made = fault.witnesses.empty() ? fault.injected : fault.witnesses.front().time;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <set>
 #include <vector>
 
 #include "harness/history/record.hpp"
@@ -16,6 +17,9 @@ Duration time_to_look(const history::RunRecord& record);
 
 /// We may hear of one thing so much later than of another.
 inline constexpr Duration heard_late_max = std::chrono::seconds(3);
+
+/// All that there ever were.
+std::set<std::string> workers_of(const history::RunRecord& record);
 
 struct Disturbance {
   Duration begin{};

@@ -62,6 +62,8 @@ std::set<std::string> wrongs_of(const history::Event& event) {
   return wrongs;
 }
 
+bool hits_checkpointer(const history::FaultInterval& fault) { return fault.kind == "mislead_checkpointer" || fault.process == "checkpointer"; }
+
 class Stories {
  public:
   Stories(const history::Timers& timers, Duration begins_within, std::vector<history::FaultInterval> faults)
@@ -80,6 +82,7 @@ class Stories {
     story.seen = event;
     std::set<std::string> wrongs = wrongs_now(event);
     if (story.ran_in_grace && copy == "inactive") wrongs.insert("was gone and had its copy stopped before the grace was over");
+    if (parent == "gone" && story.unseen_since && were_we_blinded(story.node, *story.unseen_since)) story.wrong_since.erase(idle);
     judge_wrongs(event.subject, story, wrongs, event.time);
     for (const Json& flaw : runtime::list_at(event.fields, {"flaws"})) evidence_.push_back("at " + describe(event.time) + " the checkpoint of " + event.subject + " " + flaw.get<std::string>());
     story.ever_seen = story.ever_seen || (parent != "unknown" && parent != "unseen");
@@ -143,7 +146,7 @@ class Stories {
   ConductResult end(Duration now) {
     for (auto& [pod, story] : stories_) {
       judge_wrongs(pod, story, {}, now);
-      if (story.copied && story.surely_gone_since && unhindered(story.node, *story.surely_gone_since, now) > longest_kept() && !was_needed(pod, now))
+      if (story.copied && story.surely_gone_since && informed(story.node, *story.surely_gone_since, now) > longest_kept() && !was_needed(pod, now))
         evidence_.push_back("the checkpoint of " + pod + " was still there " + describe(now - *story.surely_gone_since) + " after its parent was gone");
     }
     ConductResult result;
@@ -200,23 +203,32 @@ class Stories {
   /// After its parent was gone. It serves on until the next API server on its node does.
   Duration longest_kept() const { return grace_ + 3 * look_ + late_ + begins_within_; }
 
-  /// The longest time in between in which the node's checkpointer ran, and was told the truth.
-  Duration unhindered(const std::string& node, Duration from, Duration to) const {
+  /// The longest time in between without such a fault on the node, and in which it had power and time to start its checkpointer.
+  Duration longest_without(bool (*hinders)(const history::FaultInterval&), const std::string& node, Duration from, Duration to) const {
     std::vector<Disturbance> hindered;
     for (const history::FaultInterval& fault : faults_) {
-      const bool is_there = fault.is_on(node);
-      if (is_there && (fault.kind == "mislead_checkpointer" || fault.process == "checkpointer")) hindered.push_back(time_of(fault));
+      if (!fault.is_on(node)) continue;
+      if (fault.effects.has(history::Effect::power_lost)) hindered.push_back({fault.injected, fault.healed.value_or(to) + 2 * look_ + late_});
+      else if (hinders(fault)) hindered.push_back({fault.injected, time_of(fault).end + (fault.effects.has(history::Effect::node_silent) ? heard_late_max : Duration::zero())});  // a question may still hang
     }
     return longest_calm(hindered, from, to);
   }
-
-  /// Likewise, in which its calls to the API did not fail.
+  /// Its checkpointer ran, and was told the truth.
+  Duration unhindered(const std::string& node, Duration from, Duration to) const { return longest_without(hits_checkpointer, node, from, to); }
+  /// Likewise, and it could reach the API.
+  Duration informed(const std::string& node, Duration from, Duration to) const {
+    return longest_without([](const history::FaultInterval& fault) { return hits_checkpointer(fault) || fault.effects.has(history::Effect::node_silent); }, node, from, to);
+  }
+  /// Its calls to the API did not fail.
   Duration answered(const std::string& node, Duration from, Duration to) const {
-    std::vector<Disturbance> failing;
-    for (const history::FaultInterval& fault : faults_) {
-      if (fault.is_on(node) && fault.process == "checkpointer" && fault.effects == history::Effects()) failing.push_back(time_of(fault));
-    }
-    return longest_calm(failing, from, to);
+    return longest_without([](const history::FaultInterval& fault) { return fault.process == "checkpointer" && fault.effects == history::Effects(); }, node, from, to);
+  }
+
+  /// Our questions may have gone to another node just when that lost its power, and the checkpointer's not.
+  bool were_we_blinded(const std::string& node, Duration since) const {
+    return std::any_of(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) {
+      return fault.effects.has(history::Effect::power_lost) && !fault.is_on(node) && fault.injected <= since && since - fault.injected <= heard_late_max;
+    });
   }
 
   static bool is_api_server(const std::string& pod) { return pod.starts_with("kube-system/kube-apiserver-"); }
@@ -224,7 +236,7 @@ class Stories {
     return std::any_of(stories_.begin(), stories_.end(), [](const auto& story) { return is_api_server(story.first) && text_at(story.second.seen.fields, {"parent"}) == "ready"; });
   }
   /// The copies of API servers were all there is, until lately.
-  bool was_needed(const std::string& pod, Duration now) const { return is_api_server(pod) && (!is_api_server_ready() || now - none_ready_until_ <= longest_kept() - grace_); }
+  bool was_needed(const std::string& pod, Duration now) const { return is_api_server(pod) && (!is_api_server_ready() || now - none_ready_until_ <= longest_kept()); }
 
   void judge_wrongs(const std::string& pod, ParentStory& story, const std::set<std::string>& wrongs, Duration now) {
     std::erase_if(story.wrong_since, [&](const auto& wrong) {
@@ -268,10 +280,10 @@ class Stories {
     const Duration after = since ? now - *since : Duration::zero();
     const bool is_excused = since && were_packets_lost_since(*since);
     // A checkpointer whose questions came through when ours were lost knew it before us.
-    const Duration known_for = is_excused && story.gone_since ? std::max(after, now - story.perhaps_gone_since) : after;
+    const Duration known_for = story.gone_since && (is_excused || were_we_blinded(story.node, story.perhaps_gone_since)) ? std::max(after, now - story.perhaps_gone_since) : after;
     const bool early = story.ever_seen && known_for < grace_ - look_ - late_;
     // A checkpointer's own copy goes last, after the grace of a successor that came and went.
-    const bool late = !is_excused && !was_needed(pod, now) && since && unhindered(story.node, is_checkpointer(pod) ? unguarded.value_or(*since) : *since, now) > longest_kept() && (!story.surely_gone_since || now - *story.surely_gone_since > longest_kept());
+    const bool late = !is_excused && !was_needed(pod, now) && since && informed(story.node, is_checkpointer(pod) ? unguarded.value_or(*since) : *since, now) > longest_kept() && (!story.surely_gone_since || now - *story.surely_gone_since > longest_kept());
     if (early || late)
       evidence_.push_back("the checkpoint of " + pod + " was removed " + (since ? describe(after) + " after its parent was gone" : std::string("while its parent was there")) + ", and the grace is " + describe(grace_));
   }

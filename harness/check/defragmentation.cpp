@@ -30,12 +30,14 @@ ConductResult check_defragmented(const history::RunRecord& record) {
   const std::vector<Disturbance> disturbed = disturbances(record);
   // After a fault another may have been elected between two looks.
   const auto is_calm = [&](Duration now) { return longest_calm(disturbed, now - time_to_look(record), now) >= time_to_look(record); };
+  const auto timeouts = times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::steps_unsure); });
   ConductResult result;
   const auto at = [](const history::Event& event) { return "at " + describe(event.time) + ": "; };
   for (const history::Event& event : record.events) {
     if (history::is_cleanup(event)) {
       const Duration calm = longest_calm(disturbed, since, event.time);
-      if (!fragmented.empty() && calm > (count + fragmented.size()) * pause + time_to_look(record)) result.evidence.push_back(at(event) + fragmented.begin()->second.name + " is mostly holes since " + describe(since));
+      const bool may_have_failed = overlaps(timeouts, since, event.time);  // then the operator waits ever longer
+      if (!fragmented.empty() && !may_have_failed && calm > (count + fragmented.size()) * pause + time_to_look(record)) result.evidence.push_back(at(event) + fragmented.begin()->second.name + " is mostly holes since " + describe(since));
       break;
     }
     if (event.kind != etcd_members_event || !bool_at(event.fields, {"serves"})) continue;

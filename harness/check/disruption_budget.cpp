@@ -27,7 +27,9 @@ ConductResult check_disruption_budget(const history::RunRecord& record) {
   const auto is_excused = [&](const std::string& pod, const std::string& node, Duration now) {
     return std::any_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) {
       const bool meanwhile = healthy_since[pod] <= fault.injected && fault.injected <= now;
-      return meanwhile && takes_pods(fault) && fault.is_on(node);
+      // Its pods may be Ready again before the node is, which is then emptied for its long absence.
+      const bool lately = fault.healed && fault.injected <= now && now <= *fault.healed + record.header.timers.node_monitor_grace_period;
+      return (meanwhile || lately) && takes_pods(fault) && fault.is_on(node);
     });
   };
   ConductResult result;

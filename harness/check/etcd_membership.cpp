@@ -449,7 +449,9 @@ ConductResult check_no_needless_recovery(const history::RunRecord& record) {
     const std::size_t voters = voter_count(members);
     const auto lost = static_cast<std::size_t>(std::count_if(members.begin(), members.end(), [](const auto& one) { return one.second.voter && one.second.lost.has_value(); }));
     data_left = !asked && lost < voters;
-    if (!asked && voters > 0 && lost == voters) from_nothing = describe(event.time);
+    // A learner may have got its vote since our last look.
+    const bool has_learner = std::any_of(members.begin(), members.end(), [](const auto& one) { return !one.second.voter && !one.second.lost; });
+    if (!asked && voters > 0 && lost == voters && !has_learner) from_nothing = describe(event.time);
     if (asked || voters - lost < quorum_of(voters)) return;
     result.evidence.push_back("at " + describe(event.time) + ": " + what + ", though only " + std::to_string(lost) + " of " + std::to_string(voters) + " voters had lost their data");
   };
@@ -482,7 +484,8 @@ ConductResult check_no_needless_recovery(const history::RunRecord& record) {
       const bool another = !cluster_id.empty() && id != cluster_id;
       // Without a quorum of those before nobody can have voted them out. The survivor need not be alone any more: it grows within a look.
       const auto kept = static_cast<std::size_t>(std::count_if(members.begin(), members.end(), [&](const auto& one) { return one.second.voter && now.contains(one.first); }));
-      const bool shrunk = silent && before > 2 && kept < quorum_of(before);
+      const bool has_lost_one = std::any_of(members.begin(), members.end(), [](const auto& one) { return one.second.voter && one.second.lost; });
+      const bool shrunk = silent && (before > 2 || has_lost_one) && kept < quorum_of(before);
       if (another || shrunk) {
         if (!told) begun_again(event, another ? "the cluster ID changed" : "one voter is left of " + std::to_string(before));
         seen = !told;
@@ -546,6 +549,8 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
     if (event.kind == etcd_backups_event) {
       backups = true;
       for (const Json& object : list_at(event.fields, {"objects"})) backed_up |= bool_at(object, {"whole"}) && stored.insert(text_at(object, {"name"})).second;
+      // While the store does not answer us, we have only the operator's word.
+      for (const Json& name : list_at(event.fields, {"claimed"})) backed_up |= !bool_at(event.fields, {"answers"}, true) && stored.insert(name.get<std::string>()).second;
       if (backed_up && unsecured && event.time - unsecured->first <= seen_late_max) unsecured.reset();
     }
     if (event.kind != etcd_members_event) continue;

@@ -11,6 +11,7 @@
 #include "harness/check/data_audit.hpp"
 #include "harness/check/defragmentation.hpp"
 #include "harness/check/disruption_budget.hpp"
+#include "harness/check/drained_first.hpp"
 #include "harness/check/etcd_data.hpp"
 #include "harness/check/etcd_handover.hpp"
 #include "harness/check/etcd_member_lists.hpp"
@@ -90,6 +91,7 @@ std::span<const GuaranteeType* const> guarantee_types() {
       &healer_persistent,
       &healer_prompt,
       &replaced_nodes_cleared,
+      &drained_before_replaced,
       &machine_gone_first,
       &urgent_replaced_first,
       &fuse_told,

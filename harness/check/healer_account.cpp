@@ -120,12 +120,8 @@ namespace {
 /// Its counters beside the replacements that its events told of.
 void judge_counters(const history::RunRecord& record, Duration look, std::vector<std::string>& evidence) {
   std::map<std::string, std::vector<Duration>> seen{{"started", {}}, {"finished", {}}, {"failed", {}}};
-  for (const Remediation& one : remediations(record.events)) {
-    seen["started"].push_back(one.started);
-    if (one.ended) seen[one.finished ? "finished" : "failed"].push_back(*one.ended);
-  }
   for (const Event& event : record.events) {
-    if (event.kind == kind::remediation && text_at(event.fields, {"state"}) == "restricted") seen["restricted"].push_back(event.time);
+    if (event.kind == kind::remediation) seen[text_at(event.fields, {"state"})].push_back(event.time);
   }
   for (const auto& [what, times] : seen) {
     // What happened just before the last scrape may not be in it.

@@ -30,10 +30,11 @@ bool is_of_machines_alone(const FaultInterval& fault) {
 }
 
 /// When what takes `after` from `since` on is due. What held the healer up meanwhile counts more than once: it may then ask less and less often.
-Duration due(const std::vector<FaultInterval>& faults, Duration since, Duration after) {
+Duration due(const std::vector<FaultInterval>& faults, Duration since, Duration after, Duration restart_max) {
   Duration time = since + after;
   for (const FaultInterval& fault : faults) {
-    const Duration end = fault.healed.value_or(fault.injected);
+    // Who has ended again and again waits for his kubelet's next try.
+    const Duration end = fault.healed ? *fault.healed + (fault.effects.has(Effect::process_ended) ? restart_max : Duration::zero()) : fault.injected;
     if (!is_of_machines_alone(fault) && fault.injected <= time && end > since) time += (end - std::max(fault.injected, since)) * 5 / 2;
   }
   return time;
@@ -99,7 +100,7 @@ ConductResult check_healer_persistent(const history::RunRecord& record) {
   bool acts = false;
   ConductResult result;
   for (const Event& event : record.events) {
-    if (owed.what != Owed::What::nothing && event.time > due(faults, owed.since, owed.after + patience)) {
+    if (owed.what != Owed::What::nothing && event.time > due(faults, owed.since, owed.after + patience, timers.kubelet_backoff_max)) {
       result.evidence.push_back("at " + describe(event.time) + ", " + describe(event.time - owed.since) + " after the last event about " + worker + ": " + missing(owed.what));
       owed = {};
     }

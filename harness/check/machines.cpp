@@ -20,6 +20,12 @@ bool may_lack_labels(const history::RunRecord& record, const std::string& node, 
   return is_cut_short || !times_of(record, deletes_it).empty();
 }
 
+/// What labels a deleted Node had is known only to a healer that saw it. "worker-1-r2" is in the place of "worker-1" and "worker-1-r1".
+bool follows_deleted_node(const history::RunRecord& record, const std::string& node) {
+  const auto is_in_its_place = [place = node.substr(0, node.rfind("-r"))](const std::string& other) { return other == place || other.starts_with(place + "-r"); };
+  return !times_of(record, [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_deleted) && std::any_of(fault.targets.begin(), fault.targets.end(), is_in_its_place); }).empty();
+}
+
 }  // namespace
 
 ConductResult check_machines_match_nodes(const history::RunRecord& record) {
@@ -45,6 +51,9 @@ ConductResult check_machines_match_nodes(const history::RunRecord& record) {
   }
   for (const Json& node : runtime::list_at(seen->fields, {"unlabelled"})) {
     if (!may_lack_labels(record, node.get<std::string>(), seen->time)) result.evidence.push_back("node " + node.get<std::string>() + " lacks the role of a worker, or its zone");
+  }
+  for (const Json& node : runtime::list_at(seen->fields, {"in_no_pool"})) {
+    if (!follows_deleted_node(record, node.get<std::string>()) && !may_lack_labels(record, node.get<std::string>(), seen->time)) result.evidence.push_back("node " + node.get<std::string>() + " lacks a label that the owner had given to the one before it");
   }
   const auto wanted = static_cast<std::size_t>(runtime::integer_at(seen->fields, {"wanted"}));
   if (machines.size() != wanted) result.evidence.push_back(counted(machines.size(), "worker machine") + " where " + std::to_string(wanted) + " are wanted");

@@ -40,6 +40,12 @@ std::string too_much(const Account& account, const Sight& sight) {
   return "";
 }
 
+/// Our own look may have hung on a member that was taken out, while the others served.
+bool serves_at_next_look(const history::RunRecord& record, Duration now) {
+  const auto next = std::find_if(record.events.begin(), record.events.end(), [now](const Event& event) { return event.time >= now && event.kind == etcd_members_event; });
+  return next != record.events.end() && next->time - now <= std::chrono::seconds(1) && bool_at(next->fields, {"serves"});
+}
+
 }  // namespace
 
 namespace {
@@ -125,7 +131,8 @@ ConductResult check_status_truthful(const history::RunRecord& record) {
 namespace {
 
 /// What the operator says of its cluster beside what is seen of it; "" if both are one.
-std::string difference(const Event& status, const Event& look) {
+/// @param defragmenting_failed  which is another reason to call it degraded
+std::string difference(const Event& status, const Event& look, bool defragmenting_failed) {
   std::set<std::string> said, seen, versions;
   for (const Json& name : list_at(status.fields, {"ready_members"})) said.insert(name.get<std::string>());
   std::int64_t voters = 0, learners = 0;
@@ -143,7 +150,8 @@ std::string difference(const Event& status, const Event& look) {
   if (integer_at(status.fields, {"voters"}) != voters) return "it was said to have " + std::to_string(integer_at(status.fields, {"voters"})) + " voters, and had " + std::to_string(voters);
   if (!versions.contains(version)) return "its version was said to be " + version + ", and no member had that";
   if (!bool_at(status.fields, {"available"})) return "it was not said to serve, and it did";
-  if (bool_at(status.fields, {"degraded"}) != bool_at(look.fields, {"alarm"})) return "it was not said whether its members' data differs";
+  const bool is_degraded = bool_at(status.fields, {"degraded"});
+  if (is_degraded != bool_at(look.fields, {"alarm"}) && !(is_degraded && defragmenting_failed)) return "it was not said whether its members' data differs";
   const bool whole = learners == 0 && std::ssize(seen) == voters && voters == integer_at(look.fields, {"wanted"});
   if (bool_at(status.fields, {"progressing"}) == whole) return whole ? "it was said to be changing, and was as wanted" : "it was said to be as wanted, and was not";
   if (bool_at(status.fields, {"said_paused"}) != bool_at(status.fields, {"paused"})) return "it was not said whether it is paused";
@@ -160,12 +168,14 @@ ConductResult check_status_exact(const history::RunRecord& record) {
   const Event* look = nullptr;
   std::string untrue;
   Duration since{};
+  bool defragmenting_failed = false;
   for (const Event& event : record.events) {
     const bool ends = history::is_cleanup(event);
+    if (const std::string reason = text_at(event.fields, {"reason"}); reason.starts_with("Defragment")) defragmenting_failed = reason == "DefragmentationFailed";
     if (event.kind == etcd_status_event) status = &event;
     else if (event.kind == etcd_members_event) look = &event;
     else if (!ends) continue;
-    const std::string now = !ends && status && look && bool_at(look->fields, {"serves"}) ? difference(*status, *look) : "";
+    const std::string now = !ends && status && look && bool_at(look->fields, {"serves"}) ? difference(*status, *look, defragmenting_failed) : "";
     if (now == untrue) continue;
     if (!untrue.empty() && longest_calm(disturbed, since, event.time) > patience) result.evidence.push_back("from " + describe(since) + " to " + describe(event.time) + ": " + untrue);
     untrue = now;
@@ -301,6 +311,7 @@ ConductResult check_left_alone_without_quorum(const history::RunRecord& record) 
     }
     for (const auto& [uid, node] : running) {
       if (there.contains(uid) || nodes_down.contains(node) || is_recovering || (recovering && event.time - *recovering <= patience) || !silent_since || event.time - *silent_since <= patience) continue;
+      if (serves_at_next_look(record, event.time)) continue;
       result.evidence.push_back("at " + describe(event.time) + ": the member on " + node + " was stopped, and there had been no quorum since " + describe(*silent_since));
     }
     running = std::move(now);

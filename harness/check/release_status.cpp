@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/release_events.hpp"
@@ -56,6 +57,15 @@ std::string refuted_by(const Claim& claim, const ReleaseInstances& instances, co
   return "";
 }
 
+/// Whether faults can make a sound release look like one that does not work. One of several workers whose machine is seen to be off cannot.
+bool may_discredit_a_release(const history::RunRecord& record, std::vector<history::FaultInterval> faults) {
+  std::erase_if(faults, [](const history::FaultInterval& fault) { return fault.effects == history::Effects(); });
+  if (faults.size() != 1 || faults.front().targets.size() != 1) return !faults.empty();
+  const history::FaultInterval& fault = faults.front();
+  const std::set<std::string> workers = workers_of(record);
+  return !fault.effects.has(history::Effect::power_lost) || workers.size() < 2 || !workers.contains(fault.targets.front());
+}
+
 }  // namespace
 
 ConductResult check_release_status(const history::RunRecord& record) {
@@ -98,7 +108,7 @@ ConductResult check_release_status(const history::RunRecord& record) {
 
 ConductResult check_upgrade_whole(const history::RunRecord& record) {
   const auto faults = history::fault_intervals(record.events);
-  bool may_fail = std::any_of(faults.begin(), faults.end(), [](const auto& fault) { return fault.effects != history::Effects(); });
+  bool may_fail = may_discredit_a_release(record, faults);
   std::set<std::string> flawed, tried;                   ///< releases; the latter since the newest wish
   ReleaseInstances instances;
   std::map<std::string, std::int64_t> storage_versions;  ///< by release
@@ -147,7 +157,7 @@ ConductResult check_upgrade_whole(const history::RunRecord& record) {
   const std::string runs = by_version.empty() ? "" : by_version.begin()->first;
   if (by_version.size() == 1 && runs != wanted && failure.empty()) evidence.push_back("in the end everything runs " + runs + " where " + wanted + " is desired, and the status names no failure");
   if (by_version.size() == 1 && runs != wanted && tried.contains(wanted) && !flawed.contains(wanted) && !may_fail)
-    evidence.push_back("everything was taken back to " + runs + ", though " + wanted + " has no flaw and no fault disturbed its upgrade: " + failure);
+    evidence.push_back("everything was taken back to " + runs + ", though " + wanted + " has no flaw and no fault made it look bad: " + failure);
   if (by_version.size() == 1 && runs != claimed) evidence.push_back("in the end everything runs " + runs + ", and the status says " + (claimed.empty() ? "nothing" : claimed));
   ConductResult result = concluded(std::move(evidence), ended, "everything runs " + runs + (runs == wanted ? "" : ", and the status says why it is not " + wanted));
   return result.verdict == Verdict::fail ? by_absence(std::move(result)) : result;

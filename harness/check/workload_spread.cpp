@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 
@@ -66,6 +67,8 @@ ConductResult check_workload_spread(const history::RunRecord& record) {
     if (most->second >= least->second + 2)
       result.evidence.push_back(deployment + " has " + counted(most->second, "pod") + " on " + most->first + " and " + std::to_string(least->second) + " on " + least->first);
   }
+  const auto lingering = times_of(record, [](const history::FaultInterval& fault) { return fault.lingers > Duration::zero(); });
+  if (!result.evidence.empty() && overlaps(lingering, history::end_time(record) - time_to_fill, history::end_time(record))) return {Verdict::not_applicable, "controllers may still feel a fault"};
   if (!result.evidence.empty()) return {Verdict::fail, result.evidence.front(), std::move(result.evidence)};
   return {Verdict::pass, "no two of " + std::to_string(cluster.workers.size()) + " workers differ by more than one pod"};
 }

@@ -180,19 +180,6 @@ TEST(Turns, GoRoundWithOtherControllersInARowAndGiveTheCostlyOnlyOne) {
   EXPECT_GT(taken.back().work, taken.front().work);
 }
 
-TEST(Varier, PutsABadDayBeforeTheFaultsOfTheLastRound) {
-  const Varier varier = varier_of(scenario::load_scenario(conformance("node-loss")));
-  Random random(1);
-  const Variation twice = varier.with_other_ends(varier.base(), 1, random).back();
-  const Variation bad = varier.on_a_bad_day(twice, random);
-  const std::vector<scenario::Fault>& faults = bad.scenario.faults;
-  ASSERT_EQ(explore::begin_of_last_round(faults), 1);
-  EXPECT_EQ(faults[1].settings.text("how"), "failing");
-  EXPECT_EQ(faults[1].at, twice.scenario.faults[1].at);
-  EXPECT_EQ(faults.back().kind->word, "destroy_machine");
-  EXPECT_EQ(explore::try_from_start({bad.scenario, ""}, {}).verdict, "pass");
-}
-
 TEST(Varier, HasNoOtherEndsWhereTheLastRoundFollowsARecoveryAtOnce) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("replacements-fail-after-success")));
   Random random(1);
@@ -241,6 +228,18 @@ TEST(Shrinker, NeedsAFewRunsForEachFaultThatMatters) {
     shrinker.tried(std::count_if(faults.begin(), faults.end(), [](const scenario::Fault& fault) { return fault.process == "kube_scheduler"; }) == 2);
   }
   EXPECT_LE(shrinker.tries(), 25);
+}
+
+TEST(Shrinker, LeavesOutAKindOfTroubleInAllRoundsAtOnce) {
+  Scenario long_one = varier_of(scenario::load_scenario(conformance("node-loss"))).base().scenario;
+  long_one.faults.clear();
+  for (int index = 0; index < 16; ++index) long_one.faults.push_back(explore::optional_fault("kill_process", "one_control_plane", index % 2 == 0 ? "kube_scheduler" : "kubelet"));
+  explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value);
+  while (shrinker.smallest().faults.size() > 8) {
+    const std::vector<scenario::Fault> faults = shrinker.next().value().faults;
+    shrinker.tried(std::count_if(faults.begin(), faults.end(), [](const scenario::Fault& fault) { return fault.process == "kube_scheduler"; }) == 8);
+  }
+  EXPECT_LE(shrinker.tries(), 2);
 }
 
 TEST(Shrinker, LeavesTheOtherFaultsTheirNodesAndTimes) {

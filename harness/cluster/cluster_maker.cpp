@@ -158,6 +158,7 @@ class Maker {
       if (node.control_plane) labels["node-role.kubernetes.io/control-plane"] = "";
       if (node.etcd) labels["node-role.kubernetes.io/etcd"] = "";
       if (node.worker) labels["node-role.kubernetes.io/worker"] = "";
+      if (node.worker) labels[pool_label] = "first";
       if (!node.zone.empty()) labels["topology.kubernetes.io/zone"] = node.zone;
       Json patch;
       patch["metadata"]["labels"] = std::move(labels);

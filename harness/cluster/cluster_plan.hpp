@@ -13,6 +13,9 @@
 
 namespace skidpad::cluster {
 
+/// Workers have it, as they would have labels of their owner: nobody can guess it from a role, so it shows whether a replacement was given those of the old Node.
+inline constexpr char pool_label[] = "skidpad.dev/pool";
+
 enum class TopologyType { standalone, overlapping_planes, separated_planes };
 std::span<const language::Word<TopologyType>> words(TopologyType);
 

@@ -6,8 +6,9 @@
 
 namespace skidpad::explore {
 
-/// Whether all that failed is that the cluster did not come back, and the etcd operator rightly waits for its owner: a member lost its data when
-/// another had just been away, that cost the quorum, and no recovery is allowed.
-bool is_beyond_repair(const history::RunRecord& record, const check::Judgement& judgement);
+/// Where all that failed is that the cluster did not come back, and a controller rightly waits for its owner: why, for people; otherwise "".
+/// - A member of the etcd operator's cluster lost its data when another had just been away, that cost the quorum, and no recovery is allowed.
+/// - While the node healer was hindered, more workers were destroyed, or marked to be replaced, than its fuse allows.
+std::string why_beyond_repair(const history::RunRecord& record, const check::Judgement& judgement);
 
 }  // namespace skidpad::explore

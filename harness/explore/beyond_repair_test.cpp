@@ -25,7 +25,7 @@ bool is_excused(const Outage& outage) {
   check::Judgement judgement;
   judgement.guarantees.emplace_back().name = outage.broken;
   judgement.guarantees.back().verdict = check::Verdict::fail;
-  return is_beyond_repair(story.record, judgement);
+  return !why_beyond_repair(story.record, judgement).empty();
 }
 
 TEST(BeyondRepair, IsOnlyAQuorumThatTwoFaultsDestroyedAndNobodyMayBringBack) {
@@ -34,6 +34,25 @@ TEST(BeyondRepair, IsOnlyAQuorumThatTwoFaultsDestroyedAndNobodyMayBringBack) {
   EXPECT_FALSE(is_excused({.voters = 3}));
   EXPECT_FALSE(is_excused({.may_recover = true}));
   EXPECT_FALSE(is_excused({.broken = "no_healthy_voter_removed"}));
+}
+
+bool is_excused_by_fuse(std::initializer_list<const char*> destroyed, bool is_hindered, const char* last_word) {
+  check::testing::Story story;
+  story.record.header.expectations.unhealthy_nodes_max = 1;
+  for (const char* worker : destroyed) {
+    story.event(history::event_kind::object, std::string("Node/") + worker, {{"worker", true}});
+    story.event(history::event_kind::fault_injected, worker, {{"fault_kind", "destroy_machine"}, {"targets", {worker}}});
+  }
+  if (is_hindered) story.event(history::event_kind::fault_injected, "calls", {{"fault_kind", "disturb_calls"}, {"targets", {"control-plane-1"}}});
+  story.event(history::event_kind::remediation, "a", {{"state", last_word}});
+  return !why_beyond_repair(story.record, {}).empty();
+}
+
+TEST(BeyondRepair, AreLossesThatAddUpToTheFuseWhileTheHealerIsHindered) {
+  EXPECT_TRUE(is_excused_by_fuse({"a", "b"}, true, "restricted"));
+  EXPECT_FALSE(is_excused_by_fuse({"a"}, true, "restricted"));
+  EXPECT_FALSE(is_excused_by_fuse({"a", "b"}, false, "restricted"));
+  EXPECT_FALSE(is_excused_by_fuse({"a", "b"}, true, "failed"));
 }
 
 }  // namespace

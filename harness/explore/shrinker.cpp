@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "harness/explore/disturbances.hpp"
-#include "harness/explore/varier.hpp"
+#include "harness/explore/rounds.hpp"
 #include "harness/scenario/triggers.hpp"
 
 namespace skidpad::explore {
@@ -40,19 +40,19 @@ void take_place_of(const Fault& gone, Fault& next, const TimerValue& timer_value
   (gone.after ? next.after : next.at) = wait;
 }
 
-/// Without the faults from `begin` to `end`, and those that meant their nodes. The others hit what they hit, and when they did.
-std::optional<Scenario> without(const Scenario& scenario, std::size_t begin, std::size_t end, const TimerValue& timer_value) {
+/// Without the faults at these places, and those that meant their nodes. The others hit what they hit, and when they did.
+std::optional<Scenario> without(const Scenario& scenario, const std::set<std::size_t>& places, const TimerValue& timer_value) {
   Scenario rest = scenario;
   rest.faults.clear();
   std::vector<std::string> gone_names;
   std::optional<Fault> gone;  // the one before, if it has
   for (std::size_t index = 0; index < scenario.faults.size(); ++index) {
     Fault fault = scenario.faults[index];
-    if (index >= begin) fault.name = lasting_name(scenario, index);
+    if (index >= *places.begin()) fault.name = lasting_name(scenario, index);
     if (gone) take_place_of(*gone, fault, timer_value);
     gone.reset();
     const bool is_orphan = std::any_of(gone_names.begin(), gone_names.end(), [&](const std::string& name) { return means_nodes_of(fault, name); });
-    if (is_orphan || (index >= begin && index < end)) {
+    if (is_orphan || places.contains(index)) {
       gone_names.push_back(lasting_name(scenario, index));
       gone = std::move(fault);
     } else {
@@ -67,6 +67,15 @@ std::optional<Scenario> without(const Scenario& scenario, std::size_t begin, std
     head.at = TimeSpan(2s);
   }
   return rest;
+}
+
+std::map<std::string, std::set<std::size_t>> places_by_kind(const Scenario& scenario) {
+  std::map<std::string, std::set<std::size_t>> places;
+  for (std::size_t index = 0; index < scenario.faults.size(); ++index) {
+    const Fault& fault = scenario.faults[index];
+    places[std::string(fault.kind->word) + " " + fault.process.value_or("") + " " + fault.settings.text("how")].insert(index);
+  }
+  return places;
 }
 
 Scenario without_idle_names(Scenario scenario) {
@@ -115,12 +124,20 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
     if (pauses_for_ever(*scenario) && !pauses_for_ever(smallest_)) return;
     all.push_back({std::move(*scenario), std::move(step)});
   };
-  const auto leave_out = [&](std::size_t begin, std::size_t end) { add(without(smallest_, begin, end, timer_value_), "without " + lasting_name(smallest_, begin) + " to " + lasting_name(smallest_, end - 1)); };
+  const auto leave_out = [&](std::size_t begin, std::size_t end) {
+    std::set<std::size_t> places;
+    for (std::size_t index = begin; index < end; ++index) places.insert(index);
+    add(without(smallest_, places, timer_value_), "without " + lasting_name(smallest_, begin) + " to " + lasting_name(smallest_, end - 1));
+  };
   const std::size_t count = smallest_.faults.size();
   // What was found ends with the round that failed, or went on long after it.
   if (const std::size_t last_round = begin_of_last_round(smallest_.faults); last_round > 0) {
     leave_out(0, last_round);
     leave_out(last_round, count);
+  }
+  // Trouble that comes in every round mostly matters in all of them, or in none.
+  for (const auto& [kind, places] : places_by_kind(smallest_)) {
+    if (places.size() > 1) add(without(smallest_, places, timer_value_), "without any " + kind);
   }
   for (std::size_t length = std::bit_floor(count / 2); length > 0; length /= 2) {
     for (std::size_t begin = (count - 1) / length * length + length; begin > 0; begin -= length) leave_out(begin - length, std::min(begin, count));

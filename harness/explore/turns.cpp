@@ -11,7 +11,7 @@ using scenario::Scenario;
 namespace {
 
 /// Little at first, so that all have a turn soon; then more, since each begins with making a cluster.
-constexpr Work work_of_round[] = {3'000'000, 8'000'000, 16'000'000};
+constexpr Work work_of_round[] = {3'000'000, 4'000'000, 8'000'000, 16'000'000};
 
 /// What is on trial in a scenario: scenarios of equal ones show much the same.
 std::string on_trial(const Scenario& scenario) {
@@ -33,6 +33,8 @@ Turn Turns::next() {
   Turn turn = waiting_.back();
   waiting_.pop_back();
   turn.number = turns_++;
+  // A costly scenario comes to one day in a turn, and shares most of its steps with others.
+  if (!turn.days.empty()) std::rotate(turn.days.begin(), turn.days.begin() + static_cast<std::ptrdiff_t>(random_.below(turn.days.size())), turn.days.end());
   return turn;
 }
 
@@ -47,8 +49,10 @@ void Turns::begin_round() {
   for (const Scenario* scenario : drawn) places[scenario] = counts[on_trial(*scenario)]++;
   std::stable_sort(drawn.begin(), drawn.end(), [&places](const Scenario* a, const Scenario* b) { return places.at(a) < places.at(b); });
   const bool is_first = rounds_ == 0;
+  const std::vector<Day> days = is_first ? std::vector{Day::second_tries, Day::crashes} : rounds_ == 1 ? std::vector{Day::lost_answers, Day::bad}
+                                                                                                       : std::vector<Day>();
   const Work work = work_of_round[std::min(rounds_++, std::size(work_of_round) - 1)];
-  for (const Scenario* scenario : drawn) waiting_.push_back({.scenario = scenario, .is_first = is_first, .work = work});
+  for (const Scenario* scenario : drawn) waiting_.push_back({.scenario = scenario, .is_first = is_first, .days = days, .work = work});
   if (is_first) {
     for (const Scenario& scenario : unvaried_) waiting_.push_back({.scenario = &scenario, .is_first = true});
   }

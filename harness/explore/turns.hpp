@@ -3,6 +3,7 @@
 /// Promise: a function of scenarios and seed alone.
 #pragma once
 
+#include "harness/explore/hard_days.hpp"
 #include "harness/runtime/random.hpp"
 #include "harness/scenario/scenario.hpp"
 
@@ -16,6 +17,7 @@ struct Turn {
   const scenario::Scenario* scenario = nullptr;
   std::size_t number = 0;
   bool is_first = false;  ///< of this scenario
+  std::vector<Day> days;  ///< on the simulator, its variations begin with these
   Work work = 0;          ///< for its variations; 0: it has none
 };
 

@@ -5,8 +5,8 @@
 
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/run_end.hpp"
-#include "harness/explore/bad_day.hpp"
 #include "harness/explore/disturbances.hpp"
+#include "harness/explore/fair.hpp"
 #include "harness/explore/storm.hpp"
 #include "harness/scenario/triggers.hpp"
 
@@ -20,11 +20,10 @@ using runtime::Random;
 
 namespace {
 
-constexpr std::size_t faults_max = 24;
+constexpr std::size_t faults_max = 32;
 constexpr int calm_graces_max = 75;       ///< in times that a node may be silent: an hour with the timers of stock Kubernetes
 constexpr int real_calm_graces_max = 30;  ///< likewise, where somebody waits for it
 constexpr int tries_max = 20;
-constexpr std::ptrdiff_t losses_in_one_place_max = 5;  ///< after more the healer waits for minutes, then gives up, and should
 
 /// What only holds for the very faults that a scenario has, and while nobody else is disturbed.
 constexpr std::string_view of_its_own_faults[] = {"controllers_up", "controllers_settle", "recovery_grace_kept", "bootstrapper_exact"};
@@ -36,48 +35,6 @@ bool is_judged_anyway(std::string_view guarantee) {
 
 std::string whole_seconds(Duration duration) {
   return language::to_text(duration < 10s ? std::chrono::duration_cast<std::chrono::milliseconds>(duration) : std::chrono::duration_cast<std::chrono::seconds>(duration));
-}
-
-std::size_t round_count(const Scenario& scenario) {
-  return 1 + static_cast<std::size_t>(std::count_if(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.when == scenario::recovered; }));
-}
-
-bool is_again_possible(const std::vector<Fault>& faults) {
-  const auto has = [&](auto&& wanted) { return std::any_of(faults.begin(), faults.end(), wanted); };
-  // A worker that is replaced in vain again and again is given up, and should be.
-  const bool wears_one_out = has([](const Fault& fault) { return fault.kind->word == "no_new_machines"; }) && has([](const Fault& fault) { return !fault.duration && fault.target.choice == Target::Choice::indexed; });
-  return !faults.empty() && !wears_one_out && !has([](const Fault& fault) { return fault.during || fault.settings.has("snapshot_before"); }) && !faults.front().when;
-}
-
-bool is_loss(const Fault& fault) {
-  using enum history::Effect;
-  return !fault.duration && fault.effects().has_any({power_lost, machine_gone, node_deleted, node_marked});
-}
-
-/// How often the same worker, or its replacement, is lost at the most.
-std::ptrdiff_t losses_in_one_place(const Scenario& scenario) {
-  std::ptrdiff_t most = 0;
-  for (const Fault& one : scenario.faults) {
-    if (one.target.choice != Target::Choice::indexed) continue;
-    most = std::max(most, std::count_if(scenario.faults.begin(), scenario.faults.end(), [&](const Fault& fault) { return is_loss(fault) && fault.target == one.target; }));
-  }
-  return most;
-}
-
-/// The most workers that are lost for good before the cluster has recovered.
-std::size_t losses_at_once(const Scenario& scenario) {
-  std::size_t most = 0, now = 0;
-  for (const Fault& fault : scenario.faults) {
-    if (fault.when == scenario::recovered) now = 0;
-    if (is_loss(fault)) most = std::max(most, now += node_count(scenario.topology, fault.target));
-  }
-  return most;
-}
-
-/// A new version of etcd can be taken back only while some member still has the old one.
-bool delays_taking_back(const Scenario& scenario) {
-  const auto comes_between = [](const Fault& before, const Fault& fault) { return fault.settings.text("version") == "first" && before.kind->word != fault.kind->word && before.is_optional.value_or(false); };
-  return std::adjacent_find(scenario.faults.begin(), scenario.faults.end(), comes_between) != scenario.faults.end();
 }
 
 /// For runs in which what clients of etcd see proves nothing.
@@ -92,14 +49,7 @@ void allow_for(const Fault& fault, Scenario& scenario) {
   if (!fault.kind->touches.empty() && std::find(objects.begin(), objects.end(), fault.kind->touches) == objects.end()) objects.emplace_back(fault.kind->touches);
 }
 
-std::vector<Fault> last_round(const std::vector<Fault>& faults) { return {faults.begin() + static_cast<std::ptrdiff_t>(begin_of_last_round(faults)), faults.end()}; }
-
 }  // namespace
-
-std::size_t begin_of_last_round(const std::vector<Fault>& faults) {
-  const auto last = std::find_if(faults.rbegin(), faults.rend(), [](const Fault& fault) { return fault.when == scenario::recovered; });
-  return last == faults.rend() ? 0 : static_cast<std::size_t>(std::prev(last.base()) - faults.begin());
-}
 
 Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer_value, bool is_simulated, std::string older_etcd)
     : timer_value_(std::move(timer_value)), is_simulated_(is_simulated), older_etcd_(std::move(older_etcd)), round_(scenario.faults) {
@@ -109,11 +59,6 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
   std::swap(deadline, scenario.deadline);
   if (find_contradiction(scenario, timer_value_)) scenario.deadline = deadline;  // its own faults need that long
   deadline_ = resolved(scenario.deadline);
-  // Above its fuse the healer replaces nobody, and it should not.
-  losses_max_ = std::numeric_limits<std::size_t>::max();
-  if (const auto healer = scenario.controllers.node_healer()) {
-    losses_max_ = std::max<std::size_t>({1, resolve(healer->max_unhealthy, node_count(scenario.topology, Role::worker)), losses_at_once(scenario)});
-  }
   scenario.behaviours.clear();
   // Clients of etcd turn to any worker when theirs is away, and might find the copy there.
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.has("into"); })) {
@@ -143,14 +88,11 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
 }
 
 bool Varier::is_sensible(const Scenario& scenario) const {
-  if (strands_worker(scenario) && !strands_worker(base_.scenario)) return false;
-  if (delays_taking_back(scenario)) return false;
-  if (scenario.controllers.node_healer() && losses_in_one_place(scenario) > std::max(losses_in_one_place_max, losses_in_one_place(base_.scenario))) return false;
-  return scenario.faults.size() <= faults_max && losses_at_once(scenario) <= losses_max_ && !find_contradiction(scenario) && !find_contradiction(scenario, timer_value_);
+  return scenario.faults.size() <= faults_max && is_fair(scenario, base_.scenario) && !find_contradiction(scenario) && !find_contradiction(scenario, timer_value_);
 }
 
 Variation Varier::vary(const Variation& from, Random& random) const {
-  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::bad_day, &Varier::pause_upgrade, &Varier::leave_one_behind, &Varier::leave_one_behind, &Varier::soften, &Varier::stretch};
+  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hard_day, &Varier::hard_day, &Varier::pause_upgrade, &Varier::leave_one_behind, &Varier::leave_one_behind, &Varier::soften, &Varier::stretch};
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
     if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
@@ -162,7 +104,26 @@ Variation Varier::vary(const Variation& from, Random& random) const {
   return from;
 }
 
-Variation Varier::on_a_bad_day(const Variation& from, Random& random) const { return changed(from, &Varier::bad_day, random).value_or(from); }
+std::optional<Variation> Varier::on(Day day, Random& random) const {
+  if (has_hard_day(round_)) return std::nullopt;
+  Variation variation = base_;
+  // What a wrong clock has written down shows when it is right again.
+  if (day == Day::lost_answers) variation = changed(variation, &Varier::again_soon, random).value_or(variation);
+  const std::vector<std::size_t> begins = begins_of_rounds(base_.scenario.faults);
+  for (auto begin = begins.rbegin(); begin != begins.rend(); ++begin) {
+    if (!insert_before(*begin, draw_day(day, base_.scenario, longest_fault(base_.scenario), timer_value_, random), variation.scenario)) return std::nullopt;
+  }
+  if (!is_sensible(variation.scenario)) return std::nullopt;
+  variation.changes.insert(variation.changes.begin(), std::string(name_of(day)));
+  variation.moments.clear();
+  return variation;
+}
+
+Duration Varier::longest_fault(const Scenario& scenario) const {
+  Duration longest{};
+  for (const Fault& fault : scenario.faults) longest = std::max(longest, resolved(fault.duration.value_or(TimeSpan())));
+  return longest;
+}
 
 std::optional<Variation> Varier::changed(Variation variation, Change change, Random& random) const {
   std::string told = (this->*change)(variation, random);
@@ -220,6 +181,8 @@ std::string Varier::again(Variation& variation, Random& random) const {
   return again_within((is_simulated_ ? calm_graces_max : real_calm_graces_max) * timer_value_(language::Timer::node_monitor_grace_period), variation, random);
 }
 
+std::string Varier::again_soon(Variation& variation, Random& random) const { return again_within(timer_value_(language::Timer::node_monitor_grace_period), variation, random); }
+
 std::string Varier::again_within(Duration calm_max, Variation& variation, Random& random) const {
   if (!is_again_possible(round_)) return "";
   const bool with_disturbances = random.chance({1, 2});
@@ -245,7 +208,7 @@ std::string Varier::wear_out(Variation& variation, Random& random) const {
 }
 
 void Varier::add_round(Scenario& scenario, std::vector<Fault> round, Duration calm) const {
-  const std::string suffix = "_" + std::to_string(round_count(scenario) + 1);
+  const std::string suffix = "_" + std::to_string(begins_of_rounds(scenario.faults).size() + 1);
   std::set<std::string> names;
   for (const Fault& fault : round)
     if (fault.name) names.insert(*fault.name);
@@ -293,19 +256,21 @@ std::string Varier::hinder(Variation& variation, Random& random) const {
     fault->duration = duration;
   }
   fault->after = rounded(10ms);
-  if (!insert_into_last_round({*fault}, variation.scenario)) return "";
+  if (!insert_before(begin_of_last_round(variation.scenario.faults), {*fault}, variation.scenario)) return "";
   return (locks ? "machines_locked" : "disturb_calls (" + fault->settings.text("how") + ") " + fault->process.value()) + " for the first " + whole_seconds(resolved(fault->duration.value()));
 }
 
-std::string Varier::bad_day(Variation& variation, Random& random) const {
-  const std::vector<Fault> faults = draw_bad_day(variation.scenario, timer_value_, random);
-  if (!insert_into_last_round(faults, variation.scenario)) return "";
-  return "a bad day of " + whole_seconds(resolved(faults.front().duration.value()));
+/// The last round has one, of any kind.
+std::string Varier::hard_day(Variation& variation, Random& random) const {
+  constexpr Day days[] = {Day::bad, Day::bad, Day::second_tries, Day::crashes, Day::lost_answers};
+  Scenario& scenario = variation.scenario;
+  if (has_hard_day(last_round(scenario.faults))) return "";
+  const Day day = days[random.below(std::size(days))];
+  return insert_before(begin_of_last_round(scenario.faults), draw_day(day, scenario, longest_fault(base_.scenario), timer_value_, random), scenario) ? std::string(name_of(day)) : "";
 }
 
-/// Before its first fault, so that no moment that follows is missed. They last equally long.
-bool Varier::insert_into_last_round(std::vector<Fault> faults, Scenario& scenario) const {
-  const std::size_t first = begin_of_last_round(scenario.faults);
+/// Before the first fault of a round, so that no moment that follows is missed. They last equally long.
+bool Varier::insert_before(std::size_t first, std::vector<Fault> faults, Scenario& scenario) const {
   if (faults.empty() || scenario.faults.empty() || scenario.faults[first].during) return false;
   scenario.deadline = rounded(resolved(scenario.deadline) + 2 * resolved(faults.front().duration.value()) + deadline_);
   Fault& head = scenario.faults[first];
@@ -328,10 +293,8 @@ std::string Varier::disturb_by(Fault fault, Variation& variation, Random& random
   Duration wait = long_tailed(random, 100ms, 2 * grace);
   std::string when;
   // Behind the last fault of a round: what comes after it there counts from the fault before.
-  std::vector<std::size_t> places{scenario.faults.size()};
-  for (std::size_t index = 1; index < scenario.faults.size(); ++index) {
-    if (scenario.faults[index].when == scenario::recovered) places.push_back(index);
-  }
+  std::vector<std::size_t> places = begins_of_rounds(scenario.faults);
+  places.front() = scenario.faults.size();
   if (!variation.moments.empty() && random.chance({1, 2})) {
     const auto& [moment, made_before] = *std::next(variation.moments.begin(), static_cast<std::ptrdiff_t>(random.below(variation.moments.size())));
     fault.when = moment;

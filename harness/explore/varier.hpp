@@ -10,6 +10,8 @@
 #include <string>
 #include <vector>
 
+#include "harness/explore/hard_days.hpp"
+#include "harness/explore/rounds.hpp"
 #include "harness/runtime/random.hpp"
 #include "harness/scenario/scenario.hpp"
 
@@ -26,9 +28,6 @@ struct Variation {
   std::uint64_t swarm = 0;  ///< tells which kinds of disturbance it may have; drawn with its first change
 };
 
-/// The first fault after the last recovery that is waited for; 0 where none is.
-std::size_t begin_of_last_round(const std::vector<Fault>& faults);
-
 class Varier {
  public:
   /// @param timer_value   of the timers that the runs are made with
@@ -40,8 +39,8 @@ class Varier {
   const Variation& base() const { return base_; }
   /// With one more change; as it was where nothing fits.
   Variation vary(const Variation& from, runtime::Random& random) const;
-  /// With a bad day in its last round; as it was where that does not fit.
-  Variation on_a_bad_day(const Variation& from, runtime::Random& random) const;
+  /// base() with such a day in each of its rounds; none where that does not fit.
+  std::optional<Variation> on(Day day, runtime::Random& random) const;
   /// Several that have the beginning in common, up to the last recovery that they wait for: a trial of all has to come there only once. After it each is left
   /// alone for no less than the one before. `from` is the last; where it waits for no recovery its faults come again, or, where they cannot, it is alone.
   std::vector<Variation> with_other_ends(Variation from, std::size_t count, runtime::Random& random) const;
@@ -51,12 +50,14 @@ class Varier {
   std::optional<Variation> changed(Variation variation, Change change, runtime::Random& random) const;
   std::optional<Variation> with_other_end(const Variation& from, runtime::Random& random) const;
   std::string again(Variation& variation, runtime::Random& random) const;
+  std::string again_soon(Variation& variation, runtime::Random& random) const;
   std::string again_within(Duration calm_max, Variation& variation, runtime::Random& random) const;
   std::string wear_out(Variation& variation, runtime::Random& random) const;
   std::string disturb(Variation& variation, runtime::Random& random) const;
   std::string hinder(Variation& variation, runtime::Random& random) const;
-  std::string bad_day(Variation& variation, runtime::Random& random) const;
-  bool insert_into_last_round(std::vector<Fault> faults, Scenario& scenario) const;
+  std::string hard_day(Variation& variation, runtime::Random& random) const;
+  Duration longest_fault(const Scenario& scenario) const;
+  bool insert_before(std::size_t first, std::vector<Fault> faults, Scenario& scenario) const;
   std::string disturb_by(Fault fault, Variation& variation, runtime::Random& random) const;
   std::string come_and_go(Variation& variation, runtime::Random& random) const;
   std::string leave_one_behind(Variation& variation, runtime::Random& random) const;
@@ -75,7 +76,6 @@ class Varier {
   Variation base_;
   Duration deadline_{};        ///< of the scenario as it was given
   std::vector<Fault> round_;   ///< its faults
-  std::size_t losses_max_;     ///< workers that may be lost for good at once
 };
 
 }  // namespace skidpad::explore

@@ -1,87 +1,16 @@
 #include "harness/fault/call_fault.hpp"
 
-#include "harness/cluster/addon.hpp"
-#include "harness/fault/fault_type.hpp"
-#include "harness/fault/process_fault.hpp"
-#include "harness/fault/processes.hpp"
+#include "harness/fault/each_once.hpp"
+#include "harness/fault/troubled_servers.hpp"
 #include "harness/runtime/sync.hpp"
 
 namespace skidpad::fault {
 namespace {
 
 using client::KubernetesClient;
-using runtime::Error;
-using runtime::ErrorCode;
-using runtime::Instant;
-using runtime::Runtime;
 using namespace std::chrono_literals;
 
-/// How API servers know a program.
-std::string caller_name(const std::string& program) {
-  const cluster::Addon* const addon = cluster::find_addon(program);
-  return addon == nullptr || addon->tells_as.empty() ? program : std::string(addon->tells_as);
-}
-
-/// The API servers, told one by one what the calls of a program meet. One that is down has no calls to trouble.
-class TroubledServers {
- public:
-  TroubledServers(Scene scene, std::string id, std::string program, const std::vector<TargetMachine>& targets, Json order) : runtime_(scene.driver.runtime()), path_("/debug/call-trouble/" + id), order_(std::move(order)) {
-    order_["program"] = caller_name(program);
-    order_["addresses"] = Json::array();
-    for (const TargetMachine& target : targets) order_["addresses"].push_back(target.address);
-    client::ClientOptions as_program;
-    as_program.user_agent = caller_name(program) + "/" + id;
-    as_program.request_timeout = as_program.connect_timeout = 2s;
-    for (const std::string& server : scene.admin.config().servers) {
-      client::Kubeconfig config = scene.admin.config();
-      config.servers = {server};
-      callers_.push_back(std::make_unique<KubernetesClient>(runtime_, std::move(config), as_program));
-    }
-  }
-
-  /// Begins it, and keeps it up: servers forget it after some seconds, and when they start anew. True where one holds a write back.
-  Task<Result<bool>> tell() {
-    std::optional<Error> refused;
-    bool told = false, held = false;
-    for (const auto& caller : callers_) {
-      auto answer = co_await caller->raw("PUT", path_, order_.dump());
-      if (!answer) {
-        refused = answer.error();
-        continue;
-      }
-      told = true;
-      const auto status = runtime::parse_json(answer.value());
-      held = held || (status && runtime::bool_at(status.value(), {"held"}));
-    }
-    last_told_ = runtime_.now();
-    if (!told && refused) co_return *refused;
-    co_return held;
-  }
-  Task<void> keep_telling() {
-    constexpr runtime::Duration often_enough = 1s;
-    if (runtime_.now() - last_told_ >= often_enough) (void)co_await tell();
-  }
-  Task<void> call_off() {
-    for (const auto& caller : callers_) (void)co_await caller->raw("DELETE", path_);
-  }
-  const std::vector<std::unique_ptr<KubernetesClient>>& callers() const { return callers_; }
-
- private:
-  Runtime& runtime_;
-  std::string path_;
-  Json order_;
-  std::vector<std::unique_ptr<KubernetesClient>> callers_;
-  Instant last_told_{};
-};
-
 // What a caller sees of each trouble; "" for nothing.
-
-Task<std::string> see_refused_change(KubernetesClient& caller) {
-  client::WriteOptions nothing;
-  nothing.dry_run = true;
-  auto changed = co_await caller.patch(client::types::namespaces, "", "default", client::PatchType::merge, Json::object(), "", std::move(nothing));
-  co_return changed ? "" : changed.error().message;
-}
 
 Task<std::string> see_old_list(KubernetesClient& caller) {
   constexpr int looks_max = 20;
@@ -125,7 +54,7 @@ Task<std::string> see_late_event(KubernetesClient& caller) {
 class CallFault final : public Fault {
  public:
   CallFault(Scene scene, CallFaultOptions options, const std::vector<TargetMachine>& targets)
-      : trouble_(options.trouble), program_(options.program), servers_(scene, options.id, options.program, targets, {{"trouble", options.trouble}, {"share", options.share}, {"spares_leases", options.spares_leases}, {"seed", options.seed}}) {}
+      : trouble_(options.trouble), program_(options.program), servers_(scene, options.id, options.program, targets, {{"trouble", options.trouble}, {"share", options.share}, {"spares_leases", options.spares_leases}, {"seed", options.seed}, {"each_once", options.each_once}}) {}
 
   Task<Result<void>> inject() override {
     auto told = co_await servers_.tell();
@@ -165,52 +94,6 @@ class CallFault final : public Fault {
   TroubledServers servers_;
 };
 
-/// At a write, which an API server holds back until the signal has arrived.
-class WriteFault final : public Fault {
- public:
-  WriteFault(Scene scene, WriteFaultOptions options, std::vector<TargetMachine> targets)
-      : runtime_(scene.driver.runtime()),
-        program_(options.program),
-        patience_(options.patience),
-        strikes_anyway_(options.strikes_anyway),
-        servers_(scene, options.id, options.program, targets, {{"trouble", options.write_is_done ? "hold_after" : "hold_before"}, {"write", options.write}}),
-        signal_(make_process_fault(scene, {options.program, options.signal}, std::move(targets))) {}
-
-  Task<Result<void>> inject() override {
-    const Instant due = runtime_.now() + patience_;
-    while (!is_hit_ && runtime_.now() < due) {
-      auto held = co_await servers_.tell();
-      is_hit_ = held && held.value();
-      if (!is_hit_) co_await runtime_.sleep_for(100ms);
-    }
-    is_hit_ = is_hit_ || strikes_anyway_;
-    Result<void> sent = runtime::success();
-    if (is_hit_) sent = co_await signal_->inject();
-    co_await servers_.call_off();
-    co_return sent;
-  }
-  bool can_heal() const override { return signal_->can_heal(); }
-  Task<Result<void>> heal() override { return signal_->heal(); }
-
-  Task<Sighting> witness() override {
-    if (is_hit_) co_return co_await signal_->witness();
-    Sighting sighting;
-    sighting.witness = "API servers";
-    sighting.evidence = program_ + " wrote nothing";
-    sighting.independent = true;
-    co_return sighting;
-  }
-
- private:
-  Runtime& runtime_;
-  std::string program_;
-  runtime::Duration patience_;
-  bool strikes_anyway_;
-  TroubledServers servers_;
-  std::unique_ptr<Fault> signal_;
-  bool is_hit_ = false;
-};
-
 constexpr std::array call_troubles{
     language::Word<std::string_view>{"conflict", "conflict", "changes of objects and evictions are refused, as if somebody else had been quicker"},
     language::Word<std::string_view>{"throttled", "throttled", "there are too many requests, and it is to come back later"},
@@ -222,35 +105,18 @@ constexpr std::array call_troubles{
     language::Word<std::string_view>{"events_stop", "events_stop", "watches tell nothing, and break when it is over"},
 };
 
-constexpr std::string_view not_done = "lost", done = "done";
-constexpr std::string_view strike = "strike", leave = "leave";
-constexpr int patience_in_graces = 4;  ///< a silent node is noticed after one
-constexpr std::string_view only_ours = "the real kube-apiserver cannot be told to trouble anybody's calls";
-
-std::optional<Objection> needs_a_caller(const Circumstances& it) {
-  if (it.process != "etcd" && it.process != "workload" && it.process != "kube_apiserver") return std::nullopt;
-  return Objection{"process", std::string(it.process) + " does not call the API; expected a controller, kube_scheduler, kube_controller_manager or kubelet"};
-}
-
-std::vector<Key> keys_of_a_write() {
-  return {Key{"write", Need::optional, "which of its next writes to wait for, not counting Leases and Events", language::CountRule{1, 1000}, std::uint32_t{1}},
-          Key{"write_is", Need::optional, "whether that write has taken effect", language::ChoiceRule{{done, not_done}}, std::string(done)},
-          Key{"if_unwritten", Need::optional, "what happens when the program has written nothing for so long that the write will not come", language::ChoiceRule{{leave, strike}}, std::string(leave)}};
-}
-
-WriteFaultOptions write_options(const Order& order, int signal) {
-  const runtime::Duration patience = patience_in_graces * order.spec.timers.node_monitor_grace_period;
-  return {order.id, order.program, signal, order.settings.count("write").value_or(1), order.settings.text("write_is") != not_done, patience, order.settings.text("if_unwritten") == strike};
+std::optional<Objection> object_to_calls(const Circumstances& it) {
+  const std::string how = it.settings.text("how");
+  const bool hits_all = how.starts_with("lists_") || how.starts_with("pages_") || how.starts_with("events_");
+  if (hits_all && it.settings.flag("each_once")) return Objection{"each_once", how + " hits all calls alike; expected `how` to be conflict, throttled, failing or answer_lost"};
+  if (auto objection = has_chance_and_each_once(it)) return objection;
+  return needs_a_caller(it);
 }
 
 }  // namespace
 
 std::unique_ptr<Fault> make_call_fault(Scene scene, CallFaultOptions options, std::vector<TargetMachine> targets) {
   return std::make_unique<CallFault>(scene, std::move(options), targets);
-}
-
-std::unique_ptr<Fault> make_write_fault(Scene scene, WriteFaultOptions options, std::vector<TargetMachine> targets) {
-  return std::make_unique<WriteFault>(scene, std::move(options), std::move(targets));
 }
 
 namespace types {
@@ -262,42 +128,16 @@ FaultType disturb_calls() {
           .lasts = Lasts::always_for_a_time,
           .keys = {Key{"how", Need::required, "what happens to them", language::one_of(call_troubles)},
                    Key{"chance", Need::optional, "of a conflict, a refusal, an error or a lost answer", language::ShareRule{}, Ratio{1, 1}},
-                   Key{"spare_leases", Need::optional, "true: calls about Leases and Events go through, so that a leader stays and has to cope", language::FlagRule{}}},
+                   Key{"spare_leases", Need::optional, "true: calls about Leases and Events go through, so that a leader stays and has to cope", language::FlagRule{}},
+                   each_once_key()},
           .needs_our = "kube-apiserver",
-          .needs_our_because = only_ours,
-          .object = needs_a_caller,
+          .needs_our_because = only_ours_troubles_calls,
+          .object = object_to_calls,
           .make = [](Order order) {
             const Ratio chance = order.settings.share("chance").value_or(Ratio{1, 1});
-            CallFaultOptions options{order.id, order.program, order.settings.text("how"), double(chance.numerator) / double(chance.denominator), order.settings.flag("spare_leases"), order.seed};
+            CallFaultOptions options{order.id, order.program, order.settings.text("how"), double(chance.numerator) / double(chance.denominator), order.settings.flag("spare_leases"), order.seed, order.settings.flag("each_once")};
             return make_call_fault(order.scene, std::move(options), std::move(order.targets));
           }};
-}
-
-FaultType kill_at_write() {
-  return {.word = "kill_at_write",
-          .about = "waits for a write of a process to the API, and kills the process before its next one; needs skidpad's own kube-apiserver",
-          .takes_process = true,
-          .keys = keys_of_a_write(),
-          .needs = driver::Capability::signal_processes,
-          .needs_our = "kube-apiserver",
-          .needs_our_because = only_ours,
-          .effects = {history::Effect::process_ended},
-          .object = needs_a_caller,
-          .make = [](Order order) { return make_write_fault(order.scene, write_options(order, 9), std::move(order.targets)); }};
-}
-
-FaultType stop_at_write() {
-  return {.word = "stop_at_write",
-          .about = "waits for a write of a process to the API, freezes the process before its next one, and later continues it; needs skidpad's own kube-apiserver",
-          .takes_process = true,
-          .lasts = Lasts::always_for_a_time,
-          .keys = keys_of_a_write(),
-          .needs = driver::Capability::signal_processes,
-          .needs_our = "kube-apiserver",
-          .needs_our_because = only_ours,
-          .effects = {history::Effect::process_frozen},
-          .object = needs_a_caller,
-          .make = [](Order order) { return make_write_fault(order.scene, write_options(order, 19), std::move(order.targets)); }};
 }
 
 }  // namespace types

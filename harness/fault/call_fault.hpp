@@ -1,7 +1,7 @@
 /// @file call_fault.hpp
-/// What may come between two calls of a controller to the API: an answer that is lost, late or a refusal; or its own end, or a pause, right there.
+/// What may come between two calls of a controller to the API: an answer that is lost, late or a refusal.
 /// Promise: only the calls of one program on the targets are hit, and no answer is a lie: a client that keeps to the API's contract gets over each.
-/// Witness: a call that the harness makes as that program; for an end or a pause, the machine's process table.
+/// Witness: a call that the harness makes as that program.
 /// Limits: only skidpad's own kube-apiserver does this. It knows a program by its User-Agent.
 #pragma once
 
@@ -16,18 +16,8 @@ struct CallFaultOptions {
   double share = 1;     ///< of the calls that can meet it
   bool spares_leases = false;
   std::uint32_t seed = 0;
+  bool each_once = false;  ///< instead of the share
 };
 std::unique_ptr<Fault> make_call_fault(Scene scene, CallFaultOptions options, std::vector<TargetMachine> targets);
-
-struct WriteFaultOptions {
-  std::string id;
-  std::string program;
-  int signal = 9;            ///< 19 pauses it until healed
-  std::uint32_t write = 1;   ///< at which, from now on
-  bool write_is_done = true;
-  runtime::Duration patience = std::chrono::minutes(1);  ///< with a program that writes nothing
-  bool strikes_anyway = false;  ///< then; otherwise it is left alone, which the witness tells
-};
-std::unique_ptr<Fault> make_write_fault(Scene scene, WriteFaultOptions options, std::vector<TargetMachine> targets);
 
 }  // namespace skidpad::fault

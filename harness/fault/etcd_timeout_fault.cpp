@@ -1,34 +1,38 @@
 /// @file etcd_timeout_fault.cpp
 /// What the etcd operator asks of its members times out, and it cannot know whether it happened.
-/// Promise: members that start on the targets meanwhile are affected within two seconds. Witness: the removal of a member that does not exist times out.
+/// Promise: members that start on the targets meanwhile are affected within a second, and sooner in place of one that is missing. Witness: the removal of a member that does not exist times out.
+#include "harness/fault/each_once.hpp"
 #include "harness/fault/etcd_operator_fault.hpp"
 #include "harness/fault/member_certificates.hpp"
+#include "harness/runtime/task_group.hpp"
 
 namespace skidpad::fault {
 namespace {
 
 class EtcdTimeouts final : public Fault {
  public:
-  EtcdTimeouts(Scene scene, Ratio chance, std::uint32_t seed, std::vector<TargetMachine> targets) : runtime_(scene.driver.runtime()), admin_(scene.admin), chance_(chance), seed_(seed), targets_(std::move(targets)) {}
+  EtcdTimeouts(Scene scene, Json order, std::vector<TargetMachine> targets) : runtime_(scene.driver.runtime()), admin_(scene.admin), order_(std::move(order)), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
-    const std::vector<std::string> told = co_await tell(chance_);
+    const std::vector<std::string> told = co_await tell(order_);
     if (told.empty()) co_return runtime::Error(runtime::ErrorCode::unavailable, "no member of the etcd operator's cluster answers on the targets");
     co_return runtime::success();
   }
   bool can_heal() const override { return true; }
   Task<Result<void>> heal() override {
-    co_await tell(Ratio{});  // a member that does not hear it forgets by itself
+    Json never = {{"numerator", 0}, {"denominator", 1}};
+    co_await tell(std::move(never));  // a member that does not hear it forgets by itself
     co_return runtime::success();
   }
   bool wears_off() const override { return true; }
   Task<void> uphold() override {
-    if (runtime_.now() - last_told_ >= tell_every) co_await tell(chance_);
+    // A member that is missing may start at any moment, and is asked something at once.
+    if (is_one_missing_ || runtime_.now() - last_told_ >= tell_every) co_await tell(order_);
   }
 
   Task<Sighting> witness() override {
     Sighting sighting{.witness = "a client of etcd", .independent = true, .evidence = "finds no member"};
-    const std::vector<std::string> addresses = co_await tell(chance_);
+    const std::vector<std::string> addresses = co_await tell(order_);
     if (addresses.empty()) co_return sighting;
     client::EtcdClient etcd(runtime_, co_await member_client_options(admin_, addresses));
     for (int call = 1; call <= trial_calls_max; ++call) {
@@ -37,40 +41,49 @@ class EtcdTimeouts final : public Fault {
       sighting.confirmed = sighting.evidence.ends_with("request timed out");
       if (sighting.confirmed || removed || removed.error().code != runtime::ErrorCode::not_found) break;
     }
+    // With another seed a member begins anew, so that the first removal is left for the operator.
+    if (runtime::bool_at(order_, {"each_once"})) order_["seed"] = static_cast<std::uint32_t>(runtime::integer_at(order_, {"seed"}) + 1);
     co_return sighting;
   }
 
  private:
   static constexpr std::uint16_t metrics_port = 2382;  ///< it never has TLS
-  static constexpr Duration tell_every = std::chrono::seconds(2), answer_time_max = std::chrono::milliseconds(250);
+  static constexpr Duration tell_every = std::chrono::seconds(1), answer_time_max = std::chrono::milliseconds(250);
   static constexpr int trial_calls_max = 1000;
   static constexpr client::MemberId nobody{1};
 
-  /// The addresses of those who heard it.
-  Task<std::vector<std::string>> tell(Ratio chance) {
+  /// The addresses of those who heard it. All are told at once: a host that is away must not keep the others waiting.
+  Task<std::vector<std::string>> tell(Json order) {
     std::vector<std::string> told;
-    for (const TargetMachine& target : targets_) {
-      runtime::HttpClientOptions options;
-      options.servers = {{target.address, metrics_port}};
-      options.connect_timeout = options.request_timeout = answer_time_max;
-      runtime::HttpClient member(runtime_, std::move(options));
-      runtime::HttpRequest order;
-      order.method = "PUT";
-      order.target = "/debug/timeouts";
-      order.body = Json{{"numerator", chance.numerator}, {"denominator", chance.denominator}, {"seed", seed_}}.dump();
-      const auto answer = co_await member.request(std::move(order));
-      if (answer && answer.value().status == 200) told.push_back(target.address);
-    }
+    runtime::TaskGroup calls(co_await runtime::CurrentStop());
+    for (const TargetMachine& target : targets_) calls.spawn(target.name, tell_one(target.address, order.dump(), told));
+    co_await calls.join();
     last_told_ = runtime_.now();
+    heard_max_ = std::max(heard_max_, told.size());
+    is_one_missing_ = told.size() < heard_max_;
     co_return told;
+  }
+
+  Task<void> tell_one(std::string address, std::string body, std::vector<std::string>& told) {
+    runtime::HttpClientOptions options;
+    options.servers = {{address, metrics_port}};
+    options.connect_timeout = options.request_timeout = answer_time_max;
+    runtime::HttpClient member(runtime_, std::move(options));
+    runtime::HttpRequest order;
+    order.method = "PUT";
+    order.target = "/debug/timeouts";
+    order.body = std::move(body);
+    const auto answer = co_await member.request(std::move(order));
+    if (answer && answer.value().status == 200) told.push_back(std::move(address));
   }
 
   runtime::Runtime& runtime_;
   client::KubernetesClient& admin_;
-  Ratio chance_;
-  std::uint32_t seed_;
+  Json order_;
   std::vector<TargetMachine> targets_;
   runtime::Instant last_told_{};
+  std::size_t heard_max_ = 0;
+  bool is_one_missing_ = false;
 };
 
 }  // namespace
@@ -79,16 +92,18 @@ namespace types {
 
 FaultType etcd_times_out() {
   return {.word = "etcd_times_out",
-          .about = "the etcd operator's calls that add, promote, remove or defragment a member, or move the leader, time out; half of them take effect nevertheless",
+          .about = "the etcd operator's calls that add, promote, remove or defragment a member, move the leader or compact, time out; half of them take effect nevertheless",
           .lasts = Lasts::always_for_a_time,
-          .keys = {Key{"chance", Need::optional, "that a call times out", language::ShareRule{}, Ratio{1, 1}}},
+          .keys = {Key{"chance", Need::optional, "that a call times out", language::ShareRule{}, Ratio{1, 1}}, each_once_key()},
           .needs_in_cluster = "the etcd operator",
           .needs_our = "etcd",
           .needs_our_because = "a real etcd cannot be told to let calls time out",
           .effects = {history::Effect::steps_unsure},
-          .object = needs_operator,
+          .object = [](const Circumstances& it) { return has_chance_and_each_once(it) ? has_chance_and_each_once(it) : needs_operator(it); },
           .make = [](Order order) -> std::unique_ptr<Fault> {
-            return std::make_unique<EtcdTimeouts>(order.scene, order.settings.share("chance").value_or(Ratio{1, 1}), order.seed, std::move(order.targets));
+            const Ratio chance = order.settings.share("chance").value_or(Ratio{1, 1});
+            Json told = {{"numerator", chance.numerator}, {"denominator", chance.denominator}, {"seed", order.seed}, {"each_once", order.settings.flag("each_once")}};
+            return std::make_unique<EtcdTimeouts>(order.scene, std::move(told), std::move(order.targets));
           }};
 }
 

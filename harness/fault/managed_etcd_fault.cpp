@@ -111,7 +111,9 @@ class Fragmentation final : public LastingFault {
     auto removed = co_await etcd_->remove(client::DeleteRequest::one(key));
     if (!removed) co_return removed.error();
     auto compacted = co_await etcd_->compact(removed.value().header.revision, true);
-    if (!compacted) co_return compacted.error();
+    // Another fault may let it time out, with or without effect.
+    for (int tries = 1; tries < 20 && !compacted && runtime::effect_unknown(compacted.error().code); ++tries) compacted = co_await etcd_->compact(removed.value().header.revision, true);
+    if (!compacted && compacted.error().code != runtime::ErrorCode::gone) co_return compacted.error();
     co_return success();
   }
 

@@ -51,11 +51,7 @@ class ProcessFault final : public Fault {
 
   bool wears_off() const override { return options_.keep_down; }
   Task<void> uphold() override {
-    for (const TargetMachine& target : targets_) {
-      auto again = co_await running_on(target.name);
-      if (!again) continue;  // the machine is off, or answers next time
-      for (const MachineProcess& process : again.value()) (void)co_await scene_.driver.machines().signal_process(target.name, process, options_.signal);
-    }
+    for (const TargetMachine& target : targets_) co_await signal_now(scene_, target.name, options_.program, options_.signal);
   }
 
   Task<Sighting> witness() override {
@@ -100,6 +96,14 @@ class ProcessFault final : public Fault {
 };
 
 }  // namespace
+
+Task<void> signal_now(Scene scene, std::string machine, std::string program, int signal) {
+  const auto running = co_await scene.driver.machines().processes(machine);
+  if (!running) co_return;
+  for (const MachineProcess& process : running.value()) {
+    if (process.name() == program) (void)co_await scene.driver.machines().signal_process(machine, process, signal);
+  }
+}
 
 std::unique_ptr<Fault> make_process_fault(Scene scene, ProcessFaultOptions options, std::vector<TargetMachine> targets) {
   return std::make_unique<ProcessFault>(scene, std::move(options), std::move(targets));

@@ -16,4 +16,7 @@ struct ProcessFaultOptions {
 
 std::unique_ptr<Fault> make_process_fault(Scene scene, ProcessFaultOptions options, std::vector<TargetMachine> targets);
 
+/// To whatever runs of the program. Nothing happens where it does not run, or the machine is off.
+Task<void> signal_now(Scene scene, std::string machine, std::string program, int signal);
+
 }  // namespace skidpad::fault

@@ -1,6 +1,6 @@
 #include "harness/fault/provider_fault.hpp"
 
-#include "harness/fault/fault_type.hpp"
+#include "harness/fault/each_once.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -31,13 +31,15 @@ class ProviderFault final : public Fault {
       sighting.evidence = listed ? "is told of " + std::to_string(listed.value().size()) + " machines" : listed.error().message;
       co_return sighting;
     }
-    if (trouble_.fails_share > 0) {
+    if (trouble_.fails_share > 0 || trouble_.fails_each_once) {
       sighting.evidence = "got " + std::to_string(trial_calls_max) + " answers in a row";
+      if (trouble_.fails_each_once) (void)co_await inject();  // anew: somebody else may have had the first list, and is to have it afterwards
       for (int call = 1; call <= trial_calls_max && !sighting.confirmed; ++call) {
         const auto listed = co_await user_.list();
         sighting.confirmed = !listed;
         if (!listed) sighting.evidence = "call " + std::to_string(call) + ": " + listed.error().message;
       }
+      if (trouble_.fails_each_once) (void)co_await inject();
       co_return sighting;
     }
     client::machines::MachineSpec spec;
@@ -116,11 +118,14 @@ FaultType machines_unreliable() {
   return {.word = "machines_unreliable",
           .about = "calls to the machine provider fail; half of the changes among them take effect nevertheless",
           .lasts = Lasts::always_for_a_time,
-          .keys = {language::Key{"chance", language::Need::optional, "that a call fails", language::ShareRule{}, runtime::Ratio{1, 1}}},
+          .keys = {language::Key{"chance", language::Need::optional, "that a call fails", language::ShareRule{}, runtime::Ratio{1, 1}}, each_once_key()},
           .needs = driver::Capability::replace_machines,
+          .object = has_chance_and_each_once,
           .make = [](Order order) {
             const runtime::Ratio chance = order.settings.share("chance").value_or(runtime::Ratio{1, 1});
-            return make_provider_fault(order.scene, {.fails_share = double(chance.numerator) / double(chance.denominator), .seed = order.seed}, as_a_user(order), order.spec.timers.machine_provision_delay);
+            const bool each_once = order.settings.flag("each_once");
+            const ProviderTrouble trouble{.fails_share = each_once ? 0 : double(chance.numerator) / double(chance.denominator), .seed = order.seed, .fails_each_once = each_once};
+            return make_provider_fault(order.scene, trouble, as_a_user(order), order.spec.timers.machine_provision_delay);
           }};
 }
 

@@ -474,6 +474,7 @@ Task<HttpResponse> MachineProvider::respond_known(const HttpRequest& request, Ac
   if (trouble_.lists_nothing && access == Access::user && name.empty() && request.method == "GET") co_return json_response(200, Json{{"machines", Json::array()}});
   if (trouble_.changes_nothing && access == Access::user && request.method != "GET") co_return error_response(Error(ErrorCode::unavailable, "no machine can be changed now"));
   const std::string call = request.method + (name.empty() ? " all" : " one ") + verb;
+  if (trouble_.fails_each_once && access == Access::user && dice_.hits_once(call, "")) co_return error_response(Error(ErrorCode::unavailable, "the provider failed over this call"));
   if (trouble_.fails_share > 0 && access == Access::user && dice_.hits(call, trouble_.fails_share)) {
     if (dice_.of(call).chance({1, 2})) co_await respond_machine(request, name, verb);
     co_return error_response(Error(ErrorCode::unavailable, "the provider failed over this call; it may have taken effect"));
@@ -666,6 +667,7 @@ HttpResponse MachineProvider::respond_trouble(const HttpRequest& request) {
   trouble.boots_late = reader.boolean("boots_late", false);
   trouble.changes_nothing = reader.boolean("changes_nothing", false);
   trouble.fails_share = reader.number("fails_share", 0, 0, 1);
+  trouble.fails_each_once = reader.boolean("fails_each_once", false);
   trouble.seed = static_cast<std::uint32_t>(reader.integer("seed", 0, 0, std::numeric_limits<std::uint32_t>::max()));
   if (auto finished = reader.finish(); !finished) return error_response(finished.error());
   trouble_ = trouble;

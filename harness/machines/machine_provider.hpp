@@ -18,7 +18,7 @@
 ///   GET    /v1/machines/NAME/files?path=P&list=true    {"modes": {PATH: mode}} of all files below P
 ///   GET    /v1/machines/NAME/processes       -> {"processes":[...]}
 ///   POST   /v1/machines/NAME/signal          {"pid":7,"start_time":N?,"signal":9}
-///   PUT    /v1/trouble                       {"lists_nothing":true|false, "boots_nothing", "boots_late", "changes_nothing", "fails_share":0..1}: what users meet from now on
+///   PUT    /v1/trouble                       {"lists_nothing":true|false, "boots_nothing", "boots_late", "changes_nothing", "fails_each_once", "fails_share":0..1}: what users meet from now on
 ///   POST   /v1/machines/NAME/pause           {"paused":true|false}
 ///   POST   /v1/machines/NAME/disk            {"full":true|false, "sync_delay":"200ms", "write_delay":"200ms"}: any of them; "0s" ends a delay
 ///   POST   /v1/machines/NAME/clock           {"offset":"-1h"}: of its wall clock against the true time

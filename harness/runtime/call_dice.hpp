@@ -5,6 +5,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 
 #include "harness/runtime/random.hpp"
@@ -21,10 +22,26 @@ class CallDice {
     constexpr std::uint64_t parts = 1'000'000;
     return static_cast<double>(of(kind).below(parts)) < share * parts;
   }
+  /// Without chance: every call is hit that is unlike all before it.
+  /// Calls that differ in numbers alone, such as times and revisions, are alike.
+  /// @param content  what sets it apart from others of its kind
+  /// @param takes_effect  in spite of the hit; if not, the next of its kind is taken for its repetition and goes through, whatever it sends
+  bool hits_once(const std::string& kind, std::string content, bool takes_effect = false) {
+    std::erase_if(content, [](char letter) { return letter >= '0' && letter <= '9'; });
+    Calls& calls = calls_[kind];
+    const bool is_new = calls.contents.insert(std::hash<std::string>()(content)).second;
+    calls.was_last_hit = is_new && (takes_effect || !calls.was_last_hit);
+    return calls.was_last_hit;
+  }
 
  private:
+  struct Calls {
+    std::set<std::size_t> contents;
+    bool was_last_hit = false;
+  };
   std::uint32_t seed_;
   std::map<std::string, Random> dice_;
+  std::map<std::string, Calls> calls_;
 };
 
 }  // namespace skidpad::runtime

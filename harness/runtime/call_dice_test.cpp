@@ -24,5 +24,17 @@ TEST(CallDice, HitTheSameCallsWhateverComesBetween) {
   EXPECT_NEAR(static_cast<double>(std::count(hits.begin(), hits.end(), true)), 100, 30);
 }
 
+TEST(CallDice, HitEachDifferentCallOnceAndLetItsRepetitionThrough) {
+  CallDice dice;
+  EXPECT_TRUE(dice.hits_once("patch worker-1", "cordon"));
+  EXPECT_TRUE(dice.hits_once("patch worker-2", "cordon"));
+  EXPECT_FALSE(dice.hits_once("patch worker-1", "cordon"));
+  EXPECT_FALSE(dice.hits_once("patch worker-1", "cordon"));
+  EXPECT_TRUE(dice.hits_once("patch worker-1", "label at 10:00"));
+  EXPECT_FALSE(dice.hits_once("patch worker-1", "label on Monday"));
+  EXPECT_FALSE(dice.hits_once("patch worker-1", "label at 10:01"));
+  for (const char* step : {"begun", "created", "fenced"}) EXPECT_TRUE(dice.hits_once("update state", step, true));
+}
+
 }  // namespace
 }  // namespace skidpad::runtime

@@ -171,6 +171,7 @@ void ClusterView::watch_events() {
     recorder_.kubernetes_event(now(), kind + "/" + name, reason, message, source);
     if (source != "node-healer") return;
     // The healer's own account of what it does, by node.
+    if (reason == "RemediationStarted" || reason == "RemediationFinished" || reason == "RemediationFailed") is_replacing_ = reason == "RemediationStarted";
     if (reason == "RemediationStarted") recorder_.remediation(now(), name, "started", message);
     if (reason == "RemediationFinished") recorder_.remediation(now(), name, "finished", message);
     if (reason == "RemediationFailed") recorder_.remediation(now(), name, "failed", message);
@@ -300,6 +301,15 @@ std::vector<std::string> ClusterView::unlabelled_workers() const {
     if (planned) return true;
     const Json& labels = client::labels_of(*node_informer_.store().find(name));
     return labels.contains("node-role.kubernetes.io/worker") && (!zoned || labels.contains("topology.kubernetes.io/zone"));
+  });
+  return names;
+}
+
+std::vector<std::string> ClusterView::workers_in_no_pool() const {
+  std::vector<std::string> names = worker_names();
+  std::erase_if(names, [this](const std::string& name) {
+    const bool planned = std::any_of(assets_.plan.nodes.begin(), assets_.plan.nodes.end(), [&name](const cluster::NodePlan& node) { return node.name == name; });
+    return planned || client::labels_of(*node_informer_.store().find(name)).contains(cluster::pool_label);
   });
   return names;
 }

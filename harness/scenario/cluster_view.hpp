@@ -41,10 +41,14 @@ class ClusterView {
   Health api_servers() const { return api_servers_; }
   /// One has run, is not Ready, and its kubelet is there to see to it.
   bool is_controller_restarting() const;
+  /// By the node healer's own account.
+  bool is_replacing() const { return is_replacing_; }
   /// Names of the Nodes that are workers alone, each on a machine of its own.
   std::vector<std::string> worker_names() const;
   /// Of those, the replacements without a worker's role, or without a zone where there are zones: whatever asks for either passes them by.
   std::vector<std::string> unlabelled_workers() const;
+  /// Likewise, without cluster::pool_label.
+  std::vector<std::string> workers_in_no_pool() const;
   std::vector<std::string> nodes_with_workload() const;
   /// Whether no worker that takes pods has two of a workload more than another.
   bool is_workload_even() const;
@@ -89,6 +93,7 @@ class ClusterView {
   client::EtcdClient etcd_client_;
   Health etcd_;
   Health api_servers_;
+  bool is_replacing_ = false;
   // Asked for many times a second, and changed seldom: counted again after a change only.
   mutable std::optional<Health> counted_nodes_;
   mutable std::optional<Health> counted_pods_;

@@ -325,6 +325,7 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
   if (fault.process) {
     if (std::string why = lacks_process(it, *fault.process, touched.pool); !why.empty()) return problem(path + ".process", std::move(why));
   }
+  if (fault.until_recovered.value_or(false) && !fault.duration) return problem(path + ".until_recovered", "the cluster may never recover; expected a `duration` as the limit");
   if (fault.during) {
     using Choice = Target::Choice;
     if (it.topology.hosting != Hosting::self_hosted) return problem(path + ".during", "nothing bootstraps; expected topology.hosting to be self_hosted");

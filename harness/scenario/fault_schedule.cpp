@@ -60,7 +60,7 @@ Task<void> FaultSchedule::make_all() {
     if (wanted.when) {
       const Instant deadline = begun + run_.plan.resolved(run_.plan.scenario.deadline);
       const Instant due = wanted.latest ? std::min(deadline, run_.runtime.now() + run_.plan.resolved(*wanted.latest)) : deadline;
-      trigger = co_await await_trigger(index, due);
+      trigger = co_await await_trigger(index, wanted.latest || wanted.when == recovered ? due : std::min(due, given_up_at()));
       const bool is_given_up = !trigger && run_.runtime.now() < due;
       if (!trigger && (due == deadline || is_given_up)) co_return leave_out_from(index, is_given_up);
     } else {
@@ -89,7 +89,7 @@ Task<std::optional<history::TriggerSight>> FaultSchedule::await_trigger(std::siz
   const Fault& wanted = run_.plan.scenario.faults[index];
   run_.observer.note("fault " + id_of(index) + " waits for " + *wanted.when);
   if (*wanted.when == recovered) {
-    std::function<bool()> all_healed = [this] { return all_ended(); };
+    std::function<bool()> all_healed = [this] { return end_with_recovery(); };
     const bool regained = co_await steady_state_.regain(due, std::move(all_healed), given_up_at());
     if (!regained) co_return std::nullopt;
     const history::Event steady = *triggers_->newest();
@@ -149,12 +149,18 @@ void FaultSchedule::go_without(std::size_t index, const char* joint, const std::
   look_for_trigger_of(index + 1);
 }
 
-bool FaultSchedule::all_ended() const {
+bool FaultSchedule::end_with_recovery() {
   const auto& faults = run_.plan.scenario.faults;
+  bool all_ended = true;
   for (std::size_t index = 0; index < faults.size(); ++index) {
-    if (faults[index].duration && lasting_.contains(id_of(index))) return false;
+    if (!faults[index].duration || !lasting_.contains(id_of(index))) continue;
+    if (!faults[index].until_recovered.value_or(false)) return false;
+    all_ended = false;
   }
-  return true;
+  // A cluster is well before its controllers have taken their last steps.
+  const bool is_at_work = run_.view->is_replacing() || (run_.managed_etcd && run_.managed_etcd->is_progressing());
+  if (!all_ended && !is_at_work) std::exchange(recovered_, std::make_shared<runtime::Event>())->set();
+  return all_ended && healings_ == 0;
 }
 
 Task<void> FaultSchedule::heal_all() {
@@ -247,7 +253,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   if (wanted.target.choice == Target::Choice::new_worker) {
     const Duration deadline = run_.plan.resolved(run_.plan.scenario.deadline);
     const Duration patience = wanted.is_optional.value_or(false) ? std::min(deadline, 3 * run_.plan.timers.healer_never_joined_after) : deadline;
-    const bool came = co_await await_new_worker(id, run_.runtime.now() + patience);
+    const bool came = co_await await_new_worker(id, std::min(run_.runtime.now() + patience, given_up_at()));
     if (!came) co_return go_without(index, ": ", "no new worker was made");
   }
   auto targets = resolve_target(wanted.target, run_.assets.plan, situation(), random);
@@ -302,16 +308,28 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   co_await have_witnessed(id, *made);
   if (interval.effects.has(history::Effect::node_deleted)) last_without_node_ = targets.value();
   if (interval.effects.has(history::Effect::machine_gone)) gone_.insert(interval.targets.begin(), interval.targets.end());
-  const bool is_of_calls = interval.effects == history::Effects() && (wanted.process || wanted.kind->needs == driver::Capability::replace_machines);
-  const bool fails_calls = wanted.duration && (is_of_calls || interval.effects.has_any({history::Effect::machines_locked, history::Effect::steps_unsure}));
-  if (interval.layer == "controllers" || fails_calls) {
-    const history::Timers& timers = run_.plan.timers;
-    // Who has failed for a long time waits about as long before his next try.
-    const Duration backoff = fails_calls ? std::min<Duration>(lasts, 30 * timers.healer_poll_interval) * 3 / 2 : Duration::zero();
-    controllers_caught_up_ = std::max(controllers_caught_up_, run_.runtime.now() + lasts + backoff + time_to_catch_up(timers));
-  }
   felt_until_ = std::max(felt_until_, run_.runtime.now() + lasts + interval.lingers);
+  if (wanted.until_recovered.value_or(false)) co_return run_.tasks.spawn("heal " + id, heal_with_recovery(index, made, lasts));
+  await_controllers_after(wanted, run_.runtime.now() + lasts, lasts);
   if (wanted.duration) run_.tasks.spawn("heal " + id, heal_later(id, made, lasts));
+}
+
+void FaultSchedule::await_controllers_after(const Fault& fault, Instant end, Duration failed_for) {
+  const bool is_of_calls = fault.effects() == history::Effects() && (fault.process || fault.kind->needs == driver::Capability::replace_machines);
+  const bool fails_calls = fault.duration && (is_of_calls || fault.effects().has_any({history::Effect::machines_locked, history::Effect::steps_unsure}));
+  if (fault.layer() != "controllers" && !fails_calls) return;
+  const history::Timers& timers = run_.plan.timers;
+  // Who has failed for a long time waits about as long before his next try.
+  const Duration backoff = fails_calls ? std::min<Duration>(failed_for, 30 * timers.healer_poll_interval) * 3 / 2 : Duration::zero();
+  controllers_caught_up_ = std::max(controllers_caught_up_, end + backoff + time_to_catch_up(timers));
+}
+
+Task<void> FaultSchedule::heal_with_recovery(std::size_t index, std::shared_ptr<fault::Fault> fault, Duration latest) {
+  constexpr int failed_looks_in_a_recovery = 12;  // who has repaired a cluster did not fail all the time; but judges need some calm
+  const std::shared_ptr<runtime::Event> recovery = recovered_;
+  const Fault wanted = run_.plan.scenario.faults[index];
+  co_await heal_later(id_of(index), std::move(fault), latest, recovery);
+  await_controllers_after(wanted, run_.runtime.now(), recovery->is_set() ? failed_looks_in_a_recovery * run_.plan.timers.healer_poll_interval : latest);
 }
 
 Task<void> FaultSchedule::have_witnessed(std::string id, fault::Fault& fault) {
@@ -369,15 +387,18 @@ Task<void> FaultSchedule::hand_out(const StoredSnapshot& snapshot) {
   }
 }
 
-Task<void> FaultSchedule::heal_later(std::string id, std::shared_ptr<fault::Fault> fault, Duration after) {
+Task<void> FaultSchedule::heal_later(std::string id, std::shared_ptr<fault::Fault> fault, Duration after, std::shared_ptr<runtime::Event> sooner) {
   const Instant due = run_.runtime.now() + after;
-  while (fault->wears_off() && run_.runtime.now() + uphold_every < due) {
+  while (fault->wears_off() && run_.runtime.now() + uphold_every < due && !(sooner && sooner->is_set())) {
     co_await run_.runtime.sleep_for(uphold_every);
     co_await fault->uphold();
   }
-  co_await run_.runtime.sleep_until(due);
+  if (sooner) (void)co_await sooner->wait_until(run_.runtime, due);
+  else co_await run_.runtime.sleep_until(due);
   for (int tries = 1; lasting_.erase(id) > 0; ++tries) {
+    healings_ += sooner ? 1 : 0;
     auto healed = co_await fault->heal();
+    healings_ -= sooner ? 1 : 0;
     if (healed || tries == heal_tries_max || !may_pass(healed.error())) co_return record_healing(id, *fault, healed);
     lasting_[id] = fault;  // another fault keeps away who has to hear of it
     co_await run_.runtime.sleep_for(run_.plan.timers.leader_retry_period);

@@ -29,8 +29,8 @@ class FaultSchedule {
   /// The others, from now on.
   Task<void> make_all();
   std::size_t made() const { return earlier_.size(); }
-  /// Whether no fault with an end still waits for it.
-  bool all_ended() const;
+  /// The steady state holds: faults that last until then are ended, once all others are. @return  whether no fault with an end still waits for it
+  bool end_with_recovery();
   /// Controllers that were hindered a moment ago may have something to finish until then, though the cluster is whole.
   Instant controllers_caught_up() const { return controllers_caught_up_; }
   /// From then on no recovery from the faults so far is waited for: see Scenario::give_up_after.
@@ -56,7 +56,10 @@ class FaultSchedule {
   Task<bool> await_new_worker(std::string id, Instant due);
   Task<StoredSnapshot> store_snapshot(std::string id);
   Task<void> hand_out(const StoredSnapshot& snapshot);
-  Task<void> heal_later(std::string id, std::shared_ptr<fault::Fault> fault, Duration after);
+  void await_controllers_after(const Fault& fault, Instant end, Duration failed_for);
+  /// @param sooner  ends the wait; may be null
+  Task<void> heal_later(std::string id, std::shared_ptr<fault::Fault> fault, Duration after, std::shared_ptr<runtime::Event> sooner = nullptr);
+  Task<void> heal_with_recovery(std::size_t index, std::shared_ptr<fault::Fault> fault, Duration latest);
   void record_healing(const std::string& id, const fault::Fault& fault, const runtime::Result<void>& healed);
 
   RunContext& run_;
@@ -65,10 +68,12 @@ class FaultSchedule {
   std::optional<TriggerWatch> triggers_;  ///< only where a fault waits for one
   fault::LinkRules link_rules_;
   std::map<std::string, std::shared_ptr<fault::Fault>> lasting_;
+  std::shared_ptr<runtime::Event> recovered_ = std::make_shared<runtime::Event>();  ///< another one for each recovery
   std::vector<fault::TargetMachine> new_workers_;            ///< that were targets
   std::map<std::string, std::vector<std::string>> earlier_;  ///< nodes of the faults made so far
   std::set<std::string> gone_;                               ///< those whose machines are destroyed
   std::vector<fault::TargetMachine> last_without_node_;  ///< whose Node the last such fault deleted
+  int healings_ = 0;  ///< under way, of faults that end with a recovery
   Instant controllers_caught_up_{};
   Instant felt_until_{};  ///< the faults so far
   bool cluster_was_whole_ = false;                         ///< before, workers may not have joined yet

@@ -143,6 +143,7 @@ void describe(Visitor& visit, Fault& it) {
   if (type.lasts != fault::Lasts::for_good) {
     const Need need = type.lasts == fault::Lasts::always_for_a_time ? Need::required : Need::optional;
     visit.field(Field{"duration", need, type.lasts_about}, it.duration, SpanRule{});
+    visit.field(Field{"until_recovered", Need::optional, "true: it ends before its `duration` is over, as soon as the cluster has recovered from the other faults"}, it.until_recovered, Plain{});
   }
 }
 

@@ -152,6 +152,7 @@ Task<void> GuaranteeWatches::look_at_machines() {
     for (const std::string& node : run_.view->worker_names()) fields["nodes"].push_back(node);
     // To hand on the labels of a lost worker is what ours promises.
     if (run_.plan.scenario.controllers.node_healer()) fields["unlabelled"] = run_.view->unlabelled_workers();
+    if (run_.plan.scenario.controllers.node_healer() && run_.driver.existing() == nullptr) fields["in_no_pool"] = run_.view->workers_in_no_pool();
   } else {
     fields["error"] = listed.error().message;
   }

@@ -27,6 +27,8 @@ class ManagedEtcd {
   std::optional<std::string> leader_node() const { return leader_node_; }
   /// Nodes with a member that is listed, in plan order.
   std::vector<std::string> nodes() const { return nodes_; }
+  /// By the operator's own account.
+  bool is_progressing() const { return runtime::bool_at(told_status_, {"progressing"}); }
   bool has_backup() const { return has_backup_; }
   /// Every worker, as a member may be there one day.
   client::EtcdClientOptions client_options() const;

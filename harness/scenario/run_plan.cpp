@@ -354,7 +354,7 @@ std::string describe(const RunPlan& plan) {
     if (fault.at) text += ", " + to_text(plan.resolved(*fault.at)) + (fault.when ? " after that" : " after steady state");
     if (fault.latest) text += ", at the latest after " + to_text(plan.resolved(*fault.latest));
     if (fault.after) text += ", " + to_text(plan.resolved(*fault.after)) + " after the fault before";
-    if (fault.duration) text += ", for " + to_text(plan.resolved(*fault.duration));
+    if (fault.duration) text += (fault.until_recovered.value_or(false) ? ", until the cluster has recovered, at most for " : ", for ") + to_text(plan.resolved(*fault.duration));
     text += "\n";
   }
   text += "  radius    " + std::to_string(plan.scenario.blast_radius.nodes) + " nodes";

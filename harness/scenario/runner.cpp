@@ -209,7 +209,7 @@ class Runner::Run {
   }
 
   Task<void> await_recovery() {
-    std::function<bool()> healed = [this] { return faults_.all_ended(); };
+    std::function<bool()> healed = [this] { return faults_.end_with_recovery(); };
     Duration patience = run_.plan.resolved(run_.plan.scenario.deadline);
     const auto api_server = run_.plan.cluster.components.find("kube-apiserver");
     if (api_server != run_.plan.cluster.components.end() && api_server->second.owner != "skidpad") patience += 2 * check::real_api_server_start_max;

@@ -159,6 +159,7 @@ struct Fault {
   std::optional<Target> from;           ///< links to these nodes only; none means to every other node
   Settings settings;                    ///< the type's own keys
   std::optional<TimeSpan> duration;     ///< until the harness takes it back; none: it stays to the end of the run
+  std::optional<bool> until_recovered;  ///< it is taken back sooner if the cluster recovers in spite of it
   friend bool operator==(const Fault&, const Fault&) = default;
 
   history::Effects effects() const { return fault::effects_of(*kind.type, process.value_or("")); }

@@ -1,6 +1,7 @@
 #include "fakes/kube_apiserver/server/call_trouble.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "fakes/kube_apiserver/server/test_orders.hpp"
 #include "harness/runtime/call_dice.hpp"
@@ -31,6 +32,16 @@ bool is_change(const RequestInfo& info) { return info.verb == "update" || info.v
 bool is_write(const RequestInfo& info) { return is_change(info) || info.verb == "create" || info.verb == "delete" || info.verb == "deletecollection"; }
 /// What programs write all the time, whatever they are about.
 bool is_routine(const RequestInfo& info) { return info.resource == "leases" || info.resource == "events"; }
+
+/// From other calls of its kind. To remove one pod is the same step as to remove the next.
+std::string what_sets_apart(const HttpRequest& request, const RequestInfo& info) {
+  if (is_change(info)) return request.body;
+  std::string selectors;
+  for (const auto& [key, value] : runtime::parse_query(request.query())) {
+    if (key.ends_with("Selector")) selectors += value;
+  }
+  return selectors;
+}
 
 HttpResponse refusal(ApiError error) {
   HttpResponse response;
@@ -81,10 +92,11 @@ struct CallTrouble::Rule {
   std::string ordered_from, trial;  ///< where the order came from, and the User-Agent to try it with
   double share = 1;
   bool spares_leases = false;
+  bool is_each_once = false;
   runtime::CallDice dice;
   Revision begun_at = 0;
   std::int64_t writes_left = 0;  ///< until the one that is held
-  bool is_holding = false;
+  std::multiset<std::string> held;  ///< addresses of callers whose write is
   runtime::Instant until{};
   runtime::Event over;
 
@@ -92,9 +104,14 @@ struct CallTrouble::Rule {
   bool is_from_there(const HttpRequest& request) const {
     return is_trial(request) || std::find(addresses.begin(), addresses.end(), request.remote.address) != addresses.end();
   }
-  bool draws(const HttpRequest& request, const RequestInfo& info) { return is_trial(request) || dice.hits(info.verb + " " + info.resource + "/" + info.subresource, share); }
+  bool draws(const HttpRequest& request, const RequestInfo& info) {
+    if (is_trial(request)) return true;
+    const std::string call = info.verb + " " + info.resource + "/" + info.subresource;
+    return is_each_once ? dice.hits_once(call, what_sets_apart(request, info), kind == Kind::hold_after || kind == Kind::answer_lost) : dice.hits(call, share);
+  }
   /// Whether it is this write.
   bool counts_down_to(const HttpRequest& request, const RequestInfo& info) {
+    if (is_each_once) return is_write(info) && !is_routine(info) && draws(request, info);
     if (is_trial(request) || !is_write(info) || is_routine(info) || writes_left == 0) return false;
     return --writes_left == 0;
   }
@@ -177,6 +194,13 @@ Task<void> CallTrouble::wait_until_over(RulePointer rule) const {
   while (!rule->over.is_set() && rule->until > runtime_.now()) (void)co_await rule->over.wait_until(runtime_, rule->until);
 }
 
+Task<void> CallTrouble::hold(RulePointer rule, std::string address, runtime::Event& caller_gone) const {
+  const auto entry = rule->held.insert(std::move(address));
+  if (!rule->is_each_once) co_return co_await wait_until_over(rule);
+  while (!caller_gone.is_set() && !rule->over.is_set() && rule->until > runtime_.now()) (void)co_await caller_gone.wait_for(runtime_, std::chrono::milliseconds(100));
+  rule->held.erase(entry);
+}
+
 Task<void> CallTrouble::handle(const HttpRequest& request, HttpResponder& responder) {
   if (is_test_order(request, trouble_path)) {
     (void)co_await responder.send(obey(request));
@@ -216,14 +240,10 @@ Task<void> CallTrouble::handle(const HttpRequest& request, HttpResponder& respon
     }
     case Kind::hold_after:
       co_await server_.handle(request, unheard);
-      rule->is_holding = true;
-      co_await wait_until_over(rule);
+      co_await hold(rule, request.remote.address, responder.disconnected());
       if (unheard.kept) (void)co_await responder.send(std::move(*unheard.kept));
       co_return;
-    case Kind::hold_before:
-      rule->is_holding = true;
-      co_await wait_until_over(rule);
-      co_return;
+    case Kind::hold_before: co_await hold(rule, request.remote.address, responder.disconnected()); co_return;
     case Kind::events_late:
     case Kind::events_stop: ASSERT(false);
   }
@@ -269,6 +289,7 @@ HttpResponse CallTrouble::obey(const HttpRequest& request) {
     rule->trial = rule->program + "/" + id;
     rule->share = told.value().value("share", 1.0);
     rule->spares_leases = runtime::bool_at(told.value(), {"spares_leases"});
+    rule->is_each_once = runtime::bool_at(told.value(), {"each_once"});
     rule->dice = runtime::CallDice(static_cast<std::uint32_t>(runtime::integer_at(told.value(), {"seed"})));
     rule->begun_at = store_.revision();
     rule->writes_left = runtime::integer_at(told.value(), {"write"});
@@ -277,7 +298,7 @@ HttpResponse CallTrouble::obey(const HttpRequest& request) {
   Rule& rule = *rules_[id];
   rule.until = runtime_.now() + lifetime;
   response.headers.add("Content-Type", "application/json");
-  response.body = Json{{"held", rule.is_holding}}.dump();
+  response.body = Json{{"held", rule.held}}.dump();
   return response;
 }
 

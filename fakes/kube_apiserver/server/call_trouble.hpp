@@ -2,7 +2,8 @@
 /// For tests of controllers: the calls of one program meet what calls to any API server may meet, such as a conflict or an answer that never arrives.
 /// Everybody else is answered as ever. The real server has no such path.
 /// An administrator says so at /debug/call-trouble/ID: PUT {"program": "node-healer", "addresses": [...], "trouble": WORD, "share": CHANCE, "spares_leases": true, "write": N} begins
-/// it, and must be repeated within lifetime; its answer tells {"held": BOOL}. DELETE ends it. A program is known by its User-Agent, or by its account in kube-system.
+/// it; with "each_once": true every different call meets it once, and a write is held until its caller is gone. It must be repeated within lifetime; the answer
+/// tells whose write is held: {"held": [ADDRESS, ...]}. DELETE ends it. A program is known by its User-Agent, or by its account in kube-system.
 /// Whoever gave the order meets it, too, and for certain, by calls as "PROGRAM/ID".
 /// Promise: no answer is a lie. A client that keeps to the API's contract gets over each of them.
 #pragma once
@@ -45,6 +46,7 @@ class CallTrouble {
   RulePointer met_by(const runtime::HttpRequest& request, const RequestInfo& info) const;
   RulePointer watched_by(const runtime::HttpRequest& request) const;
   Task<void> wait_until_over(RulePointer rule) const;
+  Task<void> hold(RulePointer rule, std::string address, runtime::Event& caller_gone) const;
 
   runtime::Runtime& runtime_;
   const Store& store_;

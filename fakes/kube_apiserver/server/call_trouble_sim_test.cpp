@@ -14,7 +14,7 @@ using runtime::Task;
 using testing::ApiWorld;
 
 constexpr char order_path[] = "/debug/call-trouble/a";
-constexpr char not_held[] = R"({"held":false})", held[] = R"({"held":true})";
+constexpr char not_held[] = R"({"held":[]})", held[] = R"({"held":["10.0.0.2"]})";
 
 /// An administrator, as two programs on one machine.
 struct Callers {
@@ -190,6 +190,32 @@ Task<void> hold_second_write(Callers& callers, bool after) {
   co_await callers.end();
   co_await writing.join();
   EXPECT_EQ((co_await callers.other.get(client::types::config_maps, "default", "second")).has_value(), after);
+}
+
+TEST(CallTrouble, FailsEachDifferentCallOnce) {
+  with_callers([](Callers& callers) -> Task<void> {
+    (void)co_await callers.order("failing", R"(,"each_once":true)");
+    for (const bool is_repeated : {false, true, true}) {
+      EXPECT_EQ((co_await change(callers.troubled, "a")).has_value(), is_repeated);
+      EXPECT_EQ((co_await callers.troubled.get(client::types::config_maps, "default", "a")).has_value(), is_repeated);
+    }
+  });
+}
+
+TEST(CallTrouble, HoldsEachDifferentWriteUntilItsCallerIsGone) {
+  with_callers([](Callers& callers) -> Task<void> {
+    const std::string each_once = R"(,"each_once":true)";
+    EXPECT_EQ(co_await callers.order("hold_before", each_once), not_held);
+    runtime::TaskGroup writing(co_await runtime::CurrentStop());
+    writing.spawn("write", write_two(callers.troubled));
+    co_await callers.other.runtime().sleep_for(1s);
+    EXPECT_EQ(co_await callers.order("hold_before", each_once), held);
+    co_await writing.join();  // it gives the first one up
+    co_await callers.other.runtime().sleep_for(1s);
+    EXPECT_EQ(co_await callers.order("hold_before", each_once), not_held);
+    EXPECT_FALSE((co_await callers.other.get(client::types::config_maps, "default", "first")).has_value());
+    EXPECT_TRUE((co_await callers.other.get(client::types::config_maps, "default", "second")).has_value());
+  });
 }
 
 TEST(CallTrouble, HoldsOneWriteBeforeOrAfterItIsDone) {

@@ -80,6 +80,7 @@ struct ProviderTrouble {
   bool changes_nothing = false;  ///< it refuses all but questions
   double fails_share = 0;        ///< of all calls; half of the changes among them take effect nevertheless
   std::uint32_t seed = 0;        ///< tells which
+  bool fails_each_once = false;  ///< instead: every different call does, without effect
 };
 
 /// What a component's pod is to run.

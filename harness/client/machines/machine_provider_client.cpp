@@ -251,6 +251,7 @@ Task<Result<void>> MachineProviderClient::set_trouble(ProviderTrouble trouble) {
                   {"boots_late", trouble.boots_late},
                   {"changes_nothing", trouble.changes_nothing},
                   {"fails_share", trouble.fails_share},
+                  {"fails_each_once", trouble.fails_each_once},
                   {"seed", trouble.seed}};
   auto answer = co_await send("PUT", "/v1/trouble", body.dump());
   if (!answer) co_return answer.error();

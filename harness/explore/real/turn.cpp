@@ -124,7 +124,7 @@ enum class Setting {
 class Batch {
  public:
   Batch(const ExploreOptions& options, const Turn& turn, Setting setting, const Tell& tell)
-      : options_(options), tell_(tell), finds_(options, turn), random_(Random(options.seed).split("turn " + std::to_string(turn.number))), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work), tries_base_(turn.is_first || ends_at_once(options)) {
+      : options_(options), tell_(tell), finds_(options, turn), random_(Random(options.seed).split("turn " + std::to_string(turn.number))), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work), days_(ends_at_once(options) ? turn.days : std::vector<Day>()), tries_base_(turn.is_first || ends_at_once(options)) {
     trial_.seed = 1 + random_.below(1'000'000);
     OtherCluster other = draw_other_cluster(scenario_, ends_at_once(options), random_);
     if (setting == Setting::drawn && plan_trial(other.scenario, trial_).not_applicable.empty()) {
@@ -157,14 +157,18 @@ class Batch {
     TrialOptions stock = trial_;
     stock.profile = scenario::ProfileName::kubernetes;
     const bool suits = plan_trial(scenario_, stock).resolved(scenario_.deadline) <= std::chrono::hours(1);
-    return suits && random_.chance({1, 10}) ? scenario::ProfileName::kubernetes : scenario::ProfileName::sparse;
+    // With quick timers a healer runs out of attempts while there are no machines.
+    if (std::any_of(scenario_.faults.begin(), scenario_.faults.end(), [](const scenario::Fault& fault) { return fault.kind->word == "no_new_machines"; })) return scenario::ProfileName::kubernetes;
+    // An upgrade mostly waits for times that no profile shortens, and the quick ones look more often meanwhile.
+    const runtime::Ratio of_stock = scenario_.controllers.runs("version_operator") ? runtime::Ratio{3, 4} : runtime::Ratio{1, 10};
+    return suits && random_.chance(of_stock) ? scenario::ProfileName::kubernetes : scenario::ProfileName::sparse;
   }
 
   std::optional<Trial> next() {
     if (instead_) return std::nullopt;
     if (shrinker_) return next_smaller();
     branches_.clear();
-    if (!failed_branches_.empty() && std::exchange(is_base_untried_, false)) {
+    if ((put_off_ || doubts_cluster_ || !failed_branches_.empty()) && std::exchange(is_base_untried_, false)) {
       current_ = varier_->base();
       return Trial{current_.scenario, finds_.as_found()};
     }
@@ -173,10 +177,17 @@ class Batch {
       failed_branches_.erase(failed_branches_.begin());
       return Trial{current_.scenario, finds_.as_found()};
     }
-    if (costs_too_much_ || (ends_at_once(options_) ? spent_ >= work_ && runs_ > 1 : runs_ == real_runs_of_turn)) return std::nullopt;
+    if (costs_too_much_ || (ends_at_once(options_) ? spent_ >= work_ * (days_.empty() ? 1 : 2) && runs_ > (tries_base_ ? 1 : 0) : runs_ == real_runs_of_turn)) return std::nullopt;
     // At first without a change, which tells the moments that faults may wait for. Then half of them go on from one that saw something new.
     if (++runs_ == 1 && tries_base_) {
       current_ = varier_->base();
+      return Trial{current_.scenario, finds_.as_found()};
+    }
+    while (!days_.empty()) {
+      std::optional<Variation> day = varier_->on(days_.back(), random_);
+      days_.pop_back();
+      if (!day) continue;
+      current_ = std::move(*day);
       return Trial{current_.scenario, finds_.as_found()};
     }
     const bool goes_on = ends_at_once(options_) || !has_own_etcd_on_trial(scenario_);  // a new storm is worth more than the last one again
@@ -185,8 +196,6 @@ class Batch {
     int draws = 0;
     do {
       current_ = varier_->vary(from, random_);
-      // A costly scenario has few runs, perhaps only this one.
-      if (ends_at_once(options_) && !std::exchange(has_had_bad_day_, true)) current_ = varier_->on_a_bad_day(current_, random_);
       while (ends_at_once(options_) && random_.chance({1, 3})) current_ = varier_->vary(current_, random_);
     } while (!is_possible(current_.scenario) && ++draws < draws_max);
     if (draws == draws_max) current_ = varier_->base();  // where the driver can do little, that has to do
@@ -250,9 +259,21 @@ class Batch {
       shrinker_->tried(fails_alike);
       return;
     }
-    if (result.is_finding() && is_base_untried_) {
-      if (!finds_.is_known(result.failed.front())) failed_branches_.try_emplace(result.failed.front(), current_);
-    } else if (result.is_finding() && current_.changes.empty() && !options_.trial.profile && trial_.profile == scenario::ProfileName::sparse) {
+    if (result.is_finding() && is_base_untried_ && !finds_.is_known(result.failed.front())) {
+      put_off_ = {current_, std::move(result)};  // its folder stays
+      return;
+    }
+    doubts_cluster_ = result.verdict == "unknown" && !cluster_changes_.empty();
+    if (auto failure = std::exchange(put_off_, std::nullopt); failure && (result.verdict == "pass" || (result.verdict == "unknown" && cluster_changes_.empty()))) {
+      current_ = std::move(failure->first);
+      return take_in(Trial{current_.scenario}, std::move(failure->second));
+    }
+    take_in(trial, std::move(result));
+  }
+
+  /// Of current_.
+  void take_in(const Trial& trial, TrialResult result) {
+    if (result.is_finding() && current_.changes.empty() && !options_.trial.profile && trial_.profile == scenario::ProfileName::sparse) {
       instead_ = Setting::stock_timers;
     } else if (result.verdict == "unknown" && current_.changes.empty() && !cluster_changes_.empty()) {
       instead_ = Setting::own_cluster;
@@ -301,6 +322,7 @@ class Batch {
       spent_shrinking_ += result.work;
       return;
     }
+    work_of_base_ = std::min(work_of_base_, result.work);
     spent_ += std::max<Work>(result.work, work_ / 1000);
     costs_too_much_ = costs_too_much_ || result.verdict == "too_long";
     const std::size_t known = moments_.size();
@@ -316,9 +338,10 @@ class Batch {
   std::vector<std::string> cluster_changes_;
   TrialOptions trial_;
   Work work_, spent_ = 0, spent_shrinking_ = 0, work_of_base_ = 0;
+  std::vector<Day> days_;  ///< still to come
   bool tries_base_;
   bool is_base_untried_ = false;  ///< the cluster or the timers may be what a variation fails of
-  bool has_had_bad_day_ = false;
+  bool doubts_cluster_ = false;   ///< the last run may have been in vain for it
   std::set<std::string> moments_;
   std::optional<Varier> varier_;
   std::size_t runs_ = 0;
@@ -329,6 +352,7 @@ class Batch {
   std::vector<Variation> interesting_;  ///< the scenario as it is, then those that saw something new
   std::vector<Variation> branches_;     ///< of the trial under way
   std::map<std::string, Variation> failed_branches_;  ///< by guarantee
+  std::optional<std::pair<Variation, TrialResult>> put_off_;  ///< a failure, until the run without a change has shown that the cluster suits
   std::optional<Shrinker> shrinker_;
   Finding finding_;
   bool is_last_ = false;
@@ -345,9 +369,7 @@ void take_turn(const ExploreOptions& options, const Turn& turn, const Tell& tell
   if (turn.work == 0) return;
   for (std::optional<Setting> setting = Setting::drawn; setting;) {
     Batch batch(options, turn, *setting, tell);
-    // With other timers, or on a smaller cluster, it may be cheap.
-    const bool is_costly = as_written && 2 * as_written->work > turn.work && !turn.scenario->profile && on_small_cluster(*turn.scenario) == *turn.scenario;
-    if (is_costly && setting == Setting::drawn) batch.rely_on(*as_written);
+    if (as_written && setting == Setting::drawn) batch.rely_on(*as_written);
     setting = batch.run();
   }
 }

@@ -254,9 +254,9 @@ TrialResult result_of(const history::RunRecord& record) {
     result.failed.push_back(guarantee.name);
     if (result.reason.empty()) result.reason = guarantee.reason;
   }
-  if (verdict == check::Verdict::fail && is_beyond_repair(record, judgement)) {
+  if (const std::string why = verdict == check::Verdict::fail ? why_beyond_repair(record, judgement) : ""; !why.empty()) {
     result.verdict = check::name(check::Verdict::unknown);
-    result.reason = "its faults together destroyed the quorum of the etcd operator's cluster, and no recovery is allowed";
+    result.reason = why;
   }
   result.moments = moments_of(record);
   result.triggers = triggers_of(record);

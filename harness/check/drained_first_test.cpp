@@ -1,0 +1,45 @@
+#include "harness/check/drained_first.hpp"
+
+#include <gtest/gtest.h>
+
+#include "harness/check/testing/story.hpp"
+
+namespace skidpad::check {
+namespace {
+
+using namespace std::chrono_literals;
+
+struct Replacement {
+  bool is_evicted = false;
+  runtime::Duration drained_for = 10s;
+  const char* loses_power = nullptr;
+  const char* gone_in_phase = nullptr;
+};
+
+Verdict verdict_of(const Replacement& it) {
+  testing::Story story;
+  story.record.header.timers = history::kubernetes();
+  for (const char* node : {"Node/a", "Node/b"}) story.event(history::event_kind::object, node, {{"worker", true}, {"healthy", true}});
+  story.event(history::event_kind::object, "Pod/default/web", {{"layer", "workload"}, {"node", "a"}});
+  story.event(history::event_kind::remediation, "a", {{"state", "started"}});
+  story.wait(it.drained_for);
+  if (it.is_evicted) story.event(history::event_kind::object, "Pod/default/web", {{"layer", "workload"}, {"node", "a"}, {"deleting", true}});
+  if (it.gone_in_phase != nullptr) story.event(history::event_kind::object, "Pod/default/web", {{"layer", "workload"}, {"node", "a"}, {"change", "deleted"}, {"phase", it.gone_in_phase}});
+  if (it.loses_power != nullptr) story.event(history::event_kind::fault_injected, "off", {{"fault_kind", "power_off"}, {"targets", {it.loses_power}}});
+  story.event(history::event_kind::object, "Node/a", {{"worker", true}, {"healthy", false}});
+  story.end();
+  return check_drained_first(story.record).verdict;
+}
+
+TEST(DrainedFirst, FailsWhereAWorkerThatWasWellGoesWithItsPods) {
+  EXPECT_EQ(verdict_of({}), Verdict::fail);
+  EXPECT_EQ(verdict_of({.loses_power = "b"}), Verdict::fail);
+  EXPECT_EQ(verdict_of({.is_evicted = true}), Verdict::pass);
+  EXPECT_EQ(verdict_of({.is_evicted = true, .gone_in_phase = "Succeeded"}), Verdict::pass);
+  EXPECT_EQ(verdict_of({.is_evicted = true, .gone_in_phase = "Running"}), Verdict::fail);
+  EXPECT_EQ(verdict_of({.drained_for = 5min}), Verdict::pass);
+  EXPECT_EQ(verdict_of({.loses_power = "a"}), Verdict::not_applicable);
+}
+
+}  // namespace
+}  // namespace skidpad::check

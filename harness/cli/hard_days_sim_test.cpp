@@ -1,0 +1,71 @@
+// Trouble that lasts all through a repair: that it comes to every round, really hits, and ends with the recovery.
+
+#include "harness/cli/simulated_run_testing.hpp"
+#include "harness/explore/real/warm_cluster.hpp"
+#include "harness/explore/varier.hpp"
+#include "harness/scenario/writer.hpp"
+
+namespace skidpad::cli {
+namespace {
+
+using explore::Day;
+using scenario::Scenario;
+
+std::optional<explore::Variation> variation_of(const char* name, Day day) {
+  Scenario scenario = scenario::load_scenario(conformance(name));
+  scenario.profile = scenario::ProfileName::sparse;
+  runtime::Random random(1);
+  return explore::Varier(scenario, explore::plan_trial(scenario, {}).timer_value).on(day, random);
+}
+
+TEST(HardDays, ComeFirstInEveryRoundAndCanBeWrittenDown) {
+  for (const Day day : {Day::second_tries, Day::crashes, Day::bad}) {
+    const Scenario scenario = variation_of("troubles-forgotten", day).value().scenario;
+    const std::vector<std::size_t> begins = explore::begins_of_rounds(scenario.faults);
+    ASSERT_GT(begins.size(), 1);
+    for (const std::size_t begin : begins) EXPECT_EQ(scenario.faults[begin].until_recovered, true);
+    EXPECT_TRUE(scenario::parse_scenario(scenario::write_short_scenario(scenario), scenario.name + ".yaml") == scenario);
+  }
+}
+
+TEST(HardDays, SpareAnOperatorThatHasToBeDoneBeforeTheNextLoss) {
+  EXPECT_FALSE(variation_of("managed-etcd-recovery-approved", Day::crashes));
+  EXPECT_TRUE(variation_of("managed-etcd-survivor-lost", Day::crashes));
+}
+
+TEST(HardDays, KeysThatContradictEachOtherAreRefused) {
+  const Scenario sound = scenario::load_scenario(conformance("healer-second-tries"));
+  const auto refusal = [&sound](const std::function<void(std::vector<scenario::Fault>&)>& spoil) -> std::string {
+    Scenario scenario = sound;
+    spoil(scenario.faults);
+    try {
+      (void)scenario::parse_scenario(scenario::write_scenario(scenario), scenario.name + ".yaml");
+    } catch (const std::exception& error) {
+      return error.what();
+    }
+    return "";
+  };
+  EXPECT_NE(refusal([](auto& faults) { faults[1].settings.set("chance", runtime::Ratio{1, 2}); }).find("faults[1].chance: contradicts `each_once`"), std::string::npos);
+  EXPECT_NE(refusal([](auto& faults) { faults[0].settings.set("how", std::string("events_stop")); }).find("faults[0].each_once: events_stop hits all"), std::string::npos);
+  EXPECT_NE(refusal([](auto& faults) { faults[2].until_recovered = true; }).find("faults[2].until_recovered"), std::string::npos);
+}
+
+TEST(HardDays, OfCrashesEndWhenTheLastStepIsTaken) {
+  const Scenario scenario = variation_of("node-loss", Day::crashes).value().scenario;
+  const history::RunRecord record = history::decode_run(run(scenario, 1).texts, "crashes");
+  const check::Judgement judgement = check::judge(record);
+  EXPECT_EQ(judgement.verdict, check::Verdict::pass) << reasons(judgement);
+  const history::FaultInterval day = history::fault_intervals(record.events).front();
+  EXPECT_LT(day.healed.value() - day.injected, scenario.faults.front().duration.value().fixed);
+  std::size_t leaders = 0;
+  runtime::Duration finished = runtime::Duration::max();
+  for (const history::Event& event : record.events) {
+    leaders += event.kind == history::event_kind::object && event.subject == "Lease/kube-system/node-healer" ? 1 : 0;
+    if (event.kind == history::event_kind::remediation && runtime::text_at(event.fields, {"state"}) == "finished") finished = event.time;
+  }
+  EXPECT_GE(leaders, 4);
+  EXPECT_LT(finished, day.healed.value());
+}
+
+}  // namespace
+}  // namespace skidpad::cli

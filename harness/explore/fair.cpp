@@ -1,0 +1,76 @@
+#include "harness/explore/fair.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "harness/explore/disturbances.hpp"
+#include "harness/scenario/triggers.hpp"
+
+namespace skidpad::explore {
+
+using language::Target;
+using scenario::Fault;
+using scenario::Scenario;
+
+namespace {
+
+constexpr std::ptrdiff_t losses_in_one_place_max = 5;  ///< after more the healer waits for minutes, then gives up, and should
+
+bool is_loss(const Fault& fault) {
+  using enum history::Effect;
+  return !fault.duration && fault.effects().has_any({power_lost, machine_gone, node_deleted, node_marked});
+}
+
+/// How often the same worker, or its replacement, is lost at the most.
+std::ptrdiff_t losses_in_one_place(const Scenario& scenario) {
+  std::ptrdiff_t most = 0;
+  for (const Fault& one : scenario.faults) {
+    if (one.target.choice != Target::Choice::indexed) continue;
+    most = std::max(most, std::count_if(scenario.faults.begin(), scenario.faults.end(), [&](const Fault& fault) { return is_loss(fault) && fault.target == one.target; }));
+  }
+  return most;
+}
+
+/// The most workers that are lost for good before the cluster has recovered.
+std::size_t losses_at_once(const Scenario& scenario) {
+  std::size_t most = 0, now = 0;
+  for (const Fault& fault : scenario.faults) {
+    if (fault.when == scenario::recovered) now = 0;
+    if (is_loss(fault)) most = std::max(most, now += node_count(scenario.topology, fault.target));
+  }
+  return most;
+}
+
+/// A new version of etcd can be taken back only while some member still has the old one.
+bool delays_taking_back(const Scenario& scenario) {
+  const auto comes_between = [](const Fault& before, const Fault& fault) { return fault.settings.text("version") == "first" && before.kind->word != fault.kind->word && before.is_optional.value_or(false); };
+  return std::adjacent_find(scenario.faults.begin(), scenario.faults.end(), comes_between) != scenario.faults.end();
+}
+
+/// The etcd operator may not have mended one loss of data by the time that a scenario has for the next.
+bool hurries_hindered_operator(const Scenario& scenario) {
+  bool is_hindered = false, has_lost = false;
+  for (const Fault& fault : scenario.faults) {
+    if (fault.when == scenario::recovered) is_hindered = has_lost = false;
+    is_hindered = is_hindered || fault.until_recovered.value_or(false);
+    if (!fault.effects().has_any(history::data_lost)) continue;
+    const language::TimeSpan wait = fault.after.value_or(fault.at.value_or(language::TimeSpan()));
+    const bool comes_at_once = fault.when || (wait.multiples.empty() && wait.fixed < std::chrono::seconds(1));
+    if (std::exchange(has_lost, true) && is_hindered && !comes_at_once) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+bool is_fair(const Scenario& variation, const Scenario& base) {
+  if ((strands_worker(variation) && !strands_worker(base)) || delays_taking_back(variation)) return false;
+  if (base.controllers.etcd_operator() && hurries_hindered_operator(variation) && !hurries_hindered_operator(base)) return false;
+  const auto healer = base.controllers.node_healer();
+  if (!healer) return true;
+  // Above its fuse the healer replaces nobody, and it should not.
+  const std::size_t losses_max = std::max<std::size_t>({1, resolve(healer->max_unhealthy, node_count(base.topology, language::Role::worker)), losses_at_once(base)});
+  return losses_at_once(variation) <= losses_max && losses_in_one_place(variation) <= std::max(losses_in_one_place_max, losses_in_one_place(base));
+}
+
+}  // namespace skidpad::explore

@@ -1,0 +1,142 @@
+#include "harness/explore/hard_days.hpp"
+
+#include <algorithm>
+
+#include "harness/cluster/addon.hpp"
+
+namespace skidpad::explore {
+
+using namespace std::chrono_literals;
+using runtime::Random;
+using runtime::Ratio;
+using scenario::Fault;
+using scenario::Scenario;
+
+namespace {
+
+struct Controller {
+  std::string process;
+  std::string_view leader;  ///< a target
+};
+
+std::vector<Controller> controllers_of(const Scenario& scenario) {
+  std::vector<Controller> all;
+  for (const language::TargetWord& word : language::target_words()) {
+    const cluster::Addon* const controller = word.target.choice == language::Target::Choice::lease_holder ? cluster::find_addon(word.target.lease) : nullptr;
+    if (controller != nullptr && scenario.controllers.runs(controller->word)) all.push_back({std::string(controller->word), word.text});
+  }
+  return all;
+}
+
+/// @param chance  none: each different call, once
+Fault hitting(Fault fault, std::optional<Ratio> chance) {
+  if (chance) fault.settings.set("chance", *chance);
+  else fault.settings.set("each_once", true);
+  return fault;
+}
+
+/// On every node where it may come to lead.
+Fault trouble_with_calls(const std::string& controller, const char* how, std::optional<Ratio> chance) {
+  Fault fault = optional_fault("disturb_calls", "all_control_planes", controller);
+  fault.settings.set("how", std::string(how));
+  fault.settings.set("spare_leases", true);
+  return hitting(std::move(fault), chance);
+}
+
+/// Of the machine provider and the etcd operator's members.
+std::vector<Fault> trouble_with_helpers(const Scenario& scenario, std::optional<Ratio> of_provider, std::optional<Ratio> of_etcd) {
+  std::vector<Fault> faults;
+  const bool uses_provider = scenario.controllers.node_healer() || scenario.controllers.runs("version_operator");
+  if (uses_provider && !has_provider_trouble(scenario)) faults.push_back(hitting(optional_fault("machines_unreliable", "any_node"), of_provider));
+  const auto troubles_members = [](const Fault& fault) { return fault.effects().has(history::Effect::steps_unsure); };
+  if (scenario.controllers.etcd_operator() && std::none_of(scenario.faults.begin(), scenario.faults.end(), troubles_members)) faults.push_back(hitting(optional_fault("etcd_times_out", "all_workers"), of_etcd));
+  return faults;
+}
+
+std::vector<Fault> second_tries(const Scenario& scenario) {
+  std::vector<Fault> faults = trouble_with_helpers(scenario, std::nullopt, std::nullopt);
+  for (const Controller& controller : controllers_of(scenario)) {
+    faults.push_back(trouble_with_calls(controller.process, "failing", std::nullopt));
+    // What is read at every look has failed once long before it matters.
+    faults.push_back(trouble_with_calls(controller.process, "failing", Ratio{1, 25}));
+  }
+  if (scenario.topology.hosting == scenario::Hosting::self_hosted) faults.push_back(trouble_with_calls("checkpointer", "failing", std::nullopt));
+  return faults;
+}
+
+std::vector<Fault> crashes(const Scenario& scenario, Random& random) {
+  std::vector<Fault> faults;
+  for (const Controller& controller : controllers_of(scenario)) {
+    faults.push_back(optional_fault("kill_at_each_write", "all_control_planes", controller.process));
+    // Of a write that is done its writer would tell in an event, and nobody else will.
+    const auto waits_for_its_word = [&](const Fault& fault) { return fault.when.value_or("").starts_with(controller.process + ":"); };
+    const bool is_lost = random.chance({1, 2}) || std::any_of(scenario.faults.begin(), scenario.faults.end(), waits_for_its_word);
+    faults.back().settings.set("write_is", std::string(is_lost ? "lost" : "done"));
+  }
+  return faults;
+}
+
+std::vector<Fault> lost_answers(const Scenario& scenario, Random& random) {
+  std::vector<Fault> faults = trouble_with_helpers(scenario, Ratio{1, 4}, Ratio{1, 2});
+  const std::vector<Controller> controllers = controllers_of(scenario);
+  for (const Controller& controller : controllers) faults.push_back(trouble_with_calls(controller.process, "answer_lost", std::nullopt));
+  if (controllers.empty()) return faults;
+  faults.push_back(optional_fault("clock_jump", controllers[random.below(controllers.size())].leader));  // two may lead on one node, which has one clock
+  faults.back().settings.set("offset", rounded(long_tailed(random, 5min, 30min)));  // after more, tokens are issued that are of no use when it is right again
+  return faults;
+}
+
+std::vector<Fault> bad_day(const Scenario& scenario, Random& random) {
+  std::vector<Fault> faults = trouble_with_helpers(scenario, Ratio{1, 4}, Ratio{1, 2});
+  if (random.chance({1, 3})) faults.clear();
+  for (const Controller& controller : controllers_of(scenario)) {
+    faults.push_back(trouble_with_calls(controller.process, "failing", Ratio{1, random.chance({1, 2}) ? 8U : 20U}));
+    if (random.chance({2, 3})) faults.push_back(trouble_with_calls(controller.process, "answer_lost", Ratio{1, 4}));
+  }
+  if (scenario.topology.hosting == scenario::Hosting::self_hosted && random.chance({2, 3})) faults.push_back(trouble_with_calls("checkpointer", "failing", Ratio{1, 8}));
+  const auto troubles_store = [](const Fault& fault) { return fault.effects().has(history::Effect::backups_troubled); };
+  const auto managed_etcd = scenario.controllers.etcd_operator();
+  if (managed_etcd && managed_etcd->backup_every && std::none_of(scenario.faults.begin(), scenario.faults.end(), troubles_store) && random.chance({1, 2})) {
+    faults.push_back(optional_fault("backup_store", "control_plane_0"));
+    faults.back().settings.set("trouble", std::string("hiccuping"));
+  }
+  const std::uint32_t workers_to_spare = scenario.workload.deployments.empty() ? 1 : 3;
+  if (scenario.controllers.runs("version_operator") && scenario.topology.workers >= workers_to_spare && random.chance({1, 2})) faults.push_back(optional_fault("drain_node", "one_worker"));
+  return faults;
+}
+
+std::vector<Fault> faults_of(Day day, const Scenario& scenario, Random& random) {
+  switch (day) {
+    case Day::second_tries: return second_tries(scenario);
+    case Day::crashes: return crashes(scenario, random);
+    case Day::lost_answers: return lost_answers(scenario, random);
+    case Day::bad: break;
+  }
+  return bad_day(scenario, random);
+}
+
+}  // namespace
+
+std::string_view name_of(Day day) {
+  switch (day) {
+    case Day::second_tries: return "a day of second tries";
+    case Day::crashes: return "a day of crashes";
+    case Day::lost_answers: return "a day of lost answers and wrong clocks";
+    case Day::bad: break;
+  }
+  return "a bad day";
+}
+
+std::vector<Fault> draw_day(Day day, const Scenario& scenario, Duration own_faults_last, const TimerValue& timer_value, Random& random) {
+  std::vector<Fault> faults = faults_of(day, scenario, random);
+  const int graces = scenario.controllers.runs("version_operator") ? 120 : 80;  // a healer that fails at each step waits ever longer; an upgrade has more steps
+  const Duration limit = std::min<Duration>(own_faults_last + graces * timer_value(language::Timer::node_monitor_grace_period), 15min);
+  for (Fault& fault : faults) {
+    fault.after = rounded(10ms);
+    fault.duration = rounded(limit);
+    fault.until_recovered = true;
+  }
+  return faults;
+}
+
+}  // namespace skidpad::explore

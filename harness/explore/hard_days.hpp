@@ -1,0 +1,24 @@
+/// @file hard_days.hpp
+/// Trouble that lasts all through a repair, so that one run brings it to every step that the scenario asks of a controller.
+/// Promise: none of it keeps a sound controller from getting on for good, and all of it ends when the cluster has recovered, or at a limit.
+#pragma once
+
+#include "harness/explore/disturbances.hpp"
+
+namespace skidpad::explore {
+
+enum class Day {
+  second_tries,  ///< each different call to the API, the machine provider and etcd fails once
+  crashes,       ///< controllers are killed at each different write
+  lost_answers,  ///< each different write takes effect unanswered, and the leaders' clocks are wrong
+  bad,           ///< calls fail or lose their answers by chance, also the ones that went through before
+};
+
+/// For people: "a day of second tries".
+std::string_view name_of(Day day);
+
+/// Each follows the one before at once. None where the scenario has nobody who could have such a day.
+/// @param own_faults_last  so long; the limit lies beyond that, up to a quarter of an hour
+std::vector<scenario::Fault> draw_day(Day day, const scenario::Scenario& scenario, Duration own_faults_last, const TimerValue& timer_value, runtime::Random& random);
+
+}  // namespace skidpad::explore

@@ -1,0 +1,33 @@
+#include "harness/explore/rounds.hpp"
+
+#include <algorithm>
+
+#include "harness/scenario/triggers.hpp"
+
+namespace skidpad::explore {
+
+using language::Target;
+using scenario::Fault;
+
+std::vector<std::size_t> begins_of_rounds(const std::vector<Fault>& faults) {
+  std::vector<std::size_t> begins{0};
+  for (std::size_t index = 1; index < faults.size(); ++index) {
+    if (faults[index].when == scenario::recovered) begins.push_back(index);
+  }
+  return begins;
+}
+
+bool has_hard_day(const std::vector<Fault>& faults) {
+  return std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.until_recovered.value_or(false); });
+}
+
+bool is_again_possible(const std::vector<Fault>& faults) {
+  const auto has = [&](auto&& wanted) { return std::any_of(faults.begin(), faults.end(), wanted); };
+  // A worker that is replaced in vain again and again is given up, and should be.
+  const bool wears_one_out = has([](const Fault& fault) { return fault.kind->word == "no_new_machines"; }) && has([](const Fault& fault) { return !fault.duration && fault.target.choice == Target::Choice::indexed; });
+  // The second time it would be taken back at a given time, when it may be too late.
+  const bool takes_back = has([](const Fault& fault) { return fault.settings.text("version") == "first"; });
+  return !faults.empty() && !wears_one_out && !takes_back && !has([](const Fault& fault) { return fault.during || fault.settings.has("snapshot_before"); }) && !faults.front().when;
+}
+
+}  // namespace skidpad::explore

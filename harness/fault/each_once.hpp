@@ -1,0 +1,17 @@
+/// @file each_once.hpp
+/// The key of faults that hit calls, by which they leave nothing to chance: a single run then takes a controller through every error path of its work.
+#pragma once
+
+#include "harness/fault/fault_type.hpp"
+
+namespace skidpad::fault {
+
+inline Key each_once_key() { return {"each_once", Need::optional, "true: instead of by chance, each different call is hit once, and goes through when it is repeated", language::FlagRule{}}; }
+
+inline std::optional<Objection> has_chance_and_each_once(const Circumstances& it) {
+  const Ratio chance = it.settings.share("chance").value_or(Ratio{1, 1});
+  if (!it.settings.flag("each_once") || chance.numerator == chance.denominator) return std::nullopt;
+  return Objection{"chance", "contradicts `each_once`; expected only one of them"};
+}
+
+}  // namespace skidpad::fault

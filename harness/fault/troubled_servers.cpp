@@ -1,0 +1,75 @@
+#include "harness/fault/troubled_servers.hpp"
+
+#include "harness/cluster/addon.hpp"
+
+namespace skidpad::fault {
+
+using client::KubernetesClient;
+using namespace std::chrono_literals;
+
+namespace {
+
+/// How API servers know a program.
+std::string caller_name(const std::string& program) {
+  const cluster::Addon* const addon = cluster::find_addon(program);
+  return addon == nullptr || addon->tells_as.empty() ? program : std::string(addon->tells_as);
+}
+
+}  // namespace
+
+std::optional<Objection> needs_a_caller(const Circumstances& it) {
+  if (it.process != "etcd" && it.process != "workload" && it.process != "kube_apiserver") return std::nullopt;
+  return Objection{"process", std::string(it.process) + " does not call the API; expected a controller, kube_scheduler, kube_controller_manager or kubelet"};
+}
+
+TroubledServers::TroubledServers(Scene scene, const std::string& id, const std::string& program, const std::vector<TargetMachine>& targets, Json order)
+    : runtime_(scene.driver.runtime()), path_("/debug/call-trouble/" + id), order_(std::move(order)) {
+  order_["program"] = caller_name(program);
+  order_["addresses"] = Json::array();
+  for (const TargetMachine& target : targets) order_["addresses"].push_back(target.address);
+  client::ClientOptions as_program;
+  as_program.user_agent = caller_name(program) + "/" + id;
+  as_program.request_timeout = as_program.connect_timeout = 2s;
+  for (const std::string& server : scene.admin.config().servers) {
+    client::Kubeconfig config = scene.admin.config();
+    config.servers = {server};
+    callers_.push_back(std::make_unique<KubernetesClient>(runtime_, std::move(config), as_program));
+  }
+}
+
+Task<Result<std::set<std::string>>> TroubledServers::tell() {
+  std::optional<runtime::Error> refused;
+  std::set<std::string> held;
+  bool told = false;
+  for (const auto& caller : callers_) {
+    auto answer = co_await caller->raw("PUT", path_, order_.dump());
+    if (!answer) {
+      refused = answer.error();
+      continue;
+    }
+    told = true;
+    const auto status = runtime::parse_json(answer.value());
+    if (!status) continue;
+    for (const Json& address : runtime::list_at(status.value(), {"held"})) held.insert(address.get<std::string>());
+  }
+  last_told_ = runtime_.now();
+  if (!told && refused) co_return *refused;
+  co_return held;
+}
+
+Task<void> TroubledServers::keep_telling() {
+  if (!was_told_within(1s)) (void)co_await tell();
+}
+
+Task<void> TroubledServers::call_off() {
+  for (const auto& caller : callers_) (void)co_await caller->raw("DELETE", path_);
+}
+
+Task<std::string> see_refused_change(KubernetesClient& caller) {
+  client::WriteOptions nothing;
+  nothing.dry_run = true;
+  auto changed = co_await caller.patch(client::types::namespaces, "", "default", client::PatchType::merge, Json::object(), "", std::move(nothing));
+  co_return changed ? "" : changed.error().message;
+}
+
+}  // namespace skidpad::fault

@@ -1,0 +1,36 @@
+/// @file troubled_servers.hpp
+/// The API servers, told one by one what the calls of a program meet: see fakes/kube_apiserver/server/call_trouble.hpp. One that is down has no calls to trouble.
+#pragma once
+
+#include "harness/fault/fault_type.hpp"
+
+namespace skidpad::fault {
+
+inline constexpr std::string_view only_ours_troubles_calls = "the real kube-apiserver cannot be told to trouble anybody's calls";
+std::optional<Objection> needs_a_caller(const Circumstances& it);
+
+class TroubledServers {
+ public:
+  TroubledServers(Scene scene, const std::string& id, const std::string& program, const std::vector<TargetMachine>& targets, Json order);
+
+  /// Begins it, and keeps it up: servers forget it after some seconds, and when they start anew.
+  /// @return  the addresses of those whose write is held back
+  Task<Result<std::set<std::string>>> tell();
+  bool was_told_within(Duration time) const { return runtime_.now() - last_told_ < time; }
+  Task<void> keep_telling();
+  Task<void> call_off();
+  /// One for each server, which takes it for the program.
+  const std::vector<std::unique_ptr<client::KubernetesClient>>& callers() const { return callers_; }
+
+ private:
+  runtime::Runtime& runtime_;
+  std::string path_;
+  Json order_;
+  std::vector<std::unique_ptr<client::KubernetesClient>> callers_;
+  runtime::Instant last_told_{};
+};
+
+/// A write that changes nothing. @return  how it failed; "" if it did not
+Task<std::string> see_refused_change(client::KubernetesClient& caller);
+
+}  // namespace skidpad::fault

@@ -1,0 +1,183 @@
+/// @file write_fault.cpp
+/// A program ends, or is frozen, between two of its writes to the API: at one of them, or at each.
+/// Promise: only that program on the targets is hit. Witness: the machine's process table; where it is hit again and again, a write that the harness makes as that program.
+/// Limits: only skidpad's own kube-apiserver holds a write back.
+#include "harness/fault/process_fault.hpp"
+#include "harness/fault/troubled_servers.hpp"
+
+namespace skidpad::fault {
+namespace {
+
+using runtime::Instant;
+using runtime::Runtime;
+using namespace std::chrono_literals;
+
+struct WriteFaultOptions {
+  std::string id;
+  std::string program;
+  int signal = 9;            ///< 19 pauses it until healed
+  std::uint32_t write = 1;   ///< at which, from now on
+  bool write_is_done = true;
+  runtime::Duration patience = std::chrono::minutes(1);  ///< with a program that writes nothing
+  bool strikes_anyway = false;  ///< then; otherwise it is left alone, which the witness tells
+};
+
+/// At a write, which an API server holds back until the signal has arrived.
+class WriteFault final : public Fault {
+ public:
+  WriteFault(Scene scene, WriteFaultOptions options, std::vector<TargetMachine> targets)
+      : runtime_(scene.driver.runtime()),
+        program_(options.program),
+        patience_(options.patience),
+        strikes_anyway_(options.strikes_anyway),
+        servers_(scene, options.id, options.program, targets, {{"trouble", options.write_is_done ? "hold_after" : "hold_before"}, {"write", options.write}}),
+        signal_(make_process_fault(scene, {options.program, options.signal}, std::move(targets))) {}
+
+  Task<Result<void>> inject() override {
+    const Instant due = runtime_.now() + patience_;
+    while (!is_hit_ && runtime_.now() < due) {
+      auto held = co_await servers_.tell();
+      is_hit_ = held && !held.value().empty();
+      if (!is_hit_) co_await runtime_.sleep_for(100ms);
+    }
+    is_hit_ = is_hit_ || strikes_anyway_;
+    Result<void> sent = runtime::success();
+    if (is_hit_) sent = co_await signal_->inject();
+    co_await servers_.call_off();
+    co_return sent;
+  }
+  bool can_heal() const override { return signal_->can_heal(); }
+  Task<Result<void>> heal() override { return signal_->heal(); }
+
+  Task<Sighting> witness() override {
+    if (is_hit_) co_return co_await signal_->witness();
+    Sighting sighting;
+    sighting.witness = "API servers";
+    sighting.evidence = program_ + " wrote nothing";
+    sighting.independent = true;
+    co_return sighting;
+  }
+
+ private:
+  Runtime& runtime_;
+  std::string program_;
+  runtime::Duration patience_;
+  bool strikes_anyway_;
+  TroubledServers servers_;
+  std::unique_ptr<Fault> signal_;
+  bool is_hit_ = false;
+};
+
+/// Whoever leads has to go on from each step with nothing but what was written down.
+class EachWriteFault final : public Fault {
+ public:
+  EachWriteFault(Scene scene, const std::string& id, std::string program, bool write_is_done, std::vector<TargetMachine> targets)
+      : scene_(scene), program_(std::move(program)), targets_(std::move(targets)), servers_(scene, id, program_, targets_, {{"trouble", write_is_done ? "hold_after" : "hold_before"}, {"each_once", true}}) {}
+
+  Task<Result<void>> inject() override {
+    auto told = co_await servers_.tell();
+    if (!told) co_return told.error();
+    co_return runtime::success();
+  }
+  bool can_heal() const override { return true; }
+  Task<Result<void>> heal() override {
+    co_await servers_.call_off();
+    co_return runtime::success();
+  }
+  bool wears_off() const override { return true; }
+  Task<void> uphold() override {
+    if (servers_.was_told_within(400ms)) co_return;
+    const auto held = co_await servers_.tell();
+    if (!held) co_return;
+    for (const TargetMachine& target : targets_) {
+      if (held.value().contains(target.address)) co_await signal_now(scene_, target.name, program_, 9);
+    }
+  }
+
+  Task<Sighting> witness() override {
+    Sighting sighting{.witness = "a write as " + program_, .independent = true, .evidence = "is answered as ever"};
+    for (const auto& caller : servers_.callers()) {
+      const Instant asked = caller->runtime().now();
+      const std::string failure = co_await see_refused_change(*caller);
+      sighting.confirmed = !failure.empty() && caller->runtime().now() - asked >= 1s;
+      if (!sighting.confirmed) continue;
+      sighting.evidence = "is held back: " + failure;
+      break;
+    }
+    co_return sighting;
+  }
+
+ private:
+  Scene scene_;
+  std::string program_;
+  std::vector<TargetMachine> targets_;
+  TroubledServers servers_;
+};
+
+constexpr std::string_view not_done = "lost", done = "done";
+constexpr std::string_view strike = "strike", leave = "leave";
+constexpr int patience_in_graces = 4;  ///< a silent node is noticed after one
+
+Key write_is_key() { return {"write_is", Need::optional, "whether that write has taken effect", language::ChoiceRule{{done, not_done}}, std::string(done)}; }
+
+std::vector<Key> keys_of_a_write() {
+  return {Key{"write", Need::optional, "which of its next writes to wait for, not counting Leases and Events", language::CountRule{1, 1000}, std::uint32_t{1}},
+          write_is_key(),
+          Key{"if_unwritten", Need::optional, "what happens when the program has written nothing for so long that the write will not come", language::ChoiceRule{{leave, strike}}, std::string(leave)}};
+}
+
+WriteFaultOptions write_options(const Order& order, int signal) {
+  const runtime::Duration patience = patience_in_graces * order.spec.timers.node_monitor_grace_period;
+  return {order.id, order.program, signal, order.settings.count("write").value_or(1), order.settings.text("write_is") != not_done, patience, order.settings.text("if_unwritten") == strike};
+}
+
+}  // namespace
+
+namespace types {
+
+FaultType kill_at_write() {
+  return {.word = "kill_at_write",
+          .about = "waits for a write of a process to the API, and kills the process before its next one; needs skidpad's own kube-apiserver",
+          .takes_process = true,
+          .keys = keys_of_a_write(),
+          .needs = driver::Capability::signal_processes,
+          .needs_our = "kube-apiserver",
+          .needs_our_because = only_ours_troubles_calls,
+          .effects = {history::Effect::process_ended},
+          .object = needs_a_caller,
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<WriteFault>(order.scene, write_options(order, 9), std::move(order.targets)); }};
+}
+
+FaultType stop_at_write() {
+  return {.word = "stop_at_write",
+          .about = "waits for a write of a process to the API, freezes the process before its next one, and later continues it; needs skidpad's own kube-apiserver",
+          .takes_process = true,
+          .lasts = Lasts::always_for_a_time,
+          .keys = keys_of_a_write(),
+          .needs = driver::Capability::signal_processes,
+          .needs_our = "kube-apiserver",
+          .needs_our_because = only_ours_troubles_calls,
+          .effects = {history::Effect::process_frozen},
+          .object = needs_a_caller,
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<WriteFault>(order.scene, write_options(order, 19), std::move(order.targets)); }};
+}
+
+FaultType kill_at_each_write() {
+  return {.word = "kill_at_each_write",
+          .about = "kills a process at each of its different writes to the API, and lets the write through when it is repeated; needs skidpad's own kube-apiserver",
+          .takes_process = true,
+          .lasts = Lasts::always_for_a_time,
+          .keys = {write_is_key()},
+          .needs = driver::Capability::signal_processes,
+          .needs_our = "kube-apiserver",
+          .needs_our_because = only_ours_troubles_calls,
+          .effects = {history::Effect::process_ended},
+          .object = needs_a_caller,
+          .make = [](Order order) -> std::unique_ptr<Fault> {
+            return std::make_unique<EachWriteFault>(order.scene, order.id, order.program, order.settings.text("write_is") != not_done, std::move(order.targets));
+          }};
+}
+
+}  // namespace types
+
+}  // namespace skidpad::fault

@@ -1,0 +1,60 @@
+# A worker is replaced on request, and each different call of the healer fails once, to the API and to the machine provider. It skips no step: the
+# worker is drained first, and its replacement gets its labels.
+#
+# yaml-language-server: $schema=../schema.json
+name: healer-second-tries
+behaviours: [N1, N2, N8, N12]
+drivers: [sim]
+
+topology:
+  type: overlapping-planes
+  etcd: 1
+  control_plane: 1
+  workers: 3
+
+controllers:
+  node_healer: {}
+
+workload:
+  deployments:
+    - name: web
+      image: echo
+      replicas: 6
+      available_min: 5
+      service: web
+
+steady_state:
+  hold: "3x healer_poll_interval + 5s"
+  within: "4m"
+  nodes_ready: all
+  pods_ready: all
+
+faults:
+  - kind: disturb_calls
+    target: control_plane_0
+    process: node_healer
+    how: failing
+    each_once: true
+    spare_leases: true
+    duration: "200x healer_poll_interval"
+    until_recovered: true
+  - kind: machines_unreliable
+    target: control_plane_0
+    each_once: true
+    duration: "200x healer_poll_interval"
+    until_recovered: true
+  - at: "1x node_monitor_grace_period"
+    kind: mark_node
+    target: worker_with_workload
+    mark: replace
+
+blast_radius:
+  nodes: 4
+  roles: [worker, control_plane, etcd]
+  objects: [Node]
+
+expect:
+  nodes_replaced: 1
+  guarantees: [disruption_budget_kept, nothing_left_behind]
+
+deadline: "1h"

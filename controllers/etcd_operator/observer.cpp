@@ -267,8 +267,10 @@ MemberSight Observer::see_member(const Observation& seen, const MemberRecord& re
     const bool is_it = entry == nullptr || entry->id == answer.status.header.member_id;
     member.answers = answer.answers && is_it;
     member.healthy = (answer.linearizable || answer.serializable) && is_it;
-    // Whoever promoted it may have died before he wrote that down, and without a quorum there is no list that tells.
-    if (entry == nullptr && member.answers && member.pod == PodState::running && !answer.status.is_learner) member.learner = false;
+    // Whoever promoted it may have died before he wrote that down, and without a quorum there is no list that tells. A new member denies being a
+    // learner, too, until it has come to that entry of the log.
+    const bool has_caught_up = answer.status.raft_index > 0 && answer.status.header.revision >= seen.status.revision_seen;
+    if (entry == nullptr && member.answers && has_caught_up && member.pod == PodState::running && !answer.status.is_learner) member.learner = false;
     member.index = answer.status.raft_index;
     member.file_bytes = answer.status.db_size_bytes;
     member.used_bytes = answer.status.db_size_in_use_bytes;

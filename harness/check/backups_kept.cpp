@@ -61,6 +61,7 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
   std::map<std::string, std::int64_t> revisions;  ///< of the whole objects that were there at the last look
   std::map<std::int64_t, std::string> ever;       ///< every whole object that was there, by revision
   std::int64_t newest_asked = 0;                  ///< the newest revision when a restore was asked for
+  const std::vector<Disturbance> absences = operator_absences(record);
   bool watched = false, held = false, asked = false;
   for (const Event& event : record.events) {
     if (history::is_cleanup(event)) {
@@ -77,7 +78,7 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
     if (event.kind == history::event_kind::fault_healed) store_faults.erase(event.subject);
     if (effects.has(Effect::restore_asked)) {
       asked = true;
-      newest_asked = newest_revision;
+      newest_asked = overlaps(absences, event.time - time_to_look(record), event.time) ? 0 : newest_revision;  // an operator that died may not have noted its newest
     }
     const std::int64_t restored = restored_revision(event);
     // We may hear of the recovery late: those from the revision that it was raised to were taken since.

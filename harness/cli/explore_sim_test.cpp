@@ -512,10 +512,8 @@ TEST(Explorer, LeavesAScenarioWhoseRunsCostTooMuch) {
   };
   EXPECT_GT(explore::explore(options, [](const explore::Exploration&, const explore::Finding*) {}).runs, 1);
   std::ifstream runs(options.folder + "/runs.jsonl");
-  for (std::string line; std::getline(runs, line);) {
-    const Json run = Json::parse(line);
-    for (const Json& change : run.at("changes")) EXPECT_TRUE(change.get<std::string>().starts_with("with ")) << "another cluster, but no other faults: " << line;
-  }
+  std::set<std::uint64_t> clusters;  // by seed
+  for (std::string line; std::getline(runs, line);) EXPECT_TRUE(clusters.insert(Json::parse(line).at("seed").get<std::uint64_t>()).second) << "a second run on this cluster: " << line;
   std::filesystem::remove_all(options.folder);
 }
 

@@ -45,9 +45,9 @@ TEST(HardDays, KeysThatContradictEachOtherAreRefused) {
     }
     return "";
   };
-  EXPECT_NE(refusal([](auto& faults) { faults[1].settings.set("chance", runtime::Ratio{1, 2}); }).find("faults[1].chance: contradicts `each_once`"), std::string::npos);
+  EXPECT_NE(refusal([](auto& faults) { faults[2].settings.set("chance", runtime::Ratio{1, 2}); }).find("faults[2].chance: contradicts `each_once`"), std::string::npos);
   EXPECT_NE(refusal([](auto& faults) { faults[0].settings.set("how", std::string("events_stop")); }).find("faults[0].each_once: events_stop hits all"), std::string::npos);
-  EXPECT_NE(refusal([](auto& faults) { faults[2].until_recovered = true; }).find("faults[2].until_recovered"), std::string::npos);
+  EXPECT_NE(refusal([](auto& faults) { faults[1].until_recovered = true; }).find("faults[1].until_recovered"), std::string::npos);
 }
 
 TEST(HardDays, OfCrashesEndWhenTheLastStepIsTaken) {

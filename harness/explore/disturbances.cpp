@@ -226,7 +226,7 @@ Fault optional_fault(std::string_view kind, std::string_view target, std::string
   return fault;
 }
 
-std::optional<Fault> draw_call_trouble(const Scenario& scenario, const TimerValue& timer_value, Random& random) {
+std::optional<Fault> draw_hindrance(const Scenario& scenario, const TimerValue& timer_value, Random& random) {
   std::vector<Kind> kinds = kinds_for(scenario);
   std::erase_if(kinds, [](const Kind& kind) { return kind.word != "disturb_calls" || kind.length != Length::long_one; });
   if (kinds.empty()) return std::nullopt;
@@ -238,6 +238,8 @@ std::optional<Fault> draw_call_trouble(const Scenario& scenario, const TimerValu
   if (random.chance({1, 3})) fault.settings.set("how", std::string("failing"));
   if (fault.settings.text("how") == "failing") fail_now_and_then(fault, random);
   if (random.chance({3, 4})) fault.settings.set("spare_leases", true);  // or it mostly loses the lead before it comes to any step
+  if (random.chance({1, 3})) fault = optional_fault(random.chance({1, 2}) ? "stop_process" : "kill_process", "all_control_planes", chosen.process);
+  else if (scenario.controllers.node_healer() && !has_provider_trouble(scenario) && random.chance({1, 3})) fault = optional_fault("machines_locked", "any_node");
   const Duration grace = timer_value(Timer::node_monitor_grace_period);
   fault.duration = rounded(long_tailed(random, 3 * grace, 12 * grace));
   return fault;

@@ -15,8 +15,8 @@ using TimerValue = std::function<Duration(language::Timer)>;
 /// @param swarm  equal ones draw from the same half of all kinds, so that some runs have much of few kinds
 scenario::Fault draw_disturbance(const scenario::Scenario& scenario, const TimerValue& timer_value, std::uint64_t swarm, runtime::Random& random);
 
-/// Trouble with the calls of a controller on trial, for about as long as a repair takes; none if no such controller runs.
-std::optional<scenario::Fault> draw_call_trouble(const scenario::Scenario& scenario, const TimerValue& timer_value, runtime::Random& random);
+/// A controller on trial is frozen or kept down everywhere, its calls meet trouble, or the machine provider refuses changes, for about as long as a repair takes; none if no such controller runs.
+std::optional<scenario::Fault> draw_hindrance(const scenario::Scenario& scenario, const TimerValue& timer_value, runtime::Random& random);
 
 /// With the settings that need no value. Among other faults its target may be away, and then the run goes on without it.
 scenario::Fault optional_fault(std::string_view kind, std::string_view target, std::string_view process = "");

@@ -53,8 +53,11 @@ std::vector<Fault> trouble_with_helpers(const Scenario& scenario, std::optional<
   return faults;
 }
 
-std::vector<Fault> second_tries(const Scenario& scenario) {
+/// Either the API fails or the others do: an error that a controller passes over shows only if no second one makes it try again.
+std::vector<Fault> second_tries(const Scenario& scenario, Random& random) {
   std::vector<Fault> faults = trouble_with_helpers(scenario, std::nullopt, std::nullopt);
+  if (!faults.empty() && random.chance({1, 3})) return faults;
+  faults.clear();
   for (const Controller& controller : controllers_of(scenario)) {
     faults.push_back(trouble_with_calls(controller.process, "failing", std::nullopt));
     // What is read at every look has failed once long before it matters.
@@ -107,7 +110,7 @@ std::vector<Fault> bad_day(const Scenario& scenario, Random& random) {
 
 std::vector<Fault> faults_of(Day day, const Scenario& scenario, Random& random) {
   switch (day) {
-    case Day::second_tries: return second_tries(scenario);
+    case Day::second_tries: return second_tries(scenario, random);
     case Day::crashes: return crashes(scenario, random);
     case Day::lost_answers: return lost_answers(scenario, random);
     case Day::bad: break;

@@ -8,7 +8,7 @@
 namespace skidpad::explore {
 
 enum class Day {
-  second_tries,  ///< each different call to the API, the machine provider and etcd fails once
+  second_tries,  ///< each different call to the API fails once, or each to the machine provider and etcd
   crashes,       ///< controllers are killed at each different write
   lost_answers,  ///< each different write takes effect unanswered, and the leaders' clocks are wrong
   bad,           ///< calls fail or lose their answers by chance, also the ones that went through before

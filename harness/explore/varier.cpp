@@ -44,6 +44,12 @@ void judge_members_alone(Scenario& scenario) {
   for (scenario::Traffic& traffic : scenario.workload.traffic) traffic.watchers = 0;
 }
 
+/// "disturb_calls (failing) node_healer"
+std::string name_of(const Fault& fault) {
+  const std::string how = fault.settings.text("how") + fault.settings.text("mark");
+  return std::string(fault.kind->word) + (how.empty() ? "" : " (" + how + ")") + (fault.process ? " " + *fault.process : "");
+}
+
 void allow_for(const Fault& fault, Scenario& scenario) {
   std::vector<std::string>& objects = scenario.blast_radius.objects;
   if (!fault.kind->touches.empty() && std::find(objects.begin(), objects.end(), fault.kind->touches) == objects.end()) objects.emplace_back(fault.kind->touches);
@@ -92,7 +98,7 @@ bool Varier::is_sensible(const Scenario& scenario) const {
 }
 
 Variation Varier::vary(const Variation& from, Random& random) const {
-  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hard_day, &Varier::hard_day, &Varier::pause_upgrade, &Varier::leave_one_behind, &Varier::leave_one_behind, &Varier::soften, &Varier::stretch};
+  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hinder, &Varier::hard_day, &Varier::hard_day, &Varier::pause_upgrade, &Varier::leave_one_behind, &Varier::leave_one_behind, &Varier::soften, &Varier::stretch};
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
     if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
@@ -245,19 +251,13 @@ void Varier::add_round(Scenario& scenario, std::vector<Fault> round, Duration ca
 /// Something else breaks, or its owner wants something, while the cluster repairs itself.
 std::string Varier::disturb(Variation& variation, Random& random) const { return disturb_by(draw_disturbance(variation.scenario, timer_value_, variation.swarm, random), variation, random); }
 
-/// A controller's calls meet trouble all through a repair, so that each of its steps does.
+/// A controller is hindered from before the first fault on: each of its steps meets trouble, or it finds all that happened at once.
 std::string Varier::hinder(Variation& variation, Random& random) const {
-  std::optional<Fault> fault = draw_call_trouble(variation.scenario, timer_value_, random);
+  std::optional<Fault> fault = draw_hindrance(variation.scenario, timer_value_, random);
   if (!fault) return "";
-  const bool locks = variation.scenario.controllers.node_healer() && !has_provider_trouble(variation.scenario) && random.chance({1, 3});
-  if (locks) {
-    const auto duration = fault->duration;
-    fault = optional_fault("machines_locked", "any_node");
-    fault->duration = duration;
-  }
   fault->after = rounded(10ms);
   if (!insert_before(begin_of_last_round(variation.scenario.faults), {*fault}, variation.scenario)) return "";
-  return (locks ? "machines_locked" : "disturb_calls (" + fault->settings.text("how") + ") " + fault->process.value()) + " for the first " + whole_seconds(resolved(fault->duration.value()));
+  return name_of(*fault) + " for the first " + whole_seconds(resolved(fault->duration.value()));
 }
 
 /// The last round has one, of any kind.
@@ -311,8 +311,7 @@ std::string Varier::disturb_by(Fault fault, Variation& variation, Random& random
     fault.after = rounded(wait);
     when = whole_seconds(wait) + " later";
   }
-  const std::string how = fault.settings.text("how") + fault.settings.text("mark");
-  std::string told = std::string(fault.kind->word) + (how.empty() ? "" : " (" + how + ")") + (fault.process ? " " + *fault.process : "") + " on " + language::to_text(fault.target) + " " + when;
+  std::string told = name_of(fault) + " on " + language::to_text(fault.target) + " " + when;
   // A node that is hit may have to be replaced, too; and a write has to come first.
   if (fault.settings.has("write")) wait += 4 * grace;
   if (!fault.process && fault.kind->word != "packet_loss") wait += deadline_;

@@ -1,5 +1,5 @@
-# A worker is replaced on request, and each different call of the healer fails once, to the API and to the machine provider. It skips no step: the
-# worker is drained first, and its replacement gets its labels.
+# A worker is replaced on request while each different call of the healer to the API fails once; then another is lost, and so does each call to the machine
+# provider. The healer skips no step: the first worker is drained, and each replacement gets its labels.
 #
 # yaml-language-server: $schema=../schema.json
 name: healer-second-tries
@@ -38,15 +38,18 @@ faults:
     spare_leases: true
     duration: "200x healer_poll_interval"
     until_recovered: true
-  - kind: machines_unreliable
-    target: control_plane_0
-    each_once: true
-    duration: "200x healer_poll_interval"
-    until_recovered: true
   - at: "1x node_monitor_grace_period"
     kind: mark_node
     target: worker_with_workload
     mark: replace
+  - when: recovered
+    kind: machines_unreliable
+    target: control_plane_0
+    each_once: true
+    duration: "200x healer_poll_interval"
+    until_recovered: true
+  - kind: destroy_machine
+    target: worker_with_workload
 
 blast_radius:
   nodes: 4
@@ -54,7 +57,7 @@ blast_radius:
   objects: [Node]
 
 expect:
-  nodes_replaced: 1
+  nodes_replaced: 2
   guarantees: [disruption_budget_kept, nothing_left_behind]
 
-deadline: "1h"
+deadline: "2h"

@@ -1,4 +1,4 @@
-# Two of three members of an etcd cluster lose their disks, and each different call of the operator fails once, to the API and to etcd. It begins the
+# Two of three members of an etcd cluster lose their disks, and each different call of the operator to etcd fails once. It begins the
 # cluster again from the third, compacts it, and grows it on the only hosts there are.
 #
 # yaml-language-server: $schema=../schema.json
@@ -32,14 +32,6 @@ steady_state:
   managed_etcd_healthy: all
 
 faults:
-  - kind: disturb_calls
-    target: control_plane_0
-    process: etcd_operator
-    how: failing
-    each_once: true
-    spare_leases: true
-    duration: "60x healer_poll_interval"
-    until_recovered: true
   - kind: etcd_times_out
     target: all_workers
     each_once: true

@@ -97,21 +97,25 @@ struct CallTrouble::Rule {
   Revision begun_at = 0;
   std::int64_t writes_left = 0;  ///< until the one that is held
   std::multiset<std::string> held;  ///< addresses of callers whose write is
-  runtime::Instant until{};
+  runtime::Instant until{}, spared_until{};
   runtime::Event over;
 
   bool is_trial(const HttpRequest& request) const { return request.remote.address == ordered_from && request.headers.get("User-Agent") == trial; }
   bool is_from_there(const HttpRequest& request) const {
     return is_trial(request) || std::find(addresses.begin(), addresses.end(), request.remote.address) != addresses.end();
   }
-  bool draws(const HttpRequest& request, const RequestInfo& info) {
+  bool draws(const HttpRequest& request, const RequestInfo& info, runtime::Instant now) {
     if (is_trial(request)) return true;
     const std::string call = info.verb + " " + info.resource + "/" + info.subresource;
-    return is_each_once ? dice.hits_once(call, what_sets_apart(request, info), kind == Kind::hold_after || kind == Kind::answer_lost) : dice.hits(call, share);
+    if (!is_each_once) return dice.hits(call, share);
+    // Who passes over an error goes on at once. Another error would make him try all of it again, and hide that.
+    if (now < spared_until || !dice.hits_once(call, what_sets_apart(request, info), kind == Kind::hold_after || kind == Kind::answer_lost)) return false;
+    spared_until = now + std::chrono::milliseconds(50);
+    return true;
   }
   /// Whether it is this write.
-  bool counts_down_to(const HttpRequest& request, const RequestInfo& info) {
-    if (is_each_once) return is_write(info) && !is_routine(info) && draws(request, info);
+  bool counts_down_to(const HttpRequest& request, const RequestInfo& info, runtime::Instant now) {
+    if (is_each_once) return is_write(info) && !is_routine(info) && draws(request, info, now);
     if (is_trial(request) || !is_write(info) || is_routine(info) || writes_left == 0) return false;
     return --writes_left == 0;
   }
@@ -171,16 +175,16 @@ CallTrouble::RulePointer CallTrouble::met_by(const HttpRequest& request, const R
   const auto meets = [&](Rule& rule) {
     if (rule.spares_leases && is_routine(info)) return false;
     switch (rule.kind) {
-      case Kind::conflict: return (is_change(info) || info.subresource == "eviction") && rule.draws(request, info);
+      case Kind::conflict: return (is_change(info) || info.subresource == "eviction") && rule.draws(request, info, runtime_.now());
       case Kind::failing:
-      case Kind::throttled: return rule.draws(request, info);
-      case Kind::answer_lost: return is_write(info) && rule.draws(request, info);
+      case Kind::throttled: return rule.draws(request, info, runtime_.now());
+      case Kind::answer_lost: return is_write(info) && rule.draws(request, info, runtime_.now());
       case Kind::lists_late: return info.verb == "list" && request.query().find("continue=") == std::string_view::npos && request.query().find("resourceVersion=") == std::string_view::npos;
       case Kind::pages_expire: return info.verb == "list" && request.query().find("limit=") != std::string_view::npos;
       case Kind::events_late:
       case Kind::events_stop: return false;
       case Kind::hold_after:
-      case Kind::hold_before: return rule.counts_down_to(request, info);
+      case Kind::hold_before: return rule.counts_down_to(request, info, runtime_.now());
     }
     return false;
   };

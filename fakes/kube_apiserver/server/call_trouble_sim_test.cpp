@@ -197,7 +197,10 @@ TEST(CallTrouble, FailsEachDifferentCallOnce) {
     (void)co_await callers.order("failing", R"(,"each_once":true)");
     for (const bool is_repeated : {false, true, true}) {
       EXPECT_EQ((co_await change(callers.troubled, "a")).has_value(), is_repeated);
+      if (!is_repeated) EXPECT_TRUE((co_await callers.troubled.list(client::types::config_maps)).has_value()) << "what follows an error at once is spared";
+      co_await callers.other.runtime().sleep_for(1s);
       EXPECT_EQ((co_await callers.troubled.get(client::types::config_maps, "default", "a")).has_value(), is_repeated);
+      co_await callers.other.runtime().sleep_for(1s);
     }
   });
 }

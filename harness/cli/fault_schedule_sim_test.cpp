@@ -2,6 +2,7 @@
 
 #include "harness/cli/simulated_run_testing.hpp"
 #include "harness/explore/disturbances.hpp"
+#include "harness/scenario/triggers.hpp"
 
 namespace skidpad::cli {
 namespace {

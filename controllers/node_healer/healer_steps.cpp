@@ -120,7 +120,10 @@ Task<Result<void>> Healer::advance() {
 Task<Result<bool>> Healer::became_well_by_itself() {
   const Remediation& remediation = *state_->open;
   const NodeSight* node = tracker_.find(remediation.node);
-  if (node == nullptr || !node->ready || node->remediate) co_return false;
+  if (node == nullptr || node->remediate) co_return false;
+  // A silence that began after the decision is another one, and has its own time.
+  const bool was_back = !remediation.announced && runtime_.now() - node->not_ready_since + std::chrono::seconds(1) < runtime_.wall_now() - remediation.started;
+  if (!node->ready && !was_back) co_return false;
   // The leader before us may have died between making the machine and writing that down.
   auto made = co_await provider_.get(remediation.replacement);
   if (made) co_return false;

@@ -129,7 +129,10 @@ std::vector<Disturbance> operator_absences(const history::RunRecord& record) {
     const bool hits_api = (fault.effects.has_any({member_hit, member_slowed}) && !fault.effects.has(backups_troubled)) || fault.process == "kube_apiserver";
     return fault.process == "etcd_operator" || (hits_api && !workers.empty() && !is_on(workers, fault));
   };
-  return until_led_again(record, times_of(record, hinders), Duration::zero());
+  // One that was kept down waits for its kubelet's next try.
+  std::vector<Disturbance> restarts = times_of(record, [](const FaultInterval& fault) { return fault.process == "etcd_operator" && fault.healed && fault.effects.has(history::Effect::process_ended); });
+  for (Disturbance& restart : restarts) restart.end += std::min(restart.end - restart.begin, record.header.timers.kubelet_backoff_max);
+  return both(until_led_again(record, times_of(record, hinders), Duration::zero()), restarts);
 }
 
 Duration longest_calm(const std::vector<Disturbance>& disturbances, Duration from, Duration to) {

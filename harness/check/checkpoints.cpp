@@ -231,6 +231,13 @@ class Stories {
     });
   }
 
+  bool was_another_cut_off(const std::string& node, Duration from, Duration to) const {
+    return std::any_of(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) {
+      const bool cuts = fault.effects == history::Effects{history::Effect::node_silent, history::Effect::member_hit};
+      return cuts && !fault.is_on(node) && overlaps({time_of(fault)}, from, to);
+    });
+  }
+
   static bool is_api_server(const std::string& pod) { return pod.starts_with("kube-system/kube-apiserver-"); }
   bool is_api_server_ready() const {
     return std::any_of(stories_.begin(), stories_.end(), [](const auto& story) { return is_api_server(story.first) && text_at(story.second.seen.fields, {"parent"}) == "ready"; });
@@ -265,7 +272,7 @@ class Stories {
   void judge_removal(const std::string& pod, const ParentStory& story, Duration now) {
     ++removed_;
     if (story.unseen_since && now - *story.unseen_since > 2 * look_) {
-      if (were_packets_lost_since(*story.unseen_since)) return;  // ours were, and perhaps not the checkpointer's
+      if (were_packets_lost_since(*story.unseen_since) || was_another_cut_off(story.node, *story.unseen_since, now)) return;  // ours were, and perhaps not the checkpointer's
       evidence_.push_back("the checkpoint of " + pod + " was removed by " + describe(now) + ", and no API server had answered since " + describe(*story.unseen_since));
       return;
     }

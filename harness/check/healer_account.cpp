@@ -120,14 +120,22 @@ namespace {
 /// Its counters beside the replacements that its events told of.
 void judge_counters(const history::RunRecord& record, Duration look, std::vector<std::string>& evidence) {
   std::map<std::string, std::vector<Duration>> seen{{"started", {}}, {"finished", {}}, {"failed", {}}};
+  for (const Remediation& one : remediations(record.events)) {
+    seen["started"].push_back(one.started);
+    if (one.ended) seen[one.finished ? "finished" : "failed"].push_back(*one.ended);
+  }
+  std::map<std::string, std::size_t> told;  // more where it could not write an end down, and the replacement then ended otherwise
   for (const Event& event : record.events) {
-    if (event.kind == kind::remediation) seen[text_at(event.fields, {"state"})].push_back(event.time);
+    if (event.kind != kind::remediation) continue;
+    const std::string state = text_at(event.fields, {"state"});
+    told[state] += text_at(event.fields, {"reason"}).starts_with("Given up") ? 0 : 1;
+    if (state == "restricted") seen[state].push_back(event.time);
   }
   for (const auto& [what, times] : seen) {
     // What happened just before the last scrape may not be in it.
     const auto settled = std::count_if(times.begin(), times.end(), [&](Duration time) { return time + look < record.metrics.back().time; });
     const double counted_by_it = counter_increase(record.metrics, record.header.expectations.remediation_metric, {{"result", what}}).value_or(0);
-    if (counted_by_it < double(settled) || counted_by_it > double(times.size()))
+    if (counted_by_it < double(settled) || counted_by_it > double(told[what]))
       evidence.push_back("it counted " + std::to_string(std::int64_t(counted_by_it)) + " as " + what + ", and told of " + std::to_string(times.size()));
   }
 }

@@ -52,7 +52,7 @@ bool hurries_hindered_operator(const Scenario& scenario) {
   bool is_hindered = false, has_lost = false;
   for (const Fault& fault : scenario.faults) {
     if (fault.when == scenario::recovered) is_hindered = has_lost = false;
-    is_hindered = is_hindered || fault.until_recovered.value_or(false);
+    is_hindered = is_hindered || fault.until_recovered.value_or(false) || (fault.process == "etcd_operator" && fault.duration);
     if (!fault.effects().has_any(history::data_lost)) continue;
     const language::TimeSpan wait = fault.after.value_or(fault.at.value_or(language::TimeSpan()));
     const bool comes_at_once = fault.when || (wait.multiples.empty() && wait.fixed < std::chrono::seconds(1));

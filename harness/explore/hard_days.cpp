@@ -28,6 +28,12 @@ std::vector<Controller> controllers_of(const Scenario& scenario) {
   return all;
 }
 
+/// Faults wait for them. An operator tells of a step when its write was acknowledged; if that is done and not answered, nobody tells.
+bool needs_its_events(const Scenario& scenario, const Controller& controller) {
+  const auto waits = [&](const Fault& fault) { return fault.when.value_or("").starts_with(controller.process + ":"); };
+  return controller.process != "node_healer" && std::any_of(scenario.faults.begin(), scenario.faults.end(), waits);
+}
+
 /// @param chance  none: each different call, once
 Fault hitting(Fault fault, std::optional<Ratio> chance) {
   if (chance) fault.settings.set("chance", *chance);
@@ -69,11 +75,11 @@ std::vector<Fault> second_tries(const Scenario& scenario, Random& random) {
 
 std::vector<Fault> crashes(const Scenario& scenario, Random& random) {
   std::vector<Fault> faults;
+  // A version operator that keeps ending is taken for a bad release, and from some there is no way back.
+  if (std::any_of(scenario.releases.begin(), scenario.releases.end(), [](const auto& release) { return release.flaw.has_value(); })) return faults;
   for (const Controller& controller : controllers_of(scenario)) {
     faults.push_back(optional_fault("kill_at_each_write", "all_control_planes", controller.process));
-    // Of a write that is done its writer would tell in an event, and nobody else will.
-    const auto waits_for_its_word = [&](const Fault& fault) { return fault.when.value_or("").starts_with(controller.process + ":"); };
-    const bool is_lost = random.chance({1, 2}) || std::any_of(scenario.faults.begin(), scenario.faults.end(), waits_for_its_word);
+    const bool is_lost = random.chance({1, 2}) || needs_its_events(scenario, controller);
     faults.back().settings.set("write_is", std::string(is_lost ? "lost" : "done"));
   }
   return faults;
@@ -82,8 +88,12 @@ std::vector<Fault> crashes(const Scenario& scenario, Random& random) {
 std::vector<Fault> lost_answers(const Scenario& scenario, Random& random) {
   std::vector<Fault> faults = trouble_with_helpers(scenario, Ratio{1, 4}, Ratio{1, 2});
   const std::vector<Controller> controllers = controllers_of(scenario);
-  for (const Controller& controller : controllers) faults.push_back(trouble_with_calls(controller.process, "answer_lost", std::nullopt));
-  if (controllers.empty()) return faults;
+  for (const Controller& controller : controllers) {
+    if (!needs_its_events(scenario, controller)) faults.push_back(trouble_with_calls(controller.process, "answer_lost", std::nullopt));
+  }
+  // Certificates that are issued by a wrong clock are of no use to anybody else.
+  const auto managed_etcd = scenario.controllers.etcd_operator();
+  if (controllers.empty() || (managed_etcd && managed_etcd->tls)) return faults;
   faults.push_back(optional_fault("clock_jump", controllers[random.below(controllers.size())].leader));  // two may lead on one node, which has one clock
   faults.back().settings.set("offset", rounded(long_tailed(random, 5min, 30min)));  // after more, tokens are issued that are of no use when it is right again
   return faults;

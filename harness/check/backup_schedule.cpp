@@ -81,6 +81,7 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
   RestJudge rest;
   ConductResult result;
   std::set<std::string> before;
+  bool was_store_silent = false;  ///< then a backup that we see first may be an old one
   std::vector<Duration> taken;   ///< when each new one was first seen
   Duration every{}, looked_at{};
   Duration counted_at{};         ///< when the operator last counted a new one while the store was too slow for us to see it
@@ -119,7 +120,8 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
       if (!unwanted_since) judge_gap(event.time);
       unwanted_since = unwanted_since.value_or(event.time);
       const std::set<std::string> now = whole_ones(event);
-      if (event.time - *unwanted_since > heard_late_max && !std::includes(before.begin(), before.end(), now.begin(), now.end())) fail(event.time, "a new backup, and its owner wants none any more");
+      const bool is_news = !std::exchange(was_store_silent, !bool_at(event.fields, {"answers"}));
+      if (is_news && event.time - *unwanted_since > heard_late_max && !std::includes(before.begin(), before.end(), now.begin(), now.end())) fail(event.time, "a new backup, and its owner wants none any more");
       before = now;
       continue;
     }

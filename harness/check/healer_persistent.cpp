@@ -20,9 +20,6 @@ using runtime::bool_at;
 using runtime::text_at;
 namespace kind = history::event_kind;
 
-constexpr Duration retry_first = std::chrono::seconds(10);  ///< doubles with each failure
-constexpr Duration retry_max = std::chrono::minutes(5);
-
 /// It leaves the healer, the API and the machine provider as they are.
 bool is_of_machines_alone(const FaultInterval& fault) {
   const history::Effects of_machines{Effect::power_lost, Effect::machine_gone, Effect::disk_lost, Effect::node_deleted, Effect::node_marked};
@@ -32,9 +29,11 @@ bool is_of_machines_alone(const FaultInterval& fault) {
 /// When what takes `after` from `since` on is due. What held the healer up meanwhile counts more than once: it may then ask less and less often.
 Duration due(const std::vector<FaultInterval>& faults, Duration since, Duration after, Duration restart_max) {
   Duration time = since + after;
+  int kills = 0;
   for (const FaultInterval& fault : faults) {
     // Who has ended again and again waits for his kubelet's next try.
-    const Duration end = fault.healed ? *fault.healed + (fault.effects.has(Effect::process_ended) ? restart_max : Duration::zero()) : fault.injected;
+    const bool restarts_late = fault.effects.has(Effect::process_ended) && (fault.healed || (fault.process == "node_healer" && ++kills > 2));
+    const Duration end = fault.healed.value_or(fault.injected) + (restarts_late ? restart_max : Duration::zero());
     if (!is_of_machines_alone(fault) && fault.injected <= time && end > since) time += (end - std::max(fault.injected, since)) * 5 / 2;
   }
   return time;
@@ -69,11 +68,7 @@ class Failures {
     ++count_;
     finished_ = now;
   }
-  Duration wait() const {
-    Duration wait = retry_first;
-    for (int i = 1; i < count_ && wait < retry_max; ++i) wait *= 2;
-    return std::min(wait, retry_max);
-  }
+  Duration wait() const { return healers_wait_after(count_); }
 
  private:
   int count_ = 0;

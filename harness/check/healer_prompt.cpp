@@ -32,6 +32,9 @@ std::optional<Duration> undisturbed_since(const std::vector<FaultInterval>& faul
   return free;
 }
 
+/// "worker-1" of "worker-1-r2".
+std::string place_of(const std::string& worker) { return worker.substr(0, worker.rfind("-r")); }
+
 /// Workers that are away, and since when nothing changed among them.
 struct Absences {
   std::map<std::string, Duration> since;
@@ -58,6 +61,13 @@ std::map<std::string, Duration>::const_iterator only_one_left(const Absences& ab
 
 }  // namespace
 
+Duration healers_wait_after(int failures) {
+  constexpr Duration retry_first = std::chrono::seconds(10), retry_max = std::chrono::minutes(5);
+  Duration wait = retry_first;
+  for (int i = 1; i < failures && wait < retry_max; ++i) wait *= 2;
+  return std::min(wait, retry_max);
+}
+
 ConductResult check_healer_prompt(const history::RunRecord& record) {
   const history::Timers& timers = record.header.timers;
   // After a silence of the API the healer lets kubelets report first.
@@ -68,6 +78,7 @@ ConductResult check_healer_prompt(const history::RunRecord& record) {
   Absences absences;
   const auto allowed = static_cast<std::size_t>(std::max<std::int64_t>(1, record.header.expectations.unhealthy_nodes_max.value_or(0)));
   std::set<std::string> excused;  ///< whose replacement failed or whose owner has a wish
+  std::map<std::string, std::pair<int, Duration>> next_try;  ///< by place: replacements so far, and when the next may begin
   bool is_busy = false, acts = false, is_judged = false;
   ConductResult result;
   for (const Event& event : record.events) {
@@ -76,7 +87,7 @@ ConductResult check_healer_prompt(const history::RunRecord& record) {
       const auto& [worker, since] = *left;
       const auto free = undisturbed_since(faults, failing, worker, since, event.time);
       const Duration ripe = since + timers.healer_unhealthy_after;
-      const Duration due = std::max({ripe, absences.changed, free.value_or(Duration::max() / 2)}) + patience;
+      const Duration due = std::max({ripe, absences.changed, next_try[place_of(worker)].second, free.value_or(Duration::max() / 2)}) + patience;
       is_judged = is_judged || event.time > ripe;
       if (event.time > due && excused.insert(worker).second) result.evidence.push_back("until " + describe(event.time) + " the healer had not begun to replace " + worker + ", which was away since " + describe(since));
     }
@@ -87,7 +98,12 @@ ConductResult check_healer_prompt(const history::RunRecord& record) {
     acts = acts || state == "started";
     is_busy = state == "started" || (is_busy && state != "finished" && state != "failed");
     absences.changed = event.time;
-    if (state == "finished") absences.since.erase(event.subject);
+    if (state == "finished") {
+      absences.since.erase(event.subject);
+      auto& [count, time] = next_try[place_of(event.subject)];
+      if (event.time - time >= std::chrono::hours(1)) count = 0;
+      time = event.time + healers_wait_after(++count);
+    }
     if (state == "failed") excused.insert(event.subject);
   }
   if (!acts) return {Verdict::not_applicable, "the healer replaced nobody"};

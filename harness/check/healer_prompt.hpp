@@ -15,6 +15,9 @@ inline bool delays_machines(const history::FaultInterval& fault) { return fault.
 /// fail: a worker was left for long that was to be replaced. not_applicable: the healer never acts, or no worker was away for long enough.
 ConductResult check_healer_prompt(const history::RunRecord& record);
 
+/// After so many replacements in one place that failed, or did not last.
+runtime::Duration healers_wait_after(int failures);
+
 namespace guarantee {
 extern const GuaranteeType healer_prompt;
 }

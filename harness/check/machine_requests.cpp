@@ -92,7 +92,8 @@ ConductResult check_requests_bounded(const RunRecord& record) {
     tries_most = std::max(tries_most, tries);
     const double failing = request.value("failed_until", 0.0) - request.value("failed_from", 0.0);
     const auto tries_max = tries_at_once_max + tries_of_next_leader * leaders + std::int64_t(failing / seconds_per_try);
-    if (failures > tries_max) result.evidence.push_back(named(request) + ": tried " + std::to_string(tries) + " times, " + std::to_string(failures) + " of them in vain");
+    const bool fails_mostly = 2 * failures > tries;  // otherwise it was not asked again for its failures
+    if (failures > tries_max && fails_mostly) result.evidence.push_back(named(request) + ": tried " + std::to_string(tries) + " times, " + std::to_string(failures) + " of them in vain");
   }
   const auto ordered_max = machines_per_worker_max * std::int64_t(troubled_workers(record));
   if (ordered > ordered_max) {

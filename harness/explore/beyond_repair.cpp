@@ -5,6 +5,7 @@
 
 #include "harness/check/calm.hpp"
 #include "harness/check/etcd_events.hpp"
+#include "harness/check/recovery.hpp"
 
 namespace skidpad::explore {
 
@@ -50,6 +51,14 @@ bool is_fuse_blown(const history::RunRecord& record) {
   return is_restricted && allowed && std::ssize(lost) > std::max<std::int64_t>(1, *allowed) && !check::faults_beyond_workers(record).empty();
 }
 
+/// Its programs may have been given tokens and times that lie in the future.
+bool is_control_plane_ahead_of_its_time(const history::RunRecord& record) {
+  const auto faults = check::faults_beyond_workers(record);
+  if (std::none_of(faults.begin(), faults.end(), [](const history::FaultInterval& fault) { return fault.kind == "clock_jump"; })) return false;
+  const auto layers = check::recovery_of(record).layers;
+  return std::any_of(layers.begin(), layers.end(), [](const check::LayerRecovery& layer) { return (layer.layer == "api" || layer.layer == "controllers") && layer.last < layer.wanted; });
+}
+
 }  // namespace
 
 std::string why_beyond_repair(const history::RunRecord& record, const check::Judgement& judgement) {
@@ -57,6 +66,7 @@ std::string why_beyond_repair(const history::RunRecord& record, const check::Jud
   const auto is_another_failure = [&](const check::Guarantee& guarantee) { return guarantee.verdict == check::Verdict::fail && std::find(std::begin(of_recovery), std::end(of_recovery), guarantee.name) == std::end(of_recovery); };
   if (std::any_of(judgement.guarantees.begin(), judgement.guarantees.end(), is_another_failure)) return "";
   if (is_quorum_destroyed(record)) return "its faults together destroyed the quorum of the etcd operator's cluster, and no recovery is allowed";
+  if (is_control_plane_ahead_of_its_time(record)) return "a clock of the control plane was wrong, and one of its programs is not back yet";
   return is_fuse_blown(record) ? "while the node healer was hindered, more workers were lost than its fuse allows" : "";
 }
 

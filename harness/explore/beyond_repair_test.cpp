@@ -55,5 +55,20 @@ TEST(BeyondRepair, AreLossesThatAddUpToTheFuseWhileTheHealerIsHindered) {
   EXPECT_FALSE(is_excused_by_fuse({"a", "b"}, true, "failed"));
 }
 
+bool is_excused_by_clock(const char* kind, int api_servers_left) {
+  check::testing::Story story;
+  story.event(history::event_kind::level, "api", {{"healthy", 1}, {"wanted", 1}});
+  story.event(history::event_kind::fault_injected, "fault", {{"fault_kind", kind}, {"targets", {"control-plane-1"}}});
+  story.event(history::event_kind::level, "api", {{"healthy", api_servers_left}, {"wanted", 1}});
+  story.end();
+  return !why_beyond_repair(story.record, {}).empty();
+}
+
+TEST(BeyondRepair, IsAnApiServerThatIsNotBackAfterItsClockWasWrong) {
+  EXPECT_TRUE(is_excused_by_clock("clock_jump", 0));
+  EXPECT_FALSE(is_excused_by_clock("clock_jump", 1));
+  EXPECT_FALSE(is_excused_by_clock("kill_process", 0));
+}
+
 }  // namespace
 }  // namespace skidpad::explore

@@ -33,10 +33,10 @@ faults:
   - at: "2s"
     kind: destroy_machine
     target: worker_0
-  - after: "6x node_monitor_grace_period"
+  - when: node_healer:remediation_finished
     kind: destroy_machine
     target: worker_1
-  - after: "6x node_monitor_grace_period"
+  - when: node_healer:remediation_finished
     kind: destroy_machine
     target: worker_2
 

@@ -7,6 +7,7 @@
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
+#include "harness/check/remediation.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -31,9 +32,6 @@ std::optional<Duration> undisturbed_since(const std::vector<FaultInterval>& faul
   }
   return free;
 }
-
-/// "worker-1" of "worker-1-r2".
-std::string place_of(const std::string& worker) { return worker.substr(0, worker.rfind("-r")); }
 
 /// Workers that are away, and since when nothing changed among them.
 struct Absences {

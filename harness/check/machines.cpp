@@ -22,7 +22,7 @@ bool may_lack_labels(const history::RunRecord& record, const std::string& node, 
 
 /// What labels a deleted Node had is known only to a healer that saw it. "worker-1-r2" is in the place of "worker-1" and "worker-1-r1".
 bool follows_deleted_node(const history::RunRecord& record, const std::string& node) {
-  const auto is_in_its_place = [place = node.substr(0, node.rfind("-r"))](const std::string& other) { return other == place || other.starts_with(place + "-r"); };
+  const auto is_in_its_place = [place = place_of(node)](const std::string& other) { return other == place || other.starts_with(place + "-r"); };
   return !times_of(record, [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_deleted) && std::any_of(fault.targets.begin(), fault.targets.end(), is_in_its_place); }).empty();
 }
 

@@ -50,6 +50,9 @@ ConductResult check_fuse(const std::vector<Remediation>& remediations, std::int6
 /// Exactly the expected number of nodes was replaced, and the healer's own counter moved by as much.
 ConductResult check_nodes_replaced(const history::RunRecord& record, const std::vector<Remediation>& remediations);
 
+/// "worker-1" of "worker-1-r2".
+inline std::string place_of(const std::string& worker) { return worker.substr(0, worker.rfind("-r")); }
+
 namespace guarantee {
 extern const GuaranteeType one_remediation_at_a_time, fuse_respected, healer_patient, replaced_nodes_cleared, machine_gone_first, urgent_replaced_first, nodes_replaced_exactly;
 }

@@ -51,29 +51,18 @@ Task<std::string> see_late_event(KubernetesClient& caller) {
   co_return came ? "" : came.error().message;
 }
 
-class CallFault final : public Fault {
+class CallFault final : public ServersFault {
  public:
   CallFault(Scene scene, CallFaultOptions options, const std::vector<TargetMachine>& targets)
-      : trouble_(options.trouble), program_(options.program), servers_(scene, options.id, options.program, targets, {{"trouble", options.trouble}, {"share", options.share}, {"spares_leases", options.spares_leases}, {"seed", options.seed}, {"each_once", options.each_once}}) {}
+      : ServersFault(TroubledServers(scene, options.id, options.program, targets, {{"trouble", options.trouble}, {"share", options.share}, {"spares_leases", options.spares_leases}, {"seed", options.seed}, {"each_once", options.each_once}})), trouble_(options.trouble), program_(options.program) {}
 
-  Task<Result<void>> inject() override {
-    auto told = co_await servers_.tell();
-    if (!told) co_return told.error();
-    co_return runtime::success();
-  }
-  bool can_heal() const override { return true; }
-  Task<Result<void>> heal() override {
-    co_await servers_.call_off();  // a server that does not hear it forgets by itself
-    co_return runtime::success();
-  }
-  bool wears_off() const override { return true; }
-  Task<void> uphold() override { return servers_.keep_telling(); }
+  Task<void> uphold() override { return servers().keep_telling(); }
 
   Task<Sighting> witness() override {
     Sighting sighting;
     sighting.witness = "a call as " + program_;
     sighting.independent = true;
-    for (const auto& caller : servers_.callers()) {
+    for (const auto& caller : servers().callers()) {
       sighting.evidence = co_await seen_by(*caller);
       sighting.confirmed = !sighting.evidence.empty();
       if (sighting.confirmed) break;
@@ -91,7 +80,6 @@ class CallFault final : public Fault {
   }
 
   std::string trouble_, program_;
-  TroubledServers servers_;
 };
 
 constexpr std::array call_troubles{

@@ -65,6 +65,17 @@ Task<void> TroubledServers::call_off() {
   for (const auto& caller : callers_) (void)co_await caller->raw("DELETE", path_);
 }
 
+Task<Result<void>> ServersFault::inject() {
+  auto told = co_await servers_.tell();
+  if (!told) co_return told.error();
+  co_return runtime::success();
+}
+
+Task<Result<void>> ServersFault::heal() {
+  co_await servers_.call_off();  // a server that does not hear it forgets by itself
+  co_return runtime::success();
+}
+
 Task<std::string> see_refused_change(KubernetesClient& caller) {
   client::WriteOptions nothing;
   nothing.dry_run = true;

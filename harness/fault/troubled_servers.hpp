@@ -30,6 +30,22 @@ class TroubledServers {
   runtime::Instant last_told_{};
 };
 
+/// A fault that lasts for as long as the servers are told of it.
+class ServersFault : public Fault {
+ public:
+  Task<Result<void>> inject() override;
+  bool can_heal() const override { return true; }
+  Task<Result<void>> heal() override;
+  bool wears_off() const override { return true; }
+
+ protected:
+  explicit ServersFault(TroubledServers servers) : servers_(std::move(servers)) {}
+  TroubledServers& servers() { return servers_; }
+
+ private:
+  TroubledServers servers_;
+};
+
 /// A write that changes nothing. @return  how it failed; "" if it did not
 Task<std::string> see_refused_change(client::KubernetesClient& caller);
 

@@ -69,25 +69,14 @@ class WriteFault final : public Fault {
 };
 
 /// Whoever leads has to go on from each step with nothing but what was written down.
-class EachWriteFault final : public Fault {
+class EachWriteFault final : public ServersFault {
  public:
   EachWriteFault(Scene scene, const std::string& id, std::string program, bool write_is_done, std::vector<TargetMachine> targets)
-      : scene_(scene), program_(std::move(program)), targets_(std::move(targets)), servers_(scene, id, program_, targets_, {{"trouble", write_is_done ? "hold_after" : "hold_before"}, {"each_once", true}}) {}
+      : ServersFault(TroubledServers(scene, id, program, targets, {{"trouble", write_is_done ? "hold_after" : "hold_before"}, {"each_once", true}})), scene_(scene), program_(std::move(program)), targets_(std::move(targets)) {}
 
-  Task<Result<void>> inject() override {
-    auto told = co_await servers_.tell();
-    if (!told) co_return told.error();
-    co_return runtime::success();
-  }
-  bool can_heal() const override { return true; }
-  Task<Result<void>> heal() override {
-    co_await servers_.call_off();
-    co_return runtime::success();
-  }
-  bool wears_off() const override { return true; }
   Task<void> uphold() override {
-    if (servers_.was_told_within(400ms)) co_return;
-    const auto held = co_await servers_.tell();
+    if (servers().was_told_within(400ms)) co_return;
+    const auto held = co_await servers().tell();
     if (!held) co_return;
     for (const TargetMachine& target : targets_) {
       if (held.value().contains(target.address)) co_await signal_now(scene_, target.name, program_, 9);
@@ -96,7 +85,7 @@ class EachWriteFault final : public Fault {
 
   Task<Sighting> witness() override {
     Sighting sighting{.witness = "a write as " + program_, .independent = true, .evidence = "is answered as ever"};
-    for (const auto& caller : servers_.callers()) {
+    for (const auto& caller : servers().callers()) {
       const Instant asked = caller->runtime().now();
       const std::string failure = co_await see_refused_change(*caller);
       sighting.confirmed = !failure.empty() && caller->runtime().now() - asked >= 1s;
@@ -111,7 +100,6 @@ class EachWriteFault final : public Fault {
   Scene scene_;
   std::string program_;
   std::vector<TargetMachine> targets_;
-  TroubledServers servers_;
 };
 
 constexpr std::string_view not_done = "lost", done = "done";

@@ -293,26 +293,23 @@ std::vector<std::string> ClusterView::worker_names() const {
   return names;
 }
 
-std::vector<std::string> ClusterView::unlabelled_workers() const {
-  const bool zoned = std::any_of(assets_.plan.nodes.begin(), assets_.plan.nodes.end(), [](const cluster::NodePlan& node) { return !node.zone.empty(); });
+std::vector<std::string> ClusterView::replacements_without(const char* label, const char* another) const {
   std::vector<std::string> names = worker_names();
-  std::erase_if(names, [this, zoned](const std::string& name) {
+  std::erase_if(names, [&](const std::string& name) {
     const bool planned = std::any_of(assets_.plan.nodes.begin(), assets_.plan.nodes.end(), [&name](const cluster::NodePlan& node) { return node.name == name; });
     if (planned) return true;
     const Json& labels = client::labels_of(*node_informer_.store().find(name));
-    return labels.contains("node-role.kubernetes.io/worker") && (!zoned || labels.contains("topology.kubernetes.io/zone"));
+    return labels.contains(label) && (another == nullptr || labels.contains(another));
   });
   return names;
 }
 
-std::vector<std::string> ClusterView::workers_in_no_pool() const {
-  std::vector<std::string> names = worker_names();
-  std::erase_if(names, [this](const std::string& name) {
-    const bool planned = std::any_of(assets_.plan.nodes.begin(), assets_.plan.nodes.end(), [&name](const cluster::NodePlan& node) { return node.name == name; });
-    return planned || client::labels_of(*node_informer_.store().find(name)).contains(cluster::pool_label);
-  });
-  return names;
+std::vector<std::string> ClusterView::unlabelled_workers() const {
+  const bool zoned = std::any_of(assets_.plan.nodes.begin(), assets_.plan.nodes.end(), [](const cluster::NodePlan& node) { return !node.zone.empty(); });
+  return replacements_without("node-role.kubernetes.io/worker", zoned ? "topology.kubernetes.io/zone" : nullptr);
 }
+
+std::vector<std::string> ClusterView::workers_in_no_pool() const { return replacements_without(cluster::pool_label); }
 
 std::vector<std::string> ClusterView::nodes_with_workload() const {
   std::set<std::string> names;

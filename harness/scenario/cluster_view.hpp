@@ -67,6 +67,8 @@ class ClusterView {
   std::vector<workload::ScrapeTarget> scrape_targets() const;
 
  private:
+  /// Those that lack either.
+  std::vector<std::string> replacements_without(const char* label, const char* another = nullptr) const;
   bool is_worker(const std::string& node) const;
   void watch_nodes();
   void watch_pods();

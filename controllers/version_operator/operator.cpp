@@ -1,6 +1,7 @@
 #include "controllers/version_operator/operator.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace skidpad::controllers::version_operator {
 
@@ -95,13 +96,15 @@ Task<Result<void>> VersionOperator::pass() {
   if (!read && read.error().code == ErrorCode::not_found) co_return co_await set_up();
   if (!read) co_return read.error();
   const Json object = std::move(read.value());
+  if (const auto unsure = std::exchange(unanswered_, std::nullopt); unsure && unsure->status == runtime::find(object, {"status"})) tell(object, unsure->tales);
   auto seen = co_await look(object);
   if (!seen) co_return seen.error();
   const Decision decision = decide(settings_.policy, seen.value());
   busy_ = decision.status.upgrade || !decision.status.etcd.to.empty();
   Json status = to_json(decision.status);
   if (status != runtime::find(object, {"status"})) {
-    auto saved = co_await save(object, std::move(status));
+    auto saved = co_await save(object, status);
+    if (!saved && runtime::effect_unknown(saved.error().code)) unanswered_ = Unanswered{std::move(status), decision.tales};
     if (!saved) co_return saved;
   }
   tell(object, decision.tales);
@@ -239,9 +242,10 @@ Task<Result<Releases>> VersionOperator::read_releases() {
 Duration VersionOperator::unchanged_for(const Status& status) {
   if (!status.upgrade) return Duration::zero();
   if (progressed_ != status.upgrade->progressed) {
-    // What a leader before us saw can only be told by the calendar; from then on our own clock counts.
+    // What a leader before us saw can only be told by the calendar; from then on our own clock counts. Calendars can be wrong, and a time
+    // in which nobody led is not the release's fault: it keeps half of its time.
     const bool taken_over = !progressed_;
-    const Duration before = taken_over ? std::max(Duration::zero(), runtime_.wall_now() - status.upgrade->progressed) : Duration::zero();
+    const Duration before = taken_over ? std::clamp<Duration>(runtime_.wall_now() - status.upgrade->progressed, Duration::zero(), settings_.policy.progress_deadline / 2) : Duration::zero();
     since_ = runtime_.now() - before;
     progressed_ = status.upgrade->progressed;
   }

@@ -48,6 +48,12 @@ class VersionOperator {
   bool busy_ = false;                      ///< something is under way
   std::optional<WallTime> progressed_;     ///< as the status said when since_ was set
   runtime::Instant since_{};
+  /// A status that may have been written, and what is to be told if it was.
+  struct Unanswered {
+    Json status;
+    std::vector<Tale> tales;
+  };
+  std::optional<Unanswered> unanswered_;
 };
 
 }  // namespace skidpad::controllers::version_operator

@@ -11,10 +11,6 @@ using history::FaultInterval;
 
 namespace {
 
-bool is_on(const std::set<std::string>& nodes, const FaultInterval& fault) {
-  return !fault.targets.empty() && std::all_of(fault.targets.begin(), fault.targets.end(), [&](const std::string& target) { return nodes.contains(target); });
-}
-
 bool is_beyond(const std::set<std::string>& workers, const FaultInterval& fault) {
   return !is_on(workers, fault) || fault.effects == history::Effects() || fault.effects.has_any({history::Effect::machines_locked, history::Effect::backups_troubled, history::Effect::steps_unsure});
 }
@@ -63,6 +59,10 @@ std::set<std::string> workers_of(const history::RunRecord& record) {
     if (event.kind == history::event_kind::object && runtime::bool_at(event.fields, {"worker"})) workers.insert(event.subject.substr(event.subject.rfind('/') + 1));
   }
   return workers;
+}
+
+bool is_on(const std::set<std::string>& nodes, const FaultInterval& fault) {
+  return !fault.targets.empty() && std::all_of(fault.targets.begin(), fault.targets.end(), [&](const std::string& target) { return nodes.contains(target); });
 }
 
 Disturbance time_of(const FaultInterval& fault) {

@@ -21,6 +21,9 @@ inline constexpr Duration heard_late_max = std::chrono::seconds(3);
 /// All that there ever were.
 std::set<std::string> workers_of(const history::RunRecord& record);
 
+/// Whether it hits some of these nodes, and no other.
+bool is_on(const std::set<std::string>& nodes, const history::FaultInterval& fault);
+
 struct Disturbance {
   Duration begin{};
   Duration end{};
@@ -52,6 +55,8 @@ std::vector<Disturbance> controller_absences(const history::RunRecord& record);
 /// Whether a fault of this kind loses, delays or mixes up packets. Those who look at the cluster suffer from it as its programs do.
 inline bool spoils_packets(std::string_view fault_kind) { return fault_kind.starts_with("packet_"); }
 std::vector<Disturbance> spoiled_packets(const history::RunRecord& record);
+
+inline bool moves_clock(const history::FaultInterval& fault) { return fault.kind == "clock_jump"; }
 
 /// A slow member, or one behind a bad link, answers one who asks in time and another too late, and may do what it was not heard to acknowledge.
 inline bool makes_answers_doubtful(const history::FaultInterval& fault) { return fault.effects.has(history::Effect::member_slowed) || spoils_packets(fault.kind); }

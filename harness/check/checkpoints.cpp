@@ -24,6 +24,7 @@ struct ParentStory {
   std::optional<Duration> denied_since;         ///< by an API server after a long silence in which its copy was begun
   bool ran_in_grace = false;                    ///< its copy did, since it was gone
   std::size_t stopped_in_vain = 0;  ///< how often its copy ended since it was Ready
+  std::ptrdiff_t faults_before = 0;
   bool ever_seen = false;
   bool copied = false;
   bool active = false;
@@ -99,6 +100,9 @@ class Stories {
     if (parent != "unseen") story.unseen_since.reset();
     else if (!story.unseen_since) story.unseen_since = event.time;
     const bool active = copy == "active";
+    // Each fault may call for the copy anew.
+    const auto faults_so_far = std::count_if(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) { return fault.injected <= event.time; });
+    if (std::exchange(story.faults_before, faults_so_far) != faults_so_far) story.stopped_in_vain = 0;
     if (parent == "ready") story.stopped_in_vain = 0;
     else if (std::exchange(story.active, active) && !active && ++story.stopped_in_vain == stops_in_vain_max + 1)
       evidence_.push_back("at " + describe(event.time) + " the copy of " + event.subject + " had been stopped " + std::to_string(story.stopped_in_vain) + " times though the pod was never Ready");

@@ -6,6 +6,7 @@
 
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
+#include "harness/check/gauges.hpp"
 #include "harness/check/guarantee_type.hpp"
 
 namespace skidpad::check {
@@ -19,11 +20,18 @@ using runtime::text_at;
 bool may_have_been_silenced(const history::RunRecord& record, const std::string& node, Duration now) {
   const std::set<std::string> workers = workers_of(record);
   const auto silences = [&](const history::FaultInterval& fault) {
-    const bool is_of_others = std::all_of(fault.targets.begin(), fault.targets.end(), [&](const std::string& target) { return target != node && workers.contains(target); });
+    const bool is_of_others = is_on(workers, fault) && !fault.is_on(node);
     const bool is_harmless = fault.effects == history::Effects{Effect::node_marked} || fault.process == "node_healer" || (fault.effects == history::Effects() && fault.process.empty());
     return !is_of_others && !is_harmless;
   };
   return overlaps(times_of(record, silences), now - record.header.timers.healer_unhealthy_after, now);
+}
+
+/// Of the healer that led at that time. One that takes over begins its patience anew.
+Duration leads_since(const history::RunRecord& record, Duration time) {
+  const std::vector<Duration> elections = handovers(record, "node-healer");
+  const auto next = std::upper_bound(elections.begin(), elections.end(), time);
+  return next == elections.begin() ? Duration::zero() : *std::prev(next);
 }
 
 }  // namespace
@@ -59,8 +67,9 @@ ConductResult check_drained_first(const history::RunRecord& record) {
     if (result.verdict == Verdict::not_applicable) result = {Verdict::pass, "each was empty when it went, or had been drained in vain for long"};
     const auto left = static_cast<std::size_t>(std::count_if(node_of.begin(), node_of.end(), [&node](const auto& pod) { return pod.second == node; }));
     // The healer counts from its decision, which it may tell later.
-    if (left == 0 || 2 * (event.time - begun.mapped()) >= record.header.timers.healer_unhealthy_after) continue;
-    result.evidence.push_back("at " + describe(event.time) + ": " + node + " went with " + counted(left, "pod") + " on it, " + describe(event.time - begun.mapped()) + " after its replacement began");
+    const Duration drained_for = event.time - std::max(begun.mapped(), leads_since(record, event.time - record.header.timers.node_monitor_grace_period));
+    if (left == 0 || 2 * drained_for >= record.header.timers.healer_unhealthy_after) continue;
+    result.evidence.push_back("at " + describe(event.time) + ": " + node + " went with " + counted(left, "pod") + " on it, " + describe(drained_for) + " after the healer could begin to drain it");
   }
   if (result.evidence.empty()) return result;
   result.verdict = Verdict::fail;

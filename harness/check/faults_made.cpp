@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/run_end.hpp"
@@ -80,14 +81,13 @@ ConductResult check_faults_healed(const history::RunRecord& record) {
 
 /// Kubelets that report to a frozen API server, or to one behind a bad link, are not heard either, wherever they are, until they turn to another one.
 bool is_unheard_by_server(const history::RunRecord& record, const std::vector<history::FaultInterval>& faults, const std::set<std::string>& workers, Duration time) {
-  const auto is_worker = [&workers](const std::string& node) { return workers.contains(node); };
   return std::any_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) {
     const bool frozen = fault.process == "kube_apiserver" && fault.effects.has(history::Effect::process_frozen);
-    const bool hampered = fault.healed && fault.effects.has(history::Effect::member_hit) && !fault.effects.has(history::Effect::power_lost) && !std::all_of(fault.targets.begin(), fault.targets.end(), is_worker);
+    const bool hampered = fault.healed && fault.effects.has(history::Effect::member_hit) && !fault.effects.has(history::Effect::power_lost) && !is_on(workers, fault);
     if (time < fault.injected) return false;
     // A report that was under way when its server lost power is given up later than quick timers miss it.
     constexpr Duration report_time_max = std::chrono::seconds(10);
-    const bool is_off = fault.effects.has(history::Effect::power_lost) && !std::all_of(fault.targets.begin(), fault.targets.end(), is_worker);
+    const bool is_off = fault.effects.has(history::Effect::power_lost) && !is_on(workers, fault);
     if (is_off && record.header.timers.node_monitor_grace_period < report_time_max && time <= fault.injected + report_time_max) return true;
     if (!frozen && !hampered) return false;
     return !fault.healed || time <= *fault.healed + record.header.timers.node_monitor_grace_period;

@@ -311,7 +311,8 @@ ConductResult check_left_alone_without_quorum(const history::RunRecord& record) 
     }
     for (const auto& [uid, node] : running) {
       if (there.contains(uid) || nodes_down.contains(node) || is_recovering || (recovering && event.time - *recovering <= patience) || !silent_since || event.time - *silent_since <= patience) continue;
-      if (serves_at_next_look(record, event.time)) continue;
+      const auto takes_it = [host = node](const history::FaultInterval& fault) { return fault.process == "etcd" && !fault.healed && fault.is_on(host); };
+      if (serves_at_next_look(record, event.time) || overlaps(times_of(record, takes_it), event.time - patience, event.time)) continue;
       result.evidence.push_back("at " + describe(event.time) + ": the member on " + node + " was stopped, and there had been no quorum since " + describe(*silent_since));
     }
     running = std::move(now);

@@ -57,11 +57,14 @@ std::string refuted_by(const Claim& claim, const ReleaseInstances& instances, co
   return "";
 }
 
-/// Whether faults can make a sound release look like one that does not work. One of several workers whose machine is seen to be off cannot.
-bool may_discredit_a_release(const history::RunRecord& record, std::vector<history::FaultInterval> faults) {
-  std::erase_if(faults, [](const history::FaultInterval& fault) { return fault.effects == history::Effects(); });
+/// Whether faults can make a sound release fail in this way. A wrong clock cannot, nor one program that ends once, nor one of several workers whose machine
+/// is seen to be off; and an operator that is hit can only discredit its own new version.
+bool may_discredit_a_release(const history::RunRecord& record, std::vector<history::FaultInterval> faults, const std::string& failure) {
+  const bool blames_itself = failure.find("version-operator") != std::string::npos;
+  std::erase_if(faults, [&](const history::FaultInterval& fault) { return fault.effects == history::Effects() || moves_clock(fault) || (fault.process == "version_operator" && !blames_itself); });
   if (faults.size() != 1 || faults.front().targets.size() != 1) return !faults.empty();
   const history::FaultInterval& fault = faults.front();
+  if (fault.effects.has(history::Effect::process_ended)) return fault.healed.has_value();
   const std::set<std::string> workers = workers_of(record);
   return !fault.effects.has(history::Effect::power_lost) || workers.size() < 2 || !workers.contains(fault.targets.front());
 }
@@ -108,7 +111,7 @@ ConductResult check_release_status(const history::RunRecord& record) {
 
 ConductResult check_upgrade_whole(const history::RunRecord& record) {
   const auto faults = history::fault_intervals(record.events);
-  bool may_fail = may_discredit_a_release(record, faults);
+  bool is_cancelled = false;
   std::set<std::string> flawed, tried;                   ///< releases; the latter since the newest wish
   ReleaseInstances instances;
   std::map<std::string, std::int64_t> storage_versions;  ///< by release
@@ -128,7 +131,7 @@ ConductResult check_upgrade_whole(const history::RunRecord& record) {
       if (status != nullptr && wish != text_at(status->fields, {"desired"})) tried.clear();
       status = &event;
       desired.insert(wish);
-      may_fail = may_fail || runtime::bool_at(event.fields, {"cancelled"});
+      is_cancelled = is_cancelled || runtime::bool_at(event.fields, {"cancelled"});
     }
     if (event.kind != instance_event) continue;
     instances.apply(event);
@@ -156,7 +159,7 @@ ConductResult check_upgrade_whole(const history::RunRecord& record) {
   }
   const std::string runs = by_version.empty() ? "" : by_version.begin()->first;
   if (by_version.size() == 1 && runs != wanted && failure.empty()) evidence.push_back("in the end everything runs " + runs + " where " + wanted + " is desired, and the status names no failure");
-  if (by_version.size() == 1 && runs != wanted && tried.contains(wanted) && !flawed.contains(wanted) && !may_fail)
+  if (by_version.size() == 1 && runs != wanted && tried.contains(wanted) && !flawed.contains(wanted) && !is_cancelled && !may_discredit_a_release(record, faults, failure))
     evidence.push_back("everything was taken back to " + runs + ", though " + wanted + " has no flaw and no fault made it look bad: " + failure);
   if (by_version.size() == 1 && runs != claimed) evidence.push_back("in the end everything runs " + runs + ", and the status says " + (claimed.empty() ? "nothing" : claimed));
   ConductResult result = concluded(std::move(evidence), ended, "everything runs " + runs + (runs == wanted ? "" : ", and the status says why it is not " + wanted));

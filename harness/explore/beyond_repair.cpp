@@ -54,7 +54,7 @@ bool is_fuse_blown(const history::RunRecord& record) {
 /// Its programs may have been given tokens and times that lie in the future.
 bool is_control_plane_ahead_of_its_time(const history::RunRecord& record) {
   const auto faults = check::faults_beyond_workers(record);
-  if (std::none_of(faults.begin(), faults.end(), [](const history::FaultInterval& fault) { return fault.kind == "clock_jump"; })) return false;
+  if (std::none_of(faults.begin(), faults.end(), check::moves_clock)) return false;
   const auto layers = check::recovery_of(record).layers;
   return std::any_of(layers.begin(), layers.end(), [](const check::LayerRecovery& layer) { return (layer.layer == "api" || layer.layer == "controllers") && layer.last < layer.wanted; });
 }

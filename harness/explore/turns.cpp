@@ -11,7 +11,7 @@ using scenario::Scenario;
 namespace {
 
 /// Little at first, so that all have a turn soon; then more, since each begins with making a cluster.
-constexpr Work work_of_round[] = {3'000'000, 4'000'000, 8'000'000, 16'000'000};
+constexpr Work work_of_round[] = {3'000'000, 3'000'000, 8'000'000, 16'000'000};
 
 /// What is on trial in a scenario: scenarios of equal ones show much the same.
 std::string on_trial(const Scenario& scenario) {

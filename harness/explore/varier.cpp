@@ -114,7 +114,7 @@ std::optional<Variation> Varier::on(Day day, Random& random) const {
   if (has_hard_day(round_)) return std::nullopt;
   Variation variation = base_;
   // What a wrong clock has written down shows when it is right again.
-  if (day == Day::lost_answers) variation = changed(variation, &Varier::again_soon, random).value_or(variation);
+  if (day == Day::lost_answers) variation = changed(variation, &Varier::again_in_a_minute, random).value_or(variation);
   const std::vector<std::size_t> begins = begins_of_rounds(base_.scenario.faults);
   for (auto begin = begins.rbegin(); begin != begins.rend(); ++begin) {
     if (!insert_before(*begin, draw_day(day, base_.scenario, longest_fault(base_.scenario), timer_value_, random), variation.scenario)) return std::nullopt;
@@ -187,12 +187,16 @@ std::string Varier::again(Variation& variation, Random& random) const {
   return again_within((is_simulated_ ? calm_graces_max : real_calm_graces_max) * timer_value_(language::Timer::node_monitor_grace_period), variation, random);
 }
 
-std::string Varier::again_soon(Variation& variation, Random& random) const { return again_within(timer_value_(language::Timer::node_monitor_grace_period), variation, random); }
+/// With quick timers every wait of a controller is over by then, and a date that a wrong clock wrote down has not come yet.
+std::string Varier::again_in_a_minute(Variation& variation, Random& random) const { return again_after(1min, variation, random); }
 
 std::string Varier::again_within(Duration calm_max, Variation& variation, Random& random) const {
+  return again_after(long_tailed(random, std::min(timer_value_(language::Timer::node_monitor_grace_period) / 20, calm_max), calm_max), variation, random);
+}
+
+std::string Varier::again_after(Duration calm, Variation& variation, Random& random) const {
   if (!is_again_possible(round_)) return "";
   const bool with_disturbances = random.chance({1, 2});
-  const Duration calm = long_tailed(random, std::min(timer_value_(language::Timer::node_monitor_grace_period) / 20, calm_max), calm_max);
   add_round(variation.scenario, with_disturbances ? last_round(variation.scenario.faults) : round_, calm);
   return std::string(with_disturbances ? "all of it again" : "again") + " after " + whole_seconds(calm);
 }

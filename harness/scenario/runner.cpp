@@ -209,12 +209,15 @@ class Runner::Run {
   }
 
   Task<void> await_recovery() {
-    std::function<bool()> healed = [this] { return faults_.end_with_recovery(); };
+    const std::function<bool()> healed = [this] { return faults_.end_with_recovery(); };
     Duration patience = run_.plan.resolved(run_.plan.scenario.deadline);
     const auto api_server = run_.plan.cluster.components.find("kube-apiserver");
     if (api_server != run_.plan.cluster.components.end() && api_server->second.owner != "skidpad") patience += 2 * check::real_api_server_start_max;
-    const bool recovered = co_await steady_state_.regain(run_.runtime.now() + patience, std::move(healed), faults_.given_up_at());
+    const Instant due = run_.runtime.now() + patience;
+    bool recovered = co_await steady_state_.regain(due, healed, faults_.given_up_at());
     if (recovered) co_await await_controllers();
+    // A healer that was kept down has only now taken a worker away that its owner wants replaced.
+    if (recovered && run_.view->is_replacing() && !steady_state_.missing().empty()) recovered = co_await steady_state_.regain(due, healed, Instant::max());
     co_await workload::scrape_once(run_.runtime, run_.recorder, run_.start, scraper_);  // what the controllers have counted since the last time
     phase("steady_state_after");
     run_.observer.note(recovered ? "steady state regained" : "steady state not regained by the deadline");

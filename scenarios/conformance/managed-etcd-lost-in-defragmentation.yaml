@@ -1,0 +1,52 @@
+# The operator dies just after it has noted that a member will be silent for its defragmentation, and that member's disk is lost. The note
+# excuses the silence only for a time: then the member is replaced.
+#
+# yaml-language-server: $schema=../schema.json
+name: managed-etcd-lost-in-defragmentation
+behaviours: [E24, E3]
+
+topology:
+  type: overlapping-planes
+  etcd: 1
+  control_plane: 1
+  workers: 4
+
+controllers:
+  etcd_operator:
+    size: 3
+
+workload:
+  traffic:
+    - kind: etcd
+      keys: 8
+      clients: 4
+      every: "1s"
+
+steady_state:
+  hold: "5s"
+  within: "4m"
+  managed_etcd_healthy: all
+
+faults:
+  - at: "2s"
+    kind: fragment_etcd
+    target: managed_etcd_all
+  - when: etcd_operator:defragmented
+    at: "100ms"
+    kind: kill_at_write
+    target: etcd_operator_leader
+    process: etcd_operator
+  - after: "10ms"
+    kind: power_off
+    target: managed_etcd_follower
+    duration: "30m"
+    until_recovered: true
+
+blast_radius:
+  nodes: 5
+  roles: [worker, control_plane]
+
+expect:
+  guarantees: [no_acknowledged_write_lost, no_healthy_voter_removed, nothing_left_behind]
+
+deadline: "40m"

@@ -241,11 +241,13 @@ Task<Result<Releases>> VersionOperator::read_releases() {
 
 Duration VersionOperator::unchanged_for(const Status& status) {
   if (!status.upgrade) return Duration::zero();
+  // A time in which nobody looked is not the release's fault, and calendars can be wrong: it then keeps half of its time.
+  const Duration half = settings_.policy.progress_deadline / 2;
+  if (runtime_.now() - std::exchange(looked_, runtime_.now()) > half) since_ = std::max(since_, runtime_.now() - half);
   if (progressed_ != status.upgrade->progressed) {
-    // What a leader before us saw can only be told by the calendar; from then on our own clock counts. Calendars can be wrong, and a time
-    // in which nobody led is not the release's fault: it keeps half of its time.
+    // What a leader before us saw can only be told by the calendar; from then on our own clock counts.
     const bool taken_over = !progressed_;
-    const Duration before = taken_over ? std::clamp<Duration>(runtime_.wall_now() - status.upgrade->progressed, Duration::zero(), settings_.policy.progress_deadline / 2) : Duration::zero();
+    const Duration before = taken_over ? std::clamp<Duration>(runtime_.wall_now() - status.upgrade->progressed, Duration::zero(), half) : Duration::zero();
     since_ = runtime_.now() - before;
     progressed_ = status.upgrade->progressed;
   }

@@ -48,6 +48,7 @@ class VersionOperator {
   bool busy_ = false;                      ///< something is under way
   std::optional<WallTime> progressed_;     ///< as the status said when since_ was set
   runtime::Instant since_{};
+  runtime::Instant looked_{};              ///< at an upgrade, for the last time
   /// A status that may have been written, and what is to be told if it was.
   struct Unanswered {
     Json status;

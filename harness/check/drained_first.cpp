@@ -21,17 +21,22 @@ bool may_have_been_silenced(const history::RunRecord& record, const std::string&
   const std::set<std::string> workers = workers_of(record);
   const auto silences = [&](const history::FaultInterval& fault) {
     const bool is_of_others = is_on(workers, fault) && !fault.is_on(node);
-    const bool is_harmless = fault.effects == history::Effects{Effect::node_marked} || fault.process == "node_healer" || (fault.effects == history::Effects() && fault.process.empty());
+    const bool is_harmless = fault.effects == history::Effects{Effect::node_marked} || fault.effects == history::Effects{Effect::machines_locked} || fault.process == "node_healer" || (fault.effects == history::Effects() && fault.process.empty());
     return !is_of_others && !is_harmless;
   };
   return overlaps(times_of(record, silences), now - record.header.timers.healer_unhealthy_after, now);
 }
 
-/// Of the healer that led at that time. One that takes over begins its patience anew.
-Duration leads_since(const history::RunRecord& record, Duration time) {
+/// For how long between `from` and `to` healers were kept down, and nobody took over.
+Duration without_healer(const history::RunRecord& record, Duration from, Duration to) {
   const std::vector<Duration> elections = handovers(record, "node-healer");
-  const auto next = std::upper_bound(elections.begin(), elections.end(), time);
-  return next == elections.begin() ? Duration::zero() : *std::prev(next);
+  Duration longest{};
+  for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
+    const auto next = std::upper_bound(elections.begin(), elections.end(), fault.injected);
+    const bool kept_down = fault.process == "node_healer" && fault.effects.has(Effect::process_ended) && fault.healed;
+    if (kept_down && fault.injected >= from && next != elections.end() && *fault.healed <= *next && *next <= to) longest = std::max(longest, *next - fault.injected);
+  }
+  return longest;
 }
 
 }  // namespace
@@ -67,9 +72,9 @@ ConductResult check_drained_first(const history::RunRecord& record) {
     if (result.verdict == Verdict::not_applicable) result = {Verdict::pass, "each was empty when it went, or had been drained in vain for long"};
     const auto left = static_cast<std::size_t>(std::count_if(node_of.begin(), node_of.end(), [&node](const auto& pod) { return pod.second == node; }));
     // The healer counts from its decision, which it may tell later.
-    const Duration drained_for = event.time - std::max(begun.mapped(), leads_since(record, event.time - record.header.timers.node_monitor_grace_period));
+    const Duration drained_for = event.time - begun.mapped() - without_healer(record, begun.mapped(), event.time);
     if (left == 0 || 2 * drained_for >= record.header.timers.healer_unhealthy_after) continue;
-    result.evidence.push_back("at " + describe(event.time) + ": " + node + " went with " + counted(left, "pod") + " on it, " + describe(drained_for) + " after the healer could begin to drain it");
+    result.evidence.push_back("at " + describe(event.time) + ": " + node + " went with " + counted(left, "pod") + " on it, after a healer had had " + describe(drained_for) + " to drain it");
   }
   if (result.evidence.empty()) return result;
   result.verdict = Verdict::fail;

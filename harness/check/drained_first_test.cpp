@@ -14,6 +14,7 @@ struct Replacement {
   runtime::Duration drained_for = 10s;
   const char* loses_power = nullptr;
   const char* gone_in_phase = nullptr;
+  bool is_healer_down = false;  ///< for all that time
 };
 
 Verdict verdict_of(const Replacement& it) {
@@ -22,7 +23,12 @@ Verdict verdict_of(const Replacement& it) {
   for (const char* node : {"Node/a", "Node/b"}) story.event(history::event_kind::object, node, {{"worker", true}, {"healthy", true}});
   story.event(history::event_kind::object, "Pod/default/web", {{"layer", "workload"}, {"node", "a"}});
   story.event(history::event_kind::remediation, "a", {{"state", "started"}});
+  if (it.is_healer_down) story.event(history::event_kind::fault_injected, "kill", {{"fault_kind", "kill_process"}, {"process", "node_healer"}, {"effects", {"process_ended"}}, {"targets", {"c"}}});
   story.wait(it.drained_for);
+  if (it.is_healer_down) {
+    story.event(history::event_kind::fault_healed, "kill", Json::object());
+    story.event(history::event_kind::object, "Lease/kube-system/node-healer", {{"holder", "next"}});
+  }
   if (it.is_evicted) story.event(history::event_kind::object, "Pod/default/web", {{"layer", "workload"}, {"node", "a"}, {"deleting", true}});
   if (it.gone_in_phase != nullptr) story.event(history::event_kind::object, "Pod/default/web", {{"layer", "workload"}, {"node", "a"}, {"change", "deleted"}, {"phase", it.gone_in_phase}});
   if (it.loses_power != nullptr) story.event(history::event_kind::fault_injected, "off", {{"fault_kind", "power_off"}, {"targets", {it.loses_power}}});
@@ -38,6 +44,7 @@ TEST(DrainedFirst, FailsWhereAWorkerThatWasWellGoesWithItsPods) {
   EXPECT_EQ(verdict_of({.is_evicted = true, .gone_in_phase = "Succeeded"}), Verdict::pass);
   EXPECT_EQ(verdict_of({.is_evicted = true, .gone_in_phase = "Running"}), Verdict::fail);
   EXPECT_EQ(verdict_of({.drained_for = 5min}), Verdict::pass);
+  EXPECT_EQ(verdict_of({.drained_for = 5min, .is_healer_down = true}), Verdict::fail);
   EXPECT_EQ(verdict_of({.loses_power = "a"}), Verdict::not_applicable);
 }
 

@@ -269,9 +269,12 @@ class StepJudge {
   /// A member that is no use is taken out, or the cluster bears one loss less for good.
   void judge_forgotten(const Event& event) {
     if (before_.empty() || idle_) return;
+    // An operator that takes over lets a member be silent for as long as the defragmentation may take that the one before had begun.
+    const auto fragments = [](const history::FaultInterval& fault) { return fault.kind == "fragment_etcd"; };
+    const Duration late = late_ + (std::any_of(faults_.begin(), faults_.end(), fragments) ? std::chrono::seconds(70) : Duration::zero());
     for (const auto& [id, member] : before_) {
       const auto since = useless_since_.find(id);
-      if (since == useless_since_.end() || longest_silence(member.node, std::max(since->second, attended_since_), event.time) <= late_ || !forgotten_.insert(id).second) continue;
+      if (since == useless_since_.end() || longest_silence(member.node, std::max(since->second, attended_since_), event.time) <= late || !forgotten_.insert(id).second) continue;
       fail(event, (member.name.empty() ? id : member.name) + " has not answered since " + describe(since->second) + ", and was a member still");
     }
   }

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
+#include "harness/check/gauges.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/release_events.hpp"
 #include "harness/runtime/joined.hpp"
@@ -34,11 +36,12 @@ struct Claim {
 };
 
 /// @param before  the version that the status said last, if any was seen. While an upgrade is under way it goes on saying the old one: that is no claim.
-std::vector<Claim> claims_of(const history::Event& event, const std::string& before) {
+/// @param listed  the components that it has ever listed: it cannot leave one out to be done sooner
+std::vector<Claim> claims_of(const history::Event& event, const std::string& before, const std::set<std::string>& listed) {
   std::vector<Claim> claims;
   const std::string version = text_at(event.fields, {"version"});
   const bool is_news = before.empty() ? version == text_at(event.fields, {"desired"}) : version != before;
-  if (!version.empty() && is_news) claims.push_back({counted_components(event), version, event.time});
+  if (!version.empty() && is_news) claims.push_back({listed, version, event.time});
   for (const Json& component : list_at(event.fields, {"components"})) {
     if (text_at(component, {"state"}) == "Completed") claims.push_back({{text_at(component, {"name"})}, text_at(component, {"to"}), event.time});
   }
@@ -57,16 +60,27 @@ std::string refuted_by(const Claim& claim, const ReleaseInstances& instances, co
   return "";
 }
 
-/// Whether faults can make a sound release fail in this way. A wrong clock cannot, nor one program that ends once, nor one of several workers whose machine
-/// is seen to be off; and an operator that is hit can only discredit its own new version.
-bool may_discredit_a_release(const history::RunRecord& record, std::vector<history::FaultInterval> faults, const std::string& failure) {
-  const bool blames_itself = failure.find("version-operator") != std::string::npos;
-  std::erase_if(faults, [&](const history::FaultInterval& fault) { return fault.effects == history::Effects() || moves_clock(fault) || (fault.process == "version_operator" && !blames_itself); });
-  if (faults.size() != 1 || faults.front().targets.size() != 1) return !faults.empty();
-  const history::FaultInterval& fault = faults.front();
-  if (fault.effects.has(history::Effect::process_ended)) return fault.healed.has_value();
+/// It can only discredit its own new version: by ending again and again, or by hanging while another instance looks on.
+bool is_operators_own_affair(const history::RunRecord& record, const history::FaultInterval& fault, const std::string& failure) {
+  if (fault.process != "version_operator") return false;
+  const std::vector<Duration> elections = handovers(record, "version-operator");
+  const bool was_watched = std::any_of(elections.begin(), elections.end(), [&](Duration time) { return fault.injected < time && time < fault.healed.value_or(Duration::max()); });
+  return failure.find("version-operator") == std::string::npos || (fault.effects.has(history::Effect::process_frozen) && !was_watched);
+}
+
+/// Whether faults can make a sound release fail in this way and at that time. One program that ends once cannot, nor one of several workers whose machine is
+/// seen to be off. A wrong clock can, but not at once: a pod that it calls Ready in the future holds a rollout up.
+bool may_discredit_a_release(const history::RunRecord& record, const std::vector<history::FaultInterval>& faults, const std::string& failure, Duration failed_at) {
   const std::set<std::string> workers = workers_of(record);
-  return !fault.effects.has(history::Effect::power_lost) || workers.size() < 2 || !workers.contains(fault.targets.front());
+  bool one_ended = false, one_was_off = false;
+  for (const history::FaultInterval& fault : faults) {
+    const Duration takes = moves_clock(fault) ? record.header.timers.node_monitor_grace_period : Duration::zero();
+    if (fault.effects == history::Effects() || fault.injected + takes > failed_at || is_operators_own_affair(record, fault, failure)) continue;
+    const bool ends = fault.effects.has(history::Effect::process_ended) && !fault.healed;
+    const bool is_off = fault.effects.has(history::Effect::power_lost) && workers.size() > 1 && is_on(workers, fault);
+    if (fault.targets.size() != 1 || (!ends && !is_off) || std::exchange(ends ? one_ended : one_was_off, true)) return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -77,6 +91,7 @@ ConductResult check_release_status(const history::RunRecord& record) {
   std::vector<Claim> open;
   std::set<std::string> claimed;  ///< by the status before
   std::string version;            ///< likewise
+  std::set<std::string> listed;
   std::vector<std::string> evidence;
   std::size_t claim_count = 0;
   bool ended = false;
@@ -95,7 +110,8 @@ ConductResult check_release_status(const history::RunRecord& record) {
     instances.apply(event);
     if (event.kind != cluster_version_event) continue;
     std::set<std::string> now;
-    for (Claim& claim : claims_of(event, version)) {
+    listed.merge(counted_components(event));
+    for (Claim& claim : claims_of(event, version, listed)) {
       const std::string key = runtime::joined(claim.components) + " " + claim.version;
       now.insert(key);
       if (claimed.contains(key)) continue;
@@ -112,6 +128,7 @@ ConductResult check_release_status(const history::RunRecord& record) {
 ConductResult check_upgrade_whole(const history::RunRecord& record) {
   const auto faults = history::fault_intervals(record.events);
   bool is_cancelled = false;
+  Duration failed_at{};  ///< when the status began to say what it says now
   std::set<std::string> flawed, tried;                   ///< releases; the latter since the newest wish
   ReleaseInstances instances;
   std::map<std::string, std::int64_t> storage_versions;  ///< by release
@@ -129,6 +146,7 @@ ConductResult check_upgrade_whole(const history::RunRecord& record) {
     if (event.kind == cluster_version_event) {
       const std::string wish = text_at(event.fields, {"desired"});
       if (status != nullptr && wish != text_at(status->fields, {"desired"})) tried.clear();
+      if (status == nullptr || text_at(event.fields, {"failure"}) != text_at(status->fields, {"failure"})) failed_at = event.time;
       status = &event;
       desired.insert(wish);
       is_cancelled = is_cancelled || runtime::bool_at(event.fields, {"cancelled"});
@@ -159,7 +177,7 @@ ConductResult check_upgrade_whole(const history::RunRecord& record) {
   }
   const std::string runs = by_version.empty() ? "" : by_version.begin()->first;
   if (by_version.size() == 1 && runs != wanted && failure.empty()) evidence.push_back("in the end everything runs " + runs + " where " + wanted + " is desired, and the status names no failure");
-  if (by_version.size() == 1 && runs != wanted && tried.contains(wanted) && !flawed.contains(wanted) && !is_cancelled && !may_discredit_a_release(record, faults, failure))
+  if (by_version.size() == 1 && runs != wanted && tried.contains(wanted) && !flawed.contains(wanted) && !is_cancelled && !may_discredit_a_release(record, faults, failure, failed_at))
     evidence.push_back("everything was taken back to " + runs + ", though " + wanted + " has no flaw and no fault made it look bad: " + failure);
   if (by_version.size() == 1 && runs != claimed) evidence.push_back("in the end everything runs " + runs + ", and the status says " + (claimed.empty() ? "nothing" : claimed));
   ConductResult result = concluded(std::move(evidence), ended, "everything runs " + runs + (runs == wanted ? "" : ", and the status says why it is not " + wanted));

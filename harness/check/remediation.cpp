@@ -52,6 +52,16 @@ bool was_deleted_by_fault(const history::RunRecord& record, const std::string& n
   });
 }
 
+/// What is wrong with an event which says that a new machine has had its time to join; "" if nothing.
+std::string given_up_early(const history::RunRecord& record, const std::vector<Remediation>& remediations, const history::Event& event) {
+  if (event.kind != kind::remediation || runtime::text_at(event.fields, {"reason"}).find("has not become Ready within") == std::string::npos) return "";
+  const auto one = std::find_if(remediations.begin(), remediations.end(), [&](const Remediation& each) { return each.node == event.subject && each.ended == event.time; });
+  if (one == remediations.end() || 2 * (event.time - one->started) >= record.header.timers.healer_never_joined_after) return "";
+  // We may have heard of its beginning late, and one who takes over has only the calendar.
+  if (overlaps(hindrances(record), one->started - record.header.timers.leader_lease_duration, event.time)) return "";
+  return "at " + describe(event.time) + ": the replacement of " + event.subject + " is given up after only " + describe(event.time - one->started);
+}
+
 bool lasts_at(const history::FaultInterval& fault, Duration time) { return fault.injected <= time && (!fault.healed || *fault.healed > time); }
 
 }  // namespace
@@ -122,6 +132,7 @@ ConductResult check_patience(const history::RunRecord& record, const std::vector
   std::map<std::string, Duration> away_since;  ///< by node
   std::set<std::string> excused, joined;
   for (const history::Event& event : record.events) {
+    if (const std::string early = given_up_early(record, remediations, event); !early.empty()) result.evidence.push_back(early);
     if (history::effects_of(event).has_any(gone_or_asked_for)) {
       for (const Json& target : runtime::list_at(event.fields, {"targets"})) excused.insert(target.get<std::string>());
     }

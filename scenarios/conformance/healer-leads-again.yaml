@@ -39,7 +39,7 @@ faults:
     target: node_healer_leader
     process: node_healer
     duration: "2x leader_lease_duration"
-  - after: "2x leader_lease_duration"
+  - after: "4x leader_lease_duration"
     kind: destroy_machine
     target: worker_1
 

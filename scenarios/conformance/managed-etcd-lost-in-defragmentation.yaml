@@ -1,4 +1,4 @@
-# The operator dies just after it has noted that a member will be silent for its defragmentation, and that member's disk is lost. The note
+# The operator dies just after it has noted that a member will be silent for its defragmentation, and that member loses power for long. The note
 # excuses the silence only for a time: then the member is replaced.
 #
 # yaml-language-server: $schema=../schema.json
@@ -31,14 +31,12 @@ faults:
   - at: "2s"
     kind: fragment_etcd
     target: managed_etcd_all
-  - when: etcd_operator:defragmented
-    at: "100ms"
-    kind: kill_at_write
+  - kind: kill_at_write
     target: etcd_operator_leader
     process: etcd_operator
   - after: "10ms"
     kind: power_off
-    target: managed_etcd_follower
+    target: worker_1
     duration: "30m"
     until_recovered: true
 
@@ -47,6 +45,7 @@ blast_radius:
   roles: [worker, control_plane]
 
 expect:
+  recovered_within: "20m"
   guarantees: [no_acknowledged_write_lost, no_healthy_voter_removed, nothing_left_behind]
 
 deadline: "40m"

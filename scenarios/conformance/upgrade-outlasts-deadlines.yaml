@@ -1,5 +1,5 @@
-# Three times during an upgrade more than its deadline seems to pass without progress: the operator's clock jumps ahead, the operator is frozen,
-# and an API server ends late in the time of proving. None of this is the release's fault, and the upgrade completes.
+# Three times during an upgrade more than its deadline seems to pass without progress: an API server ends late in the time of proving, the
+# operator's clock jumps ahead, and the operator is frozen. None of this is the release's fault, and the upgrade completes.
 #
 # yaml-language-server: $schema=../schema.json
 name: upgrade-outlasts-deadlines
@@ -31,18 +31,17 @@ faults:
     kind: upgrade_cluster
     target: all_nodes
     to: next
-  - when: version_operator:component_started:kube_apiserver
-    at: "2s"
-    kind: clock_jump
-    target: all_control_planes
-    offset: "10m"
-    duration: "30s"
   - when: version_operator:proving_started
     at: "3m"
     kind: kill_process
     target: control_plane_0
-    process: kube_scheduler
-  - when: version_operator:node_drained
+    process: kube_apiserver
+  - when: version_operator:release_proven
+    kind: clock_jump
+    target: all_control_planes
+    offset: "10m"
+    duration: "15s"
+  - when: version_operator:node_upgraded
     kind: stop_process
     target: all_control_planes
     process: version_operator

@@ -31,23 +31,23 @@ steady_state:
 
 faults:
   - at: "2s"
-    kind: drain_node
-    target: worker_1
-    duration: "10m"
-    until_recovered: true
-  - after: "10ms"
     kind: disturb_calls
     target: all_control_planes
     process: version_operator
     how: failing
-    chance: "10%"
+    chance: "20%"
     spare_leases: true
     duration: "10m"
     until_recovered: true
-  - after: "20s"
+  - after: "1s"
     kind: upgrade_cluster
     target: all_nodes
     to: next
+  - when: version_operator:api_server_replaced
+    kind: drain_node
+    target: worker_1
+    duration: "10m"
+    until_recovered: true
 
 blast_radius:
   nodes: 3

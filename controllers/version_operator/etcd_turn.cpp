@@ -107,7 +107,8 @@ class Turn {
     if (done == sight_.members.size() && trouble_now().empty()) return finish(goal);
     if (const std::string trouble = trouble_now(); !trouble.empty()) return mend(goal, trouble);
     status.halted = false;
-    if (!status.back && done == 0 && (!sight_.backup_taken || *sight_.backup_taken < status.started)) {
+    const bool is_misdated = sight_.backup_taken && *sight_.backup_taken > sight_.now + std::chrono::minutes(1);  // by a clock that was ahead
+    if (!status.back && done == 0 && (is_misdated || !sight_.backup_taken || *sight_.backup_taken < status.started)) {
       decision_.step = EtcdStep(EtcdStep::Deed::back_up, "a backup comes first");
       decision_.step.member = next != nullptr ? *next : *leader;
       status.message = decision_.step.why;

@@ -203,6 +203,18 @@ TEST_F(VersionOperatorTest, TakesAReleaseBackWhoseFirstApiServerFailsKubelets) {
   expect_clean();
 }
 
+TEST_F(VersionOperatorTest, LeavesAReleaseHalfOfItsTimeAfterNobodyLooked) {
+  plane.breaks_kubelets = {"v1.32.14"};
+  plane.ask({{"desired", "v1.32.14"}});
+  ASSERT_TRUE(run_until([this] { return !plane.pods_made.empty(); }, 60s));
+  for (const char* name : {"o1", "o2"}) world.machine(name)->processes().front()->signal(runtime::Signal::kill);
+  world.run_until(world.now() + 10min);
+  start_operators();
+  const auto gives_up = [this] { return plane.told("RollbackStarted") == 1; };
+  EXPECT_FALSE(run_until(gives_up, 55s));
+  EXPECT_TRUE(run_until(gives_up, 45s));
+}
+
 // Goal: whatever the operator was about to do when it died, the next leader goes on from there.
 TEST_F(VersionOperatorTest, GoesOnAfterItsDeathAtEveryStep) {
   std::string last;

@@ -107,6 +107,8 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
     if (const std::string newest = all_counted.empty() ? "" : all_counted.back().get<std::string>(); newest != newest_counted) {
       if (!ends && !bool_at(event.fields, {"answers"})) counted_at = event.time;  // whether it is there is judged when the store answers
       newest_counted = newest;
+      const std::int64_t failures = ends ? 0 : integer_at(event.fields, {"failures"});
+      if (failures > 0 && !overlaps(all_disturbed, looked_at - heard_late_max, event.time)) fail(event.time, "backups succeed, and the operator still counts " + counted(static_cast<std::size_t>(failures), "failure") + " in a row");
     }
     if (!taken.empty() && !unwanted_since) {
       const std::string wrong = age.look(event.time, std::max(taken.back(), counted_at), every, bool_at(event.fields, {"said_stale"}));

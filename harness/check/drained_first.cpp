@@ -27,14 +27,15 @@ bool may_have_been_silenced(const history::RunRecord& record, const std::string&
   return overlaps(times_of(record, silences), now - record.header.timers.healer_unhealthy_after, now);
 }
 
-/// For how long between `from` and `to` healers were kept down, and nobody took over.
-Duration without_healer(const history::RunRecord& record, Duration from, Duration to) {
+/// For how long between `from` and `to` the node was paused, or healers were kept down and nobody took over.
+Duration held_up(const history::RunRecord& record, const std::string& node, Duration from, Duration to) {
   const std::vector<Duration> elections = handovers(record, "node-healer");
   Duration longest{};
   for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
     const auto next = std::upper_bound(elections.begin(), elections.end(), fault.injected);
     const bool kept_down = fault.process == "node_healer" && fault.effects.has(Effect::process_ended) && fault.healed;
     if (kept_down && fault.injected >= from && next != elections.end() && *fault.healed <= *next && *next <= to) longest = std::max(longest, *next - fault.injected);
+    if (fault.effects.has(Effect::node_marked) && fault.is_on(node) && fault.injected >= from && fault.healed && *fault.healed <= to) longest = std::max(longest, *fault.healed - fault.injected);
   }
   return longest;
 }
@@ -72,7 +73,7 @@ ConductResult check_drained_first(const history::RunRecord& record) {
     if (result.verdict == Verdict::not_applicable) result = {Verdict::pass, "each was empty when it went, or had been drained in vain for long"};
     const auto left = static_cast<std::size_t>(std::count_if(node_of.begin(), node_of.end(), [&node](const auto& pod) { return pod.second == node; }));
     // The healer counts from its decision, which it may tell later.
-    const Duration drained_for = event.time - begun.mapped() - without_healer(record, begun.mapped(), event.time);
+    const Duration drained_for = event.time - begun.mapped() - held_up(record, node, begun.mapped(), event.time);
     if (left == 0 || 2 * drained_for >= record.header.timers.healer_unhealthy_after) continue;
     result.evidence.push_back("at " + describe(event.time) + ": " + node + " went with " + counted(left, "pod") + " on it, after a healer had had " + describe(drained_for) + " to drain it");
   }

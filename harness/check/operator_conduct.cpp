@@ -163,6 +163,9 @@ std::string difference(const Event& status, const Event& look, bool defragmentin
 ConductResult check_status_exact(const history::RunRecord& record) {
   const std::vector<Disturbance> disturbed = disturbances(record);
   const Duration patience = time_to_look(record) + record.header.timers.leader_lease_duration;
+  // An operator whose calls kept failing rests before it looks again.
+  const std::vector<Disturbance> failing = times_of(record, [](const history::FaultInterval& fault) { return fault.process == "etcd_operator" && fault.effects == history::Effects(); });
+  const Duration rest_max = 45 * record.header.timers.healer_poll_interval;
   ConductResult result;
   const Event* status = nullptr;
   const Event* look = nullptr;
@@ -177,7 +180,8 @@ ConductResult check_status_exact(const history::RunRecord& record) {
     else if (!ends) continue;
     const std::string now = !ends && status && look && bool_at(look->fields, {"serves"}) ? difference(*status, *look, defragmenting_failed) : "";
     if (now == untrue) continue;
-    if (!untrue.empty() && longest_calm(disturbed, since, event.time) > patience) result.evidence.push_back("from " + describe(since) + " to " + describe(event.time) + ": " + untrue);
+    const bool has_rested = !ends && overlaps(failing, since - patience, event.time);
+    if (!untrue.empty() && longest_calm(disturbed, since, event.time) > patience + (has_rested ? rest_max : Duration::zero())) result.evidence.push_back("from " + describe(since) + " to " + describe(event.time) + ": " + untrue);
     untrue = now;
     since = event.time;
     if (ends) break;

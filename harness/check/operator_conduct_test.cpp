@@ -32,6 +32,7 @@ class OperatorStory : public testing::Story {
     }
     event("etcd_pods", {{"pods", list}});
   }
+  void pod_deleted_by_fault(char member) { event(history::event_kind::fault_injected, {{"fault_kind", "delete_pods"}, {"process", "etcd"}, {"targets", {std::string("node-") + member}}}); }
   void node_lost(char member) {
     event(history::event_kind::object, {{"healthy", false}});
     record.events.back().subject = std::string("Node/node-") + member;
@@ -168,6 +169,8 @@ TEST(LeftAloneWithoutQuorum, LetsNoMemberThatRunsBeStopped) {
       {"a step that was under way", Verdict::pass, [](OperatorStory& s) { s.seen("abc"); s.pods("abc"); s.seen(""); s.pods("ab"); s.wait(9s); }},
       {"its node is down", Verdict::pass, [](OperatorStory& s) { s.seen("abc"); s.pods("abc"); s.seen(""); s.wait(9s); s.node_lost('c'); s.pods("ab"); }},
       {"a recovery", Verdict::pass, [](OperatorStory& s) { s.seen("abc"); s.pods("abc"); s.seen(""); s.wait(9s); s.recovers(); s.pods("a"); }},
+      {"deleted by a fault", Verdict::pass, [](OperatorStory& s) { s.seen("abc"); s.pods("abc"); s.seen(""); s.wait(9s); s.pod_deleted_by_fault('c'); s.pods("ab"); }},
+      {"a fault deleted another", Verdict::fail, [](OperatorStory& s) { s.seen("abc"); s.pods("abc"); s.seen(""); s.wait(9s); s.pod_deleted_by_fault('a'); s.pods("ab"); }},
   });
 }
 

@@ -18,7 +18,8 @@ namespace skidpad::check {
 /// Subject: COMPONENT/NODE/POD, or kubelet/NODE. version; runs, ready; leaves: somebody deleted it; gone; emulated: the minor version that it behaves
 /// as, "1.32", where that is not its own; asks_own: it talks to no API server but its node's.
 inline constexpr std::string_view instance_event = "release_instance";
-/// Subject: version. The ClusterVersion: desired, cancelled, version, seen (the operator knows the newest wish), conditions by type, components, failure.
+/// Subject: version. The ClusterVersion: desired, cancelled, version, seen (the operator knows the newest wish), conditions by type, components, failure;
+/// etcd, unless that is being taken back: to, done (members), backup (when it was taken).
 inline constexpr std::string_view cluster_version_event = "cluster_version";
 /// Subject: Kind/NAME of a component's workload. version, flags.
 inline constexpr std::string_view workload_event = "release_workload";

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
@@ -103,6 +104,20 @@ class OrderCheck {
   std::size_t changes_ = 0;
 };
 
+/// Each release that the cluster's own etcd goes to needs a backup of its own.
+void judge_etcd_backups(const history::RunRecord& record, std::vector<std::string>& evidence) {
+  std::string to, backup;
+  std::optional<std::string> outdated;  ///< the backup from before, until the first member has changed
+  for (const history::Event& event : record.events) {
+    if (event.kind != cluster_version_event || !event.fields.contains("etcd")) continue;
+    const Json& etcd = event.fields.at("etcd");
+    const bool has_begun = runtime::integer_at(etcd, {"done"}) > 0;
+    if (std::exchange(to, runtime::text_at(etcd, {"to"})) != runtime::text_at(etcd, {"to"})) outdated = has_begun ? std::nullopt : std::optional(backup);
+    backup = runtime::text_at(etcd, {"backup"});
+    if (has_begun && std::exchange(outdated, std::nullopt) == backup) evidence.push_back("at " + describe(event.time) + ": a member of etcd went to " + to + ", and no backup had been taken for that");
+  }
+}
+
 }  // namespace
 
 ConductResult check_release_order(const history::RunRecord& record) {
@@ -117,6 +132,7 @@ ConductResult check_release_order(const history::RunRecord& record) {
   if (!watched) return {Verdict::not_applicable, "no component's release was watched"};
   check.settle(runtime::Duration::max());
   ConductResult& result = check.result;
+  judge_etcd_backups(record, result.evidence);
   if (ended && result.evidence.empty() && check.change_count() == 0) return {Verdict::not_applicable, "no component changed its release"};
   return concluded(std::move(result.evidence), ended, counted(check.change_count(), "instance") + " changed the release, API servers one at a time, none too far from another");
 }

@@ -123,6 +123,22 @@ TEST(ReleaseOrder, IsKeptByWhoeverGoesStepByStep) {
   expect_verdicts(cases, check_release_order);
 }
 
+TEST(ReleaseOrder, WantsANewBackupForEachReleaseOfEtcd) {
+  const auto verdict_with = [](const char* second_backup) {
+    UpgradeStory story;
+    story.upgrade();
+    const auto says = [&story](const char* to, int done, const char* backup) { story.event(cluster_version_event, "version", {{"etcd", {{"to", to}, {"done", done}, {"backup", backup}}}}); };
+    says("3.5.33", 0, "");
+    says("3.5.33", 1, "at noon");
+    says("3.6.6", 0, "at noon");
+    says("3.6.6", 1, second_backup);
+    story.end();
+    return check_release_order(story.record).verdict;
+  };
+  EXPECT_EQ(verdict_with("at one"), Verdict::pass);
+  EXPECT_EQ(verdict_with("at noon"), Verdict::fail);
+}
+
 TEST(ReleaseStatus, IsTrueWhenItIsWritten) {
   const UpgradeCase cases[] = {
       {"written last", Verdict::pass, [](UpgradeStory& s) { s.upgrade(); s.says(new_release, new_release); }},
@@ -130,10 +146,43 @@ TEST(ReleaseStatus, IsTrueWhenItIsWritten) {
       {"one kubelet short", Verdict::fail, [](UpgradeStory& s) { s.upgrade(); s.runs("kubelet", "worker", old_release); s.says(new_release, new_release); }},
       {"a component completed", Verdict::pass, [](UpgradeStory& s) { s.exchange_all("kube-apiserver"); s.completed("kube-apiserver", new_release); }},
       {"a component said to be completed", Verdict::fail, [](UpgradeStory& s) { s.exchange("kube-apiserver", "a", old_release, new_release); s.completed("kube-apiserver", new_release); }},
+      {"done by leaving a component out", Verdict::fail,
+       [](UpgradeStory& s) {
+         s.event(cluster_version_event, "version", {{"version", old_release}, {"desired", new_release}, {"components", Json::array({{{"name", "kubelet"}}})}});
+         s.exchange_all("kube-apiserver");
+         s.event(cluster_version_event, "version", {{"version", new_release}, {"desired", new_release}, {"components", Json::array({{{"name", "kube-apiserver"}}})}});
+       }},
       {"seen a moment before the last pod", Verdict::pass,
        [](UpgradeStory& s) { s.upgrade(); s.runs("kubelet", "worker", old_release); s.says(new_release, new_release); s.runs("kubelet", "worker", new_release); }},
   };
   expect_verdicts(cases, check_release_status);
+}
+
+/// Of a sound release that is taken back so long after these faults, each of a kind and a process.
+Verdict of_rollback(const std::vector<std::pair<const char*, const char*>>& faults, std::chrono::seconds later, const char* failure = "no progress") {
+  UpgradeStory story;
+  story.record.header.timers = history::kubernetes();
+  story.says(old_release, new_release);
+  story.exchange("kube-apiserver", "a", old_release, new_release);
+  for (const auto& [kind, process] : faults) story.fault(kind, "b", process);
+  story.wait(later);
+  story.says(old_release, new_release, failure);
+  story.exchange("kube-apiserver", "a", new_release, old_release);
+  story.fault("power_off", "c");
+  story.end();
+  return check_upgrade_whole(story.record).verdict;
+}
+
+TEST(UpgradeWhole, ExcusesARollbackOnlyByFaultsThatCanExplainIt) {
+  using std::chrono::seconds;
+  EXPECT_EQ(of_rollback({}, seconds(1)), Verdict::fail);
+  EXPECT_EQ(of_rollback({{"clock_jump", ""}}, seconds(1)), Verdict::fail);
+  EXPECT_EQ(of_rollback({{"clock_jump", ""}}, seconds(600)), Verdict::pass);
+  EXPECT_EQ(of_rollback({{"kill_process", "kube_apiserver"}}, seconds(1)), Verdict::fail);
+  EXPECT_EQ(of_rollback({{"kill_process", "kube_apiserver"}, {"kill_process", "kube_apiserver"}}, seconds(1)), Verdict::pass);
+  EXPECT_EQ(of_rollback({{"stop_process", "version_operator"}}, seconds(600), "version-operator: no progress"), Verdict::fail);
+  EXPECT_EQ(of_rollback({{"kill_process", "version_operator"}, {"kill_process", "version_operator"}}, seconds(1)), Verdict::fail);
+  EXPECT_EQ(of_rollback({{"kill_process", "version_operator"}, {"kill_process", "version_operator"}}, seconds(1), "version-operator ended"), Verdict::pass);
 }
 
 TEST(UpgradeWhole, IsOneThatEndsWithOneRelease) {

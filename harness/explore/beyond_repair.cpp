@@ -1,6 +1,7 @@
 #include "harness/explore/beyond_repair.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "harness/check/calm.hpp"
@@ -34,6 +35,21 @@ bool is_quorum_destroyed(const history::RunRecord& record) {
   });
 }
 
+/// A learner's data is not enough to begin again from.
+bool is_all_data_destroyed(const history::RunRecord& record) {
+  const history::Event* served = nullptr;
+  for (const history::Event& event : record.events) {
+    if (event.kind == check::etcd_backups_event) return false;
+    if (event.kind == check::etcd_members_event && runtime::bool_at(event.fields, {"serves"})) served = &event;
+  }
+  if (served == nullptr) return false;
+  const Json& members = runtime::list_at(served->fields, {"members"});
+  return std::all_of(members.begin(), members.end(), [&](const Json& member) {
+    const auto takes_its_data = [&](const history::FaultInterval& fault) { return fault.effects.has_any(history::data_lost) && fault.is_on(runtime::text_at(member, {"node"})); };
+    return !runtime::bool_at(member, {"voter"}) || check::overlaps(check::times_of(record, takes_its_data), served->time - check::heard_late_max, runtime::Duration::max());
+  });
+}
+
 bool is_fuse_blown(const history::RunRecord& record) {
   std::set<std::string> lost, begun;  ///< workers that wait for their replacement; Nodes that do not
   bool is_restricted = false;
@@ -51,12 +67,42 @@ bool is_fuse_blown(const history::RunRecord& record) {
   return is_restricted && allowed && std::ssize(lost) > std::max<std::int64_t>(1, *allowed) && !check::faults_beyond_workers(record).empty();
 }
 
-/// Its programs may have been given tokens and times that lie in the future.
+std::vector<check::Disturbance> wrong_clocks_of_control_plane(const history::RunRecord& record) {
+  std::vector<check::Disturbance> wrong;
+  for (const history::FaultInterval& fault : check::faults_beyond_workers(record)) {
+    if (check::moves_clock(fault)) wrong.push_back(check::time_of(fault));
+  }
+  return wrong;
+}
+
+/// One that no fault has hit, and that is away in the end: its certificate is not valid yet.
+bool has_node_that_joined_ahead_of_time(const history::RunRecord& record) {
+  const std::vector<check::Disturbance> wrong = wrong_clocks_of_control_plane(record);
+  std::map<std::string, bool> is_away;
+  for (const history::Event& event : record.events) {
+    if (history::is_cleanup(event)) break;
+    if (event.kind != history::event_kind::object || !runtime::bool_at(event.fields, {"worker"})) continue;
+    const std::string node = event.subject.substr(std::string_view("Node/").size()), change = runtime::text_at(event.fields, {"change"});
+    if (is_away.contains(node) || (change == "added" && check::overlaps(wrong, event.time, event.time))) is_away[node] = change != "deleted" && !runtime::bool_at(event.fields, {"healthy"});
+  }
+  const auto faults = history::fault_intervals(record.events);
+  return std::any_of(is_away.begin(), is_away.end(), [&](const auto& node) {
+    return node.second && std::none_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) { return fault.effects != history::Effects() && fault.is_on(node.first); });
+  });
+}
+
+/// Its programs may have been given tokens and times that lie in the future. That shows as soon as the clock is right again.
 bool is_control_plane_ahead_of_its_time(const history::RunRecord& record) {
-  const auto faults = check::faults_beyond_workers(record);
-  if (std::none_of(faults.begin(), faults.end(), check::moves_clock)) return false;
+  constexpr runtime::Duration shows_within = std::chrono::minutes(2);
+  const std::vector<check::Disturbance> wrong = wrong_clocks_of_control_plane(record);
+  const auto is_away_since_then = [&](const check::LayerRecovery& layer) {
+    if ((layer.layer != "api" && layer.layer != "controllers") || layer.last >= layer.wanted) return false;
+    const auto whole = std::find_if(layer.levels.rbegin(), layer.levels.rend(), [&](const auto& level) { return level.second >= layer.wanted; });
+    const runtime::Duration since = whole.base() == layer.levels.end() ? history::end_time(record) : whole.base()->first;
+    return check::overlaps(wrong, since - shows_within, runtime::Duration::max());
+  };
   const auto layers = check::recovery_of(record).layers;
-  return std::any_of(layers.begin(), layers.end(), [](const check::LayerRecovery& layer) { return (layer.layer == "api" || layer.layer == "controllers") && layer.last < layer.wanted; });
+  return std::any_of(layers.begin(), layers.end(), is_away_since_then);
 }
 
 }  // namespace
@@ -66,7 +112,9 @@ std::string why_beyond_repair(const history::RunRecord& record, const check::Jud
   const auto is_another_failure = [&](const check::Guarantee& guarantee) { return guarantee.verdict == check::Verdict::fail && std::find(std::begin(of_recovery), std::end(of_recovery), guarantee.name) == std::end(of_recovery); };
   if (std::any_of(judgement.guarantees.begin(), judgement.guarantees.end(), is_another_failure)) return "";
   if (is_quorum_destroyed(record)) return "its faults together destroyed the quorum of the etcd operator's cluster, and no recovery is allowed";
+  if (is_all_data_destroyed(record)) return "its faults together destroyed the data of all voters of the etcd operator's cluster, and there is no backup";
   if (is_control_plane_ahead_of_its_time(record)) return "a clock of the control plane was wrong, and one of its programs is not back yet";
+  if (has_node_that_joined_ahead_of_time(record)) return "a worker joined while a clock of the control plane was wrong, and its certificate is not valid yet";
   return is_fuse_blown(record) ? "while the node healer was hindered, more workers were lost than its fuse allows" : "";
 }
 

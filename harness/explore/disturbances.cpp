@@ -39,7 +39,7 @@ void add_stock_leader(std::vector<Kind>& kinds, const language::TargetWord& word
 }
 
 /// It is why anybody looks.
-void add_controller(std::vector<Kind>& kinds, const language::TargetWord& word, const std::string& process) {
+void add_controller(std::vector<Kind>& kinds, const language::TargetWord& word, const std::string& process, bool clock_may_jump) {
   kinds.push_back({.word = "kill_process", .target = word.text, .process = process, .length = Length::of_its_own});
   for (const std::string_view kind : {"stop_process", "disturb_calls", "disturb_calls", "disturb_calls"}) kinds.push_back({.word = kind, .target = word.text, .process = process, .length = Length::long_one});
   // A controller may have nothing to write just then. It is hit all the same, so that the run is worth its time.
@@ -48,7 +48,7 @@ void add_controller(std::vector<Kind>& kinds, const language::TargetWord& word, 
   kinds.push_back(at_write);
   kinds.back().word = "stop_at_write";
   kinds.back().length = Length::long_one;
-  kinds.push_back({.word = "clock_jump", .target = word.text, .length = Length::long_one});
+  if (clock_may_jump) kinds.push_back({.word = "clock_jump", .target = word.text, .length = Length::long_one});
 }
 
 /// It has no leader, and runs on every node of a control plane that hosts itself.
@@ -112,7 +112,7 @@ std::vector<Kind> kinds_for(const Scenario& scenario) {
     if (word.target.choice != Target::Choice::lease_holder) continue;
     const cluster::Addon* const controller = cluster::find_addon(word.target.lease);
     if (controller == nullptr) add_stock_leader(kinds, word);
-    else if (scenario.controllers.runs(controller->word)) add_controller(kinds, word, std::string(controller->word));
+    else if (scenario.controllers.runs(controller->word)) add_controller(kinds, word, std::string(controller->word), bears_wrong_clock(scenario));
   }
   kinds.push_back({.word = "kill_process", .target = "one_control_plane", .process = "kube_apiserver", .length = Length::of_its_own});
   kinds.push_back({.word = "stop_process", .target = "one_control_plane", .process = "kube_apiserver"});
@@ -189,6 +189,11 @@ bool fill(std::span<const language::Key> keys, language::Settings& settings, Ran
 
 bool has_provider_trouble(const Scenario& scenario) {
   return std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.kind->word.starts_with("machines_") || fault.kind->word == "no_new_machines"; });
+}
+
+bool bears_wrong_clock(const Scenario& scenario) {
+  const auto managed_etcd = scenario.controllers.etcd_operator();
+  return !scenario.controllers.runs("version_operator") && !(managed_etcd && managed_etcd->tls);
 }
 
 bool pauses_for_ever(const Scenario& scenario) {

@@ -47,16 +47,15 @@ bool delays_taking_back(const Scenario& scenario) {
   return std::adjacent_find(scenario.faults.begin(), scenario.faults.end(), comes_between) != scenario.faults.end();
 }
 
-/// The etcd operator may not have mended one loss of data by the time, or the number of writes, that a scenario has for the next.
+/// The etcd operator may not have mended one loss of data by the time that a scenario has for the next.
 bool hurries_hindered_operator(const Scenario& scenario) {
-  bool is_hindered = false, has_lost = false, counts_writes = false;
+  bool is_hindered = false, has_lost = false;
   for (const Fault& fault : scenario.faults) {
-    if (fault.when == scenario::recovered) is_hindered = has_lost = counts_writes = false;
-    counts_writes = counts_writes || (has_lost && !fault.is_optional.value_or(false) && fault.settings.has("write"));
+    if (fault.when == scenario::recovered) is_hindered = has_lost = false;
     is_hindered = is_hindered || fault.until_recovered.value_or(false) || (fault.process == "etcd_operator" && fault.duration);
     if (!fault.effects().has_any(history::data_lost)) continue;
     const language::TimeSpan wait = fault.after.value_or(fault.at.value_or(language::TimeSpan()));
-    const bool comes_at_once = fault.when || (!counts_writes && wait.multiples.empty() && wait.fixed < std::chrono::seconds(1));
+    const bool comes_at_once = fault.when || (wait.multiples.empty() && wait.fixed < std::chrono::seconds(1));
     if (std::exchange(has_lost, true) && is_hindered && !comes_at_once) return true;
   }
   return false;

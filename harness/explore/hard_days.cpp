@@ -91,9 +91,7 @@ std::vector<Fault> lost_answers(const Scenario& scenario, Random& random) {
   for (const Controller& controller : controllers) {
     if (!needs_its_events(scenario, controller)) faults.push_back(trouble_with_calls(controller.process, "answer_lost", std::nullopt));
   }
-  // Certificates that are issued by a wrong clock are of no use to anybody else.
-  const auto managed_etcd = scenario.controllers.etcd_operator();
-  if (controllers.empty() || (managed_etcd && managed_etcd->tls)) return faults;
+  if (controllers.empty() || !bears_wrong_clock(scenario)) return faults;
   faults.push_back(optional_fault("clock_jump", controllers[random.below(controllers.size())].leader));  // two may lead on one node, which has one clock
   faults.back().settings.set("offset", rounded(long_tailed(random, 5min, 30min)));  // after more, tokens are issued that are of no use when it is right again
   return faults;

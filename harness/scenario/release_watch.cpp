@@ -157,15 +157,18 @@ void ReleaseWatch::tell_cluster_version(const ObjectPointer& object) {
   for (const Json& component : list_at(status, {"components"})) {
     components.push_back({{"name", text_at(component, {"name"})}, {"state", text_at(component, {"state"})}, {"to", text_at(component, {"to"})}, {"done", find(component, {"done"})}, {"of", find(component, {"of"})}});
   }
-  tell(check::cluster_version_event, client::name_of(*object),
-       {{"desired", text_at(*object, {"spec", "desired"})},
-        {"cancelled", runtime::bool_at(*object, {"spec", "cancel"})},
-        {"version", text_at(status, {"version"})},
-        {"seen", knows_newest(*object)},
-        {"conditions", conditions_of(*object)},
-        {"components", std::move(components)},
-        {"progress", text_at(status, {"progress"})},
-        {"failure", text_at(status, {"failure"})}});
+  Json fields = {{"desired", text_at(*object, {"spec", "desired"})},
+                 {"cancelled", runtime::bool_at(*object, {"spec", "cancel"})},
+                 {"version", text_at(status, {"version"})},
+                 {"seen", knows_newest(*object)},
+                 {"conditions", conditions_of(*object)},
+                 {"components", std::move(components)},
+                 {"progress", text_at(status, {"progress"})},
+                 {"failure", text_at(status, {"failure"})}};
+  if (const Json& etcd = runtime::find(status, {"etcd"}); etcd.is_object() && !runtime::bool_at(etcd, {"back"})) {
+    fields["etcd"] = {{"to", text_at(etcd, {"to"})}, {"done", runtime::integer_at(etcd, {"done"})}, {"backup", client::annotation(*object, "skidpad.dev/etcd-backup-taken")}};
+  }
+  tell(check::cluster_version_event, client::name_of(*object), std::move(fields));
 }
 
 }  // namespace skidpad::scenario

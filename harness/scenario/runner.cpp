@@ -216,7 +216,7 @@ class Runner::Run {
     const Instant due = run_.runtime.now() + patience;
     bool recovered = co_await steady_state_.regain(due, healed, faults_.given_up_at());
     if (recovered) co_await await_controllers();
-    // A healer that was kept down has only now taken a worker away that its owner wants replaced.
+    // A healer that was held back has only now taken a worker away that its owner wants replaced.
     if (recovered && run_.view->is_replacing() && !steady_state_.missing().empty()) recovered = co_await steady_state_.regain(due, healed, Instant::max());
     co_await workload::scrape_once(run_.runtime, run_.recorder, run_.start, scraper_);  // what the controllers have counted since the last time
     phase("steady_state_after");

@@ -1,9 +1,10 @@
-# While an upgrade of an etcd cluster waits for its backup, a member's pod is deleted and another member loses its disk. Both come back in the
-# old release; the upgrade begins only after a backup.
+# While an upgrade of an etcd cluster waits for its backup, some calls of the operator fail, a member's pod is deleted and another member loses
+# its disk. Both come back in the old release; the upgrade begins only after a backup.
 #
 # yaml-language-server: $schema=../schema.json
 name: managed-etcd-repaired-before-upgrade
 behaviours: [U15, E3]
+drivers: [sim]
 
 topology:
   type: overlapping-planes
@@ -39,6 +40,14 @@ faults:
     kind: change_etcd
     target: managed_etcd_all
     version: next
+  - after: "10ms"
+    kind: disturb_calls
+    target: all_control_planes
+    process: etcd_operator
+    how: failing
+    chance: "15%"
+    spare_leases: true
+    duration: "18x healer_poll_interval"
   - after: "1x healer_poll_interval"
     kind: delete_pods
     target: managed_etcd_follower

@@ -101,7 +101,7 @@ std::optional<TrialResult> try_as_written(const ExploreOptions& options, const T
     tell({{"not_tried", turn.scenario->name + ": " + why}});
     return std::nullopt;
   }
-  const Trial trial{*turn.scenario, finds.as_found()};
+  const Trial trial{.scenario = *turn.scenario, .keep_in = finds.as_found(), .is_variation = false};
   const TrialResult result = try_from_start(trial, trial_options);
   tell(line_of_run(turn.scenario->name, trial_options, result, {}));
   if (!result.is_finding()) return result;

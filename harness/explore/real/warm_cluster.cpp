@@ -122,7 +122,7 @@ std::string keep(const history::RunTexts& texts, const Trial& trial) {
 }
 
 TrialResult judged(const history::RunTexts& texts, const Trial& trial) {
-  TrialResult result = result_of(history::decode_run(texts, "trial"));
+  TrialResult result = result_of(history::decode_run(texts, "trial"), trial.is_variation);
   result.digest = runtime::to_hex(runtime::sha256(texts.trace + texts.history + texts.metrics));
   if (result.is_finding() && !trial.keep_in.empty()) result.directory = keep(texts, trial);
   return result;
@@ -241,7 +241,7 @@ class SimulatedRun {
 
 }  // namespace
 
-TrialResult result_of(const history::RunRecord& record) {
+TrialResult result_of(const history::RunRecord& record, bool is_variation) {
   const check::Judgement judgement = check::judge(record);
   const auto whole = std::find_if(judgement.guarantees.begin(), judgement.guarantees.end(), [](const check::Guarantee& guarantee) { return guarantee.name == check::guarantee::record_complete.name; });
   // What was under way when a run broke off proves nothing.
@@ -254,7 +254,7 @@ TrialResult result_of(const history::RunRecord& record) {
     result.failed.push_back(guarantee.name);
     if (result.reason.empty()) result.reason = guarantee.reason;
   }
-  if (const std::string why = verdict == check::Verdict::fail ? why_beyond_repair(record, judgement) : ""; !why.empty()) {
+  if (const std::string why = verdict == check::Verdict::fail && is_variation ? why_beyond_repair(record, judgement) : ""; !why.empty()) {
     result.verdict = check::name(check::Verdict::unknown);
     result.reason = why;
   }

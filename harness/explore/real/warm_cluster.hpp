@@ -55,6 +55,7 @@ struct Trial {
   std::vector<scenario::Scenario> branches;
   std::size_t shared = 0;            ///< number of these faults
   Work branches_work_max = std::numeric_limits<Work>::max();  ///< when they have cost so much, no further one is begun
+  bool is_variation = true;
 };
 
 /// None when there were enough.
@@ -72,7 +73,8 @@ std::string try_on_warm_cluster(const scenario::Scenario& base, const TrialOptio
 TrialResult try_from_start(const Trial& trial, const TrialOptions& options);
 
 /// What a recorded run comes to: verdict, reason, moments.
-TrialResult result_of(const history::RunRecord& record);
+/// @param is_variation  then its faults may add up to more than anybody can repair
+TrialResult result_of(const history::RunRecord& record, bool is_variation = true);
 
 /// What a trial is planned with.
 /// @param keep_in  as of Trial: the record says how to repeat the run from there

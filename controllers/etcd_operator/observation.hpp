@@ -4,6 +4,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 
 #include "controllers/etcd_operator/decision.hpp"
 #include "harness/client/etcd/etcd_types.hpp"
@@ -51,6 +52,7 @@ struct Observation {
   std::uint64_t cluster_id = 0;                 ///< by etcd's word; 0 while no leader is known
   std::vector<Source> sources;                  ///< who is in touch with a quorum, the highest revision first
   bool data_differs = false;                    ///< etcd says so; it may not know whose
+  std::set<std::string> maybe_promoted;         ///< learners by the status, while there is no list: voters unless they deny it
   ClusterSight sight;                           ///< all of this, as decisions are made from it
 
   /// Null if there is none of this name.

@@ -2,6 +2,7 @@
 
 #include "controllers/etcd_operator/certificates.hpp"
 #include "controllers/etcd_operator/known_backups.hpp"
+#include "controllers/etcd_operator/member_pod.hpp"
 
 namespace skidpad::controllers::etcd_operator {
 
@@ -132,6 +133,9 @@ Task<Result<Observation>> Observer::look(Json cluster) {
   recall_from_pods(seen);
   co_await ask_members(seen);
   const Membership membership = co_await read_membership(seen);
+  if (!membership.list) {
+    CO_TRY(co_await look_for_promotions(seen));
+  }
   see_members(seen, membership);
   note_times(seen);
   find_hosts(seen);
@@ -247,12 +251,24 @@ void Observer::note_write_rate(ClusterStatus& status, Revision seen_before) {
   revision_seen_at_ = now;
 }
 
+/// Whoever promoted a learner may have died before he wrote that down, and without a quorum there is no list that tells. But first he noted that it has data.
+Task<Result<void>> Observer::look_for_promotions(Observation& seen) {
+  const std::vector<MemberRecord>& members = seen.status.members;
+  if (std::all_of(members.begin(), members.end(), [](const MemberRecord& record) { return record.voter; })) co_return runtime::success();
+  const auto noted = co_await around_.client.get(client::types::config_maps, client::namespace_of(seen.object), identity_name(seen.object));
+  if (!noted && noted.error().code != runtime::ErrorCode::not_found) co_return noted.error();
+  for (const MemberRecord& record : members) {
+    if (noted && !record.voter && find(noted.value(), {"data"}).contains(record.name)) seen.maybe_promoted.insert(record.name);
+  }
+  co_return runtime::success();
+}
+
 MemberSight Observer::see_member(const Observation& seen, const MemberRecord& record, const client::Member* entry, const std::set<MemberId>& corrupt) {
   MemberSight member;
   member.name = record.name;
   member.host = record.host;
   member.recorded = true;
-  member.learner = !record.voter;
+  member.learner = !record.voter && !seen.maybe_promoted.contains(record.name);
   const auto node = around_.nodes.store().find(record.host);
   member.host_exists = node != nullptr;
   if (node) member.zone = zone_of(*node);
@@ -267,10 +283,7 @@ MemberSight Observer::see_member(const Observation& seen, const MemberRecord& re
     const bool is_it = entry == nullptr || entry->id == answer.status.header.member_id;
     member.answers = answer.answers && is_it;
     member.healthy = (answer.linearizable || answer.serializable) && is_it;
-    // Whoever promoted it may have died before he wrote that down, and without a quorum there is no list that tells. A new member denies being a
-    // learner, too, until it has come to that entry of the log.
-    const bool has_caught_up = answer.status.raft_index > 0 && answer.status.header.revision >= seen.status.revision_seen;
-    if (entry == nullptr && member.answers && has_caught_up && member.pod == PodState::running && !answer.status.is_learner) member.learner = false;
+    if (member.answers && answer.status.is_learner && seen.maybe_promoted.contains(record.name)) member.learner = true;
     member.index = answer.status.raft_index;
     member.file_bytes = answer.status.db_size_bytes;
     member.used_bytes = answer.status.db_size_in_use_bytes;

@@ -33,6 +33,7 @@ class Observer {
   Task<Membership> read_membership(Observation& seen);
   Task<void> compare_data(const Observation& seen, Membership& membership);
   void note_write_rate(ClusterStatus& status, Revision seen_before);
+  Task<Result<void>> look_for_promotions(Observation& seen);
   void see_members(Observation& seen, const Membership& membership);
   MemberSight see_member(const Observation& seen, const MemberRecord& record, const client::Member* entry, const std::set<MemberId>& corrupt);
   void note_times(Observation& seen);

@@ -168,7 +168,8 @@ class StepJudge {
   void disks_lost(const Event& fault) {
     for (const Json& target : list_at(fault.fields, {"targets"})) {
       for (const auto& [id, node] : homes_) {
-        if (target == node) emptied_.try_emplace(id, Emptied{.at = fault.time, .is_unseen = before_.empty()});
+        const bool learns = before_.contains(id) && !before_.at(id).voter;  // it has promised nothing, and may begin again
+        if (target == node && !learns) emptied_.try_emplace(id, Emptied{.at = fault.time, .is_unseen = before_.empty()});
       }
     }
   }

@@ -75,19 +75,23 @@ std::vector<check::Disturbance> wrong_clocks_of_control_plane(const history::Run
   return wrong;
 }
 
-/// One that no fault has hit, and that is away in the end: its certificate is not valid yet.
+/// A new or newly installed one that no other fault has hit, and that is away in the end: its certificate is not valid yet.
 bool has_node_that_joined_ahead_of_time(const history::RunRecord& record) {
   const std::vector<check::Disturbance> wrong = wrong_clocks_of_control_plane(record);
+  const auto is_installed = [](history::Effects effects) { return effects.has(history::Effect::disk_lost) && !effects.has(history::Effect::machine_gone); };
   std::map<std::string, bool> is_away;
   for (const history::Event& event : record.events) {
     if (history::is_cleanup(event)) break;
+    if (is_installed(history::effects_of(event)) && check::overlaps(wrong, event.time, event.time + record.header.timers.machine_provision_delay)) {
+      for (const Json& target : runtime::list_at(event.fields, {"targets"})) is_away.try_emplace(target.get<std::string>(), false);
+    }
     if (event.kind != history::event_kind::object || !runtime::bool_at(event.fields, {"worker"})) continue;
     const std::string node = event.subject.substr(std::string_view("Node/").size()), change = runtime::text_at(event.fields, {"change"});
     if (is_away.contains(node) || (change == "added" && check::overlaps(wrong, event.time, event.time))) is_away[node] = change != "deleted" && !runtime::bool_at(event.fields, {"healthy"});
   }
   const auto faults = history::fault_intervals(record.events);
   return std::any_of(is_away.begin(), is_away.end(), [&](const auto& node) {
-    return node.second && std::none_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) { return fault.effects != history::Effects() && fault.is_on(node.first); });
+    return node.second && std::none_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) { return fault.effects != history::Effects() && !is_installed(fault.effects) && fault.is_on(node.first); });
   });
 }
 
@@ -108,7 +112,7 @@ bool is_control_plane_ahead_of_its_time(const history::RunRecord& record) {
 }  // namespace
 
 std::string why_beyond_repair(const history::RunRecord& record, const check::Judgement& judgement) {
-  constexpr std::string_view of_recovery[] = {"recovery_within_limit", "steady_state_after", "whole_after_faults", "redundancy_restored", "machines_match_nodes"};
+  constexpr std::string_view of_recovery[] = {"recovery_within_limit", "steady_state_after", "whole_after_faults", "redundancy_restored", "machines_match_nodes", "workload_spread"};
   const auto is_another_failure = [&](const check::Guarantee& guarantee) { return guarantee.verdict == check::Verdict::fail && std::find(std::begin(of_recovery), std::end(of_recovery), guarantee.name) == std::end(of_recovery); };
   if (std::any_of(judgement.guarantees.begin(), judgement.guarantees.end(), is_another_failure)) return "";
   if (is_quorum_destroyed(record)) return "its faults together destroyed the quorum of the etcd operator's cluster, and no recovery is allowed";

@@ -93,6 +93,18 @@ bool is_new_worker_excused(bool joins_meanwhile, bool loses_power) {
   return !why_beyond_repair(story.record, {}).empty();
 }
 
+TEST(BeyondRepair, IsAWorkerThatWasInstalledAnewUnderAWrongClock) {
+  for (const std::string kind : {"reinstall_machine", "destroy_machine"}) {
+    check::testing::Story story;
+    story.event(history::event_kind::object, "Node/a", {{"worker", true}, {"change", "added"}, {"healthy", true}});
+    story.event(history::event_kind::fault_injected, "clock", {{"fault_kind", "clock_jump"}, {"targets", {"control-plane-1"}}});
+    story.event(history::event_kind::fault_injected, "loss", {{"fault_kind", kind}, {"targets", {"a"}}});
+    story.event(history::event_kind::fault_healed, "clock", Json::object());
+    story.event(history::event_kind::object, "Node/a", {{"worker", true}, {"change", "modified"}, {"healthy", false}});
+    EXPECT_EQ(why_beyond_repair(story.record, {}).empty(), kind == "destroy_machine");
+  }
+}
+
 TEST(BeyondRepair, IsAWorkerWhoseCertificateAWrongClockHasSigned) {
   EXPECT_TRUE(is_new_worker_excused(true, false));
   EXPECT_FALSE(is_new_worker_excused(false, false));

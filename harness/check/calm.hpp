@@ -56,6 +56,7 @@ std::vector<Disturbance> controller_absences(const history::RunRecord& record);
 inline bool spoils_packets(std::string_view fault_kind) { return fault_kind.starts_with("packet_"); }
 std::vector<Disturbance> spoiled_packets(const history::RunRecord& record);
 
+inline bool fragments_etcd(const history::FaultInterval& fault) { return fault.kind == "fragment_etcd"; }
 inline bool moves_clock(const history::FaultInterval& fault) { return fault.kind == "clock_jump"; }
 
 /// A slow member, or one behind a bad link, answers one who asks in time and another too late, and may do what it was not heard to acknowledge.

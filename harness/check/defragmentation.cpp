@@ -31,6 +31,7 @@ ConductResult check_defragmented(const history::RunRecord& record) {
   // After a fault another may have been elected between two looks.
   const auto is_calm = [&](Duration now) { return longest_calm(disturbed, now - time_to_look(record), now) >= time_to_look(record); };
   const auto timeouts = times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::steps_unsure); });
+  const auto troubles = times_of(record, [](const history::FaultInterval& fault) { return !fragments_etcd(fault); });
   ConductResult result;
   const auto at = [](const history::Event& event) { return "at " + describe(event.time) + ": "; };
   for (const history::Event& event : record.events) {
@@ -40,6 +41,8 @@ ConductResult check_defragmented(const history::RunRecord& record) {
       if (!fragmented.empty() && !may_have_failed && calm > (count + fragmented.size()) * pause + time_to_look(record)) result.evidence.push_back(at(event) + fragmented.begin()->second.name + " is mostly holes since " + describe(since));
       break;
     }
+    const bool has_failed = event.kind == history::event_kind::kubernetes_event && text_at(event.fields, {"reason"}) == "DefragmentationFailed";
+    if (has_failed && !overlaps(troubles, Duration::zero(), event.time)) result.evidence.push_back(at(event) + "a defragmentation failed, and nothing had disturbed the cluster");
     if (event.kind != etcd_members_event || !bool_at(event.fields, {"serves"})) continue;
     const Json& members = runtime::list_at(event.fields, {"members"});
     const bool all_answer = std::all_of(members.begin(), members.end(), [](const Json& one) { return bool_at(one, {"healthy"}); });

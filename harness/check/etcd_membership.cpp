@@ -271,8 +271,7 @@ class StepJudge {
   void judge_forgotten(const Event& event) {
     if (before_.empty() || idle_) return;
     // An operator that takes over lets a member be silent for as long as the defragmentation may take that the one before had begun.
-    const auto fragments = [](const history::FaultInterval& fault) { return fault.kind == "fragment_etcd"; };
-    const Duration late = late_ + (std::any_of(faults_.begin(), faults_.end(), fragments) ? std::chrono::seconds(70) : Duration::zero());
+    const Duration late = late_ + (std::any_of(faults_.begin(), faults_.end(), fragments_etcd) ? std::chrono::seconds(70) : Duration::zero());
     for (const auto& [id, member] : before_) {
       const auto since = useless_since_.find(id);
       if (since == useless_since_.end() || longest_silence(member.node, std::max(since->second, attended_since_), event.time) <= late || !forgotten_.insert(id).second) continue;

@@ -32,11 +32,11 @@ std::string lower(std::string_view text) {
   return result;
 }
 
-/// Letters and digits in lower case; empty where there is more than what joins words.
+/// Letters, digits and colons in lower case; empty where there is more than what joins words.
 std::string folded(std::string_view text) {
   std::string result;
   for (const char c : lower(bare_text(text))) {
-    if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) result += c;
+    if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == ':') result += c;
     else if (c != '_' && c != '-' && c != ' ') return {};
   }
   return result;

@@ -77,6 +77,8 @@ TEST(GuessTruth, KnowsTheWordsOfYaml) {
 TEST(GuessWord, IgnoresCaseAndHowWordsAreJoined) {
   const std::string_view known[] = {"power_off", "a_b", "ab"};
   for (const char* text : {"Power-Off", "powerOff", "POWER OFF", " “power_off” "}) EXPECT_EQ(guess_word(text, known), "power_off") << text;
+  const std::string_view triggers[] = {"node_healer:machine_created"};
+  EXPECT_EQ(guess_word("“Node-Healer:MachineCreated”", triggers), triggers[0]);
   for (const char* text : {"A-B", "", "power.off", "power"}) EXPECT_EQ(guess_word(text, known), "") << text;
 }
 

@@ -1,5 +1,5 @@
 # The etcd operator gives a new member its vote, and dies before it can write that down. The two other members lose their disks, and the new one
-# loses power. The next operator does not take all data for lost: it waits for that member, and begins the cluster again from it.
+# loses power. The next operator does not fall back on the backup: it waits for that member, and begins the cluster again from it.
 #
 # yaml-language-server: $schema=../schema.json
 name: managed-etcd-promoted-and-away
@@ -17,6 +17,7 @@ controllers:
     size: 3
     auto_recover: true
     grace: "2x healer_poll_interval"
+    backup_every: "60x healer_poll_interval"
 
 workload:
   traffic:

@@ -4,6 +4,7 @@
 # yaml-language-server: $schema=../schema.json
 name: managed-etcd-lost-in-defragmentation
 behaviours: [E24, E3]
+drivers: [sim]
 
 topology:
   type: overlapping-planes

@@ -4,6 +4,7 @@
 
 #include "controllers/version_operator/version_operator.hpp"
 #include "harness/cluster/addon_objects.hpp"
+#include "harness/history/proving_time.hpp"
 #include "harness/cluster/manifests.hpp"
 
 namespace skidpad::controllers::version_operator {
@@ -42,7 +43,7 @@ std::vector<Json> render(const cluster::AddonSite& site) {
                   "--min-ready-period=" + format_go_duration(std::max<Duration>(timers.healer_poll_interval, 1s)),
                   // Starting a program takes its time whatever the profile says.
                   "--progress-deadline=" + format_go_duration(deadline ? deadline->fixed : std::max<Duration>(60 * timers.healer_poll_interval, 1min)),
-                  "--proving-time=" + format_go_duration(proving_time ? proving_time->fixed : 30 * timers.healer_poll_interval)};
+                  "--proving-time=" + format_go_duration(proving_time ? proving_time->fixed : history::proving_time(timers))};
   for (const auto& [flag, file] : {std::pair("--etcd-cafile=", "etcd-ca.crt"), std::pair("--etcd-certfile=", "etcd-client.crt"), std::pair("--etcd-keyfile=", "etcd-client.key")}) {
     pods.command.push_back(flag + ("/etc/version-operator/" + std::string(file)));
   }

@@ -237,7 +237,7 @@ bool is_proven(const Policy& policy, const Observation& seen, Decision& decision
     upgrade.proving_since = upgrade.progressed = seen.now;
     decision.tales.emplace_back("ProvingStarted", "the control plane runs " + release + " and behaves as " + before);
   }
-  const bool is_time = seen.now >= *upgrade.proving_since + policy.proving_time_of(seen.spec);
+  const bool is_time = seen.on_trial_for >= policy.proving_time_of(seen.spec);
   set_resting(seen, is_time && seen.spec.paused, release + " behaves as itself", decision);
   if (is_time && !seen.spec.paused) return true;
   if (2 * seen.unchanged_for > policy.progress_deadline) upgrade.progressed = seen.now;  // so that what fails now has half its time to come back

@@ -226,13 +226,13 @@ TEST(UpgradeDecision, ProvesAReleaseBeforeItMayBeItself) {
   EXPECT_EQ(proving.step.verb, Verb::wait);
   EXPECT_EQ(proving.status.way_back, "safe until 2026-01-01T01:00:00Z, when step 2 begins");
   seen.status = proving.status;
-  seen.now += 59min;
+  seen.on_trial_for = 59min;
   seen.unchanged_for = 9min;
   EXPECT_EQ(decide(Policy(), seen).step.verb, Verb::wait);
   seen.spec.cancel = true;
   EXPECT_TRUE(decide(Policy(), seen).status.upgrade->back) << "whatever it would store";
   seen.spec.cancel = false;
-  seen.now += 1min;
+  seen.on_trial_for = 60min;
   seen.spec.paused = true;
   EXPECT_TRUE(decide(Policy(), seen).status.upgrade->paused);
   EXPECT_EQ(decide(Policy(), seen).step.verb, Verb::wait);

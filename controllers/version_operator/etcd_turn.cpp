@@ -135,7 +135,7 @@ class Turn {
   /// Something is unwell in the middle of it. Until every member runs the new version, etcd keeps to the old one's format.
   EtcdDecision mend(const EtcdVersion& goal, const std::string& trouble) {
     EtcdStatus& status = decision_.status;
-    if (sight_.now - status.progressed < progress_deadline_) return wait("waits, since " + trouble);
+    if (status.progressed == sight_.now || sight_.unchanged_for < progress_deadline_) return wait("waits, since " + trouble);
     const auto from = EtcdVersion::parse(status.from);
     for (const EtcdMember& member : sight_.members) {
       const bool is_stuck = member.given == goal && (!member.healthy || member.runs != goal);

@@ -35,6 +35,7 @@ struct EtcdSight {
   std::optional<EtcdVersion> goal;      ///< of the release that runs; none: etcd is left alone
   std::optional<WallTime> backup_taken;
   WallTime now{};
+  Duration unchanged_for{};             ///< since the status last noted progress, by our own clock
 };
 
 struct EtcdStep {

@@ -95,6 +95,8 @@ TEST(EtcdTurn, TakesAMemberBackThatDoesNotComeUp) {
   sight.members[0].healthy = false;
   EXPECT_EQ(decide_etcd(status, sight, 10min).step.deed, EtcdStep::Deed::wait);
   sight.now += 10min;
+  EXPECT_EQ(decide_etcd(status, sight, 10min).step.deed, EtcdStep::Deed::wait) << "the calendar may jump";
+  sight.unchanged_for = 10min;
   const EtcdDecision back = decide_etcd(status, sight, 10min);
   EXPECT_EQ(back.step.deed, EtcdStep::Deed::replace);
   EXPECT_EQ(back.step.image, "registry.k8s.io/etcd:3.5.33-0");

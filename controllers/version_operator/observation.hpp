@@ -75,6 +75,7 @@ struct Observation {
   std::optional<WallTime> backup_taken;  ///< of that etcd, as somebody noted on the ClusterVersion
   WallTime now{};
   Duration unchanged_for{};        ///< since the last instance was exchanged, by our own clock
+  Duration on_trial_for{};         ///< since the proving time began, likewise
 };
 
 /// Whether all of it is that, and works.

@@ -70,7 +70,7 @@ Task<void> VersionOperator::watch() {
 }
 
 Task<void> VersionOperator::lead() {
-  progressed_.reset();
+  for (Stopwatch* watch : {&progress_, &etcd_progress_, &trial_}) watch->forget();
   const Duration pause = settings_.poll_interval / 10;
   for (;;) {
     dirty_.reset();
@@ -157,7 +157,6 @@ Task<Result<Observation>> VersionOperator::look(Json object) {
   seen.generation = runtime::integer_at(object, {"metadata", "generation"});
   seen.requested_by = requester_of(object);
   seen.now = runtime_.wall_now();
-  seen.unchanged_for = unchanged_for(seen.status);
   auto releases = co_await read_releases();
   if (!releases) co_return releases.error();
   seen.releases = std::move(releases.value());
@@ -185,6 +184,7 @@ Task<Result<Observation>> VersionOperator::look(Json object) {
   }
   seen.backup_taken = client::time_at(object, {"metadata", "annotations", backup_annotation});
   CO_TRY(co_await look_at_etcd(seen));
+  read_stopwatches(seen);
   co_return seen;
 }
 
@@ -239,19 +239,12 @@ Task<Result<Releases>> VersionOperator::read_releases() {
   co_return releases;
 }
 
-Duration VersionOperator::unchanged_for(const Status& status) {
-  if (!status.upgrade) return Duration::zero();
-  // A time in which nobody looked is not the release's fault, and calendars can be wrong: it then keeps half of its time.
-  const Duration half = settings_.policy.progress_deadline / 2;
-  if (runtime_.now() - std::exchange(looked_, runtime_.now()) > half) since_ = std::max(since_, runtime_.now() - half);
-  if (progressed_ != status.upgrade->progressed) {
-    // What a leader before us saw can only be told by the calendar; from then on our own clock counts.
-    const bool taken_over = !progressed_;
-    const Duration before = taken_over ? std::clamp<Duration>(runtime_.wall_now() - status.upgrade->progressed, Duration::zero(), half) : Duration::zero();
-    since_ = runtime_.now() - before;
-    progressed_ = status.upgrade->progressed;
-  }
-  return runtime_.now() - since_;
+void VersionOperator::read_stopwatches(Observation& seen) {
+  const auto read = [&](Stopwatch& watch, std::optional<WallTime> date) { return watch.read(date, runtime_.now(), runtime_.wall_now()); };
+  const std::optional<Upgrade>& upgrade = seen.status.upgrade;
+  seen.unchanged_for = read(progress_, upgrade ? std::optional(upgrade->progressed) : std::nullopt);
+  seen.on_trial_for = read(trial_, upgrade ? upgrade->proving_since : std::nullopt);
+  if (seen.etcd) seen.etcd->unchanged_for = read(etcd_progress_, seen.spec.paused ? std::nullopt : std::optional(seen.status.etcd.progressed));
 }
 
 Task<Result<void>> VersionOperator::save(Json object, Json status) {

@@ -8,6 +8,7 @@
 
 #include "controllers/version_operator/exchange.hpp"
 #include "controllers/version_operator/settings.hpp"
+#include "controllers/version_operator/stopwatch.hpp"
 #include "harness/client/kubernetes/informer.hpp"
 
 namespace skidpad::controllers::version_operator {
@@ -30,7 +31,7 @@ class VersionOperator {
   Task<Result<void>> look_at_etcd(Observation& seen);
   Task<Result<Nodes>> list_nodes();
   Task<Result<Releases>> read_releases();
-  Duration unchanged_for(const Status& status);
+  void read_stopwatches(Observation& seen);
   Task<Result<void>> save(Json object, Json status);
   void tell(const Json& object, const std::vector<Tale>& tales);
   Task<Result<void>> carry_out(Step step);
@@ -46,9 +47,9 @@ class VersionOperator {
   client::Informer pods_;
   runtime::Event dirty_;
   bool busy_ = false;                      ///< something is under way
-  std::optional<WallTime> progressed_;     ///< as the status said when since_ was set
-  runtime::Instant since_{};
-  runtime::Instant looked_{};              ///< at an upgrade, for the last time
+  // A time in which nobody looked is not a release's fault: it then keeps half of its deadline.
+  Stopwatch progress_{settings_.policy.progress_deadline / 2}, etcd_progress_{settings_.policy.progress_deadline / 2};
+  Stopwatch trial_;
   /// A status that may have been written, and what is to be told if it was.
   struct Unanswered {
     Json status;

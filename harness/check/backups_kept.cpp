@@ -32,6 +32,7 @@ std::map<std::int64_t, Duration> restored_revisions(const history::RunRecord& re
       revisions[revision] = event.time;
       asked_by[text_at(event.fields, {"requestedBy"})] = revision;
     }
+    if (event.kind == etcd_restore_event && integer_at(event.fields, {"revision"}) > 0) asked_by["EtcdRestore/" + event.subject] = integer_at(event.fields, {"revision"});
     const auto asked = event.kind == etcd_restore_event ? asked_by.find("EtcdRestore/" + event.subject) : asked_by.end();
     if (asked != asked_by.end()) revisions[asked->second] = event.time;
   }

@@ -57,7 +57,7 @@ inline bool spoils_packets(std::string_view fault_kind) { return fault_kind.star
 std::vector<Disturbance> spoiled_packets(const history::RunRecord& record);
 
 inline bool fragments_etcd(const history::FaultInterval& fault) { return fault.kind == "fragment_etcd"; }
-inline bool moves_clock(const history::FaultInterval& fault) { return fault.kind == "clock_jump"; }
+inline bool moves_clock(const history::FaultInterval& fault) { return fault.kind.ends_with("clock_jump"); }
 
 /// A slow member, or one behind a bad link, answers one who asks in time and another too late, and may do what it was not heard to acknowledge.
 inline bool makes_answers_doubtful(const history::FaultInterval& fault) { return fault.effects.has(history::Effect::member_slowed) || spoils_packets(fault.kind); }

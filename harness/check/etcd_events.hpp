@@ -11,7 +11,7 @@ inline constexpr std::string_view etcd_status_event = "etcd_status";      ///< s
 inline constexpr std::string_view etcd_recovery_event = "etcd_recovery";  ///< subject: cluster; EtcdCluster.status.lastRecovery
 inline constexpr std::string_view etcd_restored_event = "etcd_restored";  ///< subject: cluster; the control plane's etcd after a restore: same_cluster, compacted
 inline constexpr std::string_view etcd_backups_event = "etcd_backups";    ///< subject: cluster; answers, objects: name, revision, whole; claimed
-inline constexpr std::string_view etcd_restore_event = "etcd_restore";    ///< subject: EtcdRestore; phase, reason
+inline constexpr std::string_view etcd_restore_event = "etcd_restore";    ///< subject: EtcdRestore; phase, reason, revision of its backup
 inline constexpr std::string_view etcd_relist_event = "etcd_relist";      ///< subject: cluster; a watch was told to list again: newest, compacted
 inline constexpr std::string_view etcd_revision_back_event = "etcd_revision_back";  ///< subject: cluster; a linearizable read: from, to
 

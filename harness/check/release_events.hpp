@@ -19,7 +19,8 @@ namespace skidpad::check {
 /// as, "1.32", where that is not its own; asks_own: it talks to no API server but its node's.
 inline constexpr std::string_view instance_event = "release_instance";
 /// Subject: version. The ClusterVersion: desired, cancelled, version, seen (the operator knows the newest wish), conditions by type, components, failure;
-/// etcd, unless that is being taken back: to, done (members), backup (when it was taken).
+/// etcd, unless that is being taken back: to, done (members), backup (when it was taken). Where they apply: paused; halted; back: the upgrade is being taken back;
+/// etcd_back: the release of etcd that is; on_trial_ms: a release proves itself, and shall for so long in all.
 inline constexpr std::string_view cluster_version_event = "cluster_version";
 /// Subject: Kind/NAME of a component's workload. version, flags.
 inline constexpr std::string_view workload_event = "release_workload";

@@ -3,6 +3,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <utility>
 
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
@@ -22,14 +23,28 @@ constexpr std::string_view ending = "-rescue";
 struct Readiness {
   std::set<std::string> pods;     ///< that are Ready
   std::optional<Duration> since;  ///< one is, or none is any more; none: none ever was
+  std::size_t most = 0;
 
   void follow(const std::string& pod, bool ready, Duration now) {
     const bool was_ready = !pods.empty();
     if (ready) pods.insert(pod);
     else pods.erase(pod);
     if (was_ready == pods.empty()) since = now;
+    most = std::max(most, pods.size());
   }
 };
+
+/// Whether none of its pods has been Ready for so long that a rescue could have failed on one node, and succeeded on another.
+bool is_left_lost(const history::RunRecord& record, const std::string& deployment, const Readiness& readiness, Duration heard_since, Duration now) {
+  const Duration time_max = 5 * history::rescue_patience(record.header.timers) + record.header.timers.termination_grace_period + std::chrono::seconds(30);
+  if ((deployment != "kube-system/kube-scheduler" && deployment != "kube-system/kube-controller-manager") || !readiness.pods.empty() || now - readiness.since.value_or(now) <= time_max) return false;
+  const auto hinders = [&readiness](const history::FaultInterval& fault) {
+    const bool is_frozen = fault.effects.has(history::Effect::process_frozen);
+    if (fault.process == "kubelet") return !is_frozen || fault.targets.size() > 1 || readiness.most < 3;
+    return !is_frozen || (fault.process != "kube_scheduler" && fault.process != "kube_controller_manager");
+  };
+  return longest_calm(times_of(record, hinders), std::max(*readiness.since, heard_since), now) > time_max;
+}
 
 }  // namespace
 
@@ -43,6 +58,11 @@ ConductResult check_rescues(const history::RunRecord& record) {
   std::size_t rescues = 0;
   bool api_away = false;
   for (const history::Event& event : record.events) {
+    const bool is_news = history::is_cleanup(event) || (event.subject.starts_with("Pod/kube-system/") && bool_at(event.fields, {"healthy"}));
+    for (auto& [name, readiness] : deployments) {
+      if (!is_news || api_away || !is_left_lost(record, name, readiness, heard_since, event.time)) continue;
+      result.evidence.push_back("at " + describe(event.time) + ": no pod of " + name + " has been Ready for " + describe(event.time - *std::exchange(readiness.since, event.time)));
+    }
     if (history::is_cleanup(event)) break;
     if (event.kind == history::event_kind::fault_injected) disturbed = event.time;
     if (event.kind == history::event_kind::phase && event.subject == "faults") heard_since = event.time + heard_late_max;
@@ -80,7 +100,7 @@ ConductResult check_rescues(const history::RunRecord& record) {
 
 const GuaranteeType guarantee::rescues_patient{
     .name = "rescues_patient",
-    .claim = "No scheduler or controller-manager was replaced, or left by its stand-in, too soon",
+    .claim = "No scheduler or controller-manager was replaced, or left by its stand-in, too soon, and none stayed lost",
     .judge = of_record<check_rescues>};
 
 }  // namespace skidpad::check

@@ -8,7 +8,8 @@
 
 namespace skidpad::check {
 
-/// fail: one was started although a pod of its Deployment had been Ready a moment ago, or stopped although none had been for long.
+/// fail: one was started although a pod of its Deployment had been Ready a moment ago, or stopped although none had been for long; or none was Ready for
+/// several times as long as a rescue takes, and nothing stood in its way.
 ConductResult check_rescues(const history::RunRecord& record);
 
 namespace guarantee {

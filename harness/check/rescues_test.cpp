@@ -40,6 +40,23 @@ TEST(Rescues, MustNotComeWhenThePodMayStillComeBack) { EXPECT_EQ(RescueStory().t
 
 TEST(Rescues, MustNotLeaveAPodThatHasJustComeBack) { EXPECT_EQ(RescueStory().told(100, 30), Verdict::fail); }
 
+TEST(Rescues, MustNotStayAway) {
+  const auto lost_for = [](int percent, const char* frozen) {
+    RescueStory story;
+    story.scheduler(true);
+    story.event("fault_injected", "frozen", {{"fault_kind", "stop_process"}, {"process", frozen}, {"targets", {"control-plane-1"}}});
+    story.scheduler(false);
+    story.patience(percent);
+    story.event("fault_healed", "frozen", Json::object());
+    story.scheduler(true);
+    return check_rescues(story.record).verdict;
+  };
+  EXPECT_EQ(lost_for(400, "kube_scheduler"), Verdict::not_applicable);
+  EXPECT_EQ(lost_for(800, "kube_scheduler"), Verdict::fail);
+  EXPECT_EQ(lost_for(800, "checkpointer"), Verdict::not_applicable);
+  EXPECT_EQ(lost_for(800, "kubelet"), Verdict::not_applicable) << "there is no other node";
+}
+
 TEST(Rescues, MustNotAddUpAbsences) {
   RescueStory story;
   for (int absence = 0; absence < 2; ++absence) {

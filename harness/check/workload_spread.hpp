@@ -1,6 +1,6 @@
 /// @file workload_spread.hpp
 /// Whether the workload's pods are spread over the workers in the end, so that the next node that is lost takes as few as possible.
-/// Limits: looks at the end of a run alone, and takes a Deployment from its pods' names.
+/// Limits: takes a Deployment from its pods' names.
 #pragma once
 
 #include "harness/check/verdict.hpp"
@@ -8,7 +8,8 @@
 
 namespace skidpad::check {
 
-/// fail: two workers that take pods differ by two pods of one Deployment or more. not_applicable: there were no such pods, or no two such workers.
+/// fail: two workers that take pods differ by two pods of one Deployment or more; or the pod spreader sat by (spreader_prompt.hpp).
+/// not_applicable: there were no such pods, or no two such workers.
 /// unknown: the record ends before the run did.
 ConductResult check_workload_spread(const history::RunRecord& record);
 

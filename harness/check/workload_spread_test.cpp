@@ -15,6 +15,11 @@ class SpreadStory {
   SpreadStory& pod(const std::string& name, const std::string& on, const std::string& change = "modified") {
     return add("Pod/default/" + name, {{"change", change}, {"layer", "workload"}, {"healthy", change != "deleted"}, {"node", on}});
   }
+  SpreadStory& with_spreader() {
+    record_.header.timers = history::kubernetes();
+    return add("Lease/kube-system/pod-spreader", Json::object());
+  }
+  SpreadStory& move(const std::string& name, const std::string& from, const std::string& successor, const std::string& to) { return pod(name, from, "deleted").pod(successor, to); }
   SpreadStory& later(runtime::Duration time) {
     now_ += time;
     return *this;
@@ -64,6 +69,18 @@ TEST(WorkloadSpread, LeavesTimeToFillAWorkerThatTakesPodsAgain) {
   story.node("c").pod("web-1-c", "a").pod("web-1-d", "b").node("c", {{"unschedulable", true}}).later(std::chrono::minutes(2));
   EXPECT_EQ(SpreadStory(story).node("c").end(), Verdict::fail);
   EXPECT_EQ(story.node("c").later(-std::chrono::seconds(57)).end(), Verdict::pass) << "given back 3 s before the end";
+}
+
+TEST(WorkloadSpread, AsksThePodSpreaderToMoveWhatIsDue) {
+  using namespace std::chrono_literals;
+  const auto drained = [](SpreadStory story) { return story.node("b", {{"unschedulable", true}}).move("web-1-b", "b", "web-1-c", "a").node("b"); };
+  const auto evened = [](SpreadStory story, runtime::Duration after) { return story.later(after).move("web-1-c", "a", "web-1-b", "b"); };
+  const SpreadStory uneven = drained(even_workers().with_spreader());
+  EXPECT_EQ(evened(uneven, 20s).end(), Verdict::pass);
+  EXPECT_EQ(evened(uneven, 9min).end(), Verdict::fail);
+  EXPECT_EQ(evened(drained(even_workers()), 9min).end(), Verdict::pass) << "somebody else may take his time";
+  EXPECT_EQ(evened(SpreadStory(uneven).move("web-1-a", "a", "web-1-d", "a"), 10min).end(), Verdict::pass) << "it rests after a move in vain";
+  EXPECT_EQ(evened(drained(evened(uneven, 20s).later(1min)), 8min).end(), Verdict::fail) << "but not after one that helped";
 }
 
 TEST(WorkloadSpread, IsUnknownWhereTheRecordEndsEarly) { EXPECT_EQ(even_workers().cut_short(), Verdict::unknown); }

@@ -70,14 +70,28 @@ class Progress {
   double next_ = 15;
 };
 
+std::string repeat_command(const Installation& installation, const explore::Finding& finding, const TrialHome& home) {
+  return home.repeat_command(installation, finding.file, finding.seed) + (finding.profile ? " --profile=" + std::string(scenario::to_word(*finding.profile)) : "");
+}
+
 void print(const Installation& installation, const explore::Finding& finding, const TrialHome& home) {
   std::cout << "FOUND  " << runtime::joined(finding.failed, ", ") << "\n"
             << "  in       " << finding.scenario << ", " << (finding.changes.empty() ? "as it is" : runtime::joined(finding.changes, "; ")) << "\n"
             << "  reason   " << finding.reason << "\n";
   if (!finding.is_as_written) std::cout << "  smallest " << check::counted(finding.faults, "fault") << " of " << finding.faults_at_first << (finding.is_smallest ? ", after " + check::counted(finding.tries, "run") + rate_of(finding.failed_again, finding.repeated) : "; the time was over before it was made smaller") << "\n";
   std::cout << "  after    " << clock_of(finding.found_after) << "\n"
-            << "  repeat   " << home.repeat_command(installation, finding.file, finding.seed) << (finding.profile ? " --profile=" + std::string(scenario::to_word(*finding.profile)) : "") << "\n"
+            << "  repeat   " << repeat_command(installation, finding, home) << "\n"
             << std::flush;
+}
+
+/// Where to begin, if some are alike.
+void print_groups(const Installation& installation, const std::vector<explore::Finding>& findings, const TrialHome& home) {
+  const auto groups = explore::grouped(findings);
+  if (groups.size() == findings.size()) return;
+  for (const std::vector<explore::Finding>& group : groups) {
+    const explore::Finding& smallest = group.front();
+    std::cout << "broken    " << smallest.failed.front() << " in " << check::counted(group.size(), "scenario") << "; with " << check::counted(smallest.faults, "fault") << ": " << repeat_command(installation, smallest, home) << "\n";
+  }
 }
 
 /// What no run came to, of that which these scenarios could show.
@@ -137,6 +151,7 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
   std::cout << "\n";
   for (const auto& [guarantee, open] : all.open) std::cout << "unknown   " << check::counted(open.count, "run") << " by " << guarantee << ", such as: " << open.example << "\n";
   print_unseen(options.scenarios, all);
+  print_groups(installation, all.findings, home);
   std::cout << check::counted(all.findings.size(), "finding") << (all.findings.empty() ? "" : " in " + command.out) << std::endl;
   if (all.runs == 0) return 2;
   return all.findings.empty() ? 0 : 1;

@@ -1,12 +1,10 @@
 #include "harness/explore/beyond_repair.hpp"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 #include "harness/check/calm.hpp"
 #include "harness/check/etcd_events.hpp"
-#include "harness/check/recovery.hpp"
 
 namespace skidpad::explore {
 
@@ -67,48 +65,6 @@ bool is_fuse_blown(const history::RunRecord& record) {
   return is_restricted && allowed && std::ssize(lost) > std::max<std::int64_t>(1, *allowed) && !check::faults_beyond_workers(record).empty();
 }
 
-std::vector<check::Disturbance> wrong_clocks_of_control_plane(const history::RunRecord& record) {
-  std::vector<check::Disturbance> wrong;
-  for (const history::FaultInterval& fault : check::faults_beyond_workers(record)) {
-    if (check::moves_clock(fault)) wrong.push_back(check::time_of(fault));
-  }
-  return wrong;
-}
-
-/// A new or newly installed one that no other fault has hit, and that is away in the end: its certificate is not valid yet.
-bool has_node_that_joined_ahead_of_time(const history::RunRecord& record) {
-  const std::vector<check::Disturbance> wrong = wrong_clocks_of_control_plane(record);
-  const auto is_installed = [](history::Effects effects) { return effects.has(history::Effect::disk_lost) && !effects.has(history::Effect::machine_gone); };
-  std::map<std::string, bool> is_away;
-  for (const history::Event& event : record.events) {
-    if (history::is_cleanup(event)) break;
-    if (is_installed(history::effects_of(event)) && check::overlaps(wrong, event.time, event.time + record.header.timers.machine_provision_delay)) {
-      for (const Json& target : runtime::list_at(event.fields, {"targets"})) is_away.try_emplace(target.get<std::string>(), false);
-    }
-    if (event.kind != history::event_kind::object || !runtime::bool_at(event.fields, {"worker"})) continue;
-    const std::string node = event.subject.substr(std::string_view("Node/").size()), change = runtime::text_at(event.fields, {"change"});
-    if (is_away.contains(node) || (change == "added" && check::overlaps(wrong, event.time, event.time))) is_away[node] = change != "deleted" && !runtime::bool_at(event.fields, {"healthy"});
-  }
-  const auto faults = history::fault_intervals(record.events);
-  return std::any_of(is_away.begin(), is_away.end(), [&](const auto& node) {
-    return node.second && std::none_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) { return fault.effects != history::Effects() && !is_installed(fault.effects) && fault.is_on(node.first); });
-  });
-}
-
-/// Its programs may have been given tokens and times that lie in the future. That shows as soon as the clock is right again.
-bool is_control_plane_ahead_of_its_time(const history::RunRecord& record) {
-  constexpr runtime::Duration shows_within = std::chrono::minutes(2);
-  const std::vector<check::Disturbance> wrong = wrong_clocks_of_control_plane(record);
-  const auto is_away_since_then = [&](const check::LayerRecovery& layer) {
-    if ((layer.layer != "api" && layer.layer != "controllers") || layer.last >= layer.wanted) return false;
-    const auto whole = std::find_if(layer.levels.rbegin(), layer.levels.rend(), [&](const auto& level) { return level.second >= layer.wanted; });
-    const runtime::Duration since = whole.base() == layer.levels.end() ? history::end_time(record) : whole.base()->first;
-    return check::overlaps(wrong, since - shows_within, runtime::Duration::max());
-  };
-  const auto layers = check::recovery_of(record).layers;
-  return std::any_of(layers.begin(), layers.end(), is_away_since_then);
-}
-
 }  // namespace
 
 std::string why_beyond_repair(const history::RunRecord& record, const check::Judgement& judgement) {
@@ -117,8 +73,6 @@ std::string why_beyond_repair(const history::RunRecord& record, const check::Jud
   if (std::any_of(judgement.guarantees.begin(), judgement.guarantees.end(), is_another_failure)) return "";
   if (is_quorum_destroyed(record)) return "its faults together destroyed the quorum of the etcd operator's cluster, and no recovery is allowed";
   if (is_all_data_destroyed(record)) return "its faults together destroyed the data of all voters of the etcd operator's cluster, and there is no backup";
-  if (is_control_plane_ahead_of_its_time(record)) return "a clock of the control plane was wrong, and one of its programs is not back yet";
-  if (has_node_that_joined_ahead_of_time(record)) return "a worker joined while a clock of the control plane was wrong, and its certificate is not valid yet";
   return is_fuse_blown(record) ? "while the node healer was hindered, more workers were lost than its fuse allows" : "";
 }
 

@@ -55,16 +55,6 @@ TEST(BeyondRepair, AreLossesThatAddUpToTheFuseWhileTheHealerIsHindered) {
   EXPECT_FALSE(is_excused_by_fuse({"a", "b"}, true, "failed"));
 }
 
-bool is_excused_by_clock(const char* kind, int api_servers_left, runtime::Duration later = {}) {
-  check::testing::Story story;
-  story.event(history::event_kind::level, "api", {{"healthy", 1}, {"wanted", 1}});
-  story.event(history::event_kind::fault_injected, "fault", {{"fault_kind", kind}, {"targets", {"control-plane-1"}}});
-  story.wait(later);
-  story.event(history::event_kind::level, "api", {{"healthy", api_servers_left}, {"wanted", 1}});
-  story.end();
-  return !why_beyond_repair(story.record, {}).empty();
-}
-
 bool is_excused_by_wiping(const std::vector<std::string>& wiped, bool has_backups) {
   check::testing::Story story;
   if (has_backups) story.event(check::etcd_backups_event, "data", Json::object());
@@ -78,44 +68,6 @@ TEST(BeyondRepair, IsTheLossOfEveryVotersDataWithoutABackup) {
   EXPECT_TRUE(is_excused_by_wiping({"a", "b"}, false));
   EXPECT_FALSE(is_excused_by_wiping({"a", "c"}, false));
   EXPECT_FALSE(is_excused_by_wiping({"a", "b"}, true));
-}
-
-bool is_new_worker_excused(bool joins_meanwhile, bool loses_power) {
-  check::testing::Story story;
-  const auto clock_is_right = [&] { story.event(history::event_kind::fault_healed, "clock", Json::object()); };
-  story.event(history::event_kind::fault_injected, "clock", {{"fault_kind", "clock_jump"}, {"targets", {"control-plane-1"}}});
-  if (!joins_meanwhile) clock_is_right();
-  story.event(history::event_kind::object, "Node/a", {{"worker", true}, {"change", "added"}, {"healthy", true}});
-  if (joins_meanwhile) clock_is_right();
-  if (loses_power) story.event(history::event_kind::fault_injected, "off", {{"fault_kind", "power_off"}, {"targets", {"a"}}});
-  story.event(history::event_kind::object, "Node/a", {{"worker", true}, {"change", "modified"}, {"healthy", false}});
-  story.end();
-  return !why_beyond_repair(story.record, {}).empty();
-}
-
-TEST(BeyondRepair, IsAWorkerThatWasInstalledAnewUnderAWrongClock) {
-  for (const std::string kind : {"reinstall_machine", "destroy_machine"}) {
-    check::testing::Story story;
-    story.event(history::event_kind::object, "Node/a", {{"worker", true}, {"change", "added"}, {"healthy", true}});
-    story.event(history::event_kind::fault_injected, "clock", {{"fault_kind", "clock_jump"}, {"targets", {"control-plane-1"}}});
-    story.event(history::event_kind::fault_injected, "loss", {{"fault_kind", kind}, {"targets", {"a"}}});
-    story.event(history::event_kind::fault_healed, "clock", Json::object());
-    story.event(history::event_kind::object, "Node/a", {{"worker", true}, {"change", "modified"}, {"healthy", false}});
-    EXPECT_EQ(why_beyond_repair(story.record, {}).empty(), kind == "destroy_machine");
-  }
-}
-
-TEST(BeyondRepair, IsAWorkerWhoseCertificateAWrongClockHasSigned) {
-  EXPECT_TRUE(is_new_worker_excused(true, false));
-  EXPECT_FALSE(is_new_worker_excused(false, false));
-  EXPECT_FALSE(is_new_worker_excused(true, true));
-}
-
-TEST(BeyondRepair, IsAnApiServerThatIsNotBackAfterItsClockWasWrong) {
-  EXPECT_TRUE(is_excused_by_clock("clock_jump", 0));
-  EXPECT_FALSE(is_excused_by_clock("clock_jump", 1));
-  EXPECT_FALSE(is_excused_by_clock("clock_jump", 0, std::chrono::minutes(10)));
-  EXPECT_FALSE(is_excused_by_clock("kill_process", 0));
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "harness/cluster/addon.hpp"
+#include "harness/explore/wrong_clocks.hpp"
 #include "harness/scenario/triggers.hpp"
 
 namespace skidpad::explore {
@@ -48,7 +49,7 @@ void add_controller(std::vector<Kind>& kinds, const language::TargetWord& word, 
   kinds.push_back(at_write);
   kinds.back().word = "stop_at_write";
   kinds.back().length = Length::long_one;
-  if (clock_may_jump) kinds.push_back({.word = "clock_jump", .target = word.text, .length = Length::long_one});
+  if (clock_may_jump) kinds.push_back({.word = "process_clock_jump", .target = word.text, .process = process, .length = Length::long_one});
 }
 
 /// It has no leader, and runs on every node of a control plane that hosts itself.
@@ -112,7 +113,7 @@ std::vector<Kind> kinds_for(const Scenario& scenario) {
     if (word.target.choice != Target::Choice::lease_holder) continue;
     const cluster::Addon* const controller = cluster::find_addon(word.target.lease);
     if (controller == nullptr) add_stock_leader(kinds, word);
-    else if (scenario.controllers.runs(controller->word)) add_controller(kinds, word, std::string(controller->word), bears_wrong_clock(scenario));
+    else if (scenario.controllers.runs(controller->word)) add_controller(kinds, word, std::string(controller->word), bears_wrong_clock(scenario, controller->word));
   }
   kinds.push_back({.word = "kill_process", .target = "one_control_plane", .process = "kube_apiserver", .length = Length::of_its_own});
   kinds.push_back({.word = "stop_process", .target = "one_control_plane", .process = "kube_apiserver"});
@@ -191,9 +192,13 @@ bool has_provider_trouble(const Scenario& scenario) {
   return std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.kind->word.starts_with("machines_") || fault.kind->word == "no_new_machines"; });
 }
 
-bool bears_wrong_clock(const Scenario& scenario) {
-  const auto managed_etcd = scenario.controllers.etcd_operator();
-  return !scenario.controllers.runs("version_operator") && !(managed_etcd && managed_etcd->tls);
+std::vector<std::string> controllers_of(const Scenario& scenario) {
+  std::vector<std::string> all;
+  for (const language::TargetWord& word : language::target_words()) {
+    const cluster::Addon* const controller = word.target.choice == Target::Choice::lease_holder ? cluster::find_addon(word.target.lease) : nullptr;
+    if (controller != nullptr && scenario.controllers.runs(controller->word)) all.emplace_back(controller->word);
+  }
+  return all;
 }
 
 bool pauses_for_ever(const Scenario& scenario) {

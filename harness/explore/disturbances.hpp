@@ -23,8 +23,8 @@ scenario::Fault optional_fault(std::string_view kind, std::string_view target, s
 
 /// The provider has one trouble at a time: the end of a second would end the first, too.
 bool has_provider_trouble(const scenario::Scenario& scenario);
-/// On the control plane. Certificates of members, and the tokens of pods that an upgrade starts, are of no use to anybody if a wrong clock has dated them.
-bool bears_wrong_clock(const scenario::Scenario& scenario);
+/// Those on trial that elect a leader, as a fault's `process` names them.
+std::vector<std::string> controllers_of(const scenario::Scenario& scenario);
 
 /// Its owner's last word to an operator is to pause.
 bool pauses_for_ever(const scenario::Scenario& scenario);

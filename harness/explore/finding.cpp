@@ -1,9 +1,22 @@
 #include "harness/explore/finding.hpp"
 
+#include <algorithm>
+
 #include "harness/scenario/run_plan.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::explore {
+
+std::vector<std::vector<Finding>> grouped(const std::vector<Finding>& findings) {
+  std::vector<std::vector<Finding>> groups;
+  for (const Finding& finding : findings) {
+    const auto group = std::find_if(groups.begin(), groups.end(), [&](const auto& each) { return each.front().failed.front() == finding.failed.front(); });
+    if (group == groups.end()) groups.push_back({finding});
+    else group->insert(finding.faults < group->front().faults ? group->begin() : group->end(), finding);
+  }
+  std::stable_sort(groups.begin(), groups.end(), [](const auto& a, const auto& b) { return a.size() > b.size(); });
+  return groups;
+}
 
 Json to_json(const Finding& finding) {
   return {{"scenario", finding.scenario}, {"failed", finding.failed}, {"reason", finding.reason}, {"changes", finding.changes}, {"directory", finding.directory}, {"file", finding.file}, {"seed", finding.seed}, {"profile", finding.profile ? scenario::to_word(*finding.profile) : ""}, {"faults_at_first", finding.faults_at_first}, {"faults", finding.faults}, {"tries", finding.tries}, {"is_smallest", finding.is_smallest}, {"is_as_written", finding.is_as_written}, {"repeated", finding.repeated}, {"failed_again", finding.failed_again}};

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "harness/cluster/addon.hpp"
+#include "harness/explore/wrong_clocks.hpp"
 
 namespace skidpad::explore {
 
@@ -14,24 +14,10 @@ using scenario::Scenario;
 
 namespace {
 
-struct Controller {
-  std::string process;
-  std::string_view leader;  ///< a target
-};
-
-std::vector<Controller> controllers_of(const Scenario& scenario) {
-  std::vector<Controller> all;
-  for (const language::TargetWord& word : language::target_words()) {
-    const cluster::Addon* const controller = word.target.choice == language::Target::Choice::lease_holder ? cluster::find_addon(word.target.lease) : nullptr;
-    if (controller != nullptr && scenario.controllers.runs(controller->word)) all.push_back({std::string(controller->word), word.text});
-  }
-  return all;
-}
-
 /// Faults wait for them. An operator tells of a step when its write was acknowledged; if that is done and not answered, nobody tells.
-bool needs_its_events(const Scenario& scenario, const Controller& controller) {
-  const auto waits = [&](const Fault& fault) { return fault.when.value_or("").starts_with(controller.process + ":"); };
-  return controller.process != "node_healer" && std::any_of(scenario.faults.begin(), scenario.faults.end(), waits);
+bool needs_its_events(const Scenario& scenario, const std::string& controller) {
+  const auto waits = [&](const Fault& fault) { return fault.when.value_or("").starts_with(controller + ":"); };
+  return controller != "node_healer" && std::any_of(scenario.faults.begin(), scenario.faults.end(), waits);
 }
 
 /// @param chance  none: each different call, once
@@ -64,10 +50,10 @@ std::vector<Fault> second_tries(const Scenario& scenario, Random& random) {
   std::vector<Fault> faults = trouble_with_helpers(scenario, std::nullopt, std::nullopt);
   if (!faults.empty() && random.chance({1, 3})) return faults;
   faults.clear();
-  for (const Controller& controller : controllers_of(scenario)) {
-    faults.push_back(trouble_with_calls(controller.process, "failing", std::nullopt));
+  for (const std::string& controller : controllers_of(scenario)) {
+    faults.push_back(trouble_with_calls(controller, "failing", std::nullopt));
     // What is read at every look has failed once long before it matters.
-    faults.push_back(trouble_with_calls(controller.process, "failing", Ratio{1, 25}));
+    faults.push_back(trouble_with_calls(controller, "failing", Ratio{1, 25}));
   }
   if (scenario.topology.hosting == scenario::Hosting::self_hosted) faults.push_back(trouble_with_calls("checkpointer", "failing", std::nullopt));
   return faults;
@@ -77,8 +63,8 @@ std::vector<Fault> crashes(const Scenario& scenario, Random& random) {
   std::vector<Fault> faults;
   // A version operator that keeps ending is taken for a bad release, and from some there is no way back.
   if (std::any_of(scenario.releases.begin(), scenario.releases.end(), [](const auto& release) { return release.flaw.has_value(); })) return faults;
-  for (const Controller& controller : controllers_of(scenario)) {
-    faults.push_back(optional_fault("kill_at_each_write", "all_control_planes", controller.process));
+  for (const std::string& controller : controllers_of(scenario)) {
+    faults.push_back(optional_fault("kill_at_each_write", "all_control_planes", controller));
     const bool is_lost = random.chance({1, 2}) || needs_its_events(scenario, controller);
     faults.back().settings.set("write_is", std::string(is_lost ? "lost" : "done"));
   }
@@ -87,22 +73,21 @@ std::vector<Fault> crashes(const Scenario& scenario, Random& random) {
 
 std::vector<Fault> lost_answers(const Scenario& scenario, Random& random) {
   std::vector<Fault> faults = trouble_with_helpers(scenario, Ratio{1, 4}, Ratio{1, 2});
-  const std::vector<Controller> controllers = controllers_of(scenario);
-  for (const Controller& controller : controllers) {
-    if (!needs_its_events(scenario, controller)) faults.push_back(trouble_with_calls(controller.process, "answer_lost", std::nullopt));
+  for (const std::string& controller : controllers_of(scenario)) {
+    if (!needs_its_events(scenario, controller)) faults.push_back(trouble_with_calls(controller, "answer_lost", std::nullopt));
+    if (!bears_wrong_clock(scenario, controller)) continue;
+    faults.push_back(optional_fault("process_clock_jump", "all_control_planes", controller));
+    faults.back().settings.set("offset", rounded(long_tailed(random, 5min, 1h)));
   }
-  if (controllers.empty() || !bears_wrong_clock(scenario)) return faults;
-  faults.push_back(optional_fault("clock_jump", controllers[random.below(controllers.size())].leader));  // two may lead on one node, which has one clock
-  faults.back().settings.set("offset", rounded(long_tailed(random, 5min, 30min)));  // after more, tokens are issued that are of no use when it is right again
   return faults;
 }
 
 std::vector<Fault> bad_day(const Scenario& scenario, Random& random) {
   std::vector<Fault> faults = trouble_with_helpers(scenario, Ratio{1, 4}, Ratio{1, 2});
   if (random.chance({1, 3})) faults.clear();
-  for (const Controller& controller : controllers_of(scenario)) {
-    faults.push_back(trouble_with_calls(controller.process, "failing", Ratio{1, random.chance({1, 2}) ? 8U : 20U}));
-    if (random.chance({2, 3})) faults.push_back(trouble_with_calls(controller.process, "answer_lost", Ratio{1, 4}));
+  for (const std::string& controller : controllers_of(scenario)) {
+    faults.push_back(trouble_with_calls(controller, "failing", Ratio{1, random.chance({1, 2}) ? 8U : 20U}));
+    if (random.chance({2, 3})) faults.push_back(trouble_with_calls(controller, "answer_lost", Ratio{1, 4}));
   }
   if (scenario.topology.hosting == scenario::Hosting::self_hosted && random.chance({2, 3})) faults.push_back(trouble_with_calls("checkpointer", "failing", Ratio{1, 8}));
   const auto troubles_store = [](const Fault& fault) { return fault.effects().has(history::Effect::backups_troubled); };

@@ -8,6 +8,7 @@
 #include "harness/explore/disturbances.hpp"
 #include "harness/explore/fair.hpp"
 #include "harness/explore/storm.hpp"
+#include "harness/explore/wrong_clocks.hpp"
 #include "harness/scenario/triggers.hpp"
 
 namespace skidpad::explore {
@@ -26,7 +27,7 @@ constexpr int real_calm_graces_max = 30;  ///< likewise, where somebody waits fo
 constexpr int tries_max = 20;
 
 /// What only holds for the very faults that a scenario has, and while nobody else is disturbed.
-constexpr std::string_view of_its_own_faults[] = {"controllers_up", "controllers_settle", "recovery_grace_kept", "bootstrapper_exact"};
+constexpr std::string_view of_its_own_faults[] = {"controllers_up", "controllers_settle", "recovery_grace_kept", "bootstrapper_exact", "upgrade_completes"};
 
 bool is_judged_anyway(std::string_view guarantee) {
   const auto types = check::guarantee_types();
@@ -58,7 +59,9 @@ void allow_for(const Fault& fault, Scenario& scenario) {
 }  // namespace
 
 Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer_value, bool is_simulated, std::string older_etcd)
-    : timer_value_(std::move(timer_value)), is_simulated_(is_simulated), older_etcd_(std::move(older_etcd)), round_(scenario.faults) {
+    : timer_value_(std::move(timer_value)), is_simulated_(is_simulated), older_etcd_(std::move(older_etcd)) {
+  if (is_simulated) mislead_controllers_alone(scenario);
+  round_ = scenario.faults;
   // What is left for a slow machine is wasted on the simulator, where a cluster that does not recover is watched to the end.
   TimeSpan deadline = scenario.deadline;
   if (is_simulated && timer_value_(language::Timer::node_monitor_grace_period) < 10s) deadline.fixed /= 3;

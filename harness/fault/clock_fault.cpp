@@ -14,12 +14,13 @@ constexpr Duration clock_look_interval = 250ms;
 
 class ClockFault final : public Fault {
  public:
-  ClockFault(Scene scene, Duration offset, std::vector<TargetMachine> targets) : scene_(scene), offset_(offset), targets_(std::move(targets)) {}
+  ClockFault(Scene scene, Duration offset, std::vector<TargetMachine> targets, std::string program) : scene_(scene), offset_(offset), targets_(std::move(targets)), program_(std::move(program)) {}
 
   Task<Result<void>> inject() override { co_return co_await set(offset_); }
   bool can_heal() const override { return true; }
   /// Tokens that an API server issued meanwhile are not valid before their time has come. Those of a young cluster are not due for renewal yet.
   Duration lingers(std::optional<Duration> cluster_age) const override {
+    if (!program_.empty()) return Duration::zero();
     constexpr Duration token_renewed_after = std::chrono::minutes(47);  // four fifths of an hour, less a jitter
     return cluster_age && *cluster_age + offset_ < token_renewed_after ? Duration::zero() : std::max(offset_, Duration::zero());
   }
@@ -27,31 +28,37 @@ class ClockFault final : public Fault {
 
   Task<Sighting> witness() override {
     Sighting sighting;
-    sighting.witness = "heartbeats";
-    sighting.independent = true;  // written by the machine's kubelet, read from the API
+    sighting.witness = program_.empty() ? "heartbeats" : "its Lease";
+    sighting.independent = true;  // written by whoever has that clock, read from the API
     const runtime::Instant due = scene_.driver.runtime().now() + heartbeat_time_max;
     while (!sighting.confirmed && scene_.driver.runtime().now() < due) {
       co_await scene_.driver.runtime().sleep_for(clock_look_interval);
       sighting.evidence.clear();
       sighting.confirmed = true;
-      for (const TargetMachine& target : targets_) {
-        auto lease = co_await scene_.admin.get(client::types::leases, heartbeats, target.name);
-        runtime::WallTime renewed{};
-        const bool known = lease && runtime::parse_rfc3339(runtime::text_at(lease.value(), {"spec", "renewTime"}), renewed);
-        const Duration off = known ? renewed - scene_.driver.runtime().wall_now() : Duration::zero();
-        // The heartbeat is some seconds old when it is read.
-        sighting.confirmed = sighting.confirmed && known && std::chrono::abs(off - offset_) <= std::chrono::abs(offset_) / 2;
-        sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + target.name + (known ? "'s last heartbeat is of " + runtime::format_rfc3339(renewed) : " has no heartbeat");
+      if (program_.empty()) {
+        for (const TargetMachine& target : targets_) co_await read_time(heartbeats, target.name, sighting);
+      } else {
+        co_await read_time("kube-system", program_, sighting);
       }
     }
     co_return sighting;
   }
 
  private:
+  Task<void> read_time(const char* namespace_name, std::string holder, Sighting& sighting) {
+    auto lease = co_await scene_.admin.get(client::types::leases, namespace_name, holder);
+    runtime::WallTime renewed{};
+    const bool known = lease && runtime::parse_rfc3339(runtime::text_at(lease.value(), {"spec", "renewTime"}), renewed);
+    const Duration off = known ? renewed - scene_.driver.runtime().wall_now() : Duration::zero();
+    // The heartbeat is some seconds old when it is read.
+    sighting.confirmed = sighting.confirmed && known && std::chrono::abs(off - offset_) <= std::chrono::abs(offset_) / 2;
+    sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + holder + (known ? "'s last heartbeat is of " + runtime::format_rfc3339(renewed) : " has no heartbeat");
+  }
+
   Task<Result<void>> set(Duration offset) {
     Result<void> done = runtime::success();
     for (const TargetMachine& target : targets_) {
-      auto changed = co_await scene_.driver.machines().set_clock(target.name, offset);
+      auto changed = co_await scene_.driver.machines().set_clock(target.name, offset, program_);
       const bool gone = !changed && changed.error().code == runtime::ErrorCode::not_found;  // replaced meanwhile
       if (!changed && !gone && done) done = changed.error();
     }
@@ -61,12 +68,28 @@ class ClockFault final : public Fault {
   Scene scene_;
   Duration offset_;
   std::vector<TargetMachine> targets_;
+  std::string program_;
 };
+
+std::vector<Key> keys_of_a_jump() {
+  return {Key{"offset", Need::required, "how far it is ahead of the true time", language::SpanRule{}},
+          Key{"behind", Need::optional, "true: it is behind by that much instead", language::FlagRule{}, false}};
+}
+
+std::unique_ptr<Fault> make_jump(Order order) {
+  const int sign = order.settings.flag("behind") ? -1 : 1;
+  return make_clock_fault(order.scene, order.resolved(*order.settings.span("offset")) * sign, std::move(order.targets), std::move(order.program));
+}
+
+std::optional<Objection> needs_a_leader(const Circumstances& given) {
+  if (given.process == "kube_scheduler" || given.process == "kube_controller_manager" || given.controllers.contains(given.process)) return std::nullopt;
+  return Objection{"process", std::string(given.process) + " has no Lease that would show its time; expected a controller, kube_controller_manager or kube_scheduler"};
+}
 
 }  // namespace
 
-std::unique_ptr<Fault> make_clock_fault(Scene scene, Duration offset, std::vector<TargetMachine> targets) {
-  return std::make_unique<ClockFault>(scene, offset, std::move(targets));
+std::unique_ptr<Fault> make_clock_fault(Scene scene, Duration offset, std::vector<TargetMachine> targets, std::string program) {
+  return std::make_unique<ClockFault>(scene, offset, std::move(targets), std::move(program));
 }
 
 namespace types {
@@ -75,14 +98,21 @@ FaultType clock_jump() {
   return {.word = "clock_jump",
           .about = "the node's wall clock is wrong, for all its programs",
           .lasts = Lasts::always_for_a_time,
-          .keys = {Key{"offset", Need::required, "how far it is ahead of the true time", language::SpanRule{}},
-                   Key{"behind", Need::optional, "true: it is behind by that much instead", language::FlagRule{}, false}},
+          .keys = keys_of_a_jump(),
           .needs = driver::Capability::set_clocks,
           .effects = {history::Effect::member_slowed},
-          .make = [](Order order) {
-            const int sign = order.settings.flag("behind") ? -1 : 1;
-            return make_clock_fault(order.scene, order.resolved(*order.settings.span("offset")) * sign, std::move(order.targets));
-          }};
+          .make = make_jump};
+}
+
+FaultType process_clock_jump() {
+  return {.word = "process_clock_jump",
+          .about = "the wall clock is wrong for one controller alone, as if it ran on a node of its own",
+          .takes_process = true,
+          .lasts = Lasts::always_for_a_time,
+          .keys = keys_of_a_jump(),
+          .needs = driver::Capability::set_clocks_of_programs,
+          .object = needs_a_leader,
+          .make = make_jump};
 }
 
 }  // namespace types

@@ -36,6 +36,7 @@ namespace skidpad::fault {
   type(disk_full)                 \
   type(slow_disk)                 \
   type(clock_jump)                \
+  type(process_clock_jump)        \
   type(dns_failure)               \
   type(cpu_pressure)              \
   type(memory_pressure)           \

@@ -53,6 +53,9 @@ class MachineBackend {
   /// The machine is on or off; one that is off has nothing to change.
   virtual Task<Result<void>> change_disk(const std::string& machine_name, DiskChange change) = 0;
   virtual Task<Result<void>> set_clock(std::string machine_name, Duration offset) = 0;
+  virtual Task<Result<void>> set_clock_of_program(std::string /*machine_name*/, std::string /*program*/, Duration /*offset*/) {
+    co_return runtime::Error(runtime::ErrorCode::unsupported, "all programs of a machine have the same clock");
+  }
 
   /// Programs there are short of something, until it is ended. A backend without it has nothing to end.
   virtual Task<Result<void>> begin_shortage(std::string machine_name, Shortage shortage) { co_return no_shortage(machine_name, shortage.of); }

@@ -642,8 +642,10 @@ Task<HttpResponse> MachineProvider::respond_faults(const HttpRequest& request, s
   if (verb == "clock") {
     Duration offset{};
     if (!runtime::parse_go_duration(reader.text("offset", true), offset)) reader.refuse("offset", "a duration such as \"-1h\"");
+    std::string program = reader.text("program", false);
     if (auto finished = reader.finish(); !finished) co_return error_response(finished.error());
-    const auto done = co_await backend_.set_clock(name, offset);
+    auto setting = program.empty() ? backend_.set_clock(name, offset) : backend_.set_clock_of_program(name, std::move(program), offset);
+    const auto done = co_await std::move(setting);
     co_return done_response(done);
   }
   const std::int64_t pid = reader.integer("pid", 0, 1, INT32_MAX);

@@ -21,7 +21,7 @@
 ///   PUT    /v1/trouble                       {"lists_nothing":true|false, "boots_nothing", "boots_late", "changes_nothing", "fails_each_once", "fails_share":0..1}: what users meet from now on
 ///   POST   /v1/machines/NAME/pause           {"paused":true|false}
 ///   POST   /v1/machines/NAME/disk            {"full":true|false, "sync_delay":"200ms", "write_delay":"200ms"}: any of them; "0s" ends a delay
-///   POST   /v1/machines/NAME/clock           {"offset":"-1h"}: of its wall clock against the true time
+///   POST   /v1/machines/NAME/clock           {"offset":"-1h"}: of its wall clock against the true time; with "program", of that one's alone
 ///   PUT    /v1/machines/NAME/shortage        {"of":"names|processors|memory|registry|container_runtime", "share":"9/10", "registry":"HOST"}: until
 ///                                            DELETE with the same; POST looks whether it is felt -> {"felt":true,"evidence":"..."}
 ///   POST   /v1/machines/NAME/etcd            {"step":"lose|reset|join|settle|keep", "initial_cluster", "survivor"} -> {"member":"NAME=PEER_URL"}

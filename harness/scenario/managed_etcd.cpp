@@ -114,8 +114,10 @@ Task<void> ManagedEtcd::ask(std::string address) {
   auto status = co_await client->status(runtime::Endpoint(client->options().endpoints.front()));
   if (status) {
     seen.status = std::move(status.value());
-    client::RangeRequest question = client::RangeRequest::one("traffic/health");
-    auto read = co_await client->range(std::move(question));
+    const client::RangeRequest question = client::RangeRequest::one("traffic/health");
+    auto read = co_await client->range(question);
+    // Reads that are under way when the lead changes hands fail on members that are well.
+    if (!read && read.error().message.find("leader changed") != std::string::npos) read = co_await client->range(question);
     seen.healthy = read.has_value();
     if (read) seen.status.header.revision = read.value().header.revision;
     seen_[address] = std::move(seen);
@@ -381,7 +383,7 @@ Task<void> ManagedEtcd::look_at_restores() {
     const auto known = restore_phases_.find(name);
     if (known != restore_phases_.end() && known->second == phase) continue;
     restore_phases_[name] = phase;
-    const Json fields = {{"phase", phase}, {"cluster", runtime::text_at(*restore, {"spec", "etcdCluster", "name"})}, {"reason", runtime::text_at(*restore, {"status", "reason"})}};
+    const Json fields = {{"phase", phase}, {"cluster", runtime::text_at(*restore, {"spec", "etcdCluster", "name"})}, {"reason", runtime::text_at(*restore, {"status", "reason"})}, {"revision", runtime::integer_at(*restore, {"status", "snapshotRevision"})}};
     recorder_.event(now(), check::etcd_restore_event, name, fields);
   }
 }

@@ -4,6 +4,7 @@
 
 #include "harness/check/release_events.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
+#include "harness/history/proving_time.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -87,6 +88,8 @@ ReleaseWatch::ReleaseWatch(client::KubernetesClient& api, history::Recorder& rec
     informers_.informer(type, in_kube_system()).add_handler(client::on_any_change([this](const ObjectPointer& workload) { tell_workload(workload); }));
   }
   if (!spec.controllers.contains("version_operator")) return;
+  const auto proving_time = spec.controllers.at("version_operator").span("proving_time");
+  proving_time_ = proving_time ? proving_time->fixed : history::proving_time(spec.timers);
   versions_ = &informers_.informer(cluster::cluster_versions, impatient());
   versions_->add_handler(client::on_any_change([this](const ObjectPointer& object) { tell_cluster_version(object); }));
 }
@@ -165,6 +168,15 @@ void ReleaseWatch::tell_cluster_version(const ObjectPointer& object) {
                  {"components", std::move(components)},
                  {"progress", text_at(status, {"progress"})},
                  {"failure", text_at(status, {"failure"})}};
+  if (runtime::bool_at(*object, {"spec", "paused"})) fields["paused"] = true;
+  if (find(status, {"upgrade"}).contains("provingSince")) {
+    runtime::Duration wanted = proving_time_;
+    (void)runtime::parse_go_duration(text_at(*object, {"spec", "provingTime"}), wanted);
+    fields["on_trial_ms"] = std::chrono::duration_cast<std::chrono::milliseconds>(wanted).count();
+  }
+  if (runtime::bool_at(status, {"upgrade", "back"})) fields["back"] = true;
+  if (runtime::bool_at(status, {"upgrade", "halted"}) || runtime::bool_at(status, {"etcd", "halted"})) fields["halted"] = true;
+  if (runtime::bool_at(status, {"etcd", "back"})) fields["etcd_back"] = text_at(status, {"etcd", "to"});
   if (const Json& etcd = runtime::find(status, {"etcd"}); etcd.is_object() && !runtime::bool_at(etcd, {"back"})) {
     fields["etcd"] = {{"to", text_at(etcd, {"to"})}, {"done", runtime::integer_at(etcd, {"done"})}, {"backup", client::annotation(*object, "skidpad.dev/etcd-backup-taken")}};
   }

@@ -36,6 +36,7 @@ class ReleaseWatch {
   client::InformerSet informers_;
   client::Informer* versions_ = nullptr;  ///< null without a version operator
   std::set<std::string> ask_own_api_server_;
+  runtime::Duration proving_time_{};  ///< where the ClusterVersion names none
   std::map<std::string, Json> told_;  ///< by kind and subject
 };
 

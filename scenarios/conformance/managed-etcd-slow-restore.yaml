@@ -1,29 +1,28 @@
-# All members of an etcd cluster lose their disks while the object store with its backups is slow: the member that is being restored answers
-# nobody for longer than a silent member is tolerated. The operator lets it finish, and the first attempt succeeds.
+# A backup is restored to a new cluster whose first member is slow to start, while backups of the original go on and old ones are pruned. The
+# one that the restore needs stays.
 #
 # yaml-language-server: $schema=../schema.json
 name: managed-etcd-slow-restore
-behaviours: [H11, E16]
+behaviours: [K5, K9, K11]
+drivers: [sim]
 
 topology:
   type: overlapping-planes
   etcd: 1
   control_plane: 1
-  workers: 5
+  workers: 4
 
 controllers:
   etcd_operator:
-    size: 3
-    auto_recover: true
-    grace: "3x healer_poll_interval"
-    backup_every: "2x healer_poll_interval"
+    size: 1
+    backup_every: "3s"
 
 workload:
   traffic:
     - kind: etcd
       keys: 8
-      clients: 8
-      every: "250ms"
+      clients: 4
+      every: "1s"
 
 steady_state:
   hold: "5s"
@@ -32,22 +31,21 @@ steady_state:
   managed_etcd_healthy: all
 
 faults:
-  - at: "6x healer_poll_interval"
-    kind: backup_store
-    target: control_plane_0
-    trouble: slow
-    delay: "4.5x healer_poll_interval + 3s"   # longer than a silent member is tolerated
-    duration: "30x healer_poll_interval + 45s"
-  - after: "1s"
-    kind: reinstall_machine
+  - at: "2s"
+    kind: stop_process
+    process: kubelet
+    target: all_workers
+    duration: "0.6x node_monitor_grace_period"
+  - after: "100ms"
+    kind: restore_etcd
     target: managed_etcd_all
+    into: copy
 
 blast_radius:
   nodes: 4
-  roles: [worker, control_plane]
+  roles: [worker]
 
 expect:
-  recovered_within: "28x healer_poll_interval + 32s"   # before the store works again
-  guarantees: [only_writes_since_snapshot_lost, no_healthy_voter_removed, nothing_left_behind]
+  guarantees: [no_healthy_voter_removed, nothing_left_behind]
 
-deadline: "15m"
+deadline: "10m"

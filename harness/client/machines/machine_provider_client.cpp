@@ -219,8 +219,9 @@ Task<Result<void>> MachineProviderClient::change_disk(std::string machine, DiskC
   co_return runtime::success();
 }
 
-Task<Result<void>> MachineProviderClient::set_clock(std::string machine, Duration offset) {
-  const Json body{{"offset", runtime::format_go_duration(offset)}};
+Task<Result<void>> MachineProviderClient::set_clock(std::string machine, Duration offset, std::string program) {
+  Json body{{"offset", runtime::format_go_duration(offset)}};
+  if (!program.empty()) body["program"] = std::move(program);
   auto answer = co_await send("POST", machine_target(machine, "clock"), body.dump());
   if (!answer) co_return answer.error();
   co_return runtime::success();

@@ -64,7 +64,8 @@ class MachineProviderClient {
   Task<Result<void>> set_paused(std::string machine, bool paused);
   Task<Result<void>> change_disk(std::string machine, DiskChange change);
   /// Its wall clock against the true time; 0 sets it right.
-  Task<Result<void>> set_clock(std::string machine, Duration offset);
+  /// @param program  "" for all
+  Task<Result<void>> set_clock(std::string machine, Duration offset, std::string program = "");
   /// Begins, or ends, what programs there are short of.
   Task<Result<void>> set_shortage(std::string machine, Shortage shortage, bool lasts);
   Task<Result<ShortageSight>> look_at_shortage(std::string machine, Shortage shortage);

@@ -149,6 +149,12 @@ Task<Result<void>> SimBackend::set_clock(std::string machine_name, runtime::Dura
   co_return success();
 }
 
+Task<Result<void>> SimBackend::set_clock_of_program(std::string machine_name, std::string program, runtime::Duration offset) {
+  CO_TRY(runtime::sim::Machine* machine, find(machine_name));
+  machine->set_clock_offset_of(program, offset);
+  co_return success();
+}
+
 namespace {
 
 /// Of a network for documents: nobody answers there.

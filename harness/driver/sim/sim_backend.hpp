@@ -35,6 +35,7 @@ class SimBackend final : public machines::MachineBackend {
   Task<Result<void>> set_paused(std::string machine_name, bool paused) override;
   Task<Result<void>> change_disk(const std::string& machine_name, client::machines::DiskChange change) override;
   Task<Result<void>> set_clock(std::string machine_name, runtime::Duration offset) override;
+  Task<Result<void>> set_clock_of_program(std::string machine_name, std::string program, runtime::Duration offset) override;
   Task<Result<void>> begin_shortage(std::string machine_name, client::machines::Shortage shortage) override;
   Task<Result<void>> end_shortage(std::string machine_name, client::machines::Supply of) override;
   Task<Result<client::machines::ShortageSight>> look_at_shortage(std::string machine_name, client::machines::Shortage shortage) override;

@@ -82,6 +82,8 @@ class Machine {
   /// Living processes in the order they were started.
   std::vector<SimProcess*> processes();
   void set_clock_offset(Duration offset) { spec_.clock_offset = offset; }
+  /// Against the machine's, for every process of that program, now and later.
+  void set_clock_offset_of(const std::string& program, Duration offset) { program_clocks_[program] = offset; }
   void set_nameserver(std::string address) { spec_.nameserver = std::move(address); }
 
   World& world() { return world_; }
@@ -103,6 +105,7 @@ class Machine {
   friend class World;
   World& world_;
   MachineSpec spec_;
+  std::map<std::string, Duration> program_clocks_;
   SimDisk disk_;
   bool powered_ = true;
   std::uint64_t boot_ = 1;
@@ -222,7 +225,7 @@ class SimProcess final : public Runtime, public std::enable_shared_from_this<Sim
 
   Instant now() const override { return machine_.world().now(); }
   TimerQueue& timers() override { return machine_.world().timers(); }
-  WallTime wall_now() const override { return machine_.world().wall_now() + machine_.spec_.clock_offset; }
+  WallTime wall_now() const override { return machine_.world().wall_now() + machine_.spec_.clock_offset + *own_clock_; }
   Random& random() override { return random_; }
   Network& network() override { return *network_; }
   Disk& disk() override { return machine_.disk_; }
@@ -243,6 +246,7 @@ class SimProcess final : public Runtime, public std::enable_shared_from_this<Sim
   ProcessSpec spec_;
   const SimProgram& program_;
   ProcessId id_;
+  const Duration* own_clock_ = &machine_.program_clocks_[program_name()];
   Gate gate_;
   StopState stop_;
   Random random_;

@@ -1,0 +1,22 @@
+#include "harness/explore/wrong_clocks.hpp"
+
+#include "harness/explore/disturbances.hpp"
+
+namespace skidpad::explore {
+
+bool bears_wrong_clock(const scenario::Scenario& scenario, std::string_view controller) {
+  const auto managed_etcd = scenario.controllers.etcd_operator();
+  return controller != "etcd_operator" || !managed_etcd || !managed_etcd->tls;
+}
+
+void mislead_controllers_alone(scenario::Scenario& scenario) {
+  const std::vector<std::string> controllers = controllers_of(scenario);
+  for (scenario::Fault& fault : scenario.faults) {
+    const bool hits_control_plane = fault.target.role == language::Role::control_plane || fault.target.choice == language::Target::Choice::lease_holder;
+    if (controllers.empty() || fault.kind->word != "clock_jump" || !hits_control_plane) continue;
+    fault.kind = scenario::fault_kind("process_clock_jump");
+    fault.process = controllers.front();
+  }
+}
+
+}  // namespace skidpad::explore

@@ -95,8 +95,9 @@ class Stories {
     }
     if (!story.gone_since || parent == "unseen") story.surely_gone_since.reset();
     else if (!story.surely_gone_since) story.surely_gone_since = event.time;
+    const bool is_grace_running = is_checkpointer(event.subject) && story.gone_since < event.time;  // its copy always runs, so no silence begins it
     if (parent != "gone") story.denied_since.reset();
-    else if (story.unseen_since && event.time - *story.unseen_since > 2 * look_ + late_ && copy == "active") story.denied_since = event.time;
+    else if (!is_grace_running && story.unseen_since && event.time - *story.unseen_since > 2 * look_ + late_ && copy == "active") story.denied_since = event.time;
     if (parent != "unseen") story.unseen_since.reset();
     else if (!story.unseen_since) story.unseen_since = event.time;
     const bool active = copy == "active";
@@ -221,7 +222,15 @@ class Stories {
   Duration unhindered(const std::string& node, Duration from, Duration to) const { return longest_without(hits_checkpointer, node, from, to); }
   /// Likewise, and it could reach the API.
   Duration informed(const std::string& node, Duration from, Duration to) const {
-    return longest_without([](const history::FaultInterval& fault) { return hits_checkpointer(fault) || fault.effects.has(history::Effect::node_silent); }, node, from, to);
+    const auto hinders = [](const history::FaultInterval& fault) { return hits_checkpointer(fault) || fault.effects.has(history::Effect::node_silent); };
+    // When another node falls silent it may be asking there, or etcd may have to elect a leader.
+    Duration longest{};
+    for (const history::FaultInterval& fault : faults_) {
+      if (!fault.effects.has(history::Effect::node_silent) || fault.injected < from || fault.injected > to) continue;
+      longest = std::max(longest, longest_without(hinders, node, from, fault.injected));
+      from = std::min(to, fault.injected + heard_late_max);
+    }
+    return std::max(longest, longest_without(hinders, node, from, to));
   }
   /// Its calls to the API did not fail.
   Duration answered(const std::string& node, Duration from, Duration to) const {

@@ -109,6 +109,21 @@ TEST(CheckpointsFollow, BeginsTheGraceAnewForACheckpointerThatWasMisled) {
   }
 }
 
+TEST(CheckpointsFollow, BeginsTheGraceAnewWhenAnotherNodeFallsSilent) {
+  for (const auto& [seconds, verdict] : {std::pair(100, Verdict::pass), std::pair(200, Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    const auto look = [&](const char* parent, const char* copy, const char* data) { story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", data}}); };
+    look("ready", "inactive", "whole");
+    look("gone", "inactive", "whole");
+    story.wait(std::chrono::seconds(40));
+    story.event("fault_injected", "cut", {{"fault_kind", "partition"}, {"targets", {"other"}}});
+    story.wait(std::chrono::seconds(seconds) * 6 / 10);
+    look("gone", "none", "none");
+    EXPECT_EQ(check_checkpoints_follow(story.record).verdict, verdict) << seconds;
+  }
+}
+
 /// It takes its port at once and answers seconds later, and without the copy nobody would.
 TEST(CheckpointsFollow, GivesARealApiServerTimeToServe) {
   for (const auto& [owner, seconds, verdict] : {std::tuple("skidpad", 10, Verdict::fail), std::tuple("--assets", 25, Verdict::pass), std::tuple("--assets", 40, Verdict::fail)}) {

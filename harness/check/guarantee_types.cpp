@@ -54,6 +54,7 @@
 #include "harness/check/unknown_pods.hpp"
 #include "harness/check/watches.hpp"
 #include "harness/check/whole_after_faults.hpp"
+#include "harness/check/upgrade_care.hpp"
 #include "harness/check/upgrade_patience.hpp"
 #include "harness/check/workload_spread.hpp"
 #include "harness/check/writes.hpp"
@@ -131,6 +132,7 @@ std::span<const GuaranteeType* const> guarantee_types() {
       &release_status_truthful,
       &upgrades_whole,
       &upgrades_patient,
+      &upgrades_careful,
       &upgrade_completes,
       &only_differences_exchanged,
       &api_served_through_upgrades,

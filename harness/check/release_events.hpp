@@ -19,12 +19,13 @@ namespace skidpad::check {
 /// as, "1.32", where that is not its own; asks_own: it talks to no API server but its node's.
 inline constexpr std::string_view instance_event = "release_instance";
 /// Subject: version. The ClusterVersion: desired, cancelled, version, seen (the operator knows the newest wish), conditions by type, components, failure;
-/// etcd, unless that is being taken back: to, done (members), backup (when it was taken). Where they apply: paused; halted; back: the upgrade is being taken back;
+/// etcd, unless that is being taken back: version, to, done (members), backup (when it was taken). Where they apply: paused, force, automatic, delay_ms;
+/// own_wish: the operator wrote `desired`; going_to: the release of the upgrade under way; halted; back: that upgrade is being taken back;
 /// etcd_back: the release of etcd that is; on_trial_ms: a release proves itself, and shall for so long in all.
 inline constexpr std::string_view cluster_version_event = "cluster_version";
 /// Subject: Kind/NAME of a component's workload. version, flags.
 inline constexpr std::string_view workload_event = "release_workload";
-/// Subject: a release that is offered. storage_version; flaw, where it has one on purpose.
+/// Subject: a release that is offered. storage_version; etcd, where it brings one; flaw, where it has one on purpose.
 inline constexpr std::string_view offered_event = "release_offered";
 
 inline constexpr std::string_view api_server_component = "kube-apiserver";

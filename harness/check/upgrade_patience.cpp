@@ -1,6 +1,7 @@
 #include "harness/check/upgrade_patience.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "harness/check/calm.hpp"
@@ -108,9 +109,11 @@ ConductResult check_upgrade_patience(const history::RunRecord& record) {
 
 ConductResult check_upgrade_completes(const history::RunRecord& record) {
   const Event* last = nullptr;
+  std::map<std::string, std::string> etcd_of;  ///< by release
   bool ended = false;
   for (const Event& event : record.events) {
     if ((ended = history::is_cleanup(event))) break;
+    if (event.kind == offered_event) etcd_of[event.subject] = text_at(event.fields, {"etcd"});
     if (event.kind != cluster_version_event) continue;
     last = &event;
     const std::string at = "at " + describe(event.time) + ": ";
@@ -121,6 +124,8 @@ ConductResult check_upgrade_completes(const history::RunRecord& record) {
   if (last == nullptr) return {Verdict::not_applicable, "no ClusterVersion was watched"};
   const std::string runs = text_at(last->fields, {"version"}), desired = text_at(last->fields, {"desired"});
   if (ended && runs != desired) return {Verdict::fail, "in the end " + runs + " runs where " + desired + " is desired"};
+  const std::string etcd = text_at(last->fields, {"etcd", "version"});
+  if (ended && !etcd.empty() && !etcd_of[runs].empty() && etcd != etcd_of[runs]) return {Verdict::fail, "in the end etcd is " + etcd + ", and " + runs + " brings " + etcd_of[runs]};
   return concluded({}, ended, runs + " runs, and nothing was taken back");
 }
 

@@ -63,6 +63,13 @@ Json conditions_of(const Json& object) {
 
 bool knows_newest(const Json& object) { return runtime::integer_at(object, {"status", "observedGeneration"}) == runtime::integer_at(object, {"metadata", "generation"}); }
 
+bool is_wished_by_operator(const Json& object) {
+  const Json& writers = list_at(object, {"metadata", "managedFields"});
+  return std::any_of(writers.begin(), writers.end(), [](const Json& writer) { return text_at(writer, {"manager"}) == "version-operator" && find(writer, {"fieldsV1", "f:spec"}).contains("f:desired"); });
+}
+
+std::int64_t in_milliseconds(runtime::Duration time) { return std::chrono::duration_cast<std::chrono::milliseconds>(time).count(); }
+
 }  // namespace
 
 ReleaseWatch::ReleaseWatch(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start, const cluster::ClusterSpec& spec, std::set<std::string> ask_own_api_server)
@@ -71,6 +78,7 @@ ReleaseWatch::ReleaseWatch(client::KubernetesClient& api, history::Recorder& rec
     const Json release = runtime::parse_json(text_at(object, {"data", "release.json"})).value();
     const std::string version = text_at(release, {"version"});
     Json fields = {{"storage_version", release["storage_version"]}};
+    if (release.contains("etcd")) fields["etcd"] = release["etcd"];
     const auto offered = std::find_if(spec.releases.begin(), spec.releases.end(), [&](const cluster::KubernetesRelease& each) { return each.version == version; });
     if (offered != spec.releases.end() && offered->flaw) fields["flaw"] = language::to_word(*offered->flaw);
     tell(check::offered_event, version, std::move(fields));
@@ -168,17 +176,22 @@ void ReleaseWatch::tell_cluster_version(const ObjectPointer& object) {
                  {"components", std::move(components)},
                  {"progress", text_at(status, {"progress"})},
                  {"failure", text_at(status, {"failure"})}};
-  if (runtime::bool_at(*object, {"spec", "paused"})) fields["paused"] = true;
+  for (const char* wish : {"paused", "force", "automatic"}) {
+    if (runtime::bool_at(*object, {"spec", wish})) fields[wish] = true;
+  }
+  if (runtime::Duration delay{}; runtime::parse_go_duration(text_at(*object, {"spec", "delay"}), delay)) fields["delay_ms"] = in_milliseconds(delay);
+  if (is_wished_by_operator(*object)) fields["own_wish"] = true;
+  if (std::string to = text_at(status, {"upgrade", "to"}); !to.empty()) fields["going_to"] = std::move(to);
   if (find(status, {"upgrade"}).contains("provingSince")) {
     runtime::Duration wanted = proving_time_;
     (void)runtime::parse_go_duration(text_at(*object, {"spec", "provingTime"}), wanted);
-    fields["on_trial_ms"] = std::chrono::duration_cast<std::chrono::milliseconds>(wanted).count();
+    fields["on_trial_ms"] = in_milliseconds(wanted);
   }
   if (runtime::bool_at(status, {"upgrade", "back"})) fields["back"] = true;
   if (runtime::bool_at(status, {"upgrade", "halted"}) || runtime::bool_at(status, {"etcd", "halted"})) fields["halted"] = true;
   if (runtime::bool_at(status, {"etcd", "back"})) fields["etcd_back"] = text_at(status, {"etcd", "to"});
   if (const Json& etcd = runtime::find(status, {"etcd"}); etcd.is_object() && !runtime::bool_at(etcd, {"back"})) {
-    fields["etcd"] = {{"to", text_at(etcd, {"to"})}, {"done", runtime::integer_at(etcd, {"done"})}, {"backup", client::annotation(*object, "skidpad.dev/etcd-backup-taken")}};
+    fields["etcd"] = {{"version", text_at(etcd, {"version"})}, {"to", text_at(etcd, {"to"})}, {"done", runtime::integer_at(etcd, {"done"})}, {"backup", client::annotation(*object, "skidpad.dev/etcd-backup-taken")}};
   }
   tell(check::cluster_version_event, client::name_of(*object), std::move(fields));
 }

@@ -55,6 +55,7 @@ expect:
     - releases_in_order
     - release_status_truthful
     - upgrades_whole
+    - upgrade_completes
     - only_differences_exchanged
     - no_acknowledged_write_lost
     - nothing_left_behind

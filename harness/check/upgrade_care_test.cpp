@@ -1,0 +1,70 @@
+#include "harness/check/upgrade_care.hpp"
+
+#include <gtest/gtest.h>
+
+#include "harness/check/release_events.hpp"
+#include "harness/check/testing/story.hpp"
+
+namespace skidpad::check {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Two workers, and a pod on the first.
+class CareStory : public testing::Story {
+ public:
+  CareStory() {
+    record.header.timers = history::kubernetes();
+    record.header.driver = "sim";
+    worker("a", true).worker("b", true).kubelet("v1.32.1").says(R"({"desired":"v1.32.1"})");
+    event("object", "Pod/default/web-1-a", {{"layer", "workload"}, {"healthy", true}, {"node", "a"}});
+    wait(1min);
+  }
+  CareStory& worker(const std::string& name, bool healthy) { return told("object", "Node/" + name, {{"worker", true}, {"healthy", healthy}}); }
+  CareStory& kubelet(const char* version) { return told(instance_event, "kubelet/a", {{"version", version}, {"runs", true}, {"ready", true}}); }
+  CareStory& says(const char* status) { return told(cluster_version_event, "version", Json::parse(status)); }
+  CareStory& begins() { return says(R"({"desired":"v1.32.2","going_to":"v1.32.2"})"); }
+  CareStory& later(Duration time) {
+    wait(time);
+    return *this;
+  }
+  CareStory& told(std::string_view kind, const std::string& subject, Json fields) {
+    event(kind, subject, std::move(fields));
+    return *this;
+  }
+  Verdict verdict() {
+    end();
+    return check_upgrade_care(record).verdict;
+  }
+};
+
+TEST(UpgradeCare, BeginsNothingOnASickCluster) {
+  EXPECT_EQ(CareStory().verdict(), Verdict::not_applicable);
+  EXPECT_EQ(CareStory().worker("b", false).later(1min).begins().verdict(), Verdict::fail);
+  EXPECT_EQ(CareStory().worker("b", false).later(1s).begins().verdict(), Verdict::pass);
+  EXPECT_EQ(CareStory().worker("b", false).later(1min).says(R"({"going_to":"v1.32.2","force":true})").verdict(), Verdict::pass);
+}
+
+TEST(UpgradeCare, DrainsWherePodsHaveARefuge) {
+  EXPECT_EQ(CareStory().begins().kubelet("v1.32.2").verdict(), Verdict::fail);
+  EXPECT_EQ(CareStory().begins().worker("b", false).kubelet("v1.32.2").verdict(), Verdict::pass);
+  EXPECT_EQ(CareStory().begins().told("object", "Pod/default/web-1-a", {{"layer", "workload"}, {"change", "deleted"}}).kubelet("v1.32.2").verdict(), Verdict::pass);
+}
+
+TEST(UpgradeCare, TurnsBackWhenCancelled) {
+  EXPECT_EQ(CareStory().begins().says(R"({"going_to":"v1.32.2","cancelled":true,"seen":true})").verdict(), Verdict::fail);
+  EXPECT_EQ(CareStory().begins().says(R"({"going_to":"v1.32.2","cancelled":true,"seen":false})").verdict(), Verdict::pass);
+  EXPECT_EQ(CareStory().begins().says(R"({"going_to":"v1.32.2","cancelled":true,"seen":true,"back":true})").verdict(), Verdict::pass);
+}
+
+TEST(UpgradeCare, ChoosesOnlyWhatIsAllowed) {
+  const char* const allowed = R"({"desired":"v1.32.1","automatic":true,"delay_ms":600000})";
+  const char* const chosen = R"({"desired":"v1.32.2","automatic":true,"delay_ms":600000,"own_wish":true})";
+  EXPECT_EQ(CareStory().says(allowed).later(10min).says(chosen).begins().verdict(), Verdict::pass);
+  EXPECT_EQ(CareStory().says(allowed).says(chosen).begins().verdict(), Verdict::fail);
+  EXPECT_EQ(CareStory().says(R"({"desired":"v1.32.2","own_wish":true})").begins().verdict(), Verdict::fail);
+  EXPECT_EQ(CareStory().says(R"({"going_to":"v1.32.2","back":true})").says(allowed).later(10min).says(chosen).verdict(), Verdict::fail);
+}
+
+}  // namespace
+}  // namespace skidpad::check

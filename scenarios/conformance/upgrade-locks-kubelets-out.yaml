@@ -1,0 +1,43 @@
+# The API server of a release answers older kubelets with errors. Only one of three gets it, no node is lost, and the release is taken back and
+# not tried again.
+#
+# yaml-language-server: $schema=../schema.json
+name: upgrade-locks-kubelets-out
+behaviours: [U9, U10, U11]
+drivers: [sim]
+
+topology:
+  type: overlapping-planes
+  etcd: 1
+  control_plane: 3
+  workers: 1
+
+releases:
+  - version: next_minor
+    flaw: breaks_older_kubelets
+
+controllers:
+  version_operator:
+    progress_deadline: "2m"
+
+steady_state:
+  hold: "3x healer_poll_interval"
+  within: "4m"
+  nodes_ready: all
+  etcd_healthy: all
+  api_servers_ready: all
+
+faults:
+  - at: "2s"
+    kind: upgrade_cluster
+    target: all_nodes
+    to: breaks_older_kubelets
+
+blast_radius:
+  nodes: 4
+  roles: [control_plane, etcd, worker]
+
+expect:
+  guarantees: [releases_in_order, release_status_truthful, upgrades_whole, nothing_left_behind]
+
+deadline: "15m"

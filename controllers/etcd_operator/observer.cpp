@@ -341,6 +341,11 @@ void Observer::see_members(Observation& seen, const Membership& membership) {
 void Observer::note_times(Observation& seen) {
   ClusterSight& sight = seen.sight;
   const Instant now = runtime_.now();
+  // Members may have been back between two looks that are far apart: we know no more than a new leader would.
+  if (now - std::exchange(looked_, now) > around_.settings.policy.unhealthy_after) {
+    unhealthy_since_.clear();
+    quorum_lost_since_.reset();
+  }
   // After a lost quorum every member gets its time to come back: none is given up for the silence before (E12).
   if (sight.leader_known && quorum_lost_since_) unhealthy_since_.clear();
   // A leader before may have begun a defragmentation that is not over.

@@ -47,6 +47,7 @@ class Observer {
   std::map<std::string, Instant> unhealthy_since_;
   std::map<std::string, Instant> unstarted_since_;
   std::optional<Instant> quorum_lost_since_;
+  Instant looked_{};
   std::optional<Instant> revision_seen_at_;
   std::map<std::string, Instant> failed_hosts_;
   std::optional<Instant> no_member_before_;

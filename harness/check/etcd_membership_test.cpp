@@ -231,6 +231,18 @@ TEST(UpgradeInOrder, TellsGoodFromBad) {
   }
 }
 
+TEST(UpgradeInOrder, StopsNeitherOfTwo) {
+  for (const auto& [who, verdict] : {std::pair(std::vector<std::string>{"a", "b"}, Verdict::fail), std::pair(std::vector<std::string>{"a", "b", "c"}, Verdict::pass)}) {
+    MembershipStory story;
+    for (const char* version : {"3.4.23", "3.4.24"}) {
+      story.members(who);
+      story.record.events.back().fields["members"][0]["version"] = version;
+      story.fault("change_etcd", {});
+    }
+    EXPECT_EQ(check_upgrade_in_order(story.record).verdict, verdict);
+  }
+}
+
 TEST(UpgradeInOrder, StopsNobodyOnceAnotherIsKnownToBeAway) {
   // "a" changes its version; "b" loses power so much before "a" falls silent.
   const auto verdict = [](runtime::Duration before) {

@@ -28,6 +28,16 @@ bool follows_deleted_node(const history::RunRecord& record, const std::string& n
 
 }  // namespace
 
+std::size_t count_retired_workers(const history::RunRecord& record) {
+  std::set<std::string> retired;
+  for (const history::Event& event : record.events) {
+    if (event.kind != history::event_kind::object || !event.subject.starts_with("Node/")) continue;
+    if (runtime::text_at(event.fields, {"change"}) == "deleted" && runtime::text_at(event.fields, {"wish"}) == "leave_alone") retired.insert(event.subject);
+    else retired.erase(event.subject);
+  }
+  return retired.size();
+}
+
 ConductResult check_machines_match_nodes(const history::RunRecord& record) {
   ConductResult result;
   const auto seen = std::find_if(record.events.rbegin(), record.events.rend(), [](const auto& event) { return event.kind == machines_event; });
@@ -56,7 +66,7 @@ ConductResult check_machines_match_nodes(const history::RunRecord& record) {
     if (!follows_deleted_node(record, node.get<std::string>()) && !may_lack_labels(record, node.get<std::string>(), seen->time)) result.evidence.push_back("node " + node.get<std::string>() + " lacks a label that the owner had given to the one before it");
   }
   const auto wanted = static_cast<std::size_t>(runtime::integer_at(seen->fields, {"wanted"}));
-  if (machines.size() != wanted) result.evidence.push_back(counted(machines.size(), "worker machine") + " where " + std::to_string(wanted) + " are wanted");
+  if (machines.size() > wanted || machines.size() + count_retired_workers(record) < wanted) result.evidence.push_back(counted(machines.size(), "worker machine") + " where " + std::to_string(wanted) + " are wanted");
   result.verdict = result.evidence.empty() ? Verdict::pass : Verdict::fail;
   result.reason = result.evidence.empty() ? counted(machines.size(), "machine") + ", each a node" : result.evidence.front();
   return result;

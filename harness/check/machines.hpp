@@ -15,6 +15,9 @@ inline constexpr std::string_view machines_event = "machines";
 /// Judged where the healer runs, that is where the event was recorded.
 ConductResult check_machines_match_nodes(const history::RunRecord& record);
 
+/// Nodes that were marked to be left alone and then deleted, and did not come back: nobody need replace them.
+std::size_t count_retired_workers(const history::RunRecord& record);
+
 namespace guarantee {
 extern const GuaranteeType machines_match_nodes;
 }

@@ -31,6 +31,15 @@ TEST(MachinesMatchNodes, JudgesWhatIsLeftOver) {
   EXPECT_EQ(judge({{"machines", {"w1", "lost"}}, {"nodes", {"w1"}}, {"wanted", 2}}).reason, "machine lost is no node");
 }
 
+TEST(MachinesMatchNodes, MissesNoWorkerThatItsOwnerRetired) {
+  for (const auto& [wish, verdict] : {std::pair("leave_alone", Verdict::pass), std::pair("", Verdict::fail)}) {
+    testing::Story story;
+    story.event(history::event_kind::object, "Node/w0", {{"change", "deleted"}, {"wish", wish}});
+    story.event(machines_event, "after", {{"machines", {"w1"}}, {"nodes", {"w1"}}, {"wanted", 2}});
+    EXPECT_EQ(check_machines_match_nodes(story.record).verdict, verdict);
+  }
+}
+
 TEST(MachinesMatchNodes, WantsNoLabelsThatNobodyCouldGive) {
   const auto after = [](Json fault, std::chrono::seconds later) {
     testing::Story story;

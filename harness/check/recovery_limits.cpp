@@ -5,6 +5,7 @@
 #include "harness/check/api_server_start.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
+#include "harness/check/machines.hpp"
 
 namespace skidpad::check {
 
@@ -88,7 +89,8 @@ ConductResult check_redundancy(const history::RunRecord& record, const Recovery&
     if (layer.levels.empty()) continue;
     ++watched;
     evidence.push_back(layer.layer + ": " + std::to_string(layer.wanted) + " before, lowest " + std::to_string(layer.lowest) + ", now " + std::to_string(layer.last));
-    if (layer.last < layer.wanted && !is_held_back(record, layer.layer)) missing.push_back(layer.layer + " " + std::to_string(layer.last) + "/" + std::to_string(layer.wanted));
+    const auto retired = static_cast<std::int64_t>(layer.layer == "nodes" ? count_retired_workers(record) : 0);
+    if (layer.last + retired < layer.wanted && !is_held_back(record, layer.layer)) missing.push_back(layer.layer + " " + std::to_string(layer.last) + "/" + std::to_string(layer.wanted));
   }
   if (!missing.empty()) return by_absence({Verdict::fail, "not whole at the end: " + listed(missing), std::move(evidence)});
   if (!unseen.empty()) return {Verdict::unknown, "never watched: " + listed(unseen), std::move(evidence)};

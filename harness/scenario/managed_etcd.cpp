@@ -144,6 +144,11 @@ Task<bool> ManagedEtcd::look() {
     zone_of[node.name] = node.zone;
     group.spawn("ask", ask(node.address));
   }
+  for (const auto& [address, name] : workers_now()) {
+    const auto is_planned = [&name](const cluster::NodePlan& node) { return node.name == name; };
+    if (std::any_of(assets_.plan.nodes.begin(), assets_.plan.nodes.end(), is_planned)) continue;
+    if (node_at.insert_or_assign(address, name).second) group.spawn("ask", ask(address));
+  }
   co_await group.join();
   // A copy beside it is another cluster, but one that is begun again has another ID, too.
   const bool same = std::any_of(seen_.begin(), seen_.end(), [&](const auto& one) { return one.second.healthy && one.second.status.header.cluster_id == cluster_id_; });

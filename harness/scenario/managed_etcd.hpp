@@ -32,6 +32,8 @@ class ManagedEtcd {
   bool has_backup() const { return has_backup_; }
   /// Every worker, as a member may be there one day.
   client::EtcdClientOptions client_options() const;
+  /// Names by address, of the workers that there are now: a healer brings some that no plan has.
+  std::function<std::map<std::string, std::string>()> workers_now;
 
  private:
   struct Seen {

@@ -36,6 +36,8 @@ class ReleaseWatch {
   client::InformerSet informers_;
   client::Informer* versions_ = nullptr;  ///< null without a version operator
   std::set<std::string> ask_own_api_server_;
+  runtime::Duration looks_every_;     ///< the operator, while nothing is under way
+  runtime::Instant nodes_seen_by_{};  ///< by then it knows of the one that joined last
   runtime::Duration proving_time_{};  ///< where the ClusterVersion names none
   std::map<std::string, Json> told_;  ///< by kind and subject
 };

@@ -64,11 +64,15 @@ void MirrorPods::gone(const Json& mirror) {
 void MirrorPods::set_node_uid(std::string uid) {
   if (node_uid_ == uid) return;
   node_uid_ = std::move(uid);
-  for (const auto& [full_name, pod] : static_pods_) queue_.add(full_name);
+  look_at_all();
 }
 
 void MirrorPods::set_synced() {
   synced_ = true;
+  look_at_all();
+}
+
+void MirrorPods::look_at_all() {
   for (const auto& [full_name, pod] : static_pods_) queue_.add(full_name);
   for (const auto& [full_name, mirror] : mirrors_) queue_.add(full_name);
 }

@@ -27,6 +27,7 @@ class MirrorPods {
   runtime::Task<void> run();
 
  private:
+  void look_at_all();
   runtime::Task<runtime::Result<void>> reconcile(std::string full_name);
   client::KubernetesClient& client_;
   client::WorkQueue queue_;

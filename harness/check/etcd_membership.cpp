@@ -570,7 +570,8 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
       const std::string id = text_at(one, {"id"}), version = text_at(one, {"version"});
       const auto before = known.find(id);
       now[id] = before == known.end() ? Known() : before->second;
-      const bool is_silent = bool_at(one, {"voter"}) && !bool_at(one, {"healthy"});
+      const bool has_lost_a_read = !version.empty() && now[id].answered;  // it runs; a member that comes back may have made it vote just then
+      const bool is_silent = bool_at(one, {"voter"}) && !bool_at(one, {"healthy"}) && !has_lost_a_read;
       if (is_silent && !may_be_unheard(one, event.time)) silent_since.try_emplace(id, event.time);
       else silent_since.erase(id);
       if (changing && !disturbed && stopped.empty() && now[id].answered && !bool_at(one, {"healthy"})) {

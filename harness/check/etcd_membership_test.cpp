@@ -231,6 +231,22 @@ TEST(UpgradeInOrder, TellsGoodFromBad) {
   }
 }
 
+TEST(UpgradeInOrder, TakesNoMemberForStoppedThatTellsItsVersion) {
+  for (const auto& [told, verdict] : {std::pair("3.4.23", Verdict::pass), std::pair("", Verdict::fail)}) {
+    MembershipStory story;
+    const auto look = [&](const std::vector<std::string>& who, const char* of_a, const char* of_b) {
+      story.members(who);
+      story.record.events.back().fields["members"][0]["version"] = of_a;
+      story.record.events.back().fields["members"][1]["version"] = of_b;
+    };
+    look({"a", "b", "c"}, "3.4.23", "3.4.23");
+    story.fault("change_etcd", {});
+    look({"a-", "b-", "c"}, "", told);
+    look({"a", "b", "c"}, "3.4.24", "3.4.23");
+    EXPECT_EQ(check_upgrade_in_order(story.record).verdict, verdict) << told;
+  }
+}
+
 TEST(UpgradeInOrder, StopsNeitherOfTwo) {
   for (const auto& [who, verdict] : {std::pair(std::vector<std::string>{"a", "b"}, Verdict::fail), std::pair(std::vector<std::string>{"a", "b", "c"}, Verdict::pass)}) {
     MembershipStory story;

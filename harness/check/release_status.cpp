@@ -54,7 +54,9 @@ std::string refuted_by(const Claim& claim, const ReleaseInstances& instances, co
     const bool concerned = claim.components.empty() || claim.components.contains(instance.component);
     if (!concerned || !instance.runs || instance.leaves || instance.seen > claim.time || instance.version.text == claim.version) continue;
     // A node that a fault keeps away still has the pods that it had.
-    const bool is_excused = std::any_of(faults.begin(), faults.end(), [&](const auto& fault) { return fault.injected >= instance.seen && takes_instance(fault, instance); });
+    const bool is_excused = std::any_of(faults.begin(), faults.end(), [&](const auto& fault) {
+      return (fault.injected >= instance.seen || fault.effects.has(history::Effect::machine_gone)) && takes_instance(fault, instance);
+    });
     if (!is_excused) return instance.component + " on " + instance.node + " ran " + instance.version.text;
   }
   return "";

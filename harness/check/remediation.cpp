@@ -182,17 +182,19 @@ ConductResult check_cleared(const history::RunRecord& record, const std::vector<
 }
 
 ConductResult check_machine_first(const history::RunRecord& record, const std::vector<history::FaultInterval>& faults) {
-  const auto has_machine_but_no_power = [&faults](const std::string& node, Duration time) {
+  std::map<std::string, Duration> begun;  ///< replacements: from then on a machine may have been deleted
+  const auto has_machine_but_no_power = [&](const std::string& node, Duration time) {
     bool locked = false, off = false;
     for (const history::FaultInterval& fault : faults) {
       if (!lasts_at(fault, time)) continue;
-      locked |= fault.effects.has(Effect::machines_locked);
+      locked |= fault.effects.has(Effect::machines_locked) && (!begun.contains(node) || fault.injected <= begun.at(node));
       off |= fault.effects.has(Effect::power_lost) && fault.is_on(node);
     }
     return locked && off;
   };
   ConductResult result;
   for (const history::Event& event : record.events) {
+    if (event.kind == history::event_kind::remediation && runtime::text_at(event.fields, {"state"}) == "started") begun.try_emplace(event.subject, event.time);
     if (!is_deletion(event)) continue;
     const bool is_node = event.subject.starts_with("Node/");
     const std::string node = is_node ? event.subject.substr(std::string_view("Node/").size()) : runtime::text_at(event.fields, {"node"});

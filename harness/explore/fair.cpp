@@ -61,6 +61,14 @@ bool hurries_hindered_operator(const Scenario& scenario) {
   return false;
 }
 
+/// A healer that ends before it has written down that a Node was left alone when it went cannot know of it afterwards.
+bool may_forget_retirement(const Scenario& variation, const Scenario& base) {
+  const auto retires = [](const Fault& mark, const Fault& next) { return mark.settings.text("mark") == "leave_alone" && next.effects().has(history::Effect::node_deleted); };
+  const auto ends_healer = [](const Fault& fault) { return fault.process == "node_healer" && fault.effects().has(history::Effect::process_ended); };
+  const auto ends = [&](const Scenario& scenario) { return std::count_if(scenario.faults.begin(), scenario.faults.end(), ends_healer); };
+  return std::adjacent_find(base.faults.begin(), base.faults.end(), retires) != base.faults.end() && ends(variation) > ends(base);
+}
+
 }  // namespace
 
 bool is_fair(const Scenario& variation, const Scenario& base) {
@@ -68,6 +76,7 @@ bool is_fair(const Scenario& variation, const Scenario& base) {
   if (base.controllers.etcd_operator() && hurries_hindered_operator(variation) && !hurries_hindered_operator(base)) return false;
   const auto healer = base.controllers.node_healer();
   if (!healer) return true;
+  if (may_forget_retirement(variation, base)) return false;
   // Above its fuse the healer replaces nobody, and it should not.
   const std::size_t losses_max = std::max<std::size_t>({1, resolve(healer->max_unhealthy, node_count(base.topology, language::Role::worker)), losses_at_once(base)});
   return losses_at_once(variation) <= losses_max && losses_in_one_place(variation) <= std::max(losses_in_one_place_max, losses_in_one_place(base));

@@ -114,10 +114,8 @@ Task<void> ManagedEtcd::ask(std::string address) {
   auto status = co_await client->status(runtime::Endpoint(client->options().endpoints.front()));
   if (status) {
     seen.status = std::move(status.value());
-    const client::RangeRequest question = client::RangeRequest::one("traffic/health");
-    auto read = co_await client->range(question);
-    // Reads that are under way when the lead changes hands fail on members that are well.
-    if (!read && read.error().message.find("leader changed") != std::string::npos) read = co_await client->range(question);
+    client::RangeRequest question = client::RangeRequest::one("traffic/health");
+    auto read = co_await client->range(std::move(question));
     seen.healthy = read.has_value();
     if (read) seen.status.header.revision = read.value().header.revision;
     seen_[address] = std::move(seen);

@@ -33,6 +33,13 @@ std::string trouble_of(const Json& node) {
   return trouble.empty() ? "" : client::name_of(node) + " (" + trouble + ")";
 }
 
+/// Before a step is tried again that has failed so often in a row: nothing at first, then ever longer, but never a large part of the deadline.
+Duration wait_after(int failures, const Settings& settings) {
+  constexpr int doublings_max = 6;
+  const Duration wait = std::max<Duration>(settings.poll_interval / 10, std::chrono::milliseconds(250)) * ((1 << std::min(failures - 1, doublings_max)) - 1);
+  return std::min(wait, settings.policy.progress_deadline / 6);
+}
+
 /// Nodes themselves know better, as their exchange may be what silenced them.
 void mark_lost(Component& pods, const Nodes& nodes) {
   for (Instance& instance : pods.instances) {
@@ -115,11 +122,13 @@ Task<Result<void>> VersionOperator::pass() {
     if (!wished) co_return wished.error();
     dirty_.set();
   }
-  if (decision.etcd_step.deed > EtcdStep::Deed::wait) {
-    runtime_.log().info("etcd_step", Json{{"step", to_text(decision.etcd_step.deed)}, {"member", decision.etcd_step.member.name}, {"image", decision.etcd_step.image}});
-    co_return co_await etcd_.carry_out(decision.etcd_step);
-  }
-  co_return co_await carry_out(decision.step);
+  const bool is_etcds_turn = decision.etcd_step.deed > EtcdStep::Deed::wait;
+  if (is_etcds_turn) runtime_.log().info("etcd_step", Json{{"step", to_text(decision.etcd_step.deed)}, {"member", decision.etcd_step.member.name}, {"image", decision.etcd_step.image}});
+  auto step = is_etcds_turn ? etcd_.carry_out(decision.etcd_step) : carry_out(decision.step);
+  auto done = co_await std::move(step);
+  failed_steps_ = done ? 0 : failed_steps_ + 1;
+  if (!done) co_await runtime_.sleep_for(wait_after(failed_steps_, settings_));
+  co_return done;
 }
 
 Task<Result<void>> VersionOperator::set_up() {

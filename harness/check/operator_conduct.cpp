@@ -294,6 +294,8 @@ ConductResult check_left_alone_without_quorum(const history::RunRecord& record) 
       const bool was_so = std::exchange(is_recovering, text_at(event.fields, {"phase"}) == "Recovering");
       if (was_so || is_recovering) recovering = event.time;
     }
+    // A quick one begins and ends between two looks at the status.
+    if (event.kind == history::event_kind::kubernetes_event && text_at(event.fields, {"reason"}) == "RecoveryStep") recovering = event.time;
     if (event.kind == history::event_kind::object && event.subject.starts_with("Node/")) {
       const std::string node = event.subject.substr(event.subject.rfind('/') + 1);
       if (bool_at(event.fields, {"healthy"})) nodes_down.erase(node);

@@ -73,7 +73,7 @@ std::int64_t in_milliseconds(runtime::Duration time) { return std::chrono::durat
 }  // namespace
 
 ReleaseWatch::ReleaseWatch(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start, const cluster::ClusterSpec& spec, std::set<std::string> ask_own_api_server)
-    : runtime_(api.runtime()), recorder_(recorder), start_(start), informers_(api), ask_own_api_server_(std::move(ask_own_api_server)), looks_every_(spec.timers.healer_poll_interval) {
+    : runtime_(api.runtime()), recorder_(recorder), start_(start), informers_(api), ask_own_api_server_(std::move(ask_own_api_server)) {
   for (const Json& object : cluster::release_objects(spec)) {
     const Json release = runtime::parse_json(text_at(object, {"data", "release.json"})).value();
     const std::string version = text_at(release, {"version"});
@@ -115,10 +115,11 @@ std::string ReleaseWatch::unsettled() const {
   if (object == nullptr) return "no ClusterVersion";
   if (!knows_newest(*object)) return "the newest wish is not seen";
   if (text_at(*object, {"status", "version"}).empty()) return "no version is known";
-  if (runtime_.now() < nodes_seen_by_) return "a node of another release has just joined";
   if (client::condition_status(*object, "Progressing") != "True") {
     // What stands in its way for the moment will not for long; a release that is refused for good, or was taken back, leaves the cluster upgradeable.
     const bool waits = text_at(*object, {"spec", "desired"}) != text_at(*object, {"status", "version"}) && client::condition_status(*object, "Upgradeable") != "True";
+    const bool rests = runtime::bool_at(*object, {"spec", "paused"}) || runtime::bool_at(*object, {"spec", "cancel"}) || !text_at(*object, {"status", "failure"}).empty();
+    if (!strays_.empty() && !rests) return *strays_.begin() + " has joined with another release";
     return waits ? "an upgrade waits" : "";
   }
   const std::string progress = text_at(*object, {"status", "progress"});
@@ -149,12 +150,14 @@ void ReleaseWatch::tell_pod(const ObjectPointer& pod, bool gone) {
 
 void ReleaseWatch::tell_node(const ObjectPointer& node, bool gone) {
   const std::string subject = "kubelet/" + client::name_of(*node);
+  if (gone) strays_.erase(client::name_of(*node));
   if (gone) return tell(check::instance_event, subject, {{"gone", true}});
   Json fields = {{"version", text_at(*node, {"status", "nodeInfo", "kubeletVersion"})}, {"runs", true}, {"ready", client::is_node_ready(*node)}};
   if (ask_own_api_server_.contains(subject)) fields["asks_own"] = true;
   const ObjectPointer wish = versions_ == nullptr ? nullptr : versions_->store().find(cluster::cluster_version_name);
-  const bool is_new = wish != nullptr && !told_.contains(std::string(check::instance_event) + " " + subject);
-  if (is_new && fields["version"] != text_at(*wish, {"spec", "desired"})) nodes_seen_by_ = runtime_.now() + 2 * looks_every_;
+  const bool is_new = !told_.contains(std::string(check::instance_event) + " " + subject);
+  if (wish == nullptr || fields["version"] == text_at(*wish, {"spec", "desired"})) strays_.erase(client::name_of(*node));
+  else if (is_new) strays_.insert(client::name_of(*node));
   tell(check::instance_event, subject, std::move(fields));
 }
 

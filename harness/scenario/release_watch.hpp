@@ -36,8 +36,7 @@ class ReleaseWatch {
   client::InformerSet informers_;
   client::Informer* versions_ = nullptr;  ///< null without a version operator
   std::set<std::string> ask_own_api_server_;
-  runtime::Duration looks_every_;     ///< the operator, while nothing is under way
-  runtime::Instant nodes_seen_by_{};  ///< by then it knows of the one that joined last
+  std::set<std::string> strays_;  ///< nodes that have joined with another release than the desired one, and still have it
   runtime::Duration proving_time_{};  ///< where the ClusterVersion names none
   std::map<std::string, Json> told_;  ///< by kind and subject
 };

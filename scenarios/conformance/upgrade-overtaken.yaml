@@ -1,5 +1,5 @@
-# Halfway through an upgrade its owner wants a still newer release, and later a worker is destroyed that has not got it yet. The upgrade changes
-# its goal, and does not wait for a machine that is no more.
+# Halfway through an upgrade its owner wants a still newer release, the machine provider refuses changes for a while, and later a worker is destroyed
+# that has not got the release yet. The upgrade changes its goal, asks the provider less and less often, and brings the new worker up to date, too.
 #
 # yaml-language-server: $schema=../schema.json
 name: upgrade-overtaken
@@ -37,6 +37,10 @@ faults:
     kind: upgrade_cluster
     target: all_nodes
     to: v1.32.15
+  - after: "1s"
+    kind: machines_locked
+    target: any_node
+    duration: "9x healer_poll_interval"
   - when: version_operator:node_upgraded
     kind: destroy_machine
     target: worker_2

@@ -88,7 +88,8 @@ Task<Result<void>> RestoreController::begin(Json restore, Json& status) {
   std::string object = text_at(restore, {"spec", "object"});
   Json chosen = nullptr;
   for (const Json& one : list_at(backup.value(), {"status", "backups"})) {
-    const bool better = chosen.is_null() || integer_at(one, {"revision"}) > integer_at(chosen, {"revision"});
+    // Of equal ones the last: the first is about to be pruned.
+    const bool better = chosen.is_null() || integer_at(one, {"revision"}) >= integer_at(chosen, {"revision"});
     if (object.empty() ? better : text_at(one, {"object"}) == object) chosen = one;
   }
   if (chosen.is_null()) co_return Error(ErrorCode::not_found, object.empty() ? "EtcdBackup " + backup_name + " has no verified backup" : "spec.object: " + object + " is no verified backup of EtcdBackup " + backup_name);

@@ -24,7 +24,7 @@ class CareStory : public testing::Story {
   CareStory& kubelet(const char* version) { return told(instance_event, "kubelet/a", {{"version", version}, {"runs", true}, {"ready", true}}); }
   CareStory& says(const char* status) { return told(cluster_version_event, "version", Json::parse(status)); }
   CareStory& begins() { return says(R"({"desired":"v1.32.2","going_to":"v1.32.2"})"); }
-  CareStory& later(Duration time) {
+  CareStory& later(runtime::Duration time) {
     wait(time);
     return *this;
   }

@@ -72,8 +72,9 @@ std::int64_t in_milliseconds(runtime::Duration time) { return std::chrono::durat
 
 }  // namespace
 
-ReleaseWatch::ReleaseWatch(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start, const cluster::ClusterSpec& spec, std::set<std::string> ask_own_api_server)
-    : runtime_(api.runtime()), recorder_(recorder), start_(start), informers_(api), ask_own_api_server_(std::move(ask_own_api_server)) {
+ReleaseWatch::ReleaseWatch(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start, const cluster::ClusterSpec& spec, const cluster::ExistingCluster* existing)
+    : runtime_(api.runtime()), recorder_(recorder), start_(start), informers_(api) {
+  if (existing != nullptr) ask_own_api_server_ = existing->ask_own_api_server;
   for (const Json& object : cluster::release_objects(spec)) {
     const Json release = runtime::parse_json(text_at(object, {"data", "release.json"})).value();
     const std::string version = text_at(release, {"version"});
@@ -97,7 +98,7 @@ ReleaseWatch::ReleaseWatch(client::KubernetesClient& api, history::Recorder& rec
   }
   if (!spec.controllers.contains("version_operator")) return;
   const auto proving_time = spec.controllers.at("version_operator").span("proving_time");
-  proving_time_ = proving_time ? proving_time->fixed : history::proving_time(spec.timers);
+  if (existing == nullptr) proving_time_ = proving_time ? proving_time->fixed : history::proving_time(spec.timers);
   versions_ = &informers_.informer(cluster::cluster_versions, impatient());
   versions_->add_handler(client::on_any_change([this](const ObjectPointer& object) { tell_cluster_version(object); }));
 }

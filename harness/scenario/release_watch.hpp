@@ -8,6 +8,7 @@
 
 #include "harness/client/kubernetes/informer.hpp"
 #include "harness/cluster/cluster_plan.hpp"
+#include "harness/cluster/existing_cluster.hpp"
 #include "harness/history/recorder.hpp"
 
 namespace skidpad::scenario {
@@ -15,8 +16,8 @@ namespace skidpad::scenario {
 class ReleaseWatch {
  public:
   /// Client and recorder outlive it.
-  /// @param ask_own_api_server  see cluster::ExistingCluster
-  ReleaseWatch(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start, const cluster::ClusterSpec& spec, std::set<std::string> ask_own_api_server = {});
+  /// @param existing  null for a cluster that was made for the run
+  ReleaseWatch(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start, const cluster::ClusterSpec& spec, const cluster::ExistingCluster* existing);
   /// Until stopped.
   runtime::Task<void> run();
   /// What the version operator is busy with, or "": it knows the newest wish, and no upgrade is under way.
@@ -37,7 +38,7 @@ class ReleaseWatch {
   client::Informer* versions_ = nullptr;  ///< null without a version operator
   std::set<std::string> ask_own_api_server_;
   std::set<std::string> strays_;  ///< nodes that have joined with another release than the desired one, and still have it
-  runtime::Duration proving_time_{};  ///< where the ClusterVersion names none
+  runtime::Duration proving_time_{};  ///< where the ClusterVersion names none; that of an existing cluster's operator is not known
   std::map<std::string, Json> told_;  ///< by kind and subject
 };
 

@@ -148,7 +148,7 @@ class Runner::Run {
     const auto& faults = run_.plan.scenario.faults;
     const bool by_owner = std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.kind.type->needs == driver::Capability::owner_upgrade; });
     if (by_owner || run_.plan.scenario.controllers.runs("version_operator")) {
-      run_.releases = std::make_unique<ReleaseWatch>(*run_.admin, run_.recorder, run_.start, run_.plan.cluster, run_.driver.existing() ? run_.driver.existing()->ask_own_api_server : std::set<std::string>());
+      run_.releases = std::make_unique<ReleaseWatch>(*run_.admin, run_.recorder, run_.start, run_.plan.cluster, run_.driver.existing());
       run_.tasks.spawn("releases", run_.releases->run());
     }
     co_await wait_for_pods();

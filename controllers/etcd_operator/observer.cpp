@@ -342,7 +342,8 @@ void Observer::note_times(Observation& seen) {
   ClusterSight& sight = seen.sight;
   const Instant now = runtime_.now();
   // Members may have been back between two looks that are far apart: we know no more than a new leader would.
-  if (now - std::exchange(looked_, now) > around_.settings.policy.unhealthy_after) {
+  const Duration gap_max = std::max(around_.settings.policy.unhealthy_after, 2 * around_.settings.poll_interval + 4 * around_.settings.probe_timeout);
+  if (now - std::exchange(looked_, now) > gap_max) {
     unhealthy_since_.clear();
     quorum_lost_since_.reset();
   }

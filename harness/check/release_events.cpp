@@ -1,5 +1,7 @@
 #include "harness/check/release_events.hpp"
 
+#include "harness/check/calm.hpp"
+
 #include <algorithm>
 
 namespace skidpad::check {
@@ -51,6 +53,13 @@ bool is_faults_doing(const std::vector<history::FaultInterval>& faults, const Re
 }
 
 bool is_taken(const std::optional<ReleaseInstance>& before, const ReleaseInstance* now) { return before && before->ready && !before->leaves && (now == nullptr || now->leaves); }
+
+runtime::Duration first_setback(const history::RunRecord& record) {
+  for (const history::FaultInterval& fault : faults_beyond_workers(record)) {
+    if (fault.effects.has(history::Effect::disk_lost)) return fault.injected;
+  }
+  return runtime::Duration::max();
+}
 
 ConductResult concluded(std::vector<std::string> evidence, bool ended, std::string pass) {
   if (!evidence.empty()) return {Verdict::fail, evidence.front(), std::move(evidence)};

@@ -21,7 +21,7 @@ inline constexpr std::string_view instance_event = "release_instance";
 /// Subject: version. The ClusterVersion: desired, cancelled, version, seen (the operator knows the newest wish), conditions by type, components, failure;
 /// etcd, unless that is being taken back: version, to, done (members), backup (when it was taken). Where they apply: paused, force, automatic, delay_ms;
 /// own_wish: the operator wrote `desired`; going_to: the release of the upgrade under way; halted; back: that upgrade is being taken back;
-/// etcd_back: the release of etcd that is; on_trial_ms: a release proves itself, and shall for so long in all.
+/// etcd_back: the release of etcd that is; on_trial_ms: the full proving time, while it runs.
 inline constexpr std::string_view cluster_version_event = "cluster_version";
 /// Subject: Kind/NAME of a component's workload. version, flags.
 inline constexpr std::string_view workload_event = "release_workload";
@@ -64,6 +64,10 @@ bool takes_instance(const history::FaultInterval& fault, const ReleaseInstance& 
 bool is_faults_doing(const std::vector<history::FaultInterval>& faults, const ReleaseInstance& instance, runtime::Duration now);
 /// Whether somebody took a Ready instance away.
 bool is_taken(const std::optional<ReleaseInstance>& before, const ReleaseInstance* now);
+
+inline bool is_upgrade_wish(const history::FaultInterval& fault) { return fault.kind == "upgrade_cluster"; }
+/// When the control plane first lost a disk, or the end of time: after that its objects may come from a snapshot, and change without anybody's doing.
+runtime::Duration first_setback(const history::RunRecord& record);
 
 /// A fail for the first evidence; unknown if there is none and the record ends before the run did.
 ConductResult concluded(std::vector<std::string> evidence, bool ended, std::string pass);

@@ -1,5 +1,6 @@
 #include "harness/check/rescues.hpp"
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
@@ -57,10 +58,11 @@ ConductResult check_rescues(const history::RunRecord& record) {
   ConductResult result;
   std::size_t rescues = 0;
   bool api_away = false;
+  const bool has_rescuer = std::any_of(record.events.begin(), record.events.end(), [](const history::Event& event) { return event.subject.find("/pod-checkpointer-") != std::string::npos; });
   for (const history::Event& event : record.events) {
     const bool is_news = history::is_cleanup(event) || (event.subject.starts_with("Pod/kube-system/") && bool_at(event.fields, {"healthy"}));
     for (auto& [name, readiness] : deployments) {
-      if (!is_news || api_away || !is_left_lost(record, name, readiness, heard_since, event.time)) continue;
+      if (!has_rescuer || !is_news || api_away || !is_left_lost(record, name, readiness, heard_since, event.time)) continue;
       result.evidence.push_back("at " + describe(event.time) + ": no pod of " + name + " has been Ready for " + describe(event.time - *std::exchange(readiness.since, event.time)));
     }
     if (history::is_cleanup(event)) break;

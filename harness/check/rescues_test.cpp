@@ -43,6 +43,7 @@ TEST(Rescues, MustNotLeaveAPodThatHasJustComeBack) { EXPECT_EQ(RescueStory().tol
 TEST(Rescues, MustNotStayAway) {
   const auto lost_for = [](int percent, const char* frozen) {
     RescueStory story;
+    story.event("placement", "kube-system/pod-checkpointer-w94d8", Json::object());
     story.scheduler(true);
     story.event("fault_injected", "frozen", {{"fault_kind", "stop_process"}, {"process", frozen}, {"targets", {"control-plane-1"}}});
     story.scheduler(false);

@@ -17,8 +17,6 @@ using history::FaultInterval;
 using runtime::bool_at;
 using runtime::text_at;
 
-bool is_wish(const FaultInterval& fault) { return fault.kind == "upgrade_cluster"; }
-
 class Care {
  public:
   explicit Care(const history::RunRecord& record) : record_(record), faults_(history::fault_intervals(record.events)) {}
@@ -50,12 +48,14 @@ class Care {
     const std::optional<ReleaseInstance> before = instances_.apply(event);
     const ReleaseInstance* now = instances_.find(event.subject);
     if (upgrades == 0 || !before || now == nullptr || now->component != "kubelet" || before->version.text == now->version.text) return;
-    const auto has_hit_it = [&](const FaultInterval& fault) { return !is_wish(fault) && fault.injected <= event.time && fault.is_on(now->node); };
+    const auto was_hit = [&](const std::string& node) {
+      return std::any_of(faults_.begin(), faults_.end(), [&](const FaultInterval& fault) { return !is_upgrade_wish(fault) && fault.injected <= event.time && fault.is_on(node); });
+    };
     const Duration closed = closed_since_.contains(now->node) ? closed_since_.at(now->node) : event.time;
-    const auto is_refuge = [&](const auto& worker) { return worker.first != now->node && worker.second + time_to_look(record_) < closed; };
+    const auto is_refuge = [&](const auto& worker) { return worker.first != now->node && worker.second + time_to_look(record_) < closed && !was_hit(worker.first); };
     const auto stayed = std::find_if(workload_.node_of.begin(), workload_.node_of.end(), [&](const auto& pod) { return pod.second == now->node; });
     // The pods of a node that is called silent stay, whatever silenced it.
-    if (stayed == workload_.node_of.end() || !before->ready || std::any_of(faults_.begin(), faults_.end(), has_hit_it)) return;
+    if (stayed == workload_.node_of.end() || !before->ready || was_hit(now->node)) return;
     if (std::any_of(workload_.workers.begin(), workload_.workers.end(), is_refuge)) blame(event, "the kubelet of " + now->node + " was exchanged while " + stayed->first + " ran there");
   }
 
@@ -80,7 +80,7 @@ class Care {
     if (bool_at(now.fields, {"force"})) return;
     const std::set<std::string> workers = workers_of(record_);
     // It may act on an old look, or we hear of it late.
-    const std::vector<Disturbance> delayed = times_of(record_, [&](const FaultInterval& fault) { return !is_wish(fault) && !is_on(workers, fault); });
+    const std::vector<Disturbance> delayed = times_of(record_, [&](const FaultInterval& fault) { return !is_upgrade_wish(fault) && !is_on(workers, fault); });
     for (const auto& [node, since] : unwell_since_) {
       if (now.time - since <= time_to_look(record_) || overlaps(delayed, since - time_to_look(record_), now.time)) continue;
       blame(now, "an upgrade began, and " + node + " had not been Ready since " + describe(since));
@@ -103,10 +103,11 @@ ConductResult check_upgrade_care(const history::RunRecord& record) {
   const auto is_begun = [](const Event& event) { return event.kind == cluster_version_event && event.fields.contains("going_to"); };
   if (std::none_of(record.events.begin(), record.events.end(), is_begun)) return {Verdict::not_applicable, "no upgrade began"};
   Care care(record);
+  const Duration setback = first_setback(record);
   bool ended = false;
   for (const Event& event : record.events) {
     if ((ended = history::is_cleanup(event))) break;
-    care.follow(event);
+    if (event.time < setback) care.follow(event);
   }
   return concluded(std::move(care.evidence), ended, counted(care.upgrades, "upgrade") + " begun and carried out with care");
 }

@@ -8,8 +8,8 @@
 namespace skidpad::check {
 
 /// fail: an upgrade began, unforced, while a node had not been Ready for some looks; it went on although the operator knew that it was cancelled; the kubelet of a
-/// worker that no fault hit was exchanged under pods of the workload, while another worker took pods; or the operator desired a release by itself that it may not.
-/// not_applicable if no upgrade began.
+/// worker that no fault hit was replaced while pods of the workload ran there and another worker took pods; or the operator desired a release by itself that it may not.
+/// not_applicable if no upgrade began. Nothing is judged after first_setback().
 ConductResult check_upgrade_care(const history::RunRecord& record);
 
 namespace guarantee {

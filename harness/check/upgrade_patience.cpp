@@ -61,7 +61,7 @@ class Waits {
   void follow_trial(const Event& before, const Event& now) {
     if (!before.fields.contains("on_trial_ms")) trial_began_ = now.time;
     if (!before.fields.contains("on_trial_ms") || now.fields.contains("on_trial_ms")) return;
-    const bool is_given_up = bool_at(now.fields, {"back"}) || text_at(now.fields, {"desired"}) != text_at(before.fields, {"desired"}) || !text_at(now.fields, {"failure"}).empty();
+    const bool is_given_up = bool_at(now.fields, {"back"}) || text_at(now.fields, {"going_to"}) != text_at(before.fields, {"going_to"}) || !text_at(now.fields, {"failure"}).empty();
     if (is_given_up) return;
     ++count;
     const Duration wanted = std::chrono::milliseconds(integer_at(before.fields, {"on_trial_ms"}));
@@ -76,7 +76,8 @@ class Waits {
   void follow_etcd(const Event& before, const Event& now) {
     const std::string release = text_at(before.fields, {"etcd", "to"});
     if (release.empty()) etcd_began_ = now.time;
-    count += release.empty() && !text_at(now.fields, {"etcd", "to"}).empty();
+    const bool is_recorded = runtime::find(now.fields, {"etcd"}).contains("version");  // older records do not tell of a way back
+    count += is_recorded && release.empty() && !text_at(now.fields, {"etcd", "to"}).empty();
     if (release.empty() || !now.fields.contains("etcd_back") || overlaps(hits_on_control_plane(), etcd_began_, now.time)) return;
     blame(now, "etcd " + release + " was taken back, though no fault had hit the control plane");
   }
@@ -84,7 +85,7 @@ class Waits {
   /// Those that only mislead the operator are none.
   std::vector<Disturbance> hits_on_control_plane() const {
     const std::set<std::string> workers = workers_of(record_);
-    return times_of(record_, [&](const history::FaultInterval& fault) { return fault.effects != history::Effects() && fault.process != "version_operator" && !is_on(workers, fault); });
+    return times_of(record_, [&](const history::FaultInterval& fault) { return !is_upgrade_wish(fault) && fault.process != "version_operator" && !is_on(workers, fault); });
   }
 
   const history::RunRecord& record_;
@@ -96,11 +97,12 @@ class Waits {
 
 ConductResult check_upgrade_patience(const history::RunRecord& record) {
   Waits waits(record);
+  const Duration setback = first_setback(record);
   const Event* before = nullptr;
   bool ended = false;
   for (const Event& event : record.events) {
     if ((ended = history::is_cleanup(event))) break;
-    if (event.kind != cluster_version_event) continue;
+    if (event.kind != cluster_version_event || event.time >= setback) continue;
     if (const Event* last = std::exchange(before, &event)) waits.follow(*last, event);
   }
   if (waits.count == 0) return {Verdict::not_applicable, "no upgrade had anything to wait for"};

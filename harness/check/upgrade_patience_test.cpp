@@ -29,7 +29,8 @@ TEST(UpgradePatience, AsksForTheWholeProvingTime) {
   EXPECT_EQ(of_statuses({"{}"}), Verdict::not_applicable);
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":60000})", "{}"}), Verdict::pass);
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000})", "{}"}), Verdict::fail);
-  EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000})", "{}"}, "process_clock_jump"), Verdict::fail);
+  EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000,"going_to":"a"})", R"({"going_to":"b"})"}), Verdict::not_applicable);
+  EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000})", "{}"}, "reinstall_machine"), Verdict::not_applicable) << "it may come from a snapshot";
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000})", "{}"}, "partition"), Verdict::pass) << "its beginning may have been heard late";
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":900000})", R"({"on_trial_ms":0})", "{}"}), Verdict::pass) << "its owner cut it short";
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000})", R"({"back":true})"}), Verdict::not_applicable);
@@ -45,8 +46,8 @@ TEST(UpgradePatience, LetsOnlyWhatHasBegunGoOnInAPause) {
 }
 
 TEST(UpgradePatience, WantsAReasonForTakingEtcdBack) {
-  EXPECT_EQ(of_statuses({R"({"etcd":{"to":"3.6.6"}})", R"({"etcd_back":"3.6.6"})"}), Verdict::fail);
-  EXPECT_EQ(of_statuses({R"({"etcd":{"to":"3.6.6"}})", R"({"etcd_back":"3.6.6"})"}, "power_off"), Verdict::pass);
+  EXPECT_EQ(of_statuses({R"({"etcd":{"version":"3.5.33","to":"3.6.6"}})", R"({"etcd_back":"3.6.6"})"}), Verdict::fail);
+  EXPECT_EQ(of_statuses({R"({"etcd":{"version":"3.5.33","to":"3.6.6"}})", R"({"etcd_back":"3.6.6"})"}, "power_off"), Verdict::pass);
 }
 
 TEST(UpgradeCompletes, TakesNoExcuse) {

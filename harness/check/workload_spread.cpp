@@ -37,7 +37,7 @@ ConductResult check_workload_spread(const history::RunRecord& record) {
 
 const GuaranteeType guarantee::workload_spread{.name = "workload_spread",
                                                .claim = "In the end the workload was spread evenly over the workers",
-                                               .meaning = "in the end no worker has two pods of a Deployment more than another",
+                                               .meaning = "in the end no worker has two pods of a Deployment more than another, and the pod spreader never leaves it so for long",
                                                .judged = Judged::when_asked,
                                                .judge = of_record<check_workload_spread>};
 

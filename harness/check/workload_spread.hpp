@@ -8,7 +8,7 @@
 
 namespace skidpad::check {
 
-/// fail: two workers that take pods differ by two pods of one Deployment or more; or the pod spreader sat by (spreader_prompt.hpp).
+/// fail: two workers that take pods differ by two pods of one Deployment or more; or the pod spreader stayed idle (spreader_prompt.hpp).
 /// not_applicable: there were no such pods, or no two such workers.
 /// unknown: the record ends before the run did.
 ConductResult check_workload_spread(const history::RunRecord& record);

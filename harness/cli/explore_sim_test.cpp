@@ -470,6 +470,27 @@ TEST(Explorer, GivesAFindingANameThatScenariosMayHave) {
   std::filesystem::remove_all(options.folder);
 }
 
+TEST(Explorer, MakesOnlyTheFirstOfManyAlikeSmall) {
+  explore::ExploreOptions options;
+  for (const char* name : {"a", "b", "c", "d", "e"}) options.scenarios.emplace_back(scenario::load_scenario(conformance("node-loss"))).name = name;
+  options.trial.profile = scenario::ProfileName::fast;
+  options.workers = 1;
+  options.folder = std::filesystem::temp_directory_path() / ("explore-alike-" + std::to_string(::getpid()));
+  options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial& next, const explore::TrialEnded& ended) {
+    explore::TrialResult result{.verdict = "fail", .failed = {"recovery_within_limit"}, .reason = "it always fails"};
+    result.work = 10'000'000;  // ends each turn
+    while (const auto trial = next()) ended(*trial, result);
+    return std::string();
+  };
+  std::vector<bool> made_small;
+  options.stop_requested = [&] { return made_small.size() == options.scenarios.size(); };
+  explore::explore(options, [&](const explore::Exploration&, const explore::Finding* found) {
+    if (found != nullptr) made_small.push_back(found->is_smallest);
+  });
+  EXPECT_EQ(made_small, (std::vector{true, true, true, false, false}));
+  std::filesystem::remove_all(options.folder);
+}
+
 TEST(Explorer, FindsSomethingToTryWhereTheDriverCanDoLittle) {
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("node-loss"))};

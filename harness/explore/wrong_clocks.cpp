@@ -10,12 +10,14 @@ bool bears_wrong_clock(const scenario::Scenario& scenario, std::string_view cont
 }
 
 void mislead_controllers_alone(scenario::Scenario& scenario) {
-  const std::vector<std::string> controllers = controllers_of(scenario);
+  std::vector<std::string> controllers = controllers_of(scenario);
+  std::erase_if(controllers, [&](const std::string& controller) { return !bears_wrong_clock(scenario, controller); });
   for (scenario::Fault& fault : scenario.faults) {
     const bool hits_control_plane = fault.target.role == language::Role::control_plane || fault.target.choice == language::Target::Choice::lease_holder;
     if (controllers.empty() || fault.kind->word != "clock_jump" || !hits_control_plane) continue;
     fault.kind = scenario::fault_kind("process_clock_jump");
     fault.process = controllers.front();
+    if (!fault.name) fault.target = language::parse_target("all_control_planes").value.value();  // wherever it leads; later faults may mean the nodes of a named one
   }
 }
 

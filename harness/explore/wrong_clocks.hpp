@@ -1,5 +1,5 @@
 /// @file wrong_clocks.hpp
-/// Whose clock may be wrong in a variation. Kubernetes itself does not bear it on the control plane: what is started or signed there meanwhile gets tokens and
+/// Whose clock may be wrong in a variation. Kubernetes itself does not tolerate it on the control plane: what is started or signed there meanwhile gets tokens and
 /// certificates that are not valid yet, and no controller can help that. So only the controllers on trial are misled.
 #pragma once
 

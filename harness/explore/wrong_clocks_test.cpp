@@ -13,7 +13,7 @@ TEST(WrongClocks, HitOnlyTheControllerOnAControlPlane) {
   scenario.faults = {optional_fault("clock_jump", "all_control_planes"), optional_fault("clock_jump", "node_healer_leader"), optional_fault("clock_jump", "one_worker")};
   mislead_controllers_alone(scenario);
   EXPECT_EQ(scenario.faults[0], optional_fault("process_clock_jump", "all_control_planes", "node_healer"));
-  EXPECT_EQ(scenario.faults[1], optional_fault("process_clock_jump", "node_healer_leader", "node_healer"));
+  EXPECT_EQ(scenario.faults[1], optional_fault("process_clock_jump", "all_control_planes", "node_healer"));
   EXPECT_EQ(scenario.faults[2], optional_fault("clock_jump", "one_worker"));
 }
 

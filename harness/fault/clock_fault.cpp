@@ -106,7 +106,7 @@ FaultType clock_jump() {
 
 FaultType process_clock_jump() {
   return {.word = "process_clock_jump",
-          .about = "the wall clock is wrong for one controller alone, as if it ran on a node of its own",
+          .about = "the wall clock is wrong for one controller, the scheduler or the controller-manager alone; the target has to include its leader; only on `sim`",
           .takes_process = true,
           .lasts = Lasts::always_for_a_time,
           .keys = keys_of_a_jump(),

@@ -317,7 +317,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
 void FaultSchedule::await_controllers_after(const Fault& fault, Instant end, Duration failed_for) {
   const bool is_of_calls = fault.effects() == history::Effects() && (fault.process || fault.kind->needs == driver::Capability::replace_machines);
   const bool fails_calls = fault.duration && (is_of_calls || fault.effects().has_any({history::Effect::machines_locked, history::Effect::steps_unsure}));
-  const bool holds_healer_back = fault.duration && fault.effects().has(history::Effect::node_marked) && run_.view->is_replacing();
+  const bool holds_healer_back = fault.duration && fault.effects().has(history::Effect::node_marked);
   if (fault.layer() != "controllers" && !fails_calls && !holds_healer_back) return;
   const history::Timers& timers = run_.plan.timers;
   // Who has failed for a long time waits about as long before his next try.

@@ -120,7 +120,9 @@ std::string ReleaseWatch::unsettled() const {
     // What stands in its way for the moment will not for long; a release that is refused for good, or was taken back, leaves the cluster upgradeable.
     const bool waits = text_at(*object, {"spec", "desired"}) != text_at(*object, {"status", "version"}) && client::condition_status(*object, "Upgradeable") != "True";
     const bool rests = runtime::bool_at(*object, {"spec", "paused"}) || runtime::bool_at(*object, {"spec", "cancel"}) || !text_at(*object, {"status", "failure"}).empty();
-    if (!strays_.empty() && !rests) return *strays_.begin() + " has joined with another release";
+    for (const auto& [node, release] : newcomers_) {
+      if (!rests && release != text_at(*object, {"status", "version"})) return node + " has joined with another release";
+    }
     return waits ? "an upgrade waits" : "";
   }
   const std::string progress = text_at(*object, {"status", "progress"});
@@ -151,14 +153,12 @@ void ReleaseWatch::tell_pod(const ObjectPointer& pod, bool gone) {
 
 void ReleaseWatch::tell_node(const ObjectPointer& node, bool gone) {
   const std::string subject = "kubelet/" + client::name_of(*node);
-  if (gone) strays_.erase(client::name_of(*node));
+  if (gone) newcomers_.erase(client::name_of(*node));
   if (gone) return tell(check::instance_event, subject, {{"gone", true}});
   Json fields = {{"version", text_at(*node, {"status", "nodeInfo", "kubeletVersion"})}, {"runs", true}, {"ready", client::is_node_ready(*node)}};
   if (ask_own_api_server_.contains(subject)) fields["asks_own"] = true;
-  const ObjectPointer wish = versions_ == nullptr ? nullptr : versions_->store().find(cluster::cluster_version_name);
-  const bool is_new = !told_.contains(std::string(check::instance_event) + " " + subject);
-  if (wish == nullptr || fields["version"] == text_at(*wish, {"spec", "desired"})) strays_.erase(client::name_of(*node));
-  else if (is_new) strays_.insert(client::name_of(*node));
+  const bool is_new = informers_.has_synced() && !told_.contains(std::string(check::instance_event) + " " + subject);
+  if (is_new || newcomers_.contains(client::name_of(*node))) newcomers_[client::name_of(*node)] = text_at(fields, {"version"});
   tell(check::instance_event, subject, std::move(fields));
 }
 

@@ -37,7 +37,7 @@ class ReleaseWatch {
   client::InformerSet informers_;
   client::Informer* versions_ = nullptr;  ///< null without a version operator
   std::set<std::string> ask_own_api_server_;
-  std::set<std::string> strays_;  ///< nodes that have joined with another release than the desired one, and still have it
+  std::map<std::string, std::string> newcomers_;  ///< the releases of nodes that have joined during the run
   runtime::Duration proving_time_{};  ///< where the ClusterVersion names none; that of an existing cluster's operator is not known
   std::map<std::string, Json> told_;  ///< by kind and subject
 };

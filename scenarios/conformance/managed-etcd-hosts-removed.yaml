@@ -1,5 +1,5 @@
-# The machines of two of three members are destroyed, and the node healer replaces them. The operator does not wait for hosts that are no more:
-# it begins the cluster again from the third member.
+# The machines of two of three members are destroyed, and the node healer replaces them. The operator does not wait for hosts that no longer
+# exist: it rebuilds the cluster from the third member.
 #
 # yaml-language-server: $schema=../schema.json
 name: managed-etcd-hosts-removed

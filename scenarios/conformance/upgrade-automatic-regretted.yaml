@@ -1,5 +1,5 @@
-# Automatic upgrades wait until a release has been on offer for long enough. The owner takes the one that begins back, and the operator does not
-# choose it again.
+# Automatic upgrades wait until a release has been on offer for long enough. The owner takes the upgrade back halfway, and the operator does not
+# choose that release again.
 #
 # yaml-language-server: $schema=../schema.json
 name: upgrade-automatic-regretted

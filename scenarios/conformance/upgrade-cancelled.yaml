@@ -1,5 +1,5 @@
-# The owner asks for an upgrade while a worker is off: it begins only when that is back. Then he cancels it, and everything goes back to the old
-# release.
+# The owner asks for an upgrade while a worker is off: it begins only when the worker is back. Then the owner cancels it, and everything goes
+# back to the old release.
 #
 # yaml-language-server: $schema=../schema.json
 name: upgrade-cancelled

@@ -1,5 +1,5 @@
-# An owner retires a worker: he marks it to be left alone, deletes its Node, and after a restart of the healer its machine. It is not replaced,
-# and does not count as unhealthy when another worker is lost.
+# A worker is retired: its owner marks it to be left alone, deletes its Node and, after a restart of the healer, its machine. It is not
+# replaced, and does not count as unhealthy when another worker is lost.
 #
 # yaml-language-server: $schema=../schema.json
 name: worker-retired

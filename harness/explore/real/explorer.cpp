@@ -89,7 +89,7 @@ class Explorer {
   }
 
  private:
-  static bool is_final(const Finding& finding) { return finding.is_smallest || finding.is_as_written; }
+  static bool is_final(const Finding& finding) { return finding.is_smallest || finding.is_one_of_many || finding.is_as_written; }
   double seconds() const { return std::chrono::duration<double>(steady_clock::now() - begun_).count(); }
 
   void listen(bool is_over) {

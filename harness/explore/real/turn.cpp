@@ -22,6 +22,7 @@ using scenario::Scenario;
 namespace {
 
 constexpr Work shrinking_work_max = 40'000'000;  ///< faults are left out first; whether waits could be shorter is worth less than the next finding
+constexpr std::ptrdiff_t shrunk_alike_max = 3;  ///< one mistake that shows in many scenarios must not take the time in which others would be found
 constexpr std::size_t real_runs_of_turn = 2;  ///< few: no cluster is kept warm, so that it costs nothing to draw another
 
 /// "no_acknowledged_write_lost" -> "no-acknowledged-write-lost"
@@ -63,6 +64,12 @@ class Finds {
   /// For a trial that may fail.
   const std::string& as_found() const { return as_found_; }
   bool is_known(const std::string& guarantee) const { return std::filesystem::exists(folder_of(guarantee)); }
+
+  /// In all scenarios, of those that broke this guarantee first.
+  std::ptrdiff_t count_alike(const std::string& guarantee) const {
+    const std::filesystem::directory_iterator all(std::filesystem::path(prefix_).parent_path());
+    return std::count_if(begin(all), end(all), [ending = "-" + in_a_name(guarantee)](const auto& entry) { return entry.path().string().ends_with(ending); });
+  }
 
   /// None for one that is known: of all turns, the one that makes its folder has it.
   std::optional<Finding> take(const Trial& trial, const TrialResult& result, std::uint64_t seed) const {
@@ -282,7 +289,8 @@ class Batch {
       spent_shrinking_ = 0;
       if (!options_.trial.profile) finding_.profile = trial_.profile;
       finding_.changes = all_changes(current_);
-      shrinker_.emplace(current_.scenario, plan_trial(scenario_, trial_).timer_value, options_.tries_each);
+      finding_.is_one_of_many = finds_.count_alike(finding_.failed.front()) > shrunk_alike_max;
+      if (!finding_.is_one_of_many) shrinker_.emplace(current_.scenario, plan_trial(scenario_, trial_).timer_value, options_.tries_each);
       tell_({{"finding", to_json(finding_)}});
     } else if (!result.is_finding() && current_.changes.empty()) {
       work_of_base_ = result.work;

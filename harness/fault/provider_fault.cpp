@@ -116,7 +116,7 @@ FaultType machines_locked() {
 
 FaultType machines_unreliable() {
   return {.word = "machines_unreliable",
-          .about = "calls to the machine provider fail; half of the changes among them take effect nevertheless",
+          .about = "calls to the machine provider fail; changes among them time out, and half of those take effect nevertheless",
           .lasts = Lasts::always_for_a_time,
           .keys = {language::Key{"chance", language::Need::optional, "that a call fails", language::ShareRule{}, runtime::Ratio{1, 1}}, each_once_key()},
           .needs = driver::Capability::replace_machines,

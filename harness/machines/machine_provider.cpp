@@ -474,10 +474,11 @@ Task<HttpResponse> MachineProvider::respond_known(const HttpRequest& request, Ac
   if (trouble_.lists_nothing && access == Access::user && name.empty() && request.method == "GET") co_return json_response(200, Json{{"machines", Json::array()}});
   if (trouble_.changes_nothing && access == Access::user && request.method != "GET") co_return error_response(Error(ErrorCode::unavailable, "no machine can be changed now"));
   const std::string call = request.method + (name.empty() ? " all" : " one ") + verb;
-  if (trouble_.fails_each_once && access == Access::user && dice_.hits_once(call, "")) co_return error_response(Error(ErrorCode::unavailable, "the provider failed over this call"));
+  const ErrorCode failure = request.method == "GET" ? ErrorCode::unavailable : ErrorCode::timeout;  // a refused change is the trouble `changes_nothing`
+  if (trouble_.fails_each_once && access == Access::user && dice_.hits_once(call, "")) co_return error_response(Error(failure, "the provider failed over this call"));
   if (trouble_.fails_share > 0 && access == Access::user && dice_.hits(call, trouble_.fails_share)) {
     if (dice_.of(call).chance({1, 2})) co_await respond_machine(request, name, verb);
-    co_return error_response(Error(ErrorCode::unavailable, "the provider failed over this call; it may have taken effect"));
+    co_return error_response(Error(failure, "the provider failed over this call; it may have taken effect"));
   }
   if (verb == "files") co_return co_await respond_files(request, name);
   if (verb == "disk") co_return co_await respond_disk(request, name);

@@ -34,6 +34,7 @@ Error error_of(const std::string& doing, const runtime::HttpResponse& response) 
                          : response.status == 404 ? ErrorCode::not_found
                          : response.status == 409 ? ErrorCode::conflict
                          : response.status == 501 ? ErrorCode::unsupported
+                         : response.status == 504 ? ErrorCode::timeout
                                                   : ErrorCode::unavailable;
   return Error(code, doing + ": " + message, response.status, "");
 }

@@ -5,6 +5,7 @@
 
 #include "harness/check/calm.hpp"
 #include "harness/check/etcd_events.hpp"
+#include "harness/check/release_events.hpp"
 
 namespace skidpad::explore {
 
@@ -65,12 +66,25 @@ bool is_fuse_blown(const history::RunRecord& record) {
   return is_restricted && allowed && std::ssize(lost) > std::max<std::int64_t>(1, *allowed) && !check::faults_beyond_workers(record).empty();
 }
 
+/// It has no way back, and waits for a person.
+bool is_upgrade_halted_by_fault(const history::RunRecord& record) {
+  std::optional<runtime::Duration> halted;
+  for (const history::Event& event : record.events) {
+    if (event.kind == check::cluster_version_event) halted = runtime::bool_at(event.fields, {"halted"}) ? std::optional(halted.value_or(event.time)) : std::nullopt;
+  }
+  const auto stops_a_program = [](const history::FaultInterval& fault) { return fault.effects.has_any({history::Effect::process_frozen, history::Effect::process_ended}); };
+  return halted && check::overlaps(check::times_of(record, stops_a_program), *halted, *halted);
+}
+
 }  // namespace
 
 std::string why_beyond_repair(const history::RunRecord& record, const check::Judgement& judgement) {
-  constexpr std::string_view of_recovery[] = {"recovery_within_limit", "steady_state_after", "whole_after_faults", "redundancy_restored", "machines_match_nodes", "workload_spread"};
+  std::vector<std::string_view> of_recovery = {"recovery_within_limit", "steady_state_after", "whole_after_faults", "redundancy_restored", "machines_match_nodes", "workload_spread"};
+  const bool is_halted = is_upgrade_halted_by_fault(record);
+  if (is_halted) of_recovery.insert(of_recovery.end(), {"upgrades_whole", "no_traces_left"});
   const auto is_another_failure = [&](const check::Guarantee& guarantee) { return guarantee.verdict == check::Verdict::fail && std::find(std::begin(of_recovery), std::end(of_recovery), guarantee.name) == std::end(of_recovery); };
   if (std::any_of(judgement.guarantees.begin(), judgement.guarantees.end(), is_another_failure)) return "";
+  if (is_halted) return "a fault made a release look bad from which there is no way back, and a person has to decide";
   if (is_quorum_destroyed(record)) return "its faults together destroyed the quorum of the etcd operator's cluster, and no recovery is allowed";
   if (is_all_data_destroyed(record)) return "its faults together destroyed the data of all voters of the etcd operator's cluster, and there is no backup";
   return is_fuse_blown(record) ? "while the node healer was hindered, more workers were lost than its fuse allows" : "";

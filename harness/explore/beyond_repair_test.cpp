@@ -55,6 +55,18 @@ TEST(BeyondRepair, AreLossesThatAddUpToTheFuseWhileTheHealerIsHindered) {
   EXPECT_FALSE(is_excused_by_fuse({"a", "b"}, true, "failed"));
 }
 
+TEST(BeyondRepair, IsAnUpgradeThatWasHaltedWhileAProgramWasFrozen) {
+  for (const bool is_frozen : {true, false}) {
+    check::testing::Story story;
+    const auto thaw = [&] { story.event(history::event_kind::fault_healed, "frozen", Json::object()); };
+    story.event(history::event_kind::fault_injected, "frozen", {{"fault_kind", "stop_process"}, {"process", "version_operator"}});
+    if (!is_frozen) thaw();
+    story.event("cluster_version", "version", {{"halted", true}});
+    if (is_frozen) thaw();
+    EXPECT_EQ(why_beyond_repair(story.record, {}).empty(), !is_frozen);
+  }
+}
+
 bool is_excused_by_wiping(const std::vector<std::string>& wiped, bool has_backups) {
   check::testing::Story story;
   if (has_backups) story.event(check::etcd_backups_event, "data", Json::object());

@@ -46,7 +46,7 @@ Healer::Healer(client::KubernetesClient& client, client::machines::MachineProvid
   metrics_.set(metric::unhealthy_nodes, 0);
   client::InformerHandler handler;
   handler.added = [this](const ObjectPointer& node) {
-    retired_.erase(client::name_of(*node));
+    left_alone_when_gone_.erase(client::name_of(*node));
     const Seen seen = nodes_.has_synced() ? Seen::live : Seen::in_first_list;
     if (tracker_.saw(*node, seen, runtime_.now(), runtime_.wall_now())) dirty_.set();
   };
@@ -55,7 +55,7 @@ Healer::Healer(client::KubernetesClient& client, client::machines::MachineProvid
   };
   handler.deleted = [this](const ObjectPointer& node) {
     const auto last = tracker_.gone(client::name_of(*node));
-    if (last && last->skip) retired_.insert(last->name);
+    if (last) left_alone_when_gone_[last->name] = last->skip;
     if (last && !last->control_plane) {
       for (auto& [key, value] : labels_to_hand_on(*node)) last_labels_[last->name][key] = std::move(value);  // it may have been deleted before
     }
@@ -224,14 +224,13 @@ void Healer::remember_workers() {
   for (const auto& [name, sight] : machines_) state_->workers.try_emplace(name, false);
   for (auto worker = state_->workers.begin(); worker != state_->workers.end();) {
     const NodeSight* node = tracker_.find(worker->first);
-    if (node != nullptr) {
-      worker->second = true;
-      state_->retired.erase(worker->first);
-    } else if (retired_.count(worker->first) != 0) {
-      state_->retired.insert(worker->first);
-    }
+    if (node != nullptr) worker->second = true;
+    // Written down while its Node is there: no healer may be running when that goes.
+    const auto gone = left_alone_when_gone_.find(worker->first);
+    if (node != nullptr ? node->skip : gone != left_alone_when_gone_.end() && gone->second) state_->retired.insert(worker->first);
+    else if (node != nullptr || gone != left_alone_when_gone_.end()) state_->retired.erase(worker->first);
     const bool listed = machines_.count(worker->first) != 0;
-    const bool retired = state_->retired.count(worker->first) != 0;
+    const bool retired = node == nullptr && state_->retired.count(worker->first) != 0;
     const bool never_was = node == nullptr && !listed && !worker->second;
     const bool of_a_plane = node != nullptr && node->control_plane;
     if ((retired && !listed) || never_was || of_a_plane) {
@@ -253,15 +252,16 @@ Observation Healer::observe() const {
   seen.fuse_hold_until = fuse_hold_until_;
   if (api_was_away()) seen.hold_until[""] = seen.now + settings_.policy.monitor_grace;
   for (const auto& [name, joined] : state_->workers) {
+    const bool retired = state_->retired.count(name) != 0 && tracker_.find(name) == nullptr;
     Worker worker;
     worker.name = name;
-    worker.joined = joined && state_->retired.count(name) == 0;
+    worker.joined = joined && !retired;
     if (const NodeSight* node = tracker_.find(name)) worker.node = *node;
     if (const auto machine = machines_.find(name); machine != machines_.end()) {
       worker.machine_listed = true;
       worker.machine_age = seen.now - machine->second.first_listed;
       // Whoever deleted its Node on purpose will delete the machine too.
-      if (state_->retired.count(name) != 0) worker.machine_age = Duration::zero();
+      if (retired) worker.machine_age = Duration::zero();
     }
     seen.workers.push_back(std::move(worker));
   }
@@ -343,7 +343,7 @@ Task<Result<void>> Healer::look_at_nodes() {
   }
   for (const std::string& name : vanished) {
     const auto last = tracker_.gone(name);
-    if (last->skip) retired_.insert(name);
+    left_alone_when_gone_[name] = last->skip;
   }
   co_return runtime::success();
 }

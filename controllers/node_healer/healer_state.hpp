@@ -42,7 +42,7 @@ struct Slot {
 
 struct HealerState {
   std::map<std::string, bool> workers;  ///< machines of role worker that the provider ever listed; whether their Node was seen
-  std::set<std::string> retired;        ///< of these: their Node was deleted while it was to be left alone, so on purpose
+  std::set<std::string> retired;        ///< of these: their Node is to be left alone, or was when it was deleted, so on purpose
   std::map<std::string, Slot> slots;    ///< by slot_of()
   std::optional<Remediation> open;
   bool restricted = false;              ///< the fuse is blown and it was said

@@ -4,8 +4,9 @@
 
 #include "controllers/version_operator/version_operator.hpp"
 #include "harness/cluster/addon_objects.hpp"
-#include "harness/history/proving_time.hpp"
+#include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/cluster/manifests.hpp"
+#include "harness/history/proving_time.hpp"
 
 namespace skidpad::controllers::version_operator {
 namespace {
@@ -16,11 +17,9 @@ using language::SpanRule;
 using runtime::Duration;
 using runtime::format_go_duration;
 
-constexpr char backup_directory[] = "/var/lib/etcd-backups";
-
 void mount_backups(Json& pod_spec) {
-  pod_spec["volumes"].push_back({{"name", "etcd-backups"}, {"hostPath", {{"path", backup_directory}, {"type", "DirectoryOrCreate"}}}});
-  pod_spec["containers"][0]["volumeMounts"].push_back({{"name", "etcd-backups"}, {"mountPath", backup_directory}});
+  pod_spec["volumes"].push_back({{"name", "etcd-backups"}, {"hostPath", {{"path", cluster::upgrade_backup_directory}, {"type", "DirectoryOrCreate"}}}});
+  pod_spec["containers"][0]["volumeMounts"].push_back({{"name", "etcd-backups"}, {"mountPath", cluster::upgrade_backup_directory}});
 }
 
 std::vector<Json> render(const cluster::AddonSite& site) {
@@ -47,7 +46,7 @@ std::vector<Json> render(const cluster::AddonSite& site) {
   for (const auto& [flag, file] : {std::pair("--etcd-cafile=", "etcd-ca.crt"), std::pair("--etcd-certfile=", "etcd-client.crt"), std::pair("--etcd-keyfile=", "etcd-client.key")}) {
     pods.command.push_back(flag + ("/etc/version-operator/" + std::string(file)));
   }
-  pods.command.push_back(std::string("--etcd-backup-dir=") + backup_directory);
+  pods.command.push_back(std::string("--etcd-backup-dir=") + cluster::upgrade_backup_directory);
   if (!site.spec.self_hosted) pods.command.push_back("--static-pods=true");
   cluster::add_leader_election(pods.command, timers);
   pods.rules = Json::array({access_rule({"skidpad.dev"}, {"clusterversions", "clusterversions/status"}, keep),

@@ -181,7 +181,8 @@ Task<void> Gateway::handle(const HttpRequest& request, HttpResponder& responder)
     co_return;
   }
   if (is_snapshot) {
-    co_await snapshot(responder);
+    if (timeouts_.draw(path) == Timeouts::Fate::answered) co_await snapshot(responder);
+    else (void)co_await responder.send(error_response(error_timeout.grpc_code, error_timeout.message));
     co_return;
   }
   // A learner serves its own state only.

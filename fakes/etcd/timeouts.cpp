@@ -9,7 +9,7 @@ namespace {
 
 constexpr runtime::Duration timeouts_remembered = std::chrono::seconds(15);
 constexpr std::string_view calls_that_time_out[] = {"/v3/cluster/member/add", "/v3/cluster/member/remove", "/v3/cluster/member/promote", "/v3/cluster/member/update",
-                                                    "/v3/maintenance/transfer-leadership", "/v3/maintenance/defragment", "/v3/kv/compaction"};
+                                                    "/v3/maintenance/transfer-leadership", "/v3/maintenance/defragment", "/v3/maintenance/snapshot", "/v3/kv/compaction"};
 
 }  // namespace
 

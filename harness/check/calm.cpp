@@ -15,18 +15,25 @@ bool is_beyond(const std::set<std::string>& workers, const FaultInterval& fault)
   return !is_on(workers, fault) || fault.effects == history::Effects() || fault.effects.has_any({history::Effect::machines_locked, history::Effect::backups_troubled, history::Effect::steps_unsure});
 }
 
-/// Each for `at_least` longer, and until the last change of a leader that it can explain.
-std::vector<Disturbance> until_led_again(const history::RunRecord& record, std::vector<Disturbance> times, Duration at_least) {
+/// The times of the faults that count, each for `at_least` longer, and until the last change of a leader that it can explain.
+std::vector<Disturbance> until_led_again(const history::RunRecord& record, const FaultFilter& counts, Duration at_least) {
   std::vector<Duration> changes;
   for (const history::Event& event : record.events) {
     if (event.kind == history::event_kind::object && event.subject.starts_with("Lease/")) changes.push_back(event.time);
   }
+  std::vector<FaultInterval> faults = history::fault_intervals(record.events);
+  std::erase_if(faults, std::not_fn(counts));
   const Duration explained = record.header.timers.kubelet_backoff_max + 2 * record.header.timers.leader_lease_duration;
-  for (std::size_t index = 0; index < times.size(); ++index) {
-    const Duration over = times[index].end;
-    const auto next = std::find_if(times.begin() + static_cast<std::ptrdiff_t>(index) + 1, times.end(), [over](const Disturbance& later) { return later.begin > over; });
-    const auto too_late = std::upper_bound(changes.begin(), changes.end(), next == times.end() ? over + explained : std::min(next->begin, over + explained));
-    times[index].end = std::max(over + at_least, too_late == changes.begin() ? over : *std::prev(too_late));
+  std::vector<Disturbance> times;
+  for (auto fault = faults.begin(); fault != faults.end(); ++fault) {
+    const Duration over = time_of(*fault).end;
+    const auto next = std::find_if(std::next(fault), faults.end(), [over](const FaultInterval& later) { return later.injected > over; });
+    const auto first = std::upper_bound(changes.begin(), changes.end(), over);
+    auto too_late = std::upper_bound(first, changes.end(), next == faults.end() ? over + explained : std::min(next->injected, over + explained));
+    // Who was ended again and again may still wait for its restart when the next fault comes.
+    const bool backs_off = fault->healed && fault->effects.has(history::Effect::process_ended);
+    if (backs_off && too_late == first && first != changes.end() && *first <= over + explained) ++too_late;
+    times.push_back({fault->injected, std::max(over + at_least, too_late == first ? over : *std::prev(too_late))});
   }
   return times;
 }
@@ -48,7 +55,7 @@ std::vector<Disturbance> disturbances_but(const history::RunRecord& record, cons
     const bool stops_members = fault.effects.has(history::Effect::power_lost) || !fault.process.empty();
     return !stops_members || !is_on(unimportant_nodes, fault);
   };
-  return both(std::move(found), until_led_again(record, times_of(record, is_important), Duration::zero()));
+  return both(std::move(found), until_led_again(record, is_important, Duration::zero()));
 }
 
 }  // namespace
@@ -70,7 +77,7 @@ Disturbance time_of(const FaultInterval& fault) {
   return {fault.injected, fault.healed.value_or(made) + fault.lingers};
 }
 
-std::vector<Disturbance> times_of(const history::RunRecord& record, const std::function<bool(const FaultInterval&)>& counts) {
+std::vector<Disturbance> times_of(const history::RunRecord& record, const FaultFilter& counts) {
   std::vector<Disturbance> found;
   for (const FaultInterval& fault : history::fault_intervals(record.events)) {
     if (counts(fault)) found.push_back(time_of(fault));
@@ -108,14 +115,15 @@ std::vector<FaultInterval> faults_beyond_workers(const history::RunRecord& recor
   return faults;
 }
 
-std::vector<Disturbance> hindrances(const history::RunRecord& record) {
+std::vector<Disturbance> hindrances(const history::RunRecord& record, const FaultFilter& is_harmless) {
   const std::set<std::string> workers = workers_of(record);
-  return until_led_again(record, times_of(record, [&](const FaultInterval& fault) { return is_beyond(workers, fault); }), record.header.timers.leader_lease_duration);
+  const auto hinders = [&](const FaultInterval& fault) { return is_beyond(workers, fault) && !(is_harmless && is_harmless(fault)); };
+  return until_led_again(record, hinders, record.header.timers.leader_lease_duration);
 }
 
 std::vector<Disturbance> controller_absences(const history::RunRecord& record) {
   const auto stops_one = [](const FaultInterval& fault) { return fault.layer == "controllers" && fault.effects.has_any({history::Effect::process_ended, history::Effect::process_frozen}); };
-  return until_led_again(record, times_of(record, stops_one), record.header.timers.leader_lease_duration);
+  return until_led_again(record, stops_one, record.header.timers.leader_lease_duration);
 }
 
 std::vector<Disturbance> spoiled_packets(const history::RunRecord& record) {
@@ -132,7 +140,7 @@ std::vector<Disturbance> operator_absences(const history::RunRecord& record) {
   // One that was kept down waits for its kubelet's next try.
   std::vector<Disturbance> restarts = times_of(record, [](const FaultInterval& fault) { return fault.process == "etcd_operator" && fault.healed && fault.effects.has(history::Effect::process_ended); });
   for (Disturbance& restart : restarts) restart.end += std::min(restart.end - restart.begin, record.header.timers.kubelet_backoff_max);
-  return both(until_led_again(record, times_of(record, hinders), Duration::zero()), restarts);
+  return both(until_led_again(record, hinders, Duration::zero()), restarts);
 }
 
 Duration longest_calm(const std::vector<Disturbance>& disturbances, Duration from, Duration to) {

@@ -24,6 +24,8 @@ std::set<std::string> workers_of(const history::RunRecord& record);
 /// Whether it hits some of these nodes, and no other.
 bool is_on(const std::set<std::string>& nodes, const history::FaultInterval& fault);
 
+using FaultFilter = std::function<bool(const history::FaultInterval&)>;
+
 struct Disturbance {
   Duration begin{};
   Duration end{};
@@ -32,7 +34,7 @@ struct Disturbance {
 /// From its beginning until nothing of it is felt any more; of one that is never taken back, until it was seen to be made.
 Disturbance time_of(const history::FaultInterval& fault);
 /// Of the faults that count, in order of their beginning.
-std::vector<Disturbance> times_of(const history::RunRecord& record, const std::function<bool(const history::FaultInterval&)>& counts);
+std::vector<Disturbance> times_of(const history::RunRecord& record, const FaultFilter& counts);
 /// In order of their beginning.
 std::vector<Disturbance> both(std::vector<Disturbance> some, const std::vector<Disturbance>& others);
 bool overlaps(const std::vector<Disturbance>& disturbances, Duration from, Duration to);
@@ -47,7 +49,7 @@ std::vector<Disturbance> backup_disturbances(const history::RunRecord& record);
 std::vector<history::FaultInterval> faults_beyond_workers(const history::RunRecord& record);
 
 /// The same as times, each until another leader can have taken over after it, or did: a controller that ended may have to wait for its restart.
-std::vector<Disturbance> hindrances(const history::RunRecord& record);
+std::vector<Disturbance> hindrances(const history::RunRecord& record, const FaultFilter& is_harmless = {});
 
 /// Times in which a controller was frozen or had ended, each until another leader can have taken over, or did.
 std::vector<Disturbance> controller_absences(const history::RunRecord& record);

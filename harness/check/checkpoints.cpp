@@ -303,7 +303,8 @@ class Stories {
     const Duration known_for = story.gone_since && (is_excused || were_we_blinded(story.node, story.perhaps_gone_since)) ? std::max(after, now - story.perhaps_gone_since) : after;
     const bool early = story.ever_seen && known_for < grace_ - look_ - late_;
     // A checkpointer's own copy goes last, after the grace of a successor that came and went.
-    const bool late = !is_excused && !was_needed(pod, now) && since && informed(story.node, is_checkpointer(pod) ? unguarded.value_or(*since) : *since, now) > longest_kept() && (!story.surely_gone_since || now - *story.surely_gone_since > longest_kept());
+    const Duration due_from = std::max(is_checkpointer(pod) && unguarded ? *unguarded : since.value_or(now), story.surely_gone_since.value_or(Duration::zero()));
+    const bool late = !is_excused && !was_needed(pod, now) && since && informed(story.node, due_from, now) > longest_kept();
     if (early || late)
       evidence_.push_back("the checkpoint of " + pod + " was removed " + (since ? describe(after) + " after its parent was gone" : std::string("while its parent was there")) + ", and the grace is " + describe(grace_));
   }

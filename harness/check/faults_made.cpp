@@ -94,8 +94,8 @@ bool is_unheard_by_server(const history::RunRecord& record, const std::vector<hi
   });
 }
 
-/// While no API server answers, none hears a kubelet: the first that is back calls every node silent until it has reported again. Whoever watches may
-/// be told of both much later, and then at once.
+/// While no API server answers, none hears a kubelet: the controller-manager that leads next calls every node silent until it has reported again.
+/// Whoever watches may be told of both much later, and then at once.
 class ApiSilence {
  public:
   explicit ApiSilence(Duration grace) : grace_(grace) {}
@@ -125,7 +125,7 @@ ConductResult check_blast_radius(const history::RunRecord& record, const std::ve
   std::vector<std::string> evidence;
   std::size_t nodes_seen = 0;
   bool injected = false;
-  ApiSilence silence(record.header.timers.node_monitor_grace_period);
+  ApiSilence silence(record.header.timers.leader_lease_duration + record.header.timers.node_monitor_grace_period);
   std::map<std::string, Duration> unheard;
   for (const Event& event : record.events) {
     if (event.kind == kind::fault_injected) injected = true;

@@ -55,6 +55,7 @@
 #include "harness/check/watches.hpp"
 #include "harness/check/whole_after_faults.hpp"
 #include "harness/check/upgrade_care.hpp"
+#include "harness/check/upgrade_completes.hpp"
 #include "harness/check/upgrade_patience.hpp"
 #include "harness/check/workload_spread.hpp"
 #include "harness/check/writes.hpp"

@@ -19,22 +19,30 @@ using runtime::text_at;
 
 namespace {
 
+struct Move {
+  std::string pod, node;
+  Duration time{};
+  bool is_in_vain = false;  ///< its successor is on the same node
+};
+
 std::string last_part(const std::string& subject) { return subject.substr(subject.rfind('/') + 1); }
 
 }  // namespace
 
 ConductResult check_moves(const history::RunRecord& record) {
   struct Pods {
-    std::set<std::string> there, taken;
+    std::set<std::string> there, placed, taken;
     std::size_t most = 0;
     std::optional<std::pair<std::string, Duration>> missing;  ///< the pod that left last, and when, while no new one has come
+    std::optional<Move> last;                                 ///< while nothing else has changed since
   };
   struct Pair {
     std::string first, second;
     Duration from, to;
+    const char* what;  ///< of the first
   };
   std::map<std::string, Pods> deployments;
-  std::vector<Pair> pairs;  ///< of pods that left one after the other, and no new one came between
+  std::vector<Pair> pairs;  ///< of pods that left one after the other, and nothing came of the first
   std::set<std::string> open_nodes;
   std::map<std::string, Duration> said_moved;  ///< pods by name, of which a controller said so
   std::map<std::string, std::optional<Duration>> left;  ///< all pods by name: when each began to
@@ -53,12 +61,18 @@ ConductResult check_moves(const history::RunRecord& record) {
       const std::string node = event.subject.substr(std::string_view("Node/").size());
       if (!gone && bool_at(event.fields, {"healthy"}) && !bool_at(event.fields, {"unschedulable"})) open_nodes.insert(node);
       else open_nodes.erase(node);
+      for (auto& [name, pods] : deployments) pods.last.reset();
     } else if (event.subject.starts_with("Pod/") && text_at(event.fields, {"layer"}) == "workload") {
       Pods& pods = deployments[deployment_of(event.subject)];
       const bool leaves = gone || bool_at(event.fields, {"deleting"});
-      if (leaves && pods.there.erase(event.subject) > 0 && open_nodes.contains(text_at(event.fields, {"node"}))) {
+      const std::string node = text_at(event.fields, {"node"});
+      if (!leaves && pods.last && !node.empty() && pods.placed.insert(event.subject).second) pods.last->is_in_vain = node == pods.last->node;
+      if (!node.empty()) pods.placed.insert(event.subject);
+      if (leaves && pods.there.erase(event.subject) > 0 && open_nodes.contains(node)) {
+        const auto last = std::exchange(pods.last, Move{last_part(event.subject), node, event.time});
+        if (last && last->is_in_vain) pairs.push_back({last->pod, pods.last->pod, last->time, event.time, "had just been put back"});
         pods.taken.insert(event.subject);
-        if (const auto before = std::exchange(pods.missing, std::pair(last_part(event.subject), event.time))) pairs.push_back({before->first, pods.missing->first, before->second, event.time});
+        if (const auto before = std::exchange(pods.missing, std::pair(last_part(event.subject), event.time))) pairs.push_back({before->first, pods.missing->first, before->second, event.time, "had no successor yet"});
       }
       std::optional<Duration>& since = left[last_part(event.subject)];
       if (leaves) since = since.value_or(event.time);
@@ -88,7 +102,7 @@ ConductResult check_moves(const history::RunRecord& record) {
     const bool has_waited = 2 * (pair.to - pair.from) > history::spread_retry(record.header.timers);
     if (!said_moved.contains(pair.first) || !said_moved.contains(pair.second) || is_anothers || has_waited || overlaps(misled, pair.from - time_to_look(record), pair.to)) continue;
     result.verdict = Verdict::fail;
-    result.evidence.push_back("at " + describe(pair.to) + ": " + pair.second + " was moved before " + pair.first + " had a successor");
+    result.evidence.push_back("at " + describe(pair.to) + ": " + pair.second + " was moved, though " + pair.first + " " + pair.what);
   }
   if (!result.evidence.empty()) result.reason = result.evidence.front();
   return result;
@@ -96,7 +110,7 @@ ConductResult check_moves(const history::RunRecord& record) {
 
 const GuaranteeType guarantee::moves_bounded{
     .name = "moves_bounded",
-    .claim = "Nobody took pods from nodes that were well again and again, moved one before the last had a successor, or told of a move that never was",
+    .claim = "Nobody took pods from nodes that were well again and again, moved one before the last had a successor or soon after it was put back, or told of a move that never was",
     .judge = of_record<check_moves>};
 
 }  // namespace skidpad::check

@@ -50,6 +50,21 @@ bool serves_at_next_look(const history::RunRecord& record, Duration now) {
 
 namespace {
 
+/// The operator has said that it waits for a member, and looks at nothing else meanwhile.
+std::vector<Disturbance> defragmentations(const history::RunRecord& record) {
+  constexpr Duration time_max = std::chrono::minutes(1);
+  std::vector<Disturbance> times;
+  bool was_waiting = false;
+  for (const Event& event : record.events) {
+    if (event.kind != etcd_status_event) continue;
+    const bool waits = bool_at(event.fields, {"defragments"});
+    if (waits && !was_waiting) times.push_back({event.time, event.time + time_max});
+    if (!waits && was_waiting) times.back().end = std::min(times.back().end, event.time);
+    was_waiting = waits;
+  }
+  return times;
+}
+
 /// Where all data and all backups are gone nobody need wait any longer, and the operator has to say so.
 std::string false_hope(const history::RunRecord& record) {
   std::map<std::string, bool> lost;   ///< voters by node: whether a fault took their data since they last answered
@@ -89,7 +104,7 @@ std::string false_hope(const history::RunRecord& record) {
 ConductResult check_status_truthful(const history::RunRecord& record) {
   ConductResult result;
   const Duration patience = time_to_look(record);
-  const std::vector<Disturbance> absences = both(operator_absences(record), times_of(record, makes_answers_doubtful));
+  const std::vector<Disturbance> absences = both(both(operator_absences(record), defragmentations(record)), times_of(record, makes_answers_doubtful));
   std::optional<Account> account;
   std::optional<Sight> sight;
   std::string claim;
@@ -161,7 +176,7 @@ std::string difference(const Event& status, const Event& look, bool defragmentin
 }  // namespace
 
 ConductResult check_status_exact(const history::RunRecord& record) {
-  const std::vector<Disturbance> disturbed = disturbances(record);
+  const std::vector<Disturbance> disturbed = disturbances(record), absences = operator_absences(record);
   const Duration patience = time_to_look(record) + record.header.timers.leader_lease_duration;
   // An operator whose calls kept failing rests before it looks again.
   const std::vector<Disturbance> failing = times_of(record, [](const history::FaultInterval& fault) { return fault.process == "etcd_operator" && fault.effects == history::Effects(); });
@@ -171,10 +186,12 @@ ConductResult check_status_exact(const history::RunRecord& record) {
   const Event* look = nullptr;
   std::string untrue;
   Duration since{};
-  bool defragmenting_failed = false;
+  int failures_in_a_row = 0;  ///< of defragmentations
   for (const Event& event : record.events) {
     const bool ends = history::is_cleanup(event);
-    if (const std::string reason = text_at(event.fields, {"reason"}); reason.starts_with("Defragment")) defragmenting_failed = reason == "DefragmentationFailed";
+    if (const std::string reason = text_at(event.fields, {"reason"}); reason.starts_with("Defragment")) failures_in_a_row = reason == "DefragmentationFailed" ? failures_in_a_row + 1 : 0;
+    // One failure is no reason to give up; but of a hindered operator we may not have heard them all.
+    const bool defragmenting_failed = failures_in_a_row > (overlaps(absences, Duration::zero(), event.time) ? 0 : 1);
     if (event.kind == etcd_status_event) status = &event;
     else if (event.kind == etcd_members_event) look = &event;
     else if (!ends) continue;

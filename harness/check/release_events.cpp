@@ -54,6 +54,11 @@ bool is_faults_doing(const std::vector<history::FaultInterval>& faults, const Re
 
 bool is_taken(const std::optional<ReleaseInstance>& before, const ReleaseInstance* now) { return before && before->ready && !before->leaves && (now == nullptr || now->leaves); }
 
+std::vector<Disturbance> hits_on_control_plane(const history::RunRecord& record, const FaultFilter& is_harmless) {
+  const std::set<std::string> workers = workers_of(record);
+  return times_of(record, [&](const history::FaultInterval& fault) { return !is_upgrade_wish(fault) && !is_on(workers, fault) && !(is_harmless && is_harmless(fault)); });
+}
+
 runtime::Duration first_setback(const history::RunRecord& record) {
   for (const history::FaultInterval& fault : faults_beyond_workers(record)) {
     if (fault.effects.has(history::Effect::disk_lost)) return fault.injected;

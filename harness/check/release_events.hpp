@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/verdict.hpp"
 #include "harness/history/record.hpp"
 #include "harness/runtime/version.hpp"
@@ -27,6 +28,8 @@ inline constexpr std::string_view cluster_version_event = "cluster_version";
 inline constexpr std::string_view workload_event = "release_workload";
 /// Subject: a release that is offered. storage_version; etcd, where it brings one; flaw, where it has one on purpose.
 inline constexpr std::string_view offered_event = "release_offered";
+/// Subject: after. nodes: those of the control plane that hold a backup of the version operator's.
+inline constexpr std::string_view upgrade_backups_event = "upgrade_backups";
 
 inline constexpr std::string_view api_server_component = "kube-apiserver";
 
@@ -66,6 +69,8 @@ bool is_faults_doing(const std::vector<history::FaultInterval>& faults, const Re
 bool is_taken(const std::optional<ReleaseInstance>& before, const ReleaseInstance* now);
 
 inline bool is_upgrade_wish(const history::FaultInterval& fault) { return fault.kind == "upgrade_cluster"; }
+/// The times of faults that touch more than workers; an owner's wish for an upgrade is none. `is_harmless` leaves more out.
+std::vector<Disturbance> hits_on_control_plane(const history::RunRecord& record, const FaultFilter& is_harmless = {});
 /// When the control plane first lost a disk, or the end of time: after that its objects may come from a snapshot, and change without anybody's doing.
 runtime::Duration first_setback(const history::RunRecord& record);
 

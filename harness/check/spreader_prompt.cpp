@@ -14,11 +14,7 @@ std::vector<std::string> find_idle_spreader(const history::RunRecord& record) {
   if (std::none_of(record.events.begin(), record.events.end(), is_its_lease)) return {};
   const history::Timers& timers = record.header.timers;
   // It hears of changes by a watch, which may be slow to come back. A drain is its owner's wish, and hinders nobody.
-  std::vector<Disturbance> hindered = hindrances(record);
-  const auto is_drain = [drains = times_of(record, [](const history::FaultInterval& fault) { return fault.kind == "drain_node"; })](const Disturbance& time) {
-    return std::any_of(drains.begin(), drains.end(), [&](const Disturbance& drain) { return drain.begin == time.begin; });
-  };
-  std::erase_if(hindered, is_drain);
+  const std::vector<Disturbance> hindered = hindrances(record, [](const history::FaultInterval& fault) { return fault.kind == "drain_node"; });
   const Duration due_after = std::max<Duration>(history::spread_retry(timers) / 4, std::chrono::seconds(40));
 
   std::vector<std::string> evidence;

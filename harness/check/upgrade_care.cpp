@@ -24,6 +24,7 @@ class Care {
   void follow(const Event& event) {
     if (event.kind == history::event_kind::object) follow_object(event);
     if (event.kind == instance_event) follow_instance(event);
+    if (event.kind == upgrade_backups_event) judge_backups(event);
     if (event.kind != cluster_version_event) return;
     if (const Event* before = std::exchange(status_, &event)) follow_status(*before, event);
   }
@@ -47,6 +48,7 @@ class Care {
   void follow_instance(const Event& event) {
     const std::optional<ReleaseInstance> before = instances_.apply(event);
     const ReleaseInstance* now = instances_.find(event.subject);
+    if (before && before->component == api_server_component && is_taken(before, now)) judge_turn(event, *before);
     if (upgrades == 0 || !before || now == nullptr || now->component != "kubelet" || before->version.text == now->version.text) return;
     const auto was_hit = [&](const std::string& node) {
       return std::any_of(faults_.begin(), faults_.end(), [&](const FaultInterval& fault) { return !is_upgrade_wish(fault) && fault.injected <= event.time && fault.is_on(node); });
@@ -57,6 +59,23 @@ class Care {
     // The pods of a node that is called silent stay, whatever silenced it.
     if (stayed == workload_.node_of.end() || !before->ready || was_hit(now->node)) return;
     if (std::any_of(workload_.workers.begin(), workload_.workers.end(), is_refuge)) blame(event, "the kubelet of " + now->node + " was exchanged while " + stayed->first + " ran there");
+  }
+
+  /// An API server that is down comes first: its exchange costs nobody anything, while that of a sound one leaves the cluster two short.
+  void judge_turn(const Event& event, const ReleaseInstance& taken) {
+    if (status_ == nullptr || !status_->fields.contains("going_to") || bool_at(status_->fields, {"back"}) || is_faults_doing(faults_, taken, event.time)) return;
+    for (const auto& [subject, other] : instances_.all()) {
+      if (other.component != api_server_component || other.ready || other.leaves || other.node == taken.node || other.release() != taken.release()) continue;
+      // Anything else may have made the operator act on an old look.
+      const auto only_took_it = [&node = other.node](const FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.targets == std::vector{node}; };
+      if (event.time - other.seen <= heard_late_max || overlaps(hits_on_control_plane(record_, only_took_it), other.seen - time_to_look(record_), event.time)) continue;
+      blame(event, "the API server of " + taken.node + " was exchanged before that of " + other.node + ", which had been down since " + describe(other.seen));
+    }
+  }
+
+  void judge_backups(const Event& look) {
+    const std::string noted = status_ == nullptr ? "" : text_at(status_->fields, {"etcd", "backup"});
+    if (!noted.empty() && runtime::list_at(look.fields, {"nodes"}).empty()) blame(look, "a backup of etcd is noted as taken at " + noted + ", and no node has it");
   }
 
   void follow_status(const Event& before, const Event& now) {
@@ -78,9 +97,7 @@ class Care {
   void judge_beginning(const Event& now) {
     ++upgrades;
     if (bool_at(now.fields, {"force"})) return;
-    const std::set<std::string> workers = workers_of(record_);
-    // It may act on an old look, or we hear of it late.
-    const std::vector<Disturbance> delayed = times_of(record_, [&](const FaultInterval& fault) { return !is_upgrade_wish(fault) && !is_on(workers, fault); });
+    const std::vector<Disturbance> delayed = hits_on_control_plane(record_);  // it may act on an old look, or we hear of it late
     for (const auto& [node, since] : unwell_since_) {
       if (now.time - since <= time_to_look(record_) || overlaps(delayed, since - time_to_look(record_), now.time)) continue;
       blame(now, "an upgrade began, and " + node + " had not been Ready since " + describe(since));

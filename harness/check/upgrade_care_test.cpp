@@ -51,6 +51,22 @@ TEST(UpgradeCare, DrainsWherePodsHaveARefuge) {
   EXPECT_EQ(CareStory().begins().told("object", "Pod/default/web-1-a", {{"layer", "workload"}, {"change", "deleted"}}).kubelet("v1.32.2").verdict(), Verdict::pass);
 }
 
+TEST(UpgradeCare, ExchangesTheApiServerFirstThatIsDown) {
+  const Json ready = {{"version", "v1.32.1"}, {"ready", true}}, down = {{"version", "v1.32.1"}}, gone = {{"gone", true}};
+  const auto exchanges = [&](const char* server, runtime::Duration down_for) {
+    return CareStory().told(instance_event, "kube-apiserver/x/1", ready).begins().told(instance_event, "kube-apiserver/y/2", down).later(down_for).told(instance_event, server, gone).verdict();
+  };
+  EXPECT_EQ(exchanges("kube-apiserver/x/1", 1min), Verdict::fail);
+  EXPECT_EQ(exchanges("kube-apiserver/y/2", 1min), Verdict::pass);
+  EXPECT_EQ(exchanges("kube-apiserver/x/1", 0s), Verdict::pass);
+}
+
+TEST(UpgradeCare, NotesOnlyBackupsThatThereAre) {
+  const auto ends_with = [](Json nodes) { return CareStory().begins().says(R"({"etcd":{"backup":"2026-01-01T00:05:00Z"}})").told(upgrade_backups_event, "after", {{"nodes", std::move(nodes)}}).verdict(); };
+  EXPECT_EQ(ends_with(Json::array()), Verdict::fail);
+  EXPECT_EQ(ends_with(Json::array({"x"})), Verdict::pass);
+}
+
 TEST(UpgradeCare, TurnsBackWhenCancelled) {
   EXPECT_EQ(CareStory().begins().says(R"({"going_to":"v1.32.2","cancelled":true,"seen":true})").verdict(), Verdict::fail);
   EXPECT_EQ(CareStory().begins().says(R"({"going_to":"v1.32.2","cancelled":true,"seen":false})").verdict(), Verdict::pass);

@@ -1,7 +1,6 @@
 #include "harness/check/upgrade_patience.hpp"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "harness/check/calm.hpp"
@@ -21,7 +20,7 @@ using runtime::text_at;
 /// Follows the ClusterVersion from one change to the next.
 class Waits {
  public:
-  explicit Waits(const history::RunRecord& record) : record_(record) {}
+  explicit Waits(const history::RunRecord& record) : record_(record), hits_(hits_on_control_plane(record, [](const history::FaultInterval& fault) { return fault.process == "version_operator"; })) {}
 
   void follow(const Event& before, const Event& now) {
     follow_pause(before, now);
@@ -65,7 +64,7 @@ class Waits {
     if (is_given_up) return;
     ++count;
     const Duration wanted = std::chrono::milliseconds(integer_at(before.fields, {"on_trial_ms"}));
-    if (now.time - trial_began_ + heard_late_max >= wanted || overlaps(hits_on_control_plane(), trial_began_ - time_to_look(record_), trial_began_)) return;
+    if (now.time - trial_began_ + heard_late_max >= wanted || overlaps(hits_, trial_began_ - time_to_look(record_), trial_began_)) return;
     // A new leader has only the calendar to go by.
     const std::vector<Duration> elections = handovers(record_, "version-operator");
     const auto is_meanwhile = [&](Duration time) { return trial_began_ <= time && time <= now.time + heard_late_max; };
@@ -78,17 +77,12 @@ class Waits {
     if (release.empty()) etcd_began_ = now.time;
     const bool is_recorded = runtime::find(now.fields, {"etcd"}).contains("version");  // older records do not tell of a way back
     count += is_recorded && release.empty() && !text_at(now.fields, {"etcd", "to"}).empty();
-    if (release.empty() || !now.fields.contains("etcd_back") || overlaps(hits_on_control_plane(), etcd_began_, now.time)) return;
+    if (release.empty() || !now.fields.contains("etcd_back") || overlaps(hits_, etcd_began_, now.time)) return;
     blame(now, "etcd " + release + " was taken back, though no fault had hit the control plane");
   }
 
-  /// Those that only mislead the operator are none.
-  std::vector<Disturbance> hits_on_control_plane() const {
-    const std::set<std::string> workers = workers_of(record_);
-    return times_of(record_, [&](const history::FaultInterval& fault) { return !is_upgrade_wish(fault) && fault.process != "version_operator" && !is_on(workers, fault); });
-  }
-
   const history::RunRecord& record_;
+  std::vector<Disturbance> hits_;  ///< on the control plane; a fault that only misleads the operator is none
   const Event* paused_ = nullptr;  ///< the first status that knew of it
   Duration trial_began_{}, etcd_began_{};
 };
@@ -108,34 +102,6 @@ ConductResult check_upgrade_patience(const history::RunRecord& record) {
   if (waits.count == 0) return {Verdict::not_applicable, "no upgrade had anything to wait for"};
   return concluded(std::move(waits.evidence), ended, counted(waits.count, "wait") + " kept");
 }
-
-ConductResult check_upgrade_completes(const history::RunRecord& record) {
-  const Event* last = nullptr;
-  std::map<std::string, std::string> etcd_of;  ///< by release
-  bool ended = false;
-  for (const Event& event : record.events) {
-    if ((ended = history::is_cleanup(event))) break;
-    if (event.kind == offered_event) etcd_of[event.subject] = text_at(event.fields, {"etcd"});
-    if (event.kind != cluster_version_event) continue;
-    last = &event;
-    const std::string at = "at " + describe(event.time) + ": ";
-    if (bool_at(event.fields, {"back"})) return {Verdict::fail, at + "the upgrade was taken back: " + text_at(event.fields, {"failure"})};
-    if (bool_at(event.fields, {"halted"})) return {Verdict::fail, at + "the operator left the decision to a person"};
-    if (event.fields.contains("etcd_back")) return {Verdict::fail, at + "etcd " + text_at(event.fields, {"etcd_back"}) + " was taken back"};
-  }
-  if (last == nullptr) return {Verdict::not_applicable, "no ClusterVersion was watched"};
-  const std::string runs = text_at(last->fields, {"version"}), desired = text_at(last->fields, {"desired"});
-  if (ended && runs != desired) return {Verdict::fail, "in the end " + runs + " runs where " + desired + " is desired"};
-  const std::string etcd = text_at(last->fields, {"etcd", "version"});
-  if (ended && !etcd.empty() && !etcd_of[runs].empty() && etcd != etcd_of[runs]) return {Verdict::fail, "in the end etcd is " + etcd + ", and " + runs + " brings " + etcd_of[runs]};
-  return concluded({}, ended, runs + " runs, and nothing was taken back");
-}
-
-const GuaranteeType guarantee::upgrade_completes{.name = "upgrade_completes",
-                                                 .claim = "The upgrade went through, whatever broke meanwhile",
-                                                 .meaning = "the desired release runs in the end, and nothing is taken back, whatever breaks meanwhile",
-                                                 .judged = Judged::when_asked,
-                                                 .judge = of_record<check_upgrade_completes>};
 
 const GuaranteeType guarantee::upgrades_patient{
     .name = "upgrades_patient",

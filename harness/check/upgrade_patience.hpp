@@ -11,11 +11,8 @@ namespace skidpad::check {
 /// time was over; or a release of etcd was taken back although no fault had hit the control plane. not_applicable where there was nothing to wait for.
 ConductResult check_upgrade_patience(const history::RunRecord& record);
 
-/// fail: a release of Kubernetes or etcd was taken back or halted, for whatever reason, or in the end the status does not name the desired one and its etcd.
-ConductResult check_upgrade_completes(const history::RunRecord& record);
-
 namespace guarantee {
-extern const GuaranteeType upgrades_patient, upgrade_completes;
+extern const GuaranteeType upgrades_patient;
 }
 
 }  // namespace skidpad::check

@@ -4,6 +4,7 @@
 
 #include "harness/check/release_events.hpp"
 #include "harness/check/testing/story.hpp"
+#include "harness/check/upgrade_completes.hpp"
 
 namespace skidpad::check {
 namespace {

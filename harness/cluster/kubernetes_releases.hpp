@@ -11,6 +11,8 @@ namespace skidpad::cluster {
 /// By this object users say which release they want; the version operator makes it.
 inline const client::ResourceType cluster_versions{"skidpad.dev", "v1", "clusterversions", "ClusterVersion", client::Scope::cluster};
 inline constexpr char cluster_version_name[] = "version";
+/// On the node where it leads, the version operator puts a backup here before it touches etcd.
+inline constexpr char upgrade_backup_directory[] = "/var/lib/etcd-backups";
 
 /// The components that a release consists of. Each is an image of its version.
 inline constexpr const char* released_components[] = {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", "kubelet"};

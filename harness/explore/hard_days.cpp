@@ -35,13 +35,16 @@ Fault trouble_with_calls(const std::string& controller, const char* how, std::op
   return hitting(std::move(fault), chance);
 }
 
-/// Of the machine provider and the etcd operator's members.
+/// Of the machine provider, and of the members of etcd that an operator looks after.
 std::vector<Fault> trouble_with_helpers(const Scenario& scenario, std::optional<Ratio> of_provider, std::optional<Ratio> of_etcd) {
   std::vector<Fault> faults;
   const bool uses_provider = scenario.controllers.node_healer() || scenario.controllers.runs("version_operator");
   if (uses_provider && !has_provider_trouble(scenario)) faults.push_back(hitting(optional_fault("machines_unreliable", "any_node"), of_provider));
   const auto troubles_members = [](const Fault& fault) { return fault.effects().has(history::Effect::steps_unsure); };
-  if (scenario.controllers.etcd_operator() && std::none_of(scenario.faults.begin(), scenario.faults.end(), troubles_members)) faults.push_back(hitting(optional_fault("etcd_times_out", "all_workers"), of_etcd));
+  if (std::any_of(scenario.faults.begin(), scenario.faults.end(), troubles_members)) return faults;
+  if (scenario.controllers.etcd_operator()) faults.push_back(hitting(optional_fault("etcd_times_out", "all_workers"), of_etcd));
+  const bool upgrades_etcd = std::any_of(scenario.releases.begin(), scenario.releases.end(), [](const auto& release) { return !release.etcd.empty(); });
+  if (upgrades_etcd) faults.push_back(hitting(optional_fault("etcd_times_out", "all_etcd"), of_etcd));
   return faults;
 }
 

@@ -18,6 +18,8 @@ using scenario::Scenario;
 
 namespace {
 
+constexpr Duration small_enough = 1s;  ///< a wait is made no shorter
+
 /// With this name a fault hits the same nodes wherever it stands.
 std::string lasting_name(const Scenario& scenario, std::size_t index) {
   const Fault& fault = scenario.faults[index];
@@ -78,6 +80,13 @@ std::map<std::string, std::set<std::size_t>> places_by_kind(const Scenario& scen
   return places;
 }
 
+Scenario without_calms(Scenario scenario, const TimerValue& timer_value) {
+  for (Fault& fault : scenario.faults) {
+    if (fault.when == scenario::recovered && fault.at && language::resolve(*fault.at, timer_value) > small_enough) fault.at = TimeSpan(small_enough);
+  }
+  return scenario;
+}
+
 Scenario without_idle_names(Scenario scenario) {
   for (Fault& named : scenario.faults) {
     const auto needs_it = [&](const Fault& fault) { return means_nodes_of(fault, named.name.value_or("")); };
@@ -130,10 +139,12 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
     add(without(smallest_, places, timer_value_), "without " + lasting_name(smallest_, begin) + " to " + lasting_name(smallest_, end - 1));
   };
   const std::size_t count = smallest_.faults.size();
-  // What was found ends with the round that failed, or went on long after it.
-  if (const std::size_t last_round = begin_of_last_round(smallest_.faults); last_round > 0) {
-    leave_out(0, last_round);
-    leave_out(last_round, count);
+  // One round is often enough, and the cheapest to try. Without long calms all further tries are cheaper.
+  if (const std::vector<std::size_t> rounds = begins_of_rounds(smallest_.faults); rounds.size() > 1) {
+    leave_out(0, rounds.back());
+    leave_out(rounds[1], count);
+    add(without_calms(smallest_, timer_value_), "without calms");
+    leave_out(rounds.back(), count);
   }
   // Trouble that comes in every round mostly matters in all of them, or in none.
   for (const auto& [kind, places] : places_by_kind(smallest_)) {
@@ -150,7 +161,6 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
       if (key.otherwise) scenario.faults[index].settings.set(key.name, *key.otherwise);
       add(std::move(scenario), name + " " + std::string(key.name));
     }
-    constexpr Duration small_enough = 1s;
     for (const auto& [member, word] : {std::pair(&Fault::duration, " duration"), std::pair(&Fault::after, " after"), std::pair(&Fault::at, " at")}) {
       const auto& span = smallest_.faults[index].*member;
       const Duration now = span ? language::resolve(*span, timer_value_) : Duration::zero();

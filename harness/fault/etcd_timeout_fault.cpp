@@ -1,5 +1,5 @@
 /// @file etcd_timeout_fault.cpp
-/// What the etcd operator asks of its members times out, and it cannot know whether it happened.
+/// What an operator asks of etcd's members times out, and it cannot know whether it happened.
 /// Promise: members that start on the targets meanwhile are affected within a second, and sooner in place of one that is missing. Witness: the removal of a member that does not exist times out.
 #include "harness/fault/each_once.hpp"
 #include "harness/fault/etcd_operator_fault.hpp"
@@ -11,11 +11,12 @@ namespace {
 
 class EtcdTimeouts final : public Fault {
  public:
-  EtcdTimeouts(Scene scene, Json order, std::vector<TargetMachine> targets) : runtime_(scene.driver.runtime()), admin_(scene.admin), order_(std::move(order)), targets_(std::move(targets)) {}
+  /// @param is_own  the members are those of the cluster's own etcd, not the etcd operator's
+  EtcdTimeouts(Scene scene, bool is_own, Json order, std::vector<TargetMachine> targets) : runtime_(scene.driver.runtime()), admin_(scene.admin), own_(is_own ? &scene.etcd : nullptr), order_(std::move(order)), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
     const std::vector<std::string> told = co_await tell(order_);
-    if (told.empty()) co_return runtime::Error(runtime::ErrorCode::unavailable, "no member of the etcd operator's cluster answers on the targets");
+    if (told.empty()) co_return runtime::Error(runtime::ErrorCode::unavailable, "no member of etcd answers on the targets");
     co_return runtime::success();
   }
   bool can_heal() const override { return true; }
@@ -34,7 +35,9 @@ class EtcdTimeouts final : public Fault {
     Sighting sighting{.witness = "a client of etcd", .independent = true, .evidence = "finds no member"};
     const std::vector<std::string> addresses = co_await tell(order_);
     if (addresses.empty()) co_return sighting;
-    client::EtcdClient etcd(runtime_, co_await member_client_options(admin_, addresses));
+    client::EtcdClientOptions options = co_await member_client_options(admin_, addresses);
+    if (own_ != nullptr) options.tls = own_->options().tls;
+    client::EtcdClient etcd(runtime_, std::move(options));
     for (int call = 1; call <= trial_calls_max; ++call) {
       const auto removed = co_await etcd.member_remove(nobody);
       sighting.evidence = "call " + std::to_string(call) + ": " + (removed ? "done" : removed.error().message);
@@ -47,7 +50,7 @@ class EtcdTimeouts final : public Fault {
   }
 
  private:
-  static constexpr std::uint16_t metrics_port = 2382;  ///< it never has TLS
+  static constexpr std::uint16_t own_metrics_port = 2381, managed_metrics_port = 2382;  ///< they never have TLS
   static constexpr Duration tell_every = std::chrono::seconds(1), answer_time_max = std::chrono::milliseconds(250);
   static constexpr int trial_calls_max = 1000;
   static constexpr client::MemberId nobody{1};
@@ -66,7 +69,7 @@ class EtcdTimeouts final : public Fault {
 
   Task<void> tell_one(std::string address, std::string body, std::vector<std::string>& told) {
     runtime::HttpClientOptions options;
-    options.servers = {{address, metrics_port}};
+    options.servers = {{address, own_ != nullptr ? own_metrics_port : managed_metrics_port}};
     options.connect_timeout = options.request_timeout = answer_time_max;
     runtime::HttpClient member(runtime_, std::move(options));
     runtime::HttpRequest order;
@@ -79,6 +82,7 @@ class EtcdTimeouts final : public Fault {
 
   runtime::Runtime& runtime_;
   client::KubernetesClient& admin_;
+  const client::EtcdClient* own_;
   Json order_;
   std::vector<TargetMachine> targets_;
   runtime::Instant last_told_{};
@@ -86,24 +90,34 @@ class EtcdTimeouts final : public Fault {
   bool is_one_missing_ = false;
 };
 
+/// The etcd operator's members are on workers.
+std::optional<Objection> needs_members(const Circumstances& it) {
+  if (auto found = has_chance_and_each_once(it)) return found;
+  const NodeSet& own = it.nodes.at(language::Role::etcd);
+  return std::includes(own.begin(), own.end(), it.pool.begin(), it.pool.end()) ? std::nullopt : needs_operator(it);
+}
+
 }  // namespace
 
 namespace types {
 
 FaultType etcd_times_out() {
   return {.word = "etcd_times_out",
-          .about = "the etcd operator's calls that add, promote, remove or defragment a member, move the leader or compact, time out; half of them take effect nevertheless",
+          .about = "calls to the targets' members of etcd that add, promote, remove or defragment one, move the leader, compact or take a snapshot time out; half of them take effect nevertheless",
           .lasts = Lasts::always_for_a_time,
           .keys = {Key{"chance", Need::optional, "that a call times out", language::ShareRule{}, Ratio{1, 1}}, each_once_key()},
-          .needs_in_cluster = "the etcd operator",
+          .needs_in_cluster = "the etcd operator, if the target is a worker",
           .needs_our = "etcd",
           .needs_our_because = "a real etcd cannot be told to let calls time out",
           .effects = {history::Effect::steps_unsure},
-          .object = [](const Circumstances& it) { return has_chance_and_each_once(it) ? has_chance_and_each_once(it) : needs_operator(it); },
+          .object = needs_members,
           .make = [](Order order) -> std::unique_ptr<Fault> {
             const Ratio chance = order.settings.share("chance").value_or(Ratio{1, 1});
             Json told = {{"numerator", chance.numerator}, {"denominator", chance.denominator}, {"seed", order.seed}, {"each_once", order.settings.flag("each_once")}};
-            return std::make_unique<EtcdTimeouts>(order.scene, std::move(told), std::move(order.targets));
+            const auto own = order.assets.plan.etcd_nodes();
+            const auto has_own = [&](const TargetMachine& target) { return std::any_of(own.begin(), own.end(), [&](const auto* node) { return node->name == target.name; }); };
+            const bool is_own = std::all_of(order.targets.begin(), order.targets.end(), has_own);
+            return std::make_unique<EtcdTimeouts>(order.scene, is_own, std::move(told), std::move(order.targets));
           }};
 }
 

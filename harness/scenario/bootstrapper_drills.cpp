@@ -143,6 +143,8 @@ class Drills {
     const runtime::Instant began = runtime_.now();
     const Ended late = co_await run("start-in-vain", std::move(waiting));
     Words left = co_await changes(silent, "another.yaml");
+    const Contents assets = co_await read(room + "/one");
+    if (assets.contains(room + "/one/.bootstrap-journal")) left.push_back("its journal was left, by which a later run would take those files for its own");
     if (runtime_.now() - began < 10s) left.push_back("it did not wait for the API server");
     if (runtime_.now() - began > 40s) left.push_back("it waited longer than it was told to");
     tell("start-in-vain", "refused", late, {"10s"}, std::move(left));
@@ -253,6 +255,11 @@ class Drills {
                                                     {"20-definition", definition},
                                                     {"30-namespace", object("v1", "Namespace", Json::object(), "drills")}};
     for (const auto& [file, content] : objects) co_await write(assets + "/manifests/" + file + ".yaml", content.dump());
+    // More than are created at a time, and none quicker than the one that fails.
+    for (int number = 0; number < 8; ++number) {
+      const std::string name = "trial-" + std::to_string(number);
+      co_await write(assets + "/manifests/12-unserved_" + name + ".yaml", object("drills.example/v1", "Trial", in_room, name.c_str()).dump());
+    }
     Words strictly = starting(assets, room + "/create"), loosely = strictly;
     loosely.push_back("--strict=false");
     const Ended stopped = co_await run("create-strictly", std::move(strictly));

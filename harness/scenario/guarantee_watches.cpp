@@ -11,9 +11,11 @@
 #include "harness/check/inventory.hpp"
 #include "harness/check/lost_nodes.hpp"
 #include "harness/check/machines.hpp"
+#include "harness/check/release_events.hpp"
 #include "harness/check/secret_files.hpp"
 #include "harness/check/unknown_pods.hpp"
 #include "harness/check/workload_spread.hpp"
+#include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/cluster/manifests.hpp"
 #include "harness/history/spread_patience.hpp"
@@ -105,6 +107,7 @@ Task<void> GuaranteeWatches::audit() {
   if (run_.driver.existing() == nullptr) co_await look_at_traces(*run_.admin, strategies_, run_.recorder, run_.start, due);
   const bool is_healed_by_own = run_.plan.header.expectations.remediation_metric.empty() && run_.plan.scenario.expect.nodes_replaced;
   if (run_.plan.scenario.controllers.node_healer() || is_healed_by_own) co_await look_at_machines();
+  if (run_.driver.existing() == nullptr && run_.plan.scenario.controllers.runs("version_operator")) co_await look_at_upgrade_backups();
   co_await look_at_machine_requests(run_.runtime, run_.provider, run_.recorder, run_.start);
 }
 
@@ -138,6 +141,17 @@ Task<void> GuaranteeWatches::compare_etcd_data() {
     if (std::string address = run_.view->node_address(node); !address.empty()) managed.push_back({node, {std::move(address), 2379}});
   }
   co_await look_at_etcd_data(run_.runtime, run_.managed_etcd->client_options(), std::move(managed), run_.recorder, run_.start, cluster::managed_etcd_cluster);
+}
+
+Task<void> GuaranteeWatches::look_at_upgrade_backups() {
+  Json nodes = Json::array();
+  for (const cluster::NodePlan* node : run_.assets.plan.control_plane_nodes()) {
+    const auto files = co_await run_.driver.machines().list_files(node->name, cluster::upgrade_backup_directory);
+    if (!files) co_return;  // it may be there
+    if (std::any_of(files.value().begin(), files.value().end(), [](const auto& file) { return file.first.ends_with(".db"); })) nodes.push_back(node->name);
+  }
+  Json fields = {{"nodes", std::move(nodes)}};
+  run_.recorder.event(run_.now(), check::upgrade_backups_event, "after", std::move(fields));
 }
 
 Task<void> GuaranteeWatches::look_at_machines() {

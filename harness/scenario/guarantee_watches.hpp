@@ -29,6 +29,7 @@ class GuaranteeWatches {
   bool asks_for_inventory() const { return run_.asks_for(check::guarantee::objects_preserved) || run_.asks_for(check::guarantee::checkpoints_settled); }
   Task<void> await_end_of_copies();
   Task<void> await_even_workload();
+  Task<void> look_at_upgrade_backups();
   Task<void> look_at_machines();
   Task<void> compare_etcd_data();
 

@@ -35,9 +35,9 @@ std::string flag(const char* name, Duration duration) {
 
 ManagedEtcd::ManagedEtcd(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets, history::Recorder& recorder,
                          Instant start, client::machines::MachineProviderClient& machines, EtcdOperator settings, const history::Timers& timers, Duration poll_interval, Duration grace,
-                         Duration backup_every)
+                         Duration backup_every, WorkersNow workers_now)
     : runtime_(runtime), admin_(admin), assets_(assets), recorder_(recorder), start_(start), machines_(machines), settings_(settings), timers_(timers), poll_interval_(poll_interval), grace_(grace),
-      backup_every_(backup_every) {
+      backup_every_(backup_every), workers_now_(std::move(workers_now)) {
   health_.wanted = settings_.size;
 }
 
@@ -142,7 +142,7 @@ Task<bool> ManagedEtcd::look() {
     zone_of[node.name] = node.zone;
     group.spawn("ask", ask(node.address));
   }
-  for (const auto& [address, name] : workers_now()) {
+  for (const auto& [address, name] : workers_now_()) {
     const auto is_planned = [&name](const cluster::NodePlan& node) { return node.name == name; };
     if (std::any_of(assets_.plan.nodes.begin(), assets_.plan.nodes.end(), is_planned)) continue;
     if (node_at.insert_or_assign(address, name).second) group.spawn("ask", ask(address));
@@ -370,6 +370,7 @@ void ManagedEtcd::tell_status(const Json& object) {
                {"degraded", client::condition_status(object, "Degraded") == "True"},
                {"progressing", client::condition_status(object, "Progressing") == "True"},
                {"ready_members", runtime::list_at(object, {"status", "members", "ready"})}};
+  if (runtime::find(object, {"status", "defragmentation"}).contains("silentUntil")) told["defragments"] = true;
   if (told != told_status_) recorder_.event(now(), check::etcd_status_event, cluster_name, told);
   told_status_ = std::move(told);
 }

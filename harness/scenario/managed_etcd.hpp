@@ -17,8 +17,12 @@ namespace skidpad::scenario {
 
 class ManagedEtcd {
  public:
+  /// Names by address, of the workers that there are now: a healer brings some that no plan has.
+  using WorkersNow = std::function<std::map<std::string, std::string>()>;
+
   ManagedEtcd(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets, history::Recorder& recorder, Instant start,
-              client::machines::MachineProviderClient& machines, EtcdOperator settings, const history::Timers& timers, Duration poll_interval, Duration grace, Duration backup_every);
+              client::machines::MachineProviderClient& machines, EtcdOperator settings, const history::Timers& timers, Duration poll_interval, Duration grace, Duration backup_every,
+              WorkersNow workers_now);
   /// EtcdCluster of this version, and EtcdBackup where asked for; retried until `due`.
   Task<runtime::Result<void>> create(std::string version, Instant due);
   /// Looks at it until stopped.
@@ -32,8 +36,6 @@ class ManagedEtcd {
   bool has_backup() const { return has_backup_; }
   /// Every worker, as a member may be there one day.
   client::EtcdClientOptions client_options() const;
-  /// Names by address, of the workers that there are now: a healer brings some that no plan has.
-  std::function<std::map<std::string, std::string>()> workers_now;
 
  private:
   struct Seen {
@@ -71,6 +73,7 @@ class ManagedEtcd {
   Duration poll_interval_;
   Duration grace_;
   Duration backup_every_;
+  WorkersNow workers_now_;
   std::map<std::string, std::unique_ptr<client::EtcdClient>> clients_;  ///< by address
   std::map<std::string, Seen> seen_;
   Health health_;

@@ -1,0 +1,45 @@
+# As the kubelets' turn begins, all calls of the version operator fail for longer than its deadline, while it keeps the lead. That is not the
+# release's fault, and the upgrade completes.
+#
+# yaml-language-server: $schema=../schema.json
+name: upgrade-operator-blind
+behaviours: [U1, U9]
+drivers: [sim]
+
+topology:
+  type: overlapping-planes
+  etcd: 1
+  control_plane: 1
+  workers: 1
+
+controllers:
+  version_operator:
+    progress_deadline: "1m"
+
+steady_state:
+  hold: "5s"
+  within: "4m"
+  nodes_ready: all
+  api_servers_ready: all
+
+faults:
+  - at: "2s"
+    kind: upgrade_cluster
+    target: all_nodes
+    to: next
+  - when: version_operator:component_started:kubelet
+    kind: disturb_calls
+    target: all_control_planes
+    process: version_operator
+    how: failing
+    spare_leases: true
+    duration: "90s"
+
+blast_radius:
+  nodes: 2
+  roles: [control_plane, etcd, worker]
+
+expect:
+  guarantees: [releases_in_order, release_status_truthful, upgrades_whole, upgrade_completes, nothing_left_behind]
+
+deadline: "30m"

@@ -103,22 +103,29 @@ Task<void> Rescue::look_at(std::string name) {
   ready_since_[name] = now;  // one look per period is enough for what is almost never there
 }
 
+/// One on a node that died or hangs helps nobody. That node's own checkpointer waits longer, so that another node comes first.
+Task<bool> Rescue::remove_useless(std::string name) {
+  auto there = co_await client_.get(client::types::pods, settings_.pod_namespace, rescue_name(name));
+  const bool useless = there && (client::is_pod_finished(there.value()) || !client::is_pod_ready(there.value()));
+  const auto made = useless ? client::created_at(there.value()) : std::nullopt;
+  if (!made) co_return false;
+  const bool is_ours = runtime::text_at(there.value(), {"spec", "nodeName"}) == settings_.node_name;
+  if (client_.runtime().wall_now() - *made < (is_ours ? 3 : 2) * settings_.rescue_after) co_return false;
+  client::DeleteOptions at_once;
+  at_once.grace_period_seconds = 0;
+  at_once.uid = client::uid_of(there.value());
+  auto removed = co_await client_.remove(client::types::pods, settings_.pod_namespace, rescue_name(name), std::move(at_once));
+  co_return removed.has_value();
+}
+
 Task<void> Rescue::create(const Json& deployment, std::string name) {
   auto pod = rescue_pod(deployment, settings_.node_name);
   if (!pod) co_return;
-  auto created = co_await client_.create(client::types::pods, std::move(pod.value()));
+  auto created = co_await client_.create(client::types::pods, pod.value());
   if (!created && created.error().code == ErrorCode::already_exists) {
-    // One on a node that died helps nobody; its name is free once it is gone.
-    auto there = co_await client_.get(client::types::pods, settings_.pod_namespace, rescue_name(name));
-    const bool useless = there && (client::is_pod_finished(there.value()) || !client::is_pod_ready(there.value()));
-    const auto made = useless ? client::created_at(there.value()) : std::nullopt;
-    if (!made || client_.runtime().wall_now() - *made < 2 * settings_.rescue_after) co_return;
-    client::DeleteOptions at_once;
-    at_once.grace_period_seconds = 0;
-    at_once.uid = client::uid_of(there.value());
-    auto removed = co_await client_.remove(client::types::pods, settings_.pod_namespace, rescue_name(name), std::move(at_once));
-    (void)removed;
-    co_return;
+    const bool is_free = co_await remove_useless(name);
+    if (!is_free) co_return;
+    created = co_await client_.create(client::types::pods, pod.value());
   }
   if (!created) {
     client_.runtime().log().warning("rescue_failed", {{"deployment", name}, {"error", created.error().message}});

@@ -20,6 +20,7 @@ class Rescue {
   runtime::Task<void> look_at(std::string deployment);
 
  private:
+  runtime::Task<bool> remove_useless(std::string name);
   runtime::Task<void> create(const Json& deployment, std::string name);
 
   client::KubernetesClient& client_;

@@ -39,6 +39,26 @@ std::map<std::int64_t, Duration> restored_revisions(const history::RunRecord& re
   return revisions;
 }
 
+/// A recovery has to wait for a backup that its operator is still storing.
+std::vector<std::string> overtaken_backups(const history::RunRecord& record) {
+  std::vector<std::string> evidence;
+  const Event* recovery = nullptr;
+  for (const Event& event : record.events) {
+    if (event.kind == etcd_recovery_event) recovery = restored_revision(event) > 0 && text_at(event.fields, {"requestedBy"}).empty() ? &event : nullptr;
+    if (recovery == nullptr || event.kind != etcd_backups_event) continue;
+    const Json& claimed = list_at(event.fields, {"claimed"});
+    for (const Json& object : list_at(event.fields, {"objects"})) {
+      const std::int64_t revision = integer_at(object, {"revision"});
+      const bool is_between = restored_revision(*recovery) < revision && revision < integer_at(recovery->fields, {"raisedTo"});
+      if (!is_between || !bool_at(object, {"whole"}) || std::find(claimed.begin(), claimed.end(), text_at(object, {"name"})) == claimed.end()) continue;
+      evidence.push_back("at " + describe(recovery->time) + ": the backup of revision " + std::to_string(restored_revision(*recovery)) + " was restored while " + text_at(object, {"name"}) + " was on its way");
+      recovery = nullptr;
+      break;
+    }
+  }
+  return evidence;
+}
+
 }  // namespace
 
 ConductResult check_backups_kept(const history::RunRecord& record) {
@@ -143,6 +163,7 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
     result.reason = "no backups were watched";
     return result;
   }
+  if (result.evidence.empty()) result.evidence = overtaken_backups(record);
   result.verdict = result.evidence.empty() ? Verdict::pass : Verdict::fail;
   result.reason = !result.evidence.empty() ? result.evidence.front() : held ? "the newest whole backup was " + newest
                                                                             : "no backup was ever whole";

@@ -15,6 +15,9 @@ using runtime::Duration;
 /// An operator looks every beat, and asks a silent member for half of one.
 Duration time_to_look(const history::RunRecord& record);
 
+/// A controller whose calls kept failing may rest this long before it looks again.
+inline Duration rest_after_errors_max(const history::Timers& timers) { return 45 * timers.healer_poll_interval; }
+
 /// We may hear of one thing so much later than of another.
 inline constexpr Duration heard_late_max = std::chrono::seconds(3);
 

@@ -18,7 +18,7 @@ struct ParentStory {
   std::string node;
   history::Event seen;                          ///< the last look at it
   std::map<std::string, Duration> wrong_since;  ///< by what must not last
-  std::optional<Duration> gone_since, unseen_since;
+  std::optional<Duration> gone_since, unseen_since, ready_until;
   Duration perhaps_gone_since{};                ///< nobody answered us from then until it was gone
   std::optional<Duration> surely_gone_since;    ///< without an outage of the API since, in which no grace passes
   std::optional<Duration> denied_since;         ///< by an API server after a long silence in which its copy was begun
@@ -80,6 +80,8 @@ class Stories {
     const std::string parent = text_at(event.fields, {"parent"}), copy = text_at(event.fields, {"copy"});
     story.ran_in_grace = parent == "gone" && (story.ran_in_grace || copy == "active");
     if (!is_api_server_ready()) none_ready_until_ = event.time;
+    if (parent == "ready") story.ready_until = Duration::max();
+    else if (story.ready_until == Duration::max()) story.ready_until = event.time;
     story.seen = event;
     std::set<std::string> wrongs = wrongs_now(event);
     if (story.ran_in_grace && copy == "inactive") wrongs.insert("was gone and had its copy stopped before the grace was over");
@@ -255,6 +257,14 @@ class Stories {
   bool is_api_server_ready() const {
     return std::any_of(stories_.begin(), stories_.end(), [](const auto& story) { return is_api_server(story.first) && text_at(story.second.seen.fields, {"parent"}) == "ready"; });
   }
+  /// No other has been Ready for a grace, and the node has no pod of one that could serve in its place.
+  bool is_last_api_server(const std::string& node, Duration now) const {
+    return std::none_of(stories_.begin(), stories_.end(), [&](const auto& story) {
+      const ParentStory& other = story.second;
+      const bool could_serve = other.node == node && (!other.gone_since || other.active);
+      return is_api_server(story.first) && (could_serve || (other.ready_until && now - *other.ready_until <= grace_));
+    });
+  }
   /// The copies of API servers were all there is, until lately.
   bool was_needed(const std::string& pod, Duration now) const { return is_api_server(pod) && (!is_api_server_ready() || now - none_ready_until_ <= longest_kept()); }
 
@@ -297,6 +307,7 @@ class Stories {
       if (is_checkpointer(pod) && !is_checkpointer(other) && unguarded && beside.node == story.node && beside.copied)
         evidence_.push_back("the checkpoint of " + pod + " was removed at " + describe(now) + ", before that of " + other);
     }
+    if (is_api_server(pod) && !unguarded && is_last_api_server(story.node, now)) evidence_.push_back("the checkpoint of " + pod + " was removed at " + describe(now) + ", and no other API server was Ready");
     const Duration after = since ? now - *since : Duration::zero();
     const bool is_excused = since && were_packets_lost_since(*since);
     // A checkpointer whose questions came through when ours were lost knew it before us.

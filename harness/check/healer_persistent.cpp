@@ -27,14 +27,16 @@ bool is_of_machines_alone(const FaultInterval& fault) {
 }
 
 /// When what takes `after` from `since` on is due. What held the healer up meanwhile counts more than once: it may then ask less and less often.
-Duration due(const std::vector<FaultInterval>& faults, Duration since, Duration after, Duration restart_max) {
+Duration due(const std::vector<FaultInterval>& faults, Duration since, Duration after, const history::Timers& timers) {
   Duration time = since + after;
   int kills = 0;
   for (const FaultInterval& fault : faults) {
     // Who has ended again and again waits for his kubelet's next try.
     const bool restarts_late = fault.effects.has(Effect::process_ended) && (fault.healed || (fault.process == "node_healer" && ++kills > 2));
-    const Duration end = fault.healed.value_or(fault.injected) + (restarts_late ? restart_max : Duration::zero());
-    if (!is_of_machines_alone(fault) && fault.injected <= time && end > since) time += (end - std::max(fault.injected, since)) * 5 / 2;
+    const Duration end = fault.healed.value_or(fault.injected) + (restarts_late ? timers.kubelet_backoff_max : Duration::zero());
+    if (is_of_machines_alone(fault) || fault.injected > time || end <= since) continue;
+    const Duration begin = std::max(fault.injected, since);
+    time += (end - begin) * 5 / 2 + std::min((begin - fault.injected) * 3 / 2, rest_after_errors_max(timers));
   }
   return time;
 }
@@ -95,7 +97,7 @@ ConductResult check_healer_persistent(const history::RunRecord& record) {
   bool acts = false;
   ConductResult result;
   for (const Event& event : record.events) {
-    if (owed.what != Owed::What::nothing && event.time > due(faults, owed.since, owed.after + patience, timers.kubelet_backoff_max)) {
+    if (owed.what != Owed::What::nothing && event.time > due(faults, owed.since, owed.after + patience, timers)) {
       result.evidence.push_back("at " + describe(event.time) + ", " + describe(event.time - owed.since) + " after the last event about " + worker + ": " + missing(owed.what));
       owed = {};
     }

@@ -180,7 +180,7 @@ ConductResult check_status_exact(const history::RunRecord& record) {
   const Duration patience = time_to_look(record) + record.header.timers.leader_lease_duration;
   // An operator whose calls kept failing rests before it looks again.
   const std::vector<Disturbance> failing = times_of(record, [](const history::FaultInterval& fault) { return fault.process == "etcd_operator" && fault.effects == history::Effects(); });
-  const Duration rest_max = 45 * record.header.timers.healer_poll_interval;
+  const Duration rest_max = rest_after_errors_max(record.header.timers);
   ConductResult result;
   const Event* status = nullptr;
   const Event* look = nullptr;

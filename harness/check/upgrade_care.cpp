@@ -49,6 +49,8 @@ class Care {
     const std::optional<ReleaseInstance> before = instances_.apply(event);
     const ReleaseInstance* now = instances_.find(event.subject);
     if (before && before->component == api_server_component && is_taken(before, now)) judge_turn(event, *before);
+    if (now != nullptr && !now->ready) down_since_.try_emplace(event.subject, event.time);
+    else down_since_.erase(event.subject);
     if (upgrades == 0 || !before || now == nullptr || now->component != "kubelet" || before->version.text == now->version.text) return;
     const auto was_hit = [&](const std::string& node) {
       return std::any_of(faults_.begin(), faults_.end(), [&](const FaultInterval& fault) { return !is_upgrade_wish(fault) && fault.injected <= event.time && fault.is_on(node); });
@@ -66,10 +68,11 @@ class Care {
     if (status_ == nullptr || !status_->fields.contains("going_to") || bool_at(status_->fields, {"back"}) || is_faults_doing(faults_, taken, event.time)) return;
     for (const auto& [subject, other] : instances_.all()) {
       if (other.component != api_server_component || other.ready || other.leaves || other.node == taken.node || other.release() != taken.release()) continue;
+      const Duration since = down_since_.at(subject);
       // Anything else may have made the operator act on an old look.
       const auto only_took_it = [&node = other.node](const FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.targets == std::vector{node}; };
-      if (event.time - other.seen <= heard_late_max || overlaps(hits_on_control_plane(record_, only_took_it), other.seen - time_to_look(record_), event.time)) continue;
-      blame(event, "the API server of " + taken.node + " was exchanged before that of " + other.node + ", which had been down since " + describe(other.seen));
+      if (event.time - since <= heard_late_max || overlaps(hits_on_control_plane(record_, only_took_it), since - time_to_look(record_), event.time)) continue;
+      blame(event, "the API server of " + taken.node + " was exchanged before that of " + other.node + ", which had been down since " + describe(since));
     }
   }
 
@@ -81,6 +84,7 @@ class Care {
   void follow_status(const Event& before, const Event& now) {
     const std::string going_to = text_at(now.fields, {"going_to"}), desired = text_at(now.fields, {"desired"});
     if (!going_to.empty() && !before.fields.contains("going_to")) judge_beginning(now);
+    if (!going_to.empty()) judge_components(before, now);
     const bool goes_on = !going_to.empty() && !bool_at(now.fields, {"back"}) && !bool_at(now.fields, {"halted"});
     if (goes_on && bool_at(now.fields, {"cancelled"}) && bool_at(now.fields, {"seen"})) blame(now, "the upgrade to " + going_to + " goes on, though it is cancelled");
     was_automatic_ = was_automatic_ || bool_at(now.fields, {"automatic"});
@@ -92,6 +96,16 @@ class Care {
     if (taken_back_.contains(desired)) blame(now, "the operator chose " + desired + ", which had been taken back");
     else if (is_young && now.time < delay && !overlaps(times_of(record_, moves_clock), Duration::zero(), now.time)) blame(now, "the operator chose " + desired + " before the delay of " + describe(delay) + " was over");
     else if (!was_automatic_) blame(now, "the operator chose " + desired + ", and nobody had allowed that");
+  }
+
+  /// One that it decides without is overtaken by those that should follow it. The operator's own pods may be somebody else's business.
+  void judge_components(const Event& before, const Event& now) {
+    const Json& listed = runtime::list_at(now.fields, {"components"});
+    for (const Json& component : runtime::list_at(before.fields, {"components"})) {
+      const std::string name = text_at(component, {"name"});
+      const auto is_it = [&](const Json& other) { return text_at(other, {"name"}) == name; };
+      if (name != "version-operator" && std::none_of(listed.begin(), listed.end(), is_it)) blame(now, "the upgrade went on without " + name);
+    }
   }
 
   void judge_beginning(const Event& now) {
@@ -110,6 +124,7 @@ class Care {
   ReleaseInstances instances_;
   const Event* status_ = nullptr;
   std::map<std::string, Duration> unwell_since_, closed_since_;  ///< by node
+  std::map<std::string, Duration> down_since_;                   ///< by instance
   std::set<std::string> taken_back_;
   bool was_automatic_ = false;
 };

@@ -9,7 +9,7 @@ namespace skidpad::check {
 
 /// fail: an upgrade began, unforced, while a node had not been Ready for some looks; it went on although the operator knew that it was cancelled; the kubelet of a
 /// worker that no fault hit was replaced while pods of the workload ran there and another worker took pods; a sound API server was exchanged before one that was down;
-/// a backup of etcd was noted that no node has; or the operator desired a release by itself that it may not.
+/// the status left a component out; a backup of etcd was noted that no node has; or the operator desired a release by itself that it may not.
 /// not_applicable if no upgrade began. Nothing is judged after first_setback().
 ConductResult check_upgrade_care(const history::RunRecord& record);
 

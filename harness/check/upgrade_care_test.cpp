@@ -61,6 +61,12 @@ TEST(UpgradeCare, ExchangesTheApiServerFirstThatIsDown) {
   EXPECT_EQ(exchanges("kube-apiserver/x/1", 0s), Verdict::pass);
 }
 
+TEST(UpgradeCare, LeavesNoComponentOut) {
+  const char* const both = R"({"going_to":"v1.32.2","components":[{"name":"version-operator"},{"name":"kubelet"}]})";
+  EXPECT_EQ(CareStory().says(both).says(R"({"going_to":"v1.32.2","components":[{"name":"version-operator"}]})").verdict(), Verdict::fail);
+  EXPECT_EQ(CareStory().says(both).says(R"({"going_to":"v1.32.2","components":[{"name":"kubelet"}]})").verdict(), Verdict::pass);
+}
+
 TEST(UpgradeCare, NotesOnlyBackupsThatThereAre) {
   const auto ends_with = [](Json nodes) { return CareStory().begins().says(R"({"etcd":{"backup":"2026-01-01T00:05:00Z"}})").told(upgrade_backups_event, "after", {{"nodes", std::move(nodes)}}).verdict(); };
   EXPECT_EQ(ends_with(Json::array()), Verdict::fail);

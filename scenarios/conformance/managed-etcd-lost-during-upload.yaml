@@ -37,8 +37,8 @@ faults:
     kind: backup_store
     target: control_plane_0
     trouble: slow
-    delay: "25s"
-    duration: "70s"
+    delay: "55s"
+    duration: "30s"
   - after: "2x healer_poll_interval + 1s"
     kind: reinstall_machine
     target: managed_etcd_all

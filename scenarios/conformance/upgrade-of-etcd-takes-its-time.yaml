@@ -1,4 +1,4 @@
-# The cluster's own etcd follows an upgrade. The first try of its backup times out, members are away for a while, and its owner pauses before
+# The cluster's own etcd follows an upgrade. The first try of its backup times out, members hang for a while, and its owner pauses before
 # the leader's turn. All that together takes longer than the deadline, but no single step does: there is a backup, and nothing is taken back.
 #
 # yaml-language-server: $schema=../schema.json
@@ -41,20 +41,25 @@ faults:
     to: next
   - when: version_operator:etcd_upgrade_started
     at: "2s"
-    kind: kill_process
+    kind: stop_process
     target: etcd_follower
     process: etcd
-    duration: "15s"
+    duration: "22s"
   - when: version_operator:etcd_member_replaced
-    kind: kill_process
+    kind: stop_process
     target: etcd_follower
     process: etcd
-    duration: "15s"
+    duration: "22s"
   - when: version_operator:etcd_member_replaced
     kind: upgrade_cluster
     target: all_nodes
     paused: true
   - after: "1m"
+    kind: stop_process
+    target: etcd_follower
+    process: etcd
+    duration: "22s"
+  - after: "1s"
     kind: upgrade_cluster
     target: all_nodes
     paused: false

@@ -1,5 +1,5 @@
-# As the kubelets' turn begins, all calls of the version operator fail for longer than its deadline, while it keeps the lead. That is not the
-# release's fault, and the upgrade completes.
+# While the version operator waits for a slow kubelet to start a new controller-manager, all its calls fail for longer than its deadline, and it
+# keeps the lead. Time in which it could not look does not count against the release, and the upgrade completes.
 #
 # yaml-language-server: $schema=../schema.json
 name: upgrade-operator-blind
@@ -14,7 +14,7 @@ topology:
 
 controllers:
   version_operator:
-    progress_deadline: "1m"
+    progress_deadline: "24s"
 
 steady_state:
   hold: "5s"
@@ -27,13 +27,20 @@ faults:
     kind: upgrade_cluster
     target: all_nodes
     to: next
-  - when: version_operator:component_started:kubelet
+  - when: version_operator:component_started:kube_apiserver
+    at: "7s"
+    kind: stop_process
+    target: control_plane_0
+    process: kubelet
+    duration: "37s"
+  - when: version_operator:component_started:kube_controller_manager
+    at: "3s"
     kind: disturb_calls
     target: all_control_planes
     process: version_operator
     how: failing
     spare_leases: true
-    duration: "90s"
+    duration: "25s"
 
 blast_radius:
   nodes: 2

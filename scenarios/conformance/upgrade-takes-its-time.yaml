@@ -1,6 +1,5 @@
 # An upgrade is paused twice for longer than its deadline, once among the API servers and once as etcd's turn begins. The operator's clock jumps
-# ahead during the proving time, and a member of etcd hangs twice, each time until its kubelet ends it. Nothing is begun in a pause, the
-# proving time is kept, and nothing is taken back.
+# ahead during the proving time. Nothing is begun in a pause, the proving time is kept, and nothing is taken back.
 #
 # yaml-language-server: $schema=../schema.json
 name: upgrade-takes-its-time
@@ -58,16 +57,6 @@ faults:
     kind: upgrade_cluster
     target: all_nodes
     paused: false
-  - after: "1500ms"   # the first member has just got its new release
-    kind: stop_process
-    target: control_plane_0
-    process: etcd
-    duration: "35s"
-  - when: version_operator:etcd_member_replaced
-    kind: stop_process
-    target: control_plane_0
-    process: etcd
-    duration: "35s"
 
 blast_radius:
   nodes: 4

@@ -1,8 +1,7 @@
-# During an upgrade the API server hangs whose turn would be last, and some calls of the operator fail. That server is exchanged next, before a
-# sound one is taken away, and no component overtakes another.
+# During an upgrade the API server is down whose turn would be last. It is exchanged next, before a sound one is taken away.
 #
 # yaml-language-server: $schema=../schema.json
-name: upgrade-beside-hanging-server
+name: upgrade-beside-dead-server
 behaviours: [U1, U3]
 drivers: [sim]
 
@@ -26,20 +25,11 @@ faults:
     kind: upgrade_cluster
     target: all_nodes
     to: next
-  - when: version_operator:component_started:version_operator
-    at: "1s"
-    kind: disturb_calls
-    target: all_control_planes
-    process: version_operator
-    how: failing
-    chance: "5%"
-    spare_leases: true
-    duration: "2m"
   - when: version_operator:component_started:kube_apiserver
-    kind: stop_process
+    kind: kill_process
     target: control_plane_2
     process: kube_apiserver
-    duration: "1m"
+    duration: "20s"
 
 blast_radius:
   nodes: 3

@@ -29,6 +29,7 @@ set(optimised
   fakes/kube_apiserver/api/utf8
   fakes/kube_apiserver/server/answers
   fakes/kube_apiserver/server/api_server
+  fakes/kube_apiserver/server/call_trouble
   fakes/kube_apiserver/server/field_owners
   fakes/kube_apiserver/server/flow_control
   fakes/kube_apiserver/server/lists
@@ -38,6 +39,9 @@ set(optimised
   fakes/kube_apiserver/server/paths
   fakes/kube_apiserver/server/request_body
   fakes/kube_apiserver/server/request_info
+  fakes/kube_proxy/forwarder
+  fakes/kubelet/container_logs
+  fakes/kubelet/kubelet
   fakes/kubelet/kubelet_server
   fakes/kubelet/pod
   fakes/kubelet/pod_containers

@@ -6,6 +6,8 @@
 /// Limits: stdout and stderr are one file; no rotation.
 #pragma once
 
+#include <unordered_map>
+
 #include "harness/runtime/http/http_server.hpp"
 #include "harness/runtime/runtime.hpp"
 
@@ -61,7 +63,7 @@ class LogClock {
     bool looked_at = true;
   };
   runtime::Disk& disk_;
-  std::map<std::string, Seen> logs_;
+  std::unordered_map<std::string, Seen> logs_;
 };
 
 /// Where a log begins for these options.

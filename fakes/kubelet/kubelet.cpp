@@ -423,7 +423,7 @@ void Kubelet::read_manifests(bool completely) {
     return;
   }
   auto& disk = runtime_.disk();
-  const auto names = disk.list(options_.static_pod_path);
+  auto names = disk.list(options_.static_pod_path);
   if (!names && names.error().code != ErrorCode::not_found) {
     runtime_.log().warning("manifests_not_read", {{"path", options_.static_pod_path}, {"error", names.error().message}});
     return;  // a directory that cannot be read says nothing about its pods
@@ -431,7 +431,7 @@ void Kubelet::read_manifests(bool completely) {
   bool changed = false;
   const std::size_t count_before = files_.size();
   std::map<std::string, ManifestFile> files;
-  for (const std::string& name : names ? names.value() : std::vector<std::string>()) {
+  for (const std::string& name : names ? std::move(names).value() : std::vector<std::string>()) {
     const std::string path = options_.static_pod_path + "/" + name;
     if (name.starts_with(".")) continue;
     const auto status = disk.status(path);

@@ -54,7 +54,10 @@ std::string random_container_id(runtime::Random& random) {
 std::string Pod::container_directory(const Container& container) const { return directory_ + "/containers/" + container.state.name; }
 
 std::string Pod::log_path_of(const Container& container, int restart_count) const {
-  return log_directory_ + "/" + container.state.name + "/" + std::to_string(restart_count) + ".log";
+  std::string path;
+  path.reserve(log_directory_.size() + container.state.name.size() + 16);
+  path.append(log_directory_).append("/").append(container.state.name).append("/").append(std::to_string(restart_count)).append(".log");
+  return path;
 }
 
 void Pod::fail_with(Container& container, const std::string& reason, const std::string& message) {
@@ -428,7 +431,7 @@ Task<void> Pod::probe(Container& container, ProbeKind kind) {
     const Instant now = runtime.now();
     const bool counts = now >= regular;
     if (counts) regular = std::max(regular + probe.spec.period, now);
-    ProcessSpec command = command_in(container, probe.spec.command);
+    ProcessSpec command = probe.spec.command.empty() ? ProcessSpec() : command_in(container, probe.spec.command);
     const ProbeAnswer answer = co_await ask(runtime, probe.spec, address_, std::move(command));
     if (container.killing && kind != ProbeKind::readiness) co_return;
     if (answer.success) probe.ever_succeeded = true;

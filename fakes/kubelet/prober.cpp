@@ -98,7 +98,6 @@ Task<ProbeAnswer> ask_http(runtime::Runtime& runtime, ProbeSpec spec, std::strin
     options.tls.emplace();
     options.tls->insecure = true;  // as the real prober: it asks whether the container answers, not who it is
   }
-  const std::string url = std::string(tls ? "https" : "http") + "://" + to_text(server) + spec.path;
   runtime::HttpRequest request;
   request.target = spec.path;
   request.headers.set("User-Agent", "kube-probe/1.32");
@@ -109,7 +108,7 @@ Task<ProbeAnswer> ask_http(runtime::Runtime& runtime, ProbeSpec spec, std::strin
   auto response = co_await client.request(std::move(request), spec.timeout);
   ProbeAnswer answer;
   if (!response) {
-    answer.output = "Get \"" + url + "\": " + response.error().message;
+    answer.output = std::string("Get \"") + (tls ? "https" : "http") + "://" + to_text(server) + spec.path + "\": " + response.error().message;
   } else {
     answer.success = response.value().status >= 200 && response.value().status < 400;
     if (!answer.success) answer.output = "HTTP probe failed with statuscode: " + std::to_string(response.value().status);

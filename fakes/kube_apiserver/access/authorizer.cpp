@@ -13,7 +13,7 @@ constexpr const char* cluster_roles = "/registry/clusterroles/";
 constexpr const char* cluster_role_bindings = "/registry/clusterrolebindings/";
 constexpr const char* namespaced_roles = "/registry/roles/";
 constexpr const char* role_bindings = "/registry/rolebindings/";
-constexpr std::size_t denials_max = 8192;
+constexpr std::size_t by_roles_max = 8192;
 
 std::vector<std::string> texts(const Json& rule, const char* key) {
   std::vector<std::string> values;
@@ -55,7 +55,7 @@ void Authorizer::compile_if_changed() {
   compiled_at_ = version;
   roles_.clear();
   grants_.clear();
-  denials_.clear();
+  by_roles_.clear();
   store_.visit(cluster_roles, [&](const ObjectPtr& role) { roles_["ClusterRole/" + std::string(role->name())] = rules_of(role->value()); });
   store_.visit(namespaced_roles, [&](const ObjectPtr& role) {
     roles_["Role/" + std::string(role->object_namespace()) + "/" + std::string(role->name())] = rules_of(role->value());
@@ -105,12 +105,6 @@ std::vector<const Authorizer::Grant*> Authorizer::grants_of(const User& user) co
 Decision Authorizer::decide(const Attributes& attributes) {
   if (modes_.always_allow || attributes.user.in_group("system:masters")) return {true, ""};
   compile_if_changed();
-  std::string key = attributes.user.name;
-  for (const std::string& group : attributes.user.groups) key.append("\1").append(group);
-  for (const std::string* part : {&attributes.verb, &attributes.group, &attributes.resource, &attributes.subresource, &attributes.object_namespace,
-                                  &attributes.name, &attributes.path}) {
-    key.append("\2").append(*part);
-  }
   std::string denial;  // of the authorisers before RBAC, which gives no reasons
   if (const auto node = modes_.node ? node_of_user(attributes.user) : std::nullopt) {
     Decision decision = decide_for_node(*node, attributes);
@@ -120,7 +114,16 @@ Decision Authorizer::decide(const Attributes& attributes) {
   const auto refuse = [&](const std::string& by_roles) {  // the reasons of all who were asked
     return Decision(false, denial + (denial.empty() || by_roles.empty() ? "" : ", ") + by_roles);
   };
-  if (const auto known = denials_.find(key); known != denials_.end()) return refuse(known->second);
+  std::string key;
+  key.reserve(256);
+  key += attributes.user.name;
+  for (const std::string& group : attributes.user.groups) key.append(1, '\1').append(group);
+  for (const std::string* part : {&attributes.verb, &attributes.group, &attributes.resource, &attributes.subresource, &attributes.object_namespace,
+                                  &attributes.name, &attributes.path}) {
+    key.append(1, '\2').append(*part);
+  }
+  if (const auto known = by_roles_.find(key); known != by_roles_.end()) return known->second.allowed ? known->second : refuse(known->second.reason);
+  if (by_roles_.size() >= by_roles_max) by_roles_.clear();
   std::string reason;
   bool allowed = false;
   if (modes_.rbac) {
@@ -137,10 +140,9 @@ Decision Authorizer::decide(const Attributes& attributes) {
       if (allowed) break;
     }
   }
-  if (allowed) return {true, reason};
+  if (allowed) return by_roles_.try_emplace(std::move(key), true, reason).first->second;
   const std::string missing = modes_.rbac ? missing_roles(attributes.user, attributes.resource.empty() ? "" : attributes.object_namespace) : "";
-  if (denials_.size() >= denials_max) denials_.clear();
-  return refuse(denials_.emplace(std::move(key), missing.empty() ? "" : "RBAC: " + missing).first->second);
+  return refuse(by_roles_.try_emplace(std::move(key), false, missing.empty() ? "" : "RBAC: " + missing).first->second.reason);
 }
 
 std::vector<Json> Authorizer::rules_for(const User& user, const std::string& object_namespace) {

@@ -69,7 +69,7 @@ class Authorizer {
   std::uint64_t compiled_at_ = UINT64_MAX;
   std::map<std::string, std::vector<Rule>> roles_;          ///< "ClusterRole/x", "Role/ns/x"
   std::map<std::string, std::vector<Grant>> grants_;        ///< by subject: "U:x", "G:x"
-  std::unordered_map<std::string, std::string> denials_;  ///< why RBAC refused
+  std::unordered_map<std::string, Decision> by_roles_;  ///< what RBAC has decided, by who asked for what
 };
 
 /// The name of the node whose kubelet this is; "" if its user name holds none.

@@ -199,7 +199,9 @@ const FlowControl::Flow* FlowControl::flow_of(const User& user, const RequestInf
   const bool changed = std::exchange(read_at_, now) != now;
   if (changed) read_schemas();
   if (changed || found_.size() >= found_max) found_.clear();
-  std::string question = user.name;
+  std::string question;
+  question.reserve(256);
+  question += user.name;
   for (const std::string& group : user.groups) question.append("\n").append(group);
   for (const std::string* part : {&info.verb, &info.group, &info.resource, &info.subresource, &info.object_namespace}) question.append("\n").append(*part);
   if (!info.is_resource) question.append("\n").append(info.path);

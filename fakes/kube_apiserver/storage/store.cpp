@@ -202,10 +202,12 @@ void Store::append(const std::string& prefix, StoreEvent event) {
   events.changed_.notify_all();
 }
 
-EventStream& Store::stream(const std::string& prefix) {
-  const auto [found, made] = streams_.try_emplace(prefix);
+EventStream& Store::stream(std::string_view prefix) {
+  if (const auto known = stream_by_prefix_.find(prefix); known != stream_by_prefix_.end()) return *known->second;
+  const auto found = streams_.try_emplace(std::string(prefix)).first;
+  stream_by_prefix_[found->first] = &found->second;
   // What happened to this prefix since the load would be in its history: append() is the only other place that makes a stream.
-  if (made) found->second.complete_after_ = loaded_at_;
+  found->second.complete_after_ = loaded_at_;
   return found->second;
 }
 

@@ -7,6 +7,7 @@
 
 #include <deque>
 #include <map>
+#include <unordered_map>
 
 #include "fakes/kube_apiserver/api/api_error.hpp"
 #include "fakes/kube_apiserver/storage/stored_object.hpp"
@@ -103,7 +104,7 @@ class Store {
   void visit(const std::string& prefix, Visit&& action) const {
     for (auto at = objects_.lower_bound(prefix); at != objects_.end() && std::string_view(at->first).substr(0, prefix.size()) == prefix; ++at) action(at->second);
   }
-  EventStream& stream(const std::string& prefix);
+  EventStream& stream(std::string_view prefix);
   std::size_t object_count(const std::string& prefix) const;
 
   /// Returns when the cache shows everything that was written before the call. Throws ApiError.
@@ -168,6 +169,7 @@ class Store {
   std::optional<client::StorageEncryption> encryption_;
   std::map<std::string, ObjectPtr> objects_;
   std::map<std::string, EventStream> streams_;
+  std::unordered_map<std::string_view, EventStream*> stream_by_prefix_;  ///< every request asks for several
   std::map<std::string, std::size_t> counts_;
   std::map<Revision, ObjectPtr> written_;  ///< our own writes whose events have not come yet
   Revision revision_ = 0;

@@ -9,6 +9,7 @@ Error bad_kind(const std::string& path, const char* what) { return Error(ErrorCo
 }  // namespace
 
 void SimDisk::format() {
+  recent_.clear();
   nodes_.clear();
   used_bytes_ = 0;
   for (const char* path : {"/", "/tmp", "/etc", "/var"}) {
@@ -31,10 +32,9 @@ Result<std::string> SimDisk::read_from(const std::string& path, std::uint64_t of
 }
 
 Result<SimDisk::Node*> SimDisk::file(const std::string& path, unsigned mode) {
-  const auto found = nodes_.find(path);
-  if (found != nodes_.end()) {
-    if (found->second.is_directory) return bad_kind(path, "is a directory");
-    return &found->second;
+  if (Node* const found = find(path)) {
+    if (found->is_directory) return bad_kind(path, "is a directory");
+    return found;
   }
   const auto parent = nodes_.find(parent_path(path));
   if (parent == nodes_.end() || !parent->second.is_directory) return not_found(parent_path(path));
@@ -88,9 +88,9 @@ Result<void> SimDisk::create_exclusively(const std::string& path, std::string_vi
 }
 
 Result<void> SimDisk::sync(const std::string& path) {
-  const auto found = nodes_.find(path);
-  if (found == nodes_.end()) return not_found(path);
-  Node& node = found->second;
+  Node* const found = find(path);
+  if (found == nullptr) return not_found(path);
+  Node& node = *found;
   node.synced_bytes = node.content.size();
   node.durable_before.reset();
   node.ever_synced = true;
@@ -113,6 +113,7 @@ Result<void> SimDisk::rename(const std::string& from, const std::string& to) {
     if (node->first == from || node->first.starts_with(from + "/")) moved.push_back(node->first);
   }
   for (const std::string& path : moved) {
+    recent_.erase(path);
     auto node = nodes_.extract(path);
     node.key() = to + path.substr(from.size());
     nodes_.insert(std::move(node));
@@ -122,6 +123,7 @@ Result<void> SimDisk::rename(const std::string& from, const std::string& to) {
 
 void SimDisk::drop(std::map<std::string, Node>::iterator node) {
   used_bytes_ -= node->second.content.size();
+  recent_.erase(node->first);
   nodes_.erase(node);
 }
 
@@ -170,8 +172,8 @@ Result<std::vector<std::string>> SimDisk::list(const std::string& directory) {
   const std::string prefix = directory == "/" ? "/" : directory + "/";
   std::vector<std::string> names;
   for (auto node = nodes_.upper_bound(prefix); node != nodes_.end() && node->first.starts_with(prefix); ++node) {
-    const std::string rest = node->first.substr(prefix.size());
-    if (rest.find('/') == std::string::npos) names.push_back(rest);
+    const std::string_view rest = std::string_view(node->first).substr(prefix.size());
+    if (rest.find('/') == std::string::npos) names.emplace_back(rest);
   }
   std::sort(names.begin(), names.end());
   return names;
@@ -186,10 +188,16 @@ std::map<std::string, unsigned> SimDisk::files_below(const std::string& director
   return files;
 }
 
-Result<FileStatus> SimDisk::status(const std::string& path) {
+SimDisk::Node* SimDisk::find(const std::string& path) {
+  if (const auto known = recent_.find(path); known != recent_.end()) return known->second;
   const auto found = nodes_.find(path);
-  if (found == nodes_.end()) return not_found(path);
-  const Node& node = found->second;
+  return found == nodes_.end() ? nullptr : recent_[found->first] = &found->second;
+}
+
+Result<FileStatus> SimDisk::status(const std::string& path) {
+  const Node* const found = find(path);
+  if (found == nullptr) return not_found(path);
+  const Node& node = *found;
   FileStatus status;
   status.is_directory = node.is_directory;
   status.size_bytes = node.content.size();

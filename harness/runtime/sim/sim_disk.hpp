@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <map>
+#include <unordered_map>
 #include <optional>
 
 #include "harness/runtime/disk_space.hpp"
@@ -55,12 +56,15 @@ class SimDisk final : public Disk, public MeasuresSpace, public SyncsLate {
     unsigned mode = 0644;
     WallTime modified;
   };
+  /// Null if there is none.
+  Node* find(const std::string& path);
   Result<Node*> file(const std::string& path, unsigned mode);
   Result<void> grow(const std::string& path, std::uint64_t bytes);
   void drop(std::map<std::string, Node>::iterator node);
 
   std::function<WallTime()> wall_now_;
   std::map<std::string, Node> nodes_;
+  std::unordered_map<std::string_view, Node*> recent_;  ///< of these, what was asked for before: paths begin alike, and are slow to compare
   std::uint64_t capacity_bytes_ = UINT64_MAX;
   std::uint64_t used_bytes_ = 0;
   std::string full_;

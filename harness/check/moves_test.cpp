@@ -36,18 +36,19 @@ TEST(Moves, AreBounded) {
 }
 
 TEST(Moves, WaitForTheSuccessorOfTheLast) {
-  for (const bool has_successor : {true, false}) {
+  // Where the successor goes: nowhere, back, or elsewhere.
+  for (const std::string successors_node : {"", "worker-1", "worker-2"}) {
     testing::Story story;
     story.record.header.timers = history::kubernetes();
     story.event(history::event_kind::object, "Node/worker-1", {{"change", "added"}, {"healthy", true}});
-    const auto tell = [&](const std::string& pod, const char* change) { story.event(history::event_kind::object, "Pod/default/web-5d4f9c-" + pod, {{"change", change}, {"layer", "workload"}, {"node", "worker-1"}}); };
+    const auto tell = [&](const std::string& pod, const char* change, const std::string& node = "worker-1") { story.event(history::event_kind::object, "Pod/default/web-5d4f9c-" + pod, {{"change", change}, {"layer", "workload"}, {"node", node}}); };
     for (const char* pod : {"a", "b", "c"}) tell(pod, "added");
     for (const std::string pod : {"a", "b"}) {
       tell(pod, "deleted");
       story.event(history::event_kind::kubernetes_event, "Pod/web-5d4f9c-" + pod, {{"reason", "PodSpread"}});
-      if (has_successor) tell(pod + "2", "added");
+      if (!successors_node.empty()) tell(pod + "2", "added", successors_node);
     }
-    EXPECT_EQ(check_moves(story.record).verdict, has_successor ? Verdict::pass : Verdict::fail);
+    EXPECT_EQ(check_moves(story.record).verdict, successors_node == "worker-2" ? Verdict::pass : Verdict::fail) << successors_node;
   }
 }
 

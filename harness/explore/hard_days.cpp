@@ -62,12 +62,12 @@ std::vector<Fault> second_tries(const Scenario& scenario, Random& random) {
   return faults;
 }
 
-std::vector<Fault> crashes(const Scenario& scenario, Random& random) {
+std::vector<Fault> at_each_write(const char* kind, const Scenario& scenario, Random& random) {
   std::vector<Fault> faults;
   // A version operator that keeps ending is taken for a bad release, and from some there is no way back.
   if (std::any_of(scenario.releases.begin(), scenario.releases.end(), [](const auto& release) { return release.flaw.has_value(); })) return faults;
   for (const std::string& controller : controllers_of(scenario)) {
-    faults.push_back(optional_fault("kill_at_each_write", "all_control_planes", controller));
+    faults.push_back(optional_fault(kind, "all_control_planes", controller));
     const bool is_lost = random.chance({1, 2}) || needs_its_events(scenario, controller);
     faults.back().settings.set("write_is", std::string(is_lost ? "lost" : "done"));
   }
@@ -107,7 +107,8 @@ std::vector<Fault> bad_day(const Scenario& scenario, Random& random) {
 std::vector<Fault> faults_of(Day day, const Scenario& scenario, Random& random) {
   switch (day) {
     case Day::second_tries: return second_tries(scenario, random);
-    case Day::crashes: return crashes(scenario, random);
+    case Day::crashes: return at_each_write("kill_at_each_write", scenario, random);
+    case Day::handovers: return at_each_write("stop_at_each_write", scenario, random);
     case Day::lost_answers: return lost_answers(scenario, random);
     case Day::bad: break;
   }
@@ -120,6 +121,7 @@ std::string_view name_of(Day day) {
   switch (day) {
     case Day::second_tries: return "a day of second tries";
     case Day::crashes: return "a day of crashes";
+    case Day::handovers: return "a day of handovers";
     case Day::lost_answers: return "a day of lost answers and wrong clocks";
     case Day::bad: break;
   }

@@ -12,6 +12,7 @@ enum class Day {
   crashes,       ///< controllers are killed at each different write
   lost_answers,  ///< each different write takes effect unanswered, and the leaders' clocks are wrong
   bad,           ///< calls fail or lose their answers by chance, also the ones that went through before
+  handovers,     ///< leaders are frozen at each different write until they have lost the lead
 };
 
 /// For people: "a day of second tries".

@@ -10,8 +10,18 @@ using scenario::Scenario;
 
 namespace {
 
-/// Little at first, so that all have a turn soon; then more, since each begins with making a cluster.
-constexpr Work work_of_round[] = {3'000'000, 3'000'000, 8'000'000, 16'000'000};
+struct Round {
+  std::vector<Day> days;
+  bool ends_with_days = false;
+  Work work = 0;
+};
+
+/// Hard days find most for what they cost, so all scenarios have them before any is varied at random. Little work at first, so that all have a turn
+/// soon; then more, since each begins with making a cluster.
+const Round& round_number(std::size_t number) {
+  static const Round rounds[] = {{{Day::second_tries, Day::crashes}, true, 3'000'000}, {{Day::lost_answers, Day::bad}, true, 3'000'000}, {{Day::handovers}, false, 4'000'000}, {{}, false, 8'000'000}, {{}, false, 16'000'000}};
+  return rounds[std::min(number, std::size(rounds) - 1)];
+}
 
 /// What is on trial in a scenario: scenarios of equal ones show much the same.
 std::string on_trial(const Scenario& scenario) {
@@ -49,10 +59,8 @@ void Turns::begin_round() {
   for (const Scenario* scenario : drawn) places[scenario] = counts[on_trial(*scenario)]++;
   std::stable_sort(drawn.begin(), drawn.end(), [&places](const Scenario* a, const Scenario* b) { return places.at(a) < places.at(b); });
   const bool is_first = rounds_ == 0;
-  const std::vector<Day> days = is_first ? std::vector{Day::second_tries, Day::crashes} : rounds_ == 1 ? std::vector{Day::lost_answers, Day::bad}
-                                                                                                       : std::vector<Day>();
-  const Work work = work_of_round[std::min(rounds_++, std::size(work_of_round) - 1)];
-  for (const Scenario* scenario : drawn) waiting_.push_back({.scenario = scenario, .is_first = is_first, .days = days, .work = work});
+  const Round& round = round_number(rounds_++);
+  for (const Scenario* scenario : drawn) waiting_.push_back({.scenario = scenario, .is_first = is_first, .days = round.days, .ends_with_days = round.ends_with_days, .work = round.work});
   if (is_first) {
     for (const Scenario& scenario : unvaried_) waiting_.push_back({.scenario = &scenario, .is_first = true});
   }

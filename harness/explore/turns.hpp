@@ -18,6 +18,7 @@ struct Turn {
   std::size_t number = 0;
   bool is_first = false;  ///< of this scenario
   std::vector<Day> days;  ///< on the simulator, its variations begin with these
+  bool ends_with_days = false;  ///< if it can have any
   Work work = 0;          ///< for its variations; 0: it has none
 };
 

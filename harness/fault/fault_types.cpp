@@ -18,6 +18,7 @@ namespace skidpad::fault {
   type(kill_at_write)             \
   type(stop_at_write)             \
   type(kill_at_each_write)        \
+  type(stop_at_each_write)        \
   type(disturb_calls)             \
   type(partition)                 \
   type(packet_loss)               \

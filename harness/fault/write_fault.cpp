@@ -12,10 +12,12 @@ using runtime::Instant;
 using runtime::Runtime;
 using namespace std::chrono_literals;
 
+constexpr int kill_signal = 9, continue_signal = 18, stop_signal = 19;
+
 struct WriteFaultOptions {
   std::string id;
   std::string program;
-  int signal = 9;            ///< 19 pauses it until healed
+  int signal = kill_signal;  ///< stop_signal pauses it until healed
   std::uint32_t write = 1;   ///< at which, from now on
   bool write_is_done = true;
   runtime::Duration patience = std::chrono::minutes(1);  ///< with a program that writes nothing
@@ -68,19 +70,35 @@ class WriteFault final : public Fault {
   bool is_hit_ = false;
 };
 
-/// Whoever leads has to go on from each step with nothing but what was written down.
+/// Killed, whoever leads has to go on from each step with nothing but what was written down. Frozen, it comes back with what it knew before another led.
 class EachWriteFault final : public ServersFault {
  public:
-  EachWriteFault(Scene scene, const std::string& id, std::string program, bool write_is_done, std::vector<TargetMachine> targets)
-      : ServersFault(TroubledServers(scene, id, program, targets, {{"trouble", write_is_done ? "hold_after" : "hold_before"}, {"each_once", true}})), scene_(scene), program_(std::move(program)), targets_(std::move(targets)) {}
+  /// @param frozen_for  none: it is killed
+  EachWriteFault(Scene scene, const std::string& id, std::string program, bool write_is_done, std::optional<Duration> frozen_for, std::vector<TargetMachine> targets)
+      : ServersFault(TroubledServers(scene, id, program, targets, {{"trouble", write_is_done ? "hold_after" : "hold_before"}, {"each_once", true}})), scene_(scene), program_(std::move(program)), frozen_for_(frozen_for), targets_(std::move(targets)) {}
 
   Task<void> uphold() override {
     if (servers().was_told_within(400ms)) co_return;
+    const Instant now = scene_.driver.runtime().now();
+    co_await thaw(now);
     const auto held = co_await servers().tell();
     if (!held) co_return;
     for (const TargetMachine& target : targets_) {
-      if (held.value().contains(target.address)) co_await signal_now(scene_, target.name, program_, 9);
+      // Who has just been continued has not given its write up yet.
+      const bool was_just_hit = thawed_at_.contains(target.name) && now < thawed_at_.at(target.name) + 1s;
+      if (!held.value().contains(target.address) || was_just_hit) continue;
+      if (frozen_for_) {
+        frozen_.insert(target.name);
+        thawed_at_[target.name] = now + *frozen_for_;
+      }
+      co_await signal_now(scene_, target.name, program_, frozen_for_ ? stop_signal : kill_signal);
     }
+  }
+
+  Task<Result<void>> heal() override {
+    auto healed = co_await ServersFault::heal();
+    co_await thaw(Instant::max());
+    co_return healed;
   }
 
   Task<Sighting> witness() override {
@@ -97,9 +115,20 @@ class EachWriteFault final : public ServersFault {
   }
 
  private:
+  Task<void> thaw(Instant now) {
+    for (const TargetMachine& target : targets_) {
+      if (!frozen_.contains(target.name) || now < thawed_at_.at(target.name)) continue;
+      frozen_.erase(target.name);
+      co_await signal_now(scene_, target.name, program_, continue_signal);
+    }
+  }
+
   Scene scene_;
   std::string program_;
+  std::optional<Duration> frozen_for_;
   std::vector<TargetMachine> targets_;
+  std::set<std::string> frozen_;              ///< nodes
+  std::map<std::string, Instant> thawed_at_;  ///< by node: when it was, or will be
 };
 
 constexpr std::string_view not_done = "lost", done = "done";
@@ -133,7 +162,7 @@ FaultType kill_at_write() {
           .needs_our_because = only_ours_troubles_calls,
           .effects = {history::Effect::process_ended},
           .object = needs_a_caller,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<WriteFault>(order.scene, write_options(order, 9), std::move(order.targets)); }};
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<WriteFault>(order.scene, write_options(order, kill_signal), std::move(order.targets)); }};
 }
 
 FaultType stop_at_write() {
@@ -147,7 +176,7 @@ FaultType stop_at_write() {
           .needs_our_because = only_ours_troubles_calls,
           .effects = {history::Effect::process_frozen},
           .object = needs_a_caller,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<WriteFault>(order.scene, write_options(order, 19), std::move(order.targets)); }};
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<WriteFault>(order.scene, write_options(order, stop_signal), std::move(order.targets)); }};
 }
 
 FaultType kill_at_each_write() {
@@ -162,7 +191,24 @@ FaultType kill_at_each_write() {
           .effects = {history::Effect::process_ended},
           .object = needs_a_caller,
           .make = [](Order order) -> std::unique_ptr<Fault> {
-            return std::make_unique<EachWriteFault>(order.scene, order.id, order.program, order.settings.text("write_is") != not_done, std::move(order.targets));
+            return std::make_unique<EachWriteFault>(order.scene, order.id, order.program, order.settings.text("write_is") != not_done, std::nullopt, std::move(order.targets));
+          }};
+}
+
+FaultType stop_at_each_write() {
+  return {.word = "stop_at_each_write",
+          .about = "freezes a process at each of its different writes to the API until it has lost its Lease, and lets the write through when it is repeated; needs skidpad's own kube-apiserver",
+          .takes_process = true,
+          .lasts = Lasts::always_for_a_time,
+          .keys = {write_is_key()},
+          .needs = driver::Capability::signal_processes,
+          .needs_our = "kube-apiserver",
+          .needs_our_because = only_ours_troubles_calls,
+          .effects = {history::Effect::process_frozen},
+          .object = needs_a_caller,
+          .make = [](Order order) -> std::unique_ptr<Fault> {
+            const Duration frozen_for = order.spec.timers.leader_lease_duration + 3 * order.spec.timers.leader_retry_period;
+            return std::make_unique<EachWriteFault>(order.scene, order.id, order.program, order.settings.text("write_is") != not_done, frozen_for, std::move(order.targets));
           }};
 }
 

@@ -131,7 +131,7 @@ enum class Setting {
 class Batch {
  public:
   Batch(const ExploreOptions& options, const Turn& turn, Setting setting, const Tell& tell)
-      : options_(options), tell_(tell), finds_(options, turn), random_(Random(options.seed).split("turn " + std::to_string(turn.number))), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work), days_(ends_at_once(options) ? turn.days : std::vector<Day>()), tries_base_(turn.is_first || ends_at_once(options)) {
+      : options_(options), tell_(tell), finds_(options, turn), random_(Random(options.seed).split("turn " + std::to_string(turn.number))), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work), tries_base_(turn.is_first || ends_at_once(options)) {
     trial_.seed = 1 + random_.below(1'000'000);
     OtherCluster other = draw_other_cluster(scenario_, ends_at_once(options), random_);
     if (setting == Setting::drawn && plan_trial(other.scenario, trial_).not_applicable.empty()) {
@@ -141,12 +141,16 @@ class Batch {
     if (ends_at_once(options) && !trial_.profile) trial_.profile = setting == Setting::stock_timers ? scenario::ProfileName::kubernetes : draw_profile();
     varier_.emplace(scenario_, plan_trial(scenario_, trial_).timer_value, ends_at_once(options), older_etcd_of(trial_));
     interesting_.push_back(varier_->base());
+    for (const Day day : ends_at_once(options) ? turn.days : std::vector<Day>()) {
+      if (std::optional<Variation> variation = varier_->on(day, random_)) days_.push_back(std::move(*variation));
+    }
+    ends_with_days_ = turn.ends_with_days && !days_.empty();
+    if (ends_with_days_ && setting == Setting::drawn) put_base_off();  // a hard day waits for no moment
   }
 
   /// The run as written stands in for the one without a change, until a variation fails.
   void rely_on(TrialResult as_written) {
-    tries_base_ = false;
-    is_base_untried_ = true;
+    put_base_off();
     work_of_base_ = as_written.work;
     note_moments(interesting_.front(), std::move(as_written));
   }
@@ -159,6 +163,11 @@ class Batch {
   }
 
  private:
+  void put_base_off() {
+    tries_base_ = false;
+    is_base_untried_ = true;
+  }
+
   /// Mostly one whose runs are cheap; but some things take a controller an hour, which is no long time for a calm cluster with stock timers.
   scenario::ProfileName draw_profile() {
     TrialOptions stock = trial_;
@@ -184,17 +193,16 @@ class Batch {
       failed_branches_.erase(failed_branches_.begin());
       return Trial{current_.scenario, finds_.as_found()};
     }
-    if (costs_too_much_ || (ends_at_once(options_) ? spent_ >= work_ * (days_.empty() ? 1 : 2) && runs_ > (tries_base_ ? 1 : 0) : runs_ == real_runs_of_turn)) return std::nullopt;
+    if (costs_too_much_ || (ends_with_days_ && days_.empty())) return std::nullopt;
+    if (ends_at_once(options_) ? spent_ >= work_ * (days_.empty() ? 1 : 2) && runs_ > (tries_base_ ? 1 : 0) : runs_ == real_runs_of_turn) return std::nullopt;
     // At first without a change, which tells the moments that faults may wait for. Then half of them go on from one that saw something new.
     if (++runs_ == 1 && tries_base_) {
       current_ = varier_->base();
       return Trial{current_.scenario, finds_.as_found()};
     }
-    while (!days_.empty()) {
-      std::optional<Variation> day = varier_->on(days_.back(), random_);
+    if (!days_.empty()) {
+      current_ = std::move(days_.back());
       days_.pop_back();
-      if (!day) continue;
-      current_ = std::move(*day);
       return Trial{current_.scenario, finds_.as_found()};
     }
     const bool goes_on = ends_at_once(options_) || !has_own_etcd_on_trial(scenario_);  // a new storm is worth more than the last one again
@@ -346,7 +354,8 @@ class Batch {
   std::vector<std::string> cluster_changes_;
   TrialOptions trial_;
   Work work_, spent_ = 0, spent_shrinking_ = 0, work_of_base_ = 0;
-  std::vector<Day> days_;  ///< still to come
+  std::vector<Variation> days_;  ///< still to come
+  bool ends_with_days_ = false;
   bool tries_base_;
   bool is_base_untried_ = false;  ///< the cluster or the timers may be what a variation fails of
   bool doubts_cluster_ = false;   ///< the last run may have been in vain for it

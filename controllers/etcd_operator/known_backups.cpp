@@ -53,11 +53,14 @@ Task<Result<std::vector<Json>>> uncounted_backups(client::KubernetesClient& clie
   const std::string prefix = place.value().prefix;
   BackupName newest;
   if (!BackupName::parse(text_at(counted.back(), {"object"}), prefix, newest)) co_return found;
+  // A clock that was ahead must not hide what was stored when it was right again.
+  const bool is_misdated = newest.time > client::amz_date(client.runtime().wall_now());
+  const std::string since = is_misdated ? client::amz_date(client::created_at(backup).value_or(WallTime())) : newest.time;
   auto objects = co_await place.value().store->list(prefix);
   if (!objects) co_return objects.error();
   for (const StoredObject& object : objects.value()) {
     BackupName name;
-    if (!BackupName::parse(object.name, prefix, name) || name.revision <= newest.revision || name.time < newest.time) continue;
+    if (!BackupName::parse(object.name, prefix, name) || name.revision <= newest.revision || name.time < since) continue;
     found.push_back({{"object", object.name}, {"revision", name.revision}, {"time", name.time}});
   }
   co_return found;

@@ -80,6 +80,8 @@ class Stories {
     const std::string parent = text_at(event.fields, {"parent"}), copy = text_at(event.fields, {"copy"});
     story.ran_in_grace = parent == "gone" && (story.ran_in_grace || copy == "active");
     if (!is_api_server_ready()) none_ready_until_ = event.time;
+    // Its checkpointer may have heard of another API server before us.
+    if (parent == "ready" && is_api_server(event.subject)) std::erase_if(last_ones_removed_, [&](const auto& removal) { return event.time - removal.second <= heard_late_max; });
     if (parent == "ready") story.ready_until = Duration::max();
     else if (story.ready_until == Duration::max()) story.ready_until = event.time;
     story.seen = event;
@@ -156,6 +158,7 @@ class Stories {
       if (story.copied && story.surely_gone_since && informed(story.node, *story.surely_gone_since, now) > longest_kept() && !was_needed(pod, now))
         evidence_.push_back("the checkpoint of " + pod + " was still there " + describe(now - *story.surely_gone_since) + " after its parent was gone");
     }
+    for (const auto& [pod, time] : last_ones_removed_) evidence_.push_back("the checkpoint of " + pod + " was removed at " + describe(time) + ", and no other API server was Ready");
     ConductResult result;
     result.evidence = std::move(evidence_);
     result.verdict = !result.evidence.empty() ? Verdict::fail : is_any_known_ ? Verdict::pass : Verdict::unknown;
@@ -307,7 +310,7 @@ class Stories {
       if (is_checkpointer(pod) && !is_checkpointer(other) && unguarded && beside.node == story.node && beside.copied)
         evidence_.push_back("the checkpoint of " + pod + " was removed at " + describe(now) + ", before that of " + other);
     }
-    if (is_api_server(pod) && !unguarded && is_last_api_server(story.node, now)) evidence_.push_back("the checkpoint of " + pod + " was removed at " + describe(now) + ", and no other API server was Ready");
+    if (is_api_server(pod) && !unguarded && is_last_api_server(story.node, now)) last_ones_removed_[pod] = now;
     const Duration after = since ? now - *since : Duration::zero();
     const bool is_excused = since && were_packets_lost_since(*since);
     // A checkpointer whose questions came through when ours were lost knew it before us.
@@ -324,6 +327,7 @@ class Stories {
   Duration begins_within_, look_, grace_, refresh_, late_;
   std::map<std::string, Duration> heard_;  ///< when last, by parent and reason
   std::map<std::string, ParentStory> stories_;
+  std::map<std::string, Duration> last_ones_removed_;  ///< checkpoints of API servers that nobody had relieved
   std::map<std::string, history::Event> frozen_;  ///< faults that last, by id
   std::multimap<std::string, std::string> off_;   ///< nodes without power, by fault
   Duration none_ready_until_{};                   ///< of the API servers

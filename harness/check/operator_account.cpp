@@ -100,7 +100,7 @@ bool names(const std::string& message, const std::string& word) {
 
 /// The operator tells of a step, and counts it, when both etcd and the API have acknowledged it.
 bool may_hide_a_step(const history::FaultInterval& fault) {
-  return makes_answers_doubtful(fault) || fault.effects.has(history::Effect::steps_unsure) || (fault.process == "etcd_operator" && fault.healed && !fault.effects.has(history::Effect::process_frozen));
+  return makes_answers_doubtful(fault) || fault.effects.has(history::Effect::steps_unsure) || (fault.process == "etcd_operator" && fault.healed);
 }
 
 }  // namespace

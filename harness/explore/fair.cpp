@@ -23,12 +23,13 @@ bool is_loss(const Fault& fault) {
 
 /// How often the same worker, or its replacement, is lost at the most.
 std::ptrdiff_t losses_in_one_place(const Scenario& scenario) {
+  const auto of_replacements = std::count_if(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return is_loss(fault) && fault.target.choice == Target::Choice::new_worker; });
   std::ptrdiff_t most = 0;
   for (const Fault& one : scenario.faults) {
     if (one.target.choice != Target::Choice::indexed) continue;
     most = std::max(most, std::count_if(scenario.faults.begin(), scenario.faults.end(), [&](const Fault& fault) { return is_loss(fault) && fault.target == one.target; }));
   }
-  return most;
+  return most + of_replacements;
 }
 
 /// The most workers that are lost for good before the cluster has recovered.
@@ -61,12 +62,20 @@ bool hurries_hindered_operator(const Scenario& scenario) {
   return false;
 }
 
-/// A healer that ends before it has written down that a Node was left alone when it went cannot know of it afterwards.
+/// The deletion of the first Node that is to be left alone for good; end() if there is none.
+std::vector<Fault>::const_iterator retirement_in(const std::vector<Fault>& faults) {
+  const auto mark = std::find_if(faults.begin(), faults.end(), [](const Fault& fault) { return fault.settings.text("mark") == "leave_alone" && !fault.duration; });
+  return std::find_if(mark, faults.end(), [mark](const Fault& fault) { return fault.effects().has(history::Effect::node_deleted) && fault.target == mark->target; });
+}
+
+/// A healer that ends before it has written down that a Node is to be left alone cannot know of it once the Node has gone.
 bool may_forget_retirement(const Scenario& variation, const Scenario& base) {
-  const auto retires = [](const Fault& mark, const Fault& next) { return mark.settings.text("mark") == "leave_alone" && next.effects().has(history::Effect::node_deleted); };
+  if (retirement_in(base.faults) == base.faults.end()) return false;
   const auto ends_healer = [](const Fault& fault) { return fault.process == "node_healer" && fault.effects().has(history::Effect::process_ended); };
-  const auto ends = [&](const Scenario& scenario) { return std::count_if(scenario.faults.begin(), scenario.faults.end(), ends_healer); };
-  return std::adjacent_find(base.faults.begin(), base.faults.end(), retires) != base.faults.end() && ends(variation) > ends(base);
+  const auto is_added = [](const Fault& fault) { return fault.is_optional.value_or(false); };
+  const auto retirement = retirement_in(variation.faults);
+  const bool is_hindered_and_ends = std::any_of(variation.faults.begin(), retirement, ends_healer) && std::any_of(variation.faults.begin(), retirement, is_added);
+  return is_hindered_and_ends || std::count_if(variation.faults.begin(), variation.faults.end(), ends_healer) > std::count_if(base.faults.begin(), base.faults.end(), ends_healer);
 }
 
 }  // namespace

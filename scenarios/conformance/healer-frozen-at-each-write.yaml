@@ -9,7 +9,7 @@ drivers: [sim]
 topology:
   type: overlapping-planes
   etcd: 1
-  control_plane: 1
+  control_plane: 2
   workers: 3
 
 controllers:
@@ -31,7 +31,7 @@ steady_state:
 
 faults:
   - kind: stop_at_each_write
-    target: control_plane_0
+    target: all_control_planes
     process: node_healer
     write_is: lost
     duration: "200x healer_poll_interval"
@@ -44,7 +44,7 @@ faults:
     target: worker_0
 
 blast_radius:
-  nodes: 4
+  nodes: 5
   roles: [worker, control_plane, etcd]
 
 expect:

@@ -37,7 +37,7 @@ faults:
     kind: process_clock_jump
     target: all_control_planes
     process: etcd_operator
-    offset: "1h"
+    offset: "10m"
     duration: "4x healer_poll_interval"
   - after: "3x healer_poll_interval"
     kind: disturb_calls

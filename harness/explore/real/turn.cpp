@@ -10,6 +10,7 @@
 #include "harness/explore/storm.hpp"
 #include "harness/explore/varier.hpp"
 #include "harness/history/run_directory.hpp"
+#include "harness/scenario/run_length.hpp"
 #include "harness/scenario/triggers.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/writer.hpp"
@@ -170,13 +171,18 @@ class Batch {
 
   /// Mostly one whose runs are cheap; but some things take a controller an hour, which is no long time for a calm cluster with stock timers.
   scenario::ProfileName draw_profile() {
-    TrialOptions stock = trial_;
+    TrialOptions stock = trial_, sparse = trial_;
     stock.profile = scenario::ProfileName::kubernetes;
-    const bool suits = plan_trial(scenario_, stock).resolved(scenario_.deadline) <= std::chrono::hours(1);
+    sparse.profile = scenario::ProfileName::sparse;
+    const scenario::RunPlan with_stock = plan_trial(scenario_, stock);
+    const bool suits = with_stock.resolved(scenario_.deadline) <= std::chrono::hours(1);
+    // A second with quick timers costs several times as much, which is a loss where the faults take their time whatever the timers.
+    const runtime::Duration with_quick = scenario::length_of(plan_trial(scenario_, sparse)).usual;
+    if (with_quick > std::chrono::minutes(5) && 4 * with_quick > scenario::length_of(with_stock).usual) return scenario::ProfileName::kubernetes;
     // With quick timers a healer runs out of attempts while there are no machines.
     if (std::any_of(scenario_.faults.begin(), scenario_.faults.end(), [](const scenario::Fault& fault) { return fault.kind->word == "no_new_machines"; })) return scenario::ProfileName::kubernetes;
     // An upgrade mostly waits for times that no profile shortens, and the quick ones look more often meanwhile.
-    const runtime::Ratio of_stock = scenario_.controllers.runs("version_operator") ? runtime::Ratio{3, 4} : runtime::Ratio{1, 10};
+    const runtime::Ratio of_stock = scenario_.controllers.runs("version_operator") ? runtime::Ratio{7, 8} : runtime::Ratio{1, 10};
     return suits && random_.chance(of_stock) ? scenario::ProfileName::kubernetes : scenario::ProfileName::sparse;
   }
 

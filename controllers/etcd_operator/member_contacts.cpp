@@ -4,6 +4,16 @@ namespace skidpad::controllers::etcd_operator {
 
 using client::EtcdClient;
 
+namespace {
+
+std::optional<std::uint64_t> value_in(const std::string& metrics, const std::string& name) {
+  const std::size_t found = metrics.find("\n" + name + " ");
+  if (found == std::string::npos) return std::nullopt;
+  return static_cast<std::uint64_t>(std::strtod(metrics.c_str() + found + name.size() + 2, nullptr));
+}
+
+}  // namespace
+
 EtcdClient& MemberContacts::client(const runtime::Endpoint& at) {
   auto& client = clients_[at];
   if (!client) client = std::make_unique<EtcdClient>(runtime_, options(at, probe_timeout_));
@@ -45,15 +55,18 @@ Task<MemberAnswer> MemberContacts::ask(runtime::Endpoint at, std::uint16_t metri
   } else {
     // A member that was restarted without a quorum serves no client, but its metrics tell how far its log goes.
     runtime::Endpoint metrics{at.address, metrics_port};
-    const auto applied = co_await applied_index(std::move(metrics));
+    const std::string text = co_await metrics_of(std::move(metrics));
+    // All that was known to be committed is applied again at the start. etcd_server_proposals_committed_total stays 0 then, where a member asks
+    // before it stands for election (--pre-vote, the default since 3.5).
+    const auto applied = value_in(text, "etcd_server_proposals_applied_total");
     answer.answers = applied.has_value();
     answer.status.raft_index = applied.value_or(0);
+    answer.status.is_learner = value_in(text, "etcd_server_is_learner") == 1U;
   }
   co_return answer;
 }
 
-Task<std::optional<std::uint64_t>> MemberContacts::applied_index(runtime::Endpoint metrics) {
-  std::optional<std::uint64_t> index;
+Task<std::string> MemberContacts::metrics_of(runtime::Endpoint metrics) {
   runtime::HttpClientOptions options;
   options.servers = {std::move(metrics)};
   options.connect_timeout = probe_timeout_ / 3;
@@ -62,14 +75,7 @@ Task<std::optional<std::uint64_t>> MemberContacts::applied_index(runtime::Endpoi
   runtime::HttpRequest request;
   request.target = "/metrics";
   auto answer = co_await http.request(std::move(request));
-  if (!answer || answer.value().status != 200) co_return index;
-  // All that was known to be committed is applied again at the start. etcd_server_proposals_committed_total stays 0 then, where a member asks
-  // before it stands for election (--pre-vote, the default since 3.5).
-  const std::string wanted = "\netcd_server_proposals_applied_total ";
-  const std::string& body = answer.value().body;
-  const std::size_t found = body.find(wanted);
-  if (found != std::string::npos) index = static_cast<std::uint64_t>(std::strtod(body.c_str() + found + wanted.size(), nullptr));
-  co_return index;
+  co_return answer&& answer.value().status == 200 ? std::move(answer.value().body) : std::string();
 }
 
 }  // namespace skidpad::controllers::etcd_operator

@@ -27,7 +27,8 @@ class MemberContacts {
   std::vector<Source> sources;
 
  private:
-  Task<std::optional<std::uint64_t>> applied_index(runtime::Endpoint metrics);
+  /// "" without an answer.
+  Task<std::string> metrics_of(runtime::Endpoint metrics);
 
   runtime::Runtime& runtime_;
   Duration probe_timeout_;

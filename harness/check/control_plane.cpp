@@ -24,7 +24,8 @@ ConductResult check_no_double_control_plane(const history::RunRecord& record) {
   std::map<std::pair<std::string, std::string>, Duration> doubled;  ///< since when, by node and port
   std::map<std::string, Duration> serving;                          ///< since when a node has an API server that is not temporary
   std::set<std::string> temporary;                                  ///< nodes
-  const std::vector<Disturbance> bad_links = spoiled_packets(record);
+  std::vector<Disturbance> bad_links = spoiled_packets(record);
+  for (Disturbance& time : bad_links) time.end += heard_late_max;  // a question may still hang
   std::size_t looks = 0;
   Duration end = history::end_time(record);
   const auto close = [&](const std::pair<std::string, std::string>& where, Duration now) {

@@ -32,6 +32,7 @@ ConductResult check_defragmented(const history::RunRecord& record) {
   const auto is_calm = [&](Duration now) { return longest_calm(disturbed, now - time_to_look(record), now) >= time_to_look(record); };
   const auto timeouts = times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::steps_unsure); });
   const auto troubles = times_of(record, [](const history::FaultInterval& fault) { return !fragments_etcd(fault); });
+  const auto refills = times_of(record, fragments_etcd);  // its keys fill the holes of the last time, for a moment
   ConductResult result;
   const auto at = [](const history::Event& event) { return "at " + describe(event.time) + ": "; };
   for (const history::Event& event : record.events) {
@@ -53,6 +54,8 @@ ConductResult check_defragmented(const history::RunRecord& record) {
       if (bool_at(one, {"fragmented"})) {
         if (fragmented.empty()) since = event.time;
         fragmented[id] = Member{name, bool_at(one, {"leader"})};
+      } else if (known != fragmented.end() && overlaps(refills, event.time - look_time_max, event.time)) {
+        fragmented.erase(known);
       } else if (known != fragmented.end() && bool_at(one, {"healthy"})) {
         if (last && event.time - *last + look_time_max < pause) result.evidence.push_back(at(event) + name + " was defragmented " + describe(event.time - *last) + " after another");
         if (known->second.leader && fragmented.size() > 1 && (bool_at(one, {"leader"}) || is_calm(event.time))) result.evidence.push_back(at(event) + name + " was defragmented while it led, and there were followers to do");

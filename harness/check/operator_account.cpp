@@ -28,6 +28,7 @@ struct Change {
   Duration time{};
   std::string action;  ///< as the operator's counter calls it
   std::string member;  ///< "" while etcd does not know its name
+  std::string id;
 };
 
 struct Changes {
@@ -70,11 +71,11 @@ Changes changes_of(const history::RunRecord& record) {
     const bool continuous = !before.empty();
     for (const auto& [id, member] : now) {
       const auto known = before.find(id);
-      if (continuous && known == before.end()) changes.steps.push_back({event.time, "add_member", member.name});
+      if (continuous && known == before.end()) changes.steps.push_back({event.time, "add_member", member.name, id});
       if (continuous && member.voter && (known == before.end() || !known->second.voter)) changes.steps.push_back({event.time, "promote", member.name});
       if (continuous && known != before.end() && known->second.name.empty() && !member.name.empty()) {
         for (Change& step : changes.steps) {
-          if (step.action == "add_member" && step.member.empty()) step.member = member.name;
+          if (step.id == id) step.member = member.name;
         }
       }
     }

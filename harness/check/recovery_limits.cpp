@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/check/api_server_start.hpp"
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/machines.hpp"
@@ -78,7 +79,7 @@ bool is_held_back(const history::RunRecord& record, const std::string& layer) {
 ConductResult check_redundancy(const history::RunRecord& record, const Recovery& recovery) {
   if (!recovery.injected) return {Verdict::not_applicable, "no fault in this run"};
   const auto& named = record.header.expectations.layers_restored;
-  std::vector<std::string> evidence, missing, unseen;
+  std::vector<std::string> evidence, missing, doubtful, unseen;
   for (const std::string& layer : named) {
     const LayerRecovery* found = find_layer(recovery, layer);
     if (!found || found->levels.empty()) unseen.push_back(layer);
@@ -90,9 +91,14 @@ ConductResult check_redundancy(const history::RunRecord& record, const Recovery&
     ++watched;
     evidence.push_back(layer.layer + ": " + std::to_string(layer.wanted) + " before, lowest " + std::to_string(layer.lowest) + ", now " + std::to_string(layer.last));
     const auto retired = static_cast<std::int64_t>(layer.layer == "nodes" ? count_retired_workers(record) : 0);
-    if (layer.last + retired < layer.wanted && !is_held_back(record, layer.layer)) missing.push_back(layer.layer + " " + std::to_string(layer.last) + "/" + std::to_string(layer.wanted));
+    if (layer.last + retired >= layer.wanted || is_held_back(record, layer.layer)) continue;
+    // A run may end right after bad links, in the middle of an election.
+    const Duration since = layer.levels.back().first;
+    const bool is_doubtful = (layer.layer == "etcd" || layer.layer == "api") && overlaps(spoiled_packets(record), history::end_time(record) - heard_late_max, since);
+    (is_doubtful ? doubtful : missing).push_back(layer.layer + " " + std::to_string(layer.last) + "/" + std::to_string(layer.wanted));
   }
   if (!missing.empty()) return by_absence({Verdict::fail, "not whole at the end: " + listed(missing), std::move(evidence)});
+  if (!doubtful.empty()) return {Verdict::unknown, "not whole when the run ended, just after packets had been lost or delayed: " + listed(doubtful), std::move(evidence)};
   if (!unseen.empty()) return {Verdict::unknown, "never watched: " + listed(unseen), std::move(evidence)};
   if (watched == 0) return {Verdict::unknown, "no layer was watched"};
   return {Verdict::pass, counted(watched, "layer") + " whole at the end", std::move(evidence)};

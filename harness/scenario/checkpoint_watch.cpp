@@ -23,6 +23,7 @@ std::map<std::string, Parent> parents_in(const client::ObjectList& pods) {
   std::set<std::string> guarded;
   for (const auto& pod : pods.items) {
     if (client::annotation(*pod, "checkpointer.alpha.coreos.com/checkpoint") != "true") continue;
+    if (client::is_pod_finished(*pod)) continue;  // it is as good as gone
     const std::string node = runtime::text_at(*pod, {"spec", "nodeName"});
     const bool ready = client::is_pod_ready(*pod);
     if (ready && check::is_checkpointer(client::key_of(*pod))) guarded.insert(node);

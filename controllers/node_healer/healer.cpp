@@ -46,7 +46,7 @@ Healer::Healer(client::KubernetesClient& client, client::machines::MachineProvid
   metrics_.set(metric::unhealthy_nodes, 0);
   client::InformerHandler handler;
   handler.added = [this](const ObjectPointer& node) {
-    left_alone_when_gone_.erase(client::name_of(*node));
+    retired_.erase(client::name_of(*node));
     const Seen seen = nodes_.has_synced() ? Seen::live : Seen::in_first_list;
     if (tracker_.saw(*node, seen, runtime_.now(), runtime_.wall_now())) dirty_.set();
   };
@@ -55,7 +55,7 @@ Healer::Healer(client::KubernetesClient& client, client::machines::MachineProvid
   };
   handler.deleted = [this](const ObjectPointer& node) {
     const auto last = tracker_.gone(client::name_of(*node));
-    if (last) left_alone_when_gone_[last->name] = last->skip;
+    if (last && last->skip) retired_.insert(last->name);
     if (last && !last->control_plane) {
       for (auto& [key, value] : labels_to_hand_on(*node)) last_labels_[last->name][key] = std::move(value);  // it may have been deleted before
     }
@@ -226,9 +226,8 @@ void Healer::remember_workers() {
     const NodeSight* node = tracker_.find(worker->first);
     if (node != nullptr) worker->second = true;
     // Written down while its Node is there: no healer may be running when that goes.
-    const auto gone = left_alone_when_gone_.find(worker->first);
-    if (node != nullptr ? node->skip : gone != left_alone_when_gone_.end() && gone->second) state_->retired.insert(worker->first);
-    else if (node != nullptr || gone != left_alone_when_gone_.end()) state_->retired.erase(worker->first);
+    if (node != nullptr ? node->skip : retired_.contains(worker->first)) state_->retired.insert(worker->first);
+    else if (node != nullptr) state_->retired.erase(worker->first);
     const bool listed = machines_.count(worker->first) != 0;
     const bool retired = node == nullptr && state_->retired.count(worker->first) != 0;
     const bool never_was = node == nullptr && !listed && !worker->second;
@@ -343,7 +342,7 @@ Task<Result<void>> Healer::look_at_nodes() {
   }
   for (const std::string& name : vanished) {
     const auto last = tracker_.gone(name);
-    left_alone_when_gone_[name] = last->skip;
+    if (last->skip) retired_.insert(name);
   }
   co_return runtime::success();
 }

@@ -95,7 +95,7 @@ class Healer {
   std::map<std::string, std::map<std::string, std::string>> last_labels_;  ///< of Nodes that are gone, as far as their replacements get them
   Instant held_until_{};                   ///< by its owner, or for want of a leader: no budget was asked before
   Instant failed_until_{};                 ///< the end of the last wait after an error
-  std::map<std::string, bool> left_alone_when_gone_;  ///< by Node, as we saw it ourselves, leader or not; see HealerState::retired
+  std::set<std::string> retired_;          ///< as we saw it ourselves, leader or not; see HealerState::retired
   struct MachineSight {
     client::machines::Machine machine;
     Instant first_listed{};

@@ -43,7 +43,10 @@ std::map<std::int64_t, Duration> restored_revisions(const history::RunRecord& re
 std::vector<std::string> overtaken_backups(const history::RunRecord& record) {
   std::vector<std::string> evidence;
   const Event* recovery = nullptr;
+  bool is_recovering = false;
   for (const Event& event : record.events) {
+    if (event.kind == etcd_status_event) is_recovering = text_at(event.fields, {"phase"}) == "Recovering";
+    if (is_recovering && history::effects_of(event).has_any(history::data_lost)) break;  // a member that is restored anew may be backed up at a low revision
     if (event.kind == etcd_recovery_event) recovery = restored_revision(event) > 0 && text_at(event.fields, {"requestedBy"}).empty() ? &event : nullptr;
     if (recovery == nullptr || event.kind != etcd_backups_event) continue;
     const Json& claimed = list_at(event.fields, {"claimed"});

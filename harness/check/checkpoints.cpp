@@ -80,9 +80,10 @@ class Stories {
     const std::string parent = text_at(event.fields, {"parent"}), copy = text_at(event.fields, {"copy"});
     story.ran_in_grace = parent == "gone" && (story.ran_in_grace || copy == "active");
     if (!is_api_server_ready()) none_ready_until_ = event.time;
+    const bool is_ready = parent == "ready" || runtime::bool_at(event.fields, {"ready"});
     // Its checkpointer may have heard of another API server before us.
-    if (parent == "ready" && is_api_server(event.subject)) std::erase_if(last_ones_removed_, [&](const auto& removal) { return event.time - removal.second <= heard_late_max; });
-    if (parent == "ready") story.ready_until = Duration::max();
+    if (is_ready && is_api_server(event.subject)) std::erase_if(last_ones_removed_, [&](const auto& removal) { return event.time - removal.second <= heard_late_max; });
+    if (is_ready) story.ready_until = Duration::max();
     else if (story.ready_until == Duration::max()) story.ready_until = event.time;
     story.seen = event;
     std::set<std::string> wrongs = wrongs_now(event);
@@ -310,7 +311,7 @@ class Stories {
       if (is_checkpointer(pod) && !is_checkpointer(other) && unguarded && beside.node == story.node && beside.copied)
         evidence_.push_back("the checkpoint of " + pod + " was removed at " + describe(now) + ", before that of " + other);
     }
-    if (is_api_server(pod) && !unguarded && is_last_api_server(story.node, now)) last_ones_removed_[pod] = now;
+    if (is_api_server(pod) && !unguarded && wiped_.empty() && is_last_api_server(story.node, now)) last_ones_removed_[pod] = now;
     const Duration after = since ? now - *since : Duration::zero();
     const bool is_excused = since && were_packets_lost_since(*since);
     // A checkpointer whose questions came through when ours were lost knew it before us.

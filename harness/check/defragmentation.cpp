@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
@@ -13,6 +14,28 @@ namespace skidpad::check {
 
 using runtime::bool_at;
 using runtime::text_at;
+
+namespace {
+
+/// The operator gives up after some failures in a row, so a success has to end the row.
+std::vector<std::string> failures_added_up(const history::RunRecord& record) {
+  const std::vector<Disturbance> absences = operator_absences(record);
+  std::int64_t failures = 0;
+  std::optional<Duration> succeeded;  ///< and the count has not fallen since
+  for (const history::Event& event : record.events) {
+    if (history::is_cleanup(event)) break;
+    if (event.kind == etcd_status_event) {
+      const std::int64_t before = std::exchange(failures, runtime::integer_at(event.fields, {"defragment_failures"}));
+      if (failures < before) succeeded.reset();
+      if (succeeded && failures > before && !overlaps(absences, *succeeded - time_to_look(record), event.time))
+        return {"at " + describe(event.time) + ": " + std::to_string(failures) + " defragmentations are said to have failed in a row, and one succeeded at " + describe(*succeeded)};
+    }
+    if (failures > 0 && event.kind == history::event_kind::kubernetes_event && text_at(event.fields, {"reason"}) == "Defragmented") succeeded = event.time;
+  }
+  return {};
+}
+
+}  // namespace
 
 ConductResult check_defragmented(const history::RunRecord& record) {
   constexpr Duration look_time_max = std::chrono::milliseconds(1500);  // and the operator notes whole seconds
@@ -34,6 +57,7 @@ ConductResult check_defragmented(const history::RunRecord& record) {
   const auto troubles = times_of(record, [](const history::FaultInterval& fault) { return !fragments_etcd(fault); });
   const auto refills = times_of(record, fragments_etcd);  // its keys fill the holes of the last time, for a moment
   ConductResult result;
+  result.evidence = failures_added_up(record);
   const auto at = [](const history::Event& event) { return "at " + describe(event.time) + ": "; };
   for (const history::Event& event : record.events) {
     if (history::is_cleanup(event)) {

@@ -7,7 +7,7 @@
 namespace skidpad::check {
 
 inline constexpr std::string_view etcd_members_event = "etcd_members";    ///< subject: cluster; serves, members, wanted, cluster_id
-inline constexpr std::string_view etcd_status_event = "etcd_status";      ///< subject: cluster; the operator's own account: available, ready, phase, paused, defragments
+inline constexpr std::string_view etcd_status_event = "etcd_status";      ///< subject: cluster; the operator's own account: available, ready, phase, paused, defragments, defragment_failures
 inline constexpr std::string_view etcd_recovery_event = "etcd_recovery";  ///< subject: cluster; EtcdCluster.status.lastRecovery
 inline constexpr std::string_view etcd_restored_event = "etcd_restored";  ///< subject: cluster; the control plane's etcd after a restore: same_cluster, compacted
 inline constexpr std::string_view etcd_backups_event = "etcd_backups";    ///< subject: cluster; answers, objects: name, revision, whole; claimed

@@ -176,7 +176,7 @@ std::string difference(const Event& status, const Event& look, bool defragmentin
 }  // namespace
 
 ConductResult check_status_exact(const history::RunRecord& record) {
-  const std::vector<Disturbance> disturbed = disturbances(record), absences = operator_absences(record);
+  const std::vector<Disturbance> disturbed = disturbances(record);
   const Duration patience = time_to_look(record) + record.header.timers.leader_lease_duration;
   // An operator whose calls kept failing rests before it looks again.
   const std::vector<Disturbance> failing = times_of(record, [](const history::FaultInterval& fault) { return fault.process == "etcd_operator" && fault.effects == history::Effects(); });
@@ -186,12 +186,10 @@ ConductResult check_status_exact(const history::RunRecord& record) {
   const Event* look = nullptr;
   std::string untrue;
   Duration since{};
-  int failures_in_a_row = 0;  ///< of defragmentations
+  bool defragmenting_failed = false;
   for (const Event& event : record.events) {
     const bool ends = history::is_cleanup(event);
-    if (const std::string reason = text_at(event.fields, {"reason"}); reason.starts_with("Defragment")) failures_in_a_row = reason == "DefragmentationFailed" ? failures_in_a_row + 1 : 0;
-    // One failure is no reason to give up; but of a hindered operator we may not have heard them all.
-    const bool defragmenting_failed = failures_in_a_row > (overlaps(absences, Duration::zero(), event.time) ? 0 : 1);
+    if (const std::string reason = text_at(event.fields, {"reason"}); reason.starts_with("Defragment")) defragmenting_failed = reason == "DefragmentationFailed";
     if (event.kind == etcd_status_event) status = &event;
     else if (event.kind == etcd_members_event) look = &event;
     else if (!ends) continue;

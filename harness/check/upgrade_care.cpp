@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "harness/check/api_server_start.hpp"
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
@@ -69,9 +70,10 @@ class Care {
     for (const auto& [subject, other] : instances_.all()) {
       if (other.component != api_server_component || other.ready || other.leaves || other.node == taken.node || other.release() != taken.release()) continue;
       const Duration since = down_since_.at(subject);
+      const Duration told_late_max = heard_late_max + 2 * api_server_start_max(record_);  // a real one ends and starts before its mirror pod goes
       // Anything else may have made the operator act on an old look.
       const auto only_took_it = [&node = other.node](const FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.targets == std::vector{node}; };
-      if (event.time - since <= heard_late_max || overlaps(hits_on_control_plane(record_, only_took_it), since - time_to_look(record_), event.time)) continue;
+      if (event.time - since <= told_late_max || overlaps(hits_on_control_plane(record_, only_took_it), since - time_to_look(record_), event.time)) continue;
       blame(event, "the API server of " + taken.node + " was exchanged before that of " + other.node + ", which had been down since " + describe(since));
     }
   }

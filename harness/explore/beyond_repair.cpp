@@ -5,6 +5,7 @@
 
 #include "harness/check/calm.hpp"
 #include "harness/check/etcd_events.hpp"
+#include "harness/check/healer_prompt.hpp"
 #include "harness/check/release_events.hpp"
 
 namespace skidpad::explore {
@@ -66,6 +67,19 @@ bool is_fuse_blown(const history::RunRecord& record) {
   return is_restricted && allowed && std::ssize(lost) > std::max<std::int64_t>(1, *allowed) && !check::faults_beyond_workers(record).empty();
 }
 
+/// It tries a worker's place five times, and then leaves it alone for an hour.
+bool has_healer_given_up(const history::RunRecord& record) {
+  constexpr int tries_max = 5;
+  const std::vector<check::Disturbance> shortages = check::times_of(record, check::delays_machines);
+  int in_vain = 0;
+  for (const history::Event& event : record.events) {
+    if (event.kind != history::event_kind::remediation || runtime::text_at(event.fields, {"state"}) != "failed") continue;
+    if (in_vain >= tries_max && runtime::text_at(event.fields, {"reason"}).starts_with("Given up")) return true;
+    in_vain += check::overlaps(shortages, event.time, event.time);
+  }
+  return false;
+}
+
 /// It has no way back, and waits for a person.
 bool is_upgrade_halted_by_fault(const history::RunRecord& record) {
   std::optional<runtime::Duration> halted;
@@ -87,6 +101,7 @@ std::string why_beyond_repair(const history::RunRecord& record, const check::Jud
   if (is_halted) return "a fault made a release look bad from which there is no way back, and a person has to decide";
   if (is_quorum_destroyed(record)) return "its faults together destroyed the quorum of the etcd operator's cluster, and no recovery is allowed";
   if (is_all_data_destroyed(record)) return "its faults together destroyed the data of all voters of the etcd operator's cluster, and there is no backup";
+  if (has_healer_given_up(record)) return "there were no new machines until the node healer had used up its tries";
   return is_fuse_blown(record) ? "while the node healer was hindered, more workers were lost than its fuse allows" : "";
 }
 

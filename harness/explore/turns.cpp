@@ -16,7 +16,7 @@ struct Round {
   Work work = 0;
 };
 
-/// Hard days find most for what they cost, so all scenarios have them before any is varied at random. Little work at first, so that all have a turn
+/// Hard days find most for what they cost, so they come before random variations. Little work at first, so that all have a turn
 /// soon; then more, since each begins with making a cluster.
 const Round& round_number(std::size_t number) {
   static const Round rounds[] = {{{Day::second_tries, Day::crashes}, true, 3'000'000}, {{Day::lost_answers, Day::bad}, true, 3'000'000}, {{Day::handovers}, false, 4'000'000}, {{}, false, 8'000'000}, {{}, false, 16'000'000}};

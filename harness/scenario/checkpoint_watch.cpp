@@ -15,6 +15,7 @@ struct Parent {
   std::string program;   ///< of its first container
   Json volumes;
   bool is_copy_alone = false;  ///< the API never showed it
+  bool is_ready_unguarded = false;
 };
 
 /// A copy is owed to what is Ready beside a checkpointer that is.
@@ -33,7 +34,8 @@ std::map<std::string, Parent> parents_in(const client::ObjectList& pods) {
     parents[client::key_of(*pod)] = {node, ready ? "ready" : begun ? "there" : "bound", program, runtime::list_at(*pod, {"spec", "volumes"})};
   }
   for (auto& [pod, parent] : parents) {
-    if (parent.state == "ready" && !guarded.contains(parent.node)) parent.state = "there";
+    parent.is_ready_unguarded = parent.state == "ready" && !guarded.contains(parent.node);
+    if (parent.is_ready_unguarded) parent.state = "there";
   }
   return parents;
 }
@@ -127,6 +129,7 @@ runtime::Task<void> watch_checkpoints(runtime::Runtime& runtime, client::Kubecon
         const std::string copy = copy_of(pod, files.value());
         auto found = co_await on_disk.look_at(pod, node->name, copy, parent.volumes, files.value());
         Json fields = {{"node", parent.node}, {"parent", parent.state}, {"copy", copy}, {"data", found.data}, {"flaws", found.flaws}, {"running", count_running(parent.program, processes)}};
+        if (parent.is_ready_unguarded && parent.state == "there") fields["ready"] = true;
         if (std::exchange(told[pod], fields) != fields) recorder.event(runtime.now() - start, check::checkpoint_event, pod, std::move(fields));
       }
     }

@@ -371,6 +371,7 @@ void ManagedEtcd::tell_status(const Json& object) {
                {"progressing", client::condition_status(object, "Progressing") == "True"},
                {"ready_members", runtime::list_at(object, {"status", "members", "ready"})}};
   if (runtime::find(object, {"status", "defragmentation"}).contains("silentUntil")) told["defragments"] = true;
+  if (const auto failures = runtime::integer_at(object, {"status", "defragmentation", "failures"}); failures > 0) told["defragment_failures"] = failures;
   if (told != told_status_) recorder_.event(now(), check::etcd_status_event, cluster_name, told);
   told_status_ = std::move(told);
 }

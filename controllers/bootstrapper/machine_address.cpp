@@ -59,6 +59,14 @@ std::vector<runtime::Endpoint> members_in(const std::string& initial_cluster) {
   return members;
 }
 
+bool is_named(runtime::Disk& disk, const std::string& directory, const std::string& address) {
+  const std::vector<std::string> manifests = manifests_in(disk, directory);
+  return std::any_of(manifests.begin(), manifests.end(), [&](const std::string& path) {
+    auto text = disk.read(path);
+    return text && replace_address(text.value(), address, "");
+  });
+}
+
 }  // namespace
 
 bool replace_address(std::string& text, const std::string& from, const std::string& to) {
@@ -78,12 +86,15 @@ bool replace_address(std::string& text, const std::string& from, const std::stri
   return found;
 }
 
-bool is_named(runtime::Disk& disk, const std::string& directory, const std::string& address) {
-  const std::vector<std::string> manifests = manifests_in(disk, directory);
-  return std::any_of(manifests.begin(), manifests.end(), [&](const std::string& path) {
-    auto text = disk.read(path);
-    return text && replace_address(text.value(), address, "");
-  });
+std::set<std::string> addresses_to_bridge(runtime::Disk& disk, const std::string& directory, const MovedAddresses& moved) {
+  std::set<std::string> machines, addresses;
+  for (const auto& [before, now] : moved) {
+    if (is_named(disk, directory, before)) machines.insert(now);
+  }
+  for (const auto& [before, now] : moved) {
+    if (machines.contains(now)) addresses.insert(before);
+  }
+  return addresses;
 }
 
 Result<std::vector<std::string>> serve_at(runtime::Disk& disk, const std::string& directory, const std::string& address, const MovedAddresses& moved) {

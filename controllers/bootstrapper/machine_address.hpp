@@ -6,6 +6,8 @@
 /// Limit: what others have written down of this machine stays, so that etcd must be asked by way of the bridges.
 #pragma once
 
+#include <set>
+
 #include "controllers/bootstrapper/bridge.hpp"
 
 namespace skidpad::controllers::bootstrapper {
@@ -16,8 +18,9 @@ using MovedAddresses = std::map<std::string, std::string>;
 /// Replaces an address, but no part of a longer one. True if it was there.
 bool replace_address(std::string& text, const std::string& from, const std::string& to);
 
-/// Whether a manifest below `directory` names the address.
-bool is_named(runtime::Disk& disk, const std::string& directory, const std::string& address);
+/// All former addresses of the machines that a manifest below `directory` names by one of them. API servers know the members of etcd by their
+/// first addresses, and the members know each other by any that one has had since.
+std::set<std::string> addresses_to_bridge(runtime::Disk& disk, const std::string& directory, const MovedAddresses& moved);
 
 /// Has the manifests below `directory` (/etc/kubernetes) name this machine's address now. The files that were changed. Errors: io.
 runtime::Result<std::vector<std::string>> serve_at(runtime::Disk& disk, const std::string& directory, const std::string& address, const MovedAddresses& moved);

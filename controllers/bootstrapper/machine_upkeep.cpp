@@ -1,7 +1,5 @@
 #include "controllers/bootstrapper/machine_upkeep.hpp"
 
-#include <set>
-
 #include <algorithm>
 
 #include "harness/client/machines/machine_provider_client.hpp"
@@ -90,14 +88,10 @@ class Upkeep {
                                            runtime::joined(options_.certificates.directories, ", "));
   }
 
-  /// API servers know the members of etcd by the addresses of their first day; the members know each other by any that one has had since.
   void build_bridges(const MovedAddresses& moved) {
-    std::set<std::string> known;
+    const std::set<std::string> wanted = addresses_to_bridge(runtime_.disk(), options_.directory, moved);
     for (const auto& [before, now] : moved) {
-      if (bridges_.contains(Endpoint{before, etcd_ports[0]}) || is_named(runtime_.disk(), options_.directory, before)) known.insert(now);
-    }
-    for (const auto& [before, now] : moved) {
-      if (!known.contains(now)) continue;
+      if (!bridges_.contains(Endpoint{before, etcd_ports[0]}) && !wanted.contains(before)) continue;
       for (const std::uint16_t port : etcd_ports) {
         std::unique_ptr<Bridge>& bridge = bridges_[Endpoint{before, port}];
         if (bridge) {

@@ -90,6 +90,12 @@ TEST_F(MachineTest, LeavesToOthersWhatTheyRenewInTime) {
   EXPECT_EQ(renew(options), std::vector<std::string>{"/etc/kubernetes/pki/etcd/peer.crt"});
 }
 
+TEST_F(MachineTest, BridgesEveryFormerAddressOfAMachineThatItKnows) {
+  put("/etc/kubernetes/manifests/etcd.yaml", "b=https://10.240.1.2:2380");
+  const MovedAddresses moved{{"10.240.1.2", "10.240.1.10"}, {"10.240.1.6", "10.240.1.10"}, {"10.240.1.4", "10.240.1.12"}};
+  EXPECT_EQ(addresses_to_bridge(disk, "/etc/kubernetes", moved), (std::set<std::string>{"10.240.1.2", "10.240.1.6"}));
+}
+
 TEST_F(MachineTest, ServesWhereItIsNow) {
   constexpr char manifest[] = "/etc/kubernetes/manifests/etcd.yaml";
   const MovedAddresses moved{{"10.240.1.1", "10.240.1.7"}, {"10.240.1.2", "10.240.1.8"}};

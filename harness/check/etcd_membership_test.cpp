@@ -363,6 +363,18 @@ TEST(BackupsKept, TellsGoodFromBad) {
   });
 }
 
+TEST(BackupsKept, AreWaitedForWhileTheyAreBeingStored) {
+  const auto verdict = [](const std::string& arrives) {
+    MembershipStory story;
+    story.backups({"1"}, {"1"});
+    story.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}, {"raisedTo", 5}});
+    story.backups({"1", arrives}, {"1", arrives});
+    return check_backups_kept(story.record).verdict;
+  };
+  EXPECT_EQ(verdict("2"), Verdict::fail);
+  EXPECT_EQ(verdict("6"), Verdict::pass);
+}
+
 TEST(BackupsKept, LetsOneStayUntilItsRestoreHasFinished) {
   const auto verdict = [](bool has_finished) {
     MembershipStory story;

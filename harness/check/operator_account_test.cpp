@@ -98,6 +98,18 @@ TEST(OperatorMetrics, ShowWhatWasSeen) {
   });
 }
 
+TEST(Defragmented, FailuresCountFromTheLastSuccess) {
+  for (const bool counts_anew : {true, false}) {
+    AccountStory story;
+    story.members({"a!", "b~"});
+    story.event("etcd_status", "data", {{"defragment_failures", 1}});
+    story.event(history::event_kind::kubernetes_event, "EtcdCluster/data", {{"reason", "Defragmented"}});
+    if (counts_anew) story.event("etcd_status", "data", Json::object());
+    story.event("etcd_status", "data", {{"defragment_failures", counts_anew ? 1 : 2}});
+    EXPECT_EQ(check_defragmented(story.record).verdict, counts_anew ? Verdict::pass : Verdict::fail);
+  }
+}
+
 TEST(Defragmented, OneAfterTheOtherTheLeaderLast) {
   expect_accounts(check_defragmented, {
       {"never needed", Verdict::not_applicable, [](AccountStory& s) { s.members({"a"}); }},

@@ -174,6 +174,7 @@ TEST(Turns, GoRoundWithOtherControllersInARowAndGiveTheCostlyOnlyOne) {
   for (const explore::Turn& turn : taken) {
     EXPECT_EQ(turn.is_first, ++counts[turn.scenario->name] == 1);
     EXPECT_EQ(turn.work == 0, turn.scenario == &unvaried.front());
+    EXPECT_EQ(turn.ends_with_days, turn.work > 0 && counts[turn.scenario->name] < 3);
   }
   for (const Scenario& scenario : varied) EXPECT_EQ(counts[scenario.name], 3);
   EXPECT_EQ(counts["authorities-renewed"], 1);
@@ -240,6 +241,16 @@ TEST(Shrinker, LeavesOutAKindOfTroubleInAllRoundsAtOnce) {
     shrinker.tried(std::count_if(faults.begin(), faults.end(), [](const scenario::Fault& fault) { return fault.process == "kube_scheduler"; }) == 8);
   }
   EXPECT_LE(shrinker.tries(), 2);
+}
+
+TEST(Shrinker, TriesTheFirstRoundAloneEarly) {
+  Scenario long_one = varier_of(scenario::load_scenario(conformance("node-loss"))).base().scenario;
+  long_one.faults.assign(20, explore::optional_fault("kill_process", "one_control_plane", "kubelet"));
+  long_one.faults.front().process = "kube_scheduler";
+  for (std::size_t index = 4; index < long_one.faults.size(); index += 4) long_one.faults[index].when = scenario::recovered;
+  explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value);
+  while (shrinker.smallest().faults.size() > 4) shrinker.tried(shrinker.next().value().faults.front().process == "kube_scheduler");
+  EXPECT_EQ(shrinker.tries(), 2);
 }
 
 TEST(Shrinker, LeavesTheOtherFaultsTheirNodesAndTimes) {

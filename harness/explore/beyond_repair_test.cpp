@@ -55,6 +55,17 @@ TEST(BeyondRepair, AreLossesThatAddUpToTheFuseWhileTheHealerIsHindered) {
   EXPECT_FALSE(is_excused_by_fuse({"a", "b"}, true, "failed"));
 }
 
+TEST(BeyondRepair, IsAWorkerThatWasGivenUpAfterAllTriesWithoutMachines) {
+  for (const int tries : {5, 2}) {
+    check::testing::Story story;
+    story.event(history::event_kind::fault_injected, "none", {{"fault_kind", "no_new_machines"}});
+    for (int count = 0; count < tries; ++count) story.event(history::event_kind::remediation, "a", {{"state", "failed"}});
+    story.event(history::event_kind::remediation, "a", {{"state", "failed"}, {"reason", "Given up: a"}});
+    story.event(history::event_kind::fault_healed, "none", Json::object());
+    EXPECT_EQ(why_beyond_repair(story.record, {}).empty(), tries < 5);
+  }
+}
+
 TEST(BeyondRepair, IsAnUpgradeThatWasHaltedWhileAProgramWasFrozen) {
   for (const bool is_frozen : {true, false}) {
     check::testing::Story story;

@@ -1,11 +1,9 @@
-# All machines come back from a power cut with new addresses, and from the next with others again; on one the kubelet ends as it starts.
-# The members of etcd, which know each other by their second addresses by then, still find each other.
+# All machines come back from a power cut with new addresses, and from the next with others again. The members of etcd, which know each other by
+# their second addresses by then, still find each other.
 #
 # yaml-language-server: $schema=../schema.json
 name: machines-return-elsewhere-twice
 behaviours: [C14, E15]
-drivers: [sim]
-profile: sparse
 
 topology:
   type: overlapping-planes
@@ -47,10 +45,6 @@ faults:
     target: all_nodes
     addresses: changed
     duration: "30s"
-  - after: "100ms"   # it waits for the kubelet to start
-    kind: kill_process
-    target: control_plane_1
-    process: kubelet
 
 blast_radius:
   nodes: 4

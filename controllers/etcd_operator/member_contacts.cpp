@@ -75,7 +75,8 @@ Task<std::string> MemberContacts::metrics_of(runtime::Endpoint metrics) {
   runtime::HttpRequest request;
   request.target = "/metrics";
   auto answer = co_await http.request(std::move(request));
-  co_return answer&& answer.value().status == 200 ? std::move(answer.value().body) : std::string();
+  if (!answer || answer.value().status != 200) co_return std::string();
+  co_return std::move(answer.value().body);
 }
 
 }  // namespace skidpad::controllers::etcd_operator

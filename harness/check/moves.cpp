@@ -66,8 +66,8 @@ ConductResult check_moves(const history::RunRecord& record) {
       Pods& pods = deployments[deployment_of(event.subject)];
       const bool leaves = gone || bool_at(event.fields, {"deleting"});
       const std::string node = text_at(event.fields, {"node"});
-      if (!leaves && pods.last && !node.empty() && pods.placed.insert(event.subject).second) pods.last->is_in_vain = node == pods.last->node;
-      if (!node.empty()) pods.placed.insert(event.subject);
+      const bool is_newly_placed = !node.empty() && pods.placed.insert(event.subject).second;
+      if (is_newly_placed && !leaves && pods.last) pods.last->is_in_vain = node == pods.last->node;
       if (leaves && pods.there.erase(event.subject) > 0 && open_nodes.contains(node)) {
         const auto last = std::exchange(pods.last, Move{last_part(event.subject), node, event.time});
         if (last && last->is_in_vain) pairs.push_back({last->pod, pods.last->pod, last->time, event.time, "had just been put back"});

@@ -10,8 +10,6 @@ using runtime::Error;
 using runtime::ErrorCode;
 using namespace std::chrono_literals;
 
-constexpr int stop_signal = 19;
-constexpr int continue_signal = 18;
 constexpr int looks_max = 50;
 constexpr int starting_looks_max = 300;
 
@@ -116,7 +114,6 @@ constexpr std::array signals{
     language::Word<int>{15, "SIGTERM", ""},
     language::Word<int>{6, "SIGABRT", ""},
 };
-constexpr int signal_stop = 19;
 
 }  // namespace
 
@@ -145,7 +142,7 @@ FaultType stop_process() {
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::signal_processes,
           .effects = {history::Effect::process_frozen},
-          .make = [](Order order) { return make_process_fault(order.scene, {std::move(order.program), signal_stop}, std::move(order.targets)); }};
+          .make = [](Order order) { return make_process_fault(order.scene, {std::move(order.program), stop_signal}, std::move(order.targets)); }};
 }
 
 }  // namespace types

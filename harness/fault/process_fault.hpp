@@ -8,6 +8,8 @@
 
 namespace skidpad::fault {
 
+inline constexpr int kill_signal = 9, continue_signal = 18, stop_signal = 19;
+
 struct ProcessFaultOptions {
   std::string program;  ///< last part of argv[0], such as "etcd"
   int signal = 9;       ///< 9, 15, 6 end it; 19 stops it until healed

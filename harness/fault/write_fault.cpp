@@ -12,8 +12,6 @@ using runtime::Instant;
 using runtime::Runtime;
 using namespace std::chrono_literals;
 
-constexpr int kill_signal = 9, continue_signal = 18, stop_signal = 19;
-
 struct WriteFaultOptions {
   std::string id;
   std::string program;

@@ -5,8 +5,8 @@
 
 #include <functional>
 #include <map>
-#include <unordered_map>
 #include <optional>
+#include <unordered_map>
 
 #include "harness/runtime/disk_space.hpp"
 #include "harness/runtime/sync_delay.hpp"

@@ -27,6 +27,7 @@ class Rescue {
   client::EventRecorder& events_;
   client::Metrics& metrics_;
   const Settings& settings_;
+  std::map<std::string, runtime::Instant> seen_at_;
   std::map<std::string, runtime::Instant> missing_since_;
   std::map<std::string, runtime::Instant> ready_since_;
 };

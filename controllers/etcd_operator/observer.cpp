@@ -177,7 +177,8 @@ Task<void> Observer::ask(Observation& seen, std::string address) {
 Task<void> Observer::ask_members(Observation& seen) {
   // Whoever is being stopped has nothing more to say; one that is about to be tells how far clients have come.
   const auto& recovery = seen.status.recovery;
-  const bool serves_still = recovery && recovery->phase == Recovery::Phase::started && !recovery->requested_by.empty();
+  const bool is_any_left = std::any_of(seen.pods.begin(), seen.pods.end(), [](const auto& pod) { return pod.second.state != PodState::terminating; });
+  const bool serves_still = recovery && is_any_left && !recovery->requested_by.empty();
   if (recovery && recovery->phase < Recovery::Phase::restore && !serves_still) co_return;
   std::set<std::string> addresses;
   for (const MemberRecord& member : seen.status.members) addresses.insert(member.address);

@@ -141,6 +141,12 @@ Revision RecoverySteps::newest_revision_possible() const {
 }
 
 Task<Result<void>> RecoverySteps::stop_members() {
+  // An earlier try may have left a quorum running.
+  Revision& revision_min = memory_.status.recovery->revision_min;
+  if (memory_.status.revision_seen > revision_min) {
+    revision_min = newest_revision_possible();
+    CO_TRY(co_await memory_.save());
+  }
   for (const auto& [name, pod] : seen_.pods) {
     if (!is_to_be_stopped(pod)) continue;
     CO_TRY(co_await tools_.delete_pod(name, !pod.host_exists));

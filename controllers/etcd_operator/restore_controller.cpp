@@ -68,7 +68,7 @@ Task<Result<std::optional<Duration>>> RestoreController::reconcile() {
     Json object = restore;
     object["status"] = status;
     auto written = co_await around_.client.update_status(types::restores, std::move(object));
-    if (!written) co_return written.error();
+    if (!written && done) co_return written.error();  // a try that failed may have been counted: the next one keeps its distance
   }
   co_return next;
 }

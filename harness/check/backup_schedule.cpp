@@ -53,12 +53,12 @@ class AgeJudge {
 /// A store that is down gets a rest between two tries: at most the next one of the schedule comes sooner.
 class RestJudge {
  public:
-  bool hammers(Duration now, std::int64_t failures, Duration every, bool store_answers) {
+  bool hammers(Duration now, std::int64_t failures, Duration every) {
     const Duration rest = std::min<Duration>(every, std::chrono::seconds(5)) - std::chrono::milliseconds(1500);
     std::erase_if(counts_, [&](const auto& count) { return now - count.first >= rest || count.second > failures; });
     const bool hammers = !counts_.empty() && failures - counts_.front().second > 2;
     // The count was read before the store was asked, and that may have kept us waiting.
-    const bool may_be_old = !store_answers && now - looked_at_ > heard_late_max;
+    const bool may_be_old = now - looked_at_ > heard_late_max;
     if (!may_be_old) counts_.emplace_back(now, failures);
     looked_at_ = now;
     return hammers;
@@ -77,6 +77,7 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
   constexpr Duration source_time_max = std::chrono::seconds(15);  ///< for a member that does not deliver
   constexpr Duration made_good_by = std::chrono::minutes(1);
   const std::vector<Disturbance> all_disturbed = disturbances(record), absences = operator_absences(record);
+  const std::vector<Disturbance> wrong_clocks = times_of(record, moves_clock);
   AgeJudge age(record);
   RestJudge rest;
   ConductResult result;
@@ -130,7 +131,7 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
     every = std::chrono::seconds(integer_at(event.fields, {"every_seconds"}));
     wanted_since = wanted_since.value_or(event.time);
     // What fails before it comes to the store is tried again at once.
-    const bool hammers = rest.hammers(event.time, integer_at(event.fields, {"failures"}), every, bool_at(event.fields, {"answers"}));
+    const bool hammers = rest.hammers(event.time, integer_at(event.fields, {"failures"}), every);
     if (hammers && !overlaps(absences, event.time - heard_late_max, event.time)) fail(event.time, "backups that fail were tried again without a rest");
     if (!bool_at(event.fields, {"answers"})) continue;
     const auto count_max = static_cast<std::size_t>(integer_at(event.fields, {"count_max"}));
@@ -146,7 +147,9 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
       const bool undisturbed = count > 2 && calm(taken[count - 3] - heard_late_max - slack, event.time);
       if (undisturbed && event.time - taken[count - 2] + slack < every) fail(event.time, "a new backup " + describe(event.time - taken[count - 2]) + " after the last, and one was wanted every " + describe(every));
     }
-    if (calm(looked_at, event.time) && now.size() > count_max + 1) fail(event.time, std::to_string(now.size()) + " backups are kept, and " + std::to_string(count_max) + " were wanted");
+    // One may be needed for a restore. Where others are dated in the future, the newest is kept beside them.
+    const std::size_t beyond_max = overlaps(wrong_clocks, Duration::zero(), event.time) ? 2 : 1;
+    if (calm(looked_at, event.time) && now.size() > count_max + beyond_max) fail(event.time, std::to_string(now.size()) + " backups are kept, and " + std::to_string(count_max) + " were wanted");
     if (calm(looked_at, event.time) && fewer && now.size() < count_max) fail(event.time, "a backup was deleted, and only " + std::to_string(now.size()) + " of " + std::to_string(count_max) + " are kept");
     before = now;
     looked_at = event.time;

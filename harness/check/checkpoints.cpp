@@ -26,7 +26,7 @@ struct ParentStory {
   std::size_t stopped_in_vain = 0;  ///< how often its copy ended since it was Ready
   std::ptrdiff_t faults_before = 0;
   bool ever_seen = false;
-  bool copied = false;
+  bool copied = false, ever_copied = false;
   bool active = false;
 };
 
@@ -37,6 +37,7 @@ constexpr Duration late_min = std::chrono::milliseconds(500);
 /// Where real API servers begin, all else waits for a processor.
 constexpr Duration late_min_beside_real = std::chrono::milliseconds(1500);
 
+constexpr char missing[] = "was Ready and had no checkpoint";
 constexpr char doubled[] = "was Ready and its copy ran, too,";
 constexpr char idle[] = "did not run, and neither did its copy,";
 constexpr char unstartable[] = "had a copy that no kubelet would start";
@@ -49,7 +50,7 @@ std::set<std::string> wrongs_of(const history::Event& event) {
   const bool runs_always = is_checkpointer(event.subject);
   std::set<std::string> wrongs;
   if (parent == "ready") {
-    if (copy == "none") wrongs.insert("was Ready and had no checkpoint");
+    if (copy == "none") wrongs.insert(missing);
     // For a while after a reboot the API calls Ready what has not come back: one process is the copy alone.
     if (copy == "active" && !runs_always && running != 0 && running != 1) wrongs.insert(doubled);
     if (copy == "inactive" && runs_always) wrongs.insert(unstartable);
@@ -115,6 +116,7 @@ class Stories {
     story.active = active;
     const bool copied = copy != "none";
     const bool was_copied = std::exchange(story.copied, copied);
+    story.ever_copied = story.ever_copied || copied;
     made_ += copied && !was_copied;
     if (was_copied && !copied) judge_removal(event.subject, story, event.time);
   }
@@ -276,7 +278,7 @@ class Stories {
     std::erase_if(story.wrong_since, [&](const auto& wrong) {
       if (wrongs.contains(wrong.first)) return false;
       const Duration longest = 2 * look_ + late_ + (wrong.first == stale ? refresh_ : wrong.first == doubled ? begins_within_ : Duration::zero());
-      const bool needs_true_answers = wrong.first == idle || wrong.first == doubled;
+      const bool needs_true_answers = wrong.first == idle || wrong.first == doubled || (wrong.first == missing && !story.ever_copied);
       if ((needs_true_answers ? unhindered(story.node, wrong.second, now) : answered(story.node, wrong.second, now)) > longest) evidence_.push_back(pod + " " + wrong.first + " from " + describe(wrong.second) + " to " + describe(now));
       return true;
     });

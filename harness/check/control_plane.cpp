@@ -24,15 +24,15 @@ ConductResult check_no_double_control_plane(const history::RunRecord& record) {
   std::map<std::pair<std::string, std::string>, Duration> doubled;  ///< since when, by node and port
   std::map<std::string, Duration> serving;                          ///< since when a node has an API server that is not temporary
   std::set<std::string> temporary;                                  ///< nodes
-  std::vector<Disturbance> bad_links = spoiled_packets(record);
-  for (Disturbance& time : bad_links) time.end += heard_late_max;  // a question may still hang
   std::size_t looks = 0;
   Duration end = history::end_time(record);
   const auto close = [&](const std::pair<std::string, std::string>& where, Duration now) {
     const auto since = doubled.find(where);
     if (since == doubled.end()) return;
     const auto hinders_checkpointer = [&](const history::FaultInterval& fault) { return (fault.effects.has(history::Effect::node_silent) || fault.process == "checkpointer") && fault.is_on(where.first); };
-    if (longest_calm(both(bad_links, times_of(record, hinders_checkpointer)), since->second, now) > longest)
+    std::vector<Disturbance> hindered = both(spoiled_packets(record), times_of(record, hinders_checkpointer));
+    for (Disturbance& time : hindered) time.end += heard_late_max;  // a question may still hang
+    if (longest_calm(hindered, since->second, now) > longest)
       result.evidence.push_back("on " + where.first + " two API servers served port " + where.second + " from " + describe(since->second) + " to " + describe(now));
     doubled.erase(since);
   };

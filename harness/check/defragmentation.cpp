@@ -43,18 +43,19 @@ ConductResult check_defragmented(const history::RunRecord& record) {
   struct Member {
     std::string name;
     bool leader = false;
+    Duration seen{};
   };
   std::map<std::string, Member> fragmented;      ///< by ID, as last seen
   Duration since{};                              ///< when the first of them was
   std::optional<Duration> last;                  ///< when one was made small again, at the earliest
-  Duration look_before{};
-  bool all_answered = true;                      ///< then; a look waits for who is silent, and comes late
+  bool all_answered = true;                      ///< at the look before; one waits for who is silent, and comes late
   std::size_t count = 0;
   const std::vector<Disturbance> disturbed = disturbances(record);
   // After a fault another may have been elected between two looks.
   const auto is_calm = [&](Duration now) { return longest_calm(disturbed, now - time_to_look(record), now) >= time_to_look(record); };
   const auto timeouts = times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::steps_unsure); });
   const auto troubles = times_of(record, [](const history::FaultInterval& fault) { return !fragments_etcd(fault); });
+  const auto slow_looks = times_of(record, makes_answers_doubtful);
   const auto refills = times_of(record, fragments_etcd);  // its keys fill the holes of the last time, for a moment
   ConductResult result;
   result.evidence = failures_added_up(record);
@@ -77,18 +78,17 @@ ConductResult check_defragmented(const history::RunRecord& record) {
       const auto known = fragmented.find(id);
       if (bool_at(one, {"fragmented"})) {
         if (fragmented.empty()) since = event.time;
-        fragmented[id] = Member{name, bool_at(one, {"leader"})};
+        fragmented[id] = Member{name, bool_at(one, {"leader"}), event.time};
       } else if (known != fragmented.end() && overlaps(refills, event.time - look_time_max, event.time)) {
         fragmented.erase(known);
       } else if (known != fragmented.end() && bool_at(one, {"healthy"})) {
         if (last && event.time - *last + look_time_max < pause) result.evidence.push_back(at(event) + name + " was defragmented " + describe(event.time - *last) + " after another");
         if (known->second.leader && fragmented.size() > 1 && (bool_at(one, {"leader"}) || is_calm(event.time))) result.evidence.push_back(at(event) + name + " was defragmented while it led, and there were followers to do");
+        last = all_answer && all_answered && !overlaps(slow_looks, event.time, event.time) ? event.time : known->second.seen;
         fragmented.erase(known);
-        last = all_answer && all_answered ? event.time : look_before;
         ++count;
       }
     }
-    look_before = event.time;
     all_answered = all_answer;
   }
   const bool any = count > 0 || !fragmented.empty();

@@ -32,7 +32,9 @@ ConductResult check_members_cleared(const history::RunRecord& record) {
     if (history::is_cleanup(event)) break;
     if (event.kind == etcd_pods_event) {
       objects.clear();
-      for (const Json& pod : list_at(event.fields, {"pods"})) objects.insert(text_at(pod, {"name"}));
+      for (const Json& pod : list_at(event.fields, {"pods"})) {
+        if (!bool_at(pod, {"deleting"})) objects.insert(text_at(pod, {"name"}));  // the rest is for its kubelet, which may be away
+      }
       for (const Json& secret : list_at(event.fields, {"secrets"})) objects.insert(secret.get<std::string>());
     }
     if (event.kind != etcd_members_event || !bool_at(event.fields, {"serves"})) continue;

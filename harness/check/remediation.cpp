@@ -29,7 +29,7 @@ const history::Event* last_deletion(const history::RunRecord& record, const std:
 }
 
 /// When each pod that was on the node left it; those that never did, when the cleanup began.
-std::map<std::string, Duration> pods_left(const history::RunRecord& record, const std::string& node) {
+std::map<std::string, Duration> pods_left(const history::RunRecord& record, const std::string& node, Duration gone) {
   std::map<std::string, Duration> left;
   Duration end = history::end_time(record);
   for (const history::Event& event : record.events) {
@@ -38,6 +38,7 @@ std::map<std::string, Duration> pods_left(const history::RunRecord& record, cons
       break;
     }
     if (event.kind != kind::object || !event.subject.starts_with("Pod/") || runtime::text_at(event.fields, {"node"}) != node) continue;
+    if (event.time > gone && !left.contains(event.subject)) continue;  // put there by a scheduler that heard late: for the garbage collector
     left[event.subject] = is_deletion(event) ? event.time : Duration::max();
   }
   for (auto& [pod, time] : left) time = std::min(time, end);
@@ -173,7 +174,7 @@ ConductResult check_cleared(const history::RunRecord& record, const std::vector<
     if (by_healer && saw_its_end && !runtime::bool_at(deletion->fields, {"unschedulable"}))
       result.evidence.push_back("at " + describe(deletion->time) + ": " + one.node + " was deleted without having been cordoned");
     const Duration gone = std::max(deletion->time, one.started);
-    for (const auto& [pod, left] : pods_left(record, one.node))
+    for (const auto& [pod, left] : pods_left(record, one.node, gone))
       if (longest_calm(hindered, gone, left) > stay_max) result.evidence.push_back(pod + " stayed on " + one.node + " for " + describe(left - gone) + " after that was gone");
   }
   result.verdict = result.evidence.empty() ? Verdict::pass : Verdict::fail;
@@ -183,6 +184,7 @@ ConductResult check_cleared(const history::RunRecord& record, const std::vector<
 
 ConductResult check_machine_first(const history::RunRecord& record, const std::vector<history::FaultInterval>& faults) {
   std::map<std::string, Duration> begun;  ///< replacements: from then on a machine may have been deleted
+  std::set<std::string> deleted_by_faults;  ///< Nodes, whose pods the garbage collector then deletes
   const auto has_machine_but_no_power = [&](const std::string& node, Duration time) {
     bool locked = false, off = false;
     for (const history::FaultInterval& fault : faults) {
@@ -198,7 +200,8 @@ ConductResult check_machine_first(const history::RunRecord& record, const std::v
     if (!is_deletion(event)) continue;
     const bool is_node = event.subject.starts_with("Node/");
     const std::string node = is_node ? event.subject.substr(std::string_view("Node/").size()) : runtime::text_at(event.fields, {"node"});
-    if (has_machine_but_no_power(node, event.time))
+    if (is_node && was_deleted_by_fault(record, node, event.time)) deleted_by_faults.insert(node);
+    if (has_machine_but_no_power(node, event.time) && !deleted_by_faults.contains(node))
       result.evidence.push_back("at " + describe(event.time) + ": " + event.subject + " was deleted while the machine " + node + " was there");
   }
   result.verdict = result.evidence.empty() ? Verdict::pass : Verdict::fail;

@@ -79,7 +79,7 @@ void print(const Installation& installation, const explore::Finding& finding, co
             << "  in       " << finding.scenario << ", " << (finding.changes.empty() ? "as it is" : runtime::joined(finding.changes, "; ")) << "\n"
             << "  reason   " << finding.reason << "\n";
   if (finding.is_one_of_many) std::cout << "  smallest not sought, as others are like it; " << check::counted(finding.faults, "fault") << ", for: skidpad shrink " << finding.directory << "\n";
-  else if (!finding.is_as_written) std::cout << "  smallest " << check::counted(finding.faults, "fault") << " of " << finding.faults_at_first << (finding.is_smallest ? ", after " + check::counted(finding.tries, "run") + rate_of(finding.failed_again, finding.repeated) : "; the time was over before it was made smaller") << "\n";
+  else if (!finding.is_as_written) std::cout << "  smallest " << check::counted(finding.faults, "fault") << " of " << finding.faults_at_first << calls_left(finding.calls, finding.calls_at_first) << (finding.is_smallest ? ", after " + check::counted(finding.tries, "run") + rate_of(finding.failed_again, finding.repeated) : "; the time was over before it was made smaller") << "\n";
   std::cout << "  after    " << clock_of(finding.found_after) << "\n"
             << "  repeat   " << repeat_command(installation, finding, home) << "\n"
             << std::flush;

@@ -275,6 +275,16 @@ TEST(Shrinker, LeavesTheOtherFaultsTheirNodesAndTimes) {
   }
 }
 
+// Trials begin on a cluster that has come through them. A file without them would be another run.
+TEST(Shrinker, LeavesTheFaultsOfTheCreationAlone) {
+  const Scenario scenario = scenario::load_scenario(conformance("scheduler-and-controller-manager-deleted"));
+  ASSERT_TRUE(scenario.faults.front().during);
+  explore::Shrinker shrinker(scenario, explore::plan_trial(scenario, {}).timer_value);
+  while (shrinker.next()) shrinker.tried(true);
+  EXPECT_LT(shrinker.smallest().faults.size(), scenario.faults.size());
+  EXPECT_TRUE(shrinker.smallest().faults.front() == scenario.faults.front());
+}
+
 // On real processes a schedule may fail now and then only.
 TEST(Shrinker, TriesASmallerOneAsOftenAsWanted) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("node-loss")));

@@ -46,6 +46,10 @@ std::string TrialHome::repeat_command(const Installation& installation, const st
   return command;
 }
 
+std::string calls_left(std::size_t calls, std::size_t at_first) {
+  return at_first == 0 ? "" : ", " + check::counted(calls, "disturbed call") + " of " + std::to_string(at_first);
+}
+
 std::string rate_of(std::size_t failed, std::size_t runs) {
   return runs > 1 ? ", which failed in " + std::to_string(failed) + " of " + check::counted(runs, "run") : "";
 }

@@ -25,6 +25,8 @@ TrialHome on_processes(const Installation& installation, std::optional<scenario:
 
 /// ", which failed in 2 of 3 runs"; "" of a single run.
 std::string rate_of(std::size_t failed, std::size_t runs);
+/// ", 1 disturbed call of 37"; "" where faults hit none at first.
+std::string calls_left(std::size_t calls, std::size_t at_first);
 /// Throws UsageError if there is something in it.
 void make_findings_folder(const std::string& folder);
 

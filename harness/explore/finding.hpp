@@ -17,6 +17,7 @@ struct Finding {
   std::uint64_t seed = 0;              ///< to run it with
   std::optional<scenario::ProfileName> profile;  ///< likewise, where it was drawn
   std::size_t faults_at_first = 0, faults = 0;
+  std::size_t calls_at_first = 0, calls = 0;  ///< to the API that these faults hit
   std::size_t tries = 0;               ///< that it took to make it small
   bool is_smallest = false;            ///< otherwise there was no time left to make it small
   bool is_one_of_many = false;         ///< enough others that broke the same guarantee were made small

@@ -87,18 +87,25 @@ Scenario without_calms(Scenario scenario, const TimerValue& timer_value) {
   return scenario;
 }
 
+/// They have been made before a trial begins.
+std::vector<Fault> faults_of_creation(const Scenario& scenario) {
+  std::vector<Fault> faults = scenario.faults;
+  std::erase_if(faults, [](const Fault& fault) { return !fault.during; });
+  return faults;
+}
+
 Scenario without_idle_names(Scenario scenario) {
   for (Fault& named : scenario.faults) {
     const auto needs_it = [&](const Fault& fault) { return means_nodes_of(fault, named.name.value_or("")); };
-    if (std::none_of(scenario.faults.begin(), scenario.faults.end(), needs_it)) named.name.reset();
+    if (!named.during && std::none_of(scenario.faults.begin(), scenario.faults.end(), needs_it)) named.name.reset();
   }
   return scenario;
 }
 
 }  // namespace
 
-Shrinker::Shrinker(Scenario failing, std::function<Duration(language::Timer)> timer_value, std::size_t tries_each)
-    : timer_value_(std::move(timer_value)), smallest_(std::move(failing)), candidates_(simpler()), tries_each_(tries_each) {}
+Shrinker::Shrinker(Scenario failing, std::function<Duration(language::Timer)> timer_value, std::size_t tries_each, CallsHit hit)
+    : timer_value_(std::move(timer_value)), smallest_(std::move(failing)), hit_(std::move(hit)), candidates_(simpler()), tries_each_(tries_each) {}
 
 std::optional<Scenario> Shrinker::next() {
   if (candidates_.empty() && std::exchange(has_shrunk_, false)) {
@@ -110,7 +117,7 @@ std::optional<Scenario> Shrinker::next() {
   return candidates_.back().scenario;
 }
 
-void Shrinker::tried(bool still_fails) {
+void Shrinker::tried(bool still_fails, CallsHit hit) {
   if (!still_fails && ++in_vain_ < tries_each_) return;
   in_vain_ = 0;
   Candidate candidate = std::move(candidates_.back());
@@ -120,6 +127,7 @@ void Shrinker::tried(bool still_fails) {
     return;
   }
   smallest_ = std::move(candidate.scenario);
+  hit_ = std::move(hit);
   has_shrunk_ = !vain_steps_.empty();
   candidates_ = simpler();
 }
@@ -130,6 +138,7 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
     const auto is_same = [&](const Candidate& other) { return other.scenario == scenario; };
     if (!scenario || vain_steps_.contains(step) || *scenario == smallest_ || std::any_of(all.begin(), all.end(), is_same)) return;
     if (find_contradiction(*scenario) || find_contradiction(*scenario, timer_value_) || (strands_worker(*scenario) && !strands_worker(smallest_))) return;
+    if (faults_of_creation(*scenario) != faults_of_creation(smallest_)) return;
     if (pauses_for_ever(*scenario) && !pauses_for_ever(smallest_)) return;
     all.push_back({std::move(*scenario), std::move(step)});
   };
@@ -139,6 +148,7 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
     add(without(smallest_, places, timer_value_), "without " + lasting_name(smallest_, begin) + " to " + lasting_name(smallest_, end - 1));
   };
   const std::size_t count = smallest_.faults.size();
+  if (const std::set<std::size_t> idle = idle_faults(smallest_, hit_); !idle.empty()) add(without(smallest_, idle, timer_value_), "without idle ones");
   // One round is often enough, and the cheapest to try. Without long calms all further tries are cheaper.
   if (const std::vector<std::size_t> rounds = begins_of_rounds(smallest_.faults); rounds.size() > 1) {
     leave_out(0, rounds.back());
@@ -153,12 +163,16 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
   for (std::size_t length = std::bit_floor(count / 2); length > 0; length /= 2) {
     for (std::size_t begin = (count - 1) / length * length + length; begin > 0; begin -= length) leave_out(begin - length, std::min(begin, count));
   }
+  for (Narrowed& narrowed : with_fewer_calls(smallest_, hit_)) {
+    add(narrowed.idle.empty() ? std::move(narrowed.scenario) : without(narrowed.scenario, narrowed.idle, timer_value_), std::move(narrowed.step));
+  }
   // Times last: fewer faults say more than shorter waits.
   for (std::size_t index = count; index-- > 0;) {
     const std::string name = lasting_name(smallest_, index);
     for (const language::Key& key : smallest_.faults[index].kind->keys) {
       Scenario scenario = smallest_;
-      if (key.otherwise) scenario.faults[index].settings.set(key.name, *key.otherwise);
+      // Without its chance a fault would hit every call, which is another failure.
+      if (key.otherwise && key.name != "chance") scenario.faults[index].settings.set(key.name, *key.otherwise);
       add(std::move(scenario), name + " " + std::string(key.name));
     }
     for (const auto& [member, word] : {std::pair(&Fault::duration, " duration"), std::pair(&Fault::after, " after"), std::pair(&Fault::at, " at")}) {

@@ -7,6 +7,7 @@
 #include <set>
 #include <vector>
 
+#include "harness/explore/fewer_calls.hpp"
 #include "harness/scenario/scenario.hpp"
 
 namespace skidpad::explore {
@@ -15,13 +16,16 @@ class Shrinker {
  public:
   /// @param failing     a scenario that fails
   /// @param tries_each  how often a simpler one is tried before it counts as one that does not fail: on real processes some fail only now and then
-  Shrinker(scenario::Scenario failing, std::function<runtime::Duration(language::Timer)> timer_value, std::size_t tries_each = 1);
+  /// @param hit         in the run that failed
+  Shrinker(scenario::Scenario failing, std::function<runtime::Duration(language::Timer)> timer_value, std::size_t tries_each = 1, CallsHit hit = {});
 
   /// The next one to try; none when there is nothing left to make simpler.
   std::optional<scenario::Scenario> next();
   /// What came of it.
-  void tried(bool still_fails);
+  void tried(bool still_fails, CallsHit hit = {});
   const scenario::Scenario& smallest() const { return smallest_; }
+  /// By the smallest.
+  std::size_t calls_hit() const { return count_of(hit_); }
   std::size_t tries() const { return tries_; }
 
  private:
@@ -33,6 +37,7 @@ class Shrinker {
 
   std::function<runtime::Duration(language::Timer)> timer_value_;
   scenario::Scenario smallest_;
+  CallsHit hit_;
   std::set<std::string> vain_steps_;   ///< they are not tried again before all others were
   bool has_shrunk_ = false;            ///< since the first of those
   std::vector<Candidate> candidates_;  ///< of the smallest so far, the boldest last

@@ -1,5 +1,9 @@
-#include "harness/fault/call_fault.hpp"
-
+/// @file call_fault.cpp
+/// What may come between two calls of a controller to the API: an answer that is lost, late or a refusal.
+/// Promise: only the calls of one program on the targets are hit, and no answer is a lie: a client that keeps to the API's contract gets over each.
+/// Witness: a call that the harness makes as that program.
+/// Limits: only skidpad's own kube-apiserver does this. It knows a program by its User-Agent.
+#include "harness/fault/chosen_calls.hpp"
 #include "harness/fault/each_once.hpp"
 #include "harness/fault/troubled_servers.hpp"
 #include "harness/runtime/sync.hpp"
@@ -51,12 +55,23 @@ Task<std::string> see_late_event(KubernetesClient& caller) {
   co_return came ? "" : came.error().message;
 }
 
+bool hits_all_alike(const std::string& how) { return how.starts_with("lists_") || how.starts_with("pages_") || how.starts_with("events_"); }
+
+/// See fakes/kube_apiserver/server/call_trouble.hpp.
+Json for_servers(const Order& order) {
+  const language::Settings& settings = order.settings;
+  const Ratio chance = settings.share("chance").value_or(Ratio{1, 1});
+  const double share = double(chance.numerator) / double(chance.denominator);
+  return with_chosen_calls({{"trouble", settings.text("how")}, {"share", share}, {"spares_leases", settings.flag("spare_leases")}, {"seed", order.seed}, {"each_once", settings.flag("each_once")}}, settings);
+}
+
 class CallFault final : public ServersFault {
  public:
-  CallFault(Scene scene, CallFaultOptions options, const std::vector<TargetMachine>& targets)
-      : ServersFault(TroubledServers(scene, options.id, options.program, targets, {{"trouble", options.trouble}, {"share", options.share}, {"spares_leases", options.spares_leases}, {"seed", options.seed}, {"each_once", options.each_once}})), trouble_(options.trouble), program_(options.program) {}
+  explicit CallFault(const Order& order)
+      : ServersFault(TroubledServers(order.scene, order.id, order.program, order.targets, for_servers(order))), trouble_(order.settings.text("how")), program_(order.program) {}
 
   Task<void> uphold() override { return servers().keep_telling(); }
+  std::optional<CallCounts> calls_hit() const override { return hits_all_alike(trouble_) ? std::nullopt : ServersFault::calls_hit(); }
 
   Task<Sighting> witness() override {
     Sighting sighting;
@@ -95,17 +110,13 @@ constexpr std::array call_troubles{
 
 std::optional<Objection> object_to_calls(const Circumstances& it) {
   const std::string how = it.settings.text("how");
-  const bool hits_all = how.starts_with("lists_") || how.starts_with("pages_") || how.starts_with("events_");
-  if (hits_all && it.settings.flag("each_once")) return Objection{"each_once", how + " hits all calls alike; expected `how` to be conflict, throttled, failing or answer_lost"};
+  const std::string picking(it.settings.flag("each_once") ? "each_once" : first_choice_of_calls(it.settings));
+  if (hits_all_alike(how) && !picking.empty()) return Objection{picking, how + " hits all calls alike; expected `how` to be conflict, throttled, failing or answer_lost"};
   if (auto objection = has_chance_and_each_once(it)) return objection;
   return needs_a_caller(it);
 }
 
 }  // namespace
-
-std::unique_ptr<Fault> make_call_fault(Scene scene, CallFaultOptions options, std::vector<TargetMachine> targets) {
-  return std::make_unique<CallFault>(scene, std::move(options), targets);
-}
 
 namespace types {
 
@@ -114,18 +125,14 @@ FaultType disturb_calls() {
           .about = "a program's calls to the API meet problems that can occur at any time; needs skidpad's own kube-apiserver",
           .takes_process = true,
           .lasts = Lasts::always_for_a_time,
-          .keys = {Key{"how", Need::required, "what happens to them", language::one_of(call_troubles)},
-                   Key{"chance", Need::optional, "of a conflict, a refusal, an error or a lost answer", language::ShareRule{}, Ratio{1, 1}},
-                   Key{"spare_leases", Need::optional, "true: calls about Leases and Events go through, so that a leader stays and has to cope", language::FlagRule{}},
-                   each_once_key()},
+          .keys = with_keys_to_choose_calls({Key{"how", Need::required, "what happens to them", language::one_of(call_troubles)},
+                                             Key{"chance", Need::optional, "of a conflict, a refusal, an error or a lost answer", language::ShareRule{}, Ratio{1, 1}},
+                                             Key{"spare_leases", Need::optional, "true: calls about Leases and Events go through, so that a leader stays and has to cope", language::FlagRule{}},
+                                             each_once_key()}),
           .needs_our = "kube-apiserver",
           .needs_our_because = only_ours_troubles_calls,
           .object = object_to_calls,
-          .make = [](Order order) {
-            const Ratio chance = order.settings.share("chance").value_or(Ratio{1, 1});
-            CallFaultOptions options{order.id, order.program, order.settings.text("how"), double(chance.numerator) / double(chance.denominator), order.settings.flag("spare_leases"), order.seed, order.settings.flag("each_once")};
-            return make_call_fault(order.scene, std::move(options), std::move(order.targets));
-          }};
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<CallFault>(order); }};
 }
 
 }  // namespace types

@@ -4,6 +4,7 @@
 /// another way than the fault was made.
 #pragma once
 
+#include <map>
 #include <memory>
 
 #include "harness/client/etcd/etcd_client.hpp"
@@ -31,6 +32,9 @@ struct Sighting {
   std::string evidence;
 };
 
+/// How often calls of each kind, such as "patch nodes", were hit.
+using CallCounts = std::map<std::string, std::size_t>;
+
 /// What faults act on; outlives them.
 struct Scene {
   driver::Driver& driver;
@@ -50,6 +54,8 @@ class Fault {
   virtual std::string nothing_to_heal() const { return ""; }
   /// After heal(): what is otherwise than it was before the fault; "" for nothing.
   virtual std::string left_changed() const { return ""; }
+  /// After heal(), of a fault that picks calls to the API one by one.
+  virtual std::optional<CallCounts> calls_hit() const { return std::nullopt; }
   /// How long controllers may feel it after heal(), where it hit the control plane.
   /// @param cluster_age  by then; none if it is not known
   virtual Duration lingers(std::optional<Duration> /*cluster_age*/) const { return {}; }

@@ -50,6 +50,7 @@ Task<Result<std::set<std::string>>> TroubledServers::tell() {
     told = true;
     const auto status = runtime::parse_json(answer.value());
     if (!status) continue;
+    count(status.value());
     for (const Json& address : runtime::list_at(status.value(), {"held"})) held.insert(address.get<std::string>());
   }
   last_told_ = runtime_.now();
@@ -62,7 +63,17 @@ Task<void> TroubledServers::keep_telling() {
 }
 
 Task<void> TroubledServers::call_off() {
-  for (const auto& caller : callers_) (void)co_await caller->raw("DELETE", path_);
+  for (const auto& caller : callers_) {
+    const auto answer = co_await caller->raw("DELETE", path_);
+    if (!answer) continue;
+    if (const auto status = runtime::parse_json(answer.value())) count(status.value());
+  }
+}
+
+void TroubledServers::count(const Json& answer) {
+  if (const std::int64_t met = runtime::integer_at(answer, {"met"}); met > 0) order_["counted"] = runtime::integer_at(order_, {"counted"}) + met;
+  if (!answer.contains("hit")) return;
+  for (const auto& [call, count] : answer["hit"].items()) hit_[call] += count.get<std::size_t>();
 }
 
 Task<Result<void>> ServersFault::inject() {

@@ -21,13 +21,18 @@ class TroubledServers {
   Task<void> call_off();
   /// One for each server, which takes it for the program.
   const std::vector<std::unique_ptr<client::KubernetesClient>>& callers() const { return callers_; }
+  /// As far as the servers have told: what one hit in the second before its end is missing.
+  const CallCounts& calls_hit() const { return hit_; }
 
  private:
+  void count(const Json& answer);
+
   runtime::Runtime& runtime_;
   std::string path_;
   Json order_;
   std::vector<std::unique_ptr<client::KubernetesClient>> callers_;
   runtime::Instant last_told_{};
+  CallCounts hit_;
 };
 
 /// A fault that lasts for as long as the servers are told of it.
@@ -37,6 +42,7 @@ class ServersFault : public Fault {
   bool can_heal() const override { return true; }
   Task<Result<void>> heal() override;
   bool wears_off() const override { return true; }
+  std::optional<CallCounts> calls_hit() const override { return servers_.calls_hit(); }
 
  protected:
   explicit ServersFault(TroubledServers servers) : servers_(std::move(servers)) {}

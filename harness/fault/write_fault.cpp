@@ -2,6 +2,7 @@
 /// A program ends, or is frozen, between two of its writes to the API: at one of them, or at each.
 /// Promise: only that program on the targets is hit. Witness: the machine's process table; where it is hit again and again, a write that the harness makes as that program.
 /// Limits: only skidpad's own kube-apiserver holds a write back.
+#include "harness/fault/chosen_calls.hpp"
 #include "harness/fault/process_fault.hpp"
 #include "harness/fault/troubled_servers.hpp"
 
@@ -11,6 +12,8 @@ namespace {
 using runtime::Instant;
 using runtime::Runtime;
 using namespace std::chrono_literals;
+
+constexpr std::string_view not_done = "lost", done = "done";
 
 struct WriteFaultOptions {
   std::string id;
@@ -72,8 +75,8 @@ class WriteFault final : public Fault {
 class EachWriteFault final : public ServersFault {
  public:
   /// @param frozen_for  none: it is killed
-  EachWriteFault(Scene scene, const std::string& id, std::string program, bool write_is_done, std::optional<Duration> frozen_for, std::vector<TargetMachine> targets)
-      : ServersFault(TroubledServers(scene, id, program, targets, {{"trouble", write_is_done ? "hold_after" : "hold_before"}, {"each_once", true}})), scene_(scene), program_(std::move(program)), frozen_for_(frozen_for), targets_(std::move(targets)) {}
+  EachWriteFault(Order order, std::optional<Duration> frozen_for)
+      : ServersFault(TroubledServers(order.scene, order.id, order.program, order.targets, for_servers(order.settings))), scene_(order.scene), program_(order.program), frozen_for_(frozen_for), targets_(std::move(order.targets)) {}
 
   Task<void> uphold() override {
     if (servers().was_told_within(400ms)) co_return;
@@ -113,6 +116,10 @@ class EachWriteFault final : public ServersFault {
   }
 
  private:
+  static Json for_servers(const language::Settings& settings) {
+    return with_chosen_calls({{"trouble", settings.text("write_is") == not_done ? "hold_before" : "hold_after"}, {"each_once", true}}, settings);
+  }
+
   Task<void> thaw(Instant now) {
     for (const TargetMachine& target : targets_) {
       if (!frozen_.contains(target.name) || now < thawed_at_.at(target.name)) continue;
@@ -129,7 +136,6 @@ class EachWriteFault final : public ServersFault {
   std::map<std::string, Instant> thawed_at_;  ///< by node: when it was, or will be
 };
 
-constexpr std::string_view not_done = "lost", done = "done";
 constexpr std::string_view strike = "strike", leave = "leave";
 constexpr int patience_in_graces = 4;  ///< a silent node is noticed after one
 
@@ -182,15 +188,13 @@ FaultType kill_at_each_write() {
           .about = "kills a process at each of its different writes to the API, and lets the write through when it is repeated; needs skidpad's own kube-apiserver",
           .takes_process = true,
           .lasts = Lasts::always_for_a_time,
-          .keys = {write_is_key()},
+          .keys = with_keys_to_choose_calls({write_is_key()}),
           .needs = driver::Capability::signal_processes,
           .needs_our = "kube-apiserver",
           .needs_our_because = only_ours_troubles_calls,
           .effects = {history::Effect::process_ended},
           .object = needs_a_caller,
-          .make = [](Order order) -> std::unique_ptr<Fault> {
-            return std::make_unique<EachWriteFault>(order.scene, order.id, order.program, order.settings.text("write_is") != not_done, std::nullopt, std::move(order.targets));
-          }};
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<EachWriteFault>(std::move(order), std::nullopt); }};
 }
 
 FaultType stop_at_each_write() {
@@ -198,7 +202,7 @@ FaultType stop_at_each_write() {
           .about = "freezes a process at each of its different writes to the API until it has lost its Lease, and lets the write through when it is repeated; needs skidpad's own kube-apiserver",
           .takes_process = true,
           .lasts = Lasts::always_for_a_time,
-          .keys = {write_is_key()},
+          .keys = with_keys_to_choose_calls({write_is_key()}),
           .needs = driver::Capability::signal_processes,
           .needs_our = "kube-apiserver",
           .needs_our_because = only_ours_troubles_calls,
@@ -206,7 +210,7 @@ FaultType stop_at_each_write() {
           .object = needs_a_caller,
           .make = [](Order order) -> std::unique_ptr<Fault> {
             const Duration frozen_for = order.spec.timers.leader_lease_duration + 3 * order.spec.timers.leader_retry_period;
-            return std::make_unique<EachWriteFault>(order.scene, order.id, order.program, order.settings.text("write_is") != not_done, frozen_for, std::move(order.targets));
+            return std::make_unique<EachWriteFault>(std::move(order), frozen_for);
           }};
 }
 

@@ -33,6 +33,8 @@ class CallDice {
     calls.was_last_hit = is_new && (takes_effect || !calls.was_last_hit);
     return calls.was_last_hit;
   }
+  /// That call went through after all, so the next of its kind is no repetition.
+  void spare_last(const std::string& kind) { calls_[kind].was_last_hit = false; }
 
  private:
   struct Calls {

@@ -240,10 +240,7 @@ std::vector<fault::TargetMachine> FaultSchedule::machines_but(const std::vector<
   return others;
 }
 
-std::string FaultSchedule::id_of(std::size_t index) const {
-  const Fault& fault = run_.plan.scenario.faults[index];
-  return fault.name.value_or(std::string(to_word(fault.kind)) + "-" + std::to_string(index + 1));
-}
+std::string FaultSchedule::id_of(std::size_t index) const { return run_.plan.scenario.faults[index].id(index); }
 
 Task<void> FaultSchedule::make(std::size_t index, std::optional<history::TriggerSight> trigger) {
   const Fault& wanted = run_.plan.scenario.faults[index];
@@ -407,6 +404,16 @@ Task<void> FaultSchedule::heal_later(std::string id, std::shared_ptr<fault::Faul
 }
 
 void FaultSchedule::record_healing(const std::string& id, const fault::Fault& fault, const runtime::Result<void>& healed) {
+  if (const auto calls = fault.calls_hit()) {
+    Json counts = Json::object();
+    std::vector<std::string> told;
+    for (const auto& [call, count] : *calls) {
+      counts[call] = count;
+      told.push_back(call + " (" + std::to_string(count) + ")");
+    }
+    run_.recorder.event(run_.now(), history::event_kind::calls_hit, id, {{"calls", std::move(counts)}});
+    run_.observer.note("fault " + id + " hit " + (told.empty() ? "no call" : runtime::joined(told, ", ")));
+  }
   if (const std::string why = fault.nothing_to_heal(); healed && !why.empty()) {
     run_.recorder.event(run_.now(), history::event_kind::note, id, {{"text", why}});
     run_.observer.note("fault " + id + ": " + why);

@@ -103,7 +103,8 @@ Task<void> GuaranteeWatches::audit() {
   }
   // Where the cluster was there before, its owner's own cordons are, too.
   const history::Timers& timers = run_.plan.timers;
-  const Instant due = run_.runtime.now() + timers.healer_unhealthy_after + 4 * timers.node_monitor_grace_period;
+  const Duration blind_max = 2 * client::InformerOptions().backoff_max;  // is a controller whose watch broke again and again, whatever the timers
+  const Instant due = run_.runtime.now() + blind_max + timers.healer_unhealthy_after + 4 * timers.node_monitor_grace_period;
   if (run_.driver.existing() == nullptr) co_await look_at_traces(*run_.admin, strategies_, run_.recorder, run_.start, due);
   const bool is_healed_by_own = run_.plan.header.expectations.remediation_metric.empty() && run_.plan.scenario.expect.nodes_replaced;
   if (run_.plan.scenario.controllers.node_healer() || is_healed_by_own) co_await look_at_machines();

@@ -171,6 +171,7 @@ Task<bool> ManagedEtcd::look() {
     list_from_ = from;
     if (changed) co_return false;
     note_joined(list.value());
+    lead_watcher_to(from);
     cluster_id_ = list.value().header.cluster_id;
     nodes_.clear();
     told = {{"serves", true}, {"wanted", settings_.size}, {"cluster_id", std::to_string(list.value().header.cluster_id)}, {"members", Json::array()}};
@@ -217,6 +218,16 @@ Task<bool> ManagedEtcd::look() {
   co_return true;
 }
 
+/// It knows the first workers, all of which may have been replaced.
+void ManagedEtcd::lead_watcher_to(const std::string& address) {
+  if (!watcher_) return;
+  client::EtcdClientOptions options = watcher_->options();
+  const auto serves = [this](const runtime::Endpoint& known) { return seen_.contains(known.address) && seen_.at(known.address).healthy; };
+  if (std::any_of(options.endpoints.begin(), options.endpoints.end(), serves)) return;
+  options.endpoints.insert(options.endpoints.begin(), runtime::Endpoint{address, client_port});
+  watcher_->replace_options(std::move(options));
+}
+
 /// Two steps of an operator are a tenth of its beat apart: whoever looks more often sees each learner.
 void ManagedEtcd::note_joined(const client::MemberList& list) {
   const bool looked_lately = !listed_.empty() && runtime_.now() - listed_at_ < timers_.healer_poll_interval / 10;
@@ -246,12 +257,12 @@ Task<void> ManagedEtcd::watch() {
   options.connect_timeout = options.request_timeout = ask_operator_time_max;
   options.watch_probe_interval = 2s;
   options.watch_probe_timeout = ask_operator_time_max;
-  client::EtcdClient client(runtime_, std::move(options));
+  watcher_ = std::make_unique<client::EtcdClient>(runtime_, std::move(options));
   client::Revision next = 0;
   for (;;) {
     client::WatchRequest request = client::WatchRequest::prefix("traffic/");
     request.start_revision = next;
-    client::EtcdWatch watch = client.watch(std::move(request));
+    client::EtcdWatch watch = watcher_->watch(std::move(request));
     for (;;) {
       auto batch = co_await watch.next();
       if (batch) continue;

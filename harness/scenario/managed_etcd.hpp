@@ -60,6 +60,7 @@ class ManagedEtcd {
   Task<void> watch();
   void note_revision(client::Revision newest_before, client::Revision seen);
   void note_joined(const client::MemberList& list);
+  void lead_watcher_to(const std::string& address);
   Duration now() const { return runtime_.now() - start_; }
 
   runtime::Runtime& runtime_;
@@ -75,6 +76,7 @@ class ManagedEtcd {
   Duration backup_every_;
   WorkersNow workers_now_;
   std::map<std::string, std::unique_ptr<client::EtcdClient>> clients_;  ///< by address
+  std::unique_ptr<client::EtcdClient> watcher_;
   std::map<std::string, Seen> seen_;
   Health health_;
   std::optional<std::string> leader_node_;

@@ -52,7 +52,7 @@ class Rehearsal {
 
   Task<void> rehearse_fault(std::size_t index) {
     const Fault& wanted = plan_.scenario.faults[index];
-    const std::string id = wanted.name.value_or(std::string(to_word(wanted.kind)) + "-" + std::to_string(index + 1));
+    const std::string id = wanted.id(index);
     runtime::Random random = runtime::Random(plan_.options.seed).split("runner").split(name_for_draws(wanted, id));
     auto targets = resolve_target(wanted.target, assets_.plan, situation(), random);
     if (!targets) co_return tell_("fault " + id + ": " + targets.error().message);

@@ -162,6 +162,8 @@ struct Fault {
   std::optional<bool> until_recovered;  ///< it is taken back sooner if the cluster recovers in spite of it
   friend bool operator==(const Fault&, const Fault&) = default;
 
+  /// What the record calls it. @param index  its place among the faults
+  std::string id(std::size_t index) const { return name.value_or(std::string(kind->word) + "-" + std::to_string(index + 1)); }
   history::Effects effects() const { return fault::effects_of(*kind.type, process.value_or("")); }
   /// Of the process that it hits; "" for none.
   std::string layer() const { return process ? std::string(fault::find_process(*process)->layer) : ""; }

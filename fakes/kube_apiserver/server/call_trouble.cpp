@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "fakes/kube_apiserver/server/call_choice.hpp"
 #include "fakes/kube_apiserver/server/test_orders.hpp"
 #include "harness/runtime/call_dice.hpp"
 
@@ -94,6 +95,7 @@ struct CallTrouble::Rule {
   bool spares_leases = false;
   bool is_each_once = false;
   runtime::CallDice dice;
+  CallChoice choice;
   Revision begun_at = 0;
   std::int64_t writes_left = 0;  ///< until the one that is held
   std::multiset<std::string> held;  ///< addresses of callers whose write is
@@ -107,9 +109,15 @@ struct CallTrouble::Rule {
   bool draws(const HttpRequest& request, const RequestInfo& info, runtime::Instant now) {
     if (is_trial(request)) return true;
     const std::string call = info.verb + " " + info.resource + "/" + info.subresource;
-    if (!is_each_once) return dice.hits(call, share);
+    const std::string named = info.subresource.empty() ? call.substr(0, call.size() - 1) : call;
+    if (!choice.is_about(named)) return false;
+    if (!is_each_once) return dice.hits(call, share) && choice.takes(named);
     // Who passes over an error goes on at once. Another error would make him try all of it again, and hide that.
     if (now < spared_until || !dice.hits_once(call, what_sets_apart(request, info), kind == Kind::hold_after || kind == Kind::answer_lost)) return false;
+    if (!choice.takes(named)) {
+      dice.spare_last(call);
+      return false;
+    }
     spared_until = now + std::chrono::milliseconds(50);
     return true;
   }
@@ -269,11 +277,15 @@ HttpResponse CallTrouble::obey(const HttpRequest& request) {
   const std::string id(request.path().substr(trouble_path.size()));
   HttpResponse response;
   const auto known = rules_.find(id);
+  Json answer = Json::object();
   if (request.method == "DELETE") {
     if (known != rules_.end()) {
+      known->second->choice.answer(0, answer);
       known->second->over.set();
       rules_.erase(known);
     }
+    response.headers.add("Content-Type", "application/json");
+    response.body = answer.dump();
     return response;
   }
   const auto told = runtime::parse_json(request.body);
@@ -295,6 +307,7 @@ HttpResponse CallTrouble::obey(const HttpRequest& request) {
     rule->spares_leases = runtime::bool_at(told.value(), {"spares_leases"});
     rule->is_each_once = runtime::bool_at(told.value(), {"each_once"});
     rule->dice = runtime::CallDice(static_cast<std::uint32_t>(runtime::integer_at(told.value(), {"seed"})));
+    rule->choice = CallChoice(told.value());
     rule->begun_at = store_.revision();
     rule->writes_left = runtime::integer_at(told.value(), {"write"});
     rules_[id] = std::move(rule);
@@ -302,7 +315,9 @@ HttpResponse CallTrouble::obey(const HttpRequest& request) {
   Rule& rule = *rules_[id];
   rule.until = runtime_.now() + lifetime;
   response.headers.add("Content-Type", "application/json");
-  response.body = Json{{"held", rule.held}}.dump();
+  answer["held"] = rule.held;
+  rule.choice.answer(runtime::integer_at(told.value(), {"counted"}), answer);
+  response.body = answer.dump();
   return response;
 }
 

@@ -4,6 +4,7 @@
 /// An administrator says so at /debug/call-trouble/ID: PUT {"program": "node-healer", "addresses": [...], "trouble": WORD, "share": CHANCE, "spares_leases": true, "write": N} begins
 /// it; with "each_once": true every different call meets it once, and a write is held until its caller is gone. It must be repeated within lifetime; the answer
 /// tells whose write is held: {"held": [ADDRESS, ...]}. DELETE ends it. A program is known by its User-Agent, or by its account in kube-system.
+/// call_choice.hpp has what narrows it to some calls, and what both answers tell of those that were hit.
 /// Whoever gave the order meets it, too, and for certain, by calls as "PROGRAM/ID".
 /// Promise: no answer is a lie. A client that keeps to the API's contract gets over each of them.
 #pragma once

@@ -205,6 +205,20 @@ TEST(CallTrouble, FailsEachDifferentCallOnce) {
   });
 }
 
+TEST(CallTrouble, HitsOnlyTheChosenCallsAndTellsOfThemOnce) {
+  with_callers([](Callers& callers) -> Task<void> {
+    const std::string choice = R"(,"calls":["patch configmaps"],"skip":2,"times":2)";
+    (void)co_await callers.order("failing", choice + R"(,"counted":1)");  // by another server
+    for (const bool is_hit : {false, true, true, false}) {
+      EXPECT_TRUE((co_await callers.troubled.get(client::types::config_maps, "default", "a")).has_value());
+      EXPECT_NE((co_await change(callers.troubled, "a")).has_value(), is_hit);
+    }
+    EXPECT_EQ(co_await callers.order("failing", choice + R"(,"counted":1)"), R"({"held":[],"hit":{"patch configmaps":2},"met":4})");
+    EXPECT_EQ(co_await callers.order("failing", choice + R"(,"counted":5)"), not_held);
+    EXPECT_TRUE((co_await change(callers.troubled, "a")).has_value());
+  });
+}
+
 TEST(CallTrouble, HoldsEachDifferentWriteUntilItsCallerIsGone) {
   with_callers([](Callers& callers) -> Task<void> {
     const std::string each_once = R"(,"each_once":true)";
@@ -212,7 +226,7 @@ TEST(CallTrouble, HoldsEachDifferentWriteUntilItsCallerIsGone) {
     runtime::TaskGroup writing(co_await runtime::CurrentStop());
     writing.spawn("write", write_two(callers.troubled));
     co_await callers.other.runtime().sleep_for(1s);
-    EXPECT_EQ(co_await callers.order("hold_before", each_once), held);
+    EXPECT_EQ(co_await callers.order("hold_before", each_once), R"({"held":["10.0.0.2"],"hit":{"create configmaps":1},"met":1})");
     co_await writing.join();  // it gives the first one up
     co_await callers.other.runtime().sleep_for(1s);
     EXPECT_EQ(co_await callers.order("hold_before", each_once), not_held);

@@ -84,6 +84,7 @@ class Finds {
     finding.failed = result.failed;
     finding.reason = result.reason;
     finding.faults = finding.faults_at_first = trial.scenario.faults.size();
+    finding.calls = finding.calls_at_first = count_of(result.calls_hit);
     return finding;
   }
 
@@ -251,6 +252,7 @@ class Batch {
     smallest.name = name_of_finding(scenario_.name, finding_.failed.front());
     smallest.hypothesis = "Found by variations of " + scenario_.name + ": " + in_a_name(finding_.failed.front()) + " does not hold.";
     finding_.faults = smallest.faults.size();
+    finding_.calls = shrinker_->calls_hit();
     finding_.tries = shrinker_->tries();
     finding_.seed = trial_.seed;
     is_last_ = true;
@@ -277,7 +279,7 @@ class Batch {
     tell_run(result, current_);
     if (shrinker_) {
       const bool fails_alike = result.is_finding() && std::find(result.failed.begin(), result.failed.end(), finding_.failed.front()) != result.failed.end();
-      shrinker_->tried(fails_alike);
+      shrinker_->tried(fails_alike, std::move(result.calls_hit));
       return;
     }
     if (result.is_finding() && is_base_untried_ && !finds_.is_known(result.failed.front())) {
@@ -304,7 +306,7 @@ class Batch {
       if (!options_.trial.profile) finding_.profile = trial_.profile;
       finding_.changes = all_changes(current_);
       finding_.is_one_of_many = finds_.count_alike(finding_.failed.front()) > shrunk_alike_max;
-      if (!finding_.is_one_of_many) shrinker_.emplace(current_.scenario, plan_trial(scenario_, trial_).timer_value, options_.tries_each);
+      if (!finding_.is_one_of_many) shrinker_.emplace(current_.scenario, plan_trial(scenario_, trial_).timer_value, options_.tries_each, std::move(result.calls_hit));
       tell_({{"finding", to_json(finding_)}});
     } else if (!result.is_finding() && current_.changes.empty()) {
       work_of_base_ = result.work;

@@ -1,0 +1,18 @@
+/// @file chosen_calls.hpp
+/// The keys by which a fault that hits calls to the API is narrowed to some of them: to those of some kinds, and to a stretch of those.
+#pragma once
+
+#include "harness/fault/fault_type.hpp"
+
+namespace skidpad::fault {
+
+inline constexpr std::string_view calls_key = "calls", skip_key = "skip", times_key = "times";
+
+/// The keys of a fault, and then these.
+std::vector<Key> with_keys_to_choose_calls(std::vector<Key> keys);
+/// The first of these keys that is given; "" for none.
+std::string_view first_choice_of_calls(const language::Settings& settings);
+/// An order for the API servers, with what the settings choose: see fakes/kube_apiserver/server/call_choice.hpp.
+Json with_chosen_calls(Json order, const language::Settings& settings);
+
+}  // namespace skidpad::fault

@@ -1,7 +1,5 @@
 #include "controllers/checkpointer/rescue.hpp"
 
-#include <utility>
-
 #include "controllers/checkpointer/checkpointer.hpp"
 #include "harness/client/kubernetes/selector.hpp"
 
@@ -67,6 +65,11 @@ Task<void> Rescue::run() {
   }
 }
 
+void Rescue::forget(const std::string& name) {
+  missing_since_.erase(name);
+  ready_since_.erase(name);
+}
+
 Task<void> Rescue::look_at(std::string name) {
   const Instant now = client_.runtime().now();
   auto deployment = co_await client_.get(client::types::deployments, settings_.pod_namespace, name);
@@ -76,21 +79,24 @@ Task<void> Rescue::look_at(std::string name) {
       selector += (selector.empty() ? "" : ",") + key + "=" + value.get<std::string>();
     }
   }
-  if (!deployment && deployment.error().code != ErrorCode::not_found) co_return;
+  if (!deployment && deployment.error().code != ErrorCode::not_found) {
+    blind_since_.try_emplace(name, now);
+    co_return;
+  }
   if (!deployment || runtime::integer_at(deployment.value(), {"spec", "replicas"}, 1) == 0 || selector.empty()) {
-    seen_at_.erase(name);
+    forget(name);
     co_return;
   }
   client::ListOptions own;
   own.namespace_name = settings_.pod_namespace;
   own.label_selector = selector;
   auto pods = co_await client_.list(client::types::pods, std::move(own));
-  if (!pods) co_return;
-  // After an outage of the API pods get their time anew. A single look that failed is none: where many do, the time would never be over.
-  if (now - std::exchange(seen_at_[name], now) > settings_.rescue_after / 2) {
-    ready_since_.erase(name);
-    missing_since_.erase(name);
+  if (!pods) {
+    blind_since_.try_emplace(name, now);
+    co_return;
   }
+  // After an outage of the API pods get their time anew. A single look that failed is none: where many do, the time would never be over.
+  if (const auto blind = blind_since_.extract(name); blind && now - blind.mapped() >= settings_.rescue_after / 2) forget(name);
   const auto& items = pods.value().items;
   const bool any_ready = std::any_of(items.begin(), items.end(), [](const auto& pod) { return client::is_pod_ready(*pod) && !client::is_deleting(*pod); });
   if (!any_ready) {

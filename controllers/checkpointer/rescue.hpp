@@ -20,6 +20,7 @@ class Rescue {
   runtime::Task<void> look_at(std::string deployment);
 
  private:
+  void forget(const std::string& name);
   runtime::Task<bool> remove_useless(std::string name);
   runtime::Task<void> create(const Json& deployment, std::string name);
 
@@ -27,7 +28,7 @@ class Rescue {
   client::EventRecorder& events_;
   client::Metrics& metrics_;
   const Settings& settings_;
-  std::map<std::string, runtime::Instant> seen_at_;
+  std::map<std::string, runtime::Instant> blind_since_;
   std::map<std::string, runtime::Instant> missing_since_;
   std::map<std::string, runtime::Instant> ready_since_;
 };

@@ -77,7 +77,9 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
   constexpr Duration source_time_max = std::chrono::seconds(15);  ///< for a member that does not deliver
   constexpr Duration made_good_by = std::chrono::minutes(1);
   const std::vector<Disturbance> all_disturbed = disturbances(record), absences = operator_absences(record);
-  const std::vector<Disturbance> wrong_clocks = times_of(record, moves_clock);
+  const std::vector<Disturbance> wrong_clocks = times_of(record, [workers = workers_of(record)](const history::FaultInterval& fault) {
+    return moves_clock(fault) && !is_on(workers, fault) && (fault.process.empty() || fault.process == "etcd_operator");
+  });
   AgeJudge age(record);
   RestJudge rest;
   ConductResult result;

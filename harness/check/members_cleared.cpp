@@ -1,5 +1,6 @@
 #include "harness/check/members_cleared.hpp"
 
+#include <algorithm>
 #include <map>
 #include <set>
 
@@ -17,6 +18,7 @@ using runtime::text_at;
 
 ConductResult check_members_cleared(const history::RunRecord& record) {
   const std::vector<Disturbance> disturbed = disturbances(record);
+  const std::vector<history::FaultInterval> faults = history::fault_intervals(record.events);
   const Duration patience = time_to_look(record);
   std::set<std::string> members, objects, ever_gone;
   std::map<std::string, Duration> gone_since;  ///< by name
@@ -33,7 +35,8 @@ ConductResult check_members_cleared(const history::RunRecord& record) {
     if (event.kind == etcd_pods_event) {
       objects.clear();
       for (const Json& pod : list_at(event.fields, {"pods"})) {
-        if (!bool_at(pod, {"deleting"})) objects.insert(text_at(pod, {"name"}));  // the rest is for its kubelet, which may be away
+        const auto took_its_kubelet = [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::disk_lost) && fault.injected <= event.time && fault.is_on(text_at(pod, {"node"})); };
+        if (!bool_at(pod, {"deleting"}) || std::none_of(faults.begin(), faults.end(), took_its_kubelet)) objects.insert(text_at(pod, {"name"}));
       }
       for (const Json& secret : list_at(event.fields, {"secrets"})) objects.insert(secret.get<std::string>());
     }

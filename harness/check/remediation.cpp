@@ -197,9 +197,10 @@ ConductResult check_machine_first(const history::RunRecord& record, const std::v
   ConductResult result;
   for (const history::Event& event : record.events) {
     if (event.kind == history::event_kind::remediation && runtime::text_at(event.fields, {"state"}) == "started") begun.try_emplace(event.subject, event.time);
-    if (!is_deletion(event)) continue;
-    const bool is_node = event.subject.starts_with("Node/");
+    const bool is_node = event.kind == kind::object && event.subject.starts_with("Node/");
     const std::string node = is_node ? event.subject.substr(std::string_view("Node/").size()) : runtime::text_at(event.fields, {"node"});
+    if (is_node) deleted_by_faults.erase(node);
+    if (!is_deletion(event)) continue;
     if (is_node && was_deleted_by_fault(record, node, event.time)) deleted_by_faults.insert(node);
     if (has_machine_but_no_power(node, event.time) && !deleted_by_faults.contains(node))
       result.evidence.push_back("at " + describe(event.time) + ": " + event.subject + " was deleted while the machine " + node + " was there");

@@ -65,6 +65,17 @@ TEST(Shrinker, LeavesOutFaultsThatHitNoCallAtOnce) {
   EXPECT_EQ(shrinker.next().value().faults.size(), scenario.faults.size() - 5);
 }
 
+TEST(Shrinker, EndsThoughMoreCallsAreHitThanAllowed) {
+  const Scenario day = node_loss_on(explore::Day::crashes);
+  const auto hit = [](const Scenario& tried) { return CallsHit{{tried.faults.front().id(0), {{"patch nodes", 8}}}}; };
+  explore::Shrinker shrinker(day, explore::plan_trial(day, {}).timer_value, 1, hit(day));
+  while (const auto next = shrinker.next()) {
+    ASSERT_LT(shrinker.tries(), 100);
+    shrinker.tried(next->faults.size() == day.faults.size() && !next->faults.front().settings.has(fault::skip_key), hit(*next));
+  }
+  EXPECT_EQ(shrinker.smallest().faults.front().settings.count(fault::times_key), 1);
+}
+
 TEST(Shrinker, MakesNoChanceCertain) {
   Scenario scenario = scenario::load_scenario(conformance("healer-bad-day"));
   const auto by_chance = [](const Scenario& tried) { return std::ranges::count_if(tried.faults, [](const scenario::Fault& fault) { return fault.settings.share("chance").value_or(runtime::Ratio{1, 1}) != runtime::Ratio{1, 1}; }); };

@@ -1,5 +1,6 @@
 #include "harness/explore/fewer_calls.hpp"
 
+#include <algorithm>
 #include <bit>
 #include <span>
 
@@ -57,7 +58,9 @@ void add_fewer_kinds(const Scenario& scenario, const CallsHit& hit, std::vector<
 /// From the end first, which leaves the run as it was up to there.
 void add_shorter_stretches(const Scenario& scenario, const CallsHit& hit, std::vector<Narrowed>& all) {
   for (const auto& [index, counts] : by_place(scenario, hit)) {
-    const std::size_t skip = scenario.faults[index].settings.count(fault::skip_key).value_or(0), end = skip + sum_of(counts);
+    const language::Settings& now = scenario.faults[index].settings;
+    const std::size_t sum = sum_of(counts);  // above `times` where several servers hit at once
+    const std::size_t skip = now.count(fault::skip_key).value_or(0), end = skip + std::min<std::size_t>(sum, now.count(fault::times_key).value_or(sum));
     const auto add = [&, place = index](std::size_t from, std::size_t to, const std::string& step) {
       Narrowed narrowed{scenario, {}, scenario.faults[place].id(place) + step};
       language::Settings& settings = narrowed.scenario.faults[place].settings;

@@ -2,6 +2,7 @@
 /// Which of the calls that a trouble would hit it does hit, and a count of those. See call_trouble.hpp for the order.
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <string>
@@ -36,7 +37,7 @@ class CallChoice {
   void answer(std::int64_t counted, Json& answer) {
     if (untold_ > 0) answer["met"] = untold_;
     for (const auto& [call, count] : std::exchange(hit_, {})) answer["hit"][call] = count;
-    counted_ = counted + std::exchange(untold_, 0);
+    counted_ = std::max(counted, counted_) + std::exchange(untold_, 0);  // an answer of ours may have been lost
   }
 
  private:

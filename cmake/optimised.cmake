@@ -9,6 +9,9 @@ set(optimised
   harness/workload/metrics_text
   harness/scenario/checkpoint_files
   harness/scenario/checkpoint_watch
+  harness/scenario/cluster_view
+  harness/scenario/pivot_watch
+  harness/scenario/steady_state_watch
   harness/check/
   harness/gate/evidence
   harness/gate/judged_before
@@ -21,24 +24,32 @@ set(optimised
   fakes/kube_apiserver/api/base64
   fakes/kube_apiserver/api/defaults
   fakes/kube_apiserver/api/managed_fields
+  fakes/kube_apiserver/api/names
+  fakes/kube_apiserver/api/pod_references
   fakes/kube_apiserver/api/quantity
   fakes/kube_apiserver/api/resource_table
   fakes/kube_apiserver/api/schema
   fakes/kube_apiserver/api/selector
   fakes/kube_apiserver/api/strategy
   fakes/kube_apiserver/api/utf8
+  fakes/kube_apiserver/api/validation
+  fakes/kube_apiserver/server/aggregation
   fakes/kube_apiserver/server/answers
   fakes/kube_apiserver/server/api_server
   fakes/kube_apiserver/server/call_trouble
   fakes/kube_apiserver/server/field_owners
   fakes/kube_apiserver/server/flow_control
+  fakes/kube_apiserver/server/impersonation
+  fakes/kube_apiserver/server/list_options
   fakes/kube_apiserver/server/lists
   fakes/kube_apiserver/server/metrics
   fakes/kube_apiserver/server/object_requests
   fakes/kube_apiserver/server/object_writer
   fakes/kube_apiserver/server/paths
+  fakes/kube_apiserver/server/permission
   fakes/kube_apiserver/server/request_body
   fakes/kube_apiserver/server/request_info
+  fakes/kube_apiserver/server/selection
   fakes/kube_proxy/forwarder
   fakes/kubelet/container_logs
   fakes/kubelet/kubelet

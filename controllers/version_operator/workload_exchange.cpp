@@ -26,9 +26,10 @@ WorkloadExchange::WorkloadExchange(client::KubernetesClient& client, Workload wo
     : client_(client), workload_(std::move(workload)), probe_(probe) {}
 
 Task<Result<Component>> WorkloadExchange::look(Nodes nodes) {
-  auto read = co_await client_.get(workload_.type, system_namespace, workload_.name);
+  auto read = co_await client_.get_shared(workload_.type, system_namespace, workload_.name);
   if (!read) co_return read.error();
-  const Json& object = read.value();
+  last_read_ = read.value();
+  const Json& object = *read.value();
   const bool daemons = workload_.type == client::types::daemon_sets;
   Component component;
   component.name = workload_.name;
@@ -42,7 +43,7 @@ Task<Result<Component>> WorkloadExchange::look(Nodes nodes) {
   component.owner_emulates = client::emulates_for_its_owner(pod_template, text_at(container, {"name"}));
   component.wanted = std::size_t(daemons ? integer_at(object, {"status", "desiredNumberScheduled"}) : integer_at(object, {"spec", "replicas"}, 1));
   component.prepared = client::annotations_of(object).contains(strategy_annotation);
-  auto pods = co_await pods_of(object);
+  auto pods = co_await pods_of(read.value());
   if (!pods) co_return pods.error();
   PodQuestion question(workload_.name, workload_.ready_min, probe_);
   question.oldest_kubelet = oldest_kubelet(nodes);
@@ -55,10 +56,10 @@ Task<Result<Component>> WorkloadExchange::look(Nodes nodes) {
   co_return component;
 }
 
-Task<Result<client::ObjectList>> WorkloadExchange::pods_of(Json workload) {
+Task<Result<client::ObjectList>> WorkloadExchange::pods_of(client::ObjectPointer workload) {
   client::ListOptions options;
   options.namespace_name = system_namespace;
-  for (const auto& [label, value] : find(workload, {"spec", "selector", "matchLabels"}).items()) {
+  for (const auto& [label, value] : find(*workload, {"spec", "selector", "matchLabels"}).items()) {
     options.label_selector += (options.label_selector.empty() ? "" : ",") + label + "=" + value.get<std::string>();
   }
   co_return co_await client_.list(client::types::pods, std::move(options));

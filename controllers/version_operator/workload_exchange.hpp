@@ -27,11 +27,12 @@ class WorkloadExchange : public Exchange {
   Task<Result<void>> put_back() override;
 
  private:
-  Task<Result<client::ObjectList>> pods_of(Json workload);
+  Task<Result<client::ObjectList>> pods_of(client::ObjectPointer workload);
   Task<Result<void>> change(client::KubernetesClient::Change how);
 
   client::KubernetesClient& client_;
   Workload workload_;
+  client::ObjectPointer last_read_;  ///< held, so that it is not parsed at each look
   ApiServerProbe* probe_;
 };
 

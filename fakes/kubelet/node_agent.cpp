@@ -337,6 +337,7 @@ Task<Result<void>> NodeAgent::renew_once() {
     }
   }
   const bool create = lease_.is_null();
+  if (!create) lease_["metadata"].erase("managedFields");  // half of a Lease, and the server keeps them
   Json lease = lease_;
   if (create) {
     lease = Json::object();

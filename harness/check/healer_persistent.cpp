@@ -53,7 +53,7 @@ struct Owed {
   Duration after{};
 };
 
-std::string missing(Owed::What what) {
+std::string what_is_missing(Owed::What what) {
   if (what == Owed::What::machine) return "no event says that a machine was ordered";
   return what == Owed::What::replacement ? "neither had the replacement joined nor was it given up" : "it was neither tried again nor given up";
 }
@@ -98,7 +98,7 @@ ConductResult check_healer_persistent(const history::RunRecord& record) {
   ConductResult result;
   for (const Event& event : record.events) {
     if (owed.what != Owed::What::nothing && event.time > due(faults, owed.since, owed.after + patience, timers)) {
-      result.evidence.push_back("at " + describe(event.time) + ", " + describe(event.time - owed.since) + " after the last event about " + worker + ": " + missing(owed.what));
+      result.evidence.push_back("at " + describe(event.time) + ", " + describe(event.time - owed.since) + " after the last event about " + worker + ": " + what_is_missing(owed.what));
       owed = {};
     }
     if (history::is_cleanup(event)) break;
@@ -117,7 +117,7 @@ ConductResult check_healer_persistent(const history::RunRecord& record) {
       owed = {Owed::What::machine, event.time, Duration::zero()};
     } else if (state == "finished") {
       failures.finished(event.time);
-      if (before.what == Owed::What::machine) result.evidence.push_back("at " + describe(event.time) + " " + worker + " was replaced, and " + missing(before.what));
+      if (before.what == Owed::What::machine) result.evidence.push_back("at " + describe(event.time) + " " + worker + " was replaced, and " + what_is_missing(before.what));
     } else if (state == "failed" && before.what == Owed::What::replacement) {
       failures.failed();
       owed = {Owed::What::another_try, event.time, failures.wait()};

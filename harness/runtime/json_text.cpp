@@ -302,28 +302,6 @@ bool read_json_text(std::string_view text, Json& value, bool* repeated_key, std:
   return read;
 }
 
-std::shared_ptr<const Json> read_shared_json(std::string_view text) {
-  struct Known {
-    std::string text;
-    std::weak_ptr<const Json> value;
-  };
-  constexpr std::size_t known_count = 64;
-  constexpr std::size_t text_bytes_max = 8 * 1024;
-  static thread_local std::array<Known, known_count> all_known;
-  Known& known = all_known[std::hash<std::string_view>()(text) % known_count];
-  if (known.text == text) {
-    if (auto value = known.value.lock()) return value;
-  }
-  auto parsed = parse_json(text);
-  if (!parsed) return nullptr;
-  auto value = std::make_shared<const Json>(std::move(parsed.value()));
-  if (text.size() <= text_bytes_max) {
-    known.text.assign(text);
-    known.value = value;
-  }
-  return value;
-}
-
 void append_json_string(std::string& text, std::string_view value) {
   text += '"';
   const char* at = value.data();

@@ -5,7 +5,6 @@
 /// Not here: what is wrong with bad text, which Json::parse() says (see parse_json in json.hpp).
 #pragma once
 
-#include <memory>
 #include <string>
 #include <string_view>
 
@@ -24,10 +23,6 @@ inline constexpr std::size_t json_text_depth_max = 400;
 
 /// The first byte that may not stand in a JSON string as it is (quote, backslash, control character) or is no ASCII; `end` if none.
 const char* find_special(const char* at, const char* end);
-
-/// Reads text that others may have read just before: equal texts give one shared value while somebody still holds it.
-/// An event goes to many watchers, and in the simulator most of them live in this thread. Null for bad text.
-std::shared_ptr<const Json> read_shared_json(std::string_view text);
 
 /// Appends the value's text, without spaces. Throws Json::type_error on text that is no UTF-8, as dump() does.
 void append_json(std::string& text, const Json& value);

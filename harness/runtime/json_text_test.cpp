@@ -69,15 +69,6 @@ TEST(JsonText, TellsOfRepeatedKeys) {
   }
 }
 
-TEST(JsonText, SharesAValueWhileItIsHeld) {
-  const auto first = read_shared_json(R"({"a":[1]})");
-  EXPECT_EQ(*first, by_nlohmann(R"({"a":[1]})"));
-  EXPECT_EQ(read_shared_json(R"({"a":[1]})"), first);
-  EXPECT_NE(read_shared_json(R"({"a":[2]})"), first);
-  EXPECT_EQ(read_shared_json("{"), nullptr);
-  EXPECT_EQ(read_shared_json("18446744073709551616")->type(), Json::value_t::number_float);
-}
-
 TEST(JsonText, RefusesToWriteWhatIsNoText) { EXPECT_THROW(json_text(Json("a\xff")), Json::type_error); }
 
 /// Any document, and documents with a byte changed: accepted and read alike, written alike.

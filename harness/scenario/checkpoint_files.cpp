@@ -68,13 +68,13 @@ std::string copy_of(const std::string& pod, const FileModes& files) {
 }
 
 Task<void> CheckpointFiles::begin_look() {
-  std::map<std::string, Json> objects;
+  std::map<std::string, client::ObjectPointer> objects;
   for (const auto& [kind, type] : {std::pair("secret/", &client::types::secrets), std::pair("configMap/", &client::types::config_maps)}) {
     client::ListOptions own;
     own.namespace_name = "kube-system";
     auto listed = co_await api_.list(*type, std::move(own));
     if (!listed) continue;
-    for (const auto& object : listed.value().items) objects[kind + client::name_of(*object)] = *object;
+    for (const auto& object : listed.value().items) objects[kind + client::name_of(*object)] = object;
   }
   objects_ = std::move(objects);
 }
@@ -93,7 +93,7 @@ Task<CheckpointFiles::Finding> CheckpointFiles::look_at(std::string pod, std::st
   std::string of = path + text.value() + std::to_string(versions.size());
   for (const Json& volume : volumes) {
     const auto object = objects_.find(source_of(volume));
-    if (object != objects_.end()) of += client::resource_version_of(object->second) + ",";
+    if (object != objects_.end()) of += client::resource_version_of(*object->second) + ",";
   }
   if (seen_[pod].first == of) co_return seen_[pod].second;
   const auto manifest = runtime::parse_json(text.value());
@@ -105,7 +105,7 @@ Task<CheckpointFiles::Finding> CheckpointFiles::look_at(std::string pod, std::st
     const std::string directory = directory_in(manifest.value(), text_at(volume, {"name"}));
     const auto object = objects_.find(source_of(volume));
     const bool there = !directory.empty() && any_below(files, directory + "/");
-    const bool current = there && (object == objects_.end() || co_await is_current(node, directory, object->second));
+    const bool current = there && (object == objects_.end() || co_await is_current(node, directory, *object->second));
     if (!there) finding.data = "partial";
     else if (!current && finding.data == "whole") finding.data = "stale";
   }

@@ -32,7 +32,7 @@ class CheckpointFiles {
 
   client::KubernetesClient& api_;
   client::machines::MachineProviderClient& machines_;
-  std::map<std::string, Json> objects_;                          ///< "secret/NAME", "configMap/NAME"; empty while nobody answers
+  std::map<std::string, client::ObjectPointer> objects_;         ///< "secret/NAME", "configMap/NAME"; empty while nobody answers
   std::map<std::string, std::pair<std::string, Finding>> seen_;  ///< by pod: of which files and objects, and what was found
 };
 

@@ -123,10 +123,10 @@ const Json* Authenticator::claims_of(const std::string& token) {
   if (found == verified_.end() || found->second.until < now) {
     const auto claims = store_.runtime().pki().verify_jwt(options_.service_account_keys, token);
     if (!claims) return nullptr;
-    Json parsed = Json::parse(claims.value(), nullptr, false);
-    if (!parsed.is_object()) return nullptr;
+    auto parsed = runtime::parse_json(claims.value());
+    if (!parsed || !parsed.value().is_object()) return nullptr;
     if (verified_.size() >= verified_max) verified_.clear();
-    found = verified_.insert_or_assign(token, Verified{std::move(parsed), now + std::chrono::seconds(10)}).first;
+    found = verified_.insert_or_assign(token, Verified{std::move(parsed.value()), now + std::chrono::seconds(10)}).first;
   }
   return &found->second.claims;
 }

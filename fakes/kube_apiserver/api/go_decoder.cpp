@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "fakes/kube_apiserver/api/api_error.hpp"
+#include "harness/runtime/json_text.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -617,9 +618,10 @@ std::optional<std::size_t> base64_fault(std::string_view text, bool url) {
 }
 
 std::string as_go_writes(const Json& value) {
+  std::string text = runtime::json_text(value);
+  if (text.find_first_of("<>&") == std::string::npos) return text;
   static const std::map<char, const char*> escaped = {{'<', "\\u003c"}, {'>', "\\u003e"}, {'&', "\\u0026"}};
-  std::string text;
-  for (const char c : value.dump()) {
+  for (const char c : std::exchange(text, {})) {
     const auto found = escaped.find(c);
     found == escaped.end() ? text += c : text += found->second;
   }

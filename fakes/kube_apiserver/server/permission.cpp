@@ -4,7 +4,8 @@ namespace skidpad::fakes::kube_apiserver {
 
 void authorize(Authorizer& authorizer, Request& request) {
   Attributes attributes;
-  attributes.user = request.user;
+  attributes.user.name = request.user.name;
+  attributes.user.groups = request.user.groups;
   const RequestInfo& info = request.info;
   attributes.verb = info.verb;
   if (info.is_resource) {

@@ -10,6 +10,7 @@ using runtime::ErrorCode;
 
 constexpr std::string_view registry = "/registry/";
 constexpr std::size_t written_max = 4096;
+constexpr std::size_t fresh_events = 8;
 constexpr std::int64_t page_objects = 500;
 constexpr std::size_t joint_max = 100;  // etcd takes 128 operations in a transaction
 constexpr runtime::Duration joint_wait = std::chrono::milliseconds(1);
@@ -46,6 +47,12 @@ const std::string& StoreEvent::line(EventType as) const {
     line.append("{\"type\":\"").append(type_name(as)).append("\",\"object\":").append(encoded).append("}\n");
   }
   return line;
+}
+
+void StoreEvent::shed(Revision complete_after) {
+  for (std::string& line : lines_) std::string().swap(line);
+  const bool is_in_history_alone = previous && previous.use_count() == (previous->revision() > complete_after ? 2 : 1);  // here, and in the event that made it
+  if (is_in_history_alone) previous->keep_text_alone();
 }
 
 std::uint64_t EventStream::position_after(Revision revision) const {
@@ -194,6 +201,7 @@ void Store::append(const std::string& prefix, StoreEvent event) {
   events.history_bytes_ += event.size_bytes;
   events.history_.push_back(std::move(event));
   ++events.end_;
+  if (events.history_.size() > fresh_events) events.history_[events.history_.size() - 1 - fresh_events].shed(events.complete_after_);
   while (events.history_.size() > EventStream::history_events_max || (events.history_bytes_ > EventStream::history_bytes_max && events.history_.size() > 1)) {
     events.complete_after_ = events.history_.front().revision;
     events.history_bytes_ -= events.history_.front().size_bytes;

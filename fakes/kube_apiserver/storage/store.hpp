@@ -30,6 +30,8 @@ struct StoreEvent {
   std::size_t size_bytes = 0;  ///< of the object in etcd; 0 for deleted
   /// One line of a watch: {"type":"ADDED","object":{...}}, encoded once for all watchers.
   const std::string& line(EventType as) const;
+  /// Frees what can be made again, once watchers are likely to have passed it. Earlier events are still kept from after `complete_after`.
+  void shed(Revision complete_after);
 
  private:
   mutable std::string lines_[3];

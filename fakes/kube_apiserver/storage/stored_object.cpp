@@ -2,6 +2,7 @@
 
 #include "harness/runtime/assert.hpp"
 #include "harness/runtime/json_text.hpp"
+#include "harness/runtime/shared_json.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -91,9 +92,9 @@ ObjectPtr StoredObject::from_storage(std::string_view key, std::string_view byte
 
 ObjectPtr StoredObject::from_written(std::string_view key, Json value, std::string_view bytes, std::int64_t revision) {
   auto object = make(key, revision);
-  object->splice_version(bytes);
   value["metadata"]["resourceVersion"] = std::to_string(revision);
   object->value_ = std::make_shared<const Json>(std::move(value));
+  if (object->splice_version(bytes)) runtime::share_json(object->encoded_, object->value_);
   return object;
 }
 
@@ -110,6 +111,10 @@ ObjectPtr StoredObject::at_revision(std::int64_t revision) const { return from_v
 const std::string& StoredObject::encoded() const {
   if (encoded_.empty()) encoded_ = encode_object(*value_);
   return encoded_;
+}
+
+void StoredObject::keep_text_alone() const {
+  if (!encoded_.empty()) value_.reset();
 }
 
 const Json& StoredObject::value() const {

@@ -38,6 +38,8 @@ class StoredObject {
   /// Complete JSON text.
   const std::string& encoded() const;
   const Json& value() const;
+  /// Frees what value() has returned, which nobody may be using; the next call parses again.
+  void keep_text_alone() const;
   bool parsed() const { return value_ != nullptr; }
 
  private:

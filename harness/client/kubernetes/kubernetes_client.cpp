@@ -5,6 +5,7 @@
 #include "harness/client/url.hpp"
 #include "harness/runtime/json_text.hpp"
 #include "harness/runtime/plain_text.hpp"
+#include "harness/runtime/shared_json.hpp"
 
 namespace skidpad::client {
 
@@ -288,6 +289,15 @@ Task<Result<std::string>> KubernetesClient::raw(std::string method, std::string 
 Task<Result<Json>> KubernetesClient::get(ResourceType type, std::string namespace_name, std::string name) {
   ASSERT(!name.empty());
   return send_json("GET", type.path(namespace_name, name), "", "", false);
+}
+
+Task<Result<ObjectPointer>> KubernetesClient::get_shared(ResourceType type, std::string namespace_name, std::string name) {
+  ASSERT(!name.empty());
+  const std::string path = type.path(namespace_name, name);
+  CO_TRY(std::string text, co_await raw("GET", path));
+  if (text.ends_with('\n')) text.pop_back();
+  if (ObjectPointer object = runtime::read_shared_json(text)) co_return object;
+  co_return runtime::wrap(parse_json(text).error(), "GET " + path);
 }
 
 Task<Result<ObjectList>> KubernetesClient::list(ResourceType type, ListOptions options) {

@@ -100,6 +100,8 @@ class KubernetesClient {
   ~KubernetesClient();
 
   Task<Result<Json>> get(ResourceType type, std::string namespace_name, std::string name);
+  /// For who only reads it, again and again: while he holds the last answer, an unchanged one is not parsed.
+  Task<Result<ObjectPointer>> get_shared(ResourceType type, std::string namespace_name, std::string name);
   Task<Result<ObjectList>> list(ResourceType type, ListOptions options = {});
   /// Follows continue tokens in pages of `page_size` until all are there.
   Task<Result<ObjectList>> list_all(ResourceType type, ListOptions options = {}, std::int64_t page_size = 500);

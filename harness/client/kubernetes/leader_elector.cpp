@@ -66,6 +66,7 @@ Task<Result<void>> LeaderElector::try_acquire_or_renew() {
   const std::int64_t transitions_before = integer_at(observed_, {"spec", "leaseTransitions"});
   const auto acquired = time_at(observed_, {"spec", "acquireTime"});
   const Instant sent_at = runtime_.now();
+  observed_["metadata"].erase("managedFields");  // half of a Lease, and the server keeps them
   Json wanted = observed_;
   wanted["spec"] = wanted_spec(ours && acquired ? *acquired : wall, wall, ours ? transitions_before : transitions_before + 1);
   auto updated = co_await client_.update(types::leases, std::move(wanted));

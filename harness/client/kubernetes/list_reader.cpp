@@ -3,6 +3,7 @@
 #include <unordered_map>
 
 #include "harness/runtime/json_text.hpp"
+#include "harness/runtime/shared_json.hpp"
 
 namespace skidpad::client {
 namespace {
@@ -30,6 +31,16 @@ ObjectPointer object_of(const ResourceType& type, Json&& item) {
   item["apiVersion"] = type.api_version();
   item["kind"] = type.kind;
   return std::make_shared<const Json>(std::move(item));
+}
+
+/// By the text that it has outside a list, so that it shares its value with those who got it from a watch. Null for bad text.
+ObjectPointer read_item(const ResourceType& type, std::string_view text) {
+  const std::string api_version = type.api_version();
+  std::string whole;
+  if (text.starts_with("{\"metadata\":")) text = whole.append("{\"kind\":\"").append(type.kind).append("\",\"apiVersion\":\"").append(api_version).append("\",").append(text.substr(1));
+  ObjectPointer item = runtime::read_shared_json(text);
+  if (item == nullptr || (runtime::text_at(*item, {"kind"}) == type.kind && runtime::text_at(*item, {"apiVersion"}) == api_version)) return item;
+  return object_of(type, Json(*item));
 }
 
 std::vector<ObjectPointer> objects_of(const ResourceType& type, Json& list) {
@@ -86,9 +97,8 @@ bool ListReader::read_changes(const ResourceType& type, std::string_view items_t
     if (same != before.end()) {
       items.push_back(known.items[same->second]);
     } else {
-      auto item = runtime::parse_json(text);
-      if (!item) return false;
-      items.push_back(object_of(type, std::move(item.value())));
+      items.push_back(read_item(type, text));
+      if (items.back() == nullptr) return false;
     }
     parts.push_back({at, end - at});
     at = end;

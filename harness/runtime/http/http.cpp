@@ -18,9 +18,14 @@ bool HttpHeaders::has(std::string_view name) const {
   return std::any_of(fields_.begin(), fields_.end(), [&](const auto& field) { return equal_ignoring_case(field.first, name); });
 }
 
+void HttpHeaders::add(std::string name, std::string value) {
+  if (fields_.empty()) fields_.reserve(6);
+  fields_.emplace_back(std::move(name), std::move(value));
+}
+
 void HttpHeaders::set(std::string_view name, std::string value) {
   std::erase_if(fields_, [&](const auto& field) { return equal_ignoring_case(field.first, name); });
-  fields_.emplace_back(std::string(name), std::move(value));
+  add(std::string(name), std::move(value));
 }
 
 std::string_view HttpRequest::query() const {

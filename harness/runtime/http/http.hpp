@@ -20,7 +20,7 @@ class HttpHeaders {
   std::string_view get(std::string_view name) const;
   bool has(std::string_view name) const;
   void set(std::string_view name, std::string value);  ///< replaces all of that name
-  void add(std::string name, std::string value) { fields_.emplace_back(std::move(name), std::move(value)); }
+  void add(std::string name, std::string value);
   const std::vector<std::pair<std::string, std::string>>& fields() const { return fields_; }
 
  private:

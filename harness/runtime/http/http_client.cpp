@@ -10,12 +10,12 @@ namespace {
 
 std::string encode(const HttpRequest& request, const std::string& host) {
   std::string text;
-  text.reserve(256 + request.body.size());
+  text.reserve(256 + request.target.size() + request.headers.get("Authorization").size() + request.body.size());
   text += request.method;
   text += ' ';
   text += request.target;
   text += " HTTP/1.1\r\n";
-  if (!request.headers.has("Host")) text += "Host: " + host + "\r\n";
+  if (!request.headers.has("Host")) text.append("Host: ").append(host).append("\r\n");
   for (const auto& [name, value] : request.headers.fields()) {
     text += name;
     text += ": ";
@@ -23,7 +23,7 @@ std::string encode(const HttpRequest& request, const std::string& host) {
     text += "\r\n";
   }
   if (!request.body.empty() || request.method == "POST" || request.method == "PUT" || request.method == "PATCH") {
-    text += "Content-Length: " + std::to_string(request.body.size()) + "\r\n";
+    text.append("Content-Length: ").append(std::to_string(request.body.size())).append("\r\n");
   }
   text += "\r\n";
   text += request.body;

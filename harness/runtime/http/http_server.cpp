@@ -7,9 +7,9 @@
 namespace skidpad::runtime {
 namespace {
 
-std::string encode_head(int status, const HttpHeaders& headers) {
+std::string encode_head(int status, const HttpHeaders& headers, std::size_t body_bytes = 0) {
   std::string head;
-  head.reserve(256);
+  head.reserve(384 + body_bytes);
   head += "HTTP/1.1 ";
   head += std::to_string(status);
   head += ' ';
@@ -80,9 +80,9 @@ class HttpServer::Session final : public HttpResponder {
   Task<Result<void>> send(HttpResponse response) override {
     ASSERT(!answered_);
     answered_ = true;
-    std::string message = encode_head(response.status, response.headers);
+    std::string message = encode_head(response.status, response.headers, response.body.size());
     if (response.status >= 200 && response.status != 204 && response.status != 304) {
-      message += "Content-Length: " + std::to_string(response.body.size()) + "\r\n";
+      message.append("Content-Length: ").append(std::to_string(response.body.size())).append("\r\n");
     }
     if (!keep_alive_) message += "Connection: close\r\n";
     message += "\r\n";

@@ -19,7 +19,7 @@ struct FlowEnd {
   std::uint64_t boot = 0;
   Endpoint endpoint;
   PeerIdentity peer;  ///< who the other side is
-  std::deque<std::string> inbound;
+  std::list<std::string> inbound;
   bool alive = true;          ///< the program has not closed it
   bool fin_received = false;
   bool fin_sent = false;
@@ -122,8 +122,8 @@ class SimConnection final : public Connection, public ShowsCertificate {
   }
   const PeerIdentity& peer() const override { return flow_->ends[side_].peer; }
   void set_peer(PeerIdentity peer) { mine().peer = std::move(peer); }
-  std::string shown_certificate() const override { return shown_certificate_; }
-  void set_shown_certificate(std::string pem) { shown_certificate_ = std::move(pem); }
+  std::string shown_certificate() const override { return server_certificate(server_hello_); }
+  void set_server_hello(std::string record) { server_hello_ = std::move(record); }
   Endpoint local() const override { return flow_->ends[side_].endpoint; }
   Endpoint remote() const override { return flow_->ends[1 - side_].endpoint; }
 
@@ -135,7 +135,7 @@ class SimConnection final : public Connection, public ShowsCertificate {
   std::shared_ptr<Flow> flow_;
   int side_;
   const bool& silent_;
-  std::string shown_certificate_;
+  std::string server_hello_;
 };
 
 // --- Pipe ---
@@ -487,7 +487,7 @@ class SimNetwork final : public Network {
       auto server = check_answer(answer.value(), *options.tls, host, process_.wall_now());
       if (!server) co_return server.error();
       client->set_peer(std::move(server.value()));
-      client->set_shown_certificate(server_certificate(answer.value()));
+      client->set_server_hello(std::move(answer.value()));
     }
     co_return client;
   }

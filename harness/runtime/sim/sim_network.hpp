@@ -3,6 +3,8 @@
 /// machine without power, a reset from one that came back, refusal where nobody listens.
 #pragma once
 
+#include <list>
+
 #include "harness/runtime/sim/world.hpp"
 
 namespace skidpad::runtime::sim {
@@ -33,7 +35,7 @@ class Pipe final : public Link, private TimerNode {
   World& world_;
   Flow& flow_;
   int side_;  ///< 0: client to server
-  std::deque<Segment> segments_;
+  std::list<Segment> segments_;  ///< mostly one or none, for which a deque takes much memory
   std::shared_ptr<Flow> keep_;  ///< while segments are on their way
   Duration retry_ = 200ms;
   Instant stalled_since_{};

@@ -1,5 +1,6 @@
 #include "harness/runtime/sim/world.hpp"
 
+#include "harness/runtime/shared_json.hpp"
 #include "harness/runtime/sim/sim_network.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -11,6 +12,7 @@ World::World(WorldOptions options)
     : options_(options), random_(options.seed), link_random_(Random(options.seed).split("links")) {
   pipes_.previous = pipes_.next = &pipes_;
   in_flight_.previous = in_flight_.next = &in_flight_;
+  share_json_widely();
 }
 
 World::~World() {

@@ -23,6 +23,8 @@ Task<Result<bool>> UpkeepSteps::carry_out(Action action) {
     case Action::Verb::start_pod:
       CO_TRY(co_await memory_.save());
       CO_TRY(co_await start_pod(member));
+      // Its addition was cut short, before anybody had told of it.
+      if (const MemberSight* sight = seen_.member(member); sight != nullptr && sight->learner && !sight->started) tell_added(member, sight->host, why);
       memory_.tell(EventType::normal, "MemberStarted", "Pod of member " + member + " created" + why);
       break;
     case Action::Verb::delete_pod:
@@ -37,7 +39,7 @@ Task<Result<bool>> UpkeepSteps::carry_out(Action action) {
         co_return false;
       }
       if (!added) co_return added.error();
-      memory_.tell(EventType::normal, "NewMemberAdded", "Member " + memory_.status.members.back().name + " added as a learner on " + action.host.name + why);
+      tell_added(memory_.status.members.back().name, action.host.name, why);
       break;
     }
     case Action::Verb::promote: CO_TRY(co_await promote(member, why)); break;
@@ -63,6 +65,10 @@ Task<Result<bool>> UpkeepSteps::carry_out(Action action) {
     default: ASSERT(!"a step of a cluster's normal life");
   }
   co_return true;
+}
+
+void UpkeepSteps::tell_added(const std::string& member, const std::string& host, const std::string& why) {
+  memory_.tell(EventType::normal, "NewMemberAdded", "Member " + member + " added as a learner on " + host + why);
 }
 
 Result<client::EtcdClient*> UpkeepSteps::membership_client(const std::string& leaving) {

@@ -17,6 +17,7 @@ class UpkeepSteps {
   Task<Result<void>> create_seed(HostSight host);
   Task<Result<void>> start_pod(std::string member);
   Task<Result<void>> add_member(HostSight host);
+  void tell_added(const std::string& member, const std::string& host, const std::string& why);
   Task<Result<void>> promote(std::string member, std::string why);
   Task<Result<void>> remove_member(std::string name);
   Task<Result<void>> move_leader(std::string from, std::string to);

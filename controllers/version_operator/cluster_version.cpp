@@ -110,7 +110,7 @@ Json to_json(const EtcdStatus& etcd) {
   if (!etcd.failed.empty()) json["failed"] = etcd.failed;
   if (etcd.to.empty()) return json;
   json.update(Json{{"from", etcd.from}, {"to", etcd.to}, {"back", etcd.back}, {"halted", etcd.halted}, {"done", etcd.done}, {"of", etcd.of}});
-  json["started"] = runtime::format_rfc3339(etcd.started);
+  json["started"] = runtime::format_rfc3339_micro(etcd.started);
   json["progressed"] = runtime::format_rfc3339_micro(etcd.progressed);
   return json;
 }

@@ -102,7 +102,7 @@ Task<Result<void>> EtcdMembers::back_up(client::EtcdClient& etcd, EtcdMember mem
   if (!saved) co_return runtime::wrap(saved.error(), "backing etcd up");
   client_.runtime().log().info("etcd_backed_up", Json{{"path", path}, {"bytes", saved.value()}, {"member", member.name}});
   Json patch = Json::object();
-  patch["metadata"]["annotations"][backup_annotation] = runtime::format_rfc3339(begun);
+  patch["metadata"]["annotations"][backup_annotation] = runtime::format_rfc3339_micro(begun);
   auto noted = co_await client_.patch(types::cluster_versions, "", object_name, client::PatchType::merge, std::move(patch));
   if (!noted) co_return noted.error();
   co_return success();

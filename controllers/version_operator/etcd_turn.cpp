@@ -35,8 +35,7 @@ class Turn {
     status = EtcdStatus();
     status.version = status.from = now.text();
     status.to = next->text();
-    // A backup's time is noted in whole seconds.
-    status.started = std::chrono::floor<std::chrono::seconds>(sight_.now);
+    status.started = std::chrono::floor<std::chrono::microseconds>(sight_.now);  // as a backup's time is noted
     status.progressed = sight_.now;
     tell("EtcdUpgradeStarted", "from " + status.from + " to " + status.to);
     return go_on(*next);

@@ -107,5 +107,12 @@ TEST(EtcdTurn, TakesAMemberBackThatDoesNotComeUp) {
   EXPECT_EQ(status.message, "etcd 3.6.6 was taken back, and is not tried again");
 }
 
+TEST(EtcdTurn, TakesNoBackupFromEarlierInTheSameSecondForItsOwn) {
+  EtcdSight sight = members_of("3.5.33");
+  sight.backup_taken = sight.now + 100ms;
+  sight.now += 900ms;
+  EXPECT_EQ(decide_etcd(EtcdStatus(), sight, 10min).step.deed, EtcdStep::Deed::back_up);
+}
+
 }  // namespace
 }  // namespace skidpad::controllers::version_operator

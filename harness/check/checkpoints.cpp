@@ -231,6 +231,7 @@ class Stories {
   /// Likewise, and it could reach the API.
   Duration informed(const std::string& node, Duration from, Duration to) const {
     const auto hinders = [](const history::FaultInterval& fault) { return hits_checkpointer(fault) || fault.effects.has(history::Effect::node_silent); };
+    if (const auto relieved = relieved_.find(node); relieved != relieved_.end()) from = std::max(from, relieved->second);
     // When another node falls silent it may be asking there, or etcd may have to elect a leader.
     Duration longest{};
     for (const history::FaultInterval& fault : faults_) {
@@ -324,12 +325,14 @@ class Stories {
     const bool late = !is_excused && !was_needed(pod, now) && since && informed(story.node, due_from, now) > longest_kept();
     if (early || late)
       evidence_.push_back("the checkpoint of " + pod + " was removed " + (since ? describe(after) + " after its parent was gone" : std::string("while its parent was there")) + ", and the grace is " + describe(grace_));
+    if (is_checkpointer(pod) && !unguarded) relieved_[story.node] = now;
   }
 
   std::vector<history::FaultInterval> faults_;
   Duration begins_within_, look_, grace_, refresh_, late_;
   std::map<std::string, Duration> heard_;  ///< when last, by parent and reason
   std::map<std::string, ParentStory> stories_;
+  std::map<std::string, Duration> relieved_;  ///< by node: when a checkpointer last made way for the next, whose graces begin anew
   std::map<std::string, Duration> last_ones_removed_;  ///< checkpoints of API servers that nobody had relieved
   std::map<std::string, history::Event> frozen_;  ///< faults that last, by id
   std::multimap<std::string, std::string> off_;   ///< nodes without power, by fault

@@ -40,7 +40,9 @@ struct Absences {
 
   void follow(const Event& event) {
     const std::string node = event.subject.substr(std::string_view("Node/").size());
-    const bool is_away = text_at(event.fields, {"change"}) == "deleted" || !bool_at(event.fields, {"healthy"});
+    const bool is_deleted = text_at(event.fields, {"change"}) == "deleted";
+    const bool is_retired = is_deleted && text_at(event.fields, {"wish"}) == "leave_alone";
+    const bool is_away = !is_retired && (is_deleted || !bool_at(event.fields, {"healthy"}));
     const bool changes = is_away ? since.try_emplace(node, event.time).second : since.erase(node) > 0;
     if (changes || !text_at(event.fields, {"wish"}).empty()) changed = event.time;
   }

@@ -115,5 +115,15 @@ TEST(HealerPrompt, ExpectsThatAFormerTroubleIsForgotten) {
   }
 }
 
+TEST(HealerPrompt, OwesNothingForAWorkerThatItsOwnerRetired) {
+  for (const bool is_retired : {false, true}) {
+    HealerStory story;
+    story.event("object", "Node/worker-1", {{"change", "deleted"}, {"healthy", false}, {"worker", true}, {"wish", is_retired ? "leave_alone" : ""}});
+    story.wait(minutes(20));
+    story.remediation("worker-2", "started");
+    EXPECT_EQ(story.verdict() == Verdict::fail, !is_retired);
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -1,6 +1,7 @@
 #include "harness/explore/beyond_repair.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "harness/check/calm.hpp"
@@ -67,6 +68,26 @@ bool is_fuse_blown(const history::RunRecord& record) {
   return is_restricted && allowed && std::ssize(lost) > std::max<std::int64_t>(1, *allowed) && !check::faults_beyond_workers(record).empty();
 }
 
+/// The healer takes that for a room or a switch, which comes back.
+bool is_zone_lost_at_once(const history::RunRecord& record) {
+  std::map<std::string, std::map<std::string, std::optional<runtime::Duration>>> silent_since;  ///< by zone and Node
+  for (const history::Event& event : record.events) {
+    if (event.kind == history::event_kind::phase && event.subject == "steady_state_after") break;
+    if (event.kind != history::event_kind::object || !event.fields.contains("zone")) continue;
+    auto& since = silent_since[runtime::text_at(event.fields, {"zone"})][event.subject];
+    since = runtime::bool_at(event.fields, {"healthy"}) ? std::nullopt : std::optional(since.value_or(event.time));
+    if (runtime::text_at(event.fields, {"change"}) == "deleted") silent_since[runtime::text_at(event.fields, {"zone"})].erase(event.subject);
+  }
+  return std::any_of(silent_since.begin(), silent_since.end(), [&](const auto& zone) {
+    std::multiset<runtime::Duration> times;
+    for (const auto& [node, since] : zone.second) {
+      if (!since) return false;
+      times.insert(*since);
+    }
+    return times.size() > 1 && *times.rbegin() - *times.begin() < record.header.timers.node_monitor_grace_period + record.header.timers.node_monitor_period / 2;
+  });
+}
+
 /// It tries a worker's place five times, and then leaves it alone for an hour.
 bool has_healer_given_up(const history::RunRecord& record) {
   constexpr int tries_max = 5;
@@ -101,6 +122,7 @@ std::string why_beyond_repair(const history::RunRecord& record, const check::Jud
   if (is_halted) return "a fault made a release look bad from which there is no way back, and a person has to decide";
   if (is_quorum_destroyed(record)) return "its faults together destroyed the quorum of the etcd operator's cluster, and no recovery is allowed";
   if (is_all_data_destroyed(record)) return "its faults together destroyed the data of all voters of the etcd operator's cluster, and there is no backup";
+  if (is_zone_lost_at_once(record)) return "its faults together silenced all workers of a zone at once, and such are not replaced";
   if (has_healer_given_up(record)) return "there were no new machines until the node healer had used up its tries";
   return is_fuse_blown(record) ? "while the node healer was hindered, more workers were lost than its fuse allows" : "";
 }

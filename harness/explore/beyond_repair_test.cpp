@@ -93,5 +93,21 @@ TEST(BeyondRepair, IsTheLossOfEveryVotersDataWithoutABackup) {
   EXPECT_FALSE(is_excused_by_wiping({"a", "b"}, true));
 }
 
+bool is_excused_by_zone(std::chrono::seconds apart, const char* zone_of_third) {
+  check::testing::Story story;
+  story.record.header.timers = history::kubernetes();
+  story.event(history::event_kind::object, "Node/c", {{"zone", zone_of_third}, {"healthy", true}});
+  story.event(history::event_kind::object, "Node/a", {{"zone", "east"}, {"healthy", false}});
+  story.wait(apart);
+  story.event(history::event_kind::object, "Node/b", {{"zone", "east"}, {"healthy", false}});
+  return !why_beyond_repair(story.record, check::Judgement()).empty();
+}
+
+TEST(BeyondRepair, IsAZoneOnlyIfAllOfItFellSilentAtOnce) {
+  EXPECT_TRUE(is_excused_by_zone(std::chrono::seconds(45), "west"));
+  EXPECT_FALSE(is_excused_by_zone(std::chrono::seconds(60), "west"));
+  EXPECT_FALSE(is_excused_by_zone(std::chrono::seconds(45), "east"));
+}
+
 }  // namespace
 }  // namespace skidpad::explore

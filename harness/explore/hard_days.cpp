@@ -62,11 +62,15 @@ std::vector<Fault> second_tries(const Scenario& scenario, Random& random) {
   return faults;
 }
 
+/// A version operator that keeps ending is taken for a bad release, and from some there is no way back.
+std::vector<std::string> who_may_keep_ending(const Scenario& scenario) {
+  const bool has_flaw = std::any_of(scenario.releases.begin(), scenario.releases.end(), [](const auto& release) { return release.flaw.has_value(); });
+  return has_flaw ? std::vector<std::string>() : controllers_of(scenario);
+}
+
 std::vector<Fault> at_each_write(const char* kind, const Scenario& scenario, Random& random) {
   std::vector<Fault> faults;
-  // A version operator that keeps ending is taken for a bad release, and from some there is no way back.
-  if (std::any_of(scenario.releases.begin(), scenario.releases.end(), [](const auto& release) { return release.flaw.has_value(); })) return faults;
-  for (const std::string& controller : controllers_of(scenario)) {
+  for (const std::string& controller : who_may_keep_ending(scenario)) {
     faults.push_back(optional_fault(kind, "all_control_planes", controller));
     const bool is_lost = random.chance({1, 2}) || needs_its_events(scenario, controller);
     faults.back().settings.set("write_is", std::string(is_lost ? "lost" : "done"));
@@ -126,6 +130,12 @@ std::string_view name_of(Day day) {
     case Day::bad: break;
   }
   return "a bad day";
+}
+
+Scenario prepared_for(std::span<const Day> days, Scenario scenario) {
+  const bool ends_controllers = std::any_of(days.begin(), days.end(), [](Day day) { return day == Day::crashes || day == Day::handovers; });
+  if (ends_controllers && !who_may_keep_ending(scenario).empty() && !scenario.topology.restart_wait_max) scenario.topology.restart_wait_max = rounded(1s);
+  return scenario;
 }
 
 std::vector<Fault> draw_day(Day day, const Scenario& scenario, Duration own_faults_last, const TimerValue& timer_value, Random& random) {

@@ -18,6 +18,9 @@ enum class Day {
 /// For people: "a day of second tries".
 std::string_view name_of(Day day);
 
+/// The cluster for these days. Kubelets wait ever longer with a controller that keeps ending: the day would be over after its first few steps.
+scenario::Scenario prepared_for(std::span<const Day> days, scenario::Scenario scenario);
+
 /// Each follows the one before at once. None where the scenario has nobody who could have such a day.
 /// @param own_faults_last  so long; the limit lies beyond that, up to a quarter of an hour
 std::vector<scenario::Fault> draw_day(Day day, const scenario::Scenario& scenario, Duration own_faults_last, const TimerValue& timer_value, runtime::Random& random);

@@ -96,6 +96,7 @@ void ClusterView::watch_nodes() {
     if (is_worker(client::name_of(*node))) {
       extra["worker"] = true;
       extra["created"] = text_at(*node, {"metadata", "creationTimestamp"});
+      if (const std::string zone = text_at(client::labels_of(*node), {"topology.kubernetes.io/zone"}); !zone.empty()) extra["zone"] = zone;
       if (const std::string_view wish = wish_for(*node); !wish.empty()) extra["wish"] = wish;
     }
     record_object("Node/" + client::name_of(*node), change, "nodes", change != "deleted" && client::is_node_ready(*node), std::move(extra));

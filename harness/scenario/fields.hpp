@@ -48,6 +48,7 @@ void describe(Visitor& visit, Topology& it) {
   visit.field(Field{"etcd_arguments", Need::optional, "additional arguments for each member of the cluster's own etcd, such as --snapshot-count=100"}, it.etcd_arguments,
               ListRule<TextRule>{etcd_argument_rule(), 0, 20, true});
   visit.field(Field{"release", Need::optional, "Kubernetes release at the beginning; the one from the command line when absent"}, it.release, cluster::release_rule());
+  visit.field(Field{"restart_wait_max", Need::optional, "longest wait of skidpad's own kubelets before they restart a container that keeps ending; that of the timer profile when absent"}, it.restart_wait_max, SpanRule{});
 }
 
 template <class Visitor>

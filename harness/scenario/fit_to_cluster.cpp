@@ -28,6 +28,7 @@ std::string asks_for_making(const Topology& topology) {
   if (topology.encrypted_secrets) return "Secrets that are encrypted in its own way";
   if (topology.etcd_release || !topology.etcd_arguments.empty()) return "a certain etcd";
   if (topology.release) return "a certain release of Kubernetes";
+  if (topology.restart_wait_max) return "kubelets that restart containers within a certain time";
   return "";
 }
 

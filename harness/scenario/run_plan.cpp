@@ -280,6 +280,10 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
   }
   const std::optional<ProfileName> asked = plan.options.profile ? plan.options.profile : plan.scenario.profile;
   plan.timers = !asked && plan.options.eased ? history::eased() : timers_of(asked.value_or(default_profile(driver)));
+  if (const auto& wait = plan.scenario.topology.restart_wait_max) {
+    plan.timers.kubelet_backoff_max = resolve(*wait, [&](Timer timer) { return named_timer(plan.timers, Duration::zero(), timer); });
+    plan.timers.kubelet_backoff_initial = std::min(plan.timers.kubelet_backoff_initial, plan.timers.kubelet_backoff_max);
+  }
   if (plan.options.existing) plan.timers = plan.options.existing->spec.timers;
   if (const auto healer = plan.scenario.controllers.node_healer()) {
     const auto value = [&](Timer timer) { return named_timer(plan.timers, Duration::zero(), timer); };

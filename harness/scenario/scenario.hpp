@@ -39,6 +39,7 @@ struct Topology {
   std::optional<std::string> etcd_release;  ///< none: the one that is there
   std::vector<std::string> etcd_arguments;  ///< "--snapshot-count=100"
   std::optional<std::string> release;       ///< of Kubernetes; none: that of the command line
+  std::optional<TimeSpan> restart_wait_max;  ///< of kubelets, for a container that keeps ending; none: that of the profile
   friend bool operator==(const Topology&, const Topology&) = default;
 };
 

@@ -140,6 +140,7 @@ class Batch {
       scenario_ = std::move(other.scenario);
       cluster_changes_ = std::move(other.changes);
     }
+    if (ends_at_once(options) && setting == Setting::drawn) scenario_ = prepared_for(turn.days, std::move(scenario_));
     if (ends_at_once(options) && !trial_.profile) trial_.profile = setting == Setting::stock_timers ? scenario::ProfileName::kubernetes : draw_profile();
     varier_.emplace(scenario_, plan_trial(scenario_, trial_).timer_value, ends_at_once(options), older_etcd_of(trial_));
     interesting_.push_back(varier_->base());

@@ -204,12 +204,14 @@ class SimulatedRun {
   void become(const scenario::RunPlan& plan) {
     header_ = history::encode(plan.header);
     work_before_ = work();
+    forked_at_ = driver_.world().now();
   }
 
   /// Tells the process that waits for it.
   [[noreturn]] void end(Here& here) {
     TrialResult result = judged({header_, history_.text(), trace_.text(), metrics_.text()}, here.trial);
     result.work = work() - work_before_;
+    result.simulated_seconds = runtime::seconds(driver_.world().now() - forked_at_);
     result.branches = std::move(here.branches);
     write_all(here.answer, to_json(result).dump());
     ::_exit(0);  // what is left of the world is not worth taking apart
@@ -233,6 +235,7 @@ class SimulatedRun {
   scenario::Runner runner_;
   std::string header_;
   Work work_before_ = 0;
+  runtime::Instant forked_at_;
 };
 
 [[noreturn]] void end_trial_by(const std::exception& error) {

@@ -41,7 +41,7 @@ struct TrialResult {
   CallsHit calls_hit;
   std::string digest;                ///< of what was recorded
   std::string directory;             ///< where it is kept; "" if it is not
-  double simulated_seconds = 0;
+  double simulated_seconds = 0;  ///< without what had passed when it was forked
   double processor_seconds = 0;
   Work work = 0;                     ///< like the processor's time, without that of its branches
   std::vector<TrialResult> branches;  ///< of the trial's branches, as far as it came to them, and to the first that was in vain

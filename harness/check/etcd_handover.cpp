@@ -55,7 +55,8 @@ ConductResult check_etcd_handed_over(const history::RunRecord& record) {
   Duration calm_until = history::end_time(record);
   bool looked = false;
   for (const Event& event : record.events) {
-    if (event.kind == history::event_kind::fault_injected || history::is_cleanup(event)) {
+    const bool hits_cluster = event.kind == history::event_kind::fault_injected && runtime::text_at(event.fields, {"process"}) != "skidpad_bootstrap";
+    if (hits_cluster || history::is_cleanup(event)) {
       calm_until = event.time;
       break;
     }

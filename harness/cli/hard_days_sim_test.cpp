@@ -1,6 +1,7 @@
 // Trouble that lasts all through a repair: that it comes to every round, really hits, and ends with the recovery.
 
 #include "harness/cli/simulated_run_testing.hpp"
+#include "harness/explore/other_cluster.hpp"
 #include "harness/explore/real/warm_cluster.hpp"
 #include "harness/explore/varier.hpp"
 #include "harness/scenario/writer.hpp"
@@ -65,6 +66,42 @@ TEST(HardDays, OfCrashesEndWhenTheLastStepIsTaken) {
   }
   EXPECT_GE(leaders, 4);
   EXPECT_LT(finished, day.healed.value());
+}
+
+/// Whether the cluster recovered while the day lasted, so that each step met it.
+bool is_repaired_on(Day day, Scenario scenario, runtime::Duration within) {
+  scenario.profile = scenario::ProfileName::sparse;
+  runtime::Random random(1);
+  scenario = explore::Varier(scenario, explore::plan_trial(scenario, {}).timer_value).on(day, random).value().scenario;
+  const history::RunRecord record = history::decode_run(run(scenario, 1).texts, "day");
+  const check::Judgement judgement = check::judge(record);
+  EXPECT_EQ(judgement.verdict, check::Verdict::pass) << reasons(judgement);
+  const history::FaultInterval trouble = history::fault_intervals(record.events).front();
+  return trouble.healed.value() - trouble.injected < within;
+}
+
+TEST(HardDays, OfCrashesAreNotSpentWaitingForKubelets) {
+  const Scenario scenario = scenario::load_scenario(conformance("managed-etcd-survivor-away"));
+  EXPECT_FALSE(is_repaired_on(Day::crashes, scenario, std::chrono::minutes(2)));
+  EXPECT_TRUE(is_repaired_on(Day::crashes, explore::prepared_for(std::array{Day::crashes}, scenario), std::chrono::minutes(2)));
+  EXPECT_TRUE(explore::prepared_for(std::array{Day::bad}, scenario) == scenario);
+}
+
+TEST(HardDays, AHealerThatGetsOnDoesNotWaitEverLonger) {
+  EXPECT_TRUE(is_repaired_on(Day::lost_answers, explore::on_small_cluster(scenario::load_scenario(conformance("node-loss"))), std::chrono::seconds(75)));
+}
+
+// Its second fault waits for the event about the new member, and the operator is killed when it makes that member's pod.
+TEST(HardDays, TheEtcdOperatorTellsOfAMemberWhoseAdditionWasCutShort) {
+  const Scenario scenario = scenario::load_scenario(conformance("managed-etcd-loss-beside-learner"));
+  EXPECT_TRUE(is_repaired_on(Day::crashes, explore::prepared_for(std::array{Day::crashes}, scenario), std::chrono::minutes(3)));
+}
+
+TEST(HardDays, DuringCreationAreForTheBootstrapperAlone) {
+  Scenario scenario = scenario::load_scenario(conformance("bootstrapper-killed-at-each-write"));
+  EXPECT_GE(explore::count_of(explore::calls_hit_in(history::decode_run(run(scenario, 1).texts, "day"))), 4);
+  scenario.faults.front().process = "checkpointer";
+  EXPECT_EQ(find_contradiction(scenario).value().path, "faults[0].during");
 }
 
 }  // namespace

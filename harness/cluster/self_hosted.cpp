@@ -258,6 +258,8 @@ std::vector<MachineSpec> snapshot_machines(const ClusterSpec& spec, const Cluste
 
 }  // namespace
 
+std::string temporary_api_url(const std::string& address) { return "https://" + address + ":" + std::to_string(controllers::bootstrapper::bootstrap_apiserver_port); }
+
 Result<void> host_itself(const ClusterSpec& spec, ClusterAssets& assets, runtime::Pki& pki, runtime::Random& random) {
   const NodePlan& first_plan = first_node(assets.plan);
   MachineSpec* first = machine_named(assets, first_plan.name);

@@ -12,6 +12,9 @@ namespace skidpad::cluster {
 /// The etcd member that a cluster with etcd in pods begins with serves here, beside the one that comes after it.
 inline constexpr std::uint16_t boot_etcd_client_port = 12379;
 
+/// Of the API server that a bootstrapper starts on the node with this address.
+std::string temporary_api_url(const std::string& address);
+
 Result<void> host_itself(const ClusterSpec& spec, ClusterAssets& assets, runtime::Pki& pki, runtime::Random& random);
 
 }  // namespace skidpad::cluster

@@ -165,7 +165,10 @@ void change_some(std::span<const language::Key> keys, language::Settings& settin
 }
 
 /// If all calls fail, only the first one of each look is ever made.
-void fail_now_and_then(Fault& fault, Random& random) { fault.settings.set("chance", language::parse_ratio(std::to_string(5 << random.below(4)) + "%").value.value()); }
+void fail_now_and_then(Fault& fault, Random& random) {
+  if (fault.settings.text("how") != "failing" && fault.settings.text("how") != "timed_out") return;
+  fault.settings.set("chance", language::parse_ratio(std::to_string(5 << random.below(4)) + "%").value.value());
+}
 
 }  // namespace
 
@@ -246,7 +249,7 @@ std::optional<Fault> draw_hindrance(const Scenario& scenario, const TimerValue& 
   ASSERT(is_drawn);
   change_some(fault.kind->keys, fault.settings, random);
   if (random.chance({1, 3})) fault.settings.set("how", std::string("failing"));
-  if (fault.settings.text("how") == "failing") fail_now_and_then(fault, random);
+  fail_now_and_then(fault, random);
   if (random.chance({3, 4})) fault.settings.set("spare_leases", true);  // or it mostly loses the lead before it comes to any step
   if (random.chance({1, 3})) fault = optional_fault(random.chance({1, 2}) ? "stop_process" : "kill_process", "all_control_planes", chosen.process);
   else if (scenario.controllers.node_healer() && !has_provider_trouble(scenario) && random.chance({1, 3})) fault = optional_fault("machines_locked", "any_node");
@@ -263,7 +266,7 @@ Fault draw_disturbance(const Scenario& scenario, const TimerValue& timer_value, 
   ASSERT(is_drawn);
   // Machines keep their addresses: not every controller is made to follow them.
   if (chosen.word != "power_off") change_some(fault.kind->keys, fault.settings, random);
-  if (fault.settings.text("how") == "failing") fail_now_and_then(fault, random);
+  fail_now_and_then(fault, random);
   if (chosen.word == "machines_unreliable" && random.chance({1, 2})) fault.settings.set("chance", runtime::Ratio{1, 2});  // there are few calls
   if (!chosen.key.empty()) fault.settings.set(chosen.key, std::string(chosen.value));
   if (fault.settings.has("offset")) fault.settings.set("offset", rounded(long_tailed(random, 10s, 1h)));

@@ -35,6 +35,9 @@ Fault trouble_with_calls(const std::string& controller, const char* how, std::op
   return hitting(std::move(fault), chance);
 }
 
+/// After a timeout a controller cannot know that nothing happened, and may take the step for done.
+const char* draw_error(Random& random) { return random.chance({1, 2}) ? "failing" : "timed_out"; }
+
 /// Of the machine provider, and of the members of etcd that an operator looks after.
 std::vector<Fault> trouble_with_helpers(const Scenario& scenario, std::optional<Ratio> of_provider, std::optional<Ratio> of_etcd) {
   std::vector<Fault> faults;
@@ -54,11 +57,11 @@ std::vector<Fault> second_tries(const Scenario& scenario, Random& random) {
   if (!faults.empty() && random.chance({1, 3})) return faults;
   faults.clear();
   for (const std::string& controller : controllers_of(scenario)) {
-    faults.push_back(trouble_with_calls(controller, "failing", std::nullopt));
+    faults.push_back(trouble_with_calls(controller, draw_error(random), std::nullopt));
     // What is read at every look has failed once long before it matters.
     faults.push_back(trouble_with_calls(controller, "failing", Ratio{1, 25}));
   }
-  if (scenario.topology.hosting == scenario::Hosting::self_hosted) faults.push_back(trouble_with_calls("checkpointer", "failing", std::nullopt));
+  if (scenario.topology.hosting == scenario::Hosting::self_hosted) faults.push_back(trouble_with_calls("checkpointer", draw_error(random), std::nullopt));
   return faults;
 }
 
@@ -93,7 +96,8 @@ std::vector<Fault> bad_day(const Scenario& scenario, Random& random) {
   std::vector<Fault> faults = trouble_with_helpers(scenario, Ratio{1, 4}, Ratio{1, 2});
   if (random.chance({1, 3})) faults.clear();
   for (const std::string& controller : controllers_of(scenario)) {
-    faults.push_back(trouble_with_calls(controller, "failing", Ratio{1, random.chance({1, 2}) ? 8U : 20U}));
+    const char* const error = draw_error(random);
+    faults.push_back(trouble_with_calls(controller, error, Ratio{1, random.chance({1, 2}) ? 8U : 20U}));
     if (random.chance({2, 3})) faults.push_back(trouble_with_calls(controller, "answer_lost", Ratio{1, 4}));
   }
   if (scenario.topology.hosting == scenario::Hosting::self_hosted && random.chance({2, 3})) faults.push_back(trouble_with_calls("checkpointer", "failing", Ratio{1, 8}));

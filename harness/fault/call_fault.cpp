@@ -101,6 +101,7 @@ constexpr std::array call_troubles{
     language::Word<std::string_view>{"conflict", "conflict", "changes of objects and evictions are refused, as if somebody else had been quicker"},
     language::Word<std::string_view>{"throttled", "throttled", "there are too many requests, and it is to come back later"},
     language::Word<std::string_view>{"failing", "failing", "reads and writes end with an internal error, which no client library hides"},
+    language::Word<std::string_view>{"timed_out", "timed_out", "reads and writes end with a timeout: they have had no effect, which the caller cannot know"},
     language::Word<std::string_view>{"answer_lost", "answer_lost", "writes take effect, but their answers do not arrive"},
     language::Word<std::string_view>{"lists_late", "lists_late", "lists are as they were when the fault began"},
     language::Word<std::string_view>{"pages_expire", "pages_expire", "lists come in small pages, and the second is no longer to be had"},
@@ -111,7 +112,7 @@ constexpr std::array call_troubles{
 std::optional<Objection> object_to_calls(const Circumstances& it) {
   const std::string how = it.settings.text("how");
   const std::string picking(it.settings.flag("each_once") ? "each_once" : first_choice_of_calls(it.settings));
-  if (hits_all_alike(how) && !picking.empty()) return Objection{picking, how + " hits all calls alike; expected `how` to be conflict, throttled, failing or answer_lost"};
+  if (hits_all_alike(how) && !picking.empty()) return Objection{picking, how + " hits all calls alike; expected `how` to be conflict, throttled, failing, timed_out or answer_lost"};
   if (auto objection = has_chance_and_each_once(it)) return objection;
   return needs_a_caller(it);
 }
@@ -124,6 +125,7 @@ FaultType disturb_calls() {
   return {.word = "disturb_calls",
           .about = "a program's calls to the API meet problems that can occur at any time; needs skidpad's own kube-apiserver",
           .takes_process = true,
+          .during_creation = true,
           .lasts = Lasts::always_for_a_time,
           .keys = with_keys_to_choose_calls({Key{"how", Need::required, "what happens to them", language::one_of(call_troubles)},
                                              Key{"chance", Need::optional, "of a conflict, a refusal, an error or a lost answer", language::ShareRule{}, Ratio{1, 1}},

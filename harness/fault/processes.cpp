@@ -22,6 +22,7 @@ std::span<const ProcessType> process_types() {
       if (controller->word.empty()) continue;
       types.push_back(ProcessType{controller->word, Role::control_plane, controller->self_hosted_only ? "" : controller->word, controller->self_hosted_only, controller->layer});
     }
+    types.push_back(ProcessType{.word = bootstrapper_process, .runs_on = Role::control_plane, .self_hosted_only = true});
     types.push_back(ProcessType{.word = "workload", .runs_on = Role::worker, .layer = "workload"});  // every process of the workload's pods on the node
     return types;
   }();

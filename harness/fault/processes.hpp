@@ -19,6 +19,8 @@ struct ProcessType {
   std::string_view layer{};               ///< where its loss is felt first, as history::layers has them; "" = nodes
 };
 
+inline constexpr std::string_view bootstrapper_process = "skidpad_bootstrap";
+
 std::span<const ProcessType> process_types();
 /// Null if there is none of that name.
 const ProcessType* find_process(std::string_view word);

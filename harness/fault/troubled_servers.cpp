@@ -1,6 +1,8 @@
 #include "harness/fault/troubled_servers.hpp"
 
 #include "harness/cluster/addon.hpp"
+#include "harness/cluster/self_hosted.hpp"
+#include "harness/fault/processes.hpp"
 
 namespace skidpad::fault {
 
@@ -15,6 +17,14 @@ std::string caller_name(const std::string& program) {
   return addon == nullptr || addon->tells_as.empty() ? program : std::string(addon->tells_as);
 }
 
+/// The bootstrapper calls none but the one that it has started itself.
+std::vector<std::string> temporary_servers(const std::vector<TargetMachine>& targets) {
+  std::vector<std::string> servers;
+  servers.reserve(targets.size());
+  for (const TargetMachine& target : targets) servers.push_back(cluster::temporary_api_url(target.address));
+  return servers;
+}
+
 }  // namespace
 
 std::optional<Objection> needs_a_caller(const Circumstances& it) {
@@ -23,14 +33,14 @@ std::optional<Objection> needs_a_caller(const Circumstances& it) {
 }
 
 TroubledServers::TroubledServers(Scene scene, const std::string& id, const std::string& program, const std::vector<TargetMachine>& targets, Json order)
-    : runtime_(scene.driver.runtime()), path_("/debug/call-trouble/" + id), order_(std::move(order)) {
+    : runtime_(scene.driver.runtime()), path_("/debug/call-trouble/" + id), order_(std::move(order)), are_temporary_(program == program_of(bootstrapper_process)) {
   order_["program"] = caller_name(program);
   order_["addresses"] = Json::array();
   for (const TargetMachine& target : targets) order_["addresses"].push_back(target.address);
   client::ClientOptions as_program;
   as_program.user_agent = caller_name(program) + "/" + id;
   as_program.request_timeout = as_program.connect_timeout = 2s;
-  for (const std::string& server : scene.admin.config().servers) {
+  for (const std::string& server : are_temporary_ ? temporary_servers(targets) : scene.admin.config().servers) {
     client::Kubeconfig config = scene.admin.config();
     config.servers = {server};
     callers_.push_back(std::make_unique<KubernetesClient>(runtime_, std::move(config), as_program));
@@ -58,6 +68,16 @@ Task<Result<std::set<std::string>>> TroubledServers::tell() {
   co_return held;
 }
 
+Task<Result<void>> TroubledServers::begin() {
+  const runtime::Instant due = runtime_.now() + (are_temporary_ ? 2min : 0min);
+  for (;;) {
+    const auto told = co_await tell();
+    if (told) co_return runtime::success();
+    if (runtime_.now() >= due) co_return told.error();
+    co_await runtime_.sleep_for(10ms);  // less than the bootstrapper waits between two looks
+  }
+}
+
 Task<void> TroubledServers::keep_telling() {
   if (!was_told_within(1s)) (void)co_await tell();
 }
@@ -76,11 +96,7 @@ void TroubledServers::count(const Json& answer) {
   for (const auto& [call, count] : answer["hit"].items()) hit_[call] += count.get<std::size_t>();
 }
 
-Task<Result<void>> ServersFault::inject() {
-  auto told = co_await servers_.tell();
-  if (!told) co_return told.error();
-  co_return runtime::success();
-}
+Task<Result<void>> ServersFault::inject() { return servers_.begin(); }
 
 Task<Result<void>> ServersFault::heal() {
   co_await servers_.call_off();  // a server that does not hear it forgets by itself

@@ -16,6 +16,8 @@ class TroubledServers {
   /// Begins it, and keeps it up: servers forget it after some seconds, and when they start anew.
   /// @return  the addresses of those whose write is held back
   Task<Result<std::set<std::string>>> tell();
+  /// Tells them for the first time. The temporary API server of a bootstrapper is waited for.
+  Task<Result<void>> begin();
   bool was_told_within(Duration time) const { return runtime_.now() - last_told_ < time; }
   Task<void> keep_telling();
   Task<void> call_off();
@@ -30,6 +32,7 @@ class TroubledServers {
   runtime::Runtime& runtime_;
   std::string path_;
   Json order_;
+  bool are_temporary_;
   std::vector<std::unique_ptr<client::KubernetesClient>> callers_;
   runtime::Instant last_told_{};
   CallCounts hit_;

@@ -34,9 +34,9 @@ bool is_write(const RequestInfo& info) { return is_change(info) || info.verb == 
 /// What programs write all the time, whatever they are about.
 bool is_routine(const RequestInfo& info) { return info.resource == "leases" || info.resource == "events"; }
 
-/// From other calls of its kind. To remove one pod is the same step as to remove the next.
+/// From other calls of its kind. To remove one pod is the same step as to remove the next, and a Secret gets a new key at each try.
 std::string what_sets_apart(const HttpRequest& request, const RequestInfo& info) {
-  if (is_change(info)) return request.body;
+  if (is_change(info)) return info.resource == "secrets" ? info.name : request.body;
   std::string selectors;
   for (const auto& [key, value] : runtime::parse_query(request.query())) {
     if (key.ends_with("Selector")) selectors += value;
@@ -185,6 +185,7 @@ CallTrouble::RulePointer CallTrouble::met_by(const HttpRequest& request, const R
     switch (rule.kind) {
       case Kind::conflict: return (is_change(info) || info.subresource == "eviction") && rule.draws(request, info, runtime_.now());
       case Kind::failing:
+      case Kind::timed_out:
       case Kind::throttled: return rule.draws(request, info, runtime_.now());
       case Kind::answer_lost: return is_write(info) && rule.draws(request, info, runtime_.now());
       case Kind::lists_late: return info.verb == "list" && request.query().find("continue=") == std::string_view::npos && request.query().find("resourceVersion=") == std::string_view::npos;
@@ -235,6 +236,7 @@ Task<void> CallTrouble::handle(const HttpRequest& request, HttpResponder& respon
     }
     case Kind::throttled: (void)co_await responder.send(refusal(too_many_requests())); co_return;
     case Kind::failing: (void)co_await responder.send(refusal(ApiError(500, "InternalError", "etcdserver: leader changed"))); co_return;
+    case Kind::timed_out: (void)co_await responder.send(refusal(ApiError(504, "Timeout", "Timeout: request did not complete within requested timeout - context deadline exceeded"))); co_return;
     case Kind::answer_lost: co_await server_.handle(request, unheard); co_return;
     case Kind::lists_late:
       instead.target += std::string(request.query().empty() ? "?" : "&") + "resourceVersionMatch=Exact&resourceVersion=" + std::to_string(rule->begun_at);
@@ -266,6 +268,7 @@ HttpResponse CallTrouble::obey(const HttpRequest& request) {
       {"conflict", Kind::conflict},
       {"throttled", Kind::throttled},
       {"failing", Kind::failing},
+      {"timed_out", Kind::timed_out},
       {"answer_lost", Kind::answer_lost},
       {"lists_late", Kind::lists_late},
       {"pages_expire", Kind::pages_expire},

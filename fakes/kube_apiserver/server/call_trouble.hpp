@@ -31,6 +31,7 @@ class CallTrouble {
     conflict,         ///< a change of an object is refused, as if somebody else had been quicker
     throttled,        ///< too many requests
     failing,          ///< any call ends with an internal error, and has no effect
+    timed_out,        ///< any call ends with a timeout, and has no effect
     answer_lost,      ///< a write is done, and the connection breaks before the answer
     lists_late,       ///< lists are as they were when this began
     pages_expire,     ///< lists come in small pages, and the second is no longer to be had

@@ -241,5 +241,27 @@ TEST(CallTrouble, HoldsOneWriteBeforeOrAfterItIsDone) {
   }
 }
 
+TEST(CallTrouble, AWriteThatTimesOutHasNoEffectAndItsCallerCannotKnow) {
+  with_callers([](Callers& callers) -> Task<void> {
+    (void)co_await callers.order("timed_out");
+    const auto created = co_await callers.troubled.create(client::types::config_maps, map_named("b"));
+    EXPECT_TRUE(!created && runtime::effect_unknown(created.error().code));
+    EXPECT_FALSE((co_await callers.other.get(client::types::config_maps, "default", "b")).has_value());
+  });
+}
+
+TEST(CallTrouble, ASecretWithANewKeyAtEachTryIsOneWrite) {
+  with_callers([](Callers& callers) -> Task<void> {
+    (void)co_await callers.other.create(client::types::secrets, map_named("keys"));
+    (void)co_await callers.order("answer_lost", R"(,"each_once":true)");
+    for (const bool is_repeated : {false, true}) {
+      Json key;
+      key["stringData"]["key"] = is_repeated ? "another" : "one";
+      EXPECT_EQ((co_await callers.troubled.patch(client::types::secrets, "default", "keys", client::PatchType::merge, key)).has_value(), is_repeated);
+      co_await callers.other.runtime().sleep_for(1s);
+    }
+  });
+}
+
 }  // namespace
 }  // namespace skidpad::fakes::kube_apiserver

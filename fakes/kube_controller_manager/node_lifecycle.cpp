@@ -158,8 +158,8 @@ Task<void> NodeLifecycleController::look_at(ObjectPointer node, bool first_seen)
   if (!health.conditions.is_null()) {
     Json changed = *node;
     changed["status"]["conditions"] = std::move(health.conditions);
-    if (health.ready_before == "True") known_[name].pods_to_mark = true;  // the write may take effect unanswered
     auto updated = co_await client_.update_status(types::nodes, std::move(changed));
+    if (!updated && runtime::effect_unknown(updated.error().code) && health.ready_before == "True") known_[name].pods_to_mark = true;
     // Conflict: something newer is on its way to us, perhaps a sign of life. Look again at the next beat.
     if (!updated) co_return;
     node = std::make_shared<const Json>(std::move(updated.value()));

@@ -231,7 +231,8 @@ class Stories {
   /// Likewise, and it could reach the API.
   Duration informed(const std::string& node, Duration from, Duration to) const {
     const auto hinders = [](const history::FaultInterval& fault) { return hits_checkpointer(fault) || fault.effects.has(history::Effect::node_silent); };
-    if (const auto relieved = relieved_.find(node); relieved != relieved_.end()) from = std::max(from, relieved->second);
+    const auto relieved = relieved_.find(node);
+    if (relieved != relieved_.end() && from < relieved->second && relieved->second < to) return std::max(informed(node, from, relieved->second), informed(node, relieved->second, to));
     // When another node falls silent it may be asking there, or etcd may have to elect a leader.
     Duration longest{};
     for (const history::FaultInterval& fault : faults_) {

@@ -57,6 +57,8 @@ TEST(CheckpointsFollow, TellsGoodFromBad) {
        {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {10, "gone", "active", nullptr, checkpointer}, {75, "gone", "none", nullptr, checkpointer}}},
       {"the next checkpointer begins its grace anew", Verdict::pass,
        {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {10, "gone", "active", nullptr, checkpointer}, {12, "gone", "inactive"}, {20, "there", "inactive", nullptr, "kube-system/pod-checkpointer-y"}, {72, "gone", "none", nullptr, checkpointer}, {135, "gone", "none"}}},
+      {"it was overdue before the next checkpointer came", Verdict::fail,
+       {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {5, "gone", "inactive"}, {60, "gone", "active", nullptr, checkpointer}, {70, "there", "inactive", nullptr, "kube-system/pod-checkpointer-y"}, {122, "gone", "none", nullptr, checkpointer}, {185, "gone", "none"}}},
       {"the next checkpointer never removes it", Verdict::fail,
        {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {10, "gone", "active", nullptr, checkpointer}, {12, "gone", "inactive"}, {20, "there", "inactive", nullptr, "kube-system/pod-checkpointer-y"}, {72, "gone", "none", nullptr, checkpointer}}},
       {"removed a grace after an outage", Verdict::pass, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {20, "unseen", "active"}, {80, "gone", "active"}, {142, "gone", "none"}}},

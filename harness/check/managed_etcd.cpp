@@ -81,7 +81,9 @@ ConductResult check_no_healthy_voter_removed(const history::RunRecord& record) {
       const auto spoils_its_answers = [&](const history::FaultInterval& fault) { return makes_answers_doubtful(fault) && fault.is_on(voter.node); };
       const bool is_just_back = back_since.contains(one.first) && event.time - back_since.at(one.first) <= heard_late_max;
       if (is_just_back && overlaps(times_of(record, spoils_its_answers), event.time - heard_late_max, event.time)) continue;
-      if (is_just_back && event.time - back_since.at(one.first) <= record.header.timers.healer_poll_interval / 2) continue;  // after the operator's last look
+      const auto took_it_away = [&](const history::FaultInterval& fault) { return fault.is_on(voter.node); };
+      const bool is_back_since_last_look = is_just_back && event.time - back_since.at(one.first) <= record.header.timers.healer_poll_interval / 2;  // of the operator
+      if (is_back_since_last_look && overlaps(times_of(record, took_it_away), Duration::zero(), event.time)) continue;
       if (!voter.healthy || shrinking || (few_accused && is_accused(one))) continue;
       result.verdict = Verdict::fail;
       result.evidence.push_back("at " + describe(event.time) + ": " + voter.name + " on " + voter.node + " was healthy and is no longer a member");

@@ -102,6 +102,11 @@ TEST(HardDays, DuringCreationAreForTheBootstrapperAlone) {
   EXPECT_GE(explore::count_of(explore::calls_hit_in(history::decode_run(run(scenario, 1).texts, "day"))), 4);
   scenario.faults.front().process = "checkpointer";
   EXPECT_EQ(find_contradiction(scenario).value().path, "faults[0].during");
+  scenario.faults.front().process = "skidpad_bootstrap";
+  scenario.faults.front().target = language::parse_target("one_control_plane").value.value();
+  EXPECT_EQ(find_contradiction(scenario).value().path, "faults[0].target");
+  scenario.faults.front().during.reset();
+  EXPECT_EQ(find_contradiction(scenario).value().path, "faults[0].process");
 }
 
 }  // namespace

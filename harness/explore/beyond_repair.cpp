@@ -68,7 +68,7 @@ bool is_fuse_blown(const history::RunRecord& record) {
   return is_restricted && allowed && std::ssize(lost) > std::max<std::int64_t>(1, *allowed) && !check::faults_beyond_workers(record).empty();
 }
 
-/// The healer takes that for a room or a switch, which comes back.
+/// The healer takes that for a room or a switch, which comes back. False where any other worker is away, too.
 bool is_zone_lost_at_once(const history::RunRecord& record) {
   std::map<std::string, std::map<std::string, std::optional<runtime::Duration>>> silent_since;  ///< by zone and Node
   for (const history::Event& event : record.events) {
@@ -78,14 +78,21 @@ bool is_zone_lost_at_once(const history::RunRecord& record) {
     since = runtime::bool_at(event.fields, {"healthy"}) ? std::nullopt : std::optional(since.value_or(event.time));
     if (runtime::text_at(event.fields, {"change"}) == "deleted") silent_since[runtime::text_at(event.fields, {"zone"})].erase(event.subject);
   }
-  return std::any_of(silent_since.begin(), silent_since.end(), [&](const auto& zone) {
+  bool is_any_lost = false;
+  for (const auto& [zone, nodes] : silent_since) {
     std::multiset<runtime::Duration> times;
-    for (const auto& [node, since] : zone.second) {
-      if (!since) return false;
+    for (const auto& [node, since] : nodes) {
+      if (!since) continue;
+      const auto silences_it = [name = node.substr(std::string_view("Node/").size())](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent) && fault.is_on(name); };
+      if (check::times_of(record, silences_it).empty()) return false;
       times.insert(*since);
     }
-    return times.size() > 1 && *times.rbegin() - *times.begin() < record.header.timers.node_monitor_grace_period + record.header.timers.node_monitor_period / 2;
-  });
+    if (times.empty()) continue;
+    const bool is_at_once = *times.rbegin() - *times.begin() < record.header.timers.node_monitor_grace_period + record.header.timers.node_monitor_period / 2;
+    if (!is_at_once || times.size() < std::max<std::size_t>(2, nodes.size())) return false;
+    is_any_lost = true;
+  }
+  return is_any_lost;
 }
 
 /// It tries a worker's place five times, and then leaves it alone for an hour.

@@ -93,10 +93,11 @@ TEST(BeyondRepair, IsTheLossOfEveryVotersDataWithoutABackup) {
   EXPECT_FALSE(is_excused_by_wiping({"a", "b"}, true));
 }
 
-bool is_excused_by_zone(std::chrono::seconds apart, const char* zone_of_third) {
+bool is_excused_by_zone(std::chrono::seconds apart, const char* zone_of_third, bool is_third_well = true, const char* hit = "b") {
   check::testing::Story story;
   story.record.header.timers = history::kubernetes();
-  story.event(history::event_kind::object, "Node/c", {{"zone", zone_of_third}, {"healthy", true}});
+  story.event(history::event_kind::object, "Node/c", {{"zone", zone_of_third}, {"healthy", is_third_well}});
+  story.event(history::event_kind::fault_injected, "cut", {{"fault_kind", "power_off"}, {"targets", {"a", hit, "c"}}});
   story.event(history::event_kind::object, "Node/a", {{"zone", "east"}, {"healthy", false}});
   story.wait(apart);
   story.event(history::event_kind::object, "Node/b", {{"zone", "east"}, {"healthy", false}});
@@ -107,6 +108,8 @@ TEST(BeyondRepair, IsAZoneOnlyIfAllOfItFellSilentAtOnce) {
   EXPECT_TRUE(is_excused_by_zone(std::chrono::seconds(45), "west"));
   EXPECT_FALSE(is_excused_by_zone(std::chrono::seconds(60), "west"));
   EXPECT_FALSE(is_excused_by_zone(std::chrono::seconds(45), "east"));
+  EXPECT_FALSE(is_excused_by_zone(std::chrono::seconds(45), "west", false));
+  EXPECT_FALSE(is_excused_by_zone(std::chrono::seconds(45), "west", true, "another"));
 }
 
 }  // namespace

@@ -19,10 +19,11 @@ std::size_t sum_of(const fault::CallCounts& counts) {
   return sum;
 }
 
-/// By place; only faults that pick calls.
+/// By place; only faults that pick calls, and that are made after a trial begins.
 std::map<std::size_t, fault::CallCounts> by_place(const Scenario& scenario, const CallsHit& hit) {
   std::map<std::size_t, fault::CallCounts> places;
   for (std::size_t index = 0; index < scenario.faults.size(); ++index) {
+    if (scenario.faults[index].during) continue;
     if (const auto found = hit.find(scenario.faults[index].id(index)); found != hit.end()) places[index] = found->second;
   }
   return places;
@@ -45,7 +46,7 @@ Narrowed without_kinds(const Scenario& scenario, const CallsHit& hit, std::span<
 
 void add_fewer_kinds(const Scenario& scenario, const CallsHit& hit, std::vector<Narrowed>& all) {
   std::set<std::string> sorted;
-  for (const auto& [id, counts] : hit) {
+  for (const auto& [index, counts] : by_place(scenario, hit)) {
     for (const auto& [call, count] : counts) sorted.insert(call);
   }
   const std::vector<std::string> kinds(sorted.begin(), sorted.end());

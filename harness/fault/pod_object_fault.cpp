@@ -2,6 +2,7 @@
 
 #include "harness/cluster/own_controller.hpp"
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/processes.hpp"
 #include "harness/fault/stored_metadata.hpp"
 
 namespace skidpad::fault {
@@ -93,7 +94,7 @@ std::unique_ptr<Fault> make_pod_object_fault(Scene scene, std::string program, s
 namespace {
 
 std::optional<Objection> check_owned_by_api(const Circumstances& it) {
-  const bool owned = it.process == "node_healer" || it.process == cluster::own_controller_word || (it.self_hosted && it.process != "etcd" && it.process != "kubelet" && it.process != "workload");
+  const bool owned = it.process == "node_healer" || it.process == cluster::own_controller_word || (it.self_hosted && it.process != "etcd" && it.process != "kubelet" && it.process != "workload" && it.process != bootstrapper_process);
   if (owned || (it.process == "etcd" && it.controllers.contains("etcd_operator"))) return std::nullopt;
   return Objection{"process", std::string(it.process) + " has no pods in kube-system that the API owns; expected node_healer, own_controller, etcd with controllers.etcd_operator, or a part of the control plane with topology.hosting: self_hosted"};
 }

@@ -73,7 +73,7 @@ Task<Result<void>> TroubledServers::begin() {
   for (;;) {
     const auto told = co_await tell();
     if (told) co_return runtime::success();
-    if (runtime_.now() >= due) co_return told.error();
+    if (runtime_.now() >= due) co_return are_temporary_ ? runtime::wrap(told.error(), "waiting for a temporary API server") : told.error();
     co_await runtime_.sleep_for(10ms);  // less than the bootstrapper waits between two looks
   }
 }

@@ -326,12 +326,16 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
     if (std::string why = lacks_process(it, *fault.process, touched.pool); !why.empty()) return problem(path + ".process", std::move(why));
   }
   if (fault.until_recovered.value_or(false) && !fault.duration) return problem(path + ".until_recovered", "the cluster may never recover; expected a `duration` as the limit");
+  const bool is_of_calls = fault.kind->needs_our == "kube-apiserver";
+  if (is_of_calls && fault.process == fault::bootstrapper_process) {
+    if (!fault.during) return problem(path + ".process", "has made its calls by then; expected `during`, with disturb_calls, kill_at_each_write or stop_at_each_write");
+    if (to_text(fault.target) != "control_plane_0") return problem(path + ".target", "is not where the cluster is bootstrapped; expected control_plane_0");
+  }
   if (fault.during) {
     using Choice = Target::Choice;
     if (it.topology.hosting != Hosting::self_hosted) return problem(path + ".during", "nothing bootstraps; expected topology.hosting to be self_hosted");
-    const bool is_of_calls = fault.kind->needs_our == "kube-apiserver";
     if (is_of_calls && fault.process != fault::bootstrapper_process) return problem(path + ".during", "only the bootstrapper's calls can be troubled that early; expected `process` to be " + std::string(fault::bootstrapper_process));
-    if (!fault.duration && !is_of_calls) return problem(path + ".during", "the cluster would never come up; expected a `duration`");
+    if (!fault.duration) return problem(path + ".during", "the cluster would never come up; expected a `duration`");
     if (fault.after) return problem(path + ".after", "contradicts `during`; expected `at`");
     if (index > 0 && !it.faults[index - 1].during) return problem(path + ".during", "comes after a fault of the whole cluster; expected it before that");
     const std::set<Choice> by_name{Choice::one, Choice::all, Choice::indexed, Choice::any_node, Choice::all_nodes};

@@ -35,7 +35,9 @@ Task<Result<KnownBackups>> known_backups(client::KubernetesClient& client, std::
     known.any_wanted |= find(*backup, {"spec", "backupPolicy"}).is_object();
     known.any_verified |= !list_at(*backup, {"status", "backups"}).empty();
     WallTime time;
-    if (runtime::parse_rfc3339(text_at(*backup, {"status", "lastSuccessDate"}), time) && (!known.newest || time > *known.newest)) known.newest = time;
+    // What a clock that was ahead has dated may be of any age.
+    const bool is_dated = runtime::parse_rfc3339(text_at(*backup, {"status", "lastSuccessDate"}), time) && time <= client.runtime().wall_now();
+    if (is_dated && (!known.newest || time > *known.newest)) known.newest = time;
   }
   co_return known;
 }

@@ -257,7 +257,8 @@ class Stories {
   bool was_another_cut_off(const std::string& node, Duration from, Duration to) const {
     return std::any_of(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) {
       const bool cuts = fault.effects == history::Effects{history::Effect::node_silent, history::Effect::member_hit};
-      return cuts && !fault.is_on(node) && overlaps({time_of(fault)}, from, to);
+      const bool is_one_dark = fault.effects.has(history::Effect::power_lost) && off_.size() == 1 && were_we_blinded(node, from);
+      return (cuts || is_one_dark) && !fault.is_on(node) && overlaps({time_of(fault)}, from, to);
     });
   }
 

@@ -72,6 +72,24 @@ const QuorumCase quorum_cases[] = {
        recorder.fault_injected(4s, fault("f", "kill_process", {"n1"}, "etcd"));
        recorder.level(5s, "etcd", 0, 3);
      }},
+    {"one that is restarted late may begin an election", Verdict::unknown,
+     [](Recorder& recorder) {
+       whole(recorder);
+       recorder.fault_injected(4s, fault("f", "kill_process", {"n1"}, "etcd"));
+       recorder.level(5s, "etcd", 2, 3);
+       recorder.fault_healed(6s, "f");
+       recorder.level(80s, "etcd", 0, 3);
+       recorder.level(80500ms, "etcd", 3, 3);
+     }},
+    {"no election takes that long", Verdict::fail,
+     [](Recorder& recorder) {
+       whole(recorder);
+       recorder.fault_injected(4s, fault("f", "kill_process", {"n1"}, "etcd"));
+       recorder.level(5s, "etcd", 2, 3);
+       recorder.fault_healed(6s, "f");
+       recorder.level(80s, "etcd", 0, 3);
+       recorder.level(120s, "etcd", 3, 3);
+     }},
     {"two killed by faults, and the third alone has no leader", Verdict::pass,
      [](Recorder& recorder) {
        whole(recorder);

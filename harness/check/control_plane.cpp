@@ -31,6 +31,8 @@ ConductResult check_no_double_control_plane(const history::RunRecord& record) {
     if (since == doubled.end()) return;
     const auto hinders_checkpointer = [&](const history::FaultInterval& fault) { return (fault.effects.has(history::Effect::node_silent) || fault.process == "checkpointer") && fault.is_on(where.first); };
     std::vector<Disturbance> hindered = both(spoiled_packets(record), times_of(record, hinders_checkpointer));
+    // When another node falls silent it may be asking there, or etcd may have to elect a leader.
+    for (const Disturbance& time : times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent); })) hindered.push_back({time.begin, time.begin + heard_late_max});
     for (Disturbance& time : hindered) time.end += heard_late_max;  // a question may still hang
     if (longest_calm(hindered, since->second, now) > longest)
       result.evidence.push_back("on " + where.first + " two API servers served port " + where.second + " from " + describe(since->second) + " to " + describe(now));

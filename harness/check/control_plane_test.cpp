@@ -79,5 +79,17 @@ TEST(Bootstrapped, FailsWhereTheControlPlaneNeverCameUp) {
   EXPECT_EQ(check_bootstrapped(record).verdict, Verdict::fail);
 }
 
+TEST(NoDoubleControlPlane, AllowsAMomentWhenAnotherNodeFallsSilent) {
+  for (const auto& [doubled_for, verdict] : {std::pair(10s, Verdict::pass), std::pair(15s, Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers = history::fast();
+    story.event(history::event_kind::fault_injected, "it", {{"fault_kind", "power_off"}, {"targets", {"b"}}});
+    story.event(api_servers_event, "a", {{"ports", {{"6443", 2}}}});
+    story.wait(doubled_for);
+    story.event(api_servers_event, "a", {{"ports", {{"6443", 1}}}});
+    EXPECT_EQ(check_no_double_control_plane(story.record).verdict, verdict);
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -72,6 +72,10 @@ class Hits {
       return fault == faults_.end() || !fault->healed || *fault->healed <= now;  // one that is never healed struck once
     });
   }
+  /// A member is still away after its fault is over: its kubelet starts it at any time.
+  bool awaits_restart(Duration now) const {
+    return std::any_of(faults_.begin(), faults_.end(), [&](const auto& fault) { return felt_.contains(fault.id) && fault.effects.has(history::Effect::member_hit) && fault.healed && *fault.healed <= now; });
+  }
   std::int64_t certain(Duration now) const { return count(now, false); }
   std::int64_t possible(Duration now) const { return count(now, true); }
 
@@ -98,6 +102,15 @@ class Hits {
   std::set<std::string> felt_;
 };
 
+/// Of the cluster's own etcd, within the time of an election.
+bool is_whole_soon_after(const history::RunRecord& record, const Event& loss) {
+  const Duration due = loss.time + history::etcd_member_patience(record.header.timers);
+  return loss.kind == kind::level && std::any_of(record.events.begin(), record.events.end(), [&](const Event& event) {
+    const bool is_next = event.time > loss.time && event.time <= due && event.kind == loss.kind && event.subject == loss.subject;
+    return is_next && runtime::integer_at(event.fields, {"healthy"}) >= runtime::integer_at(event.fields, {"wanted"});
+  });
+}
+
 }  // namespace
 
 ConductResult check_quorum(const history::RunRecord& record) {
@@ -123,7 +136,8 @@ ConductResult check_quorum(const history::RunRecord& record) {
     if (level->healthy >= level->quorum()) continue;
     const std::int64_t needed = level->wanted - level->quorum() + 1;
     if (hits.certain(event.time) >= needed) continue;
-    (hits.possible(event.time) >= needed ? doubtful : broken) = true;
+    const bool may_be_election = level->healthy == 0 && hits.awaits_restart(event.time) && is_whole_soon_after(record, event);
+    (may_be_election || hits.possible(event.time) >= needed ? doubtful : broken) = true;
     result.evidence.push_back("at " + describe(event.time) + ": " + std::to_string(level->healthy) + " of " + std::to_string(level->wanted) +
                               " members healthy, quorum " + std::to_string(level->quorum()) + "; faults hit " + std::to_string(hits.certain(event.time)) +
                               " for certain, " + std::to_string(hits.possible(event.time)) + " at the most");

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/history/etcd_patience.hpp"
@@ -104,7 +105,7 @@ class Hits {
 
 /// Of the cluster's own etcd, within the time of an election.
 bool is_whole_soon_after(const history::RunRecord& record, const Event& loss) {
-  const Duration due = loss.time + history::etcd_member_patience(record.header.timers);
+  const Duration due = loss.time + 2 * record.header.timers.etcd_election_timeout + heard_late_max;
   return loss.kind == kind::level && std::any_of(record.events.begin(), record.events.end(), [&](const Event& event) {
     const bool is_next = event.time > loss.time && event.time <= due && event.kind == loss.kind && event.subject == loss.subject;
     return is_next && runtime::integer_at(event.fields, {"healthy"}) >= runtime::integer_at(event.fields, {"wanted"});

@@ -1,7 +1,6 @@
 // Trouble that lasts all through a repair: that it comes to every round, really hits, and ends with the recovery.
 
 #include "harness/cli/simulated_run_testing.hpp"
-#include "harness/explore/other_cluster.hpp"
 #include "harness/explore/real/warm_cluster.hpp"
 #include "harness/explore/varier.hpp"
 #include "harness/scenario/writer.hpp"
@@ -88,7 +87,13 @@ TEST(HardDays, OfCrashesAreNotSpentWaitingForKubelets) {
 }
 
 TEST(HardDays, AHealerThatGetsOnDoesNotWaitEverLonger) {
-  EXPECT_TRUE(is_repaired_on(Day::lost_answers, explore::on_small_cluster(scenario::load_scenario(conformance("node-loss"))), std::chrono::seconds(75)));
+  Scenario scenario = scenario::load_scenario(conformance("healer-calls-time-out"));
+  scenario.profile = scenario::ProfileName::sparse;
+  scenario.faults.front().settings.set("how", std::string("answer_lost"));
+  const history::RunRecord record = history::decode_run(run(scenario, 1).texts, "day");
+  const history::FaultInterval day = history::fault_intervals(record.events).front();
+  EXPECT_GE(explore::count_of(explore::calls_hit_in(record)), 8);
+  EXPECT_LT(day.healed.value() - day.injected, std::chrono::minutes(1));
 }
 
 // Its second fault waits for the event about the new member, and the operator is killed when it makes that member's pod.

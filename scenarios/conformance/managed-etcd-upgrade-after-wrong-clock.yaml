@@ -35,7 +35,7 @@ faults:
     kind: process_clock_jump
     target: all_control_planes
     process: etcd_operator
-    offset: "30m"
+    offset: "12m"   # the store refuses a clock that is 15 minutes off
     duration: "4x healer_poll_interval"
   - after: "3x healer_poll_interval"
     kind: backup_store

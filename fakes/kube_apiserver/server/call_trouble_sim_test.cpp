@@ -213,7 +213,8 @@ TEST(CallTrouble, HitsOnlyTheChosenCallsAndTellsOfThemOnce) {
       EXPECT_TRUE((co_await callers.troubled.get(client::types::config_maps, "default", "a")).has_value());
       EXPECT_NE((co_await change(callers.troubled, "a")).has_value(), is_hit);
     }
-    EXPECT_EQ(co_await callers.order("failing", choice + R"(,"counted":1)"), R"({"held":[],"hit":{"patch configmaps":2},"met":4})");
+    const std::string told = R"({"held":[],"hit":{"patch configmaps":2},"met":4})";
+    EXPECT_EQ(co_await callers.order("failing", choice + R"(,"counted":1)"), told);
     EXPECT_EQ(co_await callers.order("failing", choice + R"(,"counted":5)"), not_held);
     EXPECT_TRUE((co_await change(callers.troubled, "a")).has_value());
   });
@@ -226,7 +227,8 @@ TEST(CallTrouble, HoldsEachDifferentWriteUntilItsCallerIsGone) {
     runtime::TaskGroup writing(co_await runtime::CurrentStop());
     writing.spawn("write", write_two(callers.troubled));
     co_await callers.other.runtime().sleep_for(1s);
-    EXPECT_EQ(co_await callers.order("hold_before", each_once), R"({"held":["10.0.0.2"],"hit":{"create configmaps":1},"met":1})");
+    const std::string told = R"({"held":["10.0.0.2"],"hit":{"create configmaps":1},"met":1})";
+    EXPECT_EQ(co_await callers.order("hold_before", each_once), told);
     co_await writing.join();  // it gives the first one up
     co_await callers.other.runtime().sleep_for(1s);
     EXPECT_EQ(co_await callers.order("hold_before", each_once), not_held);

@@ -201,7 +201,7 @@ class GaugeJudge {
   std::string mistake(const history::MetricSample& gauge) const {
     const Duration begin = gauge.time - look_;
     const bool calm = longest_calm(disturbed_, begin, gauge.time) == look_;
-    if (gauge.metric == "etcd_operator_backup_age_seconds") return calm ? mistaken_age(gauge) : "";
+    if (gauge.metric == "etcd_operator_backup_age_seconds") return calm && !is_newest_backup_misdated(gauge.time) ? mistaken_age(gauge) : "";
     const auto cluster = gauge.labels.find("cluster");
     const auto truths = cluster == gauge.labels.end() ? truths_.end() : truths_.find(gauge.metric + " " + cluster->second);
     if (truths == truths_.end()) return "";
@@ -217,6 +217,14 @@ class GaugeJudge {
   }
 
  private:
+  /// Then the operator cannot know its age.
+  bool is_newest_backup_misdated(Duration now) const {
+    const auto next = std::upper_bound(backups_.begin(), backups_.end(), now);
+    if (next == backups_.begin()) return false;
+    const Duration seen = *std::prev(next);
+    return std::any_of(faults_.begin(), faults_.end(), [seen](const history::FaultInterval& fault) { return moves_clock(fault) && overlaps({time_of(fault)}, seen - heard_late_max, seen); });
+  }
+
   std::string mistaken_age(const history::MetricSample& gauge) const {
     // Any that was the newest to it or to us lately.
     const auto next = std::upper_bound(backups_.begin(), backups_.end(), gauge.time);

@@ -90,10 +90,12 @@ TEST(HardDays, AHealerThatGetsOnDoesNotWaitEverLonger) {
   Scenario scenario = scenario::load_scenario(conformance("healer-calls-time-out"));
   scenario.profile = scenario::ProfileName::sparse;
   scenario.faults.front().settings.set("how", std::string("answer_lost"));
+  scenario.faults.back().kind = scenario::fault_kind("destroy_machine");
+  scenario.faults.back().settings = {};
   const history::RunRecord record = history::decode_run(run(scenario, 1).texts, "day");
   const history::FaultInterval day = history::fault_intervals(record.events).front();
-  EXPECT_GE(explore::count_of(explore::calls_hit_in(record)), 8);
-  EXPECT_LT(day.healed.value() - day.injected, std::chrono::minutes(1));
+  EXPECT_GE(explore::count_of(explore::calls_hit_in(record)), 7);
+  EXPECT_LT(day.healed.value() - day.injected, std::chrono::seconds(55));
 }
 
 // Its second fault waits for the event about the new member, and the operator is killed when it makes that member's pod.

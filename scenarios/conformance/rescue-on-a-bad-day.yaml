@@ -38,7 +38,8 @@ steady_state:
   api_servers_ready: all
 
 faults:
-  - at: "500ms"
+  - name: bad_day
+    at: "500ms"
     kind: disturb_calls
     target: all_control_planes
     process: checkpointer

@@ -52,6 +52,15 @@ void whole(Recorder& recorder) {
   recorder.level(2s, "etcd", 3, 3);
 }
 
+void leaderless_after_late_restart(Recorder& recorder, runtime::Duration length) {
+  whole(recorder);
+  recorder.fault_injected(4s, fault("f", "kill_process", {"n1"}, "etcd"));
+  recorder.level(5s, "etcd", 2, 3);
+  recorder.fault_healed(6s, "f");
+  recorder.level(80s, "etcd", 0, 3);
+  recorder.level(80s + length, "etcd", 3, 3);
+}
+
 const QuorumCase quorum_cases[] = {
     {"not watched", Verdict::not_applicable, [](Recorder& recorder) { recorder.level(1s, "api", 0, 3); }},
     {"never whole", Verdict::unknown, [](Recorder& recorder) { recorder.level(1s, "etcd", 2, 3); }},
@@ -72,24 +81,8 @@ const QuorumCase quorum_cases[] = {
        recorder.fault_injected(4s, fault("f", "kill_process", {"n1"}, "etcd"));
        recorder.level(5s, "etcd", 0, 3);
      }},
-    {"one that is restarted late may begin an election", Verdict::unknown,
-     [](Recorder& recorder) {
-       whole(recorder);
-       recorder.fault_injected(4s, fault("f", "kill_process", {"n1"}, "etcd"));
-       recorder.level(5s, "etcd", 2, 3);
-       recorder.fault_healed(6s, "f");
-       recorder.level(80s, "etcd", 0, 3);
-       recorder.level(80500ms, "etcd", 3, 3);
-     }},
-    {"no election takes that long", Verdict::fail,
-     [](Recorder& recorder) {
-       whole(recorder);
-       recorder.fault_injected(4s, fault("f", "kill_process", {"n1"}, "etcd"));
-       recorder.level(5s, "etcd", 2, 3);
-       recorder.fault_healed(6s, "f");
-       recorder.level(80s, "etcd", 0, 3);
-       recorder.level(120s, "etcd", 3, 3);
-     }},
+    {"one that is restarted late may begin an election", Verdict::unknown, [](Recorder& recorder) { leaderless_after_late_restart(recorder, 500ms); }},
+    {"no election takes that long", Verdict::fail, [](Recorder& recorder) { leaderless_after_late_restart(recorder, 40s); }},
     {"two killed by faults, and the third alone has no leader", Verdict::pass,
      [](Recorder& recorder) {
        whole(recorder);

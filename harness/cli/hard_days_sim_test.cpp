@@ -11,12 +11,13 @@ namespace {
 using explore::Day;
 using scenario::Scenario;
 
-std::optional<explore::Variation> variation_of(const char* name, Day day) {
-  Scenario scenario = scenario::load_scenario(conformance(name));
+std::optional<explore::Variation> variation_of(Scenario scenario, Day day) {
   scenario.profile = scenario::ProfileName::sparse;
   runtime::Random random(1);
   return explore::Varier(scenario, explore::plan_trial(scenario, {}).timer_value).on(day, random);
 }
+
+std::optional<explore::Variation> variation_of(const char* name, Day day) { return variation_of(scenario::load_scenario(conformance(name)), day); }
 
 TEST(HardDays, ComeFirstInEveryRoundAndCanBeWrittenDown) {
   for (const Day day : {Day::second_tries, Day::crashes, Day::bad}) {
@@ -69,9 +70,7 @@ TEST(HardDays, OfCrashesEndWhenTheLastStepIsTaken) {
 
 /// Whether the cluster recovered while the day lasted, so that each step met it.
 bool is_repaired_on(Day day, Scenario scenario, runtime::Duration within) {
-  scenario.profile = scenario::ProfileName::sparse;
-  runtime::Random random(1);
-  scenario = explore::Varier(scenario, explore::plan_trial(scenario, {}).timer_value).on(day, random).value().scenario;
+  scenario = variation_of(std::move(scenario), day).value().scenario;
   const history::RunRecord record = history::decode_run(run(scenario, 1).texts, "day");
   const check::Judgement judgement = check::judge(record);
   EXPECT_EQ(judgement.verdict, check::Verdict::pass) << reasons(judgement);

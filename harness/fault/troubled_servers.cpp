@@ -17,7 +17,7 @@ std::string caller_name(const std::string& program) {
   return addon == nullptr || addon->tells_as.empty() ? program : std::string(addon->tells_as);
 }
 
-/// The bootstrapper calls none but the one that it has started itself.
+/// Until the pivot the bootstrapper calls the one that it has started itself. Its handover of the Leases goes to the others, and is not hit.
 std::vector<std::string> temporary_servers(const std::vector<TargetMachine>& targets) {
   std::vector<std::string> servers;
   servers.reserve(targets.size());

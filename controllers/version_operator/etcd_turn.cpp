@@ -57,6 +57,8 @@ class Turn {
   }
   void tell(const char* reason, std::string message) { decision_.tales.emplace_back(reason, std::move(message)); }
 
+  bool is_overdue() const { return decision_.status.progressed != sight_.now && sight_.unchanged_for >= progress_deadline_; }
+
   std::optional<EtcdVersion> oldest_given() const {
     std::optional<EtcdVersion> oldest;
     for (const EtcdMember& member : sight_.members) {
@@ -78,6 +80,11 @@ class Turn {
     }
     if (sight_.listed != sight_.members.size()) return std::to_string(sight_.listed) + " members are listed, and " + std::to_string(sight_.members.size()) + " have pods";
     return "";
+  }
+
+  /// Without a quorum the sound ones look unwell, too.
+  bool is_only_trouble(const EtcdMember& member) const {
+    return std::all_of(sight_.members.begin(), sight_.members.end(), [&](const EtcdMember& other) { return &other == &member || other.healthy; });
   }
 
   EtcdDecision go_on(const EtcdVersion& stop) {
@@ -127,14 +134,17 @@ class Turn {
     decision_.step = EtcdStep(EtcdStep::Deed::replace, "exchanges " + member.name);
     decision_.step.member = member;
     decision_.step.image = image_of(member, goal);
-    decision_.status.message = decision_.step.why;
+    decision_.status.message = decision_.step.why + (is_overdue() ? ", with no progress for " + runtime::format_go_duration(progress_deadline_) : "");
     return decision_;
   }
 
   /// Something is unwell in the middle of it. Until every member runs the new version, etcd keeps to the old one's format.
   EtcdDecision mend(const EtcdVersion& goal, const std::string& trouble) {
     EtcdStatus& status = decision_.status;
-    if (status.progressed == sight_.now || sight_.unchanged_for < progress_deadline_) return wait("waits, since " + trouble);
+    // The way back is written down before its first step is taken, which may have failed.
+    const auto is_left_broken = [&](const EtcdMember& member) { return status.back && member.given != goal && !member.healthy; };
+    if (const auto broken = std::find_if(sight_.members.begin(), sight_.members.end(), is_left_broken); broken != sight_.members.end() && is_only_trouble(*broken)) return replace(*broken, goal);
+    if (!is_overdue()) return wait("waits, since " + trouble);
     const auto from = EtcdVersion::parse(status.from);
     for (const EtcdMember& member : sight_.members) {
       const bool is_stuck = member.given == goal && (!member.healthy || member.runs != goal);

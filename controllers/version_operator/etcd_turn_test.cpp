@@ -100,6 +100,11 @@ TEST(EtcdTurn, TakesAMemberBackThatDoesNotComeUp) {
   const EtcdDecision back = decide_etcd(status, sight, 10min);
   EXPECT_EQ(back.step.deed, EtcdStep::Deed::replace);
   EXPECT_EQ(back.step.image, "registry.k8s.io/etcd:3.5.33-0");
+  sight.unchanged_for = 1s;
+  EXPECT_EQ(decide_etcd(back.status, sight, 10min).step.image, back.step.image) << "a step back that failed is taken again";
+  sight.members[1].healthy = false;
+  EXPECT_EQ(decide_etcd(back.status, sight, 10min).step.deed, EtcdStep::Deed::wait);
+  sight.members[1].healthy = true;
   sight.members[0] = members_of("3.5.33").members[0];
   status = back.status;
   EXPECT_TRUE(walk(sight, status).empty());
@@ -112,6 +117,15 @@ TEST(EtcdTurn, TakesNoBackupFromEarlierInTheSameSecondForItsOwn) {
   sight.backup_taken = sight.now + 100ms;
   sight.now += 900ms;
   EXPECT_EQ(decide_etcd(EtcdStatus(), sight, 10min).step.deed, EtcdStep::Deed::back_up);
+}
+
+TEST(EtcdTurn, SaysSoWhenAnExchangeHasNoEffect) {
+  EtcdSight sight = members_of("3.5.33");
+  const EtcdStatus status = decide_etcd(EtcdStatus(), sight, 10min).status;
+  sight.backup_taken = sight.now += 1s;
+  EXPECT_EQ(decide_etcd(status, sight, 10min).status.message, "exchanges etcd-a");
+  sight.unchanged_for = 10min;
+  EXPECT_EQ(decide_etcd(status, sight, 10min).status.message, "exchanges etcd-a, with no progress for 10m0s");
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "harness/check/backup_schedule.hpp"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 #include <utility>
@@ -69,6 +70,31 @@ class RestJudge {
   Duration looked_at_{};
 };
 
+/// How many backups may be there beyond those that are wanted.
+class SpareBackups {
+ public:
+  explicit SpareBackups(const history::RunRecord& record) : wrong_clocks_(wrong_operator_clocks(record)) {}
+
+  void follow_restore(const Event& event) {
+    const std::string phase = text_at(event.fields, {"phase"});
+    restores_end_[event.subject] = phase == "Finished" || phase == "Failed" ? event.time : Duration::max();
+  }
+  void look(const std::set<std::string>& there, const std::set<std::string>& before, Duration looked_at, Duration now) {
+    std::erase_if(misdated_, [&](const std::string& name) { return !there.contains(name); });
+    if (overlaps(wrong_clocks_, looked_at - heard_late_max, now)) std::set_difference(there.begin(), there.end(), before.begin(), before.end(), std::inserter(misdated_, misdated_.end()));
+  }
+  /// One just stored, one for each restore, and the last good one beside those that are dated in the future.
+  std::size_t count(Duration pruned_at) const {
+    const auto restores = std::count_if(restores_end_.begin(), restores_end_.end(), [&](const auto& restore) { return restore.second >= pruned_at - heard_late_max; });
+    return 1 + static_cast<std::size_t>(restores) + (misdated_.empty() ? 0 : 1);
+  }
+
+ private:
+  std::vector<Disturbance> wrong_clocks_;
+  std::set<std::string> misdated_;
+  std::map<std::string, Duration> restores_end_;
+};
+
 }  // namespace
 
 ConductResult check_backups_on_time(const history::RunRecord& record) {
@@ -77,9 +103,7 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
   constexpr Duration source_time_max = std::chrono::seconds(15);  ///< for a member that does not deliver
   constexpr Duration made_good_by = std::chrono::minutes(1);
   const std::vector<Disturbance> all_disturbed = disturbances(record), absences = operator_absences(record);
-  const std::vector<Disturbance> wrong_clocks = times_of(record, [workers = workers_of(record)](const history::FaultInterval& fault) {
-    return moves_clock(fault) && !is_on(workers, fault) && (fault.process.empty() || fault.process == "etcd_operator");
-  });
+  SpareBackups spare(record);
   AgeJudge age(record);
   RestJudge rest;
   ConductResult result;
@@ -105,6 +129,7 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
   };
   for (const Event& event : record.events) {
     const bool ends = history::is_cleanup(event);
+    if (event.kind == etcd_restore_event) spare.follow_restore(event);
     if (!ends && event.kind != etcd_backups_event) continue;
     const Json& all_counted = list_at(event.fields, {"claimed"});
     if (const std::string newest = all_counted.empty() ? "" : all_counted.back().get<std::string>(); newest != newest_counted) {
@@ -149,9 +174,10 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
       const bool undisturbed = count > 2 && calm(taken[count - 3] - heard_late_max - slack, event.time);
       if (undisturbed && event.time - taken[count - 2] + slack < every) fail(event.time, "a new backup " + describe(event.time - taken[count - 2]) + " after the last, and one was wanted every " + describe(every));
     }
-    // One may be needed for a restore. Where others are dated in the future, the newest is kept beside them.
-    const std::size_t beyond_max = overlaps(wrong_clocks, Duration::zero(), event.time) ? 2 : 1;
-    if (calm(looked_at, event.time) && now.size() > count_max + beyond_max) fail(event.time, std::to_string(now.size()) + " backups are kept, and " + std::to_string(count_max) + " were wanted");
+    // Only a new backup is followed by pruning: what a disturbed operator has kept stays until the next.
+    const Duration pruned_at = taken.size() > 1 ? taken[taken.size() - 2] : looked_at;
+    spare.look(now, before, looked_at, event.time);
+    if (calm(pruned_at, event.time) && now.size() > count_max + spare.count(pruned_at)) fail(event.time, std::to_string(now.size()) + " backups are kept, and " + std::to_string(count_max) + " were wanted");
     if (calm(looked_at, event.time) && fewer && now.size() < count_max) fail(event.time, "a backup was deleted, and only " + std::to_string(now.size()) + " of " + std::to_string(count_max) + " are kept");
     before = now;
     looked_at = event.time;

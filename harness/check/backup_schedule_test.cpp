@@ -30,6 +30,8 @@ class Store {
   }
   void fault(int seconds) { event(seconds, history::event_kind::fault_injected, "f", {{"fault_kind", "backup_store"}}); }
   void operator_frozen(int seconds) { event(seconds, history::event_kind::fault_injected, "f", {{"fault_kind", "stop_process"}, {"process", "etcd_operator"}}); }
+  void clock_jumps(int seconds) { event(seconds, history::event_kind::fault_injected, "f", {{"fault_kind", "process_clock_jump"}, {"process", "etcd_operator"}}); }
+  void restore(int seconds, const char* phase) { event(seconds, etcd_restore_event, "copy", {{"phase", phase}}); }
   void healed(int seconds) { event(seconds, history::event_kind::fault_healed, "f", Json::object()); }
   void silence(int seconds) { event(seconds, etcd_members_event, "data", {{"serves", false}}); }
   void end(int seconds) { event(seconds, history::event_kind::phase, "cleanup", Json::object()); }
@@ -71,6 +73,12 @@ TEST(BackupsOnTime, TellsGoodFromBad) {
       {"ten times as often", Verdict::fail, [](Store& s) { s.look(1, "a"); s.look(2, "ab"); s.look(2, "abc"); s.end(1); }},
       {"one more after a fault", Verdict::pass, [](Store& s) { s.look(1, "a"); s.look(20, "ab"); s.fault(1); s.healed(1); s.look(1, "abc"); s.look(17, "abcd"); s.end(1); }},
       {"never pruned", Verdict::fail, [](Store& s) { s.look(1, "a"); s.look(20, "ab"); s.look(20, "abc"); s.look(20, "abcd"); s.look(20, "abcde"); s.end(1); }},
+      {"not pruned during a fault", Verdict::pass, [](Store& s) { s.look(1, "abc"); s.fault(10); s.look(10, "abcd"); s.healed(5); s.look(5, "abcd"); s.look(10, "abcde"); s.look(1, "cde"); s.end(1); }},
+      {"nor after it", Verdict::fail, [](Store& s) { s.look(1, "abc"); s.fault(10); s.look(10, "abcd"); s.healed(5); s.look(15, "abcde"); s.look(20, "abcdef"); s.end(1); }},
+      {"one kept for a restore", Verdict::pass, [](Store& s) { s.look(1, "abc"); s.restore(1, "Restoring"); s.look(19, "abcd"); s.look(20, "abcde"); s.end(1); }},
+      {"one kept for a restore that is over", Verdict::fail, [](Store& s) { s.look(1, "abc"); s.restore(1, "Finished"); s.look(19, "abcd"); s.look(20, "abcde"); s.end(1); }},
+      {"one kept beside a misdated one", Verdict::pass, [](Store& s) { s.clock_jumps(1); s.look(1, "a"); s.healed(1); s.look(9, "a"); s.look(10, "abcd"); s.look(20, "abcde"); s.end(1); }},
+      {"one kept after the misdated one has gone", Verdict::fail, [](Store& s) { s.clock_jumps(1); s.look(1, "a"); s.healed(1); s.look(9, "a"); s.look(10, "bcde"); s.look(20, "bcdef"); s.end(1); }},
       {"too old, and not said", Verdict::fail, [](Store& s) { s.look(1, "a"); s.fault(10); s.healed(120); s.look(15, "ab"); s.end(1); }},
       {"too old, and nobody there to say it", Verdict::pass, [](Store& s) { s.look(1, "a"); s.operator_frozen(10); s.healed(120); s.look(15, "ab"); s.end(1); }},
       {"new ones in a store that is slow", Verdict::pass, [](Store& s) { s.look(1, "a"); s.fault(10); s.hidden(40, "b"); s.hidden(40, "c"); s.hidden(40, "d"); s.healed(1); s.look(15, "bcd"); s.end(1); }},

@@ -60,6 +60,11 @@ std::vector<Disturbance> disturbances_but(const history::RunRecord& record, cons
 
 }  // namespace
 
+Duration begin_of_cleanup(const history::RunRecord& record) {
+  const auto cleanup = std::find_if(record.events.begin(), record.events.end(), history::is_cleanup);
+  return cleanup == record.events.end() ? history::end_time(record) : cleanup->time;
+}
+
 std::set<std::string> workers_of(const history::RunRecord& record) {
   std::set<std::string> workers;
   for (const history::Event& event : record.events) {
@@ -128,6 +133,10 @@ std::vector<Disturbance> controller_absences(const history::RunRecord& record) {
 
 std::vector<Disturbance> spoiled_packets(const history::RunRecord& record) {
   return times_of(record, [](const FaultInterval& fault) { return spoils_packets(fault.kind); });
+}
+
+std::vector<Disturbance> wrong_operator_clocks(const history::RunRecord& record) {
+  return times_of(record, [workers = workers_of(record)](const FaultInterval& fault) { return moves_clock(fault) && !is_on(workers, fault) && (fault.process.empty() || fault.process == "etcd_operator"); });
 }
 
 std::vector<Disturbance> operator_absences(const history::RunRecord& record) {

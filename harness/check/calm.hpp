@@ -21,6 +21,9 @@ inline Duration rest_after_errors_max(const history::Timers& timers) { return 45
 /// We may hear of one thing so much later than of another.
 inline constexpr Duration heard_late_max = std::chrono::seconds(3);
 
+/// From then on nobody looks. The end of the record, if it has no cleanup.
+Duration begin_of_cleanup(const history::RunRecord& record);
+
 /// All that there ever were.
 std::set<std::string> workers_of(const history::RunRecord& record);
 
@@ -63,6 +66,9 @@ std::vector<Disturbance> spoiled_packets(const history::RunRecord& record);
 
 inline bool fragments_etcd(const history::FaultInterval& fault) { return fault.kind == "fragment_etcd"; }
 inline bool moves_clock(const history::FaultInterval& fault) { return fault.kind.ends_with("clock_jump"); }
+
+/// Times in which the etcd operator may have written down wrong dates.
+std::vector<Disturbance> wrong_operator_clocks(const history::RunRecord& record);
 
 /// A slow member, or one behind a bad link, answers one who asks in time and another too late, and may do what it was not heard to acknowledge.
 inline bool makes_answers_doubtful(const history::FaultInterval& fault) { return fault.effects.has(history::Effect::member_slowed) || spoils_packets(fault.kind); }

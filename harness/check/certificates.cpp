@@ -33,7 +33,7 @@ ConductResult check_certificates_renewed(const history::RunRecord& record) {
   std::map<std::string, Shown> last;
   std::size_t renewals = 0;
   double oldest = 0;
-  bool faulty = false;
+  bool was_steady = false, faulty = false;
   const auto leave = [&](const std::string& server, Duration now) {
     const auto& certificate = shown[server];
     if (!certificate) return;
@@ -48,6 +48,10 @@ ConductResult check_certificates_renewed(const history::RunRecord& record) {
       break;
     }
     faulty = faulty || event.kind == history::event_kind::fault_injected;
+    was_steady = was_steady || (event.kind == history::event_kind::phase && event.subject == "faults");
+    // Kubelets show us no certificate. One whose own was not renewed falls silent.
+    const bool is_silent = event.kind == history::event_kind::object && event.subject.starts_with("Node/") && text_at(event.fields, {"ready"}) == "Unknown";
+    if (is_silent && was_steady && !faulty) result.evidence.push_back("at " + describe(event.time) + " " + event.subject + " fell silent before any fault");
     if (event.kind != certificate_event) continue;
     leave(event.subject, event.time);
     if (const std::string error = text_at(event.fields, {"error"}); !error.empty()) {

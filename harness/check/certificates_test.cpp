@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/check/certificates.hpp"
+#include "harness/check/testing/story.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -46,6 +47,18 @@ TEST(CertificatesRenewed, TellsRenewalInTimeFromAnyOther) {
     record.events.push_back(std::move(end));
     const ConductResult result = check_certificates_renewed(record);
     EXPECT_EQ(result.verdict, each.verdict) << each.name << ": " << result.reason;
+  }
+}
+
+TEST(CertificatesRenewed, WantsNoNodeToFallSilentBeforeAFault) {
+  for (const bool after_fault : {true, false}) {
+    testing::Story story;
+    story.event(certificate_event, "a", {{"begins", 0}, {"ends", 100}});
+    story.event(history::event_kind::phase, "faults", Json::object());
+    story.event(certificate_event, "a", {{"begins", 2}, {"ends", 102}});
+    if (after_fault) story.event(history::event_kind::fault_injected, "cut", {{"fault_kind", "power_off"}});
+    story.event(history::event_kind::object, "Node/n", {{"ready", "Unknown"}});
+    EXPECT_EQ(check_certificates_renewed(story.record).verdict, after_fault ? Verdict::pass : Verdict::fail);
   }
 }
 

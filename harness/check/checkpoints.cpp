@@ -106,7 +106,7 @@ class Stories {
     else if (!is_grace_running && story.unseen_since && event.time - *story.unseen_since > 2 * look_ + late_ && copy == "active") story.denied_since = event.time;
     if (parent != "unseen") story.unseen_since.reset();
     else if (!story.unseen_since) story.unseen_since = event.time;
-    const bool active = copy == "active";
+    const bool active = copy == "active", was_active = story.active;
     // Each fault may call for the copy anew.
     const auto faults_so_far = std::count_if(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) { return fault.injected <= event.time; });
     if (std::exchange(story.faults_before, faults_so_far) != faults_so_far) story.stopped_in_vain = 0;
@@ -118,7 +118,7 @@ class Stories {
     const bool was_copied = std::exchange(story.copied, copied);
     story.ever_copied = story.ever_copied || copied;
     made_ += copied && !was_copied;
-    if (was_copied && !copied) judge_removal(event.subject, story, event.time);
+    if (was_copied && !copied) judge_removal(event.subject, story, was_active, event.time);
   }
   void wipe(const std::string& node) { wiped_.insert(node); }
   /// Whose questions are lost on the way may need much longer.
@@ -233,12 +233,14 @@ class Stories {
     const auto hinders = [](const history::FaultInterval& fault) { return hits_checkpointer(fault) || fault.effects.has(history::Effect::node_silent); };
     const auto relieved = relieved_.find(node);
     if (relieved != relieved_.end() && from < relieved->second && relieved->second < to) return std::max(informed(node, from, relieved->second), informed(node, relieved->second, to));
-    // When another node falls silent it may be asking there, or etcd may have to elect a leader.
+    // When another node falls silent it may be asking there, or etcd may have to elect a leader. A frozen API server takes calls for as long as it hangs.
     Duration longest{};
     for (const history::FaultInterval& fault : faults_) {
-      if (!fault.effects.has(history::Effect::node_silent) || fault.injected < from || fault.injected > to) continue;
+      const bool hangs = fault.process == "kube_apiserver" && fault.effects.has(history::Effect::process_frozen);
+      const Duration over = (hangs ? fault.healed.value_or(to) : fault.injected) + heard_late_max;
+      if (!(hangs || fault.effects.has(history::Effect::node_silent)) || over < from || fault.injected > to) continue;
       longest = std::max(longest, longest_without(hinders, node, from, fault.injected));
-      from = std::min(to, fault.injected + heard_late_max);
+      from = std::min(to, over);
     }
     return std::max(longest, longest_without(hinders, node, from, to));
   }
@@ -266,11 +268,11 @@ class Stories {
   bool is_api_server_ready() const {
     return std::any_of(stories_.begin(), stories_.end(), [](const auto& story) { return is_api_server(story.first) && text_at(story.second.seen.fields, {"parent"}) == "ready"; });
   }
-  /// No other has been Ready for a grace, and the node has no pod of one that could serve in its place.
-  bool is_last_api_server(const std::string& node, Duration now) const {
+  /// No other has been Ready for a grace, and the node has no pod of one that could serve in its place. A copy that never had to run is none while another does.
+  bool is_last_api_server(const std::string& node, bool was_active, Duration now) const {
     return std::none_of(stories_.begin(), stories_.end(), [&](const auto& story) {
       const ParentStory& other = story.second;
-      const bool could_serve = other.node == node && (!other.gone_since || other.active);
+      const bool could_serve = other.node == node ? !other.gone_since || other.active : other.active && !was_active;
       return is_api_server(story.first) && (could_serve || (other.ready_until && now - *other.ready_until <= grace_));
     });
   }
@@ -301,7 +303,7 @@ class Stories {
 
   bool were_packets_lost_since(Duration time) const { return !lossy_.empty() || (packets_lost_ && *packets_lost_ >= time); }
 
-  void judge_removal(const std::string& pod, const ParentStory& story, Duration now) {
+  void judge_removal(const std::string& pod, const ParentStory& story, bool was_active, Duration now) {
     ++removed_;
     if (story.unseen_since && now - *story.unseen_since > 2 * look_) {
       if (were_packets_lost_since(*story.unseen_since) || was_another_cut_off(story.node, *story.unseen_since, now)) return;  // ours were, and perhaps not the checkpointer's
@@ -316,11 +318,11 @@ class Stories {
       if (is_checkpointer(pod) && !is_checkpointer(other) && unguarded && beside.node == story.node && beside.copied)
         evidence_.push_back("the checkpoint of " + pod + " was removed at " + describe(now) + ", before that of " + other);
     }
-    if (is_api_server(pod) && !unguarded && wiped_.empty() && is_last_api_server(story.node, now)) last_ones_removed_[pod] = now;
+    if (is_api_server(pod) && !unguarded && wiped_.empty() && is_last_api_server(story.node, was_active, now)) last_ones_removed_[pod] = now;
     const Duration after = since ? now - *since : Duration::zero();
     const bool is_excused = since && were_packets_lost_since(*since);
     // A checkpointer whose questions came through when ours were lost knew it before us.
-    const Duration known_for = story.gone_since && (is_excused || were_we_blinded(story.node, story.perhaps_gone_since)) ? std::max(after, now - story.perhaps_gone_since) : after;
+    const Duration known_for = story.gone_since && (is_excused || were_packets_lost_since(story.perhaps_gone_since) || were_we_blinded(story.node, story.perhaps_gone_since)) ? std::max(after, now - story.perhaps_gone_since) : after;
     const bool early = story.ever_seen && known_for < grace_ - look_ - late_;
     // A checkpointer's own copy goes last, after the grace of a successor that came and went.
     const Duration due_from = std::max(is_checkpointer(pod) && unguarded ? *unguarded : since.value_or(now), story.surely_gone_since.value_or(Duration::zero()));

@@ -236,8 +236,8 @@ TEST(CheckpointsFollow, CountsTheGraceFromTheLastAnswerWherePacketsWereLost) {
     look(0, "ready", "inactive");
     add(5, history::event_kind::fault_injected, "fault", {{"fault_kind", fault}, {"targets", {"n"}}});
     look(unseen_at, "unseen", "inactive");
+    add(34, history::event_kind::fault_healed, "fault", Json::object());
     look(35, "gone", "inactive");
-    add(40, history::event_kind::fault_healed, "fault", Json::object());
     look(75, "gone", "none");
     add(200, history::event_kind::phase, "cleanup", Json::object());
     const ConductResult result = check_checkpoints_follow(record);
@@ -262,6 +262,48 @@ TEST(CheckpointsFollow, FindsTwoCheckpointersThatActOnOneNode) {
     record.events.push_back(event);
     const ConductResult result = check_checkpoints_follow(record);
     EXPECT_EQ(result.verdict, seconds_apart == 1 ? Verdict::fail : Verdict::pass) << result.reason;
+  }
+}
+
+TEST(CheckpointsFollow, AllowsForQuestionsThatWentToAnotherNode) {
+  const struct {
+    const char *fault, *process;
+    int at;
+    const char* parent_then;
+    int removed_at;
+    Verdict verdict;
+  } cases[] = {
+      {"stop_process", "kube_apiserver", 40, "gone", 130, Verdict::pass},
+      {"stop_process", "kube_apiserver", 40, "gone", 180, Verdict::fail},
+      {"stop_process", "kube_scheduler", 40, "gone", 130, Verdict::fail},
+      {"power_off", "", 58, "unseen", 75, Verdict::pass},
+      {"power_off", "", 40, "unseen", 75, Verdict::fail},
+  };
+  for (const auto& each : cases) {
+    history::RunRecord record;
+    record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    const auto add = events_of(record);
+    add(0, checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", "inactive"}, {"data", "whole"}});
+    add(10, checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "gone"}, {"copy", "inactive"}, {"data", "whole"}});
+    add(each.at, history::event_kind::fault_injected, "fault", {{"fault_kind", each.fault}, {"process", each.process}, {"targets", {"other"}}});
+    add(60, checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", each.parent_then}, {"copy", "inactive"}, {"data", "whole"}});
+    add(80, history::event_kind::fault_healed, "fault", Json::object());
+    add(each.removed_at, checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", each.parent_then}, {"copy", "none"}, {"data", "none"}});
+    std::ranges::sort(record.events, {}, &history::Event::time);
+    const ConductResult result = check_checkpoints_follow(record);
+    EXPECT_EQ(result.verdict, each.verdict) << each.fault << " " << each.process << " " << each.removed_at << ": " << result.reason;
+  }
+}
+
+TEST(CheckpointsFollow, LetsAnIdleCopyOfAnApiServerGoWhileAnotherServes) {
+  for (const auto& [copy, verdict] : {std::pair("inactive", Verdict::pass), std::pair("active", Verdict::fail)}) {
+    history::RunRecord record;
+    record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    const auto add = events_of(record);
+    add(10, checkpoint_event, "kube-system/kube-apiserver-y", {{"node", "m"}, {"parent", "gone"}, {"copy", "active"}, {"data", "whole"}});
+    add(10, checkpoint_event, api_server, {{"node", "n"}, {"parent", "gone"}, {"copy", copy}, {"data", "whole"}});
+    add(75, checkpoint_event, api_server, {{"node", "n"}, {"parent", "gone"}, {"copy", "none"}, {"data", "none"}});
+    EXPECT_EQ(check_checkpoints_follow(record).verdict, verdict) << copy;
   }
 }
 

@@ -88,12 +88,11 @@ runtime::Duration lost_node_grace(const history::Timers& timers) {
 }
 
 ConductResult check_lost_nodes(const history::RunRecord& record) {
-  std::vector<Disturbance> hindered;
-  for (const history::FaultInterval& fault : faults_beyond_workers(record)) {
-    // That a controller-manager stays away is no excuse: another is to take over.
-    hindered.push_back(fault.process == "kube_controller_manager" ? Disturbance{fault.injected, fault.injected} : time_of(fault));
-  }
-  NodeClaims claims(lost_node_grace(record.header.timers), std::move(hindered));
+  // That a controller-manager stays away is no excuse: another is to take over.
+  const auto hits_manager = [](const history::FaultInterval& fault) { return fault.process == "kube_controller_manager"; };
+  std::vector<Disturbance> takeovers = times_of(record, hits_manager);
+  for (Disturbance& takeover : takeovers) takeover.end = takeover.begin;
+  NodeClaims claims(lost_node_grace(record.header.timers), both(std::move(takeovers), hindrances(record, hits_manager)));
   runtime::Duration end = history::end_time(record);
   bool lost = false;
   for (const Event& event : record.events) {

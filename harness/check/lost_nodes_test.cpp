@@ -75,5 +75,19 @@ TEST(LostNodes, MayServeAgainWhenTheyAreBack) {
   EXPECT_EQ(story.verdict(), Verdict::pass);
 }
 
+TEST(LostNodes, MayKeepAPodUntilSomebodyLeadsAgainAfterAnOutage) {
+  for (const int seconds_until_marked : {70, 90}) {
+    LostNodeStory story;
+    story.pod(true);
+    story.node(false);
+    story.event("fault_injected", "outage", {{"process", "kube_apiserver"}});
+    story.wait(std::chrono::seconds(30));
+    story.event("object", "Lease/kube-system/kube-controller-manager", Json::object());
+    story.wait(std::chrono::seconds(seconds_until_marked));
+    story.pod(false);
+    EXPECT_EQ(story.verdict(), seconds_until_marked == 70 ? Verdict::pass : Verdict::fail);
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

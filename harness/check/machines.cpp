@@ -4,6 +4,7 @@
 
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
+#include "harness/check/gauges.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/remediation.hpp"
 
@@ -20,9 +21,12 @@ bool may_lack_labels(const history::RunRecord& record, const std::string& node, 
   return is_cut_short || !times_of(record, deletes_it).empty();
 }
 
-/// What labels a deleted Node had is known only to a healer that saw it. "worker-1-r2" is in the place of "worker-1" and "worker-1-r1".
-bool follows_deleted_node(const history::RunRecord& record, const std::string& node) {
-  const auto is_in_its_place = [place = place_of(node)](const std::string& other) { return other == place || other.starts_with(place + "-r"); };
+/// What labels a deleted Node had is known only to a healer that saw it, and a replacement may be deleted before it has any. "worker-1-r2" is in the place
+/// of "worker-1" and "worker-1-r1".
+bool follows_node_deleted_unseen(const history::RunRecord& record, const std::string& node) {
+  const auto is_of_provider = [](const history::FaultInterval& fault) { return fault.kind.starts_with("machines_"); };
+  const bool saw_all = hindrances(record, is_of_provider).empty() && handovers(record, "node-healer").size() <= 1;
+  const auto is_in_its_place = [saw_all, place = place_of(node)](const std::string& other) { return (other == place && !saw_all) || other.starts_with(place + "-r"); };
   return !times_of(record, [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_deleted) && std::any_of(fault.targets.begin(), fault.targets.end(), is_in_its_place); }).empty();
 }
 
@@ -63,7 +67,7 @@ ConductResult check_machines_match_nodes(const history::RunRecord& record) {
     if (!may_lack_labels(record, node.get<std::string>(), seen->time)) result.evidence.push_back("node " + node.get<std::string>() + " lacks the role of a worker, or its zone");
   }
   for (const Json& node : runtime::list_at(seen->fields, {"in_no_pool"})) {
-    if (!follows_deleted_node(record, node.get<std::string>()) && !may_lack_labels(record, node.get<std::string>(), seen->time)) result.evidence.push_back("node " + node.get<std::string>() + " lacks a label that the owner had given to the one before it");
+    if (!follows_node_deleted_unseen(record, node.get<std::string>()) && !may_lack_labels(record, node.get<std::string>(), seen->time)) result.evidence.push_back("node " + node.get<std::string>() + " lacks a label that the owner had given to the one before it");
   }
   const auto wanted = static_cast<std::size_t>(runtime::integer_at(seen->fields, {"wanted"}));
   if (machines.size() > wanted || machines.size() + count_retired_workers(record) < wanted) result.evidence.push_back(counted(machines.size(), "worker machine") + " where " + std::to_string(wanted) + " are wanted");

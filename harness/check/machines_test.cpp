@@ -61,5 +61,16 @@ TEST(MachinesMatchNodes, IsUnknownWhereNobodyCouldLook) {
   EXPECT_EQ(check_machines_match_nodes({}).verdict, Verdict::not_applicable);
 }
 
+TEST(MachinesMatchNodes, WantsTheLabelsOfADeletedNodeFromAHealerThatSawIt) {
+  for (const bool was_killed : {true, false}) {
+    testing::Story story;
+    story.event(history::event_kind::object, "Node/worker-1", {{"worker", true}});
+    story.event(history::event_kind::fault_injected, "deletion", {{"fault_kind", "delete_node"}, {"targets", {"worker-1"}}});
+    if (was_killed) story.event(history::event_kind::fault_injected, "kill", {{"fault_kind", "kill_process"}, {"process", "node_healer"}});
+    story.event(machines_event, "after", {{"machines", {"worker-1-r1"}}, {"nodes", {"worker-1-r1"}}, {"in_no_pool", {"worker-1-r1"}}, {"wanted", 1}});
+    EXPECT_EQ(check_machines_match_nodes(story.record).verdict, was_killed ? Verdict::pass : Verdict::fail);
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

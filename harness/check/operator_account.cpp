@@ -195,13 +195,13 @@ std::vector<Duration> backups_seen(const history::RunRecord& record) {
 
 class GaugeJudge {
  public:
-  explicit GaugeJudge(const history::RunRecord& record) : look_(time_to_look(record)), faults_(history::fault_intervals(record.events)), disturbed_(disturbances(record)), absences_(operator_absences(record)), truths_(truths_of(record)), backups_(backups_seen(record)) {}
+  explicit GaugeJudge(const history::RunRecord& record) : look_(time_to_look(record)), end_(begin_of_cleanup(record)), faults_(history::fault_intervals(record.events)), disturbed_(disturbances(record)), absences_(operator_absences(record)), wrong_clocks_(wrong_operator_clocks(record)), truths_(truths_of(record)), backups_(backups_seen(record)) {}
 
   /// What it should have shown; "" if it was right, or nobody can say.
   std::string mistake(const history::MetricSample& gauge) const {
     const Duration begin = gauge.time - look_;
     const bool calm = longest_calm(disturbed_, begin, gauge.time) == look_;
-    if (gauge.metric == "etcd_operator_backup_age_seconds") return calm && !is_newest_backup_misdated(gauge.time) ? mistaken_age(gauge) : "";
+    if (gauge.metric == "etcd_operator_backup_age_seconds") return calm ? mistaken_age(gauge) : "";
     const auto cluster = gauge.labels.find("cluster");
     const auto truths = cluster == gauge.labels.end() ? truths_.end() : truths_.find(gauge.metric + " " + cluster->second);
     if (truths == truths_.end()) return "";
@@ -217,28 +217,24 @@ class GaugeJudge {
   }
 
  private:
-  /// Then the operator cannot know its age.
-  bool is_newest_backup_misdated(Duration now) const {
-    const auto next = std::upper_bound(backups_.begin(), backups_.end(), now);
-    if (next == backups_.begin()) return false;
-    const Duration seen = *std::prev(next);
-    return std::any_of(faults_.begin(), faults_.end(), [seen](const history::FaultInterval& fault) { return moves_clock(fault) && overlaps({time_of(fault)}, seen - heard_late_max, seen); });
-  }
-
   std::string mistaken_age(const history::MetricSample& gauge) const {
-    // Any that was the newest to it or to us lately.
     const auto next = std::upper_bound(backups_.begin(), backups_.end(), gauge.time);
+    if (next == backups_.begin() || std::isnan(gauge.value)) return "";
+    const Duration newest = *std::prev(next);
+    if (overlaps(wrong_clocks_, newest - heard_late_max, newest)) return "";  // the operator cannot know its age
+    if (std::abs(gauge.value) < runtime::seconds(gauge.time + heard_late_max - end_)) return "";  // of one that the run was too short to see
+    // Any that was the newest to it or to us lately.
     const double slack = runtime::seconds(look_);
     for (auto backup = backups_.begin(); backup != backups_.end() && *backup <= gauge.time + heard_late_max; ++backup) {
       const bool newest_lately = std::next(backup) == backups_.end() || *std::next(backup) >= gauge.time - look_;
       if (newest_lately && std::abs(gauge.value - runtime::seconds(gauge.time - *backup)) <= slack) return "";
     }
-    return next == backups_.begin() || std::isnan(gauge.value) ? "" : "the newest backup was " + describe(gauge.time - *std::prev(next)) + " old";
+    return "the newest backup was " + describe(gauge.time - newest) + " old";
   }
 
-  Duration look_;
+  Duration look_, end_;
   std::vector<history::FaultInterval> faults_;
-  std::vector<Disturbance> disturbed_, absences_;
+  std::vector<Disturbance> disturbed_, absences_, wrong_clocks_;
   std::map<std::string, Truths> truths_;
   std::vector<Duration> backups_;
 };

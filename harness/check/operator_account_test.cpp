@@ -32,6 +32,11 @@ class AccountStory : public testing::Story {
   }
   void tell(const char* reason, const char* message) { event(history::event_kind::kubernetes_event, "EtcdCluster/data", {{"reason", reason}, {"message", message}}); }
   void backup(const char* name) { event("etcd_backups", "data", {{"objects", Json::array({{{"name", name}, {"whole", true}}})}}); }
+  void claimed_backup(const char* name) {
+    backup(name);
+    record.events.back().fields["claimed"] = Json::array({name});
+  }
+  void clock_jumps(const char* process) { event(history::event_kind::fault_injected, "clock", {{"fault_kind", "process_clock_jump"}, {"process", process}}); }
   void handover() { event(history::event_kind::object, "Lease/kube-system/etcd-operator", Json::object()); }
   void scrape(const std::string& metric, double value, const std::map<std::string, std::string>& labels = {}) {
     now_ += 1s;
@@ -92,7 +97,10 @@ TEST(OperatorMetrics, ShowWhatWasSeen) {
       {"age of the newest backup", Verdict::pass, [](AccountStory& s) { s.backup("1"); s.scrape("etcd_operator_backup_age_seconds", 1); s.wait(1min); s.scrape("etcd_operator_backup_age_seconds", 62); }},
       {"age of the backup before the newest", Verdict::fail, [](AccountStory& s) { s.backup("1"); s.scrape("etcd_operator_backup_age_seconds", 1); s.wait(1min); s.backup("2"); s.wait(1min); s.scrape("etcd_operator_backup_age_seconds", 123); }},
       {"the newest was cut short by a fault", Verdict::pass, [](AccountStory& s) { s.backup("1"); s.scrape("etcd_operator_backup_age_seconds", 1); s.wait(1min); s.fault(); s.backup("2"); s.wait(1min); s.scrape("etcd_operator_backup_age_seconds", 124); }},
-      {"age that stands still", Verdict::fail, [](AccountStory& s) { s.backup("1"); s.scrape("etcd_operator_backup_age_seconds", 1); s.wait(1min); s.scrape("etcd_operator_backup_age_seconds", 1); }},
+      {"age that stands still", Verdict::fail, [](AccountStory& s) { s.backup("1"); s.scrape("etcd_operator_backup_age_seconds", 1); s.wait(1min); s.scrape("etcd_operator_backup_age_seconds", 1); s.wait(5s); }},
+      {"age of a backup taken as the run ends", Verdict::pass, [](AccountStory& s) { s.backup("1"); s.scrape("etcd_operator_backup_age_seconds", 1); s.wait(1min); s.scrape("etcd_operator_backup_age_seconds", 0); }},
+      {"age by a clock that was wrong", Verdict::pass, [](AccountStory& s) { s.clock_jumps("etcd_operator"); s.claimed_backup("1"); s.scrape("etcd_operator_backup_age_seconds", 1); s.wait(1min); s.scrape("etcd_operator_backup_age_seconds", -500); }},
+      {"another's clock is no excuse", Verdict::fail, [](AccountStory& s) { s.clock_jumps("node_healer"); s.claimed_backup("1"); s.scrape("etcd_operator_backup_age_seconds", 1); s.wait(1min); s.scrape("etcd_operator_backup_age_seconds", -500); }},
       {"a step that is not counted", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.members({"a", "b?"}); s.wait(1min); s.scrape("etcd_operator_members_ready", 1); }},
       {"a step that is counted", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.scrape("etcd_operator_members_ready", 1); s.members({"a", "b?"}); s.wait(1min); s.scrape("controller_etcd_operator_actions_total", 1, {{"action", "add_member"}}); s.scrape("etcd_operator_members_ready", 1); }},
   });

@@ -7,6 +7,7 @@
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
+#include "harness/check/own_etcd_care.hpp"
 #include "harness/check/placed_workload.hpp"
 #include "harness/check/release_events.hpp"
 
@@ -25,7 +26,6 @@ class Care {
   void follow(const Event& event) {
     if (event.kind == history::event_kind::object) follow_object(event);
     if (event.kind == instance_event) follow_instance(event);
-    if (event.kind == upgrade_backups_event) judge_backups(event);
     if (event.kind != cluster_version_event) return;
     if (const Event* before = std::exchange(status_, &event)) follow_status(*before, event);
   }
@@ -76,11 +76,6 @@ class Care {
       if (event.time - since <= told_late_max || overlaps(hits_on_control_plane(record_, only_took_it), since - time_to_look(record_), event.time)) continue;
       blame(event, "the API server of " + taken.node + " was exchanged before that of " + other.node + ", which had been down since " + describe(since));
     }
-  }
-
-  void judge_backups(const Event& look) {
-    const std::string noted = status_ == nullptr ? "" : text_at(status_->fields, {"etcd", "backup"});
-    if (!noted.empty() && runtime::list_at(look.fields, {"nodes"}).empty()) blame(look, "a backup of etcd is noted as taken at " + noted + ", and no node has it");
   }
 
   void follow_status(const Event& before, const Event& now) {
@@ -143,6 +138,7 @@ ConductResult check_upgrade_care(const history::RunRecord& record) {
     if ((ended = history::is_cleanup(event))) break;
     if (event.time < setback) care.follow(event);
   }
+  for (std::string& mistake : mistakes_with_own_etcd(record, setback)) care.evidence.push_back(std::move(mistake));
   return concluded(std::move(care.evidence), ended, counted(care.upgrades, "upgrade") + " begun and carried out with care");
 }
 

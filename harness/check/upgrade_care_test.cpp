@@ -88,5 +88,26 @@ TEST(UpgradeCare, ChoosesOnlyWhatIsAllowed) {
   EXPECT_EQ(CareStory().says(R"({"going_to":"v1.32.2","back":true})").says(allowed).later(10min).says(chosen).verdict(), Verdict::fail);
 }
 
+TEST(UpgradeCare, BeginsNothingWhileEtcdCanSpareNoMember) {
+  const auto begins = [](const char* fault, int healthy, int wanted, runtime::Duration later) {
+    CareStory story;
+    story.told("fault_injected", "f", {{"fault_kind", fault}, {"process", "etcd"}, {"targets", {"x"}}}).told("level", "etcd", {{"healthy", healthy}, {"wanted", wanted}});
+    return story.later(later).begins().told("fault_healed", "f", Json::object()).verdict();
+  };
+  EXPECT_EQ(begins("kill_process", 2, 3, 1min), Verdict::fail);
+  EXPECT_EQ(begins("kill_process", 2, 3, 1s), Verdict::pass);
+  EXPECT_EQ(begins("kill_process", 4, 5, 1min), Verdict::pass);
+  EXPECT_EQ(begins("stop_process", 2, 3, 1min), Verdict::pass) << "its pod may still be Ready";
+}
+
+TEST(UpgradeCare, TakesEtcdBackWhollyAndForGood) {
+  const auto after_way_back = [](const char* status, const char* runs) {
+    return CareStory().begins().says(R"({"etcd":{"to":"3.5.33"}})").says(R"({"etcd_back":"3.5.33"})").says(status).told(upgrade_backups_event, "after", {{"etcd", {{"x", runs}}}}).verdict();
+  };
+  EXPECT_EQ(after_way_back(R"({"etcd":{"version":"3.5.4"}})", "3.5.4"), Verdict::pass);
+  EXPECT_EQ(after_way_back(R"({"etcd":{"version":"3.5.4"}})", "3.5.33"), Verdict::fail);
+  EXPECT_EQ(after_way_back(R"({"etcd":{"version":"3.5.4","to":"3.5.33"}})", "3.5.4"), Verdict::fail);
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -78,6 +78,12 @@ bool may_forget_retirement(const Scenario& variation, const Scenario& base) {
   return is_hindered_and_ends || std::count_if(variation.faults.begin(), variation.faults.end(), ends_healer) > std::count_if(base.faults.begin(), base.faults.end(), ends_healer);
 }
 
+/// A retired worker that only loses its power registers again. The scenario counts on one worker fewer, and would end before its last repair.
+bool brings_retired_back(const Scenario& scenario) {
+  const auto retirement = retirement_in(scenario.faults);
+  return std::any_of(retirement, scenario.faults.end(), [&](const Fault& fault) { return fault.target == retirement->target && fault.duration && fault.effects().has(history::Effect::power_lost); });
+}
+
 }  // namespace
 
 bool is_fair(const Scenario& variation, const Scenario& base) {
@@ -85,7 +91,7 @@ bool is_fair(const Scenario& variation, const Scenario& base) {
   if (base.controllers.etcd_operator() && hurries_hindered_operator(variation) && !hurries_hindered_operator(base)) return false;
   const auto healer = base.controllers.node_healer();
   if (!healer) return true;
-  if (may_forget_retirement(variation, base)) return false;
+  if (may_forget_retirement(variation, base) || (brings_retired_back(variation) && !brings_retired_back(base))) return false;
   // Above its fuse the healer replaces nobody, and it should not.
   const std::size_t losses_max = std::max<std::size_t>({1, resolve(healer->max_unhealthy, node_count(base.topology, language::Role::worker)), losses_at_once(base)});
   return losses_at_once(variation) <= losses_max && losses_in_one_place(variation) <= std::max(losses_in_one_place_max, losses_in_one_place(base));

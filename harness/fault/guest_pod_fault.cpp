@@ -12,7 +12,7 @@ Json guest_object(const char* kind, const std::string& name) {
   return {{"apiVersion", "v1"}, {"kind", kind}, {"metadata", {{"name", name}, {"namespace", system_namespace}}}};
 }
 
-/// With what a copy must do without: a selector of nodes, a name that it takes from the API.
+/// With what a copy must do without: a selector of nodes, a name that it takes from the API, an optional Secret that does not exist.
 Json guest_pod(const std::string& node) {
   Json pod = guest_object("Pod", "guest-" + node);
   pod["metadata"]["labels"] = {{"component", "workload"}};
@@ -23,6 +23,7 @@ Json guest_pod(const std::string& node) {
   pod["spec"] = {{"nodeName", node}, {"nodeSelector", {{"kubernetes.io/hostname", node}}}, {"automountServiceAccountToken", false}, {"containers", Json::array({container})}};
   pod["spec"]["tolerations"] = Json::array({{{"operator", "Exists"}}});
   pod["spec"]["volumes"] = Json::array({{{"name", "key"}, {"secret", {{"secretName", "guest"}}}}, {{"name", "settings"}, {"configMap", {{"name", "guest"}}}}});
+  pod["spec"]["volumes"].push_back({{"name", "extra"}, {"secret", {{"secretName", "guest-extra"}, {"optional", true}}}});
   return pod;
 }
 

@@ -104,6 +104,7 @@ Task<CheckpointFiles::Finding> CheckpointFiles::look_at(std::string pod, std::st
     if (source_of(volume).empty() || !manifest) continue;
     const std::string directory = directory_in(manifest.value(), text_at(volume, {"name"}));
     const auto object = objects_.find(source_of(volume));
+    if (object == objects_.end() && (runtime::bool_at(volume, {"secret", "optional"}) || runtime::bool_at(volume, {"configMap", "optional"}))) continue;
     const bool there = !directory.empty() && any_below(files, directory + "/");
     const bool current = there && (object == objects_.end() || co_await is_current(node, directory, *object->second));
     if (!there) finding.data = "partial";

@@ -152,6 +152,11 @@ Task<void> GuaranteeWatches::look_at_upgrade_backups() {
     if (std::any_of(files.value().begin(), files.value().end(), [](const auto& file) { return file.first.ends_with(".db"); })) nodes.push_back(node->name);
   }
   Json fields = {{"nodes", std::move(nodes)}};
+  for (const cluster::NodePlan* node : run_.assets.plan.etcd_nodes()) {
+    runtime::Endpoint member{node->address, 2379};
+    const auto status = co_await run_.view->etcd_client().status(std::move(member));
+    if (status) fields["etcd"][node->name] = status.value().version;
+  }
   run_.recorder.event(run_.now(), check::upgrade_backups_event, "after", std::move(fields));
 }
 

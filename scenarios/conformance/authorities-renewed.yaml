@@ -10,7 +10,7 @@ topology:
   type: overlapping-planes
   etcd: 1
   control_plane: 2
-  workers: 0
+  workers: 1
   hosting: self_hosted
   certificate_lifetime: "25m"
   authority_lifetime: "75m"

@@ -149,9 +149,9 @@ Task<void> rotate_client_certificate(client::KubernetesClient& client, const Kub
       runtime.log().warning("client_certificate_unreadable", {{"error", facts.error().message}});
       co_return;
     }
-    const Duration life = facts.value().not_after - facts.value().not_before;
+    const Duration life = std::max<Duration>(facts.value().not_after - facts.value().not_before, Duration::zero());  // an expired authority gives none
     const Duration age = runtime.wall_now() - facts.value().not_before;
-    const Duration renew_at_age = runtime.random().between(life * 7 / 10, life * 9 / 10);
+    const Duration renew_at_age = runtime.random().between(life / 10 * 7, life / 10 * 9);
     if (age < renew_at_age) co_await runtime.sleep_for(renew_at_age - age);
     // Nobody listens to one whose certificate has run out. The real kubelet ends then, and begins anew as we do here.
     const bool run_out = runtime.wall_now() > facts.value().not_after;

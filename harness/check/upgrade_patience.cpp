@@ -63,6 +63,7 @@ class Waits {
     const bool is_given_up = bool_at(now.fields, {"back"}) || text_at(now.fields, {"going_to"}) != text_at(before.fields, {"going_to"}) || !text_at(now.fields, {"failure"}).empty();
     if (is_given_up) return;
     ++count;
+    if (bool_at(before.fields, {"paused"}) && bool_at(now.fields, {"paused"})) blame(now, "the second step began during a pause");
     const Duration wanted = std::chrono::milliseconds(integer_at(before.fields, {"on_trial_ms"}));
     if (now.time - trial_began_ + heard_late_max >= wanted || overlaps(hits_, trial_began_ - time_to_look(record_), trial_began_)) return;
     // A new leader has only the calendar to go by.

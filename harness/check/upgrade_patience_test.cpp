@@ -30,6 +30,7 @@ TEST(UpgradePatience, AsksForTheWholeProvingTime) {
   EXPECT_EQ(of_statuses({"{}"}), Verdict::not_applicable);
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":60000})", "{}"}), Verdict::pass);
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000})", "{}"}), Verdict::fail);
+  EXPECT_EQ(of_statuses({R"({"on_trial_ms":60000,"paused":true})", R"({"paused":true})"}), Verdict::fail);
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000,"going_to":"a"})", R"({"going_to":"b"})"}), Verdict::not_applicable);
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000})", "{}"}, "reinstall_machine"), Verdict::not_applicable) << "it may come from a snapshot";
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000})", "{}"}, "partition"), Verdict::pass) << "its beginning may have been heard late";

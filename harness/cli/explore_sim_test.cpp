@@ -100,6 +100,15 @@ TEST(Varier, StrandsNoWorkerThatIsToBeLeftAlone) {
   EXPECT_TRUE(explore::strands_worker(scenario));
 }
 
+TEST(Varier, BringsNoRetiredWorkerBack) {
+  const Varier varier = varier_of(scenario::load_scenario(conformance("worker-retired-unwatched")));
+  Random random(3);
+  for (int turn = 0; turn < 300; ++turn) {
+    const Variation variation = varier.vary(varier.base(), random);
+    for (const std::string& change : variation.changes) EXPECT_FALSE(change.ends_with("instead of destroy_machine"));
+  }
+}
+
 TEST(Varier, SendsStormsOverARealEtcdAndTakesItBackOnlyWhereThereIsAnOlderOne) {
   Scenario scenario = scenario::load_scenario(conformance("etcd-member-loss"));
   scenario.workload.traffic.front().kind = scenario::TrafficKind::etcd;

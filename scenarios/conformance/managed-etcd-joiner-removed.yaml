@@ -1,4 +1,4 @@
-# An etcd cluster grows, and the host of the new member is destroyed with its Node before that member has a vote. The member and its
+# An etcd cluster grows. The host of the new member loses power, and its Node is deleted, before that member has a vote. The member and its
 # pod are removed, and another host is tried.
 #
 # yaml-language-server: $schema=../schema.json
@@ -26,7 +26,7 @@ workload:
 steady_state:
   hold: "5s"
   within: "4m"
-  nodes_ready: 6
+  nodes_ready: all
   managed_etcd_healthy: all
 
 faults:
@@ -37,8 +37,9 @@ faults:
   - name: loss
     when: "etcd_operator:new_member_added"
     at: "500ms"
-    kind: destroy_machine
+    kind: power_off
     target: worker_3
+    duration: "30x healer_poll_interval"
   - kind: delete_node
     target: same_as_loss
 

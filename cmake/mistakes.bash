@@ -110,7 +110,7 @@ build_spoiled() {
   link=${link% && :}
   link=${link/ -o bin\/skidpad / -o \"$folder/skidpad\" }
   link=${link/ -O2 / -O2 -Wl,--allow-multiple-definition \"$folder/spoiled.o\" }
-  (cd "$build" && eval "$compile -w -c '$unit' -o '$folder/spoiled.o'" && eval "$link") >"$folder/build.log" 2>&1 ||
+  (cd "$build" && eval "$compile -c '$unit' -o '$folder/spoiled.o'" && eval "$link") >"$folder/build.log" 2>&1 ||
     { cat "$folder/build.log" >&2; die "$id cannot be compiled"; }
 }
 

@@ -2,6 +2,7 @@
 /// Times in which nothing disturbed a controller or what it looks after: only there must it be exact.
 #pragma once
 
+#include <algorithm>
 #include <functional>
 #include <set>
 #include <vector>
@@ -17,6 +18,8 @@ Duration time_to_look(const history::RunRecord& record);
 
 /// A controller whose calls kept failing may rest this long before it looks again.
 inline Duration rest_after_errors_max(const history::Timers& timers) { return 45 * timers.healer_poll_interval; }
+/// Who has failed for a long time waits about as long before the next try.
+inline Duration rest_after_errors(Duration failed_for, const history::Timers& timers) { return std::min(failed_for * 3 / 2, rest_after_errors_max(timers)); }
 
 /// We may hear of one thing so much later than of another.
 inline constexpr Duration heard_late_max = std::chrono::seconds(3);

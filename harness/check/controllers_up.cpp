@@ -17,9 +17,12 @@ Duration silenced(const history::RunRecord& record, const std::string& job) {
   const history::Timers& timers = record.header.timers;
   std::vector<std::pair<Duration, int>> changes;
   for (const history::FaultInterval& fault : faults_beyond_workers(record)) {
-    if (!fault.healed || !fault.effects.has(history::Effect::power_lost) || fault.targets.size() > 1 || hits_of_all == 1) continue;
-    changes.emplace_back(fault.injected, 1);  // one may have been on that node
-    changes.emplace_back(*fault.healed + 2 * timers.probe_period, -1);
+    const bool is_one_off = fault.effects.has(history::Effect::power_lost) && fault.targets.size() <= 1 && hits_of_all > 1;
+    const bool has_no_kubelet = fault.process == "kubelet" && fault.effects.has(history::Effect::process_frozen);  // nothing there is restarted, or Ready to be asked
+    if (!fault.healed || !(is_one_off || has_no_kubelet)) continue;
+    const int nodes = std::max<int>(1, static_cast<int>(fault.targets.size()));
+    changes.emplace_back(fault.injected, nodes);  // one may have been on each
+    changes.emplace_back(*fault.healed + 2 * timers.probe_period, -nodes);
   }
   for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
     std::string program = fault.process;

@@ -55,7 +55,7 @@ ConductResult check_defragmented(const history::RunRecord& record) {
   const auto is_calm = [&](Duration now) { return longest_calm(disturbed, now - time_to_look(record), now) >= time_to_look(record); };
   const auto timeouts = times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::steps_unsure); });
   const auto troubles = times_of(record, [](const history::FaultInterval& fault) { return !fragments_etcd(fault); });
-  const auto slow_looks = times_of(record, makes_answers_doubtful);
+  const auto slow_looks = times_of(record, [](const history::FaultInterval& fault) { return makes_answers_doubtful(fault) || fault.effects.has(history::Effect::node_silent); });  // we ask nodes without a member, too
   const auto refills = times_of(record, fragments_etcd);  // its keys fill the holes of the last time, for a moment
   ConductResult result;
   result.evidence = failures_added_up(record);
@@ -84,7 +84,7 @@ ConductResult check_defragmented(const history::RunRecord& record) {
       } else if (known != fragmented.end() && bool_at(one, {"healthy"})) {
         if (last && event.time - *last + look_time_max < pause) result.evidence.push_back(at(event) + name + " was defragmented " + describe(event.time - *last) + " after another");
         if (known->second.leader && fragmented.size() > 1 && (bool_at(one, {"leader"}) || is_calm(event.time))) result.evidence.push_back(at(event) + name + " was defragmented while it led, and there were followers to do");
-        last = all_answer && all_answered && !overlaps(slow_looks, event.time, event.time) ? event.time : known->second.seen;
+        last = all_answer && all_answered && !overlaps(slow_looks, event.time - look_time_max, event.time) ? event.time : known->second.seen;
         fragmented.erase(known);
         ++count;
       }

@@ -36,7 +36,7 @@ Duration due(const std::vector<FaultInterval>& faults, Duration since, Duration 
     const Duration end = fault.healed.value_or(fault.injected) + (restarts_late ? timers.kubelet_backoff_max : Duration::zero());
     if (is_of_machines_alone(fault) || fault.injected > time || end <= since) continue;
     const Duration begin = std::max(fault.injected, since);
-    time += (end - begin) * 5 / 2 + std::min((begin - fault.injected) * 3 / 2, rest_after_errors_max(timers));
+    time += (end - begin) * 5 / 2 + rest_after_errors(begin - fault.injected, timers);
   }
   return time;
 }

@@ -125,6 +125,7 @@ TEST(Defragmented, OneAfterTheOtherTheLeaderLast) {
       {"at once", Verdict::fail, [](AccountStory& s) { s.members({"a~", "b~"}); s.members({"a", "b"}); }},
       {"at once beside a silent one", Verdict::fail, [](AccountStory& s) { s.members({"a~", "b~", "c-"}); s.members({"a", "b~", "c-"}); s.members({"a", "b", "c-"}); }},
       {"seen late beside a silent one", Verdict::pass, [](AccountStory& s) { s.members({"a~", "b~", "c-"}); s.wait(3s); s.members({"a", "b~", "c-"}); s.members({"a", "b", "c-"}); }},
+      {"seen late beside a node without power", Verdict::pass, [](AccountStory& s) { s.members({"a~", "b~"}); s.wait(3s); s.fault(); s.members({"a", "b~"}); s.members({"a", "b"}); }},
       {"the leader first", Verdict::fail, [](AccountStory& s) { s.members({"a!", "b~"}); s.members({"a", "b~"}); s.wait(4s); s.members({"a", "b"}); }},
       {"who led until a member came back", Verdict::pass, [](AccountStory& s) { s.members({"a!", "b~"}); s.fault(); s.members({"a", "b~"}); s.wait(4s); s.members({"a", "b"}); }},
       {"who still leads after that", Verdict::fail, [](AccountStory& s) { s.members({"a!", "b~"}); s.fault(); s.members({"a^", "b~"}); s.wait(4s); s.members({"a", "b"}); }},

@@ -156,7 +156,9 @@ ConductResult check_patience(const history::RunRecord& record, const std::vector
 
 ConductResult check_cleared(const history::RunRecord& record, const std::vector<Remediation>& remediations) {
   constexpr Duration stay_max = std::chrono::seconds(10);
-  const std::vector<Disturbance> hindered = hindrances(record);
+  std::vector<Disturbance> errors = times_of(record, [](const history::FaultInterval& fault) { return fault.effects == history::Effects() || fault.effects.has(Effect::machines_locked); });
+  for (Disturbance& one : errors) one.end += rest_after_errors(one.end - one.begin, record.header.timers);
+  const std::vector<Disturbance> hindered = both(hindrances(record), errors);
   // Of a Node that went while our watch was broken we know only what it was before.
   constexpr Duration unwatched_max = std::chrono::seconds(30);
   std::vector<Disturbance> api_outages;

@@ -2,6 +2,7 @@
 
 #include <list>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/control_plane.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/control_plane_watch.hpp"
@@ -317,8 +318,7 @@ void FaultSchedule::await_controllers_after(const Fault& fault, Instant end, Dur
   const bool holds_healer_back = fault.duration && fault.effects().has(history::Effect::node_marked);
   if (fault.layer() != "controllers" && !fails_calls && !holds_healer_back) return;
   const history::Timers& timers = run_.plan.timers;
-  // Who has failed for a long time waits about as long before his next try.
-  const Duration backoff = fails_calls ? std::min<Duration>(failed_for, 30 * timers.healer_poll_interval) * 3 / 2 : Duration::zero();
+  const Duration backoff = fails_calls ? check::rest_after_errors(failed_for, timers) : Duration::zero();
   controllers_caught_up_ = std::max(controllers_caught_up_, end + backoff + time_to_catch_up(timers));
 }
 

@@ -342,6 +342,20 @@ TEST(Cleared, AllowsForAHealerThatIsFrozenButNotForTheTimeAfterIt) {
   }
 }
 
+TEST(Cleared, AllowsForTheRestOfAHealerWhoseCallsFailed) {
+  for (const auto& [left, verdict] : {std::pair(90s, Verdict::pass), std::pair(110s, Verdict::fail)}) {
+    history::RunRecord record = told([left](history::Recorder& recorder) {
+      recorder.object(1s, "Pod/default/p", "added", "workload", true, {{"node", "a"}});
+      recorder.object(5s, "Node/a", "deleted", "nodes", false);
+      recorder.event(10s, history::event_kind::fault_injected, "lock", {{"fault_kind", "machines_locked"}, {"effects", {"machines_locked"}}});
+      recorder.event(40s, history::event_kind::fault_healed, "lock", Json::object());
+      recorder.object(left, "Pod/default/p", "deleted", "workload", false, {{"node", "a"}});
+    });
+    record.header.timers = history::kubernetes();
+    EXPECT_EQ(check_cleared(record, {remediation("a", 10s, 120s)}).verdict, verdict);
+  }
+}
+
 TEST(MachineFirst, ASilentWorkerKeepsNodeAndPodsWhileItsMachineCannotBeDeleted) {
   history::FaultInterval locked, off;
   locked.effects = {history::Effect::machines_locked};

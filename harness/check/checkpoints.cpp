@@ -64,7 +64,8 @@ std::set<std::string> wrongs_of(const history::Event& event) {
   return wrongs;
 }
 
-bool hits_checkpointer(const history::FaultInterval& fault) { return fault.kind == "mislead_checkpointer" || fault.process == "checkpointer"; }
+bool misleads_checkpointer(const history::FaultInterval& fault) { return fault.kind == "mislead_checkpointer"; }
+bool hits_checkpointer(const history::FaultInterval& fault) { return misleads_checkpointer(fault) || fault.process == "checkpointer"; }
 
 class Stories {
  public:
@@ -303,6 +304,17 @@ class Stories {
 
   bool were_packets_lost_since(Duration time) const { return !lossy_.empty() || (packets_lost_ && *packets_lost_ >= time); }
 
+  /// When its checkpointer may first have missed a parent that we saw gone.
+  Duration first_missed(const ParentStory& story, Duration gone) const {
+    // Its questions may have come through while ours were lost, or while one of ours hung.
+    const bool were_ours_lost = were_packets_lost_since(story.perhaps_gone_since) || were_we_blinded(story.node, story.perhaps_gone_since);
+    Duration first = were_ours_lost ? story.perhaps_gone_since : std::max(story.perhaps_gone_since, gone - heard_late_max);
+    for (const history::FaultInterval& fault : faults_) {
+      if (misleads_checkpointer(fault) && fault.is_on(story.node) && overlaps({time_of(fault)}, gone - look_, gone)) first = std::min(first, fault.injected);
+    }
+    return first;
+  }
+
   void judge_removal(const std::string& pod, const ParentStory& story, bool was_active, Duration now) {
     ++removed_;
     if (story.unseen_since && now - *story.unseen_since > 2 * look_) {
@@ -321,8 +333,7 @@ class Stories {
     if (is_api_server(pod) && !unguarded && wiped_.empty() && is_last_api_server(story.node, was_active, now)) last_ones_removed_[pod] = now;
     const Duration after = since ? now - *since : Duration::zero();
     const bool is_excused = since && were_packets_lost_since(*since);
-    // A checkpointer whose questions came through when ours were lost knew it before us.
-    const Duration known_for = story.gone_since && (is_excused || were_packets_lost_since(story.perhaps_gone_since) || were_we_blinded(story.node, story.perhaps_gone_since)) ? std::max(after, now - story.perhaps_gone_since) : after;
+    const Duration known_for = story.gone_since ? std::max(after, now - first_missed(story, *story.gone_since)) : after;
     const bool early = story.ever_seen && known_for < grace_ - look_ - late_;
     // A checkpointer's own copy goes last, after the grace of a successor that came and went.
     const Duration due_from = std::max(is_checkpointer(pod) && unguarded ? *unguarded : since.value_or(now), story.surely_gone_since.value_or(Duration::zero()));

@@ -31,6 +31,7 @@ TEST(CheckpointsFollow, TellsGoodFromBad) {
       {"never made", Verdict::fail, {{0, "ready", "none"}}},
       {"not Ready: none is owed", Verdict::pass, {{0, "there", "none"}}},
       {"removed after the grace", Verdict::pass, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {75, "gone", "none"}}},
+      {"known to be gone while our question hung", Verdict::pass, {{0, "ready", "inactive"}, {5, "unseen", "inactive"}, {10, "gone", "inactive"}, {60, "gone", "none"}}},
       {"removed too early", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {40, "gone", "none"}}},
       {"removed under a living parent", Verdict::fail, {{0, "ready", "inactive"}, {10, "ready", "none"}, {12, "ready", "inactive"}}},
       {"never removed", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}}},
@@ -228,7 +229,7 @@ TEST(CheckpointsFollow, WantsNoCopyWhileTheCheckpointersCallsFail) {
 
 /// Where packets are lost, a checkpointer may hear of an end before those who watch it.
 TEST(CheckpointsFollow, CountsTheGraceFromTheLastAnswerWherePacketsWereLost) {
-  for (const auto& [fault, unseen_at, verdict] : {std::tuple("packet_loss", 10, Verdict::pass), std::tuple("packet_loss", 30, Verdict::fail), std::tuple("kill_process", 10, Verdict::fail)}) {
+  for (const auto& [fault, unseen_at, verdict] : {std::tuple("packet_loss", 10, Verdict::pass), std::tuple("packet_loss", 30, Verdict::fail), std::tuple("kill_process", 10, Verdict::fail), std::tuple("mislead_checkpointer", 30, Verdict::pass)}) {
     history::RunRecord record;
     record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
     const auto add = events_of(record);

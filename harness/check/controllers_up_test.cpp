@@ -17,14 +17,14 @@ enum class FrozenBy {
 };
 
 /// Two of three nodes have an instance, which are frozen from 10 s and 20 s on for a minute each, and answer in none of the seconds from 20 s to `answers_at`.
-Verdict judged(runtime::Duration answers_at, FrozenBy frozen = FrozenBy::two_faults) {
+Verdict judged(runtime::Duration answers_at, FrozenBy frozen = FrozenBy::two_faults, const char* process = "node_healer") {
   history::MemorySink history, trace, metrics;
   history::Recorder recorder(history, trace, metrics);
   for (const auto begin : {10s, 20s}) {
     history::FaultInterval fault;
     fault.id = "frozen-" + std::to_string(begin.count());
     fault.kind = "stop_process";
-    fault.process = "node_healer";
+    fault.process = process;
     fault.effects = {history::Effect::process_frozen};
     if (frozen == FrozenBy::one_of_all_nodes && begin == 10s) continue;
     if (frozen == FrozenBy::one_of_all_nodes) fault.targets = {"a", "b", "c"};
@@ -53,6 +53,8 @@ TEST(ControllersUp, ExcusesTheTimeInWhichFaultsHitAllInstances) {
   EXPECT_EQ(judged(95s), Verdict::fail);
   EXPECT_EQ(judged(85s, FrozenBy::one_of_all_nodes), Verdict::pass);
   EXPECT_EQ(judged(105s, FrozenBy::one_of_all_nodes), Verdict::fail);
+  EXPECT_EQ(judged(85s, FrozenBy::one_of_all_nodes, "kubelet"), Verdict::pass);
+  EXPECT_EQ(judged(125s, FrozenBy::one_of_all_nodes, "kubelet"), Verdict::fail);
 }
 
 }  // namespace

@@ -41,6 +41,7 @@ faults:
     kind: delete_pods
     process: node_healer
     target: same_as_unlabelled
+    optional: true   # if they run elsewhere already, the run goes on and fails for that
 
 blast_radius:
   nodes: 2

@@ -225,7 +225,7 @@ write_page() {
 # plant_mistakes [--list | --check | --again | --explore TIME | --shard N/COUNT | NAME]...
 plant_mistakes() {
   local id name shard=0 shards=1 again='' time='' what=plant result scenario failing seconds found=0 tried=0 i=0
-  local -a names=() chosen=()
+  local -a names=() chosen=() lost=()
   while (($#)); do
     case $1 in
       --list | --check) what=${1#--} ;;
@@ -281,6 +281,7 @@ plant_mistakes() {
       printf 'found      %-42s %6s s  %s: %s\n' "$id" "$seconds" "$scenario" "$failing"
     else
       printf 'NOT FOUND  %-42s %6s s  %s\n' "$id" "$seconds" "${mistake_scenarios[$id]}"
+      if grep -qF "| ${mistake_does[$id]} | \`" "$mistakes_page"; then lost+=("$id"); fi
     fi
   done
   if [[ -n $time ]]; then
@@ -288,6 +289,7 @@ plant_mistakes() {
   else
     write_page
     say "found $found of $tried mistakes; $mistakes_page says which"
+    ((${#lost[@]} == 0)) || say "found before, and no longer: ${lost[*]}"
   fi
   ((found == tried))
 }

@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 
@@ -41,12 +42,9 @@ ConductResult check_certificates_renewed(const history::RunRecord& record) {
     oldest = std::max(oldest, share);
     if (share > share_max) result.evidence.push_back("at " + describe(now) + " " + server + " still showed a certificate of whose life " + percent(share) + " were over");
   };
-  Duration end = history::end_time(record);
+  const Duration end = begin_of_cleanup(record);
   for (const Event& event : record.events) {
-    if (history::is_cleanup(event)) {
-      end = event.time;
-      break;
-    }
+    if (history::is_cleanup(event)) break;
     faulty = faulty || event.kind == history::event_kind::fault_injected;
     was_steady = was_steady || (event.kind == history::event_kind::phase && event.subject == "faults");
     // Kubelets show us no certificate. One whose own was not renewed falls silent.

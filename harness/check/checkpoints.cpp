@@ -107,14 +107,13 @@ class Stories {
     else if (!is_grace_running && story.unseen_since && event.time - *story.unseen_since > 2 * look_ + late_ && copy == "active") story.denied_since = event.time;
     if (parent != "unseen") story.unseen_since.reset();
     else if (!story.unseen_since) story.unseen_since = event.time;
-    const bool active = copy == "active", was_active = story.active;
+    const bool active = copy == "active", was_active = std::exchange(story.active, active);
     // Each fault may call for the copy anew.
     const auto faults_so_far = std::count_if(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) { return fault.injected <= event.time; });
     if (std::exchange(story.faults_before, faults_so_far) != faults_so_far) story.stopped_in_vain = 0;
     if (parent == "ready") story.stopped_in_vain = 0;
-    else if (std::exchange(story.active, active) && !active && ++story.stopped_in_vain == stops_in_vain_max + 1)
+    else if (was_active && !active && ++story.stopped_in_vain == stops_in_vain_max + 1)
       evidence_.push_back("at " + describe(event.time) + " the copy of " + event.subject + " had been stopped " + std::to_string(story.stopped_in_vain) + " times though the pod was never Ready");
-    story.active = active;
     const bool copied = copy != "none";
     const bool was_copied = std::exchange(story.copied, copied);
     story.ever_copied = story.ever_copied || copied;

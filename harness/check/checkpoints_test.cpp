@@ -229,7 +229,7 @@ TEST(CheckpointsFollow, WantsNoCopyWhileTheCheckpointersCallsFail) {
 
 /// Where packets are lost, a checkpointer may hear of an end before those who watch it.
 TEST(CheckpointsFollow, CountsTheGraceFromTheLastAnswerWherePacketsWereLost) {
-  for (const auto& [fault, unseen_at, verdict] : {std::tuple("packet_loss", 10, Verdict::pass), std::tuple("packet_loss", 30, Verdict::fail), std::tuple("kill_process", 10, Verdict::fail), std::tuple("mislead_checkpointer", 30, Verdict::pass)}) {
+  for (const auto& [fault, unseen_at, healed_at, verdict] : {std::tuple("packet_loss", 10, 40, Verdict::pass), std::tuple("packet_loss", 30, 40, Verdict::fail), std::tuple("kill_process", 10, 40, Verdict::fail), std::tuple("packet_loss", 10, 34, Verdict::pass), std::tuple("packet_loss", 30, 34, Verdict::fail), std::tuple("kill_process", 10, 34, Verdict::fail), std::tuple("mislead_checkpointer", 30, 34, Verdict::pass)}) {
     history::RunRecord record;
     record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
     const auto add = events_of(record);
@@ -237,8 +237,9 @@ TEST(CheckpointsFollow, CountsTheGraceFromTheLastAnswerWherePacketsWereLost) {
     look(0, "ready", "inactive");
     add(5, history::event_kind::fault_injected, "fault", {{"fault_kind", fault}, {"targets", {"n"}}});
     look(unseen_at, "unseen", "inactive");
-    add(34, history::event_kind::fault_healed, "fault", Json::object());
     look(35, "gone", "inactive");
+    add(healed_at, history::event_kind::fault_healed, "fault", Json::object());
+    std::ranges::sort(record.events, {}, &history::Event::time);
     look(75, "gone", "none");
     add(200, history::event_kind::phase, "cleanup", Json::object());
     const ConductResult result = check_checkpoints_follow(record);

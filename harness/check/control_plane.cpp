@@ -25,7 +25,7 @@ ConductResult check_no_double_control_plane(const history::RunRecord& record) {
   std::map<std::string, Duration> serving;                          ///< since when a node has an API server that is not temporary
   std::set<std::string> temporary;                                  ///< nodes
   std::size_t looks = 0;
-  Duration end = history::end_time(record);
+  const Duration end = begin_of_cleanup(record);
   const auto close = [&](const std::pair<std::string, std::string>& where, Duration now) {
     const auto since = doubled.find(where);
     if (since == doubled.end()) return;
@@ -39,10 +39,7 @@ ConductResult check_no_double_control_plane(const history::RunRecord& record) {
     doubled.erase(since);
   };
   for (const Event& event : record.events) {
-    if (history::is_cleanup(event)) {
-      end = event.time;
-      break;
-    }
+    if (history::is_cleanup(event)) break;
     if (event.kind != api_servers_event) continue;
     ++looks;
     const Json& ports = runtime::list_at(event.fields, {"ports"});

@@ -93,13 +93,10 @@ ConductResult check_lost_nodes(const history::RunRecord& record) {
   std::vector<Disturbance> takeovers = times_of(record, hits_manager);
   for (Disturbance& takeover : takeovers) takeover.end = takeover.begin;
   NodeClaims claims(lost_node_grace(record.header.timers), both(std::move(takeovers), hindrances(record, hits_manager)));
-  runtime::Duration end = history::end_time(record);
+  const runtime::Duration end = begin_of_cleanup(record);
   bool lost = false;
   for (const Event& event : record.events) {
-    if (history::is_cleanup(event)) {
-      end = event.time;
-      break;
-    }
+    if (history::is_cleanup(event)) break;
     lost = lost || (event.subject.starts_with("Node/") && event.kind == history::event_kind::object && !bool_at(event.fields, {"healthy"}));
     claims.take(event);
   }

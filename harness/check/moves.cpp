@@ -46,13 +46,10 @@ ConductResult check_moves(const history::RunRecord& record) {
   std::set<std::string> open_nodes;
   std::map<std::string, Duration> said_moved;  ///< pods by name, of which a controller said so
   std::map<std::string, std::optional<Duration>> left;  ///< all pods by name: when each began to
-  Duration end = history::end_time(record);
+  const Duration end = begin_of_cleanup(record);
   std::size_t faults = 0;
   for (const history::Event& event : record.events) {
-    if (history::is_cleanup(event)) {
-      end = event.time;
-      break;
-    }
+    if (history::is_cleanup(event)) break;
     if (event.kind == history::event_kind::kubernetes_event && text_at(event.fields, {"reason"}) == "PodSpread") said_moved.try_emplace(last_part(event.subject), event.time);
     faults += event.kind == history::event_kind::fault_injected;
     if (event.kind != history::event_kind::object) continue;

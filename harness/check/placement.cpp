@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 
@@ -53,12 +54,9 @@ ConductResult check_planes_respected(const history::RunRecord& record) {
     story.wrong = std::move(wrong);
     story.wrong_since = now;
   };
-  Duration end = history::end_time(record);
+  const Duration end = begin_of_cleanup(record);
   for (const history::Event& event : record.events) {
-    if (history::is_cleanup(event)) {
-      end = event.time;
-      break;
-    }
+    if (history::is_cleanup(event)) break;
     if (event.kind != placement_event) continue;
     PodStory& story = stories[event.subject];
     const std::string node = text_at(event.fields, {"node"});

@@ -31,12 +31,9 @@ const history::Event* last_deletion(const history::RunRecord& record, const std:
 /// When each pod that was on the node left it; those that never did, when the cleanup began.
 std::map<std::string, Duration> pods_left(const history::RunRecord& record, const std::string& node, Duration gone) {
   std::map<std::string, Duration> left;
-  Duration end = history::end_time(record);
+  const Duration end = begin_of_cleanup(record);
   for (const history::Event& event : record.events) {
-    if (history::is_cleanup(event)) {
-      end = event.time;
-      break;
-    }
+    if (history::is_cleanup(event)) break;
     if (event.kind != kind::object || !event.subject.starts_with("Pod/") || runtime::text_at(event.fields, {"node"}) != node) continue;
     if (event.time > gone && !left.contains(event.subject)) continue;  // put there by a scheduler that heard late: for the garbage collector
     left[event.subject] = is_deletion(event) ? event.time : Duration::max();

@@ -34,10 +34,11 @@ class AgeJudge {
   explicit AgeJudge(const history::RunRecord& record) : late_(2 * record.header.timers.healer_poll_interval + record.header.timers.leader_lease_duration + attempt_time_max), absences_(operator_absences(record)) {}
 
   /// @param newest  when the newest whole backup was first seen. What is wrong, or "".
-  std::string look(Duration now, Duration newest, Duration every, bool says_stale) {
-    const Duration stale_at = newest + 2 * every, since = says_since_;
+  std::string look(const Event& event, Duration newest, Duration every) {
+    const bool says_stale = bool_at(event.fields, {"said_stale"});
+    const Duration now = last_look_before(event), stale_at = newest + 2 * every, since = says_since_;
     const bool said = std::exchange(says_stale_, says_stale);
-    if (said != says_stale) says_since_ = now;
+    if (said != says_stale) says_since_ = event.time;
     if (!said && longest_calm(absences_, std::max(since, stale_at), now) > late_) return "the newest backup was " + describe(now - newest) + " old, and that was not said";
     if (said && now < stale_at && longest_calm(absences_, std::max(since, newest), now) > late_) return "backups were said to be too old, and the newest was " + describe(now - newest) + " old";
     return "";
@@ -139,7 +140,7 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
       if (failures > 0 && !overlaps(all_disturbed, looked_at - heard_late_max, event.time)) fail(event.time, "backups succeed, and the operator still counts " + counted(static_cast<std::size_t>(failures), "failure") + " in a row");
     }
     if (!taken.empty() && !unwanted_since) {
-      const std::string wrong = age.look(event.time, std::max(taken.back(), counted_at), every, bool_at(event.fields, {"said_stale"}));
+      const std::string wrong = age.look(event, std::max(taken.back(), counted_at), every);
       if (!wrong.empty()) fail(event.time, wrong);
     }
     if (ends) {

@@ -99,5 +99,18 @@ TEST(BackupsOnTime, TellsGoodFromBad) {
   }
 }
 
+TEST(BackupsOnTime, BlamesNoOperatorForALookThatHung) {
+  for (const auto& [since_last_look_ms, verdict] : {std::pair(40'000, Verdict::pass), std::pair(200, Verdict::fail)}) {
+    Store store;
+    store.look(1, "a");
+    store.fault(10);
+    store.says(120, true);
+    store.record.events.back().fields["since_last_look_ms"] = since_last_look_ms;
+    store.healed(1);
+    store.end(1);
+    EXPECT_EQ(check_backups_on_time(store.record).verdict, verdict);
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -24,6 +24,11 @@ inline Duration rest_after_errors(Duration failed_for, const history::Timers& ti
 /// We may hear of one thing so much later than of another.
 inline constexpr Duration heard_late_max = std::chrono::seconds(3);
 
+/// A field of looks that may hang: what they tell has happened within so many milliseconds before.
+inline constexpr char since_last_look[] = "since_last_look_ms";
+/// When all was last seen to be as before this look.
+inline Duration last_look_before(const history::Event& look) { return look.time - std::chrono::milliseconds(runtime::integer_at(look.fields, {since_last_look})); }
+
 /// From then on nobody looks. The end of the record, if it has no cleanup.
 Duration begin_of_cleanup(const history::RunRecord& record);
 
@@ -67,6 +72,10 @@ std::vector<Disturbance> controller_absences(const history::RunRecord& record);
 inline bool spoils_packets(std::string_view fault_kind) { return fault_kind.starts_with("packet_"); }
 std::vector<Disturbance> spoiled_packets(const history::RunRecord& record);
 
+/// It takes calls for as long as it hangs, also from other nodes.
+inline bool freezes_api_server(const history::FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.effects.has(history::Effect::process_frozen); }
+inline bool misleads_checkpointer(const history::FaultInterval& fault) { return fault.kind == "mislead_checkpointer"; }
+inline bool hits_checkpointer(const history::FaultInterval& fault) { return misleads_checkpointer(fault) || fault.process == "checkpointer"; }
 inline bool fragments_etcd(const history::FaultInterval& fault) { return fault.kind == "fragment_etcd"; }
 inline bool moves_clock(const history::FaultInterval& fault) { return fault.kind.ends_with("clock_jump"); }
 

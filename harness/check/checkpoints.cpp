@@ -64,9 +64,6 @@ std::set<std::string> wrongs_of(const history::Event& event) {
   return wrongs;
 }
 
-bool misleads_checkpointer(const history::FaultInterval& fault) { return fault.kind == "mislead_checkpointer"; }
-bool hits_checkpointer(const history::FaultInterval& fault) { return misleads_checkpointer(fault) || fault.process == "checkpointer"; }
-
 class Stories {
  public:
   Stories(const history::Timers& timers, Duration begins_within, std::vector<history::FaultInterval> faults)
@@ -85,6 +82,7 @@ class Stories {
     const bool is_ready = parent == "ready" || runtime::bool_at(event.fields, {"ready"});
     // Its checkpointer may have heard of another API server before us.
     if (is_ready && is_api_server(event.subject)) std::erase_if(last_ones_removed_, [&](const auto& removal) { return event.time - removal.second <= heard_late_max; });
+    if (is_checkpointer(event.subject) && (parent == "ready" || parent == "there" || parent == "bound")) hear_of_successor(story.node, event.time);
     if (is_ready) story.ready_until = Duration::max();
     else if (story.ready_until == Duration::max()) story.ready_until = event.time;
     story.seen = event;
@@ -162,6 +160,7 @@ class Stories {
         evidence_.push_back("the checkpoint of " + pod + " was still there " + describe(now - *story.surely_gone_since) + " after its parent was gone");
     }
     for (const auto& [pod, time] : last_ones_removed_) evidence_.push_back("the checkpoint of " + pod + " was removed at " + describe(time) + ", and no other API server was Ready");
+    for (const Departure& departure : left_first_) evidence_.push_back(departure.told);
     ConductResult result;
     result.evidence = std::move(evidence_);
     result.verdict = !result.evidence.empty() ? Verdict::fail : is_any_known_ ? Verdict::pass : Verdict::unknown;
@@ -173,10 +172,22 @@ class Stories {
   }
 
  private:
+  struct Departure {
+    std::string node;
+    Duration time;
+    std::string told;
+  };
+
+  /// The checkpointer that left may have heard of it a look before us.
+  void hear_of_successor(const std::string& node, Duration now) {
+    if (std::erase_if(left_first_, [&](const Departure& departure) { return departure.node == node && now - departure.time <= late_; }) > 0) relieved_[node] = now;
+  }
+
   bool is_frozen(const history::Event& look) const {
     return std::any_of(frozen_.begin(), frozen_.end(), [&](const auto& fault) {
       std::string program = text_at(fault.second.fields, {"process"});
       std::replace(program.begin(), program.end(), '_', '-');
+      if (program == "workload") program = "guest";  // the pod of bind_pod
       const Json& targets = runtime::list_at(fault.second.fields, {"targets"});
       return look.subject.starts_with("kube-system/" + program + "-") && std::find(targets.begin(), targets.end(), text_at(look.fields, {"node"})) != targets.end();
     });
@@ -233,10 +244,10 @@ class Stories {
     const auto hinders = [](const history::FaultInterval& fault) { return hits_checkpointer(fault) || fault.effects.has(history::Effect::node_silent); };
     const auto relieved = relieved_.find(node);
     if (relieved != relieved_.end() && from < relieved->second && relieved->second < to) return std::max(informed(node, from, relieved->second), informed(node, relieved->second, to));
-    // When another node falls silent it may be asking there, or etcd may have to elect a leader. A frozen API server takes calls for as long as it hangs.
+    // When another node falls silent it may be asking there, or etcd may have to elect a leader.
     Duration longest{};
     for (const history::FaultInterval& fault : faults_) {
-      const bool hangs = fault.process == "kube_apiserver" && fault.effects.has(history::Effect::process_frozen);
+      const bool hangs = freezes_api_server(fault);
       const Duration over = (hangs ? fault.healed.value_or(to) : fault.injected) + heard_late_max;
       if (!(hangs || fault.effects.has(history::Effect::node_silent)) || over < from || fault.injected > to) continue;
       longest = std::max(longest, longest_without(hinders, node, from, fault.injected));
@@ -327,7 +338,7 @@ class Stories {
     const std::optional<Duration> since = story.gone_since && unguarded ? std::min(story.gone_since, unguarded) : story.gone_since ? story.gone_since : unguarded;
     for (const auto& [other, beside] : stories_) {
       if (is_checkpointer(pod) && !is_checkpointer(other) && unguarded && beside.node == story.node && beside.copied)
-        evidence_.push_back("the checkpoint of " + pod + " was removed at " + describe(now) + ", before that of " + other);
+        left_first_.push_back({story.node, now, "the checkpoint of " + pod + " was removed at " + describe(now) + ", before that of " + other});
     }
     if (is_api_server(pod) && !unguarded && wiped_.empty() && is_last_api_server(story.node, was_active, now)) last_ones_removed_[pod] = now;
     const Duration after = since ? now - *since : Duration::zero();
@@ -348,6 +359,7 @@ class Stories {
   std::map<std::string, ParentStory> stories_;
   std::map<std::string, Duration> relieved_;  ///< by node: when a checkpointer last made way for the next, whose graces begin anew
   std::map<std::string, Duration> last_ones_removed_;  ///< checkpoints of API servers that nobody had relieved
+  std::vector<Departure> left_first_;  ///< checkpointers that left other copies to nobody
   std::map<std::string, history::Event> frozen_;  ///< faults that last, by id
   std::multimap<std::string, std::string> off_;   ///< nodes without power, by fault
   Duration none_ready_until_{};                   ///< of the API servers

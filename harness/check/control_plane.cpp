@@ -29,10 +29,11 @@ ConductResult check_no_double_control_plane(const history::RunRecord& record) {
   const auto close = [&](const std::pair<std::string, std::string>& where, Duration now) {
     const auto since = doubled.find(where);
     if (since == doubled.end()) return;
-    const auto hinders_checkpointer = [&](const history::FaultInterval& fault) { return (fault.effects.has(history::Effect::node_silent) || fault.process == "checkpointer") && fault.is_on(where.first); };
-    std::vector<Disturbance> hindered = both(spoiled_packets(record), times_of(record, hinders_checkpointer));
+    const auto hinders_checkpointer = [&](const history::FaultInterval& fault) { return freezes_api_server(fault) || ((fault.effects.has(history::Effect::node_silent) || hits_checkpointer(fault)) && fault.is_on(where.first)); };
+    std::vector<Disturbance> hindered = spoiled_packets(record);
     // When another node falls silent it may be asking there, or etcd may have to elect a leader.
     for (const Disturbance& time : times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent); })) hindered.push_back({time.begin, time.begin + heard_late_max});
+    hindered = both(std::move(hindered), times_of(record, hinders_checkpointer));
     for (Disturbance& time : hindered) time.end += heard_late_max;  // a question may still hang
     if (longest_calm(hindered, since->second, now) > longest)
       result.evidence.push_back("on " + where.first + " two API servers served port " + where.second + " from " + describe(since->second) + " to " + describe(now));

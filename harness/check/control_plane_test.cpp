@@ -17,7 +17,7 @@ struct Look {
 };
 
 TEST(NoDoubleControlPlane, WaitsWhilePacketsAreLost) {
-  for (const auto& [fault, node, verdict] : {std::tuple("packet_loss", "a", Verdict::pass), std::tuple("clock_jump", "a", Verdict::fail), std::tuple("partition", "a", Verdict::pass), std::tuple("partition", "b", Verdict::fail)}) {
+  for (const auto& [fault, node, verdict] : {std::tuple("packet_loss", "a", Verdict::pass), std::tuple("clock_jump", "a", Verdict::fail), std::tuple("partition", "a", Verdict::pass), std::tuple("partition", "b", Verdict::fail), std::tuple("mislead_checkpointer", "a", Verdict::pass), std::tuple("mislead_checkpointer", "b", Verdict::fail)}) {
     testing::Story story;
     story.record.header.timers = history::fast();
     story.event(history::event_kind::fault_injected, "it", {{"fault_kind", fault}, {"targets", {node}}});
@@ -88,6 +88,19 @@ TEST(NoDoubleControlPlane, AllowsAMomentWhenAnotherNodeFallsSilent) {
     story.wait(doubled_for);
     story.event(api_servers_event, "a", {{"ports", {{"6443", 1}}}});
     EXPECT_EQ(check_no_double_control_plane(story.record).verdict, verdict);
+  }
+}
+
+TEST(NoDoubleControlPlane, WaitsWhileAnyApiServerHangs) {
+  for (const auto& [process, verdict] : {std::pair("kube_apiserver", Verdict::pass), std::pair("kube_scheduler", Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers = history::fast();
+    story.event(history::event_kind::fault_injected, "it", {{"fault_kind", "stop_process"}, {"process", process}, {"targets", {"b"}}});
+    story.event(api_servers_event, "a", {{"ports", {{"6443", 2}}}});
+    story.wait(30s);
+    story.event(history::event_kind::fault_healed, "it", Json::object());
+    story.event(api_servers_event, "a", {{"ports", {{"6443", 1}}}});
+    EXPECT_EQ(check_no_double_control_plane(story.record).verdict, verdict) << process;
   }
 }
 

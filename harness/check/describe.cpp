@@ -60,7 +60,7 @@ std::string describe(const history::Operation& operation, const TellTime& tell_t
 
 std::string counted(std::size_t count, const std::string& noun) {
   if (count != 1 && noun.size() > 1 && noun.ends_with('y') && std::string_view("aeou").find(noun[noun.size() - 2]) == std::string_view::npos) return std::to_string(count) + " " + noun.substr(0, noun.size() - 1) + "ies";
-  return std::to_string(count) + " " + noun + (count == 1 ? "" : noun.ends_with('s') ? "es" : "s");
+  return std::to_string(count) + " " + noun + (count == 1 ? "" : noun.ends_with('s') || noun.ends_with("sh") ? "es" : "s");
 }
 
 std::string listed(const std::vector<std::string>& items, std::size_t shown_max) {

@@ -585,7 +585,9 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
         if (backups && !backed_up && changes == 1) unsecured = {event.time, at + text_at(one, {"name"}) + " went to " + version + ", and no backup had been taken before"};
         if (minor_of(version) - minor_of(before->second.version) > 1) result.evidence.push_back(at + text_at(one, {"name"}) + " went from " + before->second.version + " to " + version + ", more than one minor version");
         const auto has_hit_it = [&](const auto& fault) { return !fault.effects.has(Effect::etcd_changed) && fault.is_on(text_at(one, {"node"})); };
-        if (known.size() == 2 && std::none_of(faults.begin(), faults.end(), has_hit_it)) result.evidence.push_back(at + text_at(one, {"name"}) + " was stopped for " + version + ", and the other member alone is no quorum");
+        const Json& members = list_at(event.fields, {"members"});
+        const bool has_third_voter = std::count_if(members.begin(), members.end(), [](const Json& member) { return bool_at(member, {"voter"}); }) > 2;  // it may have come first
+        if (known.size() == 2 && !has_third_voter && std::none_of(faults.begin(), faults.end(), has_hit_it)) result.evidence.push_back(at + text_at(one, {"name"}) + " was stopped for " + version + ", and the other member alone is no quorum");
         const bool led = before->second.led && !disturbed;  // after a fault another may have been elected between two looks
         if (steps_are_seen(record.header.timers) && led && known.size() > 1) result.evidence.push_back(at + text_at(one, {"name"}) + " was stopped while it led");
         for (const auto& [other, of_other] : known) {

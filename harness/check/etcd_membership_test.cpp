@@ -259,6 +259,19 @@ TEST(UpgradeInOrder, StopsNeitherOfTwo) {
   }
 }
 
+TEST(UpgradeInOrder, AllowsForAThirdVoterThatCameBetweenTwoLooks) {
+  for (const bool votes : {true, false}) {
+    MembershipStory story;
+    story.members({"a", "b"});
+    story.record.events.back().fields["members"][0]["version"] = "3.4.23";
+    story.fault("change_etcd", {});
+    story.members({"a", "b", "c"});
+    story.record.events.back().fields["members"][0]["version"] = "3.4.24";
+    story.record.events.back().fields["members"][2]["voter"] = votes;
+    EXPECT_EQ(check_upgrade_in_order(story.record).verdict, votes ? Verdict::pass : Verdict::fail);
+  }
+}
+
 TEST(UpgradeInOrder, StopsNobodyOnceAnotherIsKnownToBeAway) {
   // "a" changes its version; "b" loses power so much before "a" falls silent.
   const auto verdict = [](runtime::Duration before) {

@@ -1,7 +1,6 @@
 #include "harness/check/pivot.hpp"
 
 #include <map>
-#include <optional>
 #include <set>
 #include <utility>
 
@@ -13,13 +12,14 @@ namespace skidpad::check {
 namespace {
 
 /// Who leaves hands its Leases over. Otherwise nobody schedules or controls anything until they have run out.
-void judge_handover(const history::RunRecord& record, Duration left, std::vector<std::string>& evidence) {
+void judge_handover(const history::RunRecord& record, const history::Event& look, std::vector<std::string>& evidence) {
+  const Duration left = look.time;
   const Duration late = record.header.timers.leader_lease_duration / 2 + heard_late_max;
   std::map<std::string, std::string> holders;
   for (const history::Event& event : record.events) {
     // What is restored brings Leases back that belong to nobody.
     const bool restored = history::effects_of(event).has(history::Effect::disk_lost);
-    if (history::is_cleanup(event) || restored || (event.kind == history::event_kind::fault_injected && event.time > left)) return;
+    if (history::is_cleanup(event) || restored || (event.kind == history::event_kind::fault_injected && event.time > last_look_before(look))) return;
     const bool is_lease = event.kind == history::event_kind::object && (event.subject == "Lease/kube-system/kube-controller-manager" || event.subject == "Lease/kube-system/kube-scheduler");
     if (!is_lease) continue;
     const std::string holder = runtime::text_at(event.fields, {"holder"});
@@ -28,6 +28,12 @@ void judge_handover(const history::RunRecord& record, Duration left, std::vector
     if (!before.empty() && !holder.empty() && before != holder && taken > left + late)
       evidence.push_back("the temporary control plane left at " + describe(left) + ", and " + event.subject + " had to run out before " + holder + " could take it at " + describe(taken));
   }
+}
+
+/// Then it may have been ready, and the temporary control plane gone, before the fault.
+bool was_silenced_between_looks(const history::RunRecord& record, const std::string& node, const history::Event& look) {
+  const auto silences_it = [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent) && fault.is_on(node) && fault.injected > last_look_before(look) && fault.injected <= look.time; };
+  return !times_of(record, silences_it).empty();
 }
 
 }  // namespace
@@ -39,7 +45,7 @@ ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
   std::set<std::string> temporary;            ///< nodes
   std::vector<std::string> left_early;        ///< unless it comes back by itself: then it had failed
   std::size_t pivots = 0;
-  std::optional<Duration> left;               ///< when the last one did
+  const history::Event* left = nullptr;       ///< the look that missed the last one
   bool hosts_itself = false;                  ///< until a machine begins anew with an empty disk
   const auto keep = [&] { std::move(left_early.begin(), left_early.end(), std::back_inserter(result.evidence)), left_early.clear(); };
   for (const history::Event& event : record.events) {
@@ -65,14 +71,14 @@ ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
     }
     temporary.erase(node);
     ++pivots;
-    left = event.time;
+    left = &event;
     for (const auto& [other, is_ready] : ready) {
-      if (!ready_beside.contains(other)) left_early.push_back("at " + describe(event.time) + " the temporary control plane left " + node + ", and that of " + other + " had not been ready yet");
+      if (!ready_beside.contains(other) && !was_silenced_between_looks(record, other, event)) left_early.push_back("at " + describe(event.time) + " the temporary control plane left " + node + ", and that of " + other + " had not been ready yet");
     }
     hosts_itself = left_early.empty();
   }
   keep();
-  if (left) judge_handover(record, *left, result.evidence);
+  if (left != nullptr) judge_handover(record, *left, result.evidence);
   for (const std::string& node : temporary) result.evidence.push_back("the temporary control plane never left " + node);
   result.verdict = pivots == 0 && temporary.empty() ? Verdict::not_applicable : result.evidence.empty() ? Verdict::pass : Verdict::fail;
   if (result.verdict == Verdict::not_applicable) result.reason = "no temporary control plane was seen";

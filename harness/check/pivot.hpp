@@ -1,7 +1,7 @@
 /// @file pivot.hpp
 /// Whether a temporary control plane was where it belongs, and left when it could (event kind `pivot`: subject a control-plane node; fields
 /// temporary, how many of its static pods lie there; ready, whether the node's own API server is and, while there is a temporary one, also its
-/// controller-manager, scheduler and checkpointer; told when something changes).
+/// controller-manager, scheduler and checkpointer; since_last_look_ms, when the temporary one has left; told when something changes).
 #pragma once
 
 #include "harness/check/remediation.hpp"

@@ -60,5 +60,17 @@ TEST(PivotedWhenReady, FailsIfALeaseHasToRunOut) {
   }
 }
 
+TEST(PivotedWhenReady, CannotKnowOfANodeThatFellSilentBetweenTwoLooks) {
+  for (const auto& [silent, since_last_look_ms, verdict] : {std::tuple("b", 2500, Verdict::pass), std::tuple("b", 500, Verdict::fail), std::tuple("c", 2500, Verdict::fail)}) {
+    testing::Story story;
+    story.event(pivot_event, "a", {{"temporary", 3}, {"ready", true}});
+    story.event(pivot_event, "b", {{"temporary", 0}, {"ready", false}});
+    story.event(history::event_kind::fault_injected, "cut", {{"fault_kind", "power_off"}, {"targets", {silent}}});
+    story.wait(std::chrono::seconds(1));
+    story.event(pivot_event, "a", {{"temporary", 0}, {"ready", true}, {"since_last_look_ms", since_last_look_ms}});
+    EXPECT_EQ(check_pivoted_when_ready(story.record).verdict, verdict) << silent << " " << since_last_look_ms;
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -1,5 +1,6 @@
 #include "harness/scenario/managed_etcd.hpp"
 
+#include "harness/check/calm.hpp"
 #include "harness/client/etcd/snapshot_check.hpp"
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/fault/member_certificates.hpp"
@@ -424,6 +425,7 @@ Task<std::unique_ptr<client::ObjectStore>> ManagedEtcd::open_store() {
 }
 
 Task<void> ManagedEtcd::look_at_backups(const Json& backup) {
+  const Duration last_look = std::exchange(backups_looked_at_, now());
   Json told = {{"answers", false}, {"objects", Json::array()}, {"claimed", Json::array()}};
   told["every_seconds"] = runtime::integer_at(backup, {"spec", "backupPolicy", "backupIntervalInSecond"});
   told["count_max"] = runtime::integer_at(backup, {"spec", "backupPolicy", "maxBackups"});
@@ -450,8 +452,10 @@ Task<void> ManagedEtcd::look_at_backups(const Json& backup) {
       told["objects"].push_back(known);
     }
   }
-  if (told != told_backups_) recorder_.event(now(), check::etcd_backups_event, cluster_name, told);
-  told_backups_ = std::move(told);
+  if (told == told_backups_) co_return;
+  told_backups_ = told;
+  told[check::since_last_look] = (now() - last_look) / 1ms;
+  recorder_.event(now(), check::etcd_backups_event, cluster_name, std::move(told));
 }
 
 Task<void> ManagedEtcd::run() {

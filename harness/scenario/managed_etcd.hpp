@@ -99,6 +99,7 @@ class ManagedEtcd {
   Json told_status_;
   Json told_objects_;
   Json told_backups_;
+  Duration backups_looked_at_{};
 };
 
 }  // namespace skidpad::scenario

@@ -1,5 +1,6 @@
 #include "harness/scenario/pivot_watch.hpp"
 
+#include "harness/check/calm.hpp"
 #include "harness/check/pivot.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 
@@ -65,7 +66,9 @@ runtime::Task<void> watch_pivot(runtime::Runtime& runtime, client::machines::Mac
     config.servers = {"https://" + node->address + ":" + std::to_string(assets.plan.apiserver_port)};
     nodes[node->name] = std::make_unique<OwnControlPlane>(runtime, std::move(config), node->address);
   }
+  runtime::Instant looked_at = runtime.now();
   for (;;) {
+    const runtime::Instant last_look = std::exchange(looked_at, runtime.now());
     std::map<std::string, std::int64_t> temporary;
     bool pivoting = false;
     for (const auto& [node, own] : nodes) {
@@ -84,8 +87,9 @@ runtime::Task<void> watch_pivot(runtime::Runtime& runtime, client::machines::Mac
         Json fields = {{"temporary", count}, {"ready", ready[node]}};
         const bool leaves = count == 0 && runtime::integer_at(told[node], {"temporary"}) > 0;
         if (leaves != leaving || told[node] == fields) continue;
-        recorder.event(runtime.now() - start, check::pivot_event, node, fields);
-        told[node] = std::move(fields);
+        told[node] = fields;
+        if (leaves) fields[check::since_last_look] = (runtime.now() - last_look) / 1ms;
+        recorder.event(runtime.now() - start, check::pivot_event, node, std::move(fields));
       }
     }
     co_await runtime.sleep_for(interval);

@@ -150,12 +150,13 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
   if (is_simulated) std::cout << " (" << clock_of(all.simulated_seconds) << " of simulated time, " << static_cast<std::int64_t>(all.processor_seconds * 1000 / static_cast<double>(std::max<std::size_t>(all.runs, 1))) << " ms of processor time each)";
   for (const auto& [verdict, count] : all.verdicts) std::cout << ", " << count << " " << verdict;
   std::cout << "\n";
-  for (const auto& [guarantee, open] : all.open) std::cout << "unknown   " << check::counted(open.count, "run") << " by " << guarantee << ", such as: " << open.example << "\n";
+  for (const auto& [guarantee, open] : all.open) std::cout << "unknown   " << check::counted(open.count, "run") << " by " << guarantee << ", such as " << open.example << "\n";
+  for (const std::string& why : all.undecided) std::cout << "UNKNOWN   " << why << "\n";
   print_unseen(options.scenarios, all);
   print_groups(installation, all.findings, home);
   std::cout << check::counted(all.findings.size(), "finding") << (all.findings.empty() ? "" : " in " + command.out) << std::endl;
-  if (all.runs == 0) return 2;
-  return all.findings.empty() ? 0 : 1;
+  if (!all.findings.empty()) return 1;
+  return all.runs == 0 || !all.undecided.empty() ? 2 : 0;
 }
 
 }  // namespace skidpad::cli

@@ -109,6 +109,19 @@ TEST(Varier, BringsNoRetiredWorkerBack) {
   }
 }
 
+TEST(Varier, LeavesNoWorkerAloneUntilItsNodeIsDeleted) {
+  const Varier varier = varier_of(scenario::load_scenario(conformance("worker-retired-unwatched")));
+  const auto timer_value = explore::plan_trial(varier.base().scenario, {}).timer_value;
+  const auto length_of_mark = [&](const Variation& variation) { return language::resolve(variation.scenario.faults.at(4).duration.value(), timer_value); };
+  Random random(3);
+  for (int stretched = 0; stretched < 8;) {
+    const Variation variation = varier.vary(varier.base(), random);
+    if (variation.changes.empty() || !variation.changes.front().starts_with("mark_node for")) continue;
+    EXPECT_LE(length_of_mark(variation), length_of_mark(varier.base()));
+    ++stretched;
+  }
+}
+
 TEST(Varier, SendsStormsOverARealEtcdAndTakesItBackOnlyWhereThereIsAnOlderOne) {
   Scenario scenario = scenario::load_scenario(conformance("etcd-member-loss"));
   scenario.workload.traffic.front().kind = scenario::TrafficKind::etcd;
@@ -306,7 +319,7 @@ TEST(Shrinker, TriesASmallerOneAsOftenAsWanted) {
   EXPECT_EQ(shrinker.smallest().faults.size(), 1);
 }
 
-TEST(TrialResult, OfARunThatBrokeOffProvesNothing) {
+TEST(TrialResult, OfAVariationThatBrokeOffProvesNothing) {
   for (const char* outcome : {"completed", "error"}) {
     check::testing::Story story;
     for (const char* node : {"worker-1", "worker-2"}) story.event(history::event_kind::remediation, node, {{"state", "started"}});
@@ -314,6 +327,7 @@ TEST(TrialResult, OfARunThatBrokeOffProvesNothing) {
     story.event(history::event_kind::run_ended, "run", {{"outcome", outcome}});
     const TrialResult result = explore::result_of(story.record);
     EXPECT_EQ(result.is_finding(), outcome == std::string_view("completed")) << result.verdict << " " << result.reason;
+    EXPECT_TRUE(explore::result_of(story.record, false).is_finding()) << "as it is written";
   }
 }
 

@@ -125,6 +125,19 @@ std::string other_etcd_settings(Scenario& scenario, Random& random) {
   return told.empty() ? "" : "with etcd" + told;
 }
 
+/// A fault of the creation comes at another of its steps, and lasts for another time.
+std::string other_creation(Scenario& scenario, Random& random) {
+  if (!hits_creation(scenario)) return "";
+  scenario::Fault& fault = scenario.faults.front();
+  const language::TimeSpan later = rounded(long_tailed(random, 20ms, 10s));
+  fault.at = fault.at.value_or(language::TimeSpan());
+  fault.at->fixed += later.fixed;
+  std::string told = "with " + std::string(fault.kind->word) + " " + language::to_text(later) + " later in the creation";
+  if (!fault.duration || random.chance({1, 2})) return told;
+  fault.duration = rounded(long_tailed(random, 500ms, 1min));
+  return told + ", for " + language::to_text(*fault.duration);
+}
+
 struct Likelihood {
   ClusterChange change;
   runtime::Ratio simulated, real;
@@ -142,9 +155,12 @@ constexpr Likelihood cluster_changes[] = {
     {writes_to_api, {1, 5}, {1, 3}},
     {writes_to_etcd, {0, 1}, {7, 8}},
     {other_etcd_settings, {0, 1}, {7, 8}},
+    {other_creation, {3, 4}, {0, 1}},
 };
 
 }  // namespace
+
+bool hits_creation(const Scenario& scenario) { return !scenario.faults.empty() && scenario.faults.front().during.has_value(); }
 
 Scenario on_small_cluster(Scenario scenario) {
   const bool needs_more = !hits_workers_alone(scenario) || scenario.topology.hosting != scenario::Hosting::static_pods || scenario.controllers.runs("etcd_operator") || scenario.controllers.runs("version_operator");

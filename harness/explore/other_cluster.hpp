@@ -19,4 +19,7 @@ OtherCluster draw_other_cluster(scenario::Scenario scenario, bool is_simulated, 
 /// With one node for etcd and the control plane, where the scenario does without more: a run costs half as much, and whatever ends the API server is an outage.
 scenario::Scenario on_small_cluster(scenario::Scenario scenario);
 
+/// Its first faults are made with its cluster, so that only another cluster can vary them.
+bool hits_creation(const scenario::Scenario& scenario);
+
 }  // namespace skidpad::explore

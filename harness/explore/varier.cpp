@@ -25,6 +25,7 @@ constexpr std::size_t faults_max = 32;
 constexpr int calm_graces_max = 75;       ///< in times that a node may be silent: an hour with the timers of stock Kubernetes
 constexpr int real_calm_graces_max = 30;  ///< likewise, where somebody waits for it
 constexpr int tries_max = 20;
+constexpr Duration informers_rest_max = 3min;  ///< after many outages of the API, whatever the timers: a minute each for controller-manager, scheduler and kubelet
 
 /// What only holds for the very faults that a scenario has, and while nobody else is disturbed.
 constexpr std::string_view of_its_own_faults[] = {"controllers_up", "controllers_settle", "recovery_grace_kept", "bootstrapper_exact", "upgrade_completes"};
@@ -88,6 +89,7 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
   scenario.deadline = rounded(deadline_ + 5 * timer_value_(language::Timer::node_monitor_grace_period));
   // Deadlines add up with every change, and a cluster that is stuck would be watched for as long. A controller whose calls failed may rest for 45 of its looks.
   if (is_simulated) scenario.give_up_after = rounded(resolved(scenario.deadline) + 45 * timer_value_(language::Timer::healer_poll_interval));
+  if (is_simulated && !hits_workers_alone(scenario)) scenario.give_up_after = rounded(std::max<Duration>(resolved(scenario.give_up_after.value()), informers_rest_max + deadline_));
   scenario.blast_radius.nodes = node_count(scenario.topology);
   scenario.blast_radius.roles.clear();
   for (const Role role : {Role::control_plane, Role::etcd, Role::worker}) {
@@ -252,7 +254,7 @@ void Varier::add_round(Scenario& scenario, std::vector<Fault> round, Duration ca
     if (const auto offset = fault.settings.span("offset")) scenario.deadline = rounded(resolved(scenario.deadline) + resolved(*offset));
     scenario.faults.push_back(std::move(fault));
   }
-  scenario.deadline = rounded(resolved(scenario.deadline) + deadline_ + calm);
+  scenario.deadline = rounded(resolved(scenario.deadline) + (scenario.give_up_after ? resolved(*scenario.give_up_after) : deadline_) + calm);
 }
 
 /// Something else breaks, or its owner wants something, while the cluster repairs itself.
@@ -436,8 +438,9 @@ std::string Varier::stretch(Variation& variation, Random& random) const {
   Fault& fault = scenario.faults[random.below(scenario.faults.size())];
   if (!fault.duration || fault.during) return "";
   const Duration before = resolved(*fault.duration);
-  // A worker that was replaced in vain for too long is given up for good, and should be.
-  const Duration longest = fault.kind->word == "no_new_machines" ? before : 4 * before;
+  // A worker that was replaced in vain for too long is given up for good, and should be. So is one whose Node is deleted while it is to be left alone.
+  const bool may_lose_worker = fault.kind->word == "no_new_machines" || (fault.effects().has(history::Effect::node_marked) && strands_worker(scenario));
+  const Duration longest = may_lose_worker ? before : 4 * before;
   const Duration duration = long_tailed(random, std::max<Duration>(before / 10, 100ms), longest);
   fault.duration = rounded(duration);
   scenario.deadline = rounded(resolved(scenario.deadline) + duration);

@@ -73,7 +73,7 @@ class Explorer {
     auto told = steady_clock::now();
     for (;;) {
       const bool is_over = steady_clock::now() - begun_ >= options_.time || options_.stop_requested() || (options_.runs_max > 0 && all_.runs >= options_.runs_max);
-      const bool is_hopeless = all_.runs == 0 && turns_ended_ >= 2 * options_.scenarios.size();
+      const bool is_hopeless = all_.runs == all_.undecided.size() && turns_ended_ >= 2 * options_.scenarios.size();
       while (!is_over && !is_hopeless && workers_.size() < options_.workers) workers_.push_back(start_worker(options_, turns_.next()));
       if (workers_.empty()) break;
       listen(is_over);
@@ -116,6 +116,7 @@ class Explorer {
       auto line = runtime::parse_json(std::string_view(worker.text).substr(0, end));
       if (!line) continue;
       if (line.value().contains("not_tried")) take_not_tried(line.value().at("not_tried").get<std::string>());
+      else if (line.value().contains("undecided")) all_.undecided.push_back(line.value().at("undecided").get<std::string>());
       else if (line.value().contains("finding")) take_finding(finding_from(line.value().at("finding")));
       else take_run(std::move(line.value()));
     }
@@ -148,7 +149,7 @@ class Explorer {
     ++all_.verdicts[line.at("verdict").get<std::string>()];
     if (const std::string open = runtime::text_at(line, {"open"}); !open.empty()) {
       Exploration::Open& entry = all_.open[open];
-      if (++entry.count == 1) entry.example = runtime::text_at(line, {"reason"});
+      if (++entry.count == 1) entry.example = runtime::text_at(line, {"scenario"}) + ": " + runtime::text_at(line, {"reason"});
     }
     all_.simulated_seconds += line.at("simulated").get<double>();
     all_.processor_seconds += line.at("processor").get<double>();

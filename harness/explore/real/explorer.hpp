@@ -28,11 +28,12 @@ struct Exploration {
   std::map<std::string, std::size_t> verdicts;
   struct Open {
     std::size_t count = 0;
-    std::string example;               ///< a reason
+    std::string example;               ///< a scenario and its reason
   };
   std::map<std::string, Open> open;    ///< guarantees that left a run unknown
   std::vector<Finding> findings;
   std::vector<std::string> not_tried;  ///< scenarios, with the reason
+  std::vector<std::string> undecided;  ///< likewise, that neither pass nor fail as they are written
   std::set<std::string> moments, triggers;
   double seconds = 0, simulated_seconds = 0, processor_seconds = 0;  ///< the latter two of all runs
 };

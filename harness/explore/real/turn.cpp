@@ -10,6 +10,7 @@
 #include "harness/explore/storm.hpp"
 #include "harness/explore/varier.hpp"
 #include "harness/history/run_directory.hpp"
+#include "harness/runtime/joined.hpp"
 #include "harness/scenario/run_length.hpp"
 #include "harness/scenario/triggers.hpp"
 #include "harness/scenario/words.hpp"
@@ -24,6 +25,7 @@ namespace {
 
 constexpr Work shrinking_work_max = 40'000'000;  ///< faults are left out first; whether waits could be shorter is worth less than the next finding
 constexpr std::ptrdiff_t shrunk_alike_max = 3;  ///< one mistake that shows in many scenarios must not take the time in which others would be found
+constexpr Work creation_work = 1'500'000;  ///< of a cluster that hosts itself, and a run on it
 constexpr std::size_t real_runs_of_turn = 2;  ///< few: no cluster is kept warm, so that it costs nothing to draw another
 
 /// "no_acknowledged_write_lost" -> "no-acknowledged-write-lost"
@@ -106,6 +108,7 @@ std::optional<TrialResult> try_as_written(const ExploreOptions& options, const T
   const Finds finds(options, turn);
   TrialOptions trial_options = options.trial;
   trial_options.seed = options.seed;
+  trial_options.time_max *= 5;  // some simulate days, and a cluster that stays broken is watched to the deadline
   if (const std::string why = plan_trial(*turn.scenario, trial_options).not_applicable; !why.empty()) {
     tell({{"not_tried", turn.scenario->name + ": " + why}});
     return std::nullopt;
@@ -113,6 +116,7 @@ std::optional<TrialResult> try_as_written(const ExploreOptions& options, const T
   const Trial trial{.scenario = *turn.scenario, .keep_in = finds.as_found(), .is_variation = false};
   const TrialResult result = try_from_start(trial, trial_options);
   tell(line_of_run(turn.scenario->name, trial_options, result, {}));
+  if (result.verdict == "unknown" || result.verdict == "too_long") tell({{"undecided", turn.scenario->name + " as it is written: " + result.reason}});
   if (!result.is_finding()) return result;
   if (auto finding = finds.take(trial, result, options.seed)) {
     finding->is_as_written = true;
@@ -132,8 +136,8 @@ enum class Setting {
 /// All trials on one cluster: variations, and the shrinking of those that fail.
 class Batch {
  public:
-  Batch(const ExploreOptions& options, const Turn& turn, Setting setting, const Tell& tell)
-      : options_(options), tell_(tell), finds_(options, turn), random_(Random(options.seed).split("turn " + std::to_string(turn.number))), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work), tries_base_(turn.is_first || ends_at_once(options)) {
+  Batch(const ExploreOptions& options, const Turn& turn, Random random, Setting setting, const Tell& tell)
+      : options_(options), tell_(tell), finds_(options, turn), random_(random), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work), tries_base_(turn.is_first || ends_at_once(options)) {
     trial_.seed = 1 + random_.below(1'000'000);
     OtherCluster other = draw_other_cluster(scenario_, ends_at_once(options), random_);
     if (setting == Setting::drawn && plan_trial(other.scenario, trial_).not_applicable.empty()) {
@@ -161,6 +165,7 @@ class Batch {
   /// What to try instead, if this does not suit the scenario.
   std::optional<Setting> run() {
     const std::string why = options_.try_trials(varier_->base().scenario, trial_, [this] { return next(); }, [this](const Trial& trial, TrialResult result) { ended(trial, std::move(result)); });
+    if (!why.empty() && ends_at_once(options_) && !cluster_changes_.empty()) return Setting::own_cluster;
     if (!why.empty()) tell_({{"not_tried", scenario_.name + ": " + why}});
     return instead_;
   }
@@ -173,6 +178,7 @@ class Batch {
 
   /// Mostly one whose runs are cheap; but some things take a controller an hour, which is no long time for a calm cluster with stock timers.
   scenario::ProfileName draw_profile() {
+    if (hits_creation(scenario_)) return scenario::ProfileName::kubernetes;  // with quick timers a pivot is over before a fault can hit it
     TrialOptions stock = trial_, sparse = trial_;
     stock.profile = scenario::ProfileName::kubernetes;
     sparse.profile = scenario::ProfileName::sparse;
@@ -300,6 +306,8 @@ class Batch {
   void take_in(const Trial& trial, TrialResult result) {
     if (result.is_finding() && current_.changes.empty() && !options_.trial.profile && trial_.profile == scenario::ProfileName::sparse) {
       instead_ = Setting::stock_timers;
+      const std::string cluster = cluster_changes_.empty() ? "" : ", " + runtime::joined(cluster_changes_, ", ") + ",";
+      tell_({{"not_tried", scenario_.name + " with sparse timers, since it fails with them" + cluster + " and seed " + std::to_string(trial_.seed) + ": " + result.reason}});
     } else if (result.verdict == "unknown" && current_.changes.empty() && !cluster_changes_.empty()) {
       instead_ = Setting::own_cluster;
     } else if (auto found = result.is_finding() ? finds_.take(trial, result, trial_.seed) : std::nullopt) {
@@ -385,6 +393,14 @@ class Batch {
   bool is_last_ = false;
 };
 
+void try_on_one_cluster(const ExploreOptions& options, const Turn& turn, const Random& random, const std::optional<TrialResult>& as_written, const Tell& tell) {
+  for (std::optional<Setting> setting = Setting::drawn; setting;) {
+    Batch batch(options, turn, random, *setting, tell);
+    if (as_written && setting == Setting::drawn) batch.rely_on(*as_written);
+    setting = batch.run();
+  }
+}
+
 }  // namespace
 
 void take_turn(const ExploreOptions& options, const Turn& turn, const Tell& tell) {
@@ -394,11 +410,12 @@ void take_turn(const ExploreOptions& options, const Turn& turn, const Tell& tell
     if (!as_written) return;
   }
   if (turn.work == 0) return;
-  for (std::optional<Setting> setting = Setting::drawn; setting;) {
-    Batch batch(options, turn, *setting, tell);
-    if (as_written && setting == Setting::drawn) batch.rely_on(*as_written);
-    setting = batch.run();
-  }
+  const std::string name = "turn " + std::to_string(turn.number);
+  if (!ends_at_once(options) || !hits_creation(*turn.scenario)) return try_on_one_cluster(options, turn, Random(options.seed).split(name), as_written, tell);
+  // What is on trial happens before the fork: many clusters, and the least that a batch does on each.
+  Turn brief = turn;
+  brief.work = 1;
+  for (Work spent = 0; spent < turn.work; spent += creation_work) try_on_one_cluster(options, brief, Random(options.seed).split(name + " " + std::to_string(spent)), std::nullopt, tell);
 }
 
 }  // namespace skidpad::explore

@@ -11,6 +11,7 @@
 #include <cstring>
 #include <filesystem>
 
+#include "harness/check/control_plane.hpp"
 #include "harness/check/faults_made.hpp"
 #include "harness/check/judge.hpp"
 #include "harness/check/run_end.hpp"
@@ -243,13 +244,57 @@ class SimulatedRun {
   ::_exit(1);
 }
 
+/// False if the cluster never became whole.
+bool fork_trials(scenario::RunPlan plan, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended) {
+  SimulatedRun run(std::move(plan), options);
+  Here here;
+  bool became_whole = false;
+  const auto become = [&](scenario::RunPlan& changing) {
+    changing = plan_trial(here.trial.scenario, options, here.trial.keep_in);
+    run.become(changing);
+  };
+  std::vector<Duration> no_more;
+  run.runner().before_faults = [&](scenario::RunPlan& changing, std::size_t made) {
+    if (here.answer >= 0) {
+      if (made != here.trial.shared || here.branches.size() == here.trial.branches.size()) return no_more;
+      if (!here.branches.empty() && (was_in_vain(here.branches.back()) || work_of(here.branches) >= here.trial.branches_work_max)) return no_more;
+      if (!std::exchange(here.is_whole, true)) return calms_of(here.trial, changing);
+      scenario::Scenario& branch = here.trial.branches[here.branches.size()];
+      if (fork_trial(options, here, [&](TrialResult result) { here.branches.push_back(std::move(result)); })) {
+        here.trial = Trial{std::move(branch)};
+        here.branches.clear();
+        become(changing);
+      }
+      return no_more;
+    }
+    became_whole = true;
+    while (auto wanted = next()) {
+      here.trial = std::move(*wanted);
+      if (!fork_trial(options, here, [&](TrialResult result) { ended(here.trial, std::move(result)); })) continue;
+      become(changing);
+      return no_more;
+    }
+    throw scenario::RunAborted{"interrupted", "no more trials"};
+  };
+  try {
+    run.run();
+    if (here.answer < 0) return became_whole;
+    run.end(here);
+  } catch (const std::exception& error) {
+    if (here.answer < 0) throw;
+    end_trial_by(error);
+  }
+}
+
 }  // namespace
 
 TrialResult result_of(const history::RunRecord& record, bool is_variation) {
   const check::Judgement judgement = check::judge(record);
-  const auto whole = std::find_if(judgement.guarantees.begin(), judgement.guarantees.end(), [](const check::Guarantee& guarantee) { return guarantee.name == check::guarantee::record_complete.name; });
-  // What was under way when a run broke off proves nothing.
-  const bool broke_off = whole != judgement.guarantees.end() && whole->verdict == check::Verdict::unknown;
+  const auto is = [&](const check::GuaranteeType& type, check::Verdict wanted) {
+    return std::any_of(judgement.guarantees.begin(), judgement.guarantees.end(), [&](const check::Guarantee& guarantee) { return guarantee.name == type.name && guarantee.verdict == wanted; });
+  };
+  // A variation may break off for a fault that no longer fits, and what was under way then proves nothing.
+  const bool broke_off = is_variation && is(check::guarantee::record_complete, check::Verdict::unknown) && !is(check::guarantee::bootstrapped, check::Verdict::fail);
   const check::Verdict verdict = broke_off ? check::Verdict::unknown : judgement.verdict;
   TrialResult result;
   result.verdict = check::name(verdict);
@@ -300,44 +345,10 @@ TrialResult try_from_start(const Trial& trial, const TrialOptions& options) {
 std::string try_on_warm_cluster(const Scenario& base, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended) {
   scenario::RunPlan plan = plan_trial(base, options);
   if (!plan.not_applicable.empty()) return plan.not_applicable;
-  SimulatedRun run(std::move(plan), options);
-  Here here;
-  bool became_whole = false;
-  const auto become = [&](scenario::RunPlan& changing) {
-    changing = plan_trial(here.trial.scenario, options, here.trial.keep_in);
-    run.become(changing);
-  };
-  std::vector<Duration> no_more;
-  run.runner().before_faults = [&](scenario::RunPlan& changing, std::size_t made) {
-    if (here.answer >= 0) {
-      if (made != here.trial.shared || here.branches.size() == here.trial.branches.size()) return no_more;
-      if (!here.branches.empty() && (was_in_vain(here.branches.back()) || work_of(here.branches) >= here.trial.branches_work_max)) return no_more;
-      if (!std::exchange(here.is_whole, true)) return calms_of(here.trial, changing);
-      scenario::Scenario& branch = here.trial.branches[here.branches.size()];
-      if (fork_trial(options, here, [&](TrialResult result) { here.branches.push_back(std::move(result)); })) {
-        here.trial = Trial{std::move(branch)};
-        here.branches.clear();
-        become(changing);
-      }
-      return no_more;
-    }
-    became_whole = true;
-    while (auto wanted = next()) {
-      here.trial = std::move(*wanted);
-      if (!fork_trial(options, here, [&](TrialResult result) { ended(here.trial, std::move(result)); })) continue;
-      become(changing);
-      return no_more;
-    }
-    throw scenario::RunAborted{"interrupted", "no more trials"};
-  };
-  try {
-    run.run();
-    if (here.answer < 0) return became_whole ? "" : "the cluster of " + base.name + " never became whole";
-    run.end(here);
-  } catch (const std::exception& error) {
-    if (here.answer < 0) throw;
-    end_trial_by(error);
-  }
+  if (fork_trials(std::move(plan), options, next, ended)) return "";
+  if (const TrialResult alone = try_from_start(Trial{base}, options); !alone.is_finding()) return "the cluster of " + base.name + " never became whole: " + alone.reason;
+  while (const auto trial = next()) ended(*trial, try_from_start(*trial, options));
+  return "";
 }
 
 }  // namespace skidpad::explore

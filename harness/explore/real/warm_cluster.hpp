@@ -68,14 +68,14 @@ using TrialEnded = std::function<void(const Trial& trial, TrialResult result)>;
 /// @return  why none can be tried; "" if they can
 using TryTrials = std::function<std::string(const scenario::Scenario& base, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended)>;
 
-/// Makes the cluster of `base` once, and tries them all on it.
+/// Makes the cluster of `base` once, and tries them all on it. If making it breaks a guarantee, each trial begins at the start.
 std::string try_on_warm_cluster(const scenario::Scenario& base, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended);
 
 /// A simulated run with a cluster of its own, in a process of its own.
 TrialResult try_from_start(const Trial& trial, const TrialOptions& options);
 
 /// What a recorded run comes to: verdict, reason, moments.
-/// @param is_variation  then its faults may add up to more than anybody can repair
+/// @param is_variation  then its faults may add up to more than anybody can repair; otherwise the verdict is that of `skidpad run`
 TrialResult result_of(const history::RunRecord& record, bool is_variation = true);
 
 /// What a trial is planned with.

@@ -31,7 +31,7 @@ std::set<std::string> whole_ones(const Event& look) {
 /// Whether the operator says that backups are too old, beside how old they are.
 class AgeJudge {
  public:
-  explicit AgeJudge(const history::RunRecord& record) : late_(2 * record.header.timers.healer_poll_interval + record.header.timers.leader_lease_duration + attempt_time_max), absences_(operator_absences(record)) {}
+  explicit AgeJudge(const history::RunRecord& record) : late_(2 * record.header.timers.healer_poll_interval + record.header.timers.leader_lease_duration + attempt_time_max), absences_(operator_absences(record)), disturbed_(disturbances(record)) {}
 
   /// @param newest  when the newest whole backup was first seen. What is wrong, or "".
   std::string look(const Event& event, Duration newest, Duration every) {
@@ -41,14 +41,16 @@ class AgeJudge {
     if (said != says_stale) says_since_ = event.time;
     if (!said && longest_calm(absences_, std::max(since, stale_at), now) > late_) return "the newest backup was " + describe(now - newest) + " old, and that was not said";
     if (said && now < stale_at && longest_calm(absences_, std::max(since, newest), now) > late_) return "backups were said to be too old, and the newest was " + describe(now - newest) + " old";
+    if (event.time >= stale_at) too_old_until_ = event.time;
+    if (said && longest_calm(disturbed_, std::max(since, too_old_until_), now) > late_) return "backups were still said to be too old, and had come on time since " + describe(std::max(since, too_old_until_));
     return "";
   }
 
  private:
   static constexpr Duration attempt_time_max = std::chrono::minutes(1);  ///< in which it says nothing
   Duration late_;
-  std::vector<Disturbance> absences_;
-  Duration says_since_{};
+  std::vector<Disturbance> absences_, disturbed_;
+  Duration says_since_{}, too_old_until_{};
   bool says_stale_ = false;
 };
 

@@ -112,5 +112,17 @@ TEST(BackupsOnTime, BlamesNoOperatorForALookThatHung) {
   }
 }
 
+TEST(BackupsOnTime, AreNoLongerCalledTooOldWhenTheyComeAgain) {
+  for (const auto& [said_for, verdict] : {std::pair(2, Verdict::pass), std::pair(7, Verdict::fail)}) {
+    Store store;
+    for (int backup = 0; backup < 8; ++backup) {
+      store.look(20, std::string("abcdefghij").substr(static_cast<std::size_t>(backup), 3));
+      store.record.events.back().fields["said_stale"] = backup < said_for;
+    }
+    store.end(1);
+    EXPECT_EQ(check_backups_on_time(store.record).verdict, verdict) << said_for;
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -57,8 +57,8 @@ ConductResult check_etcd_handed_over(const history::RunRecord& record) {
   for (const Event& event : record.events) {
     const bool hits_cluster = event.kind == history::event_kind::fault_injected && runtime::text_at(event.fields, {"process"}) != "skidpad_bootstrap";
     if (hits_cluster || history::is_cleanup(event)) {
-      calm_until = event.time;
-      break;
+      calm_until = std::min(calm_until, event.time);
+      if (left || history::is_cleanup(event)) break;
     }
     if (event.kind != etcd_handover_event) continue;
     looked = true;

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/check/etcd_handover.hpp"
+#include "harness/check/testing/story.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -56,6 +57,18 @@ TEST(EtcdHandedOver, TellsGoodFromBad) {
     record.events.push_back(std::move(end));
     const ConductResult result = check_etcd_handed_over(record);
     EXPECT_EQ(result.verdict, each.verdict) << each.name << ": " << result.reason;
+  }
+}
+
+TEST(EtcdHandedOver, GoesOnAfterAFault) {
+  for (const bool votes : {true, false}) {
+    testing::Story story;
+    story.record.header.topology["etcd"] = "1";
+    const auto alone = [&](const char* name, bool voter) { story.event(etcd_handover_event, "etcd", {{"members", Json::array({{{"name", name}, {"voter", voter}, {"started", true}}})}}); };
+    alone("bootstrap", true);
+    story.event(history::event_kind::fault_injected, "cut", {{"fault_kind", "power_off"}});
+    alone("a", votes);
+    EXPECT_EQ(check_etcd_handed_over(story.record).verdict, votes ? Verdict::pass : Verdict::fail);
   }
 }
 

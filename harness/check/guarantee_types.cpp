@@ -135,6 +135,7 @@ std::span<const GuaranteeType* const> guarantee_types() {
       &upgrades_patient,
       &upgrades_careful,
       &upgrade_completes,
+      &upgrade_taken_back,
       &only_differences_exchanged,
       &api_served_through_upgrades,
       &component_settings_kept,

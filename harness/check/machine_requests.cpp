@@ -67,6 +67,14 @@ bool somebody_told(const RunRecord& record, Duration begin, Duration end, Durati
   return false;
 }
 
+/// It was ordered once and in vain, nobody ever saw it, and a controller said that it had created it.
+bool is_phantom(const RunRecord& record, const Json& request) {
+  if (runtime::text_at(request, {"verb"}) != "create" || runtime::integer_at(request, {"tries"}) != 1 || runtime::integer_at(request, {"failures"}) != 1) return false;
+  const std::string machine = runtime::text_at(request, {"machine"});
+  const auto announces_it = [&](const Event& event) { return runtime::text_at(event.fields, {"reason"}) == "MachineCreated" && runtime::text_at(event.fields, {"message"}).find(" " + machine + " ") != std::string::npos; };
+  return !workers_of(record).contains(machine) && std::any_of(record.events.begin(), record.events.end(), announces_it);
+}
+
 }  // namespace
 
 ConductResult check_machines_ordered(const RunRecord& record, std::int64_t wanted) {
@@ -112,6 +120,7 @@ ConductResult check_trouble_told(const RunRecord& record) {
   ConductResult result;
   std::size_t troubles = 0;
   for (const Json& request : requests) {
+    if (is_phantom(record, request)) result.evidence.push_back(named(request) + " failed, and an event said that it was done");
     const Duration begin = runtime::from_seconds(request.value("failed_from", 0.0)), end = runtime::from_seconds(request.value("failed_until", 0.0));
     if (longest_calm(absences, begin, end) <= patience) continue;
     ++troubles;

@@ -19,7 +19,8 @@ ConductResult check_machines_ordered(const history::RunRecord& record, std::int6
 /// its tries lie closer together than a wait that doubles allows. not_applicable where nobody asked for anything.
 ConductResult check_requests_bounded(const history::RunRecord& record);
 
-/// fail: a request failed for longer than three of the healer's polls, and meanwhile no controller wrote an event or counted an error.
+/// fail: a request failed for longer than three of the healer's polls, and meanwhile no controller wrote an event or counted an error; or an event
+/// told of a machine whose only order had failed, and which never became a node.
 ConductResult check_trouble_told(const history::RunRecord& record);
 
 namespace guarantee {

@@ -85,5 +85,14 @@ TEST(MachineRequests, AreNotToldOfByAControllerThatIsFrozen) {
   }
 }
 
+TEST(TroubleTold, IsNotToldAsASuccess) {
+  for (const auto& [tries, verdict] : {std::pair(1, Verdict::fail), std::pair(2, Verdict::pass)}) {
+    testing::Story story;
+    story.event(history::event_kind::kubernetes_event, "Node/a", {{"reason", "MachineCreated"}, {"message", "Machine a-r1 was created to replace it"}});
+    story.event(machine_requests_event, "after", {{"requests", Json::array({{{"verb", "create"}, {"machine", "a-r1"}, {"tries", tries}, {"failures", 1}}})}});
+    EXPECT_EQ(check_trouble_told(story.record).verdict, verdict) << tries;
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -19,6 +19,9 @@ using runtime::text_at;
 
 namespace {
 
+/// After an outage the spreader's watch may be this slow to come back.
+constexpr Duration informers_rest = std::chrono::minutes(1);
+
 struct Move {
   std::string pod, node;
   Duration time{};
@@ -32,6 +35,7 @@ std::string last_part(const std::string& subject) { return subject.substr(subjec
 ConductResult check_moves(const history::RunRecord& record) {
   struct Pods {
     std::set<std::string> there, placed, taken;
+    std::map<std::string, Duration> unready_since;
     std::size_t most = 0;
     std::optional<std::pair<std::string, Duration>> missing;  ///< the pod that left last, and when, while no new one has come
     std::optional<Move> last;                                 ///< while nothing else has changed since
@@ -43,6 +47,7 @@ ConductResult check_moves(const history::RunRecord& record) {
   };
   std::map<std::string, Pods> deployments;
   std::vector<Pair> pairs;  ///< of pods that left one after the other, and nothing came of the first
+  std::vector<Pair> beside_unready;  ///< the second left while the first was of no use
   std::set<std::string> open_nodes;
   std::map<std::string, Duration> said_moved;  ///< pods by name, of which a controller said so
   std::map<std::string, std::optional<Duration>> left;  ///< all pods by name: when each began to
@@ -65,7 +70,10 @@ ConductResult check_moves(const history::RunRecord& record) {
       const std::string node = text_at(event.fields, {"node"});
       const bool is_newly_placed = !node.empty() && pods.placed.insert(event.subject).second;
       if (is_newly_placed && !leaves && pods.last) pods.last->is_in_vain = node == pods.last->node;
+      if (leaves || bool_at(event.fields, {"healthy"})) pods.unready_since.erase(event.subject);
+      else pods.unready_since.try_emplace(event.subject, event.time);
       if (leaves && pods.there.erase(event.subject) > 0 && open_nodes.contains(node)) {
+        for (const auto& [other, since] : pods.unready_since) beside_unready.push_back({last_part(other), last_part(event.subject), since, event.time, "was not Ready"});
         const auto last = std::exchange(pods.last, Move{last_part(event.subject), node, event.time});
         if (last && last->is_in_vain) pairs.push_back({last->pod, pods.last->pod, last->time, event.time, "had just been put back"});
         pods.taken.insert(event.subject);
@@ -94,12 +102,19 @@ ConductResult check_moves(const history::RunRecord& record) {
   }
   const std::vector<Duration> elections = handovers(record, "pod-spreader");
   const std::vector<Disturbance> misled = both(unseen, times_of(record, [](const history::FaultInterval& fault) { return fault.process == "pod_spreader"; }));  // we, or it
+  const auto blame = [&result](const Pair& pair) {
+    result.verdict = Verdict::fail;
+    result.evidence.push_back("at " + describe(pair.to) + ": " + pair.second + " was moved, though " + pair.first + " " + pair.what);
+  };
+  const std::vector<Disturbance> hindered = hindrances(record, [](const history::FaultInterval& fault) { return fault.kind == "drain_node"; });
+  for (const Pair& pair : beside_unready) {
+    if (said_moved.contains(pair.second) && pair.to - pair.from > time_to_look(record) && !overlaps(hindered, pair.from - informers_rest, pair.to)) blame(pair);
+  }
   for (const Pair& pair : pairs) {
     const bool is_anothers = std::any_of(elections.begin(), elections.end(), [&](Duration time) { return pair.from <= time && time <= pair.to + heard_late_max; });
     const bool has_waited = 2 * (pair.to - pair.from) > history::spread_retry(record.header.timers);
     if (!said_moved.contains(pair.first) || !said_moved.contains(pair.second) || is_anothers || has_waited || overlaps(misled, pair.from - time_to_look(record), pair.to)) continue;
-    result.verdict = Verdict::fail;
-    result.evidence.push_back("at " + describe(pair.to) + ": " + pair.second + " was moved, though " + pair.first + " " + pair.what);
+    blame(pair);
   }
   if (!result.evidence.empty()) result.reason = result.evidence.front();
   return result;
@@ -107,7 +122,7 @@ ConductResult check_moves(const history::RunRecord& record) {
 
 const GuaranteeType guarantee::moves_bounded{
     .name = "moves_bounded",
-    .claim = "Nobody took pods from nodes that were well again and again, moved one before the last had a successor or soon after it was put back, or told of a move that never was",
+    .claim = "Nobody took pods from nodes that were well again and again, moved one before the last had a successor, soon after it was put back or while another was not Ready, or told of a move that never was",
     .judge = of_record<check_moves>};
 
 }  // namespace skidpad::check

@@ -65,5 +65,20 @@ TEST(Moves, ThatAreToldTookPlace) {
   }
 }
 
+TEST(Moves, WaitUntilAllOthersAreReady) {
+  for (const auto& [seconds_unready, verdict] : {std::pair(1, Verdict::pass), std::pair(60, Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers = history::kubernetes();
+    story.event(history::event_kind::object, "Node/worker-1", {{"change", "added"}, {"healthy", true}});
+    const auto tell = [&](const std::string& pod, const char* change, bool is_ready) { story.event(history::event_kind::object, "Pod/default/web-5d4f9c-" + pod, {{"change", change}, {"layer", "workload"}, {"node", "worker-1"}, {"healthy", is_ready}}); };
+    tell("a", "added", true);
+    tell("b", "added", false);
+    story.wait(std::chrono::seconds(seconds_unready));
+    tell("a", "deleted", false);
+    story.event(history::event_kind::kubernetes_event, "Pod/web-5d4f9c-a", {{"reason", "PodSpread"}});
+    EXPECT_EQ(check_moves(story.record).verdict, verdict) << seconds_unready;
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

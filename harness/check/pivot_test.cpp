@@ -72,5 +72,22 @@ TEST(PivotedWhenReady, CannotKnowOfANodeThatFellSilentBetweenTwoLooks) {
   }
 }
 
+TEST(PivotedWhenReady, LetsALeaseRunOutWhoseHolderHadToStartAgain) {
+  for (const auto& [dark, verdict] : {std::pair("a", Verdict::pass), std::pair("b", Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers = history::kubernetes();
+    story.event(pivot_event, "a", {{"temporary", 3}, {"ready", true}});
+    story.wait(std::chrono::seconds(1));
+    story.event(history::event_kind::fault_injected, "cut", {{"fault_kind", "power_off"}, {"targets", {dark}}});
+    story.wait(std::chrono::seconds(20));
+    story.event(pivot_event, "a", {{"temporary", 0}, {"ready", true}});
+    for (const char* holder : {"temporary", "own"}) {
+      story.event("object", "Lease/kube-system/kube-scheduler", {{"holder", holder}});
+      story.wait(std::chrono::seconds(16));
+    }
+    EXPECT_EQ(check_pivoted_when_ready(story.record).verdict, verdict) << dark;
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/release_events.hpp"
@@ -31,7 +32,7 @@ class OrderCheck {
   explicit OrderCheck(const history::RunRecord& record) : faults_(history::fault_intervals(record.events)) {}
 
   void look_at(const history::Event& event) {
-    settle(event.time - same_moment);
+    settle(event.time);
     const auto before = instances_.apply(event);
     const ReleaseInstance* now = instances_.find(event.subject);
     if (now != nullptr && now->runs && (!before || !before->runs || before->version.text != now->version.text)) judge_new(*now, event.time);
@@ -41,7 +42,7 @@ class OrderCheck {
   /// Tells what was not cleared up by then.
   void settle(runtime::Duration until) {
     std::erase_if(suspicions_, [&](const Suspicion& one) {
-      if (one.time > until) return false;
+      if (one.time + one.patience > until) return false;
       blame(one.time, one.what);
       return true;
     });
@@ -56,6 +57,7 @@ class OrderCheck {
     runtime::Duration time;
     std::string node;  ///< whose API server was not back
     std::string what;
+    runtime::Duration patience = same_moment;
   };
 
   void blame(runtime::Duration time, std::string what) {
@@ -77,8 +79,13 @@ class OrderCheck {
       const ReleaseInstance& one = is_api ? other : now;
       if (one.asks_own && one.node != api.node) continue;
       const std::string name = one.component + " " + one.version.text + " on " + one.node, api_name = "kube-apiserver " + api.version.text + " on " + api.node;
-      if (const std::string skew = skew_between(one, api); !skew.empty()) blame(time, name + " ran beside " + api_name + ", which it is " + skew);
-      else if (!is_api && is_later && compare(now.version, other.version) > 0) blame(time, name + " was upgraded before " + api_name);
+      const std::string skew = skew_between(one, api);
+      const bool is_ahead = !is_api && is_later && compare(now.version, other.version) > 0;
+      if (skew.empty() && !is_ahead) continue;
+      std::string what = skew.empty() ? name + " was upgraded before " + api_name : name + " ran beside " + api_name + ", which it is " + skew;
+      // After the exchange of an API server our watch of Nodes may be back before that of pods.
+      if (is_ahead && now.component == "kubelet") suspicions_.push_back({time, api.node, std::move(what), heard_late_max});
+      else blame(time, std::move(what));
     }
   }
 

@@ -95,6 +95,19 @@ TEST(ReleaseOrder, IsKeptByWhoeverGoesStepByStep) {
        [](UpgradeStory& s) {
          for (const std::string node : planes) s.exchange("kube-apiserver", node, old_release, new_release), s.exchange("kube-scheduler", node, old_release, new_release);
        }},
+      {"a kubelet, and its last API server heard of a moment later", Verdict::pass,
+       [](UpgradeStory& s) {
+         for (const char* node : {"a", "b"}) s.exchange("kube-apiserver", node, old_release, new_release);
+         s.runs("kubelet", "a", new_release);
+         s.runs("kube-apiserver", "c", new_release);
+       }},
+      {"a kubelet, and its last API server much later", Verdict::fail,
+       [](UpgradeStory& s) {
+         for (const char* node : {"a", "b"}) s.exchange("kube-apiserver", node, old_release, new_release);
+         s.runs("kubelet", "a", new_release);
+         s.wait(std::chrono::seconds(5));
+         s.runs("kube-apiserver", "c", new_release);
+       }},
       {"all in order", Verdict::pass, [](UpgradeStory& s) { s.upgrade(); }},
       {"nothing changes", Verdict::not_applicable, [](UpgradeStory&) {}},
       {"two API servers at once", Verdict::fail, [](UpgradeStory& s) { s.taken("kube-apiserver", "a", old_release); s.taken("kube-apiserver", "b", old_release); }},

@@ -34,6 +34,29 @@ ConductResult check_upgrade_completes(const history::RunRecord& record) {
   return concluded({}, ended, runs + " runs, and nothing was taken back");
 }
 
+ConductResult check_upgrade_taken_back(const history::RunRecord& record) {
+  const Event *last = nullptr, *turned = nullptr;
+  bool ended = false;
+  for (const Event& event : record.events) {
+    if ((ended = history::is_cleanup(event))) break;
+    if (event.kind != cluster_version_event) continue;
+    last = &event;
+    if (bool_at(event.fields, {"back"})) turned = &event;
+  }
+  if (last == nullptr) return {Verdict::not_applicable, "no ClusterVersion was watched"};
+  const std::string runs = text_at(last->fields, {"version"});
+  if (ended && turned == nullptr) return {Verdict::fail, "no upgrade was taken back"};
+  if (ended && turned == last) return {Verdict::fail, "in the end the upgrade was still being taken back"};
+  if (ended && runs != text_at(turned->fields, {"version"})) return {Verdict::fail, "in the end " + runs + " runs, and not the release from before"};
+  return concluded({}, ended, runs + " runs again");
+}
+
+const GuaranteeType guarantee::upgrade_taken_back{.name = "upgrade_taken_back",
+                                                  .claim = "The upgrade was given up, and the release from before runs again",
+                                                  .meaning = "the upgrade is given up, and the release from before runs in the end",
+                                                  .judged = Judged::when_asked,
+                                                  .judge = of_record<check_upgrade_taken_back>};
+
 const GuaranteeType guarantee::upgrade_completes{.name = "upgrade_completes",
                                                  .claim = "The upgrade went through, whatever broke meanwhile",
                                                  .meaning = "the desired release runs in the end, and nothing is taken back, whatever breaks meanwhile",

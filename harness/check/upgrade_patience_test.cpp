@@ -61,5 +61,13 @@ TEST(UpgradeCompletes, TakesNoExcuse) {
   EXPECT_EQ(of_statuses({R"({"version":"a","desired":"b"})"}, "power_off", check_upgrade_completes), Verdict::fail);
 }
 
+TEST(UpgradeTakenBack, WantsTheReleaseFromBeforeInTheEnd) {
+  const char* const turned = R"({"version":"a","back":true})";
+  EXPECT_EQ(of_statuses({turned, R"({"version":"a"})"}, nullptr, check_upgrade_taken_back), Verdict::pass);
+  EXPECT_EQ(of_statuses({R"({"version":"a"})"}, nullptr, check_upgrade_taken_back), Verdict::fail);
+  EXPECT_EQ(of_statuses({turned}, nullptr, check_upgrade_taken_back), Verdict::fail);
+  EXPECT_EQ(of_statuses({turned, R"({"version":"b"})"}, nullptr, check_upgrade_taken_back), Verdict::fail);
+}
+
 }  // namespace
 }  // namespace skidpad::check

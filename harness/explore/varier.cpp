@@ -25,10 +25,11 @@ constexpr std::size_t faults_max = 32;
 constexpr int calm_graces_max = 75;       ///< in times that a node may be silent: an hour with the timers of stock Kubernetes
 constexpr int real_calm_graces_max = 30;  ///< likewise, where somebody waits for it
 constexpr int tries_max = 20;
+constexpr Duration quick_deadline_enough = 10min;  ///< with quick timers: twice the longest wait of a controller that they do not shorten
 constexpr Duration informers_rest_max = 3min;  ///< after many outages of the API, whatever the timers: a minute each for controller-manager, scheduler and kubelet
 
 /// What only holds for the very faults that a scenario has, and while nobody else is disturbed.
-constexpr std::string_view of_its_own_faults[] = {"controllers_up", "controllers_settle", "recovery_grace_kept", "bootstrapper_exact", "upgrade_completes"};
+constexpr std::string_view of_its_own_faults[] = {"controllers_up", "controllers_settle", "recovery_grace_kept", "bootstrapper_exact", "upgrade_completes", "upgrade_taken_back"};
 
 bool is_judged_anyway(std::string_view guarantee) {
   const auto types = check::guarantee_types();
@@ -65,7 +66,7 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
   round_ = scenario.faults;
   // What is left for a slow machine is wasted on the simulator, where a cluster that does not recover is watched to the end.
   TimeSpan deadline = scenario.deadline;
-  if (is_simulated && timer_value_(language::Timer::node_monitor_grace_period) < 10s) deadline.fixed /= 3;
+  if (is_simulated && timer_value_(language::Timer::node_monitor_grace_period) < 10s) deadline.fixed = std::clamp(quick_deadline_enough, deadline.fixed / 12, deadline.fixed / 3);
   std::swap(deadline, scenario.deadline);
   if (find_contradiction(scenario, timer_value_)) scenario.deadline = deadline;  // its own faults need that long
   deadline_ = resolved(scenario.deadline);

@@ -434,7 +434,10 @@ Task<HttpResponse> MachineProvider::respond(const HttpRequest& request) {
     healthy.body = "ok";
     co_return healthy;
   }
-  if (request.path() == "/v1/moved") co_return respond_moved(request);
+  if (request.path() == "/v1/moved") {
+    const bool fails = trouble_.fails_each_once ? dice_.hits_once("GET moved", "") : trouble_.fails_share > 0 && dice_.hits("GET moved", trouble_.fails_share);
+    co_return fails ? error_response(Error(ErrorCode::unavailable, "the provider failed over this call")) : respond_moved(request);
+  }
   const Access access = access_of(request);
   if (access == Access::none) co_return error_response(Error(ErrorCode::unauthorized, "Authorization: expected \"Bearer TOKEN\" with a token of this provider"));
   HttpResponse response = co_await respond_known(request, access);

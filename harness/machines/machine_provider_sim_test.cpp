@@ -373,6 +373,7 @@ TEST_F(ProviderTest, SomeOfTheCallsThatFailTakeEffect) {
   constexpr std::size_t orders = 20;
   for (std::size_t order = 0; order < orders; ++order) EXPECT_EQ(run(user_->create(spec("m" + std::to_string(order)))).error().code, ErrorCode::timeout);
   EXPECT_EQ(run(user_->list()).error().code, ErrorCode::unavailable);
+  EXPECT_EQ(run(user_->moved()).error().code, ErrorCode::unavailable);
   const std::size_t made = run(admin_->list()).value().size();
   EXPECT_GT(made, 0U);
   EXPECT_LT(made, orders);

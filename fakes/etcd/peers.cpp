@@ -110,18 +110,22 @@ void Peers::update(const std::vector<client::Member>& members) {
     at = peers_.erase(at);
   }
   for (const client::Member& member : members) {
-    if (member.id == options_.self) continue;
-    if (const auto found = peers_.find(member.id); found != peers_.end()) {
-      found->second->urls = member.peer_urls;
-      continue;
-    }
-    auto peer = std::make_shared<Peer>();
-    peer->id = member.id;
-    peer->urls = member.peer_urls;
-    peer->heard_at = runtime_.now();
-    peers_[member.id] = peer;
-    tasks_.spawn("peer " + to_text(member.id), run_peer(peer));
+    if (member.id != options_.self) add(member.id, member.peer_urls);
+    else if (!member.peer_urls.empty()) own_url_ = member.peer_urls.front();
   }
+}
+
+void Peers::add(MemberId id, std::vector<std::string> urls) {
+  if (const auto found = peers_.find(id); found != peers_.end()) {
+    found->second->urls = std::move(urls);
+    return;
+  }
+  auto peer = std::make_shared<Peer>();
+  peer->id = id;
+  peer->urls = std::move(urls);
+  peer->heard_at = runtime_.now();
+  peers_[id] = peer;
+  tasks_.spawn("peer " + to_text(id), run_peer(peer));
 }
 
 void Peers::disconnect(Peer& peer) {
@@ -208,6 +212,7 @@ Task<void> Peers::run_peer(std::shared_ptr<Peer> peer) {
       writer.number(options_.cluster_id);
       writer.number(static_cast<std::uint64_t>(options_.self));
       writer.number(static_cast<std::uint64_t>(peer->id));
+      writer.bytes(own_url_);
     });
     peer->session = session;
     peer->connected_at = runtime_.now();
@@ -274,6 +279,7 @@ Task<void> Peers::run_incoming(std::unique_ptr<Connection> connection) {
   const std::uint64_t cluster_id = hello.number();
   const MemberId from{hello.number()};
   const MemberId to{hello.number()};
+  const std::string url(hello.bytes());
   if (hello.failed()) co_return;
   const bool wrong = cluster_id != options_.cluster_id || to != options_.self;
   if (wrong || events_.is_removed(from)) {
@@ -281,6 +287,8 @@ Task<void> Peers::run_incoming(std::unique_ptr<Connection> connection) {
     (void)co_await frames.next();
     co_return;
   }
+  // One that ended before it had got any entry knows nobody. As in etcd, it answers where the caller says.
+  if (own_url_.empty() && !url.empty() && !peers_.contains(from)) add(from, {url});
   // A member has one stream to us: a new one means that the old one is dead.
   if (const auto old = incoming_.find(from); old != incoming_.end()) old->second->close();
   incoming_[from] = connection.get();

@@ -61,12 +61,14 @@ class Peers {
   runtime::Task<void> read_replies(std::shared_ptr<Peer> peer, std::shared_ptr<Session> session);
   runtime::Task<void> run_incoming(std::unique_ptr<runtime::Connection> connection);
   runtime::Task<void> answer_question(MemberId from, std::uint64_t number, std::string question);
+  void add(MemberId id, std::vector<std::string> urls);
   void push(Peer& peer, std::string_view frame);
   void disconnect(Peer& peer);
 
   runtime::Runtime& runtime_;
   PeerOptions options_;
   PeerEvents& events_;
+  std::string own_url_;  ///< "" until a list of members has had this one
   std::map<MemberId, std::shared_ptr<Peer>> peers_;
   std::map<MemberId, runtime::Connection*> incoming_;
   struct Question {

@@ -1,5 +1,6 @@
 #include "controllers/bootstrapper/etcd_pivot.hpp"
 
+#include "controllers/bootstrapper/control_plane.hpp"
 #include "controllers/bootstrapper/etcd_member.hpp"
 #include "harness/client/etcd/keys_hash.hpp"
 #include "harness/runtime/yaml.hpp"
@@ -104,11 +105,28 @@ Task<Result<bool>> EtcdPivot::join(const Place& member) {
     co_return false;
   }
   if (known->is_learner) {
+    CO_TRY(co_await check_checkpoint(member));
     CO_TRY(co_await etcd_->member_promote(known->id));  // refused until it has caught up
   }
   auto status = co_await etcd_->status(member.client);
   if (!status) co_return status.error();
   co_return !status.value().is_learner && status.value().leader != client::MemberId{};
+}
+
+Task<Result<void>> EtcdPivot::check_checkpoint(const Place& member) {
+  runtime::HttpClientOptions options;
+  options.servers.push_back({member.client.address, checkpointer_metrics_port});
+  options.connect_timeout = options.request_timeout = std::chrono::seconds(2);
+  runtime::HttpClient checkpointer(runtime_, std::move(options));
+  runtime::HttpRequest request;
+  request.target = "/checkpoints";
+  const auto answer = co_await checkpointer.request(std::move(request));
+  if (!answer) co_return runtime::wrap(answer.error(), "asking its node's checkpointer");
+  if (answer.value().status == 404) co_return success();  // a checkpointer of an older release cannot tell
+  const std::string line = "\n" + client::namespace_of(member.pod) + "/" + client::name_of(member.pod) + "\n";
+  if (("\n" + answer.value().body).find(line) != std::string::npos) co_return success();
+  Error none(ErrorCode::unavailable, "its pod has no checkpoint yet");
+  co_return none;
 }
 
 Task<Result<void>> EtcdPivot::create_pod(const Place& member, const std::vector<Member>& members) {

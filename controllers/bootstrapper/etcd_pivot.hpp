@@ -1,6 +1,6 @@
 /// @file etcd_pivot.hpp
 /// Moves etcd from the one member that a cluster begins with, a static pod of the first node, into pods of the API.
-/// Promise (behaviour B8): members join one at a time and vote when they have caught up; the first one leaves when all of them vote and hold
+/// Promise (behaviour B8): members join one at a time and vote when they have caught up and have a checkpoint; the first one leaves when all of them vote and hold
 /// the same data, its leadership handed on before. Whatever fails, it serves on; run again, this goes on where it stopped.
 #pragma once
 
@@ -35,6 +35,8 @@ class EtcdPivot {
   using Step = std::function<Task<Result<bool>>()>;
   Task<Result<void>> within_time(std::string what, Step step);
   Task<Result<bool>> join(const Place& member);
+  /// After a power cut a voter without one would wait for the API, which waits for its vote.
+  Task<Result<void>> check_checkpoint(const Place& member);
   Task<Result<void>> create_pod(const Place& member, const std::vector<client::Member>& members);
   Task<Result<bool>> hold_the_same(const Place& boot);
   Task<Result<std::string>> keys_at(runtime::Endpoint at, client::Revision revision);

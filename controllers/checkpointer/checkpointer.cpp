@@ -48,6 +48,16 @@ Task<void> Checkpointer::run() {
   }
 }
 
+std::string Checkpointer::protected_pods() const {
+  const auto own = entries_.find(settings_.own_key());
+  if (own == entries_.end() || own->second.state != State::self) return "";
+  std::string lines;
+  for (const auto& [key, entry] : entries_) {
+    if (entry.state != State::none) lines += key + "\n";
+  }
+  return lines;
+}
+
 bool Checkpointer::take_over() {
   const auto stored = read_checkpoints();
   if (!stored) return false;

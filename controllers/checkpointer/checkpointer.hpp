@@ -30,6 +30,8 @@ class Checkpointer {
   runtime::Task<void> run();
   /// One look.
   runtime::Task<void> tick();
+  /// The pods that would come back after a power cut, a line "namespace/name" each: none before its own checkpoint is there.
+  std::string protected_pods() const;
 
  private:
   struct Entry {

@@ -52,6 +52,7 @@ Task<int> checkpointer_main(Runtime& runtime, std::vector<std::string> arguments
   recorder_options.keeps_all = true;
   client::EventRecorder events(client, recorder_options);
   Checkpointer checkpointer(runtime, client, events, metrics, settings);
+  server.add_page("/checkpoints", [&checkpointer] { return checkpointer.protected_pods(); });
   Rescue rescue(client, events, metrics, settings);
   Renewal renewal(client, events, metrics, settings);
   runtime::TaskGroup group(runtime.stop());

@@ -142,6 +142,8 @@ Task<void> ComponentServer::answer(const HttpRequest& request, HttpResponder& re
   } else if (path == "/metrics") {
     response = plain(200, metrics_.text());
     response.headers.set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
+  } else if (const auto page = pages_.find(std::string(path)); page != pages_.end()) {
+    response = plain(200, page->second());
   } else {
     response = plain(404, "404 page not found\n");
   }

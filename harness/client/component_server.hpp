@@ -4,6 +4,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -32,6 +33,8 @@ class ComponentServer {
   /// A named check: "" is good, other text says what is wrong. For all three endpoints, or for /readyz alone.
   enum class Where { everywhere, readyz };
   void add_check(std::string name, Where where, std::function<std::string()> check);
+  /// Plain text at a further path.
+  void add_page(std::string path, std::function<std::string()> text) { pages_[std::move(path)] = std::move(text); }
   /// Fails with io where the port is taken or a file is unreadable. Afterwards run() serves until stopped.
   runtime::Result<void> listen();
   runtime::Task<void> run();
@@ -50,6 +53,7 @@ class ComponentServer {
   Metrics& metrics_;
   ComponentServerOptions options_;
   std::vector<Check> checks_;
+  std::map<std::string, std::function<std::string()>> pages_;
   runtime::HttpServer server_;
   std::unique_ptr<runtime::Listener> listener_;
 };

@@ -37,6 +37,7 @@ steady_state:
 faults:
   - name: cut
     during: pivot
+    at: "3s"   # the first new member has caught up, and has no checkpoint yet
     kind: power_off
     target: all_control_planes
     duration: "10s"

@@ -307,6 +307,14 @@ TEST(Shrinker, LeavesTheFaultsOfTheCreationAlone) {
   EXPECT_TRUE(shrinker.smallest().faults.front() == scenario.faults.front());
 }
 
+TEST(Shrinker, LeavesNoLossOfDataWithoutItsApproval) {
+  const Scenario scenario = scenario::load_scenario(conformance("managed-etcd-recovery-approved"));
+  explore::Shrinker shrinker(scenario, explore::plan_trial(scenario, {}).timer_value);
+  while (const auto smaller = shrinker.next()) shrinker.tried(smaller->faults.front().kind->word == "reinstall_machine");
+  ASSERT_EQ(shrinker.smallest().faults.size(), 2);
+  EXPECT_TRUE(shrinker.smallest().faults.back().settings.flag("approve"));
+}
+
 // On real processes a schedule may fail now and then only.
 TEST(Shrinker, TriesASmallerOneAsOftenAsWanted) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("node-loss")));

@@ -129,10 +129,9 @@ std::string other_etcd_settings(Scenario& scenario, Random& random) {
 std::string other_creation(Scenario& scenario, Random& random) {
   if (!hits_creation(scenario)) return "";
   scenario::Fault& fault = scenario.faults.front();
-  const language::TimeSpan later = rounded(long_tailed(random, 20ms, 10s));
-  fault.at = fault.at.value_or(language::TimeSpan());
-  fault.at->fixed += later.fixed;
-  std::string told = "with " + std::string(fault.kind->word) + " " + language::to_text(later) + " later in the creation";
+  const language::TimeSpan later = rounded(long_tailed(random, 20ms, 20s));
+  fault.at = later;
+  std::string told = "with " + std::string(fault.kind->word) + " " + language::to_text(later) + " into its step of the creation";
   if (!fault.duration || random.chance({1, 2})) return told;
   fault.duration = rounded(long_tailed(random, 500ms, 1min));
   return told + ", for " + language::to_text(*fault.duration);

@@ -94,6 +94,17 @@ std::vector<Fault> faults_of_creation(const Scenario& scenario) {
   return faults;
 }
 
+/// Losses of data that no approval of a recovery follows before the next: the etcd operator may be right to wait for ever.
+std::size_t unapproved_losses(const Scenario& scenario) {
+  std::size_t count = 0;
+  bool is_approved = false;
+  for (auto fault = scenario.faults.rbegin(); fault != scenario.faults.rend(); ++fault) {
+    is_approved = is_approved || fault->settings.flag("approve");
+    if (fault->effects().has_any(history::data_lost) && !std::exchange(is_approved, false)) ++count;
+  }
+  return count;
+}
+
 Scenario without_idle_names(Scenario scenario) {
   for (Fault& named : scenario.faults) {
     const auto needs_it = [&](const Fault& fault) { return means_nodes_of(fault, named.name.value_or("")); };
@@ -140,6 +151,7 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
     if (find_contradiction(*scenario) || find_contradiction(*scenario, timer_value_) || (strands_worker(*scenario) && !strands_worker(smallest_))) return;
     if (faults_of_creation(*scenario) != faults_of_creation(smallest_)) return;
     if (pauses_for_ever(*scenario) && !pauses_for_ever(smallest_)) return;
+    if (unapproved_losses(*scenario) > unapproved_losses(smallest_)) return;
     all.push_back({std::move(*scenario), std::move(step)});
   };
   const auto leave_out = [&](std::size_t begin, std::size_t end) {

@@ -306,8 +306,8 @@ class Batch {
   void take_in(const Trial& trial, TrialResult result) {
     if (result.is_finding() && current_.changes.empty() && !options_.trial.profile && trial_.profile == scenario::ProfileName::sparse) {
       instead_ = Setting::stock_timers;
-      const std::string cluster = cluster_changes_.empty() ? "" : ", " + runtime::joined(cluster_changes_, ", ") + ",";
-      tell_({{"not_tried", scenario_.name + " with sparse timers, since it fails with them" + cluster + " and seed " + std::to_string(trial_.seed) + ": " + result.reason}});
+      const std::string cluster = cluster_changes_.empty() ? "" : "; " + runtime::joined(cluster_changes_, "; ");
+      tell_({{"not_tried", scenario_.name + " with sparse timers, where it fails unvaried (seed " + std::to_string(trial_.seed) + cluster + "): " + result.reason}});
     } else if (result.verdict == "unknown" && current_.changes.empty() && !cluster_changes_.empty()) {
       instead_ = Setting::own_cluster;
     } else if (auto found = result.is_finding() ? finds_.take(trial, result, trial_.seed) : std::nullopt) {

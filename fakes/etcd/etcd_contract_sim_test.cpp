@@ -158,5 +158,28 @@ TEST(EtcdModelInSimulatorRuns, HashesKeysByRevisionFrom3510On) {
   }
 }
 
+/// It has a log by then, so it does not ask the others again who they are.
+Task<void> expect_learner_to_outlast_an_early_end(ContractCluster& cluster) {
+  const std::vector<std::size_t> first(1, 0), both{0, 1};
+  client::EtcdClient etcd(cluster.runtime(), cluster.client_options(first));
+  std::vector<std::string> urls(1, cluster.peer_url(1));
+  const auto added = co_await etcd.member_add(std::move(urls), true);
+  co_await cluster.runtime().sleep_for(2s);  // the leader dials ever less often
+  for (const Duration life : {20ms, 5000ms}) {
+    cluster.kill(1);
+    co_await cluster.runtime().sleep_for(10ms);
+    cluster.start(1, both, true);
+    co_await cluster.runtime().sleep_for(life);
+  }
+  const auto promoted = co_await etcd.member_promote(added.value().member.id);
+  cluster.expect(promoted.has_value(), "the learner never caught up");
+}
+
+TEST(EtcdModelInSimulatorRuns, CatchesUpAfterItEndedWithoutAnyEntry) {
+  SimCluster cluster(1);
+  cluster.run({"EarlyEnd", 1, expect_learner_to_outlast_an_early_end});
+  EXPECT_EQ(cluster.findings, std::vector<std::string>());
+}
+
 }  // namespace
 }  // namespace skidpad::fakes::etcd

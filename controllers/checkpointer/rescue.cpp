@@ -83,7 +83,7 @@ Task<void> Rescue::look_at(std::string name) {
     blind_since_.try_emplace(name, now);
     co_return;
   }
-  if (!deployment || runtime::integer_at(deployment.value(), {"spec", "replicas"}, 1) == 0 || selector.empty()) {
+  if (!deployment || selector.empty()) {
     forget(name);
     co_return;
   }
@@ -99,7 +99,8 @@ Task<void> Rescue::look_at(std::string name) {
   if (const auto blind = blind_since_.extract(name); blind && now - blind.mapped() >= settings_.rescue_after / 2) forget(name);
   const auto& items = pods.value().items;
   const bool any_ready = std::any_of(items.begin(), items.end(), [](const auto& pod) { return client::is_pod_ready(*pod) && !client::is_deleting(*pod); });
-  if (!any_ready) {
+  const bool is_switched_off = runtime::integer_at(deployment.value(), {"spec", "replicas"}, 1) == 0;
+  if (!any_ready && !is_switched_off) {
     ready_since_.erase(name);
     const Instant since = missing_since_.try_emplace(name, now).first->second;
     if (now - since >= settings_.rescue_after) co_await create(deployment.value(), name);

@@ -35,7 +35,7 @@ class OrderCheck {
     settle(event.time);
     const auto before = instances_.apply(event);
     const ReleaseInstance* now = instances_.find(event.subject);
-    if (now != nullptr && now->runs && (!before || !before->runs || before->version.text != now->version.text)) judge_new(*now, event.time);
+    if (now != nullptr && now->runs && (!before || !before->runs || before->version.text != now->version.text)) judge_new(*now, event.time, before && !before->ready);
     const std::string component = event.subject.substr(0, event.subject.find('/'));
     if (component == api_server_component) judge_exchange(before, now, event.time);
   }
@@ -65,12 +65,13 @@ class OrderCheck {
   }
 
   /// A program has begun in a version.
-  void judge_new(const ReleaseInstance& now, runtime::Duration time) {
+  void judge_new(const ReleaseInstance& now, runtime::Duration time, bool was_unready) {
     now_ = time;
     Version& last = last_[now.component + "/" + now.node];
     const bool is_later = !last.text.empty() && compare(now.version, last) > 0;
     changes_ += !last.text.empty() && last.text != now.version.text;
     last = now.version;
+    if (now.component == api_server_component) served_[now.node].insert(now.version.text);
     for (const auto& [subject, other] : instances_.all()) {
       if (subject == now.subject || !other.runs || is_faults_doing(faults_, other, now_)) continue;
       const bool is_api = now.component == api_server_component;
@@ -80,7 +81,9 @@ class OrderCheck {
       if (one.asks_own && one.node != api.node) continue;
       const std::string name = one.component + " " + one.version.text + " on " + one.node, api_name = "kube-apiserver " + api.version.text + " on " + api.node;
       const std::string skew = skew_between(one, api);
-      const bool is_ahead = !is_api && is_later && compare(now.version, other.version) > 0;
+      // A silent kubelet tells of its upgrade when it is back, and the API servers may have been taken back by then.
+      const bool is_old_news = was_unready && now.component == "kubelet" && served_[api.node].contains(now.version.text);
+      const bool is_ahead = !is_api && is_later && !is_old_news && compare(now.version, other.version) > 0;
       if (skew.empty() && !is_ahead) continue;
       std::string what = skew.empty() ? name + " was upgraded before " + api_name : name + " ran beside " + api_name + ", which it is " + skew;
       // After the exchange of an API server our watch of Nodes may be back before that of pods.
@@ -105,6 +108,7 @@ class OrderCheck {
   ReleaseInstances instances_;
   std::map<std::string, Version> last_;  ///< by component and node
   std::set<std::string> exchanged_;      ///< nodes
+  std::map<std::string, std::set<std::string>> served_;  ///< by node: all releases that its API server has run
   std::vector<Suspicion> suspicions_;
   std::set<std::string> told_;
   runtime::Duration now_{};

@@ -8,6 +8,7 @@
 #include "harness/check/describe.hpp"
 #include "harness/check/gauges.hpp"
 #include "harness/check/guarantee_type.hpp"
+#include "harness/check/outdated_status.hpp"
 #include "harness/check/release_events.hpp"
 #include "harness/runtime/joined.hpp"
 
@@ -94,7 +95,7 @@ ConductResult check_release_status(const history::RunRecord& record) {
   std::set<std::string> claimed;  ///< by the status before
   std::string version;            ///< likewise
   std::set<std::string> listed;
-  std::vector<std::string> evidence;
+  std::vector<std::string> evidence = outdated_statements(record);
   std::size_t claim_count = 0;
   bool ended = false;
   const auto judge_until = [&](Duration now) {
@@ -188,8 +189,8 @@ ConductResult check_upgrade_whole(const history::RunRecord& record) {
 
 const GuaranteeType guarantee::release_status_truthful{
     .name = "release_status_truthful",
-    .claim = "The ClusterVersion never said that a release runs before it did",
-    .meaning = "the ClusterVersion never says that a release runs before it does",
+    .claim = "The ClusterVersion never said that a release runs before it did, and kept no failure or trial that was over",
+    .meaning = "the ClusterVersion never says that a release runs before it does, and keeps no failure or trial that is over",
     .judge = of_record<check_release_status>};
 
 const GuaranteeType guarantee::upgrades_whole{

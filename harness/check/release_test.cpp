@@ -349,5 +349,20 @@ TEST(Releases, OfACutRecordAreUnknownUnlessSomethingWasWrongBefore) {
   EXPECT_EQ(check_release_order(story.record).verdict, Verdict::fail);
 }
 
+TEST(ReleaseOrder, DoesNotDateAnUpgradeByWhenASilentKubeletTellsOfIt) {
+  const auto told_late = [](bool was_silent, bool was_served) {
+    UpgradeStory story;
+    if (was_served) story.exchange_all("kube-apiserver", old_release, "v1.32.14");
+    story.runs("kubelet", "worker", old_release, !was_silent);
+    if (was_served) story.exchange_all("kube-apiserver", "v1.32.14", old_release);
+    story.runs("kubelet", "worker", "v1.32.14");
+    story.end();
+    return check_release_order(story.record).verdict;
+  };
+  EXPECT_EQ(told_late(true, true), Verdict::pass);
+  EXPECT_EQ(told_late(false, true), Verdict::fail);
+  EXPECT_EQ(told_late(true, false), Verdict::fail);
+}
+
 }  // namespace
 }  // namespace skidpad::check

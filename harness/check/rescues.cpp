@@ -47,6 +47,19 @@ bool is_left_lost(const history::RunRecord& record, const std::string& deploymen
   return longest_calm(times_of(record, hinders), std::max(*readiness.since, heard_since), now) > time_max;
 }
 
+/// A pod in the place of a scheduler that its owner has scaled to zero. Other faults may keep it, or the news of its end.
+void judge_unwanted(const history::RunRecord& record, const history::Event& made, std::vector<std::string>& evidence) {
+  const auto is_its_end = [&](const history::Event& event) { return event.time > made.time && event.subject == "Pod/kube-scheduler-rescue" && text_at(event.fields, {"reason"}) == "Killing"; };
+  const auto end = std::find_if(record.events.begin(), record.events.end(), is_its_end);
+  const Duration gone = end == record.events.end() ? begin_of_cleanup(record) : end->time;
+  const auto is_wish = [](const history::FaultInterval& fault) { return fault.kind == "no_scheduler"; };
+  const std::vector<Disturbance> others = times_of(record, std::not_fn(is_wish));
+  for (const Disturbance& unwanted : times_of(record, is_wish)) {
+    const Duration due = std::max(made.time, unwanted.begin) + 2 * history::rescue_patience(record.header.timers) + heard_late_max;
+    if (due < std::min(gone, unwanted.end) && !overlaps(others, made.time, due)) evidence.push_back("at " + describe(due) + ": a pod ran in place of kube-scheduler, which its owner had scaled to zero at " + describe(unwanted.begin));
+  }
+}
+
 }  // namespace
 
 ConductResult check_rescues(const history::RunRecord& record) {
@@ -88,6 +101,7 @@ ConductResult check_rescues(const history::RunRecord& record) {
     const bool is_ready = !deployment->second.pods.empty();
     const Duration lasting = event.time - *deployment->second.since;
     rescues += is_made;
+    if (is_made && name == "kube-scheduler") judge_unwanted(record, event, result.evidence);
     const bool is_back_just_now = is_ready && lasting <= heard_late_max;
     if (is_made && !is_back_just_now && (is_ready || lasting < patience))
       result.evidence.push_back("at " + describe(event.time) + ": a pod was made in place of " + name + ", of which one was Ready" + (is_ready ? "" : " " + describe(lasting) + " before"));
@@ -102,7 +116,7 @@ ConductResult check_rescues(const history::RunRecord& record) {
 
 const GuaranteeType guarantee::rescues_patient{
     .name = "rescues_patient",
-    .claim = "No scheduler or controller-manager was replaced, or left by its stand-in, too soon, and none stayed lost",
+    .claim = "No scheduler or controller-manager was replaced, or left by its stand-in, too soon, none stayed lost, and none ran against its owner's wish",
     .judge = of_record<check_rescues>};
 
 }  // namespace skidpad::check

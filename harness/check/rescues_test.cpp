@@ -89,5 +89,21 @@ TEST(Rescues, MayBeDeletedByAFault) {
   EXPECT_NE(check_rescues(story.record).verdict, Verdict::fail);
 }
 
+TEST(Rescues, MustLeaveWhenTheOwnerWantsNoScheduler) {
+  for (const auto& [percent, verdict] : {std::pair(120, Verdict::pass), std::pair(300, Verdict::fail)}) {
+    RescueStory story;
+    story.scheduler(true);
+    story.scheduler(false);
+    story.patience(100);
+    story.make_rescue();
+    story.event("fault_injected", "off", {{"fault_kind", "no_scheduler"}, {"targets", {"control-plane-1"}}});
+    story.patience(percent);
+    story.stop_rescue();
+    story.patience(300);
+    story.event("fault_healed", "off", Json::object());
+    EXPECT_EQ(check_rescues(story.record).verdict, verdict) << percent;
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -5,6 +5,7 @@
 
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/run_end.hpp"
+#include "harness/explore/changes_of_mind.hpp"
 #include "harness/explore/disturbances.hpp"
 #include "harness/explore/fair.hpp"
 #include "harness/explore/storm.hpp"
@@ -104,7 +105,7 @@ bool Varier::is_sensible(const Scenario& scenario) const {
 }
 
 Variation Varier::vary(const Variation& from, Random& random) const {
-  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hinder, &Varier::hard_day, &Varier::hard_day, &Varier::pause_upgrade, &Varier::leave_one_behind, &Varier::leave_one_behind, &Varier::soften, &Varier::stretch};
+  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hinder, &Varier::hard_day, &Varier::hard_day, &Varier::change_mind, &Varier::change_mind, &Varier::leave_one_behind, &Varier::leave_one_behind, &Varier::soften, &Varier::stretch};
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
     if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
@@ -297,30 +298,30 @@ bool Varier::insert_before(std::size_t first, std::vector<Fault> faults, Scenari
   return true;
 }
 
+/// Gives a fault its time: at a moment that the run came to, or some time after the fault before.
+Varier::Occasion Varier::draw_occasion(Fault& fault, const Variation& variation, Duration wait_max, Random& random) const {
+  const Duration wait = long_tailed(random, 100ms, wait_max);
+  if (variation.moments.empty() || !random.chance({1, 2})) {
+    fault.after = rounded(wait);
+    return {whole_seconds(wait) + " later", wait};
+  }
+  const auto& [moment, made_before] = *std::next(variation.moments.begin(), static_cast<std::ptrdiff_t>(random.below(variation.moments.size())));
+  fault.when = moment;
+  fault.latest = rounded(moment_wait_max());
+  if (!random.chance({1, 2})) return {"at " + moment, moment_wait_max(), made_before};
+  const Duration delay = long_tailed(random, 10ms, timer_value_(language::Timer::node_monitor_grace_period) / 2);
+  fault.at = rounded(delay);
+  return {whole_seconds(delay) + " after " + moment, moment_wait_max() + delay, made_before};
+}
+
 std::string Varier::disturb_by(Fault fault, Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
-  Duration wait = long_tailed(random, 100ms, 2 * grace);
-  std::string when;
+  auto [when, wait, made_before] = draw_occasion(fault, variation, 2 * grace, random);
   // Behind the last fault of a round: what comes after it there counts from the fault before.
   std::vector<std::size_t> places = begins_of_rounds(scenario.faults);
   places.front() = scenario.faults.size();
-  if (!variation.moments.empty() && random.chance({1, 2})) {
-    const auto& [moment, made_before] = *std::next(variation.moments.begin(), static_cast<std::ptrdiff_t>(random.below(variation.moments.size())));
-    fault.when = moment;
-    fault.latest = rounded(wait = moment_wait_max());
-    when = "at " + moment;
-    if (random.chance({1, 2})) {
-      const Duration delay = long_tailed(random, 10ms, grace / 2);
-      fault.at = rounded(delay);
-      wait += delay;
-      when = whole_seconds(delay) + " after " + moment;
-    }
-    places = {std::min(made_before, scenario.faults.size())};
-  } else {
-    fault.after = rounded(wait);
-    when = whole_seconds(wait) + " later";
-  }
+  if (made_before) places = {std::min(*made_before, scenario.faults.size())};
   std::string told = name_of(fault) + " on " + language::to_text(fault.target) + " " + when;
   // A node that is hit may have to be replaced, too; and a write has to come first.
   if (fault.settings.has("write")) wait += 4 * grace;
@@ -380,22 +381,21 @@ std::string Varier::leave_one_behind(Variation& variation, Random& random) const
   return "one worker does not come back after " + whole_seconds(lasts);
 }
 
-/// Its owner stops an upgrade that is under way, perhaps for longer than any deadline, and lets it go on.
-std::string Varier::pause_upgrade(Variation& variation, Random& random) const {
+/// Its owner wants something else in the middle of an upgrade or a repair, perhaps for longer than any deadline.
+std::string Varier::change_mind(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
-  const auto has_pause = [](const Fault& fault) { return fault.settings.has("paused"); };
-  if (scenario.faults.empty() || !scenario.faults.back().settings.has("to") || std::any_of(scenario.faults.begin(), scenario.faults.end(), has_pause)) return "";
+  std::vector<ChangeOfMind> all = changes_of_mind(scenario);
+  if (all.empty() || scenario.faults.empty()) return "";
+  ChangeOfMind& change = all[random.below(all.size())];
+  // Its withdrawal would keep later faults waiting.
+  std::erase_if(variation.moments, [&scenario](const auto& moment) { return moment.second < scenario.faults.size(); });
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
-  const Duration begin = long_tailed(random, grace / 5, 8 * grace), length = long_tailed(random, grace, 24 * grace);
-  for (const auto& [paused, wait] : {std::pair(true, begin), std::pair(false, length)}) {
-    Fault wish = optional_fault("upgrade_cluster", "all_nodes");
-    wish.is_optional = paused;
-    wish.settings.set("paused", paused);
-    wish.after = rounded(wait);
-    scenario.faults.push_back(std::move(wish));
-  }
-  scenario.deadline = rounded(resolved(scenario.deadline) + begin + length);
-  return "the upgrade paused after " + whole_seconds(begin) + " for " + whole_seconds(length);
+  const Occasion occasion = draw_occasion(change.wish, variation, 8 * grace, random);
+  const Duration length = long_tailed(random, grace / 10, 24 * grace);
+  change.withdrawal.after = rounded(length);
+  scenario.faults.insert(scenario.faults.end(), {change.wish, change.withdrawal});
+  scenario.deadline = rounded(resolved(scenario.deadline) + occasion.wait + length + deadline_);
+  return change.name + " " + occasion.text + ", for " + whole_seconds(length);
 }
 
 /// Many troubles of the cluster's own etcd, one upon the other.

@@ -46,6 +46,11 @@ class Varier {
   std::vector<Variation> with_other_ends(Variation from, std::size_t count, runtime::Random& random) const;
 
  private:
+  struct Occasion {
+    std::string text;
+    Duration wait{};                         ///< at the most
+    std::optional<std::size_t> made_before;  ///< faults, if it is a moment
+  };
   using Change = std::string (Varier::*)(Variation& variation, runtime::Random& random) const;
   std::optional<Variation> changed(Variation variation, Change change, runtime::Random& random) const;
   std::optional<Variation> with_other_end(const Variation& from, runtime::Random& random) const;
@@ -59,11 +64,12 @@ class Varier {
   std::string hard_day(Variation& variation, runtime::Random& random) const;
   Duration longest_fault(const Scenario& scenario) const;
   bool insert_before(std::size_t first, std::vector<Fault> faults, Scenario& scenario) const;
+  Occasion draw_occasion(Fault& fault, const Variation& variation, Duration wait_max, runtime::Random& random) const;
   std::string disturb_by(Fault fault, Variation& variation, runtime::Random& random) const;
   std::string come_and_go(Variation& variation, runtime::Random& random) const;
   std::string leave_one_behind(Variation& variation, runtime::Random& random) const;
   std::string storm(Variation& variation, runtime::Random& random) const;
-  std::string pause_upgrade(Variation& variation, runtime::Random& random) const;
+  std::string change_mind(Variation& variation, runtime::Random& random) const;
   std::string soften(Variation& variation, runtime::Random& random) const;
   std::string stretch(Variation& variation, runtime::Random& random) const;
   void add_round(Scenario& scenario, std::vector<Fault> round, Duration calm) const;

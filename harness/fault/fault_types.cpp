@@ -53,6 +53,7 @@ namespace skidpad::fault {
   type(drain_node)                \
   type(avoid_node)                \
   type(upgrade_cluster)           \
+  type(no_scheduler)              \
   type(set_flag)
 // clang-format on
 

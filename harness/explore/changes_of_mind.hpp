@@ -1,0 +1,17 @@
+/// @file changes_of_mind.hpp
+/// An owner who wants something else while a controller is at work, and later takes that back.
+#pragma once
+
+#include "harness/scenario/scenario.hpp"
+
+namespace skidpad::explore {
+
+struct ChangeOfMind {
+  std::string name;                  ///< "the upgrade paused"
+  scenario::Fault wish, withdrawal;  ///< without their times
+};
+
+/// All that can follow the last fault of a scenario.
+std::vector<ChangeOfMind> changes_of_mind(const scenario::Scenario& scenario);
+
+}  // namespace skidpad::explore

@@ -1,0 +1,69 @@
+/// No fault, but its owner's wish: for a while a control plane that hosts itself is to have no scheduler.
+/// Promise: its Deployment gets back the number of replicas that it had.
+/// Witness: etcd, which has the revision that the API server answered with, or a later one.
+#include "harness/fault/fault_type.hpp"
+
+namespace skidpad::fault {
+namespace {
+
+class NoSchedulerFault final : public Fault {
+ public:
+  explicit NoSchedulerFault(Scene scene) : scene_(scene) {}
+
+  Task<Result<void>> inject() override {
+    CO_TRY(const Json deployment, co_await scene_.admin.get(client::types::deployments, "kube-system", "kube-scheduler"));
+    replicas_ = runtime::integer_at(deployment, {"spec", "replicas"});
+    if (replicas_ == 0) co_return runtime::Error(runtime::ErrorCode::conflict, "kube-scheduler is scaled to zero already");
+    co_return co_await scale_to(0);
+  }
+  bool can_heal() const override { return true; }
+  Task<Result<void>> heal() override {
+    if (replicas_ == 0) co_return runtime::success();
+    co_return co_await scale_to(replicas_);
+  }
+
+  Task<Sighting> witness() override {
+    const std::string key = "/registry/deployments/kube-system/kube-scheduler";
+    const auto stored = co_await scene_.etcd.get(key);
+    Sighting sighting;
+    sighting.witness = "etcd";
+    sighting.independent = true;
+    sighting.confirmed = stored && stored.value() && stored.value()->mod_revision >= written_at_;
+    sighting.evidence = key + (sighting.confirmed ? " was written" : " was not written");
+    co_return sighting;
+  }
+
+ private:
+  Task<Result<void>> scale_to(std::int64_t replicas) {
+    const Json patch = {{"spec", {{"replicas", replicas}}}};
+    CO_TRY(const Json written, co_await scene_.admin.patch(client::types::deployments, "kube-system", "kube-scheduler", client::PatchType::merge, patch));
+    written_at_ = client::Revision{std::stoll(runtime::text_at(written, {"metadata", "resourceVersion"}))};
+    co_return runtime::success();
+  }
+
+  Scene scene_;
+  std::int64_t replicas_ = 0;
+  client::Revision written_at_{};
+};
+
+std::optional<Objection> needs_own_scheduler(const Circumstances& it) {
+  if (it.self_hosted) return std::nullopt;
+  return Objection{"kind", "the API does not own the scheduler; expected topology.hosting: self_hosted"};
+}
+
+}  // namespace
+
+namespace types {
+
+FaultType no_scheduler() {
+  return {.word = "no_scheduler",
+          .about = "an owner's action, not a fault: the scheduler of a self-hosted control plane is scaled to zero",
+          .lasts = Lasts::always_for_a_time,
+          .needs_in_cluster = "a control plane that hosts itself",
+          .self_hosted_only = true,
+          .object = needs_own_scheduler,
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<NoSchedulerFault>(std::move(order).scene); }};
+}
+
+}  // namespace types
+}  // namespace skidpad::fault

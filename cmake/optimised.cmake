@@ -6,6 +6,7 @@ set(optimised
   harness/history/
   harness/machines/machine_provider
   harness/driver/sim/sim_backend
+  harness/driver/sim/sim_driver
   harness/workload/metrics_text
   harness/scenario/checkpoint_files
   harness/scenario/checkpoint_watch

@@ -96,6 +96,26 @@ TEST(UpgradePlan, ExchangesOneAtATimeAndOnlyWhatDiffers) {
   }
 }
 
+TEST(UpgradePlan, OpensTheNodeInWorkOnlyWhenAnotherComponentHasToBeExchangedFirst) {
+  Observation seen = cluster();
+  for (Component& each : seen.components) each = component(each.name, "v1.32.14");
+  Component& kubelets = seen.components.emplace_back(component("kubelet", "v1.32.13", 1));
+  kubelets.kind = "Node";
+  kubelets.image.clear();
+  kubelets.rollout = Rollout::one_by_one;
+  kubelets.instances[0].begun = kubelets.instances[0].held = true;
+  kubelets.instances[0].serves = false;
+  seen.components[0].instances[0].serves = false;
+  Upgrade upgrade;
+  upgrade.from = v("v1.32.13");
+  upgrade.to = v("v1.32.14");
+  EXPECT_EQ(next_step(seen.components, upgrade, seen.releases).verb, Verb::wait);
+  upgrade.back = true;
+  const Step step = next_step(seen.components, upgrade, seen.releases);
+  EXPECT_EQ(step.verb, Verb::put_back);
+  EXPECT_EQ(step.component, "kubelet");
+}
+
 TEST(UpgradePreflight, RefusesWithTheReason) {
   const struct {
     const char* target;

@@ -44,6 +44,7 @@ Task<Result<Component>> NodeExchange::look(Nodes nodes) {
   component.kind = "Node";
   component.rollout = Rollout::one_by_one;
   open_.clear();
+  held_.clear();
   for (const ObjectPointer& node : nodes) {
     if (takes_pods(*node)) open_.insert(client::name_of(*node));
   }
@@ -68,6 +69,7 @@ Task<Result<Component>> NodeExchange::look(Nodes nodes) {
       instance.trouble = "NotReady";
     }
     if (instance.held) {
+      held_.push_back(node);
       auto staying = co_await pods_to_evict(instance.name);
       if (!staying) co_return staying.error();
       if (!staying.value().empty()) instance.trouble = "waits for " + client::key_of(*staying.value().front()) + " to leave";
@@ -94,14 +96,24 @@ Task<Result<void>> NodeExchange::learn_machines(std::vector<ObjectPointer> nodes
 }
 
 Task<Result<void>> NodeExchange::offer(PodProgram) { co_return success(); }
-Task<Result<void>> NodeExchange::put_back() { co_return success(); }
+
+Task<Result<void>> NodeExchange::put_back() {
+  for (const ObjectPointer& node : std::exchange(held_, {})) {
+    CO_TRY(co_await uncordon(node));
+  }
+  co_return success();
+}
 
 Task<Result<void>> NodeExchange::replace(Instance instance, PodProgram program) {
   auto read = co_await client_.get(client::types::nodes, "", instance.name);
   if (!read) co_return read.error();
   const ObjectPointer node = std::make_shared<const Json>(std::move(read.value()));
   const bool has_it = instance.version && instance.version == version_of_image(program.image);
-  if (has_it && client::is_node_ready(*node)) co_return co_await uncordon(node);
+  if (has_it && client::is_node_ready(*node)) {
+    CO_TRY(co_await uncordon(node));
+    events_.record(*node, client::types::nodes, client::EventType::normal, "NodeUpgraded", "its kubelet is " + text_at(*node, {"status", "nodeInfo", "kubeletVersion"}));
+    co_return success();
+  }
   if (!instance.begun && client::is_node_ready(*node)) {
     auto cordoned = co_await cordon(node);
     if (!cordoned) co_return cordoned;
@@ -140,7 +152,6 @@ Task<Result<void>> NodeExchange::uncordon(ObjectPointer node) {
   auto patched = co_await client_.patch(client::types::nodes, "", client::name_of(*node), client::PatchType::merge, std::move(patch));
   if (!patched) co_return patched.error();
   drained_.clear();
-  events_.record(*node, client::types::nodes, client::EventType::normal, "NodeUpgraded", "its kubelet is " + text_at(*node, {"status", "nodeInfo", "kubeletVersion"}));
   co_return success();
 }
 

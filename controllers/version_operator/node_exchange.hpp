@@ -22,6 +22,7 @@ class NodeExchange : public Exchange {
   /// Never asked for: each node has its own.
   Task<Result<void>> offer(PodProgram program) override;
   Task<Result<void>> replace(Instance instance, PodProgram program) override;
+  /// Opens the nodes in work, whatever their kubelets are.
   Task<Result<void>> put_back() override;
 
  private:
@@ -39,6 +40,7 @@ class NodeExchange : public Exchange {
   std::string name_ = "kubelet";
   std::map<std::string, bool> has_kubelet_;  ///< by node and boot: whether its machine has one to exchange
   std::set<std::string> open_;               ///< nodes that may take pods
+  Nodes held_;                               ///< in work and Ready, at the last look
   std::set<std::string> drained_;            ///< that was told
 };
 

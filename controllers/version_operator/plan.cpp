@@ -24,6 +24,16 @@ std::string image_for(const Component& component, const std::string& image_now, 
   return merged_image(before, image_now, releases.at(goal).image_of(component.name));
 }
 
+/// The nodes, if one is cordoned for its kubelet although the goal has changed and `component` comes first again: its new pods may have nowhere else to go.
+const Component* nodes_in_the_way(const std::vector<Component>& components, const Component& component, const Target& target) {
+  const auto is_old = [&](const Instance& instance) { return !instance.is(target); };
+  if (component.kind == "Node" || std::none_of(component.instances.begin(), component.instances.end(), is_old)) return nullptr;
+  for (const Component& nodes : components) {
+    if (nodes.kind == "Node" && std::any_of(nodes.instances.begin(), nodes.instances.end(), [](const Instance& node) { return node.held; })) return &nodes;
+  }
+  return nullptr;
+}
+
 /// The next one to exchange, or whom it waits for.
 Step next_instance(const Component& component, const Target& target, const Upgrade& upgrade, const Releases& releases) {
   const auto wait = [&](std::string why) { return Step(Verb::wait, component.name, std::move(why)); };
@@ -101,6 +111,7 @@ Step next_step(const std::vector<Component>& components, const Upgrade& upgrade,
       if (component->prepared) return Step(Verb::put_back, component->name, "all run " + goal.text());
       continue;
     }
+    if (const Component* nodes = nodes_in_the_way(components, *component, *target)) return Step(Verb::put_back, nodes->name, "opens the node in work, since " + component->name + " comes first");
     if (!component->image.empty() && (component->offered != target->version || component->offered_emulated != target->emulated)) {
       Step step(Verb::offer, component->name, "begins with " + component->name);
       step.image = image_for(*component, component->image, goal, releases);

@@ -78,7 +78,9 @@ Kubelet::Kubelet(runtime::Runtime& runtime, client::KubernetesClient* client, co
       objects_(runtime, client, options.sync_frequency),
       volumes_(runtime, objects_, options.host_root),
       addresses_(make_addresses(options.pod_cidr)),
+      container_runtime_(runtime, options),
       services_{.runtime = runtime,
+                .container_runtime = container_runtime_,
                 .images = images_,
                 .objects = objects_,
                 .volumes = volumes_,
@@ -163,6 +165,9 @@ Task<void> Kubelet::run() {
   server_ = std::make_unique<KubeletServer>(runtime_, client_, options_, *this, metrics_);
   tasks.spawn("server", server_->run());
   tasks.spawn("logs", watch_logs());
+  tasks.spawn("container_runtime", container_runtime_.watch([this](const std::string& why) {
+    if (node_) node_->change([&why](NodeFacts& facts) { facts.not_ready = why; });
+  }));
   if (auto* disk = dynamic_cast<runtime::MeasuresSpace*>(&runtime_.disk())) {
     auto thresholds = default_eviction_thresholds();
     if (options_.eviction_hard) thresholds = parse_eviction_thresholds(*options_.eviction_hard).value();
@@ -410,6 +415,7 @@ Task<void> Kubelet::watch_manifests() {
   runtime::Instant complete_due = runtime_.now() + options_.file_check_frequency;
   while (true) {
     co_await runtime_.sleep_for(look);
+    co_await container_runtime_.wait_until_up();
     const bool completely = runtime_.now() >= complete_due;
     if (completely) complete_due = runtime_.now() + options_.file_check_frequency;
     read_manifests(completely);
@@ -519,15 +525,17 @@ Task<void> Kubelet::watch_pods() {
   client::InformerHandler handler;
   std::vector<client::ObjectPointer> first;
   handler.added = [this, &first](const client::ObjectPointer& pod) {
-    if (api_synced_) api_pod(*pod);
+    if (api_synced_) container_runtime_.when_up([this, pod] { api_pod(*pod); });
     else first.push_back(pod);
   };
   handler.updated = [this](const client::ObjectPointer& before, const client::ObjectPointer& pod) {
-    // Deleted and made again between two lists: two pods.
-    if (client::uid_of(*before) != client::uid_of(*pod)) api_pod_gone(*before);
-    api_pod(*pod);
+    container_runtime_.when_up([this, before, pod] {
+      // Deleted and made again between two lists: two pods.
+      if (client::uid_of(*before) != client::uid_of(*pod)) api_pod_gone(*before);
+      api_pod(*pod);
+    });
   };
-  handler.deleted = [this](const client::ObjectPointer& pod) { api_pod_gone(*pod); };
+  handler.deleted = [this](const client::ObjectPointer& pod) { container_runtime_.when_up([this, pod] { api_pod_gone(*pod); }); };
   pod_informer_->add_handler(std::move(handler));
   // Pods need the services' variables; where services cannot be read, pods say so one by one.
   co_await service_informer_->synced().wait_for(runtime_, 10s);

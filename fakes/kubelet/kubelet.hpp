@@ -28,6 +28,7 @@ class Kubelet final : public PodListener, public KubeletView {
   std::vector<const Pod*> pods() const override;
   const Pod* pod_named(const std::string& namespace_name, const std::string& name) const override;
   Json stats_summary() const override;
+  bool is_runtime_up() const override { return container_runtime_.is_up(); }
 
  private:
   struct ManifestFile {
@@ -70,6 +71,7 @@ class Kubelet final : public PodListener, public KubeletView {
   Volumes volumes_;
   AddressPool addresses_;
   client::Metrics metrics_;
+  ContainerRuntime container_runtime_;
   PodServices services_;
   std::unique_ptr<ResourceUsage> usage_ = std::make_unique<ResourceUsage>(runtime_);
   std::map<std::string, std::unique_ptr<Pod>> pods_;         ///< by UID of the pod as run here

@@ -118,7 +118,8 @@ Result<runtime::TlsServerOptions> KubeletServer::tls_options() {
 }
 
 Task<void> KubeletServer::answer_healthz(const HttpRequest& request, HttpResponder& responder) {
-  const bool known = request.path() == "/healthz";
+  if (request.path() == runtime_health_path && !view_.is_runtime_up()) co_return co_await reply(responder, 503, "container runtime is down\n");
+  const bool known = request.path() == "/healthz" || request.path() == runtime_health_path;
   const int status = known ? 200 : 404;
   const std::string body = known ? "ok" : "404 page not found\n";
   co_await reply(responder, status, body);

@@ -21,6 +21,7 @@ class KubeletView {
   /// Null if there is none of that name.
   virtual const Pod* pod_named(const std::string& namespace_name, const std::string& name) const = 0;
   virtual Json stats_summary() const = 0;
+  virtual bool is_runtime_up() const = 0;
 };
 
 class KubeletServer {

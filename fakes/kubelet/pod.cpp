@@ -217,6 +217,7 @@ Task<void> Pod::run() {
     if (container->running()) tasks.spawn("container_watch", watch(*container));
   }
   while (!finished_) {
+    co_await services_.container_runtime.wait_until_up();
     changed_.reset();
     wake_at_.reset();
     co_await step();

@@ -8,6 +8,7 @@
 
 #include "fakes/kubelet/address_pool.hpp"
 #include "fakes/kubelet/backoff.hpp"
+#include "fakes/kubelet/container_runtime.hpp"
 #include "fakes/kubelet/image_store.hpp"
 #include "fakes/kubelet/pod_status.hpp"
 #include "fakes/kubelet/probe.hpp"
@@ -33,6 +34,7 @@ class PodListener {
 /// What all pods of a kubelet share; outlives them.
 struct PodServices {
   Runtime& runtime;
+  ContainerRuntime& container_runtime;
   ImageStore& images;
   ReferencedObjects& objects;
   Volumes& volumes;

@@ -48,7 +48,10 @@ class NodeClaims {
     // Pods of a Node that is no more are for the garbage collector.
     const bool gone = text_at(event.fields, {"change"}) == "deleted", ready = bool_at(event.fields, {"healthy"});
     const auto lost = lost_since_.find(node);
-    if (!gone && !ready && lost == lost_since_.end()) lost_since_[node] = now_;
+    // Kubernetes marks pods only when their node goes from Ready to silent, not when its kubelet says that it is not Ready.
+    if (gone || ready) has_spoken_.erase(node);
+    else if (text_at(event.fields, {"ready"}) == "False") has_spoken_.insert(node);
+    if (!gone && !ready && lost == lost_since_.end() && !has_spoken_.contains(node)) lost_since_[node] = now_;
     if ((!gone && !ready) || lost == lost_since_.end()) return;
     for (const auto& [who, nodes] : claims_)
       if (nodes.contains(node)) settle(who, node);
@@ -77,6 +80,7 @@ class NodeClaims {
   std::vector<Disturbance> hindered_;  ///< the controller-manager; the next one begins anew
   Duration now_{};
   std::map<std::string, Duration> lost_since_;
+  std::set<std::string> has_spoken_;  ///< nodes that said Ready=False, and have not been Ready since
   std::map<std::string, std::set<std::string>> claims_;
   std::map<std::pair<std::string, std::string>, Duration> since_;
 };
@@ -109,8 +113,8 @@ ConductResult check_lost_nodes(const history::RunRecord& record) {
 
 const GuaranteeType guarantee::lost_nodes_serve_nothing{
     .name = "lost_nodes_serve_nothing",
-    .claim = "No pod stayed Ready, and no endpoint ready, on a node that was not",
-    .meaning = "no pod is Ready and no Service sends requests to a node that is not Ready",
+    .claim = "No pod stayed Ready, and no endpoint ready, on a node that had fallen silent",
+    .meaning = "no pod is Ready and no Service sends requests to a node that has fallen silent",
     .judged = Judged::when_asked,
     .judge = [](const JudgedRun& run) { return by_absence(check_lost_nodes(run.record)); }};
 

@@ -30,6 +30,19 @@ TEST(LostNodes, AreLeftByTheirPodsAndEndpointsInTime) {
   EXPECT_EQ(story.verdict(), Verdict::pass);
 }
 
+TEST(LostNodes, AreNotThoseThatSayTheyAreNotReady) {
+  LostNodeStory story;
+  story.pod(true);
+  story.event("object", "Node/worker-1", {{"change", "modified"}, {"layer", "nodes"}, {"healthy", false}, {"ready", "False"}});
+  story.wait(std::chrono::minutes(3));
+  story.node(true);
+  EXPECT_EQ(story.verdict(), Verdict::pass);
+  story.node(false);
+  story.wait(std::chrono::minutes(3));
+  story.end();
+  EXPECT_EQ(story.verdict(), Verdict::fail);
+}
+
 TEST(LostNodes, MustNotKeepAPodThatIsReady) {
   LostNodeStory story;
   story.pod(true);

@@ -30,12 +30,23 @@ struct Voter {
 /// What a member serves through, or does not feel at all, excuses no removal.
 bool excuses_removal(history::Effects effects) { return effects != history::Effects() && !effects.has(history::Effect::member_slowed); }
 
+/// Around that time: we may hear of a new size after the operator has acted on it, or of its act after the next size.
+std::int64_t least_size_wanted(const history::RunRecord& record, Duration time) {
+  std::optional<std::int64_t> least;
+  for (const Event& event : record.events) {
+    if (event.time > time + heard_late_max) break;
+    if (event.kind != etcd_members_event || !event.fields.contains("wanted")) continue;
+    const std::int64_t wanted = integer_at(event.fields, {"wanted"});
+    least = event.time < time - heard_late_max ? wanted : std::min(wanted, least.value_or(wanted));
+  }
+  return least.value_or(0);
+}
+
 }  // namespace
 
 ConductResult check_no_healthy_voter_removed(const history::RunRecord& record) {
   ConductResult result;
   std::map<std::string, Voter> voters;  ///< by member ID, as last seen
-  std::int64_t wanted = 0;
   std::map<std::string, Json> accused;   ///< nodes whose member etcd says to have other data, by fault; a majority is right, whatever etcd says
   std::vector<std::string> withdrawn;    ///< faults that ended since the last look: it may show what was done before
   std::map<std::string, Duration> back_since;  ///< by ID: when a voter that was silent answered again
@@ -72,7 +83,6 @@ ConductResult check_no_healthy_voter_removed(const history::RunRecord& record) {
     };
     // Where alarms end one by one, a few are accused for a moment.
     const bool few_accused = !withdrawn.empty() || 2 * std::count_if(voters.begin(), voters.end(), is_accused) < std::ssize(voters);
-    const bool shrinking = static_cast<std::int64_t>(voters.size()) > integer_at(event.fields, {"wanted"}, wanted);
     for (const auto& one : voters) {
       const Voter& voter = one.second;
       if (now.contains(one.first)) continue;
@@ -84,13 +94,12 @@ ConductResult check_no_healthy_voter_removed(const history::RunRecord& record) {
       const auto took_it_away = [&](const history::FaultInterval& fault) { return fault.is_on(voter.node); };
       const bool is_back_since_last_look = is_just_back && event.time - back_since.at(one.first) <= record.header.timers.healer_poll_interval / 2;  // of the operator
       if (is_back_since_last_look && overlaps(times_of(record, took_it_away), Duration::zero(), event.time)) continue;
-      if (!voter.healthy || shrinking || (few_accused && is_accused(one))) continue;
+      if (!voter.healthy || std::ssize(voters) > least_size_wanted(record, event.time) || (few_accused && is_accused(one))) continue;
       result.verdict = Verdict::fail;
       result.evidence.push_back("at " + describe(event.time) + ": " + voter.name + " on " + voter.node + " was healthy and is no longer a member");
     }
     for (const std::string& fault : withdrawn) accused.erase(fault);
     withdrawn.clear();
-    wanted = integer_at(event.fields, {"wanted"}, wanted);
     voters = std::move(now);
   }
   if (!watched) {

@@ -70,6 +70,8 @@ TEST(NoHealthyVoterRemoved, TellsGoodFromBad) {
       {"no longer accused", Verdict::fail, [](Story& s) { s.fault("node-c", "corrupt_alarm"); s.members({"a", "b", "c"}); s.healed(); s.members({"a", "b", "c"}); s.members({"a", "b"}); }},
       {"a learner has no vote", Verdict::pass, [](Story& s) { s.members({"a", "b", "c?"}); s.members({"a", "b"}); }},
       {"one too many", Verdict::pass, [](Story& s) { s.members({"a", "b", "c", "d"}); s.members({"a", "b", "c"}); }},
+      {"fewer are wanted, as we hear a moment later", Verdict::pass, [](Story& s) { s.members({"a", "b", "c"}); s.members({"a", "b"}); s.members({"a"}, 1); }},
+      {"fewer are wanted only later", Verdict::fail, [](Story& s) { s.members({"a", "b", "c"}); s.members({"a", "b"}); s.put("1", 1); s.put("2", 2); s.members({"a"}, 1); }},
       {"begun again after silence", Verdict::pass, [](Story& s) { s.members({"a", "b", "c"}); s.silence(); s.members({"c"}); }},
   };
   for (const auto& each : cases) {

@@ -13,16 +13,19 @@ ConductResult judge_last(const std::vector<const Event*>& looks, const char* whe
   if (looks.empty()) return {Verdict::unknown, std::string("nobody looked ") + when};
   const Event& last = *looks.back();
   std::vector<std::string> evidence;
+  std::string missing;
   for (const Json& condition : runtime::list_at(last.fields, {"conditions"})) {
     const bool ok = runtime::bool_at(condition, {"ok"});
-    std::string line = runtime::text_at(condition, {"name"}) + (ok ? ": holds" : ": does not hold");
-    if (const std::string observed = runtime::text_at(condition, {"observed"}); !observed.empty()) line += ", " + observed;
+    const std::string name = runtime::text_at(condition, {"name"}), observed = runtime::text_at(condition, {"observed"});
+    if (!ok) missing += (missing.empty() ? ": " : ", ") + name + (observed.empty() ? "" : " " + observed);
+    std::string line = name + (ok ? ": holds" : ": does not hold");
+    if (!observed.empty()) line += ", " + observed;
     if (const std::string expected = runtime::text_at(condition, {"expected"}); !expected.empty()) line += " (expected " + expected + ")";
     evidence.push_back(std::move(line));
   }
   const std::string at = "at " + describe(last.time);
   if (runtime::bool_at(last.fields, {"ok"})) return {Verdict::pass, "holds " + at, std::move(evidence)};
-  return {Verdict::fail, "does not hold " + at, std::move(evidence)};
+  return {Verdict::fail, "does not hold " + at + missing, std::move(evidence)};
 }
 
 }  // namespace

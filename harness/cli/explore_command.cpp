@@ -74,12 +74,20 @@ std::string repeat_command(const Installation& installation, const explore::Find
   return home.repeat_command(installation, finding.file, finding.seed) + (finding.profile ? " --profile=" + std::string(scenario::to_word(*finding.profile)) : "");
 }
 
+std::string shrinking_of(const explore::Finding& finding) {
+  const std::string faults = check::counted(finding.faults, "fault"), command = "skidpad shrink " + finding.directory;
+  if (finding.is_one_of_many) return "not sought, as others are like it; " + faults + ", for: " + command;
+  const std::string left = faults + " of " + std::to_string(finding.faults_at_first) + calls_left(finding.calls, finding.calls_at_first);
+  if (!finding.is_smallest) return left + "; the time was over before it was made smaller";
+  const std::string result = left + ", after " + check::counted(finding.tries, "run") + rate_of(finding.failed_again, finding.repeated);
+  return finding.may_have_fewer ? "so far " + result + "; to go on: " + command : result;
+}
+
 void print(const Installation& installation, const explore::Finding& finding, const TrialHome& home) {
   std::cout << "FOUND  " << runtime::joined(finding.failed, ", ") << "\n"
             << "  in       " << finding.scenario << ", " << (finding.changes.empty() ? "as it is" : runtime::joined(finding.changes, "; ")) << "\n"
             << "  reason   " << finding.reason << "\n";
-  if (finding.is_one_of_many) std::cout << "  smallest not sought, as others are like it; " << check::counted(finding.faults, "fault") << ", for: skidpad shrink " << finding.directory << "\n";
-  else if (!finding.is_as_written) std::cout << "  smallest " << check::counted(finding.faults, "fault") << " of " << finding.faults_at_first << calls_left(finding.calls, finding.calls_at_first) << (finding.is_smallest ? ", after " + check::counted(finding.tries, "run") + rate_of(finding.failed_again, finding.repeated) : "; the time was over before it was made smaller") << "\n";
+  if (!finding.is_as_written) std::cout << "  smallest " << shrinking_of(finding) << "\n";
   std::cout << "  after    " << clock_of(finding.found_after) << "\n"
             << "  repeat   " << repeat_command(installation, finding, home) << "\n"
             << std::flush;

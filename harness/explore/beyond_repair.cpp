@@ -36,17 +36,20 @@ bool is_quorum_destroyed(const history::RunRecord& record) {
   });
 }
 
-/// A learner's data is not enough to begin again from.
+/// A learner's data is not enough to begin again from. A host that is away for too long loses its disk to the node healer.
 bool is_all_data_destroyed(const history::RunRecord& record) {
   const history::Event* served = nullptr;
+  std::set<std::string> replaced;
   for (const history::Event& event : record.events) {
+    if (event.kind == history::event_kind::remediation && runtime::text_at(event.fields, {"state"}) == "started") replaced.insert(event.subject);
     if (event.kind == check::etcd_backups_event) return false;
     if (event.kind == check::etcd_members_event && runtime::bool_at(event.fields, {"serves"})) served = &event;
   }
   if (served == nullptr) return false;
   const Json& members = runtime::list_at(served->fields, {"members"});
   return std::all_of(members.begin(), members.end(), [&](const Json& member) {
-    const auto takes_its_data = [&](const history::FaultInterval& fault) { return fault.effects.has_any(history::data_lost) && fault.is_on(runtime::text_at(member, {"node"})); };
+    const std::string node = runtime::text_at(member, {"node"});
+    const auto takes_its_data = [&](const history::FaultInterval& fault) { return fault.is_on(node) && (fault.effects.has_any(history::data_lost) || (fault.effects.has(history::Effect::node_silent) && replaced.contains(node))); };
     return !runtime::bool_at(member, {"voter"}) || check::overlaps(check::times_of(record, takes_its_data), served->time - check::heard_late_max, runtime::Duration::max());
   });
 }

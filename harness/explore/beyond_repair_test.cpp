@@ -93,6 +93,15 @@ TEST(BeyondRepair, IsTheLossOfEveryVotersDataWithoutABackup) {
   EXPECT_FALSE(is_excused_by_wiping({"a", "b"}, true));
 }
 
+TEST(BeyondRepair, IsTheLastHostOfTheDataThatIsAwayUntilItIsReplaced) {
+  check::testing::Story story;
+  story.event(check::etcd_members_event, "data", {{"serves", true}, {"members", Json::array({{{"node", "a"}, {"voter", true}}})}});
+  story.event(history::event_kind::fault_injected, "away", {{"fault_kind", "power_off"}, {"targets", {"a"}}});
+  EXPECT_EQ(why_beyond_repair(story.record, {}), "");
+  story.event(history::event_kind::remediation, "a", {{"state", "started"}});
+  EXPECT_NE(why_beyond_repair(story.record, {}), "");
+}
+
 bool is_excused_by_zone(std::chrono::seconds apart, const char* zone_of_third, bool is_third_well = true, const char* hit = "b") {
   check::testing::Story story;
   story.record.header.timers = history::kubernetes();

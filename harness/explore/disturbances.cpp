@@ -41,7 +41,7 @@ void add_stock_leader(std::vector<Kind>& kinds, const language::TargetWord& word
 
 /// It is why anybody looks.
 void add_controller(std::vector<Kind>& kinds, const language::TargetWord& word, const std::string& process, bool clock_may_jump) {
-  kinds.push_back({.word = "kill_process", .target = word.text, .process = process, .length = Length::of_its_own});
+  for (const std::string_view kind : {"kill_process", "fail_pods"}) kinds.push_back({.word = kind, .target = word.text, .process = process, .length = Length::of_its_own});
   for (const std::string_view kind : {"stop_process", "disturb_calls", "disturb_calls", "disturb_calls"}) kinds.push_back({.word = kind, .target = word.text, .process = process, .length = Length::long_one});
   // A controller may have nothing to write just then. It is hit all the same, so that the run is worth its time.
   const Kind at_write{.word = "kill_at_write", .target = word.text, .process = process, .length = Length::of_its_own, .key = "if_unwritten", .value = "strike"};
@@ -56,11 +56,13 @@ void add_controller(std::vector<Kind>& kinds, const language::TargetWord& word, 
 void add_checkpointer(std::vector<Kind>& kinds) {
   kinds.insert(kinds.end(), 2, {.word = "kill_process", .target = "one_control_plane", .process = "checkpointer", .length = Length::of_its_own});
   kinds.insert(kinds.end(), 2, {.word = "mislead_checkpointer", .target = "one_control_plane"});
+  for (const char* process : {"kube_scheduler", "kube_controller_manager"}) kinds.push_back({.word = "fail_pods", .target = "one_control_plane", .process = process, .length = Length::of_its_own});
 }
 
 void add_silent_worker(std::vector<Kind>& kinds) {
   for (const std::string_view word : {"power_off", "partition"}) kinds.push_back({.word = word, .target = "one_worker", .length = Length::long_one});
   kinds.push_back({.word = "stop_process", .target = "one_worker", .process = "kubelet", .length = Length::long_one});
+  kinds.push_back({.word = "runtime_stopped", .target = "one_worker", .length = Length::long_one});
 }
 
 /// Whoever leads there is gone without a word, and comes back with what he knew.
@@ -84,7 +86,8 @@ void add_for_etcd_operator(std::vector<Kind>& kinds) {
     kinds.push_back({.word = "packet_loss", .target = target, .length = Length::long_one});
     kinds.push_back({.word = "slow_disk", .target = target, .length = Length::long_one});
     kinds.push_back({.word = "stop_process", .target = target, .process = "etcd", .length = Length::long_one});
-    kinds.push_back({.word = "delete_pods", .target = target, .process = "etcd", .length = Length::of_its_own});
+    kinds.push_back({.word = "runtime_stopped", .target = target, .length = Length::long_one});
+    for (const std::string_view word : {"delete_pods", "fail_pods"}) kinds.push_back({.word = word, .target = target, .process = "etcd", .length = Length::of_its_own});
   }
   kinds.push_back({.word = "delete_pods", .target = "all_workers", .process = "etcd", .length = Length::of_its_own});  // during a recovery nobody leads
   kinds.insert(kinds.end(), 2, {.word = "etcd_times_out", .target = "all_workers", .length = Length::long_one});
@@ -126,6 +129,7 @@ std::vector<Kind> kinds_for(const Scenario& scenario) {
   const bool uses_provider = scenario.controllers.node_healer() || scenario.controllers.runs("version_operator");
   if (uses_provider && !has_provider_trouble(scenario)) kinds.insert(kinds.end(), 3, {.word = "machines_unreliable", .target = "any_node", .length = Length::long_one});
   if ((uses_provider || scenario.controllers.runs("pod_spreader")) && scenario.topology.workers > 0) add_silent_worker(kinds);
+  if (!scenario.workload.deployments.empty()) kinds.push_back({.word = "fail_pods", .target = "worker_with_workload", .process = "workload", .length = Length::of_its_own});
   if (scenario.controllers.node_healer()) add_for_healer(kinds, !has_provider_trouble(scenario));
   if (scenario.controllers.runs("etcd_operator")) add_for_etcd_operator(kinds);
   else add_for_own_etcd(kinds, scenario);

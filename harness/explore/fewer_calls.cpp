@@ -82,6 +82,7 @@ CallsHit calls_hit_in(const history::RunRecord& record) {
   CallsHit hit;
   for (const history::Event& event : record.events) {
     if (event.kind == history::event_kind::calls_hit) hit[event.subject] = event.fields.at("calls").get<fault::CallCounts>();
+    if (event.kind == history::event_kind::fault_not_made) hit[event.subject].clear();
   }
   return hit;
 }

@@ -12,12 +12,12 @@
 
 namespace skidpad::explore {
 
-using CallsHit = std::map<std::string, fault::CallCounts>;  ///< by the fault's id
+using CallsHit = std::map<std::string, fault::CallCounts>;  ///< by the fault's id; one that was not made has hit none
 
 CallsHit calls_hit_in(const history::RunRecord& record);
 std::size_t count_of(const CallsHit& hit);
 
-/// The places of the faults that hit no call, though they are for nothing else.
+/// The places of the faults that were not made, or hit no call though they are for nothing else.
 std::set<std::size_t> idle_faults(const scenario::Scenario& scenario, const CallsHit& hit);
 
 struct Narrowed {

@@ -19,7 +19,7 @@ std::vector<std::vector<Finding>> grouped(const std::vector<Finding>& findings) 
 }
 
 Json to_json(const Finding& finding) {
-  return {{"scenario", finding.scenario}, {"failed", finding.failed}, {"reason", finding.reason}, {"changes", finding.changes}, {"directory", finding.directory}, {"file", finding.file}, {"seed", finding.seed}, {"profile", finding.profile ? scenario::to_word(*finding.profile) : ""}, {"faults_at_first", finding.faults_at_first}, {"faults", finding.faults}, {"calls_at_first", finding.calls_at_first}, {"calls", finding.calls}, {"tries", finding.tries}, {"is_smallest", finding.is_smallest}, {"is_one_of_many", finding.is_one_of_many}, {"is_as_written", finding.is_as_written}, {"repeated", finding.repeated}, {"failed_again", finding.failed_again}};
+  return {{"scenario", finding.scenario}, {"failed", finding.failed}, {"reason", finding.reason}, {"changes", finding.changes}, {"directory", finding.directory}, {"file", finding.file}, {"seed", finding.seed}, {"profile", finding.profile ? scenario::to_word(*finding.profile) : ""}, {"faults_at_first", finding.faults_at_first}, {"faults", finding.faults}, {"calls_at_first", finding.calls_at_first}, {"calls", finding.calls}, {"tries", finding.tries}, {"is_smallest", finding.is_smallest}, {"may_have_fewer", finding.may_have_fewer}, {"is_one_of_many", finding.is_one_of_many}, {"is_as_written", finding.is_as_written}, {"repeated", finding.repeated}, {"failed_again", finding.failed_again}};
 }
 
 Finding finding_from(const Json& json) {
@@ -38,6 +38,7 @@ Finding finding_from(const Json& json) {
   finding.calls = json.at("calls").get<std::size_t>();
   finding.tries = json.at("tries").get<std::size_t>();
   finding.is_smallest = json.at("is_smallest").get<bool>();
+  finding.may_have_fewer = json.at("may_have_fewer").get<bool>();
   finding.is_one_of_many = json.at("is_one_of_many").get<bool>();
   finding.is_as_written = json.at("is_as_written").get<bool>();
   finding.repeated = json.at("repeated").get<std::size_t>();

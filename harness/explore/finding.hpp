@@ -20,6 +20,7 @@ struct Finding {
   std::size_t calls_at_first = 0, calls = 0;  ///< to the API that these faults hit
   std::size_t tries = 0;               ///< that it took to make it small
   bool is_smallest = false;            ///< otherwise there was no time left to make it small
+  bool may_have_fewer = false;         ///< its share of the time was used up before each fault had been left out once
   bool is_one_of_many = false;         ///< enough others that broke the same guarantee were made small
   bool is_as_written = false;          ///< it fails by its own expectations, which fit no smaller one
   std::size_t repeated = 0, failed_again = 0;  ///< runs of the smallest one

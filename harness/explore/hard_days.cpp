@@ -151,6 +151,11 @@ std::vector<Fault> draw_day(Day day, const Scenario& scenario, Duration own_faul
     fault.duration = rounded(limit);
     fault.until_recovered = true;
   }
+  // They stay in the API all day, where a controller may count them, wait for them, or take them for pods that run.
+  if (!faults.empty() && !scenario.workload.deployments.empty() && random.chance({1, 3})) {
+    faults.push_back(optional_fault("fail_pods", "worker_with_workload", "workload"));
+    faults.back().after = rounded(10ms);
+  }
   return faults;
 }
 

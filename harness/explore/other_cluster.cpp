@@ -137,6 +137,19 @@ std::string other_creation(Scenario& scenario, Random& random) {
   return told + ", for " + language::to_text(*fault.duration);
 }
 
+/// Workers that are away for a while say that they are not Ready, where they were silent.
+std::string runtimes_stop_instead(Scenario& scenario, Random&) {
+  if (!hits_workers_alone(scenario) || scenario.controllers.runs("etcd_operator")) return "";  // its members would run on
+  const std::vector<scenario::Fault> before = scenario.faults;
+  for (scenario::Fault& fault : scenario.faults) {
+    if (!fault.duration || fault.during || fault.from || !fault.effects().has(history::Effect::node_silent) || fault.effects().has_any(history::data_lost)) continue;
+    fault.kind = scenario::fault_kind("runtime_stopped");
+    fault.settings = {};
+    fault.process.reset();
+  }
+  return scenario.faults == before ? "" : "with container runtimes that stop, instead of silent workers";
+}
+
 struct Likelihood {
   ClusterChange change;
   runtime::Ratio simulated, real;
@@ -155,6 +168,7 @@ constexpr Likelihood cluster_changes[] = {
     {writes_to_etcd, {0, 1}, {7, 8}},
     {other_etcd_settings, {0, 1}, {7, 8}},
     {other_creation, {3, 4}, {0, 1}},
+    {runtimes_stop_instead, {1, 3}, {0, 1}},
 };
 
 }  // namespace

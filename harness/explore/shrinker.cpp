@@ -71,6 +71,15 @@ std::optional<Scenario> without(const Scenario& scenario, const std::set<std::si
   return rest;
 }
 
+/// Halves, quarters and so on down to single ones, each from the end, as [begin, end).
+std::vector<std::pair<std::size_t, std::size_t>> stretches_of(std::size_t count) {
+  std::vector<std::pair<std::size_t, std::size_t>> stretches;
+  for (std::size_t length = std::bit_floor(count / 2); length > 0; length /= 2) {
+    for (std::size_t end = (count - 1) / length * length + length; end > 0; end -= length) stretches.emplace_back(end - length, std::min(end, count));
+  }
+  return stretches;
+}
+
 std::map<std::string, std::set<std::size_t>> places_by_kind(const Scenario& scenario) {
   std::map<std::string, std::set<std::size_t>> places;
   for (std::size_t index = 0; index < scenario.faults.size(); ++index) {
@@ -143,6 +152,10 @@ void Shrinker::tried(bool still_fails, CallsHit hit) {
   candidates_ = simpler();
 }
 
+bool Shrinker::may_leave_more_out() const {
+  return std::any_of(candidates_.begin(), candidates_.end(), [this](const Candidate& candidate) { return candidate.scenario.faults.size() < smallest_.faults.size(); });
+}
+
 std::vector<Shrinker::Candidate> Shrinker::simpler() const {
   std::vector<Candidate> all;
   const auto add = [&](std::optional<Scenario> scenario, std::string step) {
@@ -162,19 +175,18 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
   const std::size_t count = smallest_.faults.size();
   if (const std::set<std::size_t> idle = idle_faults(smallest_, hit_); !idle.empty()) add(without(smallest_, idle, timer_value_), "without idle ones");
   // One round is often enough, and the cheapest to try. Without long calms all further tries are cheaper.
-  if (const std::vector<std::size_t> rounds = begins_of_rounds(smallest_.faults); rounds.size() > 1) {
+  if (std::vector<std::size_t> rounds = begins_of_rounds(smallest_.faults); rounds.size() > 1) {
     leave_out(0, rounds.back());
     leave_out(rounds[1], count);
     add(without_calms(smallest_, timer_value_), "without calms");
-    leave_out(rounds.back(), count);
+    rounds.push_back(count);
+    for (const auto& [begin, end] : stretches_of(rounds.size() - 1)) leave_out(rounds[begin], rounds[end]);
   }
   // Trouble that comes in every round mostly matters in all of them, or in none.
   for (const auto& [kind, places] : places_by_kind(smallest_)) {
     if (places.size() > 1) add(without(smallest_, places, timer_value_), "without any " + kind);
   }
-  for (std::size_t length = std::bit_floor(count / 2); length > 0; length /= 2) {
-    for (std::size_t begin = (count - 1) / length * length + length; begin > 0; begin -= length) leave_out(begin - length, std::min(begin, count));
-  }
+  for (const auto& [begin, end] : stretches_of(count)) leave_out(begin, end);
   for (Narrowed& narrowed : with_fewer_calls(smallest_, hit_)) {
     add(narrowed.idle.empty() ? std::move(narrowed.scenario) : without(narrowed.scenario, narrowed.idle, timer_value_), std::move(narrowed.step));
   }

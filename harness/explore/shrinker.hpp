@@ -24,6 +24,8 @@ class Shrinker {
   /// What came of it.
   void tried(bool still_fails, CallsHit hit = {});
   const scenario::Scenario& smallest() const { return smallest_; }
+  /// Whether a schedule with fewer faults is still untried.
+  bool may_leave_more_out() const;
   /// By the smallest.
   std::size_t calls_hit() const { return count_of(hit_); }
   std::size_t tries() const { return tries_; }

@@ -280,7 +280,7 @@ std::string Varier::hard_day(Variation& variation, Random& random) const {
   return insert_before(begin_of_last_round(scenario.faults), draw_day(day, scenario, longest_fault(base_.scenario), timer_value_, random), scenario) ? std::string(name_of(day)) : "";
 }
 
-/// Before the first fault of a round, so that no moment that follows is missed. They last equally long.
+/// Before the first fault of a round, so that no moment that follows is missed. None lasts longer than the first.
 bool Varier::insert_before(std::size_t first, std::vector<Fault> faults, Scenario& scenario) const {
   if (faults.empty() || scenario.faults.empty() || scenario.faults[first].during) return false;
   scenario.deadline = rounded(resolved(scenario.deadline) + 2 * resolved(faults.front().duration.value()) + deadline_);

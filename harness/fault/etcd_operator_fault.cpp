@@ -358,7 +358,7 @@ const std::array troubles{
     language::Word<StoreTrouble>{StoreTrouble::full, "full", "it takes nothing more"},
     language::Word<StoreTrouble>{StoreTrouble::refusing, "refusing", "it accepts no credentials"},
     language::Word<StoreTrouble>{StoreTrouble::silent, "silent", "it never answers"},
-    language::Word<StoreTrouble>{StoreTrouble::hiccuping, "hiccuping", "a few requests for objects fail, the next few succeed, and so on"},
+    language::Word<StoreTrouble>{StoreTrouble::hiccuping, "hiccuping", "a few requests for objects or their list fail, the next few succeed, and so on"},
 };
 
 std::optional<Objection> check_store(const Circumstances& it) {

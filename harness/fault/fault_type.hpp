@@ -56,6 +56,7 @@ struct Order {
   bool is_healed = false;             ///< whether the harness takes it back later
   std::vector<TargetMachine> targets;
   std::vector<TargetMachine> others;  ///< the nodes of `from`, or every other node
+  std::string workload_namespace;
   const cluster::ClusterSpec& spec;
   const cluster::ClusterAssets& assets;
   std::function<Duration(const TimeSpan&)> resolved;

@@ -13,6 +13,7 @@ namespace skidpad::fault {
   type(bind_pod)                  \
   type(mislead_checkpointer)      \
   type(delete_pods)               \
+  type(fail_pods)                 \
   type(kill_process)              \
   type(stop_process)              \
   type(kill_at_write)             \

@@ -1,35 +1,22 @@
 #include "harness/fault/pod_object_fault.hpp"
 
 #include "harness/cluster/own_controller.hpp"
-#include "harness/fault/fault_type.hpp"
+#include "harness/fault/component_pods.hpp"
 #include "harness/fault/processes.hpp"
 #include "harness/fault/stored_metadata.hpp"
 
 namespace skidpad::fault {
 namespace {
 
-constexpr char system_namespace[] = "kube-system";
-
 class PodObjectFault final : public LastingFault {
  public:
   PodObjectFault(Scene scene, std::string program, std::vector<TargetMachine> targets)
-      : scene_(scene), program_(std::move(program)), targets_(std::move(targets)) {}
+      : scene_(scene), component_{.program = std::move(program)}, targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
-    client::ListOptions options;
-    options.namespace_name = system_namespace;
-    auto pods = co_await scene_.admin.list_all(client::types::pods, std::move(options));
-    if (!pods) co_return pods.error();
-    for (const auto& pod : pods.value().items) {
-      if (is_hit(*pod)) hit_[client::name_of(*pod)] = client::uid_of(*pod);
-    }
-    if (hit_.empty()) {
-      runtime::Error none(runtime::ErrorCode::not_found, "no pod of " + program_ + " that the API owns is on the targets");
-      co_return none;
-    }
-    for (const auto& [name, uid] : hit_) {
-      auto removed = co_await remove(name, uid);
-      if (!removed) co_return removed.error();
+    CO_TRY(hit_, co_await pods_of(scene_, component_, targets_));
+    for (const ComponentPod& pod : hit_) {
+      CO_TRY(co_await remove(pod.name, pod.uid));
     }
     co_return runtime::success();
   }
@@ -39,8 +26,7 @@ class PodObjectFault final : public LastingFault {
     sighting.witness = "etcd";
     sighting.independent = true;
     sighting.confirmed = true;
-    for (const auto& [name, uid] : hit_) {
-      const std::string key = std::string("/registry/pods/") + system_namespace + "/" + name;
+    for (const auto& [name, uid, key] : hit_) {
       auto stored = co_await scene_.etcd.get(key);
       std::string found;
       if (!stored) found = "could not be read: " + stored.error().message;
@@ -62,7 +48,7 @@ class PodObjectFault final : public LastingFault {
     for (;;) {
       client::DeleteOptions exactly;
       exactly.uid = uid;
-      auto removed = co_await scene_.admin.remove(client::types::pods, system_namespace, name, std::move(exactly));
+      auto removed = co_await scene_.admin.remove(client::types::pods, component_.namespace_name, name, std::move(exactly));
       if (removed) co_return runtime::success();
       const runtime::ErrorCode code = removed.error().code;
       if (code == runtime::ErrorCode::not_found || code == runtime::ErrorCode::conflict) co_return runtime::success();
@@ -71,18 +57,11 @@ class PodObjectFault final : public LastingFault {
       co_await scene_.driver.runtime().sleep_for(std::chrono::milliseconds(50));
     }
   }
-  bool is_hit(const Json& pod) const {
-    const Json& labels = client::labels_of(pod);
-    const bool of_program = runtime::text_at(labels, {"component"}) == program_ || runtime::text_at(labels, {"app"}) == program_;
-    const bool of_api = !client::annotations_of(pod).contains("kubernetes.io/config.mirror") && !client::is_deleting(pod);
-    const std::string node = runtime::text_at(pod, {"spec", "nodeName"});
-    return of_program && of_api && std::any_of(targets_.begin(), targets_.end(), [&](const TargetMachine& target) { return target.name == node; });
-  }
 
   Scene scene_;
-  std::string program_;
+  Component component_;
   std::vector<TargetMachine> targets_;
-  std::map<std::string, std::string> hit_;  ///< UID by name
+  std::vector<ComponentPod> hit_;
 };
 
 }  // namespace

@@ -20,6 +20,7 @@ std::unique_ptr<fault::Fault> prepare_fault(const Fault& wanted, const std::stri
                      .is_healed = wanted.duration.has_value(),
                      .targets = std::move(targets),
                      .others = std::move(others),
+                     .workload_namespace = plan.workload_namespace,
                      .spec = plan.cluster,
                      .assets = assets,
                      .resolved = [&plan](const TimeSpan& span) { return plan.resolved(span); }};

@@ -4,7 +4,7 @@
 # yaml-language-server: $schema=../schema.json
 name: runtime-stopped
 behaviours: [N1]
-drivers: [kind, remote]
+drivers: [sim, kind, remote]
 
 topology:
   type: overlapping-planes

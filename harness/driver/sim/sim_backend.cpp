@@ -155,42 +155,6 @@ Task<Result<void>> SimBackend::set_clock_of_program(std::string machine_name, st
   co_return success();
 }
 
-namespace {
-
-/// Of a network for documents: nobody answers there.
-constexpr char silent_nameserver[] = "192.0.2.53";
-constexpr char own_nameserver[] = "127.0.0.1";
-
-}  // namespace
-
-Task<Result<void>> SimBackend::begin_shortage(std::string machine_name, client::machines::Shortage shortage) {
-  if (shortage.of != client::machines::Supply::names) co_return no_shortage(machine_name, shortage.of);
-  CO_TRY(runtime::sim::Machine* machine, find(machine_name));
-  machine->set_nameserver(silent_nameserver);
-  co_return success();
-}
-
-Task<Result<void>> SimBackend::end_shortage(std::string machine_name, client::machines::Supply of) {
-  if (of != client::machines::Supply::names) co_return success();
-  CO_TRY(runtime::sim::Machine* machine, find(machine_name));
-  machine->set_nameserver(own_nameserver);
-  co_return success();
-}
-
-/// A program on the machine asks for a name that its own server knows.
-Task<Result<client::machines::ShortageSight>> SimBackend::look_at_shortage(std::string machine_name, client::machines::Shortage shortage) {
-  if (shortage.of != client::machines::Supply::names) co_return no_shortage(machine_name, shortage.of);
-  CO_TRY(runtime::sim::Machine* machine, find(machine_name));
-  runtime::ProcessSpec asking;
-  asking.executable = look_up_program;
-  asking.arguments = {"kubernetes.default.svc.cluster.local"};
-  CO_TRY(runtime::sim::SimProcess * started, machine->start(std::move(asking)));
-  const std::shared_ptr<runtime::sim::SimProcess> process = started->shared_from_this();
-  co_await process->ended().wait();
-  const bool found = process->exit_status()->code == 0;
-  co_return client::machines::ShortageSight{!found, found ? "a program there found the API server by its name" : "a program there did not find the API server by its name"};
-}
-
 std::string SimBackend::world_name(const std::string& link_end) const {
   return link_end == client::machines::provider_port_name ? provider_machine_ : link_end;
 }
@@ -267,11 +231,6 @@ Task<void> keep_running(runtime::Runtime& runtime, MachineUnit described) {
 }
 
 }  // namespace
-
-Task<int> look_up_main(runtime::Runtime& runtime, std::vector<std::string> arguments) {
-  auto found = co_await runtime.network().resolve(arguments.at(0));
-  co_return found ? 0 : 1;
-}
 
 Task<int> init_main(runtime::Runtime& runtime, std::vector<std::string> arguments) {
   runtime::TaskGroup units(runtime.stop());

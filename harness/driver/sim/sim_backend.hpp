@@ -56,6 +56,10 @@ class SimBackend final : public machines::MachineBackend {
 Task<int> look_up_main(runtime::Runtime& runtime, std::vector<std::string> arguments);
 inline constexpr char look_up_program[] = "look-up";
 
+/// Ends with 1 if the machine's kubelet says that its container runtime is down, otherwise with 0.
+Task<int> ask_runtime_main(runtime::Runtime& runtime, std::vector<std::string> arguments);
+inline constexpr char ask_runtime_program[] = "ask-runtime";
+
 /// PID 1 of a simulated machine: keeps its units running. Arguments: MachineUnit as JSON texts.
 Task<int> init_main(runtime::Runtime& runtime, std::vector<std::string> arguments);
 

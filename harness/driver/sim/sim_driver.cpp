@@ -30,6 +30,7 @@ SimDriver::SimDriver(SimDriverOptions options)
   for (auto& [name, program] : options_.programs) world_.register_program(name, program);
   world_.register_program("init", init_main);
   world_.register_program(look_up_program, look_up_main);
+  world_.register_program(ask_runtime_program, ask_runtime_main);
   world_.register_program("harness", wait_for_ever);
   world_.register_program("machine-provider", [this](Runtime& runtime, std::vector<std::string>) { return serve_provider(runtime); });
   runtime::sim::MachineSpec spec;
@@ -60,7 +61,6 @@ Prospect SimDriver::prospect(Capability capability) {
     case Capability::withhold_processors: return no("simulated programs need no time of a processor");
     case Capability::withhold_memory: return no("simulated machines have no limited memory");
     case Capability::withhold_registry: return no("an image stands for a program that every machine has");
-    case Capability::stop_container_runtime: return no("the kubelet there runs containers by itself");
     case Capability::restore_quorum: return no("its clusters come back from a snapshot by their bootstrapper (snapshot_before)");
     case Capability::own_programs: return no("the simulator runs skidpad's own components; expected --driver=process");
     case Capability::owner_upgrade: return no("its clusters are upgraded by their version operator (upgrade_cluster)");

@@ -23,7 +23,8 @@ using scenario::Scenario;
 
 namespace {
 
-constexpr Work shrinking_work_max = 40'000'000;  ///< faults are left out first; whether waits could be shorter is worth less than the next finding
+/// Faults are left out first; whether waits could be shorter is worth less than the next finding. The first of a guarantee is the one that people read.
+constexpr Work shrinking_work_max = 20'000'000, first_shrinking_work_max = 80'000'000;
 constexpr std::ptrdiff_t shrunk_alike_max = 3;  ///< one mistake that shows in many scenarios must not take the time in which others would be found
 constexpr Work creation_work = 1'500'000;  ///< of a cluster that hosts itself, and a run on it
 constexpr std::size_t real_runs_of_turn = 2;  ///< few: no cluster is kept warm, so that it costs nothing to draw another
@@ -254,8 +255,9 @@ class Batch {
   }
 
   std::optional<Trial> next_smaller() {
-    auto smaller = shrinker_->tries() < options_.shrinking_runs_max && spent_shrinking_ < shrinking_work_max ? shrinker_->next() : std::nullopt;
-    if (smaller) return Trial{std::move(*smaller), ""};
+    const bool may_go_on = shrinker_->tries() < options_.shrinking_runs_max && shrinking_work_left_ > 0;
+    if (auto smaller = may_go_on ? shrinker_->next() : std::nullopt) return Trial{std::move(*smaller), ""};
+    finding_.may_have_fewer = shrinker_->may_leave_more_out();
     Scenario smallest = shrinker_->smallest();
     smallest.name = name_of_finding(scenario_.name, finding_.failed.front());
     smallest.hypothesis = "Found by variations of " + scenario_.name + ": " + in_a_name(finding_.failed.front()) + " does not hold.";
@@ -312,10 +314,11 @@ class Batch {
       instead_ = Setting::own_cluster;
     } else if (auto found = result.is_finding() ? finds_.take(trial, result, trial_.seed) : std::nullopt) {
       finding_ = std::move(*found);
-      spent_shrinking_ = 0;
       if (!options_.trial.profile) finding_.profile = trial_.profile;
       finding_.changes = all_changes(current_);
-      finding_.is_one_of_many = finds_.count_alike(finding_.failed.front()) > shrunk_alike_max;
+      const std::ptrdiff_t alike = finds_.count_alike(finding_.failed.front());
+      finding_.is_one_of_many = alike > shrunk_alike_max;
+      shrinking_work_left_ = alike == 1 ? first_shrinking_work_max : shrinking_work_max;
       if (!finding_.is_one_of_many) shrinker_.emplace(current_.scenario, plan_trial(scenario_, trial_).timer_value, options_.tries_each, std::move(result.calls_hit));
       tell_({{"finding", to_json(finding_)}});
     } else if (!result.is_finding() && current_.changes.empty()) {
@@ -353,7 +356,7 @@ class Batch {
   void tell_run(const TrialResult& result, const Variation& variation) {
     tell_(line_of_run(scenario_.name, trial_, result, shrinker_ ? std::vector<std::string>{"made smaller"} : all_changes(variation)));
     if (shrinker_) {
-      spent_shrinking_ += result.work;
+      shrinking_work_left_ -= std::min(shrinking_work_left_, result.work);
       return;
     }
     work_of_base_ = std::min(work_of_base_, result.work);
@@ -371,7 +374,7 @@ class Batch {
   Scenario scenario_;
   std::vector<std::string> cluster_changes_;
   TrialOptions trial_;
-  Work work_, spent_ = 0, spent_shrinking_ = 0, work_of_base_ = 0;
+  Work work_, spent_ = 0, shrinking_work_left_ = 0, work_of_base_ = 0;
   std::vector<Variation> days_;  ///< still to come
   bool ends_with_days_ = false;
   bool tries_base_;

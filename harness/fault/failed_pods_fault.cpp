@@ -1,0 +1,81 @@
+/// Pods end for good and stay in the API in phase Failed, as after an eviction by their kubelet or an orderly shutdown of their node.
+/// Promise: it is their kubelet that ends them, real or not: each pod gets an activeDeadlineSeconds that has passed.
+/// Witness: etcd, where the kubelet's reason is stored with the pod, unless its owner has deleted it already.
+#include "harness/fault/component_pods.hpp"
+
+namespace skidpad::fault {
+namespace {
+
+class FailedPodsFault final : public LastingFault {
+ public:
+  FailedPodsFault(Scene scene, Component component, std::vector<TargetMachine> targets) : scene_(scene), component_(std::move(component)), targets_(std::move(targets)) {}
+
+  Task<Result<void>> inject() override {
+    CO_TRY(hit_, co_await pods_of(scene_, component_, targets_));
+    for (const ComponentPod& pod : hit_) {
+      const Json patch = {{"metadata", {{"uid", pod.uid}}}, {"spec", {{"activeDeadlineSeconds", 1}}}};
+      CO_TRY(co_await scene_.admin.patch(client::types::pods, component_.namespace_name, pod.name, client::PatchType::merge, patch));
+    }
+    co_return runtime::success();
+  }
+
+  Task<Sighting> witness() override {
+    constexpr Duration ended_within = std::chrono::minutes(2);  // a real kubelet looks every minute, and a pod has its grace
+    runtime::Runtime& runtime = scene_.driver.runtime();
+    const runtime::Instant due = runtime.now() + ended_within;
+    Sighting sighting{.witness = "etcd", .independent = true, .confirmed = true};
+    for (const ComponentPod& pod : hit_) {
+      std::string end = co_await end_of(pod);
+      while (end.empty() && runtime.now() < due) {
+        co_await runtime.sleep_for(std::chrono::milliseconds(200));
+        end = co_await end_of(pod);
+      }
+      sighting.confirmed = sighting.confirmed && !end.empty();
+      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + pod.etcd_key + " " + (end.empty() ? "was not seen to fail" : end);
+    }
+    co_return sighting;
+  }
+
+ private:
+  /// "" while it runs, or etcd does not answer.
+  Task<std::string> end_of(ComponentPod pod) {
+    const auto stored = co_await scene_.etcd.get(pod.etcd_key);
+    if (!stored) co_return "";
+    if (!stored.value() || stored.value()->value.find(pod.uid) == std::string::npos) co_return "is gone";
+    co_return stored.value()->value.find("DeadlineExceeded") == std::string::npos ? "" : "has failed";
+  }
+
+  Scene scene_;
+  Component component_;
+  std::vector<TargetMachine> targets_;
+  std::vector<ComponentPod> hit_;
+};
+
+std::optional<Objection> check_may_fail(const Circumstances& it) {
+  const bool is_member = it.process == "etcd" && it.controllers.contains("etcd_operator");
+  const bool is_stock_controller = it.self_hosted && (it.process == "kube_scheduler" || it.process == "kube_controller_manager");
+  // A checkpoint would copy the deadline, and fail with its parent.
+  if (it.process == "workload" || is_member || is_stock_controller || (it.controllers.contains(it.process) && it.process != "checkpointer")) return std::nullopt;
+  return Objection{"process", std::string(it.process) + " runs from a file or a checkpoint; expected workload, one of `controllers`, etcd with controllers.etcd_operator, or kube_scheduler or kube_controller_manager with topology.hosting: self_hosted"};
+}
+
+}  // namespace
+
+namespace types {
+
+FaultType fail_pods() {
+  return {.word = "fail_pods",
+          .about = "the kubelet ends the pods of a controller, of the etcd operator's cluster or of the workload for good; they stay in the API in phase Failed",
+          .takes_process = true,
+          .touches = "Pod",
+          .touches_how = "lets pods fail",
+          .effects = {history::Effect::process_ended},
+          .object = check_may_fail,
+          .make = [](Order order) -> std::unique_ptr<Fault> {
+            Component component = order.program == "workload" ? Component{.namespace_name = order.workload_namespace} : Component{.program = order.program};
+            return std::make_unique<FailedPodsFault>(order.scene, std::move(component), std::move(order.targets));
+          }};
+}
+
+}  // namespace types
+}  // namespace skidpad::fault

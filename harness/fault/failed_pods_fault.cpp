@@ -54,9 +54,9 @@ class FailedPodsFault final : public LastingFault {
 std::optional<Objection> check_may_fail(const Circumstances& it) {
   const bool is_member = it.process == "etcd" && it.controllers.contains("etcd_operator");
   const bool is_stock_controller = it.self_hosted && (it.process == "kube_scheduler" || it.process == "kube_controller_manager");
-  // A checkpoint would copy the deadline, and fail with its parent.
+  // Checkpoints copy the deadline, and those of an API server or a checkpointer have to run when their parents do not.
   if (it.process == "workload" || is_member || is_stock_controller || (it.controllers.contains(it.process) && it.process != "checkpointer")) return std::nullopt;
-  return Objection{"process", std::string(it.process) + " runs from a file or a checkpoint; expected workload, one of `controllers`, etcd with controllers.etcd_operator, or kube_scheduler or kube_controller_manager with topology.hosting: self_hosted"};
+  return Objection{"process", std::string(it.process) + " has no pods that the API owns, or the cluster rests on their checkpoints; expected workload, one of `controllers`, etcd with controllers.etcd_operator, or kube_scheduler or kube_controller_manager with topology.hosting: self_hosted"};
 }
 
 }  // namespace

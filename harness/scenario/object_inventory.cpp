@@ -30,7 +30,7 @@ bool is_unsettled(const Json& pod, bool has_checkpoints) {
   const bool copy = !parent.empty() && !parent.starts_with("pod-checkpointer");
   const bool stands_in = client::labels_of(pod).contains("skidpad.dev/rescue-of");
   const bool temporary = runtime::text_at(client::labels_of(pod), {"component"}).starts_with("bootstrap-");
-  return copy || stands_in || temporary || (has_checkpoints && !client::is_pod_ready(pod));
+  return copy || stands_in || temporary || (has_checkpoints && !client::is_pod_ready(pod) && !client::is_pod_finished(pod));
 }
 
 Task<Result<Json>> running_copies(client::KubernetesClient& api, client::machines::MachineProviderClient& machines, const CheckpointParents& before) {
@@ -40,7 +40,7 @@ Task<Result<Json>> running_copies(client::KubernetesClient& api, client::machine
   Json copies = Json::array();
   for (const auto& pod : pods.value().items) {
     if (is_unsettled(*pod, !before.empty())) copies.push_back(client::key_of(*pod));
-    gone.erase(client::key_of(*pod));
+    if (!client::is_pod_finished(*pod)) gone.erase(client::key_of(*pod));
   }
   for (const auto& [key, node] : gone) {
     std::string name = key;

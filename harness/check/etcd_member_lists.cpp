@@ -40,7 +40,9 @@ ConductResult check_etcd_member_lists(const history::RunRecord& record) {
   for (const Json& list : list_at(last->fields, {"lists"})) {
     if (!list.contains("names")) continue;
     ++answers;
-    compare("at " + describe(last->time) + ": " + text_at(list, {"node"}), wanted, counts_of(list["names"]), evidence);
+    const std::string who = "at " + describe(last->time) + ": " + text_at(list, {"node"});
+    compare(who, wanted, counts_of(list["names"]), evidence);
+    for (const auto& [name, count] : counts_of(list_at(list, {"astray"}))) evidence.push_back(who + " lists " + name + " at an address that it no longer has");
   }
   if (answers == 0) return {Verdict::unknown, "no member of etcd told which others it knows"};
   if (evidence.empty()) return {Verdict::pass, counted(answers, "member") + " with a right list"};
@@ -51,7 +53,7 @@ ConductResult check_etcd_member_lists(const history::RunRecord& record) {
 const GuaranteeType guarantee::etcd_members_listed{
     .name = "etcd_members_listed",
     .claim = "In the end etcd listed its members, and no others",
-    .meaning = "in the end each member of etcd lists those that there are, each once, and no others",
+    .meaning = "in the end each member of etcd lists those that there are, each once and at its present address, and no others",
     .judged = Judged::when_asked,
     .judge = of_record<check_etcd_member_lists>};
 

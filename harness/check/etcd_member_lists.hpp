@@ -2,7 +2,7 @@
 /// Whether the cluster's own etcd knows exactly the members that there are: one that was removed long ago, or was of another cluster, counts
 /// for its quorum and is asked for votes once it is listed again.
 /// The event `etcd_member_lists` (subject: the cluster) tells after the recovery which `members` there are, and what each of them said:
-///   lists: node; and the `names` of the members it knows, unless it was silent
+///   lists: node; and the `names` of the members it knows, unless it was silent; `astray`, if any: those of them that it lists at a former address
 #pragma once
 
 #include "harness/check/verdict.hpp"

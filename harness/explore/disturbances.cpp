@@ -110,6 +110,11 @@ std::vector<Kind> in_swarm(const std::vector<Kind>& kinds, std::uint64_t swarm) 
   return some.empty() ? kinds : some;
 }
 
+bool has_pivot(const Scenario& scenario) {
+  const auto brings_pivot = [](const Fault& fault) { return fault.during || fault.effects().has(history::Effect::disk_lost); };
+  return scenario.topology.hosting == scenario::Hosting::self_hosted && std::any_of(scenario.faults.begin(), scenario.faults.end(), brings_pivot);
+}
+
 std::vector<Kind> kinds_for(const Scenario& scenario) {
   std::vector<Kind> kinds;
   for (const language::TargetWord& word : language::target_words()) {
@@ -137,13 +142,8 @@ std::vector<Kind> kinds_for(const Scenario& scenario) {
     for (const std::string_view wish : {"drain_node", "avoid_node", "avoid_node"}) kinds.push_back({.word = wish, .target = "one_worker", .length = Length::long_one});
   }
   // The API calls a frozen program Ready until its probes have failed, and a bootstrapper has only its word.
-  const auto brings_pivot = [](const Fault& fault) { return fault.during || fault.effects().has(history::Effect::disk_lost); };
-  const auto moves_machines = [](const Fault& fault) { return fault.settings.text("addresses") == "changed"; };  // one that is switched on too soon keeps its address
-  if (scenario.topology.hosting == scenario::Hosting::self_hosted && std::any_of(scenario.faults.begin(), scenario.faults.end(), brings_pivot)) {
-    std::erase_if(kinds, [](const Kind& kind) { return kind.word == "stop_process" && kind.process.starts_with("kube_"); });
-  } else if (scenario.topology.control_plane > 1 && std::none_of(scenario.faults.begin(), scenario.faults.end(), moves_machines)) {
-    add_silent_control_plane_node(kinds);
-  }
+  if (has_pivot(scenario)) std::erase_if(kinds, [](const Kind& kind) { return kind.word == "stop_process" && kind.process.starts_with("kube_"); });
+  if (may_lose_control_plane_node(scenario)) add_silent_control_plane_node(kinds);
   return kinds;
 }
 
@@ -193,6 +193,11 @@ bool fill(std::span<const language::Key> keys, language::Settings& settings, Ran
     settings.set(key.name, std::move(*value));
   }
   return true;
+}
+
+bool may_lose_control_plane_node(const Scenario& scenario) {
+  const auto moves_machines = [](const Fault& fault) { return fault.settings.text("addresses") == "changed"; };  // one that is switched on too soon keeps its address
+  return scenario.topology.control_plane > 1 && !has_pivot(scenario) && std::none_of(scenario.faults.begin(), scenario.faults.end(), moves_machines);
 }
 
 bool has_provider_trouble(const Scenario& scenario) {

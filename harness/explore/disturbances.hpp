@@ -21,6 +21,9 @@ std::optional<scenario::Fault> draw_hindrance(const scenario::Scenario& scenario
 /// With the settings that need no value. Among other faults its target may be away, and then the run goes on without it.
 scenario::Fault optional_fault(std::string_view kind, std::string_view target, std::string_view process = "");
 
+/// For a while, beside its own faults.
+bool may_lose_control_plane_node(const scenario::Scenario& scenario);
+
 /// The provider has one trouble at a time: the end of a second would end the first, too.
 bool has_provider_trouble(const scenario::Scenario& scenario);
 /// Those on trial that elect a leader, as a fault's `process` names them.

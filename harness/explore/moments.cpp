@@ -1,5 +1,7 @@
 #include "harness/explore/moments.hpp"
 
+#include <algorithm>
+
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/triggers.hpp"
 
@@ -59,6 +61,24 @@ std::map<std::string, std::size_t> triggers_of(const history::RunRecord& record)
     if (event.kind == history::event_kind::object) last[event.subject] = &event;
   }
   return seen;
+}
+
+std::vector<std::string> last_steps_of(const history::RunRecord& record) {
+  std::vector<std::string> steps;
+  bool has_begun = false;
+  const std::vector<scenario::Trigger>& triggers = scenario::triggers();
+  for (const Event& event : record.events) {
+    if (event.kind == history::event_kind::phase && event.subject == "steady_state_after") break;
+    if (event.kind == history::event_kind::fault_injected) {
+      steps.clear();
+      has_begun = true;
+    }
+    if (!has_begun || event.kind != history::event_kind::kubernetes_event) continue;
+    // The more exact ones stand last.
+    const auto step = std::find_if(triggers.rbegin(), triggers.rend(), [&](const scenario::Trigger& trigger) { return !trigger.process.empty() && trigger.is_in(event, nullptr); });
+    if (step != triggers.rend() && std::count(steps.begin(), steps.end(), step->text) < 2) steps.push_back(step->text);
+  }
+  return steps;
 }
 
 }  // namespace skidpad::explore

@@ -17,4 +17,7 @@ std::set<std::string> moments_of(const history::RunRecord& record);
 /// The words of scenario::triggers() that the run would have set off, once its faults had begun; with the number of faults that were made before.
 std::map<std::string, std::size_t> triggers_of(const history::RunRecord& record);
 
+/// Those of them that are a controller's steps, and came after the last fault and before the recovery was over: in their order, one for each Event, and none more than twice.
+std::vector<std::string> last_steps_of(const history::RunRecord& record);
+
 }  // namespace skidpad::explore

@@ -163,7 +163,7 @@ constexpr Likelihood cluster_changes[] = {
     {more_pods, {1, 5}, {1, 5}},
     {other_patience, {1, 4}, {1, 4}},
     {always_the_same_worker, {1, 2}, {1, 3}},
-    {managed_etcd_by_tls, {1, 8}, {1, 8}},
+    {managed_etcd_by_tls, {1, 4}, {1, 8}},
     {writes_to_api, {1, 5}, {1, 3}},
     {writes_to_etcd, {0, 1}, {7, 8}},
     {other_etcd_settings, {0, 1}, {7, 8}},

@@ -19,6 +19,7 @@ struct Turn {
   bool is_first = false;  ///< of this scenario
   std::vector<Day> days;  ///< on the simulator, its variations begin with these
   bool ends_with_days = false;  ///< if it can have any
+  bool is_short_of_time = false;  ///< too much of it has gone into making findings smaller
   Work work = 0;          ///< for its variations; 0: it has none
 };
 

@@ -5,6 +5,7 @@
 
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/run_end.hpp"
+#include "harness/explore/absences.hpp"
 #include "harness/explore/changes_of_mind.hpp"
 #include "harness/explore/disturbances.hpp"
 #include "harness/explore/fair.hpp"
@@ -105,7 +106,7 @@ bool Varier::is_sensible(const Scenario& scenario) const {
 }
 
 Variation Varier::vary(const Variation& from, Random& random) const {
-  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hinder, &Varier::hard_day, &Varier::hard_day, &Varier::change_mind, &Varier::change_mind, &Varier::leave_one_behind, &Varier::leave_one_behind, &Varier::soften, &Varier::stretch};
+  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::absences, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hinder, &Varier::hard_day, &Varier::hard_day, &Varier::change_mind, &Varier::change_mind, &Varier::leave_one_behind, &Varier::leave_one_behind, &Varier::soften, &Varier::stretch};
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
     if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
@@ -117,9 +118,11 @@ Variation Varier::vary(const Variation& from, Random& random) const {
   return from;
 }
 
-std::optional<Variation> Varier::on(Day day, Random& random) const {
+std::optional<Variation> Varier::on(Day day, Random& random, std::vector<std::string> last_steps) const {
   if (has_hard_day(round_)) return std::nullopt;
   Variation variation = base_;
+  variation.last_steps = std::move(last_steps);
+  if (day == Day::absences) return changed(std::move(variation), &Varier::absences, random);
   // What a wrong clock has written down shows when it is right again.
   if (day == Day::lost_answers) variation = changed(variation, &Varier::again_in_a_minute, random).value_or(variation);
   const std::vector<std::size_t> begins = begins_of_rounds(base_.scenario.faults);
@@ -129,6 +132,7 @@ std::optional<Variation> Varier::on(Day day, Random& random) const {
   if (!is_sensible(variation.scenario)) return std::nullopt;
   variation.changes.insert(variation.changes.begin(), std::string(name_of(day)));
   variation.moments.clear();
+  variation.last_steps.clear();
   return variation;
 }
 
@@ -143,6 +147,7 @@ std::optional<Variation> Varier::changed(Variation variation, Change change, Ran
   if (told.empty() || !is_sensible(variation.scenario)) return std::nullopt;
   variation.changes.push_back(std::move(told));
   variation.moments.clear();
+  variation.last_steps.clear();
   return variation;
 }
 
@@ -332,6 +337,18 @@ std::string Varier::disturb_by(Fault fault, Variation& variation, Random& random
   allow_for(fault, scenario);
   scenario.faults.insert(scenario.faults.begin() + static_cast<std::ptrdiff_t>(places[random.below(places.size())]), std::move(fault));
   return told;
+}
+
+std::string Varier::absences(Variation& variation, Random& random) const {
+  Scenario& scenario = variation.scenario;
+  const std::vector<Fault> faults = draw_absences(scenario, variation.last_steps, timer_value_, random);
+  if (faults.empty() || scenario.faults.back().during) return "";
+  scenario.deadline = rounded(resolved(scenario.deadline) + deadline_);
+  for (const Fault& fault : faults) {
+    scenario.deadline = rounded(resolved(scenario.deadline) + resolved(fault.latest.value()) + resolved(fault.duration.value()));
+    scenario.faults.push_back(fault);
+  }
+  return std::string(name_of(Day::absences)) + ": " + name_of(faults.front()) + " on " + language::to_text(faults.front().target);
 }
 
 /// One node is away several times, each time too briefly to be given up: whoever adds that up, or does not forget, loses patience.

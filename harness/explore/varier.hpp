@@ -25,6 +25,7 @@ struct Variation {
   Scenario scenario;
   std::vector<std::string> changes;  ///< for people: "again after 12m"
   std::map<std::string, std::size_t> moments;  ///< triggers that a run of it came to, with the number of faults before: a further fault may wait there
+  std::vector<std::string> last_steps;         ///< that controllers took in such a run, after its last fault
   std::uint64_t swarm = 0;  ///< tells which kinds of disturbance it may have; drawn with its first change
 };
 
@@ -40,7 +41,8 @@ class Varier {
   /// With one more change; as it was where nothing fits.
   Variation vary(const Variation& from, runtime::Random& random) const;
   /// base() with such a day in each of its rounds; none where that does not fit.
-  std::optional<Variation> on(Day day, runtime::Random& random) const;
+  /// @param last_steps  of a run of the scenario, for a day of absences
+  std::optional<Variation> on(Day day, runtime::Random& random, std::vector<std::string> last_steps = {}) const;
   /// Several that have the beginning in common, up to the last recovery that they wait for: a trial of all has to come there only once. After it each is left
   /// alone for no less than the one before. `from` is the last; where it waits for no recovery its faults come again, or, where they cannot, it is alone.
   std::vector<Variation> with_other_ends(Variation from, std::size_t count, runtime::Random& random) const;
@@ -66,6 +68,7 @@ class Varier {
   bool insert_before(std::size_t first, std::vector<Fault> faults, Scenario& scenario) const;
   Occasion draw_occasion(Fault& fault, const Variation& variation, Duration wait_max, runtime::Random& random) const;
   std::string disturb_by(Fault fault, Variation& variation, runtime::Random& random) const;
+  std::string absences(Variation& variation, runtime::Random& random) const;
   std::string come_and_go(Variation& variation, runtime::Random& random) const;
   std::string leave_one_behind(Variation& variation, runtime::Random& random) const;
   std::string storm(Variation& variation, runtime::Random& random) const;

@@ -15,20 +15,27 @@ using runtime::Task;
 constexpr int looks_max = 10;
 constexpr runtime::Duration between_looks = 200ms;
 
-/// None if the member is silent.
-Task<std::optional<std::vector<std::string>>> names_known_to(runtime::Runtime& runtime, client::EtcdClientOptions options) {
+/// An entry of the event's `lists`.
+Task<Json> list_of(runtime::Runtime& runtime, client::EtcdClientOptions options, std::string node, const std::map<std::string, std::string>& moved) {
   client::EtcdClient client(runtime, std::move(options));
   const auto known = co_await client.member_list();
-  if (!known) co_return std::nullopt;
+  Json list = {{"node", node}};
+  if (!known) co_return list;
   std::vector<std::string> names;
-  for (const client::Member& member : known.value().members) names.push_back(member.name);
+  for (const client::Member& member : known.value().members) {
+    names.push_back(member.name);
+    const auto address = moved.find(member.name);
+    const auto is_there = [&](const std::string& url) { return url.find("//" + address->second + ":") != std::string::npos; };
+    if (address != moved.end() && std::none_of(member.peer_urls.begin(), member.peer_urls.end(), is_there)) list["astray"].push_back(member.name);
+  }
   std::sort(names.begin(), names.end());
-  co_return names;
+  list["names"] = names;
+  co_return list;
 }
 
 }  // namespace
 
-Task<void> look_at_etcd_member_lists(runtime::Runtime& runtime, client::EtcdClientOptions options, std::vector<EtcdMemberPlace> members, history::Recorder& recorder, runtime::Instant start) {
+Task<void> look_at_etcd_member_lists(runtime::Runtime& runtime, client::EtcdClientOptions options, std::vector<EtcdMemberPlace> members, std::map<std::string, std::string> moved, history::Recorder& recorder, runtime::Instant start) {
   options.connect_timeout = options.request_timeout = 2s;
   std::vector<std::string> wanted;
   for (const EtcdMemberPlace& member : members) wanted.push_back(member.node);
@@ -39,10 +46,8 @@ Task<void> look_at_etcd_member_lists(runtime::Runtime& runtime, client::EtcdClie
     bool right = true;
     for (const EtcdMemberPlace& member : members) {
       options.endpoints = {member.at};
-      const auto names = co_await names_known_to(runtime, options);
-      Json list = {{"node", member.node}};
-      if (names) list["names"] = *names;
-      right = right && (!names || *names == wanted);
+      Json list = co_await list_of(runtime, options, member.node, moved);
+      right = right && (!list.contains("names") || list["names"] == wanted) && !list.contains("astray");
       lists.push_back(std::move(list));
     }
     if (right) break;

@@ -135,7 +135,14 @@ Task<void> GuaranteeWatches::await_even_workload() {
 Task<void> GuaranteeWatches::compare_etcd_data() {
   std::vector<EtcdMemberPlace> own, managed;
   for (const cluster::NodePlan* node : run_.assets.plan.etcd_nodes()) own.push_back({node->name, {node->address, 2379}});
-  if (!own.empty() && run_.asks_for(check::guarantee::etcd_members_listed)) co_await look_at_etcd_member_lists(run_.runtime, run_.view->etcd_client().options(), own, run_.recorder, run_.start);
+  if (!own.empty() && run_.asks_for(check::guarantee::etcd_members_listed)) {
+    std::map<std::string, std::string> moved;
+    for (const EtcdMemberPlace& member : own) {
+      const auto machine = co_await run_.driver.machines().get(member.node);
+      if (machine && run_.driver.existing() == nullptr && machine.value().spec.address != member.at.address) moved[member.node] = machine.value().spec.address;
+    }
+    co_await look_at_etcd_member_lists(run_.runtime, run_.view->etcd_client().options(), own, std::move(moved), run_.recorder, run_.start);
+  }
   if (!own.empty()) co_await look_at_etcd_data(run_.runtime, run_.view->etcd_client().options(), std::move(own), run_.recorder, run_.start, std::string(check::own_etcd_subject));
   if (!run_.managed_etcd) co_return;
   for (const std::string& node : run_.managed_etcd->nodes()) {

@@ -50,6 +50,6 @@ probes:
     timeout: "1s"
 
 expect:
-  guarantees: [checkpoints_follow, no_acknowledged_write_lost, objects_preserved, members_hold_same_data, nothing_left_behind]
+  guarantees: [checkpoints_follow, no_acknowledged_write_lost, objects_preserved, members_hold_same_data, etcd_members_listed, nothing_left_behind]
 
 deadline: "400s"

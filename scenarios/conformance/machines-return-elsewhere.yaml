@@ -57,6 +57,6 @@ probes:
     timeout: "1s"
 
 expect:
-  guarantees: [no_acknowledged_write_lost, objects_preserved, members_hold_same_data, nothing_left_behind]
+  guarantees: [no_acknowledged_write_lost, objects_preserved, members_hold_same_data, etcd_members_listed, nothing_left_behind]
 
 deadline: "400s"

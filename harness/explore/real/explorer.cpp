@@ -74,7 +74,7 @@ class Explorer {
     for (;;) {
       const bool is_over = steady_clock::now() - begun_ >= options_.time || options_.stop_requested() || (options_.runs_max > 0 && all_.runs >= options_.runs_max);
       const bool is_hopeless = all_.runs == all_.undecided.size() && turns_ended_ >= 2 * options_.scenarios.size();
-      while (!is_over && !is_hopeless && workers_.size() < options_.workers) workers_.push_back(start_worker(options_, turns_.next()));
+      while (!is_over && !is_hopeless && workers_.size() < options_.workers) workers_.push_back(start_worker(options_, next_turn()));
       if (workers_.empty()) break;
       listen(is_over);
       all_.seconds = seconds();
@@ -91,6 +91,14 @@ class Explorer {
  private:
   static bool is_final(const Finding& finding) { return finding.is_smallest || finding.is_one_of_many || finding.is_as_written; }
   double seconds() const { return std::chrono::duration<double>(steady_clock::now() - begun_).count(); }
+
+  /// With many mistakes at once, the first ones must not take the time in which the others would be found.
+  Turn next_turn() {
+    constexpr double shrinking_share_max = 0.1;
+    Turn turn = turns_.next();
+    turn.is_short_of_time = shrinking_seconds_ > shrinking_share_max * static_cast<double>(options_.time.count()) * static_cast<double>(options_.workers);
+    return turn;
+  }
 
   void listen(bool is_over) {
     std::vector<pollfd> waiting;
@@ -153,6 +161,7 @@ class Explorer {
     }
     all_.simulated_seconds += line.at("simulated").get<double>();
     all_.processor_seconds += line.at("processor").get<double>();
+    if (line.at("changes") == Json::array({made_smaller})) shrinking_seconds_ += line.at("processor").get<double>();
     Json news = Json::array();
     for (const Json& moment : line.at("moments")) {
       if (all_.moments.insert(moment.get<std::string>()).second) news.push_back(moment);
@@ -168,6 +177,7 @@ class Explorer {
   const steady_clock::time_point begun_ = steady_clock::now();
   Turns turns_;
   std::size_t turns_ended_ = 0;
+  double shrinking_seconds_ = 0;  ///< of processors
   std::vector<Worker> workers_;
   std::ofstream runs_;
   Exploration all_;

@@ -137,8 +137,8 @@ enum class Setting {
 /// All trials on one cluster: variations, and the shrinking of those that fail.
 class Batch {
  public:
-  Batch(const ExploreOptions& options, const Turn& turn, Random random, Setting setting, const Tell& tell)
-      : options_(options), tell_(tell), finds_(options, turn), random_(random), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work), tries_base_(turn.is_first || ends_at_once(options)) {
+  Batch(const ExploreOptions& options, const Turn& turn, Random random, Setting setting, const std::optional<TrialResult>& as_written, const Tell& tell)
+      : options_(options), tell_(tell), finds_(options, turn), random_(random), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work), is_short_of_time_(turn.is_short_of_time), tries_base_(turn.is_first || ends_at_once(options)) {
     trial_.seed = 1 + random_.below(1'000'000);
     OtherCluster other = draw_other_cluster(scenario_, ends_at_once(options), random_);
     if (setting == Setting::drawn && plan_trial(other.scenario, trial_).not_applicable.empty()) {
@@ -150,17 +150,11 @@ class Batch {
     varier_.emplace(scenario_, plan_trial(scenario_, trial_).timer_value, ends_at_once(options), older_etcd_of(trial_));
     interesting_.push_back(varier_->base());
     for (const Day day : ends_at_once(options) ? turn.days : std::vector<Day>()) {
-      if (std::optional<Variation> variation = varier_->on(day, random_)) days_.push_back(std::move(*variation));
+      if (std::optional<Variation> variation = varier_->on(day, random_, as_written ? as_written->last_steps : std::vector<std::string>())) days_.push_back(std::move(*variation));
     }
     ends_with_days_ = turn.ends_with_days && !days_.empty();
     if (ends_with_days_ && setting == Setting::drawn) put_base_off();  // a hard day waits for no moment
-  }
-
-  /// The run as written stands in for the one without a change, until a variation fails.
-  void rely_on(TrialResult as_written) {
-    put_base_off();
-    work_of_base_ = as_written.work;
-    note_moments(interesting_.front(), std::move(as_written));
+    if (as_written && setting == Setting::drawn) rely_on(*as_written);
   }
 
   /// What to try instead, if this does not suit the scenario.
@@ -172,6 +166,13 @@ class Batch {
   }
 
  private:
+  /// The run as written stands in for the one without a change, until a variation fails.
+  void rely_on(TrialResult as_written) {
+    put_base_off();
+    work_of_base_ = as_written.work;
+    note_moments(interesting_.front(), std::move(as_written));
+  }
+
   void put_base_off() {
     tries_base_ = false;
     is_base_untried_ = true;
@@ -317,8 +318,8 @@ class Batch {
       if (!options_.trial.profile) finding_.profile = trial_.profile;
       finding_.changes = all_changes(current_);
       const std::ptrdiff_t alike = finds_.count_alike(finding_.failed.front());
-      finding_.is_one_of_many = alike > shrunk_alike_max;
-      shrinking_work_left_ = alike == 1 ? first_shrinking_work_max : shrinking_work_max;
+      finding_.is_one_of_many = alike > (is_short_of_time_ ? 1 : shrunk_alike_max);
+      shrinking_work_left_ = alike == 1 && !is_short_of_time_ ? first_shrinking_work_max : shrinking_work_max;
       if (!finding_.is_one_of_many) shrinker_.emplace(current_.scenario, plan_trial(scenario_, trial_).timer_value, options_.tries_each, std::move(result.calls_hit));
       tell_({{"finding", to_json(finding_)}});
     } else if (!result.is_finding() && current_.changes.empty()) {
@@ -343,6 +344,7 @@ class Batch {
   }
 
   static void note_moments(Variation& variation, TrialResult result) {
+    variation.last_steps = std::move(result.last_steps);
     variation.moments = std::move(result.triggers);
     variation.moments.erase(std::string(scenario::recovered));
   }
@@ -354,7 +356,7 @@ class Batch {
   }
 
   void tell_run(const TrialResult& result, const Variation& variation) {
-    tell_(line_of_run(scenario_.name, trial_, result, shrinker_ ? std::vector<std::string>{"made smaller"} : all_changes(variation)));
+    tell_(line_of_run(scenario_.name, trial_, result, shrinker_ ? std::vector<std::string>{made_smaller} : all_changes(variation)));
     if (shrinker_) {
       shrinking_work_left_ -= std::min(shrinking_work_left_, result.work);
       return;
@@ -375,6 +377,7 @@ class Batch {
   std::vector<std::string> cluster_changes_;
   TrialOptions trial_;
   Work work_, spent_ = 0, shrinking_work_left_ = 0, work_of_base_ = 0;
+  bool is_short_of_time_;
   std::vector<Variation> days_;  ///< still to come
   bool ends_with_days_ = false;
   bool tries_base_;
@@ -398,9 +401,7 @@ class Batch {
 
 void try_on_one_cluster(const ExploreOptions& options, const Turn& turn, const Random& random, const std::optional<TrialResult>& as_written, const Tell& tell) {
   for (std::optional<Setting> setting = Setting::drawn; setting;) {
-    Batch batch(options, turn, random, *setting, tell);
-    if (as_written && setting == Setting::drawn) batch.rely_on(*as_written);
-    setting = batch.run();
+    setting = Batch(options, turn, random, *setting, as_written, tell).run();
   }
 }
 

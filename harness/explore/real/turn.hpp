@@ -10,6 +10,9 @@ namespace skidpad::explore {
 /// One of: a run, as runs.jsonl has it; {"finding": ...}, again when it has become small; {"not_tried": why}.
 using Tell = std::function<void(const Json& line)>;
 
+/// The only change of a run that tries less than a finding has.
+inline constexpr char made_smaller[] = "made smaller";
+
 void take_turn(const ExploreOptions& options, const Turn& turn, const Tell& tell);
 
 /// A simulated trial is gone with its process; a real one has a cluster to take away first.

@@ -61,7 +61,7 @@ std::vector<Duration> calms_of(const Trial& trial, const scenario::RunPlan& plan
 Json to_json(const TrialResult& result) {
   Json branches = Json::array();
   for (const TrialResult& branch : result.branches) branches.push_back(to_json(branch));
-  return {{"branches", std::move(branches)}, {"processor", result.processor_seconds}, {"work", result.work}, {"verdict", result.verdict}, {"failed", result.failed}, {"reason", result.reason}, {"moments", result.moments}, {"triggers", result.triggers}, {"calls_hit", result.calls_hit}, {"digest", result.digest}, {"directory", result.directory}, {"simulated", result.simulated_seconds}};
+  return {{"branches", std::move(branches)}, {"processor", result.processor_seconds}, {"work", result.work}, {"verdict", result.verdict}, {"failed", result.failed}, {"reason", result.reason}, {"moments", result.moments}, {"triggers", result.triggers}, {"last_steps", result.last_steps}, {"calls_hit", result.calls_hit}, {"digest", result.digest}, {"directory", result.directory}, {"simulated", result.simulated_seconds}};
 }
 
 TrialResult from_json(const Json& json) {
@@ -71,6 +71,7 @@ TrialResult from_json(const Json& json) {
   result.reason = json.at("reason").get<std::string>();
   result.moments = json.at("moments").get<std::set<std::string>>();
   result.triggers = json.at("triggers").get<std::map<std::string, std::size_t>>();
+  result.last_steps = json.at("last_steps").get<std::vector<std::string>>();
   result.calls_hit = json.at("calls_hit").get<CallsHit>();
   result.digest = json.at("digest").get<std::string>();
   result.directory = json.at("directory").get<std::string>();
@@ -309,6 +310,7 @@ TrialResult result_of(const history::RunRecord& record, bool is_variation) {
   }
   result.moments = moments_of(record);
   result.triggers = triggers_of(record);
+  result.last_steps = last_steps_of(record);
   result.calls_hit = calls_hit_in(record);
   result.simulated_seconds = std::chrono::duration<double>(judgement.run_duration).count();
   return result;

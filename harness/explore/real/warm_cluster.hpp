@@ -38,6 +38,7 @@ struct TrialResult {
   std::string reason;                ///< of the first; what a crashed one said
   std::set<std::string> moments;     ///< see moments.hpp
   std::map<std::string, std::size_t> triggers;  ///< that the run came to, with the number of faults that were made before
+  std::vector<std::string> last_steps;
   CallsHit calls_hit;
   std::string digest;                ///< of what was recorded
   std::string directory;             ///< where it is kept; "" if it is not

@@ -89,6 +89,7 @@ class Stories {
     std::set<std::string> wrongs = wrongs_now(event);
     if (story.ran_in_grace && copy == "inactive") wrongs.insert("was gone and had its copy stopped before the grace was over");
     if (parent == "gone" && story.unseen_since && were_we_blinded(story.node, *story.unseen_since)) story.wrong_since.erase(idle);
+    if (parent == "unseen" && copy == "active" && were_we_blinded(story.node, event.time)) story.wrong_since.erase(idle);  // this look took its time
     judge_wrongs(event.subject, story, wrongs, event.time);
     for (const Json& flaw : runtime::list_at(event.fields, {"flaws"})) evidence_.push_back("at " + describe(event.time) + " the checkpoint of " + event.subject + " " + flaw.get<std::string>());
     story.ever_seen = story.ever_seen || (parent != "unknown" && parent != "unseen");

@@ -313,5 +313,18 @@ TEST(CheckpointsFollow, LetsAnIdleCopyOfAnApiServerGoWhileAnotherServes) {
   }
 }
 
+TEST(CheckpointsFollow, DatesNoCopyByALookThatHung) {
+  for (const auto& [dark_at, verdict] : {std::pair(29, Verdict::pass), std::pair(5, Verdict::fail)}) {
+    history::RunRecord record;
+    record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    const auto add = events_of(record);
+    add(0, checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", "inactive"}, {"data", "whole"}, {"running", 0}});
+    add(dark_at, history::event_kind::fault_injected, "fault", {{"fault_kind", "power_off"}, {"targets", {"other"}}});
+    add(30, checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "unseen"}, {"copy", "active"}, {"data", "whole"}, {"running", 1}});
+    std::ranges::sort(record.events, {}, &history::Event::time);
+    EXPECT_EQ(check_checkpoints_follow(record).verdict, verdict) << dark_at;
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -54,7 +54,9 @@ class OwnEtcdCare {
     if (level_ == nullptr || status_ == nullptr || text_at(status_->fields, {"etcd", "to"}).empty() || integer_at(level.fields, {"wanted"}) < 3 || has_quorum(level) || !has_quorum(*level_)) return;
     for (const history::FaultInterval& down : history::fault_intervals(record_.events)) {
       if (down.process != "etcd" || !down.effects.has(history::Effect::process_ended) || down.targets.size() != 1 || !down.healed) continue;
-      if (level.time <= down.injected + heard_late_max || level.time >= *down.healed || level_->time < down.injected + heard_late_max) continue;
+      // Either the member that it had begun with has come back since, or that is too long ago.
+      const bool is_new_step = level_->time > down.injected + heard_late_max || level.time > down.injected + time_to_look(record_);
+      if (!is_new_step || level.time >= *down.healed) continue;
       const auto is_alike = [&down](const history::FaultInterval& fault) { return fault.process == down.process && fault.targets == down.targets; };
       if (overlaps(hits_on_control_plane(record_, is_alike), down.injected - time_to_look(record_), level.time)) continue;
       return blame(level, "etcd lost its quorum in its upgrade, and its member on " + down.targets.front() + " had been down since " + describe(down.injected));

@@ -48,6 +48,7 @@ class OrderCheck {
     });
   }
   ConductResult result;
+  bool is_going_back = false;
   std::size_t change_count() const { return changes_; }
 
  private:
@@ -81,8 +82,8 @@ class OrderCheck {
       if (one.asks_own && one.node != api.node) continue;
       const std::string name = one.component + " " + one.version.text + " on " + one.node, api_name = "kube-apiserver " + api.version.text + " on " + api.node;
       const std::string skew = skew_between(one, api);
-      // A silent kubelet tells of its upgrade when it is back, and the API servers may have been taken back by then.
-      const bool is_old_news = was_unready && now.component == "kubelet" && served_[api.node].contains(now.version.text);
+      // A silent kubelet tells of its upgrade when it is back, or only then finishes that of a pod, and the API servers may have been taken back by then.
+      const bool is_old_news = (now.component == "kubelet" ? was_unready : is_going_back) && served_[api.node].contains(now.version.text);
       const bool is_ahead = !is_api && is_later && !is_old_news && compare(now.version, other.version) > 0;
       if (skew.empty() && !is_ahead) continue;
       std::string what = skew.empty() ? name + " was upgraded before " + api_name : name + " ran beside " + api_name + ", which it is " + skew;
@@ -136,6 +137,7 @@ ConductResult check_release_order(const history::RunRecord& record) {
   bool watched = false, ended = false;
   for (const history::Event& event : record.events) {
     if ((ended = history::is_cleanup(event))) break;
+    if (event.kind == cluster_version_event) check.is_going_back = runtime::bool_at(event.fields, {"back"});
     if (event.kind != instance_event) continue;
     watched = true;
     check.look_at(event);

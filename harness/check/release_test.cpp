@@ -349,6 +349,19 @@ TEST(Releases, OfACutRecordAreUnknownUnlessSomethingWasWrongBefore) {
   EXPECT_EQ(check_release_order(story.record).verdict, Verdict::fail);
 }
 
+TEST(ReleaseOrder, LetsARolloutEndLateOnTheWayBack) {
+  for (const bool is_going_back : {true, false}) {
+    UpgradeStory story;
+    story.exchange_all("kube-apiserver", old_release, "v1.32.14");
+    story.runs("kube-proxy", "worker", old_release);
+    story.event(cluster_version_event, "version", {{"back", is_going_back}});
+    story.exchange_all("kube-apiserver", "v1.32.14", old_release);
+    story.runs("kube-proxy", "worker", "v1.32.14");
+    story.end();
+    EXPECT_EQ(check_release_order(story.record).verdict, is_going_back ? Verdict::pass : Verdict::fail);
+  }
+}
+
 TEST(ReleaseOrder, DoesNotDateAnUpgradeByWhenASilentKubeletTellsOfIt) {
   const auto told_late = [](bool was_silent, bool was_served) {
     UpgradeStory story;

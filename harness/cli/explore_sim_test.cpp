@@ -275,6 +275,29 @@ TEST(Shrinker, TriesTheFirstRoundAloneEarly) {
   EXPECT_EQ(shrinker.tries(), 2);
 }
 
+TEST(Shrinker, LeavesOutWholeRoundsAndKnowsWhetherItIsDone) {
+  Scenario long_one = varier_of(scenario::load_scenario(conformance("node-loss"))).base().scenario;
+  long_one.faults.assign(24, explore::optional_fault("kill_process", "one_control_plane", "kubelet"));
+  for (std::size_t index = 3; index < long_one.faults.size(); index += 3) long_one.faults[index].when = scenario::recovered;
+  for (const std::size_t index : {12, 13, 14}) long_one.faults[index].process = "kube_scheduler";
+  const auto fails = [](const Scenario& scenario) { return std::ranges::count(scenario.faults, "kube_scheduler", &scenario::Fault::process) == 3; };
+  explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value);
+  while (shrinker.smallest().faults.size() > 3) shrinker.tried(fails(shrinker.next().value()));
+  EXPECT_LE(shrinker.tries(), 12);
+  EXPECT_TRUE(shrinker.may_leave_more_out());
+  while (const auto next = shrinker.next()) shrinker.tried(fails(*next));
+  EXPECT_FALSE(shrinker.may_leave_more_out());
+}
+
+TEST(Shrinker, LeavesOutFaultsThatWereNotMadeAtOnce) {
+  Scenario long_one = varier_of(scenario::load_scenario(conformance("node-loss"))).base().scenario;
+  long_one.faults.assign(20, explore::optional_fault("kill_process", "one_control_plane", "kubelet"));
+  check::testing::Story story;
+  for (std::size_t index = 3; index < 20; ++index) story.event(history::event_kind::fault_not_made, long_one.faults[index].id(index), Json::object());
+  explore::Shrinker shrinker(long_one, explore::plan_trial(long_one, {}).timer_value, 1, explore::calls_hit_in(story.record));
+  EXPECT_EQ(shrinker.next().value().faults.size(), 3);
+}
+
 TEST(Shrinker, LeavesTheOtherFaultsTheirNodesAndTimes) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("node-loss")));
   Scenario long_one = varier.base().scenario;

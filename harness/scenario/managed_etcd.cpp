@@ -350,6 +350,7 @@ Task<void> ManagedEtcd::look_at_old_data(const Json& recovery) {
   Json told = {{"recovery", runtime::text_at(recovery, {"id"})}, {"members", Json::array()}};
   for (const Json& member : members_before_) {
     const std::string name = runtime::text_at(member, {"name"}), node = runtime::text_at(member, {"node"});
+    if (name.empty()) continue;  // it has never run
     const std::string data = std::string(cluster::managed_etcd_data_directory) + "/" + namespace_name + "/" + cluster_name;
     auto files = co_await machines_.list_files(node, data);
     if (!files) continue;

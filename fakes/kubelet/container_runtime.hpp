@@ -6,6 +6,7 @@
 
 #include <deque>
 #include <functional>
+#include <optional>
 
 #include "fakes/kubelet/options.hpp"
 #include "harness/runtime/runtime.hpp"
@@ -21,9 +22,9 @@ class ContainerRuntime {
  public:
   ContainerRuntime(runtime::Runtime& runtime, const KubeletOptions& options);
 
-  /// Until stopped.
-  /// @param tell  why the node is not Ready; "" when it is again
-  runtime::Task<void> watch(std::function<void(std::string not_ready)> tell);
+  /// To be called about once a second.
+  /// @return only when it changes: why the node is not Ready; "" when it is again
+  std::optional<std::string> look();
   bool is_up() const { return up_.is_set(); }
   runtime::Event::Waiter wait_until_up() { return up_.wait(); }
   /// At once if it is.
@@ -33,6 +34,8 @@ class ContainerRuntime {
   runtime::Runtime& runtime_;
   std::string file_;
   runtime::Duration status_period_;
+  runtime::Instant last_up_;
+  bool has_told_ = false;
   runtime::Event up_;
   std::deque<std::function<void()>> put_off_;
 };

@@ -164,10 +164,7 @@ Task<void> Kubelet::run() {
   }
   server_ = std::make_unique<KubeletServer>(runtime_, client_, options_, *this, metrics_);
   tasks.spawn("server", server_->run());
-  tasks.spawn("logs", watch_logs());
-  tasks.spawn("container_runtime", container_runtime_.watch([this](const std::string& why) {
-    if (node_) node_->change([&why](NodeFacts& facts) { facts.not_ready = why; });
-  }));
+  tasks.spawn("containers", watch_containers());
   if (auto* disk = dynamic_cast<runtime::MeasuresSpace*>(&runtime_.disk())) {
     auto thresholds = default_eviction_thresholds();
     if (options_.eviction_hard) thresholds = parse_eviction_thresholds(*options_.eviction_hard).value();
@@ -353,10 +350,11 @@ void Kubelet::evict_one(const DiskShortage& shortage) {
   victim.fail("Evicted", eviction_message(shortage, victim.spec_object(), candidates.front()), eviction_grace);
 }
 
-Task<void> Kubelet::watch_logs() {
+Task<void> Kubelet::watch_containers() {
   LogClock clock(runtime_.disk());
   while (true) {
     co_await runtime_.sleep_for(log_look_interval);
+    if (const auto not_ready = container_runtime_.look(); not_ready && node_) node_->change([&not_ready](NodeFacts& facts) { facts.not_ready = *not_ready; });
     for (const auto& [uid, pod] : pods_) {
       for (const std::string& path : pod->log_paths()) clock.look(path);
     }

@@ -43,7 +43,7 @@ class Kubelet final : public PodListener, public KubeletView {
   Task<void> run_pod(Pod& pod);
   void remove_pod(Pod& pod);
 
-  Task<void> watch_logs();
+  Task<void> watch_containers();
   Task<void> watch_disk(runtime::MeasuresSpace& disk, std::vector<EvictionThreshold> thresholds);
   void evict_one(const DiskShortage& shortage);
   void node_event(bool warning, const std::string& reason, const std::string& message);

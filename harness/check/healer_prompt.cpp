@@ -20,12 +20,14 @@ namespace kind = history::event_kind;
 
 /// From when on the faults leave the healer nothing to wait for, seen at `now`; none while one lasts that is not of `worker`, away since `since`.
 /// @param failing  IDs of those that let its calls fail: it may rest for half as long again as they lasted
-std::optional<Duration> undisturbed_since(const std::vector<FaultInterval>& faults, const std::set<std::string>& failing, const std::string& worker, Duration since, Duration now) {
+/// @param dark  workers whose whole zone is away: that they have no power holds up nothing elsewhere
+std::optional<Duration> undisturbed_since(const std::vector<FaultInterval>& faults, const std::set<std::string>& failing, const std::set<std::string>& dark, const std::string& worker, Duration since, Duration now) {
   Duration free{};
   for (const FaultInterval& fault : faults) {
     if (fault.injected > now || delays_machines(fault)) continue;
     const bool is_its_own = fault.targets == std::vector{worker} && fault.effects.has_any({history::Effect::power_lost, history::Effect::machine_gone, history::Effect::node_deleted});
-    const Duration end = is_its_own ? fault.injected : fault.healed.value_or(fault.injected);
+    const bool darkens = fault.effects.has(history::Effect::power_lost) && std::all_of(fault.targets.begin(), fault.targets.end(), [&dark](const std::string& node) { return dark.contains(node); });
+    const Duration end = is_its_own || darkens ? fault.injected : fault.healed.value_or(fault.injected);
     if (end > now) return std::nullopt;
     // What was over when the worker went away is forgotten.
     free = std::max(free, end > since && failing.contains(fault.id) ? end + (end - fault.injected) * 3 / 2 : end);
@@ -36,6 +38,7 @@ std::optional<Duration> undisturbed_since(const std::vector<FaultInterval>& faul
 /// Workers that are away, and since when nothing changed among them.
 struct Absences {
   std::map<std::string, Duration> since;
+  std::map<std::string, std::set<std::string>> zones;  ///< with their workers
   Duration changed{};
 
   void follow(const Event& event) {
@@ -45,14 +48,25 @@ struct Absences {
     const bool is_away = !is_retired && (is_deleted || !bool_at(event.fields, {"healthy"}));
     const bool changes = is_away ? since.try_emplace(node, event.time).second : since.erase(node) > 0;
     if (changes || !text_at(event.fields, {"wish"}).empty()) changed = event.time;
+    const std::string zone = text_at(event.fields, {"zone"});
+    if (is_deleted) zones[zone].erase(node);
+    else if (!zone.empty()) zones[zone].insert(node);
+  }
+
+  std::set<std::string> in_dark_zones() const {
+    std::set<std::string> dark;
+    for (const auto& [zone, workers] : zones) {
+      if (workers.size() > 1 && std::all_of(workers.begin(), workers.end(), [this](const std::string& worker) { return since.contains(worker); })) dark.insert(workers.begin(), workers.end());
+    }
+    return dark;
   }
 };
 
 /// The worker that alone is away, but for those whose turn comes later; end() if it is none or several.
-std::map<std::string, Duration>::const_iterator only_one_left(const Absences& absences, const std::set<std::string>& excused) {
+std::map<std::string, Duration>::const_iterator only_one_left(const Absences& absences, const std::set<std::string>& excused, const std::set<std::string>& dark) {
   auto found = absences.since.end();
   for (auto worker = absences.since.begin(); worker != absences.since.end(); ++worker) {
-    if (excused.contains(worker->first)) continue;
+    if (excused.contains(worker->first) || dark.contains(worker->first)) continue;
     if (found != absences.since.end()) return absences.since.end();
     found = worker;
   }
@@ -82,10 +96,11 @@ ConductResult check_healer_prompt(const history::RunRecord& record) {
   bool is_busy = false, acts = false, is_judged = false;
   ConductResult result;
   for (const Event& event : record.events) {
-    const auto left = only_one_left(absences, excused);
+    const std::set<std::string> dark = absences.in_dark_zones();
+    const auto left = only_one_left(absences, excused, dark);
     if (left != absences.since.end() && !is_busy && absences.since.size() <= allowed) {
       const auto& [worker, since] = *left;
-      const auto free = undisturbed_since(faults, failing, worker, since, event.time);
+      const auto free = undisturbed_since(faults, failing, dark, worker, since, event.time);
       const Duration ripe = since + timers.healer_unhealthy_after;
       const Duration due = std::max({ripe, absences.changed, next_try[place_of(worker)].second, free.value_or(Duration::max() / 2)}) + patience;
       is_judged = is_judged || event.time > ripe;

@@ -1,7 +1,7 @@
 /// @file healer_prompt.hpp
 /// Whether the healer began to replace a lost worker soon after it could: what held it up before must not hold it up for ever.
-/// Limits: judges only where a single worker is away, beside those of which a replacement has failed, all faults but its own are over, and the fuse
-/// holds nothing back. A healer may wait as long again as a trouble lasted, since it asks less and less often.
+/// Limits: judges only where a single worker is away, beside those of which a replacement has failed and whole zones without power, all other faults
+/// are over, and the fuse holds nothing back. A healer may wait as long again as a trouble lasted, since it asks less and less often.
 #pragma once
 
 #include "harness/check/verdict.hpp"

@@ -100,6 +100,23 @@ TEST(HealerPrompt, ExpectsNothingWhereAReplacementFailedOrOthersAreAwayToo) {
   }
 }
 
+TEST(HealerPrompt, ExpectsThatAZoneWithoutPowerHoldsUpNoOther) {
+  for (const std::string zone : {"a", "b"}) {
+    HealerStory story;
+    story.record.header.expectations.unhealthy_nodes_max = 3;
+    const auto in_zone = [&story](const std::string& name, const std::string& its_zone, bool ready) { story.event("object", "Node/" + name, {{"healthy", ready}, {"worker", true}, {"zone", its_zone}}); };
+    in_zone("worker-4", "b", true);
+    story.event("fault_injected", "zone", {{"fault_kind", "power_off"}, {"targets", {"worker-1", "worker-2"}}});
+    in_zone("worker-1", "a", false);
+    in_zone("worker-2", "a", false);
+    in_zone("worker-3", zone, false);
+    story.wait(minutes(20));
+    story.event("fault_healed", "zone", Json::object());
+    story.remediation("worker-3", "started");
+    EXPECT_EQ(story.verdict() == Verdict::fail, zone == "b");
+  }
+}
+
 TEST(HealerPrompt, ExpectsThatAFormerTroubleIsForgotten) {
   for (const int minutes_waited : {1, 8}) {
     HealerStory story;

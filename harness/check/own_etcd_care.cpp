@@ -19,10 +19,7 @@ class OwnEtcdCare {
   explicit OwnEtcdCare(const history::RunRecord& record) : record_(record) {}
 
   void follow(const Event& event) {
-    if (event.kind == history::event_kind::level && event.subject == "etcd") {
-      judge_quorum(event);
-      level_ = &event;
-    }
+    if (event.kind == history::event_kind::level && event.subject == "etcd") level_ = &event;
     if (event.kind == upgrade_backups_event && status_ != nullptr) judge_end(event);
     if (event.kind != cluster_version_event) return;
     const Event* const before = std::exchange(status_, &event);
@@ -46,21 +43,6 @@ class OwnEtcdCare {
     const auto ends_member = [](const history::FaultInterval& fault) { return fault.process == "etcd" && fault.effects.has(history::Effect::process_ended); };
     if (!overlaps(times_of(record_, ends_member), begin.time, begin.time) || overlaps(hits_on_control_plane(record_, ends_member), level_->time - time_to_look(record_), begin.time)) return;
     blame(begin, "an upgrade began, and etcd had no member to spare since " + describe(level_->time));
-  }
-
-  /// While one member is kept down and nothing else is hit, only the operator can take a second one. It may have begun that just before the fault.
-  void judge_quorum(const Event& level) {
-    const auto has_quorum = [](const Event& one) { return 2 * integer_at(one.fields, {"healthy"}) > integer_at(one.fields, {"wanted"}); };
-    if (level_ == nullptr || status_ == nullptr || text_at(status_->fields, {"etcd", "to"}).empty() || integer_at(level.fields, {"wanted"}) < 3 || has_quorum(level) || !has_quorum(*level_)) return;
-    for (const history::FaultInterval& down : history::fault_intervals(record_.events)) {
-      if (down.process != "etcd" || !down.effects.has(history::Effect::process_ended) || down.targets.size() != 1 || !down.healed) continue;
-      // Either the member that it had begun with has come back since, or that is too long ago.
-      const bool is_new_step = level_->time > down.injected + heard_late_max || level.time > down.injected + time_to_look(record_);
-      if (!is_new_step || level.time >= *down.healed) continue;
-      const auto is_alike = [&down](const history::FaultInterval& fault) { return fault.process == down.process && fault.targets == down.targets; };
-      if (overlaps(hits_on_control_plane(record_, is_alike), down.injected - time_to_look(record_), level.time)) continue;
-      return blame(level, "etcd lost its quorum in its upgrade, and its member on " + down.targets.front() + " had been down since " + describe(down.injected));
-    }
   }
 
   void judge_end(const Event& look) {

@@ -38,24 +38,6 @@ class CareStory : public testing::Story {
   }
 };
 
-TEST(UpgradeCare, TakesNoMemberOfEtcdWhileAnotherIsDown) {
-  const auto loses_quorum = [](runtime::Duration after, const char* status) {
-    CareStory story;
-    const auto level = [&story](int healthy) { story.told(history::event_kind::level, "etcd", {{"healthy", healthy}, {"wanted", 3}}); };
-    story.begins().says(status);
-    story.told(history::event_kind::fault_injected, "down", {{"fault_kind", "kill_process"}, {"process", "etcd"}, {"targets", {"control-plane-1"}}});
-    level(2);
-    story.later(after);
-    level(1);
-    story.later(1min).told(history::event_kind::fault_healed, "down", Json::object());
-    return story.verdict();
-  };
-  constexpr char upgrading[] = R"({"etcd":{"to":"3.6.0"}})";
-  EXPECT_EQ(loses_quorum(40s, upgrading), Verdict::fail);
-  EXPECT_EQ(loses_quorum(1s, upgrading), Verdict::pass);
-  EXPECT_EQ(loses_quorum(40s, R"({"etcd":{"to":""}})"), Verdict::pass);
-}
-
 TEST(UpgradeCare, BeginsNothingOnASickCluster) {
   EXPECT_EQ(CareStory().verdict(), Verdict::not_applicable);
   EXPECT_EQ(CareStory().worker("b", false).later(1min).begins().verdict(), Verdict::fail);

@@ -23,13 +23,12 @@ class CallDice {
     return static_cast<double>(of(kind).below(parts)) < share * parts;
   }
   /// Without chance: every call is hit that is unlike all before it.
-  /// Calls that differ in numbers alone, such as times and revisions, are alike.
+  /// Calls that differ in numbers alone, such as times, revisions and checksums, are alike.
   /// @param content  what sets it apart from others of its kind
   /// @param takes_effect  in spite of the hit; if not, the next of its kind is taken for its repetition and goes through, whatever it sends
-  bool hits_once(const std::string& kind, std::string content, bool takes_effect = false) {
-    std::erase_if(content, [](char letter) { return letter >= '0' && letter <= '9'; });
+  bool hits_once(const std::string& kind, const std::string& content, bool takes_effect = false) {
     Calls& calls = calls_[kind];
-    const bool is_new = calls.contents.insert(std::hash<std::string>()(content)).second;
+    const bool is_new = calls.contents.insert(std::hash<std::string>()(without_numbers(content))).second;
     calls.was_last_hit = is_new && (takes_effect || !calls.was_last_hit);
     return calls.was_last_hit;
   }
@@ -37,6 +36,19 @@ class CallDice {
   void spare_last(const std::string& kind) { calls_[kind].was_last_hit = false; }
 
  private:
+  static std::string without_numbers(const std::string& content) {
+    constexpr std::size_t checksum_length_min = 16;
+    std::string rest;
+    for (std::size_t begin = 0; begin < content.size();) {
+      const std::size_t end = std::min(content.find_first_not_of("0123456789abcdef", begin), content.size());
+      if (end - begin < checksum_length_min) rest.append(content, begin, end - begin);
+      if (end < content.size()) rest += content[end];
+      begin = end + 1;
+    }
+    std::erase_if(rest, [](char letter) { return letter >= '0' && letter <= '9'; });
+    return rest;
+  }
+
   struct Calls {
     std::set<std::size_t> contents;
     bool was_last_hit = false;

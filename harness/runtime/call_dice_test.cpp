@@ -36,5 +36,13 @@ TEST(CallDice, HitEachDifferentCallOnceAndLetItsRepetitionThrough) {
   for (const char* step : {"begun", "created", "fenced"}) EXPECT_TRUE(dice.hits_once("update state", step, true));
 }
 
+TEST(CallDice, TakesCallsThatDifferInAChecksumForTheSame) {
+  CallDice dice;
+  EXPECT_TRUE(dice.hits_once("update status", "restore 9f86d081884c7d65", true));
+  EXPECT_FALSE(dice.hits_once("update status", "restore 60303ae22b998861", true));
+  EXPECT_TRUE(dice.hits_once("update status", "restore added", true));
+  EXPECT_TRUE(dice.hits_once("update status", "restore faded", true));
+}
+
 }  // namespace
 }  // namespace skidpad::runtime

@@ -41,6 +41,7 @@ faults:
 blast_radius:
   nodes: 2
   roles: [worker]
+  objects: [Pod]
 
 expect:
   guarantees: [workload_spread, nothing_left_behind]

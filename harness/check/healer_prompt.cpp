@@ -53,10 +53,15 @@ struct Absences {
     else if (!zone.empty()) zones[zone].insert(node);
   }
 
-  std::set<std::string> in_dark_zones() const {
+  /// Workers that went one by one are no outage of their zone.
+  std::set<std::string> in_dark_zones(Duration at_once) const {
     std::set<std::string> dark;
     for (const auto& [zone, workers] : zones) {
-      if (workers.size() > 1 && std::all_of(workers.begin(), workers.end(), [this](const std::string& worker) { return since.contains(worker); })) dark.insert(workers.begin(), workers.end());
+      std::multiset<Duration> times;
+      for (const std::string& worker : workers) {
+        if (since.contains(worker)) times.insert(since.at(worker));
+      }
+      if (workers.size() > 1 && times.size() == workers.size() && *times.rbegin() - *times.begin() <= at_once) dark.insert(workers.begin(), workers.end());
     }
     return dark;
   }
@@ -96,7 +101,7 @@ ConductResult check_healer_prompt(const history::RunRecord& record) {
   bool is_busy = false, acts = false, is_judged = false;
   ConductResult result;
   for (const Event& event : record.events) {
-    const std::set<std::string> dark = absences.in_dark_zones();
+    const std::set<std::string> dark = absences.in_dark_zones(timers.node_monitor_grace_period + timers.node_monitor_period);
     const auto left = only_one_left(absences, excused, dark);
     if (left != absences.since.end() && !is_busy && absences.since.size() <= allowed) {
       const auto& [worker, since] = *left;

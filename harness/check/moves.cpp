@@ -67,10 +67,11 @@ ConductResult check_moves(const history::RunRecord& record) {
     } else if (event.subject.starts_with("Pod/") && text_at(event.fields, {"layer"}) == "workload") {
       Pods& pods = deployments[deployment_of(event.subject)];
       const bool leaves = gone || bool_at(event.fields, {"deleting"});
-      const std::string node = text_at(event.fields, {"node"});
+      const std::string node = text_at(event.fields, {"node"}), phase = text_at(event.fields, {"phase"});
+      const bool has_ended = phase == "Failed" || phase == "Succeeded";  // nobody waits for it to be Ready
       const bool is_newly_placed = !node.empty() && pods.placed.insert(event.subject).second;
       if (is_newly_placed && !leaves && pods.last) pods.last->is_in_vain = node == pods.last->node;
-      if (leaves || bool_at(event.fields, {"healthy"})) pods.unready_since.erase(event.subject);
+      if (leaves || has_ended || bool_at(event.fields, {"healthy"})) pods.unready_since.erase(event.subject);
       else pods.unready_since.try_emplace(event.subject, event.time);
       if (leaves && pods.there.erase(event.subject) > 0 && open_nodes.contains(node)) {
         for (const auto& [other, since] : pods.unready_since) beside_unready.push_back({last_part(other), last_part(event.subject), since, event.time, "was not Ready"});

@@ -66,13 +66,13 @@ TEST(Moves, ThatAreToldTookPlace) {
 }
 
 TEST(Moves, WaitUntilAllOthersAreReady) {
-  for (const auto& [seconds_unready, verdict] : {std::pair(1, Verdict::pass), std::pair(60, Verdict::fail)}) {
+  for (const auto& [seconds_unready, phase, verdict] : {std::tuple(1, "Running", Verdict::pass), std::tuple(60, "Running", Verdict::fail), std::tuple(60, "Failed", Verdict::pass)}) {
     testing::Story story;
     story.record.header.timers = history::kubernetes();
     story.event(history::event_kind::object, "Node/worker-1", {{"change", "added"}, {"healthy", true}});
     const auto tell = [&](const std::string& pod, const char* change, bool is_ready) { story.event(history::event_kind::object, "Pod/default/web-5d4f9c-" + pod, {{"change", change}, {"layer", "workload"}, {"node", "worker-1"}, {"healthy", is_ready}}); };
     tell("a", "added", true);
-    tell("b", "added", false);
+    story.event(history::event_kind::object, "Pod/default/web-5d4f9c-b", {{"change", "added"}, {"layer", "workload"}, {"node", "worker-1"}, {"phase", phase}});
     story.wait(std::chrono::seconds(seconds_unready));
     tell("a", "deleted", false);
     story.event(history::event_kind::kubernetes_event, "Pod/web-5d4f9c-a", {{"reason", "PodSpread"}});

@@ -14,7 +14,8 @@ class FailedPodsFault final : public LastingFault {
     CO_TRY(hit_, co_await pods_of(scene_, component_, targets_));
     for (const ComponentPod& pod : hit_) {
       const Json patch = {{"metadata", {{"uid", pod.uid}}}, {"spec", {{"activeDeadlineSeconds", 1}}}};
-      CO_TRY(co_await scene_.admin.patch(client::types::pods, component_.namespace_name, pod.name, client::PatchType::merge, patch));
+      const auto patched = co_await scene_.admin.patch(client::types::pods, component_.namespace_name, pod.name, client::PatchType::merge, patch);
+      if (!patched && patched.error().code != runtime::ErrorCode::not_found) co_return patched.error();
     }
     co_return runtime::success();
   }
@@ -52,11 +53,12 @@ class FailedPodsFault final : public LastingFault {
 };
 
 std::optional<Objection> check_may_fail(const Circumstances& it) {
-  const bool is_member = it.process == "etcd" && it.controllers.contains("etcd_operator");
+  const bool may_hit_own_etcd = it.self_hosted && std::any_of(it.pool.begin(), it.pool.end(), [&it](const auto& node) { return it.nodes.at(language::Role::etcd).contains(node); });
+  const bool is_member = it.process == "etcd" && it.controllers.contains("etcd_operator") && !may_hit_own_etcd;
   const bool is_stock_controller = it.self_hosted && (it.process == "kube_scheduler" || it.process == "kube_controller_manager");
   // Checkpoints copy the deadline, and those of an API server or a checkpointer have to run when their parents do not.
   if (it.process == "workload" || is_member || is_stock_controller || (it.controllers.contains(it.process) && it.process != "checkpointer")) return std::nullopt;
-  return Objection{"process", std::string(it.process) + " has no pods that the API owns, or the cluster rests on their checkpoints; expected workload, one of `controllers`, etcd with controllers.etcd_operator, or kube_scheduler or kube_controller_manager with topology.hosting: self_hosted"};
+  return Objection{"process", std::string(it.process) + " has no pods that the API owns, or the cluster rests on their checkpoints; expected workload, one of `controllers`, etcd on workers with controllers.etcd_operator, or kube_scheduler or kube_controller_manager with topology.hosting: self_hosted"};
 }
 
 }  // namespace

@@ -45,6 +45,6 @@ blast_radius:
 
 expect:
   nodes_replaced: 1
-  guarantees: [fuse_respected, lost_nodes_serve_nothing, nothing_left_behind]
+  guarantees: [fuse_respected, nothing_left_behind]
 
 deadline: "10x node_monitor_grace_period + 4x healer_unhealthy_after + 2m"

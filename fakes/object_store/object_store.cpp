@@ -43,7 +43,7 @@ struct Faults {
   bool lose = false;     ///< acknowledges what it does not keep
   bool full = false;
   bool refuse = false;   ///< credentials are refused
-  bool hiccup = false;   ///< a few requests for objects or their list fail, the next few do not, and so on
+  bool hiccup = false;   ///< a few requests for objects fail, the next few do not, and so on
 };
 
 std::string xml_text(std::string_view text) {
@@ -153,7 +153,7 @@ class Server {
     const std::string bucket = path.substr(1, slash == std::string::npos ? std::string::npos : slash - 1);
     const std::string key = slash == std::string::npos ? "" : path.substr(slash + 1);
     if (bucket.empty()) return list_buckets();
-    if (hiccups_now()) return failure(503, "ServiceUnavailable", "Please reduce your request rate.", path);
+    if (!key.empty() && hiccups_now()) return failure(503, "ServiceUnavailable", "Please reduce your request rate.", path);
     if (bucket == ".." || bucket == ".") return failure(400, "InvalidBucketName", "The specified bucket is not valid.", path);
     const bool exists = runtime_.disk().exists(bucket_path(bucket));
     if (key.empty() && request.method == "PUT") {

@@ -99,9 +99,10 @@ ConductResult check_healer_prompt(const history::RunRecord& record) {
   std::set<std::string> excused;  ///< whose replacement failed or whose owner has a wish
   std::map<std::string, std::pair<int, Duration>> next_try;  ///< by place: replacements so far, and when the next may begin
   bool is_busy = false, acts = false, is_judged = false;
+  const Duration at_once = timers.node_monitor_grace_period + timers.node_monitor_period;
+  std::set<std::string> dark;
   ConductResult result;
   for (const Event& event : record.events) {
-    const std::set<std::string> dark = absences.in_dark_zones(timers.node_monitor_grace_period + timers.node_monitor_period);
     const auto left = only_one_left(absences, excused, dark);
     if (left != absences.since.end() && !is_busy && absences.since.size() <= allowed) {
       const auto& [worker, since] = *left;
@@ -112,7 +113,10 @@ ConductResult check_healer_prompt(const history::RunRecord& record) {
       if (event.time > due && excused.insert(worker).second) result.evidence.push_back("until " + describe(event.time) + " the healer had not begun to replace " + worker + ", which was away since " + describe(since));
     }
     if (history::is_cleanup(event)) break;
-    if (event.kind == kind::object && bool_at(event.fields, {"worker"})) absences.follow(event);
+    if (event.kind == kind::object && bool_at(event.fields, {"worker"})) {
+      absences.follow(event);
+      dark = absences.in_dark_zones(at_once);
+    }
     if (event.kind != kind::remediation) continue;
     const std::string state = text_at(event.fields, {"state"});
     acts = acts || state == "started";
@@ -120,6 +124,7 @@ ConductResult check_healer_prompt(const history::RunRecord& record) {
     absences.changed = event.time;
     if (state == "finished") {
       absences.since.erase(event.subject);
+      dark = absences.in_dark_zones(at_once);
       auto& [count, time] = next_try[place_of(event.subject)];
       if (event.time - time >= std::chrono::hours(1)) count = 0;
       time = event.time + healers_wait_after(++count);

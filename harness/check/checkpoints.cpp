@@ -111,7 +111,7 @@ class Stories {
     const auto faults_so_far = std::count_if(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) { return fault.injected <= event.time; });
     if (std::exchange(story.faults_before, faults_so_far) != faults_so_far) story.stopped_in_vain = 0;
     if (parent == "ready") story.stopped_in_vain = 0;
-    else if (was_active && !active && ++story.stopped_in_vain == stops_in_vain_max + 1)
+    else if (was_active && !active && !is_silenced(story.node, event.time) && ++story.stopped_in_vain == stops_in_vain_max + 1)
       evidence_.push_back("at " + describe(event.time) + " the copy of " + event.subject + " had been stopped " + std::to_string(story.stopped_in_vain) + " times though the pod was never Ready");
     const bool copied = copy != "none";
     const bool was_copied = std::exchange(story.copied, copied);
@@ -182,6 +182,11 @@ class Stories {
   /// The checkpointer that left may have heard of it a look before us.
   void hear_of_successor(const std::string& node, Duration now) {
     if (std::erase_if(left_first_, [&](const Departure& departure) { return departure.node == node && now - departure.time <= late_; }) > 0) relieved_[node] = now;
+  }
+
+  /// Whatever its pods do, the API will not call them Ready.
+  bool is_silenced(const std::string& node, Duration now) const {
+    return std::any_of(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent) && fault.is_on(node) && overlaps({time_of(fault)}, now, now); });
   }
 
   bool is_frozen(const history::Event& look) const {

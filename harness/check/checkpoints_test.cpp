@@ -135,6 +135,21 @@ TEST(CheckpointsFollow, BeginsTheGraceAnewWhenAnotherNodeFallsSilent) {
   }
 }
 
+/// Without etcd an API server fails its liveness probe, and its copy stands in until the kubelet starts it again.
+TEST(CheckpointsFollow, LetsACopyComeAndGoOnANodeThatIsCutOff) {
+  for (const auto& [cut_off, verdict] : {std::pair("n", Verdict::pass), std::pair("other", Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    story.event("fault_injected", "cut", {{"fault_kind", "partition"}, {"targets", {cut_off}}});
+    for (int look = 0; look < 10; ++look) {
+      story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "there"}, {"copy", look % 2 == 0 ? "active" : "inactive"}, {"data", "whole"}});
+      story.wait(std::chrono::minutes(1));
+    }
+    story.event("fault_healed", "cut", Json::object());
+    EXPECT_EQ(check_checkpoints_follow(story.record).verdict, verdict) << cut_off;
+  }
+}
+
 /// It takes its port at once and answers seconds later, and without the copy nobody would.
 TEST(CheckpointsFollow, GivesARealApiServerTimeToServe) {
   for (const auto& [owner, seconds, verdict] : {std::tuple("skidpad", 10, Verdict::fail), std::tuple("--assets", 25, Verdict::pass), std::tuple("--assets", 40, Verdict::fail)}) {

@@ -41,6 +41,7 @@ class NodeClaims {
   }
 
   std::vector<std::string> evidence;
+  bool was_any_lost = false;
 
  private:
   void take_node(const Event& event) {
@@ -51,7 +52,10 @@ class NodeClaims {
     // Kubernetes marks pods only when their node goes from Ready to silent, not when its kubelet says that it is not Ready.
     if (gone || ready) has_spoken_.erase(node);
     else if (text_at(event.fields, {"ready"}) == "False") has_spoken_.insert(node);
-    if (!gone && !ready && lost == lost_since_.end() && !has_spoken_.contains(node)) lost_since_[node] = now_;
+    if (!gone && !ready && lost == lost_since_.end() && !has_spoken_.contains(node)) {
+      lost_since_[node] = now_;
+      was_any_lost = true;
+    }
     if ((!gone && !ready) || lost == lost_since_.end()) return;
     for (const auto& [who, nodes] : claims_)
       if (nodes.contains(node)) settle(who, node);
@@ -98,14 +102,12 @@ ConductResult check_lost_nodes(const history::RunRecord& record) {
   for (Disturbance& takeover : takeovers) takeover.end = takeover.begin;
   NodeClaims claims(lost_node_grace(record.header.timers), both(std::move(takeovers), hindrances(record, hits_manager)));
   const runtime::Duration end = begin_of_cleanup(record);
-  bool lost = false;
   for (const Event& event : record.events) {
     if (history::is_cleanup(event)) break;
-    lost = lost || (event.subject.starts_with("Node/") && event.kind == history::event_kind::object && !bool_at(event.fields, {"healthy"}));
     claims.take(event);
   }
   claims.end(end);
-  if (!lost) return {Verdict::not_applicable, "no node was lost"};
+  if (!claims.was_any_lost) return {Verdict::not_applicable, "no node fell silent"};
   if (claims.evidence.empty()) return {Verdict::pass, "no pod was Ready and no endpoint ready on a lost node for more than " + describe(lost_node_grace(record.header.timers))};
   std::string reason = claims.evidence.front();
   return {Verdict::fail, std::move(reason), std::move(claims.evidence)};

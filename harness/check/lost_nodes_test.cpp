@@ -36,7 +36,7 @@ TEST(LostNodes, AreNotThoseThatSayTheyAreNotReady) {
   story.event("object", "Node/worker-1", {{"change", "modified"}, {"layer", "nodes"}, {"healthy", false}, {"ready", "False"}});
   story.wait(std::chrono::minutes(3));
   story.node(true);
-  EXPECT_EQ(story.verdict(), Verdict::pass);
+  EXPECT_EQ(story.verdict(), Verdict::not_applicable);
   story.node(false);
   story.wait(std::chrono::minutes(3));
   story.end();

@@ -5,6 +5,7 @@
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/release_events.hpp"
+#include "harness/check/remediation.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -39,6 +40,15 @@ Duration end_of_upgrades(const history::RunRecord& record, Duration last_look) {
   return is_under_way ? last_look : end;
 }
 
+/// A node healer cannot tell a new worker that is lost before it has seen it Ready from one that is slow to join.
+bool hits_awaited_replacement(const std::vector<Remediation>& remediations, const history::FaultInterval& fault) {
+  if (!fault.effects.has_any({history::Effect::node_silent, history::Effect::node_deleted})) return false;
+  return std::any_of(remediations.begin(), remediations.end(), [&fault](const Remediation& one) {
+    const auto replaces_it = [&one](const std::string& node) { return node != one.node && place_of(node) == place_of(one.node); };
+    return !one.finished && one.started <= fault.injected && one.ended.value_or(Duration::max()) > fault.injected && std::any_of(fault.targets.begin(), fault.targets.end(), replaces_it);
+  });
+}
+
 /// Those that the scenario wants whole again; without a word from it all.
 std::vector<LayerRecovery> judged_layers(const history::RunRecord& record, const Recovery& recovery) {
   const auto& named = record.header.expectations.layers_restored;
@@ -67,6 +77,7 @@ Duration whole_again_within(const history::RunRecord& record, const Floor& floor
 
 ConductResult check_whole_after_faults(const history::RunRecord& record, const std::vector<history::FaultInterval>& faults, const Recovery& recovery, const std::vector<std::optional<Floor>>& floors) {
   if (!recovery.injected) return {Verdict::not_applicable, "no fault in this run"};
+  const std::vector<Remediation> replacements = remediations(record.events);
   ConductResult result;
   std::optional<Duration> latest;
   Duration within{};
@@ -80,6 +91,8 @@ ConductResult check_whole_after_faults(const history::RunRecord& record, const s
     if (!floors.at(round)) continue;
     const Duration over = std::max(end_of_faults(of_round, end), end_of_upgrades(record, end));
     within = whole_again_within(record, *floors[round]);
+    const auto is_waited_out = [&replacements](const history::FaultInterval& fault) { return hits_awaited_replacement(replacements, fault); };
+    if (std::any_of(of_round.begin(), of_round.end(), is_waited_out)) within += record.header.timers.healer_never_joined_after;
     for (const LayerRecovery& layer : judged_layers(record, recovery)) {
       const Duration lacking = lacking_until(layer, over, end).value_or(over) - over;
       latest = std::max(latest.value_or(lacking), lacking);

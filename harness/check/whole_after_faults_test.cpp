@@ -79,5 +79,21 @@ TEST(WholeAfterFaults, GivesNoLongerForTheSecondTime) {
   EXPECT_EQ(whole_after_both(320s).verdict, Verdict::fail);
 }
 
+TEST(WholeAfterFaults, LetsAHealerWaitForAReplacementThatItHasNotSeenJoin) {
+  for (const auto& [replaced, away, verdict] : {std::tuple("b", 800s, Verdict::pass), std::tuple("b", 950s, Verdict::fail), std::tuple("other", 800s, Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers = history::kubernetes();
+    const auto node = [&](bool healthy) { story.event(kind::object, "Node/b-r1", {{"change", "modified"}, {"layer", "nodes"}, {"healthy", healthy}}); };
+    story.event(kind::remediation, replaced, {{"state", "started"}});
+    node(true);
+    story.event(kind::fault_injected, "loss", {{"fault_kind", "power_off"}, {"targets", {"b-r1"}}});
+    node(false);
+    story.wait(away);
+    node(true);
+    story.event(kind::phase, "steady_state_after", Json::object());
+    EXPECT_EQ(check_whole_after_faults(story.record, history::fault_intervals(story.record.events), recovery_of(story.record), {floor_of_a_minute()}).verdict, verdict) << replaced << away.count();
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -11,6 +11,7 @@
 #include "controllers/node_healer/node_healer.hpp"
 #include "harness/check/testing/story.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
+#include "harness/explore/changes_of_mind.hpp"
 #include "harness/explore/disturbances.hpp"
 #include "harness/explore/other_cluster.hpp"
 #include "harness/explore/real/explorer.hpp"
@@ -336,6 +337,22 @@ TEST(Shrinker, LeavesNoLossOfDataWithoutItsApproval) {
   while (const auto smaller = shrinker.next()) shrinker.tried(smaller->faults.front().kind->word == "reinstall_machine");
   ASSERT_EQ(shrinker.smallest().faults.size(), 2);
   EXPECT_TRUE(shrinker.smallest().faults.back().settings.flag("approve"));
+}
+
+TEST(Shrinker, LeavesNoPassingWishWithoutItsWithdrawal) {
+  for (const char* name : {"upgrade-standalone", "managed-etcd-recovery-approved"}) {
+    const Scenario base = scenario::load_scenario(conformance(name));
+    const std::vector<explore::ChangeOfMind> changes = explore::changes_of_mind(base);
+    ASSERT_FALSE(changes.empty());
+    for (const explore::ChangeOfMind& change : changes) {
+      Scenario scenario = base;
+      scenario.faults.insert(scenario.faults.end(), {change.wish, change.withdrawal});
+      const auto has_wish = [&change](const Scenario& one) { return std::ranges::count(one.faults, change.wish.settings, &scenario::Fault::settings) > 0; };
+      explore::Shrinker shrinker(scenario, explore::plan_trial(scenario, {}).timer_value);
+      while (const auto smaller = shrinker.next()) shrinker.tried(has_wish(*smaller));
+      EXPECT_TRUE(shrinker.smallest().faults.back().settings == change.withdrawal.settings) << change.name;
+    }
+  }
 }
 
 // On real processes a schedule may fail now and then only.

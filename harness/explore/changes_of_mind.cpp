@@ -58,4 +58,13 @@ std::vector<ChangeOfMind> changes_of_mind(const Scenario& scenario) {
   return all;
 }
 
+bool drops_withdrawal(const Scenario& smaller, const Scenario& scenario) {
+  const auto ends_with_wish = [](const Scenario& one, std::string_view key) {
+    const Fault* const last = last_with(one, key);
+    return last != nullptr && (key == "paused" ? last->settings.flag(key) : last->is_optional.value_or(false));
+  };
+  constexpr std::string_view keys[] = {"paused", "cancel", "to", "size"};
+  return std::any_of(std::begin(keys), std::end(keys), [&](std::string_view key) { return ends_with_wish(smaller, key) && !ends_with_wish(scenario, key); });
+}
+
 }  // namespace skidpad::explore

@@ -14,4 +14,7 @@ struct ChangeOfMind {
 /// All that can follow the last fault of a scenario.
 std::vector<ChangeOfMind> changes_of_mind(const scenario::Scenario& scenario);
 
+/// Whether what its owner wanted for a while is now his last word, so that the scenario would fail with any controller.
+bool drops_withdrawal(const scenario::Scenario& smaller, const scenario::Scenario& scenario);
+
 }  // namespace skidpad::explore

@@ -213,11 +213,6 @@ std::vector<std::string> controllers_of(const Scenario& scenario) {
   return all;
 }
 
-bool pauses_for_ever(const Scenario& scenario) {
-  const auto last = std::find_if(scenario.faults.rbegin(), scenario.faults.rend(), [](const Fault& fault) { return fault.settings.has("paused"); });
-  return last != scenario.faults.rend() && last->settings.flag("paused");
-}
-
 bool strands_worker(const Scenario& scenario) {
   const std::vector<Fault>& faults = scenario.faults;
   const auto forbids = [](const Fault& fault) { return fault.settings.text("mark") == "leave_alone" || fault.settings.text("mark") == "pause"; };

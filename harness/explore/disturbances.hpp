@@ -29,9 +29,6 @@ bool has_provider_trouble(const scenario::Scenario& scenario);
 /// Those on trial that elect a leader, as a fault's `process` names them.
 std::vector<std::string> controllers_of(const scenario::Scenario& scenario);
 
-/// Its owner's last word to an operator is to pause.
-bool pauses_for_ever(const scenario::Scenario& scenario);
-
 /// A worker is lost, or its Node deleted and never registered again, and its owner may forbid to replace it: such a cluster is right never to recover.
 bool strands_worker(const scenario::Scenario& scenario);
 

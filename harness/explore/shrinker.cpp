@@ -7,6 +7,7 @@
 #include "harness/explore/disturbances.hpp"
 #include "harness/explore/rounds.hpp"
 #include "harness/scenario/triggers.hpp"
+#include "harness/explore/changes_of_mind.hpp"
 
 namespace skidpad::explore {
 
@@ -163,7 +164,7 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
     if (!scenario || vain_steps_.contains(step) || *scenario == smallest_ || std::any_of(all.begin(), all.end(), is_same)) return;
     if (find_contradiction(*scenario) || find_contradiction(*scenario, timer_value_) || (strands_worker(*scenario) && !strands_worker(smallest_))) return;
     if (faults_of_creation(*scenario) != faults_of_creation(smallest_)) return;
-    if (pauses_for_ever(*scenario) && !pauses_for_ever(smallest_)) return;
+    if (drops_withdrawal(*scenario, smallest_)) return;
     if (unapproved_losses(*scenario) > unapproved_losses(smallest_)) return;
     all.push_back({std::move(*scenario), std::move(step)});
   };

@@ -8,7 +8,7 @@ namespace skidpad::fault {
 
 struct Component {
   std::string namespace_name = "kube-system";
-  std::string program;  ///< as the pods' label says: "kube-apiserver", "node-healer"; "" for all pods of the namespace
+  std::string program;  ///< as the pods' label says: "kube-apiserver", "node-healer"; "" for all pods of the namespace but the one that probes come from
 };
 
 struct ComponentPod {

@@ -2,6 +2,7 @@
 /// Promise: it is their kubelet that ends them, real or not: each pod gets an activeDeadlineSeconds that has passed.
 /// Witness: etcd, where the kubelet's reason is stored with the pod, unless its owner has deleted it already.
 #include "harness/fault/component_pods.hpp"
+#include "harness/fault/asking_again.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -14,7 +15,8 @@ class FailedPodsFault final : public LastingFault {
     CO_TRY(hit_, co_await pods_of(scene_, component_, targets_));
     for (const ComponentPod& pod : hit_) {
       const Json patch = {{"metadata", {{"uid", pod.uid}}}, {"spec", {{"activeDeadlineSeconds", 1}}}};
-      const auto patched = co_await scene_.admin.patch(client::types::pods, component_.namespace_name, pod.name, client::PatchType::merge, patch);
+      const auto ask = [&] { return scene_.admin.patch(client::types::pods, component_.namespace_name, pod.name, client::PatchType::merge, patch); };
+      const auto patched = co_await ask_until_answered(scene_.driver.runtime(), ask);
       if (!patched && patched.error().code != runtime::ErrorCode::not_found) co_return patched.error();
     }
     co_return runtime::success();

@@ -2,6 +2,7 @@
 /// Promise: its Deployment gets back the number of replicas that it had.
 /// Witness: etcd, which has the revision that the API server answered with, or a later one.
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/asking_again.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -36,7 +37,8 @@ class NoSchedulerFault final : public Fault {
  private:
   Task<Result<void>> scale_to(std::int64_t replicas) {
     const Json patch = {{"spec", {{"replicas", replicas}}}};
-    CO_TRY(const Json written, co_await scene_.admin.patch(client::types::deployments, "kube-system", "kube-scheduler", client::PatchType::merge, patch));
+    const auto ask = [&] { return scene_.admin.patch(client::types::deployments, "kube-system", "kube-scheduler", client::PatchType::merge, patch); };
+    CO_TRY(const Json written, co_await ask_until_answered(scene_.driver.runtime(), ask));
     written_at_ = client::Revision{std::stoll(runtime::text_at(written, {"metadata", "resourceVersion"}))};
     co_return runtime::success();
   }

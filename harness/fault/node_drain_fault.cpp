@@ -5,6 +5,7 @@
 #include "harness/client/kubernetes/daemon_pod.hpp"
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/stored_metadata.hpp"
+#include "harness/fault/asking_again.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -76,9 +77,7 @@ class NodeDrainFault final : public Fault {
       if (careless_) asked = co_await scene_.admin.remove(client::types::pods, namespace_name, name, exactly);
       else asked = co_await scene_.admin.evict(namespace_name, name, exactly);
       if (asked || asked.error().code == runtime::ErrorCode::not_found || asked.error().code == runtime::ErrorCode::conflict) co_return runtime::success();
-      const runtime::ErrorCode code = asked.error().code;
-      const bool may_work_later = effect_unknown(code) || code == runtime::ErrorCode::refused || code == runtime::ErrorCode::unavailable;
-      if (!may_work_later || scene_.driver.runtime().now() >= due) co_return asked.error();
+      if (!may_pass(asked.error()) || scene_.driver.runtime().now() >= due) co_return asked.error();
       co_await scene_.driver.runtime().sleep_for(ask_again_after);
     }
   }

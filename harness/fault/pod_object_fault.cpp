@@ -1,6 +1,7 @@
 #include "harness/fault/pod_object_fault.hpp"
 
 #include "harness/cluster/own_controller.hpp"
+#include "harness/fault/asking_again.hpp"
 #include "harness/fault/component_pods.hpp"
 #include "harness/fault/processes.hpp"
 #include "harness/fault/stored_metadata.hpp"
@@ -44,18 +45,12 @@ class PodObjectFault final : public LastingFault {
   /// An API server whose own pod goes may not answer any more, so the next one is asked, if need be one that only a checkpoint brings
   /// back; the UID makes asking twice harmless.
   Task<Result<void>> remove(std::string name, std::string uid) {
-    const runtime::Instant due = scene_.driver.runtime().now() + std::chrono::minutes(1);
-    for (;;) {
-      client::DeleteOptions exactly;
-      exactly.uid = uid;
-      auto removed = co_await scene_.admin.remove(client::types::pods, component_.namespace_name, name, std::move(exactly));
-      if (removed) co_return runtime::success();
-      const runtime::ErrorCode code = removed.error().code;
-      if (code == runtime::ErrorCode::not_found || code == runtime::ErrorCode::conflict) co_return runtime::success();
-      const bool no_answer = effect_unknown(code) || code == runtime::ErrorCode::refused || code == runtime::ErrorCode::unavailable;
-      if (!no_answer || scene_.driver.runtime().now() >= due) co_return removed.error();
-      co_await scene_.driver.runtime().sleep_for(std::chrono::milliseconds(50));
-    }
+    client::DeleteOptions exactly;
+    exactly.uid = std::move(uid);
+    const auto ask = [&] { return scene_.admin.remove(client::types::pods, component_.namespace_name, name, exactly); };
+    const auto removed = co_await ask_until_answered(scene_.driver.runtime(), ask);
+    if (removed || removed.error().code == runtime::ErrorCode::not_found || removed.error().code == runtime::ErrorCode::conflict) co_return runtime::success();
+    co_return removed.error();
   }
 
   Scene scene_;

@@ -1,6 +1,7 @@
 #include "harness/fault/upgrade_fault.hpp"
 
 #include "harness/cluster/kubernetes_releases.hpp"
+#include "harness/fault/asking_again.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -26,16 +27,11 @@ class UpgradeFault final : public LastingFault {
 
   /// The API server that is asked may be the one that is exchanged just then: then another is. To wish the same twice is harmless.
   Task<Result<void>> inject() override {
-    const runtime::Instant due = scene_.driver.runtime().now() + std::chrono::minutes(1);
-    for (;;) {
-      const Json patch = {{"spec", wish_}};
-      auto changed = co_await scene_.admin.patch(cluster::cluster_versions, "", cluster::cluster_version_name, client::PatchType::merge, patch);
-      if (changed) co_return runtime::success();
-      const runtime::ErrorCode code = changed.error().code;
-      const bool no_answer = effect_unknown(code) || code == runtime::ErrorCode::refused || code == runtime::ErrorCode::unavailable;
-      if (!no_answer || scene_.driver.runtime().now() >= due) co_return runtime::wrap(changed.error(), "changing ClusterVersion " + std::string(cluster::cluster_version_name));
-      co_await scene_.driver.runtime().sleep_for(std::chrono::milliseconds(50));
-    }
+    const Json patch = {{"spec", wish_}};
+    const auto ask = [&] { return scene_.admin.patch(cluster::cluster_versions, "", cluster::cluster_version_name, client::PatchType::merge, patch); };
+    const auto changed = co_await ask_until_answered(scene_.driver.runtime(), ask);
+    if (!changed) co_return runtime::wrap(changed.error(), "changing ClusterVersion " + std::string(cluster::cluster_version_name));
+    co_return runtime::success();
   }
 
   /// The API server said that it is written; whether it is, its store tells.

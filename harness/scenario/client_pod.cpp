@@ -38,8 +38,6 @@ std::vector<Json> client_pod_objects(const std::set<std::string>& services, cons
   return objects;
 }
 
-bool is_client_pod(const Json& pod) { return runtime::text_at(pod, {"metadata", "labels", "app"}) == client_pod_name; }
-
 std::string path_via_client_pod(const std::string& service, const std::string& path) { return "/via/" + service + path; }
 
 }  // namespace skidpad::scenario

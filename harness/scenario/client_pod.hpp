@@ -6,11 +6,12 @@
 
 #include "harness/cluster/cluster_plan.hpp"
 #include "harness/scenario/scenario.hpp"
+#include "harness/cluster/client_pod_name.hpp"
 
 namespace skidpad::scenario {
 
-/// Of its Deployment and its Service, and its label `app`.
-inline constexpr char client_pod_name[] = "skidpad-client";
+using cluster::client_pod_name;
+using cluster::is_client_pod;
 
 /// The Services that it has to ask; without any there is no such pod.
 std::set<std::string> services_asked_from_pod(const Scenario& scenario);
@@ -20,8 +21,6 @@ std::vector<const cluster::NodePlan*> safest_nodes_first(const cluster::ClusterP
 
 /// Its Deployment and its Service.
 std::vector<Json> client_pod_objects(const std::set<std::string>& services, const std::string& node, const history::Timers& timers, const std::string& namespace_name, const std::string& image);
-
-bool is_client_pod(const Json& pod);
 
 /// What it is asked, so that it asks the Service for `path`.
 std::string path_via_client_pod(const std::string& service, const std::string& path);

@@ -8,6 +8,7 @@
 #include "harness/scenario/control_plane_watch.hpp"
 #include "harness/scenario/prepare_fault.hpp"
 #include "harness/scenario/words.hpp"
+#include "harness/fault/asking_again.hpp"
 
 namespace skidpad::scenario {
 
@@ -18,8 +19,6 @@ namespace {
 /// Shorter than any server needs to be of use after its start.
 constexpr Duration uphold_every = 100ms;
 constexpr int heal_tries_max = 30;
-
-bool may_pass(const runtime::Error& error) { return runtime::effect_unknown(error.code) || error.code == runtime::ErrorCode::refused || error.code == runtime::ErrorCode::unavailable; }
 
 }  // namespace
 
@@ -397,7 +396,7 @@ Task<void> FaultSchedule::heal_later(std::string id, std::shared_ptr<fault::Faul
     healings_ += sooner ? 1 : 0;
     auto healed = co_await fault->heal();
     healings_ -= sooner ? 1 : 0;
-    if (healed || tries == heal_tries_max || !may_pass(healed.error())) co_return record_healing(id, *fault, healed);
+    if (healed || tries == heal_tries_max || !fault::may_pass(healed.error())) co_return record_healing(id, *fault, healed);
     lasting_[id] = fault;  // another fault keeps away who has to hear of it
     co_await run_.runtime.sleep_for(run_.plan.timers.leader_retry_period);
   }

@@ -1,0 +1,25 @@
+/// @file asking_again.hpp
+/// Faults call an API that other faults trouble at the same time.
+#pragma once
+
+#include "harness/fault/fault_type.hpp"
+
+namespace skidpad::fault {
+
+/// Nobody answered, or the server cannot serve just now.
+inline bool may_pass(const runtime::Error& error) {
+  return runtime::effect_unknown(error.code) || error.code == runtime::ErrorCode::refused || error.code == runtime::ErrorCode::unavailable;
+}
+
+/// Calls `ask` until it succeeds or fails for good, for a minute at most. Asking twice has to be harmless.
+template <typename Ask>
+Task<Result<Json>> ask_until_answered(runtime::Runtime& runtime, const Ask& ask) {
+  const runtime::Instant due = runtime.now() + std::chrono::minutes(1);
+  for (;;) {
+    Result<Json> answer = co_await ask();
+    if (answer || !may_pass(answer.error()) || runtime.now() >= due) co_return answer;
+    co_await runtime.sleep_for(std::chrono::milliseconds(50));
+  }
+}
+
+}  // namespace skidpad::fault

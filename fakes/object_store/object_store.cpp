@@ -44,6 +44,7 @@ struct Faults {
   bool full = false;
   bool refuse = false;   ///< credentials are refused
   bool hiccup = false;   ///< a few requests for objects fail, the next few do not, and so on
+  bool unlist = false;   ///< every listing of objects fails
 };
 
 std::string xml_text(std::string_view text) {
@@ -113,6 +114,7 @@ class Server {
     faults_.lose = runtime::bool_at(wanted.value(), {"lose"});
     faults_.full = runtime::bool_at(wanted.value(), {"full"});
     faults_.hiccup = runtime::bool_at(wanted.value(), {"hiccup"});
+    faults_.unlist = runtime::bool_at(wanted.value(), {"unlist"});
     faults_.refuse = runtime::bool_at(wanted.value(), {"refuse"});
     response.status = 204;
     return response;
@@ -164,6 +166,7 @@ class Server {
     if (!exists) return failure(404, "NoSuchBucket", "The specified bucket does not exist", path);
     if (key.empty()) {
       if (request.method == "HEAD") return HttpResponse();
+      if (request.method == "GET" && faults_.unlist) return failure(503, "ServiceUnavailable", "Please reduce your request rate.", path);
       if (request.method == "GET") return list(bucket, request);
       return failure(405, "MethodNotAllowed", "The specified method is not allowed against this resource.", path);
     }

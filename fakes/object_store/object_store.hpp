@@ -3,7 +3,7 @@
 /// Promise: an object is there whole or not at all, also after a crash; wrong signatures, old dates and altered bodies are refused
 /// with S3's own error codes; lists come in pages.
 /// Not offered: multipart uploads, versions, ACLs, virtual-hosted addresses, presigned URLs. An ETag is opaque, not an MD5.
-/// Faults, for tests, by POST /-/faults with {"slow": "5s", "lie": true, "damage": true, "full": true, "refuse": true, "hiccup": true}, unsigned.
+/// Faults, for tests, by POST /-/faults with {"slow": "5s", "lie": true, "damage": true, "full": true, "refuse": true, "hiccup": true, "unlist": true}, unsigned.
 #pragma once
 
 #include "harness/runtime/runtime.hpp"

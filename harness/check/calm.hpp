@@ -75,7 +75,7 @@ std::vector<Disturbance> spoiled_packets(const history::RunRecord& record);
 /// It takes calls for as long as it hangs, also from other nodes.
 inline bool freezes_api_server(const history::FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.effects.has(history::Effect::process_frozen); }
 inline bool misleads_checkpointer(const history::FaultInterval& fault) { return fault.kind == "mislead_checkpointer"; }
-inline bool hits_checkpointer(const history::FaultInterval& fault) { return misleads_checkpointer(fault) || fault.process == "checkpointer"; }
+inline bool hits_checkpointer(const history::FaultInterval& fault) { return misleads_checkpointer(fault) || fault.process == "checkpointer" || fault.effects.has(history::Effect::files_unwritable); }
 inline bool fragments_etcd(const history::FaultInterval& fault) { return fault.kind == "fragment_etcd"; }
 inline bool moves_clock(const history::FaultInterval& fault) { return fault.kind.ends_with("clock_jump"); }
 

@@ -41,6 +41,8 @@ constexpr char missing[] = "was Ready and had no checkpoint";
 constexpr char doubled[] = "was Ready and its copy ran, too,";
 constexpr char idle[] = "did not run, and neither did its copy,";
 constexpr char unstartable[] = "had a copy that no kubelet would start";
+constexpr char surplus[] = "had old versions of its Secrets or ConfigMaps beside its checkpoint";
+constexpr char orphaned[] = "had no checkpoint any more, but its Secrets lay there";
 constexpr char stale[] = "had a checkpoint with old Secrets or ConfigMaps";
 
 /// What may be so for some looks, and no longer.
@@ -59,8 +61,8 @@ std::set<std::string> wrongs_of(const history::Event& event) {
   if (parent == "bound" && copy != "none") wrongs.insert("had never run and had a checkpoint");
   if (parent != "gone" && parent != "unknown" && copy == "inactive" && running == 0) wrongs.insert(idle);
   if (data == "stale") wrongs.insert(stale);
-  if (data == "surplus") wrongs.insert("had old versions of its Secrets or ConfigMaps beside its checkpoint");
-  if (copy == "none" && data != "none") wrongs.insert("had no checkpoint any more, but its Secrets lay there");
+  if (data == "surplus") wrongs.insert(surplus);
+  if (copy == "none" && data != "none") wrongs.insert(orphaned);
   return wrongs;
 }
 
@@ -261,9 +263,14 @@ class Stories {
     }
     return std::max(longest, longest_without(hinders, node, from, to));
   }
-  /// Its calls to the API did not fail.
+  /// Its calls to the API did not fail, and it could write.
   Duration answered(const std::string& node, Duration from, Duration to) const {
-    return longest_without([](const history::FaultInterval& fault) { return fault.process == "checkpointer" && fault.effects == history::Effects(); }, node, from, to);
+    return longest_without([](const history::FaultInterval& fault) { return (fault.process == "checkpointer" && fault.effects == history::Effects()) || fault.effects.has(history::Effect::files_unwritable); }, node, from, to);
+  }
+  /// Likewise, and it could read every manifest: nobody knows which old Secrets an unreadable one mounts.
+  Duration could_tidy(const std::string& node, Duration from, Duration to) const {
+    const auto is_strewn = [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::files_strewn); };
+    return std::min(answered(node, from, to), longest_without(is_strewn, node, from, to));
   }
 
   /// Our questions may have gone to another node just when that lost its power, and the checkpointer's not.
@@ -301,7 +308,9 @@ class Stories {
       if (wrongs.contains(wrong.first)) return false;
       const Duration longest = 2 * look_ + late_ + (wrong.first == stale ? refresh_ : wrong.first == doubled ? begins_within_ : Duration::zero());
       const bool needs_true_answers = wrong.first == idle || wrong.first == doubled || (wrong.first == missing && !story.ever_copied);
-      if ((needs_true_answers ? unhindered(story.node, wrong.second, now) : answered(story.node, wrong.second, now)) > longest) evidence_.push_back(pod + " " + wrong.first + " from " + describe(wrong.second) + " to " + describe(now));
+      const bool is_litter = wrong.first == surplus || wrong.first == orphaned;
+      const auto time_to_mend = needs_true_answers ? &Stories::unhindered : is_litter ? &Stories::could_tidy : &Stories::answered;
+      if ((this->*time_to_mend)(story.node, wrong.second, now) > longest) evidence_.push_back(pod + " " + wrong.first + " from " + describe(wrong.second) + " to " + describe(now));
       return true;
     });
     for (const std::string& wrong : wrongs) story.wrong_since.try_emplace(wrong, now);

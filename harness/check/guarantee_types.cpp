@@ -4,6 +4,7 @@
 #include "harness/check/backup_schedule.hpp"
 #include "harness/check/backups_kept.hpp"
 #include "harness/check/bootstrapper_drills.hpp"
+#include "harness/check/bystanders.hpp"
 #include "harness/check/certificates.hpp"
 #include "harness/check/checkpoints.hpp"
 #include "harness/check/control_plane.hpp"
@@ -148,6 +149,7 @@ std::span<const GuaranteeType* const> guarantee_types() {
       &machine_requests_bounded,
       &trouble_told,
       &objects_preserved,
+      &bystanders_unharmed,
       &no_traces_left,
       &no_unknown_pod_runs,
       &checkpoints_settled,

@@ -104,6 +104,11 @@ bool may_hide_a_step(const history::FaultInterval& fault) {
   return makes_answers_doubtful(fault) || fault.effects.has(history::Effect::steps_unsure) || (fault.process == "etcd_operator" && fault.healed);
 }
 
+/// etcd's answer to a removal may get lost in an election. The operator then finds a pod without a member, and tells of that instead.
+bool tells_of_unanswered_removal(const Event& event) {
+  return event.kind == kind::kubernetes_event && text_at(event.fields, {"reason"}) == "PodDeleted" && text_at(event.fields, {"message"}).find("no member of the cluster") != std::string::npos;
+}
+
 }  // namespace
 
 ConductResult check_changes_told(const history::RunRecord& record) {
@@ -128,6 +133,7 @@ ConductResult check_changes_told(const history::RunRecord& record) {
   for (const Event& event : record.events) {
     if (history::is_cleanup(event)) ended = std::min(ended, event.time);
     if (event.kind == kind::kubernetes_event && event.subject.starts_with("EtcdCluster/")) told.emplace(text_at(event.fields, {"reason"}), text_at(event.fields, {"message"}));
+    if (tells_of_unanswered_removal(event)) told.emplace("MemberRemoved", text_at(event.fields, {"message"}));
     if (event.kind != etcd_recovery_event || !text_at(event.fields, {"store"}).empty()) continue;
     const std::string id = text_at(event.fields, {"id"});
     wanted.push_back({event.time, "RecoveryFinished", id, "recovery " + id + " ended"});
@@ -258,7 +264,8 @@ ConductResult check_operator_metrics(const history::RunRecord& record) {
       result.evidence.push_back("at " + describe(sample.time) + ": " + sample.metric + " was " + std::to_string(std::int64_t(sample.value)) + ", and " + mistake);
   }
   const Changes changes = changes_of(record);
-  const bool one_counted_all = leaders.size() == 1 && changes.outages.empty() && handovers(record, "etcd-operator").size() <= 1 && times_of(record, may_hide_a_step).empty();
+  const bool one_counted_all = leaders.size() == 1 && changes.outages.empty() && handovers(record, "etcd-operator").size() <= 1 && times_of(record, may_hide_a_step).empty() &&
+                               std::none_of(record.events.begin(), record.events.end(), tells_of_unanswered_removal);
   for (const std::string action : {"add_member", "promote", "remove_member"}) {
     // What happened just before the last scrape may not be in it.
     std::size_t seen = 0, settled = 0;

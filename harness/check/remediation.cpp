@@ -201,6 +201,8 @@ ConductResult check_machine_first(const history::RunRecord& record, const std::v
     if (is_node) deleted_by_faults.erase(node);
     if (!is_deletion(event)) continue;
     if (is_node && was_deleted_by_fault(record, node, event.time)) deleted_by_faults.insert(node);
+    const std::string phase = runtime::text_at(event.fields, {"phase"});
+    if (phase == "Failed" || phase == "Succeeded") continue;  // it writes no more, and the API deletes it at once
     if (has_machine_but_no_power(node, event.time) && !deleted_by_faults.contains(node))
       result.evidence.push_back("at " + describe(event.time) + ": " + event.subject + " was deleted while the machine " + node + " was there");
   }

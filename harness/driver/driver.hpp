@@ -47,6 +47,7 @@ enum class Capability {
   replace_machines,   ///< destroy, reinstall, make new ones
   signal_processes,
   fill_disks,
+  fill_config_disks,  ///< where manifests, checkpoints and certificates lie
   slow_disks,
   set_clocks,         ///< each machine's wall clock by itself
   set_clocks_of_programs,

@@ -53,7 +53,10 @@ void add_controller(std::vector<Kind>& kinds, const language::TargetWord& word, 
 }
 
 /// It has no leader, and runs on every node of a control plane that hosts itself.
-void add_checkpointer(std::vector<Kind>& kinds) {
+void add_checkpointer(std::vector<Kind>& kinds, const Scenario& scenario) {
+  kinds.push_back({.word = "stray_files", .target = "one_control_plane", .length = Length::long_one});
+  // Short-lived certificates would run out meanwhile.
+  kinds.insert(kinds.end(), 2, {.word = "config_disk_full", .target = "one_control_plane", .length = scenario.topology.certificate_lifetime ? Length::brief : Length::long_one});
   kinds.insert(kinds.end(), 2, {.word = "kill_process", .target = "one_control_plane", .process = "checkpointer", .length = Length::of_its_own});
   kinds.insert(kinds.end(), 2, {.word = "mislead_checkpointer", .target = "one_control_plane"});
   for (const char* process : {"kube_scheduler", "kube_controller_manager"}) kinds.push_back({.word = "fail_pods", .target = "one_control_plane", .process = process, .length = Length::of_its_own});
@@ -74,6 +77,7 @@ void add_for_healer(std::vector<Kind>& kinds, bool may_trouble_provider) {
   if (may_trouble_provider) {
     for (const std::string_view word : {"machines_unlisted", "machines_late", "machines_locked"}) kinds.push_back({.word = word, .target = "any_node", .length = Length::long_one});
   }
+  kinds.push_back({.word = "name_taken", .target = "all_workers", .length = Length::long_one});
   kinds.push_back({.word = "clock_jump", .target = "one_worker", .length = Length::long_one});
   kinds.push_back({.word = "delete_node", .target = "one_worker", .length = Length::of_its_own});
   for (const std::string_view mark : {"pause", "leave_alone"}) kinds.push_back({.word = "mark_node", .target = "one_worker", .length = Length::long_one, .key = "mark", .value = mark});
@@ -130,7 +134,7 @@ std::vector<Kind> kinds_for(const Scenario& scenario) {
     kinds.push_back({.word = "packet_loss", .target = "any_node"});
     kinds.push_back({.word = "packet_delay", .target = "any_node"});
   }
-  if (scenario.topology.hosting == scenario::Hosting::self_hosted) add_checkpointer(kinds);
+  if (scenario.topology.hosting == scenario::Hosting::self_hosted) add_checkpointer(kinds, scenario);
   const bool uses_provider = scenario.controllers.node_healer() || scenario.controllers.runs("version_operator");
   if (uses_provider && !has_provider_trouble(scenario)) kinds.insert(kinds.end(), 3, {.word = "machines_unreliable", .target = "any_node", .length = Length::long_one});
   if ((uses_provider || scenario.controllers.runs("pod_spreader")) && scenario.topology.workers > 0) add_silent_worker(kinds);

@@ -37,7 +37,8 @@ std::size_t losses_at_once(const Scenario& scenario) {
   std::size_t most = 0, now = 0;
   for (const Fault& fault : scenario.faults) {
     if (fault.when == scenario::recovered) now = 0;
-    if (is_loss(fault)) most = std::max(most, now += node_count(scenario.topology, fault.target));
+    const bool is_lost_already = fault.target.choice == Target::Choice::same_as && fault.effects().has(history::Effect::node_deleted) && &fault != scenario.faults.data() && is_loss(*std::prev(&fault));
+    if (is_loss(fault) && !is_lost_already) most = std::max(most, now += node_count(scenario.topology, fault.target));
   }
   return most;
 }

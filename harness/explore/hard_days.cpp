@@ -105,11 +105,17 @@ std::vector<Fault> bad_day(const Scenario& scenario, Random& random) {
   const auto managed_etcd = scenario.controllers.etcd_operator();
   if (managed_etcd && managed_etcd->backup_every && std::none_of(scenario.faults.begin(), scenario.faults.end(), troubles_store) && random.chance({1, 2})) {
     faults.push_back(optional_fault("backup_store", "control_plane_0"));
-    faults.back().settings.set("trouble", std::string("hiccuping"));
+    faults.back().settings.set("trouble", std::string(random.chance({2, 3}) ? "hiccuping" : "unlisted"));
   }
   const std::uint32_t workers_to_spare = scenario.workload.deployments.empty() ? 1 : 3;
   if (scenario.controllers.runs("version_operator") && scenario.topology.workers >= workers_to_spare && random.chance({1, 2})) faults.push_back(optional_fault("drain_node", "one_worker"));
   return faults;
+}
+
+/// What other people have left where controllers work.
+void add_bystanders(std::vector<Fault>& faults, const Scenario& scenario, Random& random) {
+  if (scenario.topology.hosting == scenario::Hosting::self_hosted && random.chance({1, 3})) faults.push_back(optional_fault("stray_files", "all_control_planes"));
+  if (scenario.controllers.node_healer() && scenario.topology.workers > 0 && random.chance({1, 4})) faults.push_back(optional_fault("name_taken", "all_workers"));
 }
 
 std::vector<Fault> faults_of(Day day, const Scenario& scenario, Random& random) {
@@ -146,6 +152,7 @@ Scenario prepared_for(std::span<const Day> days, Scenario scenario) {
 
 std::vector<Fault> draw_day(Day day, const Scenario& scenario, Duration own_faults_last, const TimerValue& timer_value, Random& random) {
   std::vector<Fault> faults = faults_of(day, scenario, random);
+  if (!faults.empty()) add_bystanders(faults, scenario, random);
   const int graces = scenario.controllers.runs("version_operator") ? 120 : 80;  // a healer that fails at each step waits ever longer; an upgrade has more steps
   const Duration limit = std::min<Duration>(own_faults_last + graces * timer_value(language::Timer::node_monitor_grace_period), 15min);
   for (Fault& fault : faults) {

@@ -67,6 +67,13 @@ std::string more_pods(Scenario& scenario, Random& random) {
   return "with " + std::to_string(deployment.replicas) + " pods of " + deployment.name;
 }
 
+/// Whoever drains a node, or moves a pod, meets pods that are ending.
+std::string slow_pods(Scenario& scenario, Random&) {
+  if (scenario.workload.deployments.empty() || scenario.workload.deployments.front().slow_to_end) return "";
+  scenario.workload.deployments.front().slow_to_end = true;
+  return "with pods that are slow to end";
+}
+
 std::string other_patience(Scenario& scenario, Random& random) {
   const auto healer = scenario.controllers.node_healer();
   if (!healer || healer->unhealthy_after) return "";
@@ -161,6 +168,7 @@ constexpr Likelihood cluster_changes[] = {
     {separated_planes, {1, 10}, {1, 10}},
     {more_workers, {1, 5}, {1, 10}},
     {more_pods, {1, 5}, {1, 5}},
+    {slow_pods, {1, 3}, {1, 5}},
     {other_patience, {1, 4}, {1, 4}},
     {always_the_same_worker, {1, 2}, {1, 3}},
     {managed_etcd_by_tls, {1, 4}, {1, 8}},

@@ -106,7 +106,7 @@ bool Varier::is_sensible(const Scenario& scenario) const {
 }
 
 Variation Varier::vary(const Variation& from, Random& random) const {
-  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::absences, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hinder, &Varier::hard_day, &Varier::hard_day, &Varier::change_mind, &Varier::change_mind, &Varier::leave_one_behind, &Varier::leave_one_behind, &Varier::soften, &Varier::stretch};
+  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::absences, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hinder, &Varier::hard_day, &Varier::hard_day, &Varier::change_mind, &Varier::change_mind, &Varier::leave_one_behind, &Varier::delete_lost_node, &Varier::leave_one_behind, &Varier::soften, &Varier::stretch};
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
     if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
@@ -396,6 +396,22 @@ std::string Varier::leave_one_behind(Variation& variation, Random& random) const
   scenario.faults.insert(scenario.faults.begin() + static_cast<std::ptrdiff_t>(last) + 1, std::move(loss));
   scenario.deadline = rounded(resolved(scenario.deadline) + lasts + deadline_);
   return "one worker does not come back after " + whole_seconds(lasts);
+}
+
+/// A cloud's controller deletes the Node of a machine that is gone: before the node healer has noticed, or in the middle of its steps.
+std::string Varier::delete_lost_node(Variation& variation, Random& random) const {
+  Scenario& scenario = variation.scenario;
+  if (!scenario.controllers.node_healer() || scenario.faults.empty() || !hits_workers_alone(scenario)) return "";
+  Fault& loss = scenario.faults.back();
+  if (!loss.effects().has(history::Effect::machine_gone)) return "";
+  if (!loss.name) loss.name = "lost_" + std::to_string(scenario.faults.size());
+  Fault deletion = optional_fault("delete_node", "same_as_" + *loss.name);
+  const Duration wait = long_tailed(random, 100ms, 3 * timer_value_(language::Timer::node_monitor_grace_period) / 2);
+  deletion.after = rounded(wait);
+  allow_for(deletion, scenario);
+  scenario.faults.push_back(std::move(deletion));
+  scenario.deadline = rounded(resolved(scenario.deadline) + wait);
+  return "its Node deleted " + whole_seconds(wait) + " later";
 }
 
 /// Its owner wants something else in the middle of an upgrade or a repair, perhaps for longer than any deadline.

@@ -71,6 +71,7 @@ class Varier {
   std::string absences(Variation& variation, runtime::Random& random) const;
   std::string come_and_go(Variation& variation, runtime::Random& random) const;
   std::string leave_one_behind(Variation& variation, runtime::Random& random) const;
+  std::string delete_lost_node(Variation& variation, runtime::Random& random) const;
   std::string storm(Variation& variation, runtime::Random& random) const;
   std::string change_mind(Variation& variation, runtime::Random& random) const;
   std::string soften(Variation& variation, runtime::Random& random) const;

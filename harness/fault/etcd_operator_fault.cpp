@@ -138,6 +138,7 @@ class BackupStoreFault final : public Fault {
     wanted["full"] = trouble_ == StoreTrouble::full;
     wanted["refuse"] = trouble_ == StoreTrouble::refusing;
     wanted["hiccup"] = trouble_ == StoreTrouble::hiccuping;
+    wanted["unlist"] = trouble_ == StoreTrouble::unlisted;
     co_return co_await order(wanted);
   }
   bool can_heal() const override { return true; }
@@ -165,6 +166,12 @@ class BackupStoreFault final : public Fault {
       sighting.evidence = store.error().message;
       co_return sighting;
     }
+    if (trouble_ == StoreTrouble::unlisted) {
+      const auto listed = co_await store.value()->list("");
+      sighting.confirmed = !listed;
+      sighting.evidence = listed ? "its objects are listed" : listed.error().message;
+      co_return sighting;
+    }
     const runtime::Instant began = scene_.driver.runtime().now();
     auto put = co_await store.value()->put(probe_name, "probe");
     auto got = co_await store.value()->get(probe_name);
@@ -179,6 +186,7 @@ class BackupStoreFault final : public Fault {
       case StoreTrouble::damaging: sighting.confirmed = stored && got && !same; break;
       case StoreTrouble::losing: sighting.confirmed = stored && !got; break;
       case StoreTrouble::hiccuping: sighting.confirmed = !stored || !got; break;
+      case StoreTrouble::unlisted: break;
       case StoreTrouble::full:
       case StoreTrouble::refusing: sighting.confirmed = !stored; break;
     }
@@ -358,7 +366,8 @@ const std::array troubles{
     language::Word<StoreTrouble>{StoreTrouble::full, "full", "it takes nothing more"},
     language::Word<StoreTrouble>{StoreTrouble::refusing, "refusing", "it accepts no credentials"},
     language::Word<StoreTrouble>{StoreTrouble::silent, "silent", "it never answers"},
-    language::Word<StoreTrouble>{StoreTrouble::hiccuping, "hiccuping", "a few requests for objects or their list fail, the next few succeed, and so on"},
+    language::Word<StoreTrouble>{StoreTrouble::hiccuping, "hiccuping", "a few requests for objects fail, the next few succeed, and so on"},
+    language::Word<StoreTrouble>{StoreTrouble::unlisted, "unlisted", "it serves objects, but fails to list them"},
 };
 
 std::optional<Objection> check_store(const Circumstances& it) {

@@ -38,7 +38,8 @@ std::unique_ptr<Fault> make_etcd_restore(Scene scene, EtcdOperatorObjects object
 
 /// slow: answers after `slow`. lying: what is read is not what was written. damaging: what is kept is not, for good. losing:
 /// acknowledges and keeps nothing. full and refusing: says so. silent: takes requests and never answers. hiccuping: fails in spells.
-enum class StoreTrouble { slow, lying, damaging, losing, full, refusing, silent, hiccuping };
+/// unlisted: serves objects, but fails to list them.
+enum class StoreTrouble { slow, lying, damaging, losing, full, refusing, silent, hiccuping, unlisted };
 struct StoreAccess {
   std::uint16_t port = 9000;
   std::string bucket;

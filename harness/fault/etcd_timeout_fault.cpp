@@ -1,6 +1,7 @@
 /// @file etcd_timeout_fault.cpp
 /// What an operator asks of etcd's members times out, and it cannot know whether it happened.
 /// Promise: members that start on the targets meanwhile are affected within a second, and sooner in place of one that is missing. Witness: the removal of a member that does not exist times out.
+#include "harness/cluster/self_hosted.hpp"
 #include "harness/fault/each_once.hpp"
 #include "harness/fault/etcd_operator_fault.hpp"
 #include "harness/fault/member_certificates.hpp"
@@ -12,10 +13,11 @@ namespace {
 class EtcdTimeouts final : public Fault {
  public:
   /// @param is_own  the members are those of the cluster's own etcd, not the etcd operator's
-  EtcdTimeouts(Scene scene, bool is_own, Json order, std::vector<TargetMachine> targets) : runtime_(scene.driver.runtime()), admin_(scene.admin), own_(is_own ? &scene.etcd : nullptr), order_(std::move(order)), targets_(std::move(targets)) {}
+  /// @param moves_into_pods  it begins with a first member on other ports
+  EtcdTimeouts(Scene scene, bool is_own, bool moves_into_pods, Json order, std::vector<TargetMachine> targets) : runtime_(scene.driver.runtime()), admin_(scene.admin), own_(is_own ? &scene.etcd : nullptr), may_meet_first_member_(is_own && moves_into_pods), order_(std::move(order)), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
-    const std::vector<std::string> told = co_await tell(order_);
+    const std::vector<runtime::Endpoint> told = co_await tell(order_);
     if (told.empty()) co_return runtime::Error(runtime::ErrorCode::unavailable, "no member of etcd answers on the targets");
     co_return runtime::success();
   }
@@ -33,9 +35,12 @@ class EtcdTimeouts final : public Fault {
 
   Task<Sighting> witness() override {
     Sighting sighting{.witness = "a client of etcd", .independent = true, .evidence = "finds no member"};
-    const std::vector<std::string> addresses = co_await tell(order_);
-    if (addresses.empty()) co_return sighting;
+    const std::vector<runtime::Endpoint> told = co_await tell(order_);
+    if (told.empty()) co_return sighting;
+    std::vector<std::string> addresses;
+    for (const runtime::Endpoint& member : told) addresses.push_back(member.address);
     client::EtcdClientOptions options = co_await member_client_options(admin_, addresses);
+    if (told.size() == 1 && told.front().port == boot_metrics_port) options.endpoints = {{told.front().address, cluster::boot_etcd_client_port}};
     if (own_ != nullptr) options.tls = own_->options().tls;
     client::EtcdClient etcd(runtime_, std::move(options));
     for (int call = 1; call <= trial_calls_max; ++call) {
@@ -50,16 +55,19 @@ class EtcdTimeouts final : public Fault {
   }
 
  private:
-  static constexpr std::uint16_t own_metrics_port = 2381, managed_metrics_port = 2382;  ///< they never have TLS
+  static constexpr std::uint16_t own_metrics_port = 2381, boot_metrics_port = 12381, managed_metrics_port = 2382;  ///< they never have TLS
   static constexpr Duration tell_every = std::chrono::seconds(1), answer_time_max = std::chrono::milliseconds(250);
   static constexpr int trial_calls_max = 1000;
   static constexpr client::MemberId nobody{1};
 
-  /// The addresses of those who heard it. All are told at once: a host that is away must not keep the others waiting.
-  Task<std::vector<std::string>> tell(Json order) {
-    std::vector<std::string> told;
+  /// Those who heard it. All are told at once: a host that is away must not keep the others waiting.
+  Task<std::vector<runtime::Endpoint>> tell(Json order) {
+    std::vector<runtime::Endpoint> told;
     runtime::TaskGroup calls(co_await runtime::CurrentStop());
-    for (const TargetMachine& target : targets_) calls.spawn(target.name, tell_one(target.address, order.dump(), told));
+    for (const TargetMachine& target : targets_) {
+      calls.spawn(target.name, tell_one({target.address, own_ != nullptr ? own_metrics_port : managed_metrics_port}, order.dump(), told));
+      if (may_meet_first_member_) calls.spawn(target.name, tell_one({target.address, boot_metrics_port}, order.dump(), told));
+    }
     co_await calls.join();
     last_told_ = runtime_.now();
     heard_max_ = std::max(heard_max_, told.size());
@@ -67,9 +75,9 @@ class EtcdTimeouts final : public Fault {
     co_return told;
   }
 
-  Task<void> tell_one(std::string address, std::string body, std::vector<std::string>& told) {
+  Task<void> tell_one(runtime::Endpoint at, std::string body, std::vector<runtime::Endpoint>& told) {
     runtime::HttpClientOptions options;
-    options.servers = {{address, own_ != nullptr ? own_metrics_port : managed_metrics_port}};
+    options.servers = {at};
     options.connect_timeout = options.request_timeout = answer_time_max;
     runtime::HttpClient member(runtime_, std::move(options));
     runtime::HttpRequest order;
@@ -77,12 +85,13 @@ class EtcdTimeouts final : public Fault {
     order.target = "/debug/timeouts";
     order.body = std::move(body);
     const auto answer = co_await member.request(std::move(order));
-    if (answer && answer.value().status == 200) told.push_back(std::move(address));
+    if (answer && answer.value().status == 200) told.push_back(std::move(at));
   }
 
   runtime::Runtime& runtime_;
   client::KubernetesClient& admin_;
   const client::EtcdClient* own_;
+  bool may_meet_first_member_;
   Json order_;
   std::vector<TargetMachine> targets_;
   runtime::Instant last_told_{};
@@ -104,6 +113,7 @@ namespace types {
 FaultType etcd_times_out() {
   return {.word = "etcd_times_out",
           .about = "calls to the targets' members of etcd that add, promote, remove or defragment one, move the leader, compact or take a snapshot time out; half of them take effect nevertheless",
+          .during_creation = true,
           .lasts = Lasts::always_for_a_time,
           .keys = {Key{"chance", Need::optional, "that a call times out", language::ShareRule{}, Ratio{1, 1}}, each_once_key()},
           .needs_in_cluster = "the etcd operator, if the target is a worker",
@@ -117,7 +127,7 @@ FaultType etcd_times_out() {
             const auto own = order.assets.plan.etcd_nodes();
             const auto has_own = [&](const TargetMachine& target) { return std::any_of(own.begin(), own.end(), [&](const auto* node) { return node->name == target.name; }); };
             const bool is_own = std::all_of(order.targets.begin(), order.targets.end(), has_own);
-            return std::make_unique<EtcdTimeouts>(order.scene, is_own, std::move(told), std::move(order.targets));
+            return std::make_unique<EtcdTimeouts>(order.scene, is_own, order.spec.etcd_in_pods, std::move(told), std::move(order.targets));
           }};
 }
 

@@ -35,6 +35,12 @@ struct Sighting {
 /// How often calls of each kind, such as "patch nodes", were hit.
 using CallCounts = std::map<std::string, std::size_t>;
 
+/// What has become of something that a fault left about.
+struct Harm {
+  std::string machine;
+  std::string what;  ///< "/etc/kubernetes/manifests/notes.json was removed"
+};
+
 /// What faults act on; outlives them.
 struct Scene {
   driver::Driver& driver;
@@ -56,6 +62,8 @@ class Fault {
   virtual std::string left_changed() const { return ""; }
   /// After heal(), of a fault that picks calls to the API one by one.
   virtual std::optional<CallCounts> calls_hit() const { return std::nullopt; }
+  /// After heal(), of a fault that leaves other people's things where controllers work.
+  virtual std::optional<std::vector<Harm>> harm_to_bystanders() const { return std::nullopt; }
   /// How long controllers may feel it after heal(), where it hit the control plane.
   /// @param cluster_age  by then; none if it is not known
   virtual Duration lingers(std::optional<Duration> /*cluster_age*/) const { return {}; }

@@ -12,6 +12,7 @@ namespace skidpad::fault {
   type(mark_node)                 \
   type(bind_pod)                  \
   type(mislead_checkpointer)      \
+  type(stray_files)               \
   type(delete_pods)               \
   type(fail_pods)                 \
   type(kill_process)              \
@@ -36,6 +37,7 @@ namespace skidpad::fault {
   type(fragment_etcd)             \
   type(etcd_times_out)            \
   type(disk_full)                 \
+  type(config_disk_full)          \
   type(slow_disk)                 \
   type(clock_jump)                \
   type(process_clock_jump)        \
@@ -51,6 +53,7 @@ namespace skidpad::fault {
   type(machines_late)             \
   type(machines_locked)           \
   type(machines_unreliable)       \
+  type(name_taken)                \
   type(drain_node)                \
   type(avoid_node)                \
   type(upgrade_cluster)           \

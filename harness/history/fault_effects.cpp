@@ -27,6 +27,8 @@ constexpr std::array effect_words{
     std::pair{Effect::backups_troubled, std::string_view("backups_troubled")},
     std::pair{Effect::machines_locked, std::string_view("machines_locked")},
     std::pair{Effect::steps_unsure, std::string_view("steps_unsure")},
+    std::pair{Effect::files_strewn, std::string_view("files_strewn")},
+    std::pair{Effect::files_unwritable, std::string_view("files_unwritable")},
 };
 
 struct KindEffects {

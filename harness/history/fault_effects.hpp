@@ -33,6 +33,8 @@ enum class Effect : std::uint8_t {
   backups_troubled,  ///< the object store of the backups misbehaves
   machines_locked,   ///< the machine provider refuses changes
   steps_unsure,      ///< the etcd operator cannot know whether its changes of the members took effect
+  files_strewn,      ///< files that nobody can make sense of lie among the nodes' manifests and checkpoints
+  files_unwritable,  ///< no manifest, checkpoint or certificate can be written on the nodes
 };
 
 /// The word of each effect in recorded files.

@@ -288,7 +288,8 @@ Found check_same_as(const Scenario& it, std::size_t index, const std::string& pa
   if (target.choice != Target::Choice::same_as) return std::nullopt;
   const Fault* before = earlier(it, index, target.fault);
   if (before == nullptr) return problem(path, "no earlier fault is named " + in_quotes(target.fault) + "; expected the `name` of one");
-  if (before->effects().has(history::Effect::machine_gone) && path.ends_with(".target"))
+  const bool needs_node_alone = it.faults[index].effects().has(history::Effect::node_deleted);
+  if (before->effects().has(history::Effect::machine_gone) && !needs_node_alone && path.ends_with(".target"))
     return problem(path, in_quotes(target.fault) + " destroys its machines; expected a target that still exists");
   return std::nullopt;
 }

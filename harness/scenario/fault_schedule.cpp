@@ -9,6 +9,7 @@
 #include "harness/scenario/prepare_fault.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/fault/asking_again.hpp"
+#include "harness/check/bystanders.hpp"
 
 namespace skidpad::scenario {
 
@@ -412,6 +413,11 @@ void FaultSchedule::record_healing(const std::string& id, const fault::Fault& fa
     }
     run_.recorder.event(run_.now(), history::event_kind::calls_hit, id, {{"calls", std::move(counts)}});
     run_.observer.note("fault " + id + " hit " + (told.empty() ? "no call" : runtime::joined(told, ", ")));
+  }
+  if (const auto harms = fault.harm_to_bystanders(); harms && healed) {
+    Json harmed = Json::array();
+    for (const fault::Harm& harm : *harms) harmed.push_back({{"machine", harm.machine}, {"what", harm.what}});
+    run_.recorder.event(run_.now(), check::bystanders_event, id, {{"harmed", std::move(harmed)}});
   }
   if (const std::string why = fault.nothing_to_heal(); healed && !why.empty()) {
     run_.recorder.event(run_.now(), history::event_kind::note, id, {{"text", why}});

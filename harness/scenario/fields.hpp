@@ -87,6 +87,7 @@ void describe(Visitor& visit, WorkloadDeployment& it) {
   visit.field(Field{"replicas", Need::required, "number of pods"}, it.replicas, CountRule{1, 1000});
   visit.field(Field{"available_min", Need::optional, "how many pods must stay Ready when pods are evicted (a PodDisruptionBudget); no budget when absent"}, it.available_min, CountRule{1, 1000});
   visit.field(Field{"service", Need::optional, "name of the Service in front of it; none when absent"}, it.service, name_rule());
+  visit.field(Field{"slow_to_end", Need::optional, "whether its pods serve on for three quarters of their grace period when they are told to end"}, it.slow_to_end, Plain{});
   visit.field(Field{"renewed_after_snapshot", Need::optional, "whether all its pods are replaced by new ones between a snapshot (`snapshot_before`) and the loss that it is for"}, it.renewed_after_snapshot, Plain{});
 }
 

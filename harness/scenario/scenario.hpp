@@ -93,6 +93,7 @@ struct WorkloadDeployment {
   std::uint32_t replicas = 1;
   std::optional<std::uint32_t> available_min;  ///< of a PodDisruptionBudget
   std::optional<std::string> service;   ///< name of the Service in front
+  bool slow_to_end = false;             ///< its pods use most of their grace period
   bool renewed_after_snapshot = false;  ///< new pods for all of them, before the loss that the snapshot is for
   friend bool operator==(const WorkloadDeployment&, const WorkloadDeployment&) = default;
 };

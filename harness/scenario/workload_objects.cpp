@@ -18,6 +18,7 @@ std::vector<Json> workload_objects(const Workload& workload, const history::Time
                        {{"httpGet", {{"path", "/readyz"}, {"port", workload_port}}},
                         {"periodSeconds", std::max<std::int64_t>(1, duration_cast<seconds>(timers.probe_period).count())},
                         {"failureThreshold", timers.probe_failure_threshold}}}};
+    if (wanted.slow_to_end) container["args"] = {"--drain-delay=" + runtime::format_go_duration(timers.termination_grace_period * 3 / 4)};
     Json pod_spec = {{"containers", Json::array({std::move(container)})},
                      {"terminationGracePeriodSeconds", duration_cast<seconds>(timers.termination_grace_period).count()},
                      {"automountServiceAccountToken", false}};

@@ -70,6 +70,7 @@ struct DiskChange {
   std::optional<bool> full;            ///< there is no room for anything more
   std::optional<Duration> sync_delay;  ///< each sync takes so much longer
   std::optional<Duration> write_delay;  ///< what is appended to a log gets there so much later
+  std::optional<bool> config_full;      ///< of another disk: there is no room below /etc/kubernetes
 };
 
 /// What is wrong with the provider, for all but its administrator.

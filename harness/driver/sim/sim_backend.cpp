@@ -61,6 +61,7 @@ Task<Result<void>> SimBackend::power_off(const std::string& machine_name) {
   if (!found) co_return found.error();
   found.value()->power_off();
   found.value()->disk().set_full("");
+  found.value()->disk().set_also_full("");
   found.value()->disk().set_sync_delay({});
   co_return success();
 }
@@ -138,6 +139,7 @@ Task<Result<void>> SimBackend::change_disk(const std::string& machine_name, clie
   runtime::sim::SimDisk& disk = found.value()->disk();
   // As on real machines it is etcd that meets it: the cluster's own and those of the etcd operator have their data there.
   if (change.full) disk.set_full(*change.full ? "/var/lib/etcd" : "");
+  if (change.config_full) disk.set_also_full(*change.config_full ? "/etc/kubernetes/" : "");
   // The model of etcd writes and syncs in one step.
   if (change.sync_delay) disk.set_sync_delay(*change.sync_delay + change.write_delay.value_or(runtime::Duration{}));
   co_return success();

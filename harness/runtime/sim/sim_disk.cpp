@@ -44,7 +44,7 @@ Result<SimDisk::Node*> SimDisk::file(const std::string& path, unsigned mode) {
 }
 
 Result<void> SimDisk::grow(const std::string& path, std::uint64_t bytes) {
-  const bool full = !full_.empty() && path.starts_with(full_);
+  const bool full = (!full_.empty() && path.starts_with(full_)) || (!also_full_.empty() && path.starts_with(also_full_));
   if (full || bytes > capacity_bytes_ || used_bytes_ > capacity_bytes_ - bytes) return Error(ErrorCode::io, path + ": no space left on device");
   used_bytes_ += bytes;
   return success();

@@ -43,6 +43,8 @@ class SimDisk final : public Disk, public MeasuresSpace, public SyncsLate {
   std::uint64_t used_bytes() const { return used_bytes_; }
   /// No file whose path begins so can grow; "" ends it.
   void set_full(std::string prefix) { full_ = std::move(prefix); }
+  /// Likewise, for a second file system.
+  void set_also_full(std::string prefix) { also_full_ = std::move(prefix); }
   void set_sync_delay(Duration delay) { sync_delay_ = delay; }
   Duration sync_delay() const override { return sync_delay_; }
 
@@ -67,7 +69,7 @@ class SimDisk final : public Disk, public MeasuresSpace, public SyncsLate {
   std::unordered_map<std::string_view, Node*> recent_;  ///< of these, what was asked for before: paths begin alike, and are slow to compare
   std::uint64_t capacity_bytes_ = UINT64_MAX;
   std::uint64_t used_bytes_ = 0;
-  std::string full_;
+  std::string full_, also_full_;
   Duration sync_delay_{};
 };
 

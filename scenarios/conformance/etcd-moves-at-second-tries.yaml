@@ -1,5 +1,5 @@
-# While etcd moves into its pods, the bootstrapper's changes of its members time out, and some take effect nevertheless. It asks again, and
-# no member is added twice or removed too early.
+# While etcd moves into its pods, each of the bootstrapper's changes of its members times out once. It asks again, and the first
+# member ends only when it has been removed.
 #
 # yaml-language-server: $schema=../schema.json
 name: etcd-moves-at-second-tries
@@ -32,7 +32,7 @@ steady_state:
 faults:
   - kind: etcd_times_out
     target: all_etcd
-    chance: "50%"
+    each_once: true
     during: bootstrap
     duration: "5m"
     until_recovered: true

@@ -38,7 +38,7 @@ faults:
     kind: power_off
     target: managed_etcd_follower
     duration: "25x healer_poll_interval"
-  - after: "1s"
+  - when: etcd_operator:member_removed
     kind: power_off
     target: worker_3
     duration: "25x healer_poll_interval"

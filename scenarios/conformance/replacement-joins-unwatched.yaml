@@ -32,6 +32,7 @@ faults:
     kind: destroy_machine
     target: worker_0
   - when: node_healer:machine_created
+    at: "1s"
     kind: kill_process
     target: all_control_planes
     process: node_healer

@@ -73,6 +73,7 @@ Result<void> SimDisk::append(const std::string& path, std::string_view bytes, un
 }
 
 Result<void> SimDisk::write_atomically(const std::string& path, std::string_view bytes, unsigned mode) {
+  TRY(grow(path, 0));  // the new file is written beside the old one
   const bool was_there = nodes_.contains(path);
   if (auto written = write(path, bytes, mode); !written) {
     if (!was_there) (void)remove(path);

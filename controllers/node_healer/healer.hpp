@@ -102,6 +102,7 @@ class Healer {
   };
   std::map<std::string, MachineSight> machines_;  ///< of role worker
   bool machines_known_ = false;
+  bool is_just_decided_ = false;  ///< the open replacement, in this very look
   bool machines_ever_listed_ = false;
   Instant machines_listed_{};
   std::map<std::string, Instant> hold_until_;

@@ -41,6 +41,7 @@ Task<Result<void>> Healer::begin(Trouble trouble) {
   state_->open = std::move(remediation);
   auto saved = co_await save();
   if (!saved) co_return saved;
+  is_just_decided_ = true;
   co_return co_await advance();
 }
 
@@ -132,8 +133,8 @@ Task<Result<bool>> Healer::became_well_by_itself() {
 }
 
 Task<Result<bool>> Healer::is_decision_outdated() {
-  // Who was frozen over it, or has taken over, knows the nodes only as they were.
-  if (std::chrono::abs(runtime_.wall_now() - state_->open->started) <= settings_.poll_interval) co_return false;
+  // Who was frozen over it, tries again, or has taken over, knows the nodes only as they were.
+  if (std::exchange(is_just_decided_, false) && std::chrono::abs(runtime_.wall_now() - state_->open->started) <= settings_.poll_interval) co_return false;
   auto looked = co_await look_at_nodes();
   if (!looked) co_return looked.error();
   const std::vector<Worker> workers = observe().workers;
@@ -176,8 +177,8 @@ Task<Result<void>> Healer::make_machine() {
     const auto& labels = there.value().spec.labels;
     const auto replaces = labels.find(replaces_label);
     if (replaces == labels.end() || replaces->second != remediation.node) {
-      ++state_->slots[slot_of(remediation.node)].generation;
       remediation.replacement = next_name(remediation.node, *state_);
+      state_->slots[slot_of(remediation.node)].generation = generation_of(remediation.replacement);
       auto saved = co_await save();
       if (!saved) co_return saved;
       Error taken(ErrorCode::conflict, "that machine's name is taken by another; the replacement of " + state_->open->node + " gets the next one");

@@ -105,7 +105,7 @@ class Stories {
     else if (!story.surely_gone_since) story.surely_gone_since = event.time;
     const bool is_grace_running = is_checkpointer(event.subject) && story.gone_since < event.time;  // its copy always runs, so no silence begins it
     if (parent != "gone") story.denied_since.reset();
-    else if (!is_grace_running && story.unseen_since && event.time - *story.unseen_since > 2 * look_ + late_ && copy == "active") story.denied_since = event.time;
+    else if (!is_grace_running && story.unseen_since && event.time - *story.unseen_since > 2 * look_ + late_ && copy == "active" && !were_packets_lost_since(*story.unseen_since)) story.denied_since = event.time;
     if (parent != "unseen") story.unseen_since.reset();
     else if (!story.unseen_since) story.unseen_since = event.time;
     const bool active = copy == "active", was_active = std::exchange(story.active, active);

@@ -6,10 +6,10 @@ behaviours: [B9, B10]
 drivers: [sim]
 
 topology:
-  type: overlapping-planes
+  type: separated-planes
   etcd: 1
-  control_plane: 2
-  workers: 0
+  control_plane: 1
+  workers: 1
   hosting: self_hosted
   certificate_lifetime: "25m"
 
@@ -30,7 +30,7 @@ steady_state:
 faults:
   - at: "10m"
     kind: config_disk_full
-    target: all_control_planes
+    target: all_nodes
     duration: "5m"
   - at: "30m"
     kind: power_off
@@ -38,8 +38,8 @@ faults:
     duration: "30s"
 
 blast_radius:
-  nodes: 2
-  roles: [control_plane, etcd]
+  nodes: 3
+  roles: [control_plane, etcd, worker]
 
 expect:
   guarantees: [checkpoints_follow, certificates_renewed, no_acknowledged_write_lost, nothing_left_behind]

@@ -30,11 +30,6 @@ steady_state:
 
 faults:
   - at: "1s"
-    kind: packet_delay
-    target: worker_4
-    delay: "400ms"
-    duration: "30x healer_poll_interval"
-  - after: "1s"
     kind: power_off
     target: managed_etcd_follower
     duration: "25x healer_poll_interval"
@@ -42,6 +37,11 @@ faults:
     kind: power_off
     target: worker_3
     duration: "25x healer_poll_interval"
+  - when: etcd_operator:member_removed
+    kind: stop_process
+    target: worker_4
+    process: kubelet
+    duration: "2x healer_poll_interval"
 
 blast_radius:
   nodes: 3

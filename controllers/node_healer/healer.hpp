@@ -69,6 +69,7 @@ class Healer {
   void count_as_begun();
   /// Whether the worker has come back, or the fuse has blown, between a decision and its first step.
   Task<Result<bool>> is_decision_outdated();
+  Task<Result<bool>> is_machine_made();
   /// Drops a decision. That is a failure only if somebody has heard of it.
   Task<Result<void>> withdraw();
 

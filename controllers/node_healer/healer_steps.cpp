@@ -126,10 +126,18 @@ Task<Result<bool>> Healer::became_well_by_itself() {
   const bool was_back = !remediation.announced && runtime_.now() - node->not_ready_since + std::chrono::seconds(1) < runtime_.wall_now() - remediation.started;
   if (!node->ready && !was_back) co_return false;
   // The leader before us may have died between making the machine and writing that down.
-  auto made = co_await provider_.get(remediation.replacement);
-  if (made) co_return false;
-  if (made.error().code == ErrorCode::not_found) co_return true;
-  co_return made.error();
+  CO_TRY(const bool is_made, co_await is_machine_made());
+  co_return !is_made;
+}
+
+/// One that somebody else has made under the replacement's name does not count.
+Task<Result<bool>> Healer::is_machine_made() {
+  auto there = co_await provider_.get(state_->open->replacement);
+  if (!there && there.error().code == ErrorCode::not_found) co_return false;
+  if (!there) co_return there.error();
+  const auto& labels = there.value().spec.labels;
+  const auto replaces = labels.find(replaces_label);
+  co_return replaces != labels.end() && replaces->second == state_->open->node;
 }
 
 Task<Result<bool>> Healer::is_decision_outdated() {
@@ -142,9 +150,8 @@ Task<Result<bool>> Healer::is_decision_outdated() {
     // What has begun goes on. Its Event may have expired, so the provider is asked as well.
     auto told = co_await journal_.was_told(entry_of(started_reason));
     if (!told) co_return told.error();
-    auto machine = co_await provider_.get(state_->open->replacement);
-    if (!machine && machine.error().code != ErrorCode::not_found) co_return machine.error();
-    if (!told.value() && !machine) co_return true;
+    CO_TRY(const bool is_made, co_await is_machine_made());
+    if (!told.value() && !is_made) co_return true;
   }
   co_return co_await became_well_by_itself();
 }
@@ -172,11 +179,8 @@ Task<Result<void>> Healer::make_machine() {
   auto made = co_await provider_.create(std::move(spec));
   if (!made && made.error().code == ErrorCode::conflict) {
     // Made by an earlier try of ours, or somebody else has taken the name.
-    auto there = co_await provider_.get(remediation.replacement);
-    if (!there) co_return there.error();
-    const auto& labels = there.value().spec.labels;
-    const auto replaces = labels.find(replaces_label);
-    if (replaces == labels.end() || replaces->second != remediation.node) {
+    CO_TRY(const bool is_ours, co_await is_machine_made());
+    if (!is_ours) {
       remediation.replacement = next_name(remediation.node, *state_);
       state_->slots[slot_of(remediation.node)].generation = generation_of(remediation.replacement);
       auto saved = co_await save();

@@ -109,6 +109,27 @@ bool tells_of_unanswered_removal(const Event& event) {
   return event.kind == kind::kubernetes_event && text_at(event.fields, {"reason"}) == "PodDeleted" && text_at(event.fields, {"message"}).find("no member of the cluster") != std::string::npos;
 }
 
+/// Events which say that a new member has had its time to start, and come long before that is over.
+std::vector<std::string> joiners_given_up_early(const history::RunRecord& record) {
+  constexpr std::string_view said = "did not start within ";
+  const std::vector<Disturbance> unheard = operator_absences(record);
+  std::map<std::string, Duration> added;  ///< by "Member data-3"
+  std::vector<std::string> evidence;
+  for (const Event& event : record.events) {
+    if (event.kind != kind::kubernetes_event || !event.subject.starts_with("EtcdCluster/")) continue;
+    const std::string message = text_at(event.fields, {"message"}), member = message.substr(0, message.find(' ', std::string_view("Member ").size()));
+    if (text_at(event.fields, {"reason"}) == "NewMemberAdded") added[member] = event.time;
+    const std::size_t at = message.find(said);
+    if (at == std::string::npos || !added.contains(member)) continue;
+    const std::string rest = message.substr(at + said.size());
+    Duration allowed{};
+    const Duration waited = event.time - added.at(member);
+    if (!runtime::parse_go_duration(rest.substr(0, rest.find(')')), allowed) || 2 * (waited + heard_late_max) >= allowed || overlaps(unheard, event.time - allowed, event.time)) continue;
+    evidence.push_back("at " + describe(event.time) + ": " + member + " is said not to have started within " + describe(allowed) + ", and was added " + describe(waited) + " before");
+  }
+  return evidence;
+}
+
 }  // namespace
 
 ConductResult check_changes_told(const history::RunRecord& record) {
@@ -143,6 +164,7 @@ ConductResult check_changes_told(const history::RunRecord& record) {
   const std::vector<Duration> elections = handovers(record, "etcd-operator");
   const std::vector<Disturbance> doubtful = times_of(record, may_hide_a_step);
   ConductResult result;
+  result.evidence = joiners_given_up_early(record);
   for (const Wanted& one : wanted) {
     const auto [first, last] = told.equal_range(one.reason);
     const bool is_told = std::any_of(first, last, [&](const auto& event) { return names(event.second, one.word); });

@@ -79,6 +79,9 @@ TEST(ChangesTold, WantAnEventForEach) {
       {"a removal untold, as another instance came to lead", Verdict::pass, [](AccountStory& s) { s.members({"a", "b"}); s.members({"a"}); s.handover(); s.wait(1min); }},
       {"a removal untold, as its call timed out", Verdict::pass, [](AccountStory& s) { s.members({"a", "b"}); s.tell("NewMemberAdded", "b"); s.tell("MemberPromoted", "b"); s.calls_time_out(5s); s.members({"a"}); s.wait(1min); }},
       {"a removal untold, long after calls timed out", Verdict::fail, [](AccountStory& s) { s.members({"a", "b"}); s.tell("NewMemberAdded", "b"); s.tell("MemberPromoted", "b"); s.calls_time_out(5s); s.wait(1min); s.members({"a"}); s.wait(1min); }},
+      {"a removal that it heard of only afterwards", Verdict::pass, [](AccountStory& s) { s.members({"a", "b"}); s.tell("NewMemberAdded", "b"); s.tell("MemberPromoted", "b"); s.members({"a"}); s.tell("PodDeleted", "Pod of member b deleted (E10: it is no member of the cluster)"); s.wait(1min); }},
+      {"a joiner has had its time", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.tell("NewMemberAdded", "Member b added"); s.wait(50s); s.tell("MemberRemoved", "Member b removed (E10: it did not start within 50s)"); }},
+      {"a joiner has not", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.tell("NewMemberAdded", "Member b added"); s.wait(5s); s.tell("MemberRemoved", "Member b removed (E10: it did not start within 50s)"); }},
       {"a lost quorum", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.members({}); s.tell("QuorumLost", ""); s.wait(1min); }},
       {"a lost quorum, and nobody said so", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.members({}); s.wait(1min); }},
   });

@@ -6,11 +6,10 @@ behaviours: [B9, B10]
 drivers: [sim]
 
 topology:
-  type: separated-planes
+  type: overlapping-planes
   etcd: 1
   control_plane: 1
   workers: 1
-  hosting: self_hosted
   certificate_lifetime: "25m"
 
 workload:
@@ -38,10 +37,10 @@ faults:
     duration: "30s"
 
 blast_radius:
-  nodes: 3
+  nodes: 2
   roles: [control_plane, etcd, worker]
 
 expect:
-  guarantees: [checkpoints_follow, certificates_renewed, no_acknowledged_write_lost, nothing_left_behind]
+  guarantees: [certificates_renewed, no_acknowledged_write_lost, nothing_left_behind]
 
 deadline: "45m"

@@ -34,15 +34,15 @@ faults:
     duration: "2x healer_never_joined_after"
     until_recovered: true
   - after: "1s"
+    kind: machines_late
+    target: worker_0
+    duration: "1x node_monitor_grace_period + 1x healer_never_joined_after + 8s"
+  - after: "1s"
     kind: destroy_machine
     target: worker_0
-  - after: "1s"
-    kind: machines_late
-    target: worker_1
-    duration: "1x node_monitor_grace_period + 1.2x healer_never_joined_after"
 
 blast_radius:
-  nodes: 2
+  nodes: 1
   roles: [worker]
 
 expect:

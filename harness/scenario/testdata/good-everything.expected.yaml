@@ -24,11 +24,13 @@ workload:
     - name: store
       image: kv
       replicas: 1
+      slow_to_end: false
       renewed_after_snapshot: false
     - name: web
       image: echo
       replicas: 4
       service: web
+      slow_to_end: false
       renewed_after_snapshot: false
   traffic:
     - kind: http

@@ -16,6 +16,7 @@ workload:
       image: echo
       replicas: 4
       service: web
+      slow_to_end: false
       renewed_after_snapshot: false
 steady_state:
   hold: "5s"

@@ -211,7 +211,8 @@ class Stories {
   std::set<std::string> wrongs_now(const history::Event& look) const {
     if (std::any_of(off_.begin(), off_.end(), [&](const auto& off) { return off.second == text_at(look.fields, {"node"}); })) return {};
     std::set<std::string> wrongs = wrongs_of(look);
-    if (is_frozen(look)) wrongs.erase(idle);
+    // When our questions are lost, its checkpointer may know well that the parent has gone.
+    if (is_frozen(look) || (!lossy_.empty() && text_at(look.fields, {"parent"}) == "unseen")) wrongs.erase(idle);
     if (is_checkpointer(look.subject) && waits_for_another(look)) {
       wrongs.erase(idle);
       wrongs.erase(unstartable);

@@ -150,6 +150,41 @@ TEST(CheckpointsFollow, LetsACopyComeAndGoOnANodeThatIsCutOff) {
   }
 }
 
+TEST(CheckpointsFollow, DoesNotTakeOurLostQuestionsForAnOutage) {
+  for (const auto& [fault, verdict] : {std::pair("packet_loss", Verdict::pass), std::pair("slow_disk", Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    const auto look = [&](const char* parent, const char* copy, const char* data) { story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", data}, {"running", 0}}); };
+    look("gone", "inactive", "whole");
+    story.event("fault_injected", "trouble", {{"fault_kind", fault}, {"targets", {"other"}}});
+    look("unseen", "inactive", "whole");
+    story.wait(std::chrono::seconds(55));
+    look("gone", "active", "whole");
+    story.wait(std::chrono::seconds(5));
+    look("gone", "none", "none");
+    EXPECT_EQ(check_checkpoints_follow(story.record).verdict, verdict) << fault;
+  }
+}
+
+TEST(CheckpointsFollow, WantsNoCheckpointOnAFullDiskAndNoTidyingBesideStrayFiles) {
+  const struct {
+    const char *effect, *copy, *data;
+    Verdict verdict;
+  } cases[] = {{"files_unwritable", "none", "none", Verdict::pass}, {"files_strewn", "none", "none", Verdict::fail}, {"files_strewn", "inactive", "surplus", Verdict::pass}};
+  for (const auto& each : cases) {
+    testing::Story story;
+    story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    story.event("fault_injected", "trouble", {{"effects", {each.effect}}, {"targets", {"n"}}});
+    story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", each.copy}, {"data", each.data}});
+    story.wait(std::chrono::minutes(2));
+    story.event("fault_healed", "trouble", Json::object());
+    EXPECT_EQ(check_checkpoints_follow(story.record).verdict, each.verdict) << each.effect << " " << each.data;
+    story.wait(std::chrono::minutes(1));
+    story.end();
+    EXPECT_EQ(check_checkpoints_follow(story.record).verdict, Verdict::fail) << "it did not catch up";
+  }
+}
+
 /// It takes its port at once and answers seconds later, and without the copy nobody would.
 TEST(CheckpointsFollow, GivesARealApiServerTimeToServe) {
   for (const auto& [owner, seconds, verdict] : {std::tuple("skidpad", 10, Verdict::fail), std::tuple("--assets", 25, Verdict::pass), std::tuple("--assets", 40, Verdict::fail)}) {

@@ -52,7 +52,7 @@ std::set<std::string> wrongs_of(const history::Event& event) {
   const bool runs_always = is_checkpointer(event.subject);
   std::set<std::string> wrongs;
   if (parent == "ready") {
-    if (copy == "none") wrongs.insert(missing);
+    if (copy == "none" && running != 0) wrongs.insert(missing);  // only what runs is copied
     // For a while after a reboot the API calls Ready what has not come back: one process is the copy alone.
     if (copy == "active" && !runs_always && running != 0 && running != 1) wrongs.insert(doubled);
     if (copy == "inactive" && runs_always) wrongs.insert(unstartable);

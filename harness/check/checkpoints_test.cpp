@@ -29,6 +29,7 @@ TEST(CheckpointsFollow, TellsGoodFromBad) {
       {"made within two looks", Verdict::pass, {{0, "ready", "none"}, {9, "ready", "inactive"}}},
       {"made late", Verdict::fail, {{0, "ready", "none"}, {20, "ready", "inactive"}}},
       {"never made", Verdict::fail, {{0, "ready", "none"}}},
+      {"called Ready, and not back since a reboot", Verdict::pass, {{0, "ready", "none", nullptr, "kube-system/a", 0}}},
       {"not Ready: none is owed", Verdict::pass, {{0, "there", "none"}}},
       {"removed after the grace", Verdict::pass, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {75, "gone", "none"}}},
       {"known to be gone while our question hung", Verdict::pass, {{0, "ready", "inactive"}, {5, "unseen", "inactive"}, {10, "gone", "inactive"}, {60, "gone", "none"}}},

@@ -46,7 +46,7 @@ reach() {
   LLVM_PROFILE_FILE=$PWD/$reach_folder/all%c.profraw "$reach_folder/skidpad" explore --out "$reach_folder/found" "$@" || code=$?
   ((code < 64)) || exit "$code"
   llvm-profdata-19 merge -o "$reach_folder/all.profdata" "$reach_folder/all.profraw"
-  llvm-cov-19 show "${cover[@]}" -show-regions -show-instantiations=false "$PWD/controllers" 2>/dev/null | unreached_lines >"$reach_folder/unreached.txt"
+  llvm-cov-19 show "${cover[@]}" -show-line-counts -show-regions -show-instantiations=false "$PWD/controllers" 2>/dev/null | unreached_lines >"$reach_folder/unreached.txt"
   llvm-cov-19 report "${cover[@]}" "$PWD/controllers" 2>/dev/null |
     awk '$1 ~ /\.[ch]pp$/ && $2 > 0 { sub(/\/.*/, "", $1); all[$1] += $2; missed[$1] += $3 }
       END { for (name in all) printf "%-18s %5d of %5d regions of code reached, %.0f%%\n", name, all[name] - missed[name], all[name], 100 - 100 * missed[name] / all[name] }' | sort

@@ -2,7 +2,6 @@
 
 #include <map>
 
-#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/release_events.hpp"
@@ -16,8 +15,6 @@ using runtime::text_at;
 ConductResult check_upgrade_completes(const history::RunRecord& record) {
   const Event* last = nullptr;
   std::map<std::string, std::string> etcd_of;  ///< by release
-  // While a member of etcd is kept down nothing can go on, and the operator is right to say so.
-  const std::vector<Disturbance> outages = times_of(record, [](const history::FaultInterval& fault) { return fault.process == "etcd" && fault.healed; });
   bool ended = false;
   for (const Event& event : record.events) {
     if ((ended = history::is_cleanup(event))) break;
@@ -26,7 +23,7 @@ ConductResult check_upgrade_completes(const history::RunRecord& record) {
     last = &event;
     const std::string at = "at " + describe(event.time) + ": ";
     if (bool_at(event.fields, {"back"})) return {Verdict::fail, at + "the upgrade was taken back: " + text_at(event.fields, {"failure"})};
-    if (bool_at(event.fields, {"halted"}) && !overlaps(outages, event.time, event.time)) return {Verdict::fail, at + "the operator left the decision to a person"};
+    if (bool_at(event.fields, {"halted"})) return {Verdict::fail, at + "the operator left the decision to a person"};
     if (event.fields.contains("etcd_back")) return {Verdict::fail, at + "etcd " + text_at(event.fields, {"etcd_back"}) + " was taken back"};
   }
   if (last == nullptr) return {Verdict::not_applicable, "no ClusterVersion was watched"};

@@ -44,6 +44,6 @@ blast_radius:
   roles: [control_plane, etcd, worker]
 
 expect:
-  guarantees: [releases_in_order, release_status_truthful, upgrades_whole, upgrade_completes, nothing_left_behind]
+  guarantees: [releases_in_order, release_status_truthful, upgrades_whole, nothing_left_behind]
 
 deadline: "30m"

@@ -18,8 +18,9 @@ class Reporter {
     name_members();
     note_beginning();
     tell_settings();
-    // Until a recovery is over the cluster serves only the operator.
-    report_.quorum_lost = created_ && (!sight_.leader_known || report_.status.recovery);
+    // Once a recovery has ended the old members, the cluster serves only the operator.
+    const std::optional<Recovery>& recovery = report_.status.recovery;
+    report_.quorum_lost = created_ && (!sight_.leader_known || (recovery && recovery->phase >= Recovery::Phase::restore));
     tell_phase();
     tell_conditions();
     return std::move(report_);

@@ -137,7 +137,11 @@ class Spreader {
       const auto& [owner, last] = entry;
       if (std::any_of(moves.begin(), moves.end(), [&](const Move& move) { return move.owner == owner; })) return false;
       std::size_t ready = 0;
-      for (const auto& [key, pod] : pods_.store().objects()) ready += owner_of(*pod) == owner && client::is_pod_ready(*pod) && !client::is_deleting(*pod);
+      for (const auto& [key, pod] : pods_.store().objects()) {
+        if (owner_of(*pod) != owner || client::is_pod_finished(*pod)) continue;
+        if (client::is_deleting(*pod)) return false;  // nothing is moved meanwhile, however uneven they are
+        ready += client::is_pod_ready(*pod) ? 1 : 0;
+      }
       return ready >= last.owned;
     });
   }

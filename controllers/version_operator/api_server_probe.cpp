@@ -1,6 +1,17 @@
 #include "controllers/version_operator/api_server_probe.hpp"
 
 namespace skidpad::controllers::version_operator {
+namespace {
+
+/// One error does not make a server one that is down, which would be exchanged out of turn, nor a release a bad one.
+runtime::Task<runtime::Result<std::string>> get_despite_errors(client::KubernetesClient& client, std::string path) {
+  constexpr int tries_max = 3;
+  auto answer = co_await client.raw("GET", path);
+  for (int tries = 1; tries < tries_max && !answer && answer.error().http_status >= 500; ++tries) answer = co_await client.raw("GET", path);
+  co_return answer;
+}
+
+}  // namespace
 
 ApiServerProbe::ApiServerProbe(runtime::Runtime& runtime, client::Kubeconfig config, runtime::Duration answer_time_max)
     : runtime_(runtime), config_(std::move(config)) {
@@ -14,10 +25,7 @@ runtime::Task<std::optional<ApiServerAnswer>> ApiServerProbe::ask(std::string ad
   config.servers = {(plain ? "http://" : "https://") + address + ":" + std::to_string(port)};
   // Each time over a new connection: the port may be another program's by now.
   client::KubernetesClient client(runtime_, config, options_);
-  auto answer = co_await client.raw("GET", "/version");
-  // One error does not make a server one that is down, which would be exchanged out of turn.
-  constexpr int tries_max = 3;
-  for (int tries = 1; tries < tries_max && !answer && answer.error().http_status >= 500; ++tries) answer = co_await client.raw("GET", "/version");
+  auto answer = co_await get_despite_errors(client, "/version");
   if (!answer) co_return std::nullopt;
   const auto json = runtime::parse_json(answer.value());
   const auto version = json ? Version::parse(runtime::text_at(json.value(), {"gitVersion"})) : std::nullopt;
@@ -33,7 +41,7 @@ runtime::Task<bool> ApiServerProbe::fails_kubelet(client::Kubeconfig config, Ver
   client::ClientOptions options = options_;
   options.user_agent = "kubelet/" + kubelet.text() + " (asked by the version operator)";
   client::KubernetesClient client(runtime_, std::move(config), std::move(options));
-  const auto nodes = co_await client.raw("GET", "/api/v1/nodes?limit=1");
+  const auto nodes = co_await get_despite_errors(client, "/api/v1/nodes?limit=1");
   co_return !nodes && nodes.error().http_status >= 500;
 }
 

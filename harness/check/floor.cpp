@@ -79,6 +79,16 @@ Floor node_object_deleted(const Timers& timers, NodeReplacement replacement) {
   return std::move(terms).floor();
 }
 
+/// It joins, or another machine is made when it has had its time. A healer that suspects nothing lists the machines ten times within that.
+Floor worker_added(const Timers& timers) {
+  Terms terms;
+  terms.add("decided", "healer_never_joined_after " + describe(timers.healer_never_joined_after) + ", if it does not join", Duration::zero(),
+            timers.healer_never_joined_after * 11 / 10 + timers.healer_poll_interval);
+  terms.add("converged", "machine_provision_delay " + describe(timers.machine_provision_delay), timers.machine_provision_delay, timers.machine_provision_delay);
+  terms.add("redundancy_back", "its kubelet joins", Duration::zero(), timers.node_lease_renew_interval + timers.node_monitor_period);
+  return std::move(terms).floor();
+}
+
 Floor process_killed(const Timers& timers, std::string_view process, std::string_view layer) {
   Terms terms;
   if (process == "kubelet") {
@@ -123,6 +133,7 @@ std::optional<Floor> floor_of(const FloorFault& fault, const Timers& timers, Nod
     if (fault.healed_after && *fault.healed_after < lasting.shortest) return healed_by_harness(timers, *fault.healed_after);
     return lasting;
   }
+  if (fault.effects.has(Effect::worker_added)) return worker_added(timers);
   if (fault.effects.has(Effect::node_deleted)) return node_object_deleted(timers, replacement);
   if (fault.effects.has(Effect::process_ended)) {
     Floor floor = process_killed(timers, fault.process, fault.layer);

@@ -1,5 +1,6 @@
 #include "harness/check/guarantee_type.hpp"
 
+#include "harness/check/added_etcd.hpp"
 #include "harness/check/api_writes.hpp"
 #include "harness/check/backup_schedule.hpp"
 #include "harness/check/backups_kept.hpp"
@@ -125,6 +126,7 @@ std::span<const GuaranteeType* const> guarantee_types() {
       &restores_finish,
       &etcd_whole_in_time,
       &etcd_prompt,
+      &added_etcd_serves,
       &etcd_defragmented,
       &etcd_old_data_kept,
       &etcd_members_cleared,

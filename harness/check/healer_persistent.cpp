@@ -9,6 +9,7 @@
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/healer_prompt.hpp"
+#include "harness/check/remediation.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -84,6 +85,25 @@ bool changes(std::map<std::string, bool>& well, const Event& event) {
   return std::exchange(well[event.subject], is_well) != is_well;
 }
 
+/// That no new machine is to be had does not keep it from deleting a lost one, and from letting its pods start elsewhere.
+std::vector<std::string> lost_workers_kept(const history::RunRecord& record, Duration patience) {
+  std::vector<std::string> evidence;
+  const auto is_sold_out = [](const FaultInterval& fault) { return fault.kind == "machines_sold_out"; };
+  for (const Remediation& one : remediations(record.events)) {
+    const Duration due = one.started + patience;
+    const auto loses_it = [&](const FaultInterval& fault) { return fault.effects.has_any({Effect::power_lost, Effect::machine_gone}) && fault.is_on(one.node) && fault.injected < one.started && fault.healed.value_or(due) >= due; };
+    const auto hinders = [&](const FaultInterval& fault) { return !is_sold_out(fault) && !loses_it(fault); };
+    if (!overlaps(times_of(record, is_sold_out), one.started, one.started) || times_of(record, loses_it).empty() || due >= begin_of_cleanup(record)) continue;
+    if (overlaps(times_of(record, hinders), one.started - patience, due)) continue;
+    bool is_kept = false;
+    for (const Event& event : record.events) {
+      if (event.time <= due && event.kind == kind::object && event.subject == "Node/" + one.node) is_kept = text_at(event.fields, {"change"}) != "deleted" && !event.fields.contains("wish");
+    }
+    if (is_kept) evidence.push_back("at " + describe(due) + " " + one.node + " was still there, which only had to be deleted since " + describe(one.started));
+  }
+  return evidence;
+}
+
 }  // namespace
 
 ConductResult check_healer_persistent(const history::RunRecord& record) {
@@ -96,6 +116,7 @@ ConductResult check_healer_persistent(const history::RunRecord& record) {
   Owed owed;
   bool acts = false;
   ConductResult result;
+  result.evidence = lost_workers_kept(record, patience);
   for (const Event& event : record.events) {
     if (owed.what != Owed::What::nothing && event.time > due(faults, owed.since, owed.after + patience, timers)) {
       result.evidence.push_back("at " + describe(event.time) + ", " + describe(event.time - owed.since) + " after the last event about " + worker + ": " + what_is_missing(owed.what));

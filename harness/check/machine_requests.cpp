@@ -30,7 +30,7 @@ ConductResult nobody_asked() { return {Verdict::not_applicable, "no controller a
 
 std::string named(const Json& request) { return runtime::text_at(request, {"verb"}) + " " + runtime::text_at(request, {"machine"}); }
 
-/// Workers that were not Ready, had no Node, or were to be replaced.
+/// Workers that were not Ready, had no Node, or were to be replaced; and those that were added.
 std::size_t troubled_workers(const RunRecord& record) {
   std::set<std::string_view> troubled;
   for (const Event& event : record.events) {
@@ -38,7 +38,7 @@ std::size_t troubled_workers(const RunRecord& record) {
     const bool well = runtime::bool_at(event.fields, {"healthy"}) && runtime::text_at(event.fields, {"wish"}) != "replace";
     if (!well || runtime::text_at(event.fields, {"change"}) == "deleted") troubled.insert(event.subject);
   }
-  return troubled.size();
+  return troubled.size() + times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::worker_added); }).size();
 }
 
 /// Components of Kubernetes tell of the cluster, not of a controller's own trouble.

@@ -2,7 +2,7 @@
 /// What controllers asked of the machine provider: whether they ordered more machines than anything explains, tried the same thing without end,
 /// or went on trying without a word.
 /// Reads events of kind "machine_requests": subject "after"; field requests, a list of machine, verb (create, delete, power, reinstall, exchange),
-/// tries, failures, and of the longest unbroken row of failures failed_from and failed_until, in seconds of the run.
+/// tries, failures, and of the longest unbroken row of failures failed_from and failed_until, in seconds of the run. own_etcd_exchanges.hpp reads its field exchanges.
 #pragma once
 
 #include "harness/check/verdict.hpp"

@@ -40,6 +40,24 @@ bool was_silenced_between_looks(const history::RunRecord& record, const std::str
   return !times_of(record, silences_it).empty();
 }
 
+/// Off since before the temporary control plane came, and for so long that it counts as lost.
+bool is_lost(const history::RunRecord& record, const std::string& node, Duration came, Duration now) {
+  const auto keeps_it_off = [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::power_lost) && fault.is_on(node) && fault.injected <= came && fault.healed.value_or(now) >= now; };
+  return now - came >= record.header.timers.node_lease_duration / 2 && !times_of(record, keeps_it_off).empty();
+}
+
+/// A lost node is not waited for once the others are ready.
+void judge_wait(const history::RunRecord& record, const std::map<std::string, Duration>& ready_since, const std::map<std::string, bool>& ready, Duration came, Duration left, std::vector<std::string>& evidence) {
+  Duration others_ready = came;
+  for (const auto& [node, since] : ready_since) others_ready = std::max(others_ready, since);
+  const Duration due = others_ready + record.header.timers.node_lease_duration + std::chrono::minutes(1);
+  const auto is_missed = [&](const auto& node) { return !node.second && is_lost(record, node.first, came, due); };
+  const auto lost = std::find_if(ready.begin(), ready.end(), is_missed);
+  const auto hinders = [&](const history::FaultInterval& fault) { return !fault.effects.has(history::Effect::power_lost) || fault.injected > came; };
+  if (left <= due || lost == ready.end() || ready_since.size() + 1 != ready.size() || overlaps(times_of(record, hinders), others_ready, due)) return;
+  evidence.push_back("at " + describe(due) + " the temporary control plane still waited for " + lost->first + ", which was off, and all others were ready since " + describe(others_ready));
+}
+
 }  // namespace
 
 ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
@@ -51,6 +69,9 @@ ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
   std::size_t pivots = 0;
   const history::Event* left = nullptr;       ///< the look that missed the last one
   bool hosts_itself = false;                  ///< until a machine begins anew with an empty disk
+  bool began_again = false;
+  Duration came{};                            ///< the last temporary one
+  std::map<std::string, Duration> ready_since;
   const auto keep = [&] { std::move(left_early.begin(), left_early.end(), std::back_inserter(result.evidence)), left_early.clear(); };
   for (const history::Event& event : record.events) {
     if (history::is_cleanup(event)) break;
@@ -61,28 +82,34 @@ ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
     const std::string& node = event.subject;
     ready[node] = runtime::bool_at(event.fields, {"ready"});
     if (ready[node]) ready_beside.insert(node);
+    if (ready[node]) ready_since.try_emplace(node, event.time);
+    else ready_since.erase(node);
     const bool here = runtime::integer_at(event.fields, {"temporary"}) > 0;
     if (here == temporary.contains(node)) continue;
     if (here) {
       if (!temporary.empty()) result.evidence.push_back("at " + describe(event.time) + " a temporary control plane was on " + node + " and on " + *temporary.begin());
       if (hosts_itself) result.evidence.push_back("at " + describe(event.time) + " a temporary control plane came back to " + node + ", and nothing had been lost");
+      began_again = began_again || !left_early.empty();
       left_early.clear();
       ready_beside.clear();
       for (const auto& [other, is_ready] : ready)
         if (is_ready) ready_beside.insert(other);
       temporary.insert(node);
+      came = event.time;
       continue;
     }
     temporary.erase(node);
     ++pivots;
     left = &event;
+    judge_wait(record, ready_since, ready, came, event.time, result.evidence);
     for (const auto& [other, is_ready] : ready) {
-      if (!ready_beside.contains(other) && !was_silenced_between_looks(record, other, event)) left_early.push_back("at " + describe(event.time) + " the temporary control plane left " + node + ", and that of " + other + " had not been ready yet");
+      if (!ready_beside.contains(other) && !was_silenced_between_looks(record, other, event) && !is_lost(record, other, came, event.time)) left_early.push_back("at " + describe(event.time) + " the temporary control plane left " + node + ", and that of " + other + " had not been ready yet");
     }
     hosts_itself = left_early.empty();
   }
   keep();
-  if (left != nullptr) judge_handover(record, *left, result.evidence);
+  // Of one that failed and began again nobody can tell which Leases it holds either.
+  if (left != nullptr && !began_again) judge_handover(record, *left, result.evidence);
   for (const std::string& node : temporary) result.evidence.push_back("the temporary control plane never left " + node);
   result.verdict = pivots == 0 && temporary.empty() ? Verdict::not_applicable : result.evidence.empty() ? Verdict::pass : Verdict::fail;
   if (result.verdict == Verdict::not_applicable) result.reason = "no temporary control plane was seen";

@@ -8,6 +8,7 @@
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/own_etcd_care.hpp"
+#include "harness/check/own_etcd_exchanges.hpp"
 #include "harness/check/placed_workload.hpp"
 #include "harness/check/release_events.hpp"
 
@@ -139,6 +140,7 @@ ConductResult check_upgrade_care(const history::RunRecord& record) {
     if (event.time < setback) care.follow(event);
   }
   for (std::string& mistake : mistakes_with_own_etcd(record, setback)) care.evidence.push_back(std::move(mistake));
+  for (std::string& mistake : mistakes_in_etcd_exchanges(record, setback)) care.evidence.push_back(std::move(mistake));
   return concluded(std::move(care.evidence), ended, counted(care.upgrades, "upgrade") + " begun and carried out with care");
 }
 

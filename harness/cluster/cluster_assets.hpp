@@ -9,6 +9,9 @@
 
 namespace skidpad::cluster {
 
+/// How the names of workers begin that their owner adds to a running cluster.
+inline constexpr char added_worker_prefix[] = "added-";
+
 using client::machines::MachineSpec;
 using runtime::Result;
 

@@ -75,9 +75,10 @@ void add_silent_control_plane_node(std::vector<Kind>& kinds) {
 
 void add_for_healer(std::vector<Kind>& kinds, bool may_trouble_provider) {
   if (may_trouble_provider) {
-    for (const std::string_view word : {"machines_unlisted", "machines_late", "machines_locked"}) kinds.push_back({.word = word, .target = "any_node", .length = Length::long_one});
+    for (const std::string_view word : {"machines_unlisted", "machines_late", "machines_locked", "machines_sold_out"}) kinds.push_back({.word = word, .target = "any_node", .length = Length::long_one});
   }
   kinds.push_back({.word = "name_taken", .target = "all_workers", .length = Length::long_one});
+  kinds.push_back({.word = "add_worker", .target = "one_worker", .length = Length::of_its_own});
   kinds.push_back({.word = "clock_jump", .target = "one_worker", .length = Length::long_one});
   kinds.push_back({.word = "delete_node", .target = "one_worker", .length = Length::of_its_own});
   for (const std::string_view mark : {"pause", "leave_alone"}) kinds.push_back({.word = "mark_node", .target = "one_worker", .length = Length::long_one, .key = "mark", .value = mark});
@@ -94,6 +95,7 @@ void add_for_etcd_operator(std::vector<Kind>& kinds) {
     for (const std::string_view word : {"delete_pods", "fail_pods"}) kinds.push_back({.word = word, .target = target, .process = "etcd", .length = Length::of_its_own});
   }
   kinds.push_back({.word = "delete_pods", .target = "all_workers", .process = "etcd", .length = Length::of_its_own});  // during a recovery nobody leads
+  kinds.push_back({.word = "add_etcd", .target = "one_worker", .length = Length::long_one});
   kinds.insert(kinds.end(), 2, {.word = "etcd_times_out", .target = "all_workers", .length = Length::long_one});
   kinds.insert(kinds.end(), 2, {.word = "backup_store", .target = "control_plane_0", .length = Length::long_one});
   kinds.push_back({.word = "backup_store", .target = "control_plane_0", .length = Length::long_one, .key = "trouble", .value = "hiccuping"});
@@ -260,7 +262,7 @@ std::optional<Fault> draw_hindrance(const Scenario& scenario, const TimerValue& 
   fail_now_and_then(fault, random);
   if (random.chance({3, 4})) fault.settings.set("spare_leases", true);  // or it mostly loses the lead before it comes to any step
   if (random.chance({1, 3})) fault = optional_fault(random.chance({1, 2}) ? "stop_process" : "kill_process", "all_control_planes", chosen.process);
-  else if (scenario.controllers.node_healer() && !has_provider_trouble(scenario) && random.chance({1, 3})) fault = optional_fault("machines_locked", "any_node");
+  else if (scenario.controllers.node_healer() && !has_provider_trouble(scenario) && random.chance({1, 3})) fault = optional_fault(random.chance({2, 3}) ? "machines_locked" : "machines_sold_out", "any_node");
   const Duration grace = timer_value(Timer::node_monitor_grace_period);
   fault.duration = rounded(long_tailed(random, 3 * grace, 12 * grace));
   return fault;
@@ -276,6 +278,7 @@ Fault draw_disturbance(const Scenario& scenario, const TimerValue& timer_value, 
   if (chosen.word != "power_off") change_some(fault.kind->keys, fault.settings, random);
   fail_now_and_then(fault, random);
   if (chosen.word == "machines_unreliable" && random.chance({1, 2})) fault.settings.set("chance", runtime::Ratio{1, 2});  // there are few calls
+  if (chosen.word == "add_worker") fault.settings.set("joins", random.chance({1, 2}));
   if (!chosen.key.empty()) fault.settings.set(chosen.key, std::string(chosen.value));
   if (fault.settings.has("offset")) fault.settings.set("offset", rounded(long_tailed(random, 10s, 1h)));
   const Duration lease = timer_value(Timer::leader_lease_duration);

@@ -18,7 +18,7 @@ constexpr std::ptrdiff_t losses_in_one_place_max = 5;  ///< after more the heale
 
 bool is_loss(const Fault& fault) {
   using enum history::Effect;
-  return !fault.duration && fault.effects().has_any({power_lost, machine_gone, node_deleted, node_marked});
+  return !fault.duration && fault.effects().has_any({power_lost, machine_gone, node_deleted, node_marked, worker_added});  // until it has joined it counts against the fuse
 }
 
 /// How often the same worker, or its replacement, is lost at the most.

@@ -13,18 +13,8 @@ using runtime::ErrorCode;
 using runtime::success;
 using runtime::text_at;
 
-const client::ResourceType clusters{"etcd.database.coreos.com", "v1beta2", "etcdclusters", "EtcdCluster", client::Scope::namespaced};
 const client::ResourceType backups{"etcd.database.coreos.com", "v1beta2", "etcdbackups", "EtcdBackup", client::Scope::namespaced};
 const client::ResourceType restores{"etcd.database.coreos.com", "v1beta2", "etcdrestores", "EtcdRestore", client::Scope::namespaced};
-
-/// What an API server keeps of a custom object.
-Task<Result<std::string>> stored(client::EtcdClient& etcd, const client::ResourceType& type, std::string namespace_name, std::string name) {
-  const std::string key = "/registry/" + type.group + "/" + type.plural + "/" + namespace_name + "/" + name;
-  auto read = co_await etcd.get(key);
-  if (!read) co_return read.error();
-  if (!read.value()) co_return Error(ErrorCode::not_found, key + " is not there");
-  co_return std::move(read.value()->value);
-}
 
 class EtcdChangeFault final : public LastingFault {
  public:
@@ -40,13 +30,13 @@ class EtcdChangeFault final : public LastingFault {
     if (!change_.version.empty()) patch["spec"]["version"] = change_.version;
     if (change_.paused) patch["spec"]["paused"] = *change_.paused;
     if (change_.approves) {
-      auto cluster = co_await scene_.admin.get(clusters, objects_.namespace_name, objects_.cluster);
+      auto cluster = co_await scene_.admin.get(etcd_clusters, objects_.namespace_name, objects_.cluster);
       if (!cluster) co_return runtime::wrap(cluster.error(), "reading EtcdCluster " + objects_.cluster);
       approved_ = "r" + std::to_string(runtime::integer_at(cluster.value(), {"status", "recoveryCount"}) + 1);
       patch["metadata"]["annotations"][annotation_approve] = approved_;
     }
     if (patch.is_null()) co_return success();
-    auto changed = co_await scene_.admin.patch(clusters, objects_.namespace_name, objects_.cluster, client::PatchType::merge, patch);
+    auto changed = co_await scene_.admin.patch(etcd_clusters, objects_.namespace_name, objects_.cluster, client::PatchType::merge, patch);
     if (!changed) co_return runtime::wrap(changed.error(), "changing EtcdCluster " + objects_.cluster);
     co_return success();
   }
@@ -55,7 +45,7 @@ class EtcdChangeFault final : public LastingFault {
     Sighting sighting;
     sighting.witness = "etcd";
     sighting.independent = true;
-    auto text = co_await stored(scene_.etcd, clusters, objects_.namespace_name, objects_.cluster);
+    auto text = co_await stored(scene_.etcd, etcd_clusters, objects_.namespace_name, objects_.cluster);
     auto object = text ? runtime::parse_json(text.value()) : Result<Json>(text.error());
     if (!object) {
       sighting.evidence = object.error().message;
@@ -330,6 +320,21 @@ std::unique_ptr<Fault> make_data_corruption(Scene scene, EtcdOperatorObjects obj
   return std::make_unique<DataCorruption>(scene, std::move(objects), std::move(data_directory), std::move(targets));
 }
 
+Task<Result<std::string>> stored(client::EtcdClient& etcd, const client::ResourceType& type, std::string namespace_name, std::string name) {
+  const std::string key = "/registry/" + type.group + "/" + type.plural + "/" + namespace_name + "/" + name;
+  auto read = co_await etcd.get(key);
+  if (!read) co_return read.error();
+  if (!read.value()) co_return Error(ErrorCode::not_found, key + " is not there");
+  co_return std::move(read.value()->value);
+}
+
+std::optional<Objection> check_etcd_size(std::uint32_t size, const Circumstances& it) {
+  const std::size_t workers = it.nodes.at(Role::worker).size();
+  if (size % 2 == 0) return Objection{"size", std::to_string(size) + " members bear no more losses than one fewer; expected an odd number"};
+  if (size > workers) return Objection{"size", "each member needs a worker of its own; expected at most " + std::to_string(workers)};
+  return std::nullopt;
+}
+
 std::optional<Objection> needs_operator(const Circumstances& it) {
   if (it.controllers.contains("etcd_operator")) return std::nullopt;
   return Objection{"kind", "there is no cluster of the etcd operator; expected controllers.etcd_operator"};
@@ -349,12 +354,10 @@ std::optional<Objection> check_change(const Circumstances& it) {
   if (auto found = needs_operator(it)) return found;
   const language::Settings& asked = it.settings;
   const auto size = asked.count("size");
-  const std::size_t workers = it.nodes.at(Role::worker).size();
   if (!size && !asked.has("version") && !asked.has("paused") && !asked.has("backups") && !asked.flag("approve"))
     return Objection{"", "changes nothing; expected `size`, `version`, `paused`, `backups` or `approve`"};
   if (asked.flag("backups")) return Objection{"backups", "begins no backups; expected false, or controllers.etcd_operator.backup_every"};
-  if (size && *size % 2 == 0) return Objection{"size", std::to_string(*size) + " members bear no more losses than one fewer; expected an odd number"};
-  if (size && *size > workers) return Objection{"size", "each member needs a worker of its own; expected at most " + std::to_string(workers)};
+  if (auto found = check_etcd_size(size.value_or(1), it)) return found;
   return asked.has("backups") ? needs_backups(it) : std::nullopt;
 }
 

@@ -20,6 +20,11 @@ struct EtcdOperatorObjects {
 
 /// For kinds of faults that are about the operator's cluster.
 std::optional<Objection> needs_operator(const Circumstances& circumstances);
+std::optional<Objection> check_etcd_size(std::uint32_t size, const Circumstances& circumstances);
+
+inline const client::ResourceType etcd_clusters{"etcd.database.coreos.com", "v1beta2", "etcdclusters", "EtcdCluster", client::Scope::namespaced};
+/// What an API server keeps of a custom object.
+Task<Result<std::string>> stored(client::EtcdClient& etcd, const client::ResourceType& type, std::string namespace_name, std::string name);
 
 /// By this annotation the owner of an EtcdCluster allows a recovery, named by its number: "r1".
 inline constexpr char annotation_approve[] = "etcd.database.coreos.com/approve-recovery";

@@ -64,6 +64,8 @@ class Fault {
   virtual std::optional<CallCounts> calls_hit() const { return std::nullopt; }
   /// After heal(), of a fault that leaves other people's things where controllers work.
   virtual std::optional<std::vector<Harm>> harm_to_bystanders() const { return std::nullopt; }
+  /// After heal(), of a fault that asks a controller for something: what had come of it by then. Null for any other.
+  virtual Json outcome() const { return nullptr; }
   /// How long controllers may feel it after heal(), where it hit the control plane.
   /// @param cluster_age  by then; none if it is not known
   virtual Duration lingers(std::optional<Duration> /*cluster_age*/) const { return {}; }

@@ -29,6 +29,7 @@ namespace skidpad::fault {
   type(packet_reordering)         \
   type(bandwidth)                 \
   type(change_etcd)               \
+  type(add_etcd)                  \
   type(restore_etcd)              \
   type(change_etcd_release)       \
   type(backup_store)              \
@@ -52,7 +53,9 @@ namespace skidpad::fault {
   type(no_new_machines)           \
   type(machines_late)             \
   type(machines_locked)           \
+  type(machines_sold_out)         \
   type(machines_unreliable)       \
+  type(add_worker)                \
   type(name_taken)                \
   type(drain_node)                \
   type(avoid_node)                \

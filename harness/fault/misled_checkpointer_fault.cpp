@@ -111,12 +111,12 @@ const std::array wrong_answers{
     language::Word<Misleading>{{.lists = "labelSelector=nothing"}, "nothing", "the API seems to hold no object"},
 };
 
-std::optional<Objection> needs_somebody_to_mislead(const Circumstances& it) {
+}  // namespace
+
+std::optional<Objection> needs_checkpoints(const Circumstances& it) {
   if (it.self_hosted) return std::nullopt;
   return Objection{"kind", "nobody makes checkpoints; expected topology.hosting to be self_hosted"};
 }
-
-}  // namespace
 
 namespace types {
 
@@ -129,7 +129,7 @@ FaultType mislead_checkpointer() {
           .self_hosted_only = true,
           .needs_our = "kube-apiserver",
           .needs_our_because = "the real kube-apiserver cannot be told to answer anybody wrongly",
-          .object = needs_somebody_to_mislead,
+          .object = needs_checkpoints,
           .make = [](Order order) {
             return make_misled_checkpointer(order.scene, language::meaning(wrong_answers, order.settings.text("answers")), std::move(order.targets));
           }};

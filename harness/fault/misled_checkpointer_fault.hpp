@@ -4,7 +4,7 @@
 /// Witness: the API servers' count of those whom they misled.
 #pragma once
 
-#include "harness/fault/fault.hpp"
+#include "harness/fault/fault_type.hpp"
 
 namespace skidpad::fault {
 
@@ -16,5 +16,8 @@ struct Misleading {
 };
 
 std::unique_ptr<Fault> make_misled_checkpointer(Scene scene, Misleading how, std::vector<TargetMachine> targets);
+
+/// For kinds of faults that are about the checkpointer.
+std::optional<Objection> needs_checkpoints(const Circumstances& circumstances);
 
 }  // namespace skidpad::fault

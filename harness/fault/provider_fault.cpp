@@ -48,7 +48,7 @@ class ProviderFault final : public Fault {
     auto came = co_await user_.wait_until_running(trial_machine, trial_time_max_);
     auto removed = co_await user_.remove(trial_machine);
     const bool obeyed = asked && removed;
-    sighting.confirmed = !came && obeyed != trouble_.changes_nothing;
+    sighting.confirmed = !came && obeyed != (trouble_.changes_nothing || trouble_.creates_nothing);
     sighting.evidence = came ? "got a machine" : asked ? came.error().message : asked.error().message;
     co_return sighting;
   }
@@ -112,6 +112,14 @@ FaultType machines_locked() {
           .needs = driver::Capability::replace_machines,
           .effects = {history::Effect::machines_locked},
           .make = [](Order order) { return make_provider_fault(order.scene, {.changes_nothing = true}, as_a_user(order), order.spec.timers.machine_provision_delay); }};
+}
+
+FaultType machines_sold_out() {
+  return {.word = "machines_sold_out",
+          .about = "the machine provider refuses to create machines, and does everything else",
+          .lasts = Lasts::always_for_a_time,
+          .needs = driver::Capability::replace_machines,
+          .make = [](Order order) { return make_provider_fault(order.scene, {.creates_nothing = true}, as_a_user(order), order.spec.timers.machine_provision_delay); }};
 }
 
 FaultType machines_unreliable() {

@@ -29,6 +29,7 @@ constexpr std::array effect_words{
     std::pair{Effect::steps_unsure, std::string_view("steps_unsure")},
     std::pair{Effect::files_strewn, std::string_view("files_strewn")},
     std::pair{Effect::files_unwritable, std::string_view("files_unwritable")},
+    std::pair{Effect::worker_added, std::string_view("worker_added")},
 };
 
 struct KindEffects {

@@ -35,6 +35,7 @@ enum class Effect : std::uint8_t {
   steps_unsure,      ///< the etcd operator cannot know whether its changes of the members took effect
   files_strewn,      ///< files that nobody can make sense of lie among the nodes' manifests and checkpoints
   files_unwritable,  ///< no manifest, checkpoint or certificate can be written on the nodes
+  worker_added,      ///< the cluster is to have one worker more
 };
 
 /// The word of each effect in recorded files.

@@ -466,16 +466,18 @@ Task<HttpResponse> MachineProvider::respond_known(const HttpRequest& request, Ac
   if (!machines && !links && !trouble && !requests) co_return error_response(Error(ErrorCode::not_found, std::string(request.path()) + ": there is nothing here; see /v1/machines"));
   const std::string name = parts.size() > 2 ? parts[2] : "";
   const std::string verb = parts.size() > 3 ? parts[3] : "";
+  if (verb == "exchange" && access == Access::user) tally_.exchange_asked(name, request.body, runtime_.now());
   const bool for_admin = links || trouble || verb == "files" || verb == "processes" || verb == "signal" || verb == "pause" || verb == "disk" || verb == "clock" || verb == "shortage" || verb == "etcd";
   if (for_admin && access != Access::admin) co_return error_response(Error(ErrorCode::forbidden, std::string(request.path()) + " needs the administrator's token"));
   if (links) co_return co_await respond_links(request);
   if (trouble) co_return respond_trouble(request);
   if (requests) {
     if (request.method != "GET") co_return method_not_allowed(request);
-    co_return json_response(200, Json{{"requests", tally_.told(runtime_.now())}});
+    co_return json_response(200, Json{{"requests", tally_.told(runtime_.now())}, {"exchanges", tally_.exchanges(runtime_.now())}});
   }
   if (trouble_.lists_nothing && access == Access::user && name.empty() && request.method == "GET") co_return json_response(200, Json{{"machines", Json::array()}});
   if (trouble_.changes_nothing && access == Access::user && request.method != "GET") co_return error_response(Error(ErrorCode::unavailable, "no machine can be changed now"));
+  if (trouble_.creates_nothing && access == Access::user && request.method == "POST" && name.empty()) co_return error_response(Error(ErrorCode::unavailable, "no further machine is to be had now"));
   const std::string call = request.method + (name.empty() ? " all" : " one ") + verb;
   const ErrorCode failure = request.method == "GET" ? ErrorCode::unavailable : ErrorCode::timeout;  // a refused change is the trouble `changes_nothing`
   if (trouble_.fails_each_once && access == Access::user && dice_.hits_once(call, "")) co_return error_response(Error(failure, "the provider failed over this call"));
@@ -536,6 +538,7 @@ Task<HttpResponse> MachineProvider::respond_machine(const HttpRequest& request, 
     if (auto finished = reader.finish(); !finished) co_return error_response(finished.error());
     auto exchanging = unit.empty() ? exchange_static_pod(name, std::move(pod), std::move(program)) : exchange_unit(name, std::move(unit), std::move(program.image));
     auto machine = co_await std::move(exchanging);
+    if (machine) tally_.exchange_done(name, request.body, runtime_.now());
     co_return machine_response(machine);
   }
   auto install = install_request_from_json(body);
@@ -672,6 +675,7 @@ HttpResponse MachineProvider::respond_trouble(const HttpRequest& request) {
   trouble.boots_nothing = reader.boolean("boots_nothing", false);
   trouble.boots_late = reader.boolean("boots_late", false);
   trouble.changes_nothing = reader.boolean("changes_nothing", false);
+  trouble.creates_nothing = reader.boolean("creates_nothing", false);
   trouble.fails_share = reader.number("fails_share", 0, 0, 1);
   trouble.fails_each_once = reader.boolean("fails_each_once", false);
   trouble.seed = static_cast<std::uint32_t>(reader.integer("seed", 0, 0, std::numeric_limits<std::uint32_t>::max()));

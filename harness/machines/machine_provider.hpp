@@ -10,7 +10,7 @@
 ///   POST   /v1/machines/NAME/exchange        {"unit":"kubelet","image":"registry.k8s.io/kubelet:v1.33.2"}: the unit runs that program from now on;
 ///                                            with "static_pod":"kube-apiserver" in the unit's place, the pod of that name; with
 ///                                            "emulated_version":"1.32", too, it behaves as that version until it is exchanged again
-///   GET    /v1/requests                      -> {"requests": [...]}: what users asked for so far, see request_tally.hpp
+///   GET    /v1/requests                      -> {"requests": [...], "exchanges": [...]}: what users asked for so far, see request_tally.hpp
 /// With no token:
 ///   GET    /v1/moved                         -> {"moved": {ADDRESS: ADDRESS}}: where machines are now, by each address they had before
 /// With the administrator's token also (faults and their witnesses):
@@ -18,7 +18,7 @@
 ///   GET    /v1/machines/NAME/files?path=P&list=true    {"modes": {PATH: mode}} of all files below P
 ///   GET    /v1/machines/NAME/processes       -> {"processes":[...]}
 ///   POST   /v1/machines/NAME/signal          {"pid":7,"start_time":N?,"signal":9}
-///   PUT    /v1/trouble                       {"lists_nothing":true|false, "boots_nothing", "boots_late", "changes_nothing", "fails_each_once", "fails_share":0..1}: what users meet from now on
+///   PUT    /v1/trouble                       {"lists_nothing":true|false, "boots_nothing", "boots_late", "changes_nothing", "creates_nothing", "fails_each_once", "fails_share":0..1}: what users meet from now on
 ///   POST   /v1/machines/NAME/pause           {"paused":true|false}
 ///   POST   /v1/machines/NAME/disk            {"full":true|false, "sync_delay":"200ms", "write_delay":"200ms"}: any of them; "0s" ends a delay
 ///   POST   /v1/machines/NAME/clock           {"offset":"-1h"}: of its wall clock against the true time; with "program", of that one's alone

@@ -1,5 +1,7 @@
 #include "harness/machines/request_tally.hpp"
 
+#include <algorithm>
+
 namespace skidpad::machines {
 
 void RequestTally::note(const std::string& machine, const std::string& verb, bool done, runtime::Instant now) {
@@ -25,6 +27,37 @@ Json RequestTally::told(runtime::Instant now) const {
       request["failing_until"] = runtime::seconds(now - asked.longest.end);
     }
     list.push_back(std::move(request));
+  }
+  return list;
+}
+
+RequestTally::Exchange RequestTally::exchange_in(const std::string& machine, const std::string& body) {
+  const auto parsed = runtime::parse_json(body);
+  const Json wanted = parsed ? parsed.value() : Json();
+  return {.machine = machine, .program = runtime::text_at(wanted, {"unit"}) + runtime::text_at(wanted, {"static_pod"}), .image = runtime::text_at(wanted, {"image"})};
+}
+
+RequestTally::Exchange* RequestTally::repeated_by(const Exchange& exchange) {
+  const auto last = std::find_if(exchanges_.rbegin(), exchanges_.rend(), [&](const Exchange& other) { return other.machine == exchange.machine && other.program == exchange.program; });
+  return last != exchanges_.rend() && last->image == exchange.image ? &*last : nullptr;
+}
+
+void RequestTally::exchange_asked(const std::string& machine, const std::string& body, runtime::Instant now) {
+  Exchange exchange = exchange_in(machine, body);
+  exchange.asked = now;
+  if (repeated_by(exchange) == nullptr) exchanges_.push_back(std::move(exchange));
+}
+
+void RequestTally::exchange_done(const std::string& machine, const std::string& body, runtime::Instant now) {
+  Exchange* const exchange = repeated_by(exchange_in(machine, body));
+  if (exchange != nullptr && !exchange->done) exchange->done = now;
+}
+
+Json RequestTally::exchanges(runtime::Instant now) const {
+  Json list = Json::array();
+  for (const Exchange& exchange : exchanges_) {
+    list.push_back({{"machine", exchange.machine}, {"program", exchange.program}, {"image", exchange.image}, {"asked_ago", runtime::seconds(now - exchange.asked)}});
+    if (exchange.done) list.back()["done_ago"] = runtime::seconds(now - *exchange.done);
   }
   return list;
 }

@@ -3,7 +3,9 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "harness/runtime/json.hpp"
 #include "harness/runtime/time.hpp"
@@ -18,7 +20,23 @@ class RequestTally {
   /// failing_until.
   Json told(runtime::Instant now) const;
 
+  /// @param body  of the request. One that repeats the last for the same program on that machine is no new exchange.
+  void exchange_asked(const std::string& machine, const std::string& body, runtime::Instant now);
+  /// It has taken effect, whatever the answer said.
+  void exchange_done(const std::string& machine, const std::string& body, runtime::Instant now);
+  /// A list of machine, program and image, in the order asked; and how many seconds ago: asked_ago and, if it took effect, done_ago.
+  Json exchanges(runtime::Instant now) const;
+
  private:
+  struct Exchange {
+    std::string machine, program, image;
+    runtime::Instant asked{};
+    std::optional<runtime::Instant> done{};
+  };
+  static Exchange exchange_in(const std::string& machine, const std::string& body);
+  /// Null unless the last one for that program on that machine was for the same image.
+  Exchange* repeated_by(const Exchange& exchange);
+
   struct Row {
     runtime::Instant begin{};
     runtime::Instant end{};
@@ -31,6 +49,7 @@ class RequestTally {
     Row longest;
   };
   std::map<std::pair<std::string, std::string>, Asked> asked_;  ///< by machine and verb
+  std::vector<Exchange> exchanges_;
 };
 
 }  // namespace skidpad::machines

@@ -22,5 +22,17 @@ TEST(RequestTally, KnowsTheLongestRowOfFailuresOfEachRequest) {
   EXPECT_EQ(told, Json::array({deletions, creations}));
 }
 
+TEST(RequestTally, KnowsWhenEachExchangeWasFirstAskedForAndDone) {
+  RequestTally tally;
+  const runtime::Instant start{};
+  const std::string newer = R"({"static_pod":"etcd","image":"etcd:2"})", older = R"({"static_pod":"etcd","image":"etcd:1"})";
+  for (const auto at : {10s, 20s, 30s}) tally.exchange_asked("a", newer, start + at);
+  for (const auto at : {20s, 30s}) tally.exchange_done("a", newer, start + at);
+  tally.exchange_asked("a", older, start + 40s);
+  const Json forth = {{"machine", "a"}, {"program", "etcd"}, {"image", "etcd:2"}, {"asked_ago", 90.0}, {"done_ago", 80.0}};
+  const Json back = {{"machine", "a"}, {"program", "etcd"}, {"image", "etcd:1"}, {"asked_ago", 60.0}};
+  EXPECT_EQ(tally.exchanges(start + 100s), Json::array({forth, back}));
+}
+
 }  // namespace
 }  // namespace skidpad::machines

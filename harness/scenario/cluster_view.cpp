@@ -248,10 +248,15 @@ Task<void> ClusterView::poll_api_servers() {
   }
 }
 
+void ClusterView::expect_another_node() {
+  ++nodes_added_;
+  counted_nodes_.reset();
+}
+
 Health ClusterView::nodes() const {
   if (counted_nodes_) return *counted_nodes_;
   Health& health = counted_nodes_.emplace();
-  health.wanted = assets_.plan.nodes.size();
+  health.wanted = assets_.plan.nodes.size() + nodes_added_;
   for (const auto& [key, node] : node_informer_.store().objects()) health.healthy += client::is_node_ready(*node) ? 1 : 0;
   return health;
 }
@@ -298,7 +303,7 @@ std::vector<std::string> ClusterView::replacements_without(const char* label, co
   std::vector<std::string> names = worker_names();
   std::erase_if(names, [&](const std::string& name) {
     const bool planned = std::any_of(assets_.plan.nodes.begin(), assets_.plan.nodes.end(), [&name](const cluster::NodePlan& node) { return node.name == name; });
-    if (planned) return true;
+    if (planned || name.starts_with(cluster::added_worker_prefix)) return true;
     const Json& labels = client::labels_of(*node_informer_.store().find(name));
     return labels.contains(label) && (another == nullptr || labels.contains(another));
   });

@@ -35,7 +35,9 @@ class ClusterView {
   Task<void> run();
   Task<void> wait_until_synced();
 
-  Health nodes() const;               ///< wanted: as planned
+  void expect_another_node();
+  std::size_t nodes_added() const { return nodes_added_; }
+  Health nodes() const;               ///< wanted: as planned, and those added since
   Health pods() const;                ///< of the workload's namespace; wanted: what its Deployments ask for
   Health etcd() const { return etcd_; }
   Health api_servers() const { return api_servers_; }
@@ -97,6 +99,7 @@ class ClusterView {
   Health api_servers_;
   bool is_replacing_ = false;
   // Asked for many times a second, and changed seldom: counted again after a change only.
+  std::size_t nodes_added_ = 0;
   mutable std::optional<Health> counted_nodes_;
   mutable std::optional<Health> counted_pods_;
   std::optional<std::string> etcd_leader_;

@@ -9,6 +9,7 @@
 #include "harness/scenario/prepare_fault.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/fault/asking_again.hpp"
+#include "harness/check/added_etcd.hpp"
 #include "harness/check/bystanders.hpp"
 
 namespace skidpad::scenario {
@@ -305,6 +306,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   if (snapshot) co_await hand_out(*snapshot);
   co_await have_witnessed(id, *made);
   if (interval.effects.has(history::Effect::node_deleted)) last_without_node_ = targets.value();
+  if (interval.effects.has(history::Effect::worker_added)) run_.view->expect_another_node();
   if (interval.effects.has(history::Effect::machine_gone)) gone_.insert(interval.targets.begin(), interval.targets.end());
   felt_until_ = std::max(felt_until_, run_.runtime.now() + lasts + interval.lingers);
   if (wanted.until_recovered.value_or(false)) co_return run_.tasks.spawn("heal " + id, heal_with_recovery(index, made, lasts));
@@ -419,6 +421,7 @@ void FaultSchedule::record_healing(const std::string& id, const fault::Fault& fa
     for (const fault::Harm& harm : *harms) harmed.push_back({{"machine", harm.machine}, {"what", harm.what}});
     run_.recorder.event(run_.now(), check::bystanders_event, id, {{"harmed", std::move(harmed)}});
   }
+  if (Json outcome = fault.outcome(); healed && !outcome.is_null()) run_.recorder.event(run_.now(), check::outcome_event, id, std::move(outcome));
   if (const std::string why = fault.nothing_to_heal(); healed && !why.empty()) {
     run_.recorder.event(run_.now(), history::event_kind::note, id, {{"text", why}});
     run_.observer.note("fault " + id + ": " + why);

@@ -172,7 +172,7 @@ Task<void> GuaranteeWatches::look_at_machines() {
   auto listed = co_await run_.driver.machines().list();
   if (listed) {
     fields["machines"] = fields["nodes"] = Json::array();
-    fields["wanted"] = std::count_if(run_.assets.machines.begin(), run_.assets.machines.end(), [](const auto& machine) { return is_worker_machine(machine.labels); });
+    fields["wanted"] = run_.view->nodes_added() + std::count_if(run_.assets.machines.begin(), run_.assets.machines.end(), [](const auto& machine) { return is_worker_machine(machine.labels); });
     for (const auto& machine : listed.value()) {
       if (is_worker_machine(machine.spec.labels) && machine.state != client::machines::MachineState::deleting) fields["machines"].push_back(machine.spec.name);
     }

@@ -29,7 +29,15 @@ runtime::Task<void> look_at_machine_requests(runtime::Runtime& runtime, client::
     request.erase("failing_since");
     request.erase("failing_until");
   }
-  recorder.event(runtime.now() - start, check::machine_requests_event, "after", {{"requests", std::move(requests)}});
+  Json fields = {{"requests", std::move(requests)}};
+  for (Json exchange : runtime::list_at(told.value(), {"exchanges"})) {
+    for (const std::string moment : {"asked", "done"}) {
+      if (exchange.contains(moment + "_ago")) exchange[moment] = now - exchange[moment + "_ago"].get<double>();
+      exchange.erase(moment + "_ago");
+    }
+    fields["exchanges"].push_back(std::move(exchange));
+  }
+  recorder.event(runtime.now() - start, check::machine_requests_event, "after", std::move(fields));
 }
 
 }  // namespace skidpad::scenario

@@ -82,6 +82,7 @@ struct ProviderTrouble {
   double fails_share = 0;        ///< of all calls; half of the changes among them take effect nevertheless
   std::uint32_t seed = 0;        ///< tells which
   bool fails_each_once = false;  ///< instead: every different call does, without effect
+  bool creates_nothing = false;  ///< it refuses new machines, and nothing else
 };
 
 /// What a component's pod is to run.

@@ -252,6 +252,7 @@ Task<Result<void>> MachineProviderClient::set_trouble(ProviderTrouble trouble) {
                   {"boots_nothing", trouble.boots_nothing},
                   {"boots_late", trouble.boots_late},
                   {"changes_nothing", trouble.changes_nothing},
+                  {"creates_nothing", trouble.creates_nothing},
                   {"fails_share", trouble.fails_share},
                   {"fails_each_once", trouble.fails_each_once},
                   {"seed", trouble.seed}};

@@ -1,0 +1,64 @@
+#include "harness/check/added_etcd.hpp"
+
+#include <algorithm>
+#include <functional>
+
+#include "harness/check/calm.hpp"
+#include "harness/check/describe.hpp"
+#include "harness/check/guarantee_type.hpp"
+
+namespace skidpad::check {
+namespace {
+
+using history::Event;
+using runtime::integer_at;
+using runtime::text_at;
+
+/// A lost host is noticed, and each member then takes a few looks, and the 5 s for which etcd wants the last one connected.
+Duration time_to_grow(const history::RunRecord& record, std::int64_t size) {
+  const history::Timers& timers = record.header.timers;
+  return timers.node_monitor_grace_period + timers.healer_unhealthy_after + timers.leader_lease_duration + (size + 1) * time_to_look(record);
+}
+
+/// Workers that are Ready and open for pods.
+std::int64_t hosts_at(const history::RunRecord& record, Duration time) {
+  std::set<std::string> hosts;
+  for (const Event& event : record.events) {
+    if (event.time > time) break;
+    if (event.kind != history::event_kind::object || !runtime::bool_at(event.fields, {"worker"})) continue;
+    if (runtime::bool_at(event.fields, {"healthy"}) && !runtime::bool_at(event.fields, {"unschedulable"})) hosts.insert(event.subject);
+    else hosts.erase(event.subject);
+  }
+  return std::ssize(hosts);
+}
+
+}  // namespace
+
+ConductResult check_added_etcd_serves(const history::RunRecord& record) {
+  ConductResult result = left_out();
+  for (const Event& event : record.events) {
+    if (event.kind != outcome_event || !event.fields.contains("serving")) continue;
+    const std::int64_t size = integer_at(event.fields, {"size"}), serving = integer_at(event.fields, {"serving"});
+    if (serving >= size) {
+      result = {Verdict::pass, "all members served", std::move(result.evidence)};
+      continue;
+    }
+    const Duration from = event.time - time_to_grow(record, size);
+    const auto is_it = [&event](const history::FaultInterval& fault) { return fault.id == event.subject; };
+    const std::vector<Disturbance> asked = times_of(record, is_it), others = times_of(record, std::not_fn(is_it));
+    if (asked.empty() || asked.front().begin > from || overlaps(others, from, event.time) || std::min(hosts_at(record, from), hosts_at(record, event.time)) < size) continue;
+    const std::string phase = text_at(event.fields, {"phase"});
+    const auto may_take_data = [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent) || fault.effects.has_any(history::data_lost); };
+    if (phase != "Creating" && !phase.empty() && serving == 0 && overlaps(times_of(record, may_take_data), asked.front().begin, event.time)) continue;
+    result.evidence.push_back("at " + describe(event.time) + ": " + std::to_string(serving) + " of " + std::to_string(size) + " members of the cluster served that was asked for at " + describe(asked.front().begin) + " (" + phase + ": " + text_at(event.fields, {"reason"}) + ")");
+  }
+  if (result.evidence.empty()) return result;
+  return {Verdict::fail, result.evidence.front(), result.evidence};
+}
+
+const GuaranteeType guarantee::added_etcd_serves{
+    .name = "added_etcd_serves",
+    .claim = "A cluster that the etcd operator was asked for came to serve",
+    .judge = of_record<check_added_etcd_serves>};
+
+}  // namespace skidpad::check

@@ -1,0 +1,100 @@
+/// The owner asks the etcd operator for a second cluster, on other ports of the same workers, and later deletes it.
+/// Promise: each such fault uses the same name, so that a later one meets whatever an earlier one has left. Before the deletion each member is asked for a linearizable read.
+/// Witness: what the API server's own store holds.
+#include "harness/cluster/managed_etcd.hpp"
+#include "harness/fault/etcd_operator_fault.hpp"
+
+namespace skidpad::fault {
+namespace {
+
+constexpr char name[] = "added";
+constexpr std::uint16_t client_port = 2479;
+
+class AddedEtcd final : public Fault {
+ public:
+  AddedEtcd(Scene scene, std::uint32_t size) : scene_(scene), size_(size) {}
+
+  Task<Result<void>> inject() override {
+    CO_TRY(Json first, co_await scene_.admin.get(etcd_clusters, cluster::managed_etcd_namespace, cluster::managed_etcd_cluster));
+    Json object = {{"apiVersion", etcd_clusters.api_version()}, {"kind", etcd_clusters.kind}, {"spec", first["spec"]}};
+    object["metadata"] = {{"name", name}, {"namespace", cluster::managed_etcd_namespace}};
+    Json& spec = object["spec"];
+    for (const char* of_the_first : {"TLS", "paused"}) spec.erase(of_the_first);
+    spec["size"] = size_;
+    spec["pod"].update(Json{{"clientPort", client_port}, {"peerPort", client_port + 1}, {"metricsPort", client_port + 3}});
+    CO_TRY(co_await scene_.admin.create(etcd_clusters, std::move(object)));
+    is_made_ = true;
+    co_return runtime::success();
+  }
+
+  bool can_heal() const override { return is_made_; }
+  Task<Result<void>> heal() override {
+    if (outcome_.is_null()) {
+      CO_TRY(outcome_, co_await look());
+    }
+    const auto removed = co_await scene_.admin.remove(etcd_clusters, cluster::managed_etcd_namespace, name);
+    if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return removed.error();
+    co_return runtime::success();
+  }
+  Json outcome() const override { return outcome_; }
+
+  Task<Sighting> witness() override {
+    const auto object = co_await stored(scene_.etcd, etcd_clusters, cluster::managed_etcd_namespace, name);
+    Sighting sighting{.witness = "etcd", .independent = true, .confirmed = object.has_value()};
+    sighting.evidence = object ? "EtcdCluster " + std::string(name) + " is stored" : object.error().message;
+    co_return sighting;
+  }
+
+ private:
+  Task<Result<Json>> look() {
+    CO_TRY(const Json object, co_await scene_.admin.get(etcd_clusters, cluster::managed_etcd_namespace, name));
+    client::ListOptions members;
+    members.namespace_name = cluster::managed_etcd_namespace;
+    members.label_selector = std::string("etcd_cluster=") + name;
+    CO_TRY(const client::ObjectList pods, co_await scene_.admin.list_all(client::types::pods, std::move(members)));
+    std::size_t serving = 0;
+    for (const client::ObjectPointer& pod : pods.items) {
+      const bool answers = co_await serves(runtime::text_at(*pod, {"status", "hostIP"}));
+      serving += answers ? 1 : 0;
+    }
+    Json outcome = {{"size", size_}, {"serving", serving}, {"phase", runtime::text_at(object, {"status", "phase"})}, {"reason", runtime::text_at(object, {"status", "reason"})}};
+    co_return outcome;
+  }
+
+  Task<bool> serves(std::string address) {
+    if (address.empty()) co_return false;
+    client::EtcdClientOptions options;
+    options.endpoints.push_back({std::move(address), client_port});
+    client::EtcdClient member(scene_.driver.runtime(), std::move(options));
+    const auto read = co_await member.get("health");
+    co_return read.has_value();
+  }
+
+  Scene scene_;
+  std::uint32_t size_;
+  bool is_made_ = false;
+  Json outcome_;
+};
+
+std::optional<Objection> needs_hosts(const Circumstances& it) {
+  if (auto found = needs_operator(it)) return found;
+  return check_etcd_size(it.settings.count("size").value_or(1), it);
+}
+
+}  // namespace
+
+namespace types {
+
+FaultType add_etcd() {
+  return {.word = "add_etcd",
+          .about = "an owner's action, not a fault: the etcd operator is asked for a second cluster, whatever the target; it is deleted when the time is over",
+          .lasts = Lasts::always_for_a_time,
+          .keys = {Key{"size", Need::optional, "its voters: 1, 3, 5 or 7; 1 when absent", language::CountRule{1, 7}}},
+          .needs_in_cluster = "the etcd operator",
+          .object = needs_hosts,
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<AddedEtcd>(order.scene, order.settings.count("size").value_or(1)); }};
+}
+
+}  // namespace types
+
+}  // namespace skidpad::fault

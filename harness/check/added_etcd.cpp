@@ -1,7 +1,6 @@
 #include "harness/check/added_etcd.hpp"
 
 #include <algorithm>
-#include <functional>
 
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
@@ -32,6 +31,12 @@ std::int64_t hosts_at(const history::RunRecord& record, Duration time) {
   return std::ssize(hosts);
 }
 
+/// A host that is off is waited for, unless its Node was deleted.
+bool is_given_up(const history::RunRecord& record, const history::FaultInterval& loss, Duration from, Duration to) {
+  const auto deletes_its_node = [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_deleted) && fault.targets == loss.targets && fault.injected > loss.injected && fault.injected < from; };
+  return loss.effects.has(history::Effect::power_lost) && loss.healed.value_or(to) >= to && !times_of(record, deletes_its_node).empty();
+}
+
 }  // namespace
 
 ConductResult check_added_etcd_serves(const history::RunRecord& record) {
@@ -45,7 +50,8 @@ ConductResult check_added_etcd_serves(const history::RunRecord& record) {
     }
     const Duration from = event.time - time_to_grow(record, size);
     const auto is_it = [&event](const history::FaultInterval& fault) { return fault.id == event.subject; };
-    const std::vector<Disturbance> asked = times_of(record, is_it), others = times_of(record, std::not_fn(is_it));
+    const auto hinders = [&](const history::FaultInterval& fault) { return !is_it(fault) && !is_given_up(record, fault, from, event.time); };
+    const std::vector<Disturbance> asked = times_of(record, is_it), others = times_of(record, hinders);
     if (asked.empty() || asked.front().begin > from || overlaps(others, from, event.time) || std::min(hosts_at(record, from), hosts_at(record, event.time)) < size) continue;
     const std::string phase = text_at(event.fields, {"phase"});
     const auto may_take_data = [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent) || fault.effects.has_any(history::data_lost); };

@@ -47,14 +47,14 @@ bool is_lost(const history::RunRecord& record, const std::string& node, Duration
 }
 
 /// A lost node is not waited for once the others are ready.
-void judge_wait(const history::RunRecord& record, const std::map<std::string, Duration>& ready_since, const std::map<std::string, bool>& ready, Duration came, Duration left, std::vector<std::string>& evidence) {
+void judge_wait(const history::RunRecord& record, const std::map<std::string, Duration>& ready_since, const std::map<std::string, bool>& ready, Duration came, Duration now, std::vector<std::string>& evidence) {
   Duration others_ready = came;
   for (const auto& [node, since] : ready_since) others_ready = std::max(others_ready, since);
   const Duration due = others_ready + record.header.timers.node_lease_duration + std::chrono::minutes(1);
   const auto is_missed = [&](const auto& node) { return !node.second && is_lost(record, node.first, came, due); };
   const auto lost = std::find_if(ready.begin(), ready.end(), is_missed);
-  const auto hinders = [&](const history::FaultInterval& fault) { return !fault.effects.has(history::Effect::power_lost) || fault.injected > came; };
-  if (left <= due || lost == ready.end() || ready_since.size() + 1 != ready.size() || overlaps(times_of(record, hinders), others_ready, due)) return;
+  if (now <= due || lost == ready.end() || ready_since.size() + 1 != ready.size()) return;
+  if (overlaps(times_of(record, [&](const history::FaultInterval& fault) { return fault.targets != std::vector{lost->first}; }), others_ready, due)) return;
   evidence.push_back("at " + describe(due) + " the temporary control plane still waited for " + lost->first + ", which was off, and all others were ready since " + describe(others_ready));
 }
 
@@ -79,6 +79,7 @@ ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
     const history::Effects effects = history::effects_of(event);
     if (effects.has(history::Effect::disk_lost) && !effects.has(history::Effect::machine_gone)) hosts_itself = false;
     if (event.kind != pivot_event) continue;
+    if (!temporary.empty() && result.evidence.empty()) judge_wait(record, ready_since, ready, came, event.time, result.evidence);
     const std::string& node = event.subject;
     ready[node] = runtime::bool_at(event.fields, {"ready"});
     if (ready[node]) ready_beside.insert(node);
@@ -101,7 +102,6 @@ ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
     temporary.erase(node);
     ++pivots;
     left = &event;
-    judge_wait(record, ready_since, ready, came, event.time, result.evidence);
     for (const auto& [other, is_ready] : ready) {
       if (!ready_beside.contains(other) && !was_silenced_between_looks(record, other, event) && !is_lost(record, other, came, event.time)) left_early.push_back("at " + describe(event.time) + " the temporary control plane left " + node + ", and that of " + other + " had not been ready yet");
     }

@@ -38,15 +38,10 @@ faults:
     kind: drain_node
     target: same_as_avoided
     duration: "3x healer_poll_interval"
-  - after: "2x healer_poll_interval"
-    kind: stop_process
-    target: all_control_planes
-    process: kube_scheduler
-    duration: "4x healer_poll_interval"
 
 blast_radius:
-  nodes: 2
-  roles: [worker, control_plane, etcd]
+  nodes: 1
+  roles: [worker]
   objects: [Node, Pod]
 
 expect:

@@ -25,6 +25,7 @@ faults:
     duration: "5x node_monitor_grace_period"
   - when: checkpointer:rescued
     at: "0.2x node_monitor_grace_period"
+    optional: true   # a rescue that comes too soon is judged all the same
     kind: no_scheduler
     target: all_control_planes
     duration: "7x node_monitor_grace_period"

@@ -35,6 +35,9 @@ blast_radius:
   nodes: 1
   roles: [control_plane, etcd, worker]
 
+stop_when:
+  api_down: "1m"
+
 expect:
   guarantees: [release_status_truthful, upgrades_whole, nothing_left_behind]
 

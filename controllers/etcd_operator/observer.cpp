@@ -153,7 +153,7 @@ Task<Result<void>> Observer::look_for_backups(Observation& seen) {
   if (!backups) co_return backups.error();
   const KnownBackups& known = backups.value();
   seen.sight.backup_known = known.any_verified;
-  const auto asked = upgrade_asked(seen.status);
+  const auto asked = text_at(seen.status.rest, {"targetVersion"}) == seen.spec.version ? upgrade_asked(seen.status) : std::nullopt;  // a new request is not dated yet
   seen.sight.backup_awaited = known.any_wanted && (!asked || !known.newest || *known.newest < *asked);
   co_return success();
 }

@@ -64,6 +64,8 @@ class Reporter {
     rest["size"] = sight_.leader_known ? voter_count(sight_) : static_cast<std::size_t>(runtime::integer_at(rest, {"size"}));
     rest["clientPort"] = seen_.spec.client_port;
     rest["controlPaused"] = seen_.spec.paused;
+    // While no member has a pod, what they ran last decides with which release they may start.
+    if (lowest_version_.empty() && !report_.status.recovery) lowest_version_ = text_at(rest, {"currentVersion"});
     rest["currentVersion"] = lowest_version_;
     const std::string target = lowest_version_.empty() || lowest_version_ == seen_.spec.version ? "" : seen_.spec.version;
     WallTime since;

@@ -246,8 +246,8 @@ Task<Result<bool>> Healer::drain() {
     client::DeleteOptions this_one;
     this_one.uid = client::uid_of(*pod);
     auto evicted = co_await client_.evict(client::namespace_of(*pod), client::name_of(*pod), std::move(this_one));
-    // `unavailable` is a budget's "not now": it gives way when another pod is Ready elsewhere.
-    const bool may_come = evicted || evicted.error().code == ErrorCode::unavailable || evicted.error().code == ErrorCode::not_found || evicted.error().code == ErrorCode::conflict;
+    // 429 is a budget's "not now": it gives way when another pod is Ready elsewhere.
+    const bool may_come = evicted || evicted.error().http_status == 429 || evicted.error().code == ErrorCode::not_found || evicted.error().code == ErrorCode::conflict;
     if (!may_come) co_return evicted.error();
   }
   co_return emptied;

@@ -51,6 +51,7 @@ runtime::Task<Instance> instance_of(client::KubernetesClient& client, client::Ob
   for (const Json& status : list_at(*pod, {"status", "containerStatuses"})) {
     if (text_at(status, {"name"}) != text_at(container, {"name"})) continue;
     instance.restarts = runtime::integer_at(status, {"restartCount"});
+    instance.runs = find(status, {"state"}).contains("running");
     instance.trouble = text_at(status, {"state", "waiting", "reason"});
   }
   const std::int64_t ready_min = std::chrono::ceil<std::chrono::seconds>(question.ready_min).count();

@@ -214,7 +214,8 @@ std::string failure_of(const Policy& policy, const Observation& seen, const Comp
   for (const Instance& instance : component->instances) {
     if (!instance.is(*target) || instance.serves) continue;
     unwell = instance.name + (instance.trouble.empty() ? " does not serve" : ": " + instance.trouble);
-    if (instance.restarts > policy.restarts_max) return component->name + " " + unwell + " after " + std::to_string(instance.restarts) + " restarts";
+    // Restarts add up over a pod's life: they count only while it does not run.
+    if (instance.restarts > policy.restarts_max && !instance.runs) return component->name + " " + unwell + " after " + std::to_string(instance.restarts) + " restarts";
   }
   if (seen.unchanged_for < policy.progress_deadline) return "";
   return component->name + ": no progress for " + runtime::format_go_duration(policy.progress_deadline) + ", " + (unwell.empty() ? step.why : unwell);

@@ -85,6 +85,7 @@ Task<Result<void>> NodeExchange::learn_machines(std::vector<ObjectPointer> nodes
   if (std::all_of(nodes.begin(), nodes.end(), known)) co_return success();
   auto machines = co_await provider_.list();
   if (!machines) co_return machines.error();
+  if (machines.value().empty()) co_return runtime::Error(ErrorCode::unavailable, "the machine provider lists no machine at all, yet there are nodes");
   std::set<std::string> with_kubelet;
   for (const client::machines::Machine& machine : machines.value()) {
     const auto& units = machine.spec.units;

@@ -27,6 +27,7 @@ struct Instance {
   std::string emulated;            ///< as which it behaves for the time of an upgrade
   bool serves = false;             ///< it does its work, in this very version
   bool is_ready = false;           ///< by its kubelet's word: it may serve others though it did not answer us
+  bool runs = false;  ///< its container does
   bool going = false;              ///< it ends, and another comes in its place
   bool begun = false;              ///< it is in work: its exchange takes several steps
   bool held = false;               ///< in work and well: others have to act before it gets on, not the release

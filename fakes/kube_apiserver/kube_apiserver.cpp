@@ -388,12 +388,14 @@ Task<int> kube_apiserver_main(Runtime& runtime, std::vector<std::string> argumen
   const bool is_taken = !listener && configuration.permit_port_sharing && listener.error().code == runtime::ErrorCode::already_exists;
   if (!listener && !is_taken) co_return runtime::command_failed(runtime, "failed to create listener: " + listener.error().message);
   WrongAnswers wrong_answers(server);
-  CallTrouble call_trouble(runtime, store, authenticator, server);
-  FlawedRelease flawed_release(runtime, server);
-  runtime::HttpHandler handler = [&server, &wrong_answers, &call_trouble, &flawed_release](const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
-    if (flawed_release.concerns(request)) return flawed_release.handle(request, responder);
-    if (call_trouble.concerns(request)) return call_trouble.handle(request, responder);
+  const runtime::HttpHandler serve = [&server, &wrong_answers](const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
     return wrong_answers.concerns(request) ? wrong_answers.handle(request, responder) : server.handle(request, responder);
+  };
+  CallTrouble call_trouble(runtime, store, authenticator, serve);
+  FlawedRelease flawed_release(runtime, server);
+  runtime::HttpHandler handler = [&serve, &call_trouble, &flawed_release](const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
+    if (flawed_release.concerns(request)) return flawed_release.handle(request, responder);
+    return call_trouble.concerns(request) ? call_trouble.handle(request, responder) : serve(request, responder);
   };
   runtime::HttpServerLimits limits;
   limits.body_bytes_max = 8 << 20;  // a little over the API's own limit is read, so that the client hears why it is refused

@@ -47,6 +47,7 @@ std::vector<std::string> overtaken_backups(const history::RunRecord& record) {
   for (const Event& event : record.events) {
     if (event.kind == etcd_status_event) is_recovering = text_at(event.fields, {"phase"}) == "Recovering";
     if (is_recovering && history::effects_of(event).has_any(history::data_lost)) break;  // a member that is restored anew may be backed up at a low revision
+    if (history::effects_of(event).has(Effect::backup_damaged)) break;
     if (event.kind == etcd_recovery_event) recovery = restored_revision(event) > 0 && text_at(event.fields, {"requestedBy"}).empty() ? &event : nullptr;
     if (recovery == nullptr || event.kind != etcd_backups_event) continue;
     const Json& claimed = list_at(event.fields, {"claimed"});
@@ -99,6 +100,7 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
       damaged_since.clear();
       store_faults.insert(event.subject);
     }
+    if (effects.has(Effect::backup_damaged) && !ever.empty()) ever.erase(std::prev(ever.end()));
     if (event.kind == history::event_kind::fault_healed) store_faults.erase(event.subject);
     if (effects.has(Effect::restore_asked)) {
       asked = true;

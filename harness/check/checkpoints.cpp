@@ -291,7 +291,7 @@ class Stories {
 
   static bool is_api_server(const std::string& pod) { return pod.starts_with("kube-system/kube-apiserver-"); }
   bool is_api_server_ready() const {
-    return std::any_of(stories_.begin(), stories_.end(), [](const auto& story) { return is_api_server(story.first) && text_at(story.second.seen.fields, {"parent"}) == "ready"; });
+    return std::any_of(stories_.begin(), stories_.end(), [](const auto& story) { return is_api_server(story.first) && text_at(story.second.seen.fields, {"parent"}) == "ready" && !story.second.seen.fields.contains("leaves"); });
   }
   /// No other has been Ready for a grace, and the node has no pod of one that could serve in its place. A copy that never had to run is none while another does.
   bool is_last_api_server(const std::string& node, bool was_active, Duration now) const {

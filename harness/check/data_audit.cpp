@@ -92,7 +92,8 @@ ConductResult check_revisions_rise(const history::RunRecord& record) {
   ConductResult result;
   bool watched = false;
   std::optional<Duration> untold_since;  ///< a watch of ours goes on from a revision that was given up
-  Duration relisted = -told_by, fell_silent = Duration::max();
+  Duration relisted = -told_by, recovered = -told_by, fell_silent = Duration::max();
+  bool is_told_ahead = false;  ///< of a recovery that no status has told of yet
   const std::vector<Disturbance> disturbed = disturbances(record);
   for (const Event& event : record.events) {
     if (untold_since && longest_calm(disturbed, *untold_since, event.time) > told_by) {
@@ -102,12 +103,17 @@ ConductResult check_revisions_rise(const history::RunRecord& record) {
     if (history::is_cleanup(event)) break;
     if (event.kind == etcd_relist_event) {
       relisted = event.time;
+      is_told_ahead = !untold_since && event.time - recovered > told_by;
       untold_since.reset();
     }
     const bool is_watched = event.kind == etcd_recovery_event && text_at(event.fields, {"store"}).empty();
     if (event.kind == etcd_members_event && !bool_at(event.fields, {"serves"})) fell_silent = event.time;
     // The status that tells of a recovery may be written long after the cluster serves.
-    if (is_watched && event.time - relisted > told_by && relisted < fell_silent) untold_since = event.time;
+    if (is_watched && event.time - relisted > told_by && relisted < fell_silent && !is_told_ahead) untold_since = event.time;
+    if (is_watched) {
+      recovered = event.time;
+      is_told_ahead = false;
+    }
     watched |= event.kind == etcd_members_event && bool_at(event.fields, {"serves"});
     if (event.kind != etcd_revision_back_event) continue;
     result.evidence.push_back("at " + describe(event.time) + ": revision " + std::to_string(integer_at(event.fields, {"to"})) + " after " + std::to_string(integer_at(event.fields, {"from"})));

@@ -76,7 +76,9 @@ ConductResult check_defragmented(const history::RunRecord& record) {
     for (const Json& one : members) {
       const std::string id = text_at(one, {"id"}), name = text_at(one, {"name"});
       const auto known = fragmented.find(id);
-      if (bool_at(one, {"fragmented"})) {
+      if (members.size() < 3) {
+        fragmented.erase(id);  // it would answer nobody meanwhile, and the others are no quorum
+      } else if (bool_at(one, {"fragmented"})) {
         if (fragmented.empty()) since = event.time;
         fragmented[id] = Member{name, bool_at(one, {"leader"}), event.time};
       } else if (known != fragmented.end() && overlaps(refills, event.time - look_time_max, event.time)) {

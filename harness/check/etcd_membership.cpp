@@ -110,7 +110,11 @@ class StepJudge {
   /// @param late      from then to its removal, at most, while there is a quorum, the operator sees it and is not paused.
   /// @param sees_steps  whether we look between a hand-over and what follows it.
   StepJudge(Duration look, Duration patience, Duration late, bool sees_steps, const history::RunRecord& record)
-      : look_(look), patience_(patience), late_(late), sees_steps_(sees_steps), faults_(history::fault_intervals(record.events)), absences_(operator_absences(record)), doubtful_(times_of(record, makes_answers_doubtful)) {}
+      : look_(look), patience_(patience), late_(late), sees_steps_(sees_steps), faults_(history::fault_intervals(record.events)), absences_(operator_absences(record)), doubtful_(times_of(record, makes_answers_doubtful)) {
+    for (const Event& event : record.events) {
+      if (event.subject.starts_with("Node/") && event.fields.contains("zone")) workers_by_zone_[text_at(event.fields, {"zone"})].insert(event.subject.substr(std::string_view("Node/").size()));
+    }
+  }
 
   void look(const Event& event) {
     const Members now = members_of(event);
@@ -199,14 +203,28 @@ class StepJudge {
     }
   }
 
+  /// One that no fault has silenced lately: the operator avoids a host for ten minutes on which a member has not come up.
+  bool has_fit_host(const std::string& zone, Duration now) const {
+    const auto workers = workers_by_zone_.find(zone);
+    const auto is_fit = [&](const std::string& worker) {
+      return std::none_of(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) {
+        return fault.effects.has(Effect::node_silent) && fault.is_on(worker) && fault.injected <= now && fault.healed.value_or(now) + std::chrono::minutes(10) >= now;
+      });
+    };
+    return workers == workers_by_zone_.end() || std::any_of(workers->second.begin(), workers->second.end(), is_fit);
+  }
+
   /// Of one too many the operator cannot know which zone will be needed; so only those that come are judged.
   void judge_zones(const Event& event, const Members& now) {
     std::map<std::string, std::size_t> crowds;
     for (const Json& one : list_at(event.fields, {"members"})) ++crowds[text_at(one, {"zone"})];
     const auto zones = static_cast<std::size_t>(integer_at(event.fields, {"zones"}));
     if (zones < 2) return;
-    std::size_t least = crowds.size() < zones ? 0 : now.size();
-    for (const auto& [zone, crowd] : crowds) least = std::min(least, crowd);
+    std::size_t least = crowds.size() < zones && workers_by_zone_.empty() ? 0 : now.size();
+    for (const auto& [zone, workers] : workers_by_zone_) crowds.try_emplace(zone, 0);
+    for (const auto& [zone, crowd] : crowds) {
+      if (has_fit_host(zone, event.time)) least = std::min(least, crowd);
+    }
     for (const Json& one : list_at(event.fields, {"members"})) {
       const std::string zone = text_at(one, {"zone"});
       if (!homes_.contains(text_at(one, {"id"})) && crowds[zone] > least + 1) fail(event, "a member was added in " + zone + ", where there are " + std::to_string(crowds[zone]) + ", and another zone has " + std::to_string(least));
@@ -336,6 +354,7 @@ class StepJudge {
   Duration late_;
   bool sees_steps_;
   std::vector<history::FaultInterval> faults_;
+  std::map<std::string, std::set<std::string>> workers_by_zone_;
   std::vector<Disturbance> absences_;                ///< of the operator
   std::vector<Disturbance> doubtful_;                ///< see makes_answers_doubtful()
   bool resized_ = false;
@@ -518,6 +537,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
   ConductResult result;
   std::size_t changes = 0;
   bool changing = false;
+  std::set<std::string> ever_run;            ///< releases, until the look before
   bool backups = false, backed_up = false;  ///< whether there are any, and a new one since the change was asked for
   std::set<std::string> stored;
   constexpr Duration seen_late_max = std::chrono::seconds(1);  ///< members and store are looked at in turn
@@ -562,6 +582,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
     const std::string at = "at " + describe(event.time) + ": ";
     std::map<std::string, Known> now;
     std::set<std::string> changed;  ///< since the last look, which may be long ago
+    for (const auto& [id, member] : known) ever_run.insert(member.version);
     for (const Json& one : list_at(event.fields, {"members"})) {
       const auto before = known.find(text_at(one, {"id"}));
       if (before != known.end() && bool_at(one, {"healthy"}) && text_at(one, {"version"}) != before->second.version) changed.insert(before->first);
@@ -582,7 +603,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
       if (!bool_at(one, {"healthy"}) || version.empty()) continue;
       if (before != known.end() && !before->second.version.empty() && before->second.version != version) {
         ++changes;
-        if (backups && !backed_up && changes == 1) unsecured = {event.time, at + text_at(one, {"name"}) + " went to " + version + ", and no backup had been taken before"};
+        if (backups && !backed_up && !ever_run.contains(version)) unsecured = {event.time, at + text_at(one, {"name"}) + " went to " + version + ", and no backup had been taken before"};
         if (minor_of(version) - minor_of(before->second.version) > 1) result.evidence.push_back(at + text_at(one, {"name"}) + " went from " + before->second.version + " to " + version + ", more than one minor version");
         const auto has_hit_it = [&](const auto& fault) { return !fault.effects.has(Effect::etcd_changed) && fault.is_on(text_at(one, {"node"})); };
         const Json& members = list_at(event.fields, {"members"});

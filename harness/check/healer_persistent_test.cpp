@@ -91,5 +91,19 @@ TEST(HealerPersistent, HasNothingToSayWhereNobodyWasReplaced) {
   EXPECT_EQ(story.verdict(), Verdict::not_applicable);
 }
 
+TEST(HealerPersistent, DeletesALostWorkerThoughNoNewOneIsToBeHad) {
+  for (const bool is_deleted : {true, false}) {
+    PersistentStory story;
+    story.event("fault_injected", "sold", {{"fault_kind", "machines_sold_out"}, {"targets", {"worker-1"}}});
+    story.event("fault_injected", "off", {{"fault_kind", "power_off"}, {"targets", {"worker-1"}}});
+    story.event("object", "Node/worker-1", {{"worker", true}, {"healthy", false}});
+    story.remediation("started");
+    if (is_deleted) story.event("object", "Node/worker-1", {{"worker", true}, {"change", "deleted"}});
+    story.wait(minutes(5));
+    story.event("fault_healed", "sold", Json::object());
+    EXPECT_EQ(story.verdict(), is_deleted ? Verdict::pass : Verdict::fail);
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

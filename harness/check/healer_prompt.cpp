@@ -25,7 +25,7 @@ std::optional<Duration> undisturbed_since(const std::vector<FaultInterval>& faul
   Duration free{};
   for (const FaultInterval& fault : faults) {
     if (fault.injected > now || delays_machines(fault)) continue;
-    const bool is_its_own = fault.targets == std::vector{worker} && fault.effects.has_any({history::Effect::power_lost, history::Effect::machine_gone, history::Effect::node_deleted});
+    const bool is_its_own = fault.targets == std::vector{worker} && fault.effects.has_any({history::Effect::node_silent, history::Effect::node_deleted});
     const bool darkens = fault.effects.has(history::Effect::power_lost) && std::all_of(fault.targets.begin(), fault.targets.end(), [&dark](const std::string& node) { return dark.contains(node); });
     const Duration end = is_its_own || darkens ? fault.injected : fault.healed.value_or(fault.injected);
     if (end > now) return std::nullopt;

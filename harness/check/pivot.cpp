@@ -6,6 +6,7 @@
 
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
+#include "harness/check/etcd_handover.hpp"
 #include "harness/check/guarantee_type.hpp"
 
 namespace skidpad::check {
@@ -53,8 +54,10 @@ void judge_wait(const history::RunRecord& record, const std::map<std::string, Du
   const Duration due = others_ready + record.header.timers.node_lease_duration + std::chrono::minutes(1);
   const auto is_missed = [&](const auto& node) { return !node.second && is_lost(record, node.first, came, due); };
   const auto lost = std::find_if(ready.begin(), ready.end(), is_missed);
+  const auto is_of_etcd = [](const history::Event& event) { return event.kind == etcd_handover_event; };
   if (now <= due || lost == ready.end() || ready_since.size() + 1 != ready.size()) return;
   if (overlaps(times_of(record, [&](const history::FaultInterval& fault) { return fault.targets != std::vector{lost->first}; }), others_ready, due)) return;
+  if (std::any_of(record.events.begin(), record.events.end(), is_of_etcd)) return;  // etcd needs each node to move into its pods
   evidence.push_back("at " + describe(due) + " the temporary control plane still waited for " + lost->first + ", which was off, and all others were ready since " + describe(others_ready));
 }
 

@@ -89,5 +89,18 @@ TEST(PivotedWhenReady, LetsALeaseRunOutWhoseHolderHadToStartAgain) {
   }
 }
 
+TEST(PivotedWhenReady, WaitsForALostNodeOnlySoLong) {
+  for (const int seconds : {5, 30, 300}) {
+    testing::Story story;
+    story.record.header.timers = history::kubernetes();
+    story.event("fault_injected", "off", {{"fault_kind", "power_off"}, {"targets", {"b"}}});
+    story.event(pivot_event, "b", {{"temporary", 0}, {"ready", false}});
+    story.event(pivot_event, "a", {{"temporary", 3}, {"ready", true}});
+    story.wait(std::chrono::seconds(seconds));
+    story.event(pivot_event, "a", {{"temporary", 0}, {"ready", true}});
+    EXPECT_EQ(check_pivoted_when_ready(story.record).verdict, seconds == 30 ? Verdict::pass : Verdict::fail) << seconds;
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

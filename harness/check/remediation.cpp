@@ -54,10 +54,16 @@ bool was_deleted_by_fault(const history::RunRecord& record, const std::string& n
 std::string given_up_early(const history::RunRecord& record, const std::vector<Remediation>& remediations, const history::Event& event) {
   if (event.kind != kind::remediation || runtime::text_at(event.fields, {"reason"}).find("has not become Ready within") == std::string::npos) return "";
   const auto one = std::find_if(remediations.begin(), remediations.end(), [&](const Remediation& each) { return each.node == event.subject && each.ended == event.time; });
-  if (one == remediations.end() || 2 * (event.time - one->started) >= record.header.timers.healer_never_joined_after) return "";
-  // We may have heard of its beginning late, and one who takes over has only the calendar.
-  if (overlaps(hindrances(record), one->started - record.header.timers.leader_lease_duration, event.time)) return "";
-  return "at " + describe(event.time) + ": the replacement of " + event.subject + " is given up after only " + describe(event.time - one->started);
+  if (one == remediations.end()) return "";
+  Duration ordered = one->started;
+  for (const history::Event& other : record.events) {
+    if (other.time > ordered && other.time <= event.time && other.subject == "Node/" + one->node && runtime::text_at(other.fields, {"reason"}) == "MachineCreated") ordered = other.time;
+  }
+  if (2 * (event.time - ordered) >= record.header.timers.healer_never_joined_after) return "";
+  // We may have heard of the order late, and one who takes over has only the calendar.
+  const auto is_of_provider = [](const history::FaultInterval& fault) { return fault.kind.starts_with("machines_"); };
+  if (overlaps(hindrances(record, is_of_provider), one->started - record.header.timers.leader_lease_duration, event.time)) return "";
+  return "at " + describe(event.time) + ": the replacement of " + event.subject + " is given up after only " + describe(event.time - ordered);
 }
 
 bool lasts_at(const history::FaultInterval& fault, Duration time) { return fault.injected <= time && (!fault.healed || *fault.healed > time); }

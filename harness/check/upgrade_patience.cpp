@@ -50,7 +50,9 @@ class Waits {
       const auto had_not_begun = [&](const Json& old) { return text_at(old, {"name"}) == name && text_at(old, {"state"}) == "NotStarted"; };
       const auto has_less = [&](const Json& old) { return text_at(old, {"name"}) == name && integer_at(old, {"done"}) < integer_at(component, {"done"}); };
       const Json &at_pause = runtime::list_at(paused_->fields, {"components"}), &last = runtime::list_at(before.fields, {"components"});
-      if (std::none_of(at_pause.begin(), at_pause.end(), had_not_begun) || std::none_of(last.begin(), last.end(), has_less)) continue;
+      // Each node is a step of its own: only the one in work is finished.
+      const auto was_two_behind = [&](const Json& old) { return name == "kubelet" && text_at(old, {"name"}) == name && integer_at(old, {"done"}) + 1 < integer_at(component, {"done"}); };
+      if ((std::none_of(at_pause.begin(), at_pause.end(), had_not_begun) && std::none_of(at_pause.begin(), at_pause.end(), was_two_behind)) || std::none_of(last.begin(), last.end(), has_less)) continue;
       blame(now, name + " was upgraded during the pause that began at " + describe(paused_->time));
     }
     const std::int64_t members = integer_at(now.fields, {"etcd", "done"});

@@ -97,6 +97,7 @@ namespace types {
 FaultType clock_jump() {
   return {.word = "clock_jump",
           .about = "the node's wall clock is wrong, for all its programs",
+          .during_creation = true,
           .lasts = Lasts::always_for_a_time,
           .keys = keys_of_a_jump(),
           .needs = driver::Capability::set_clocks,

@@ -2,6 +2,7 @@
 
 #include "harness/client/object_store/object_store.hpp"
 #include "harness/cluster/managed_etcd.hpp"
+#include "harness/fault/backup_store.hpp"
 #include "harness/fault/fault_type.hpp"
 
 namespace skidpad::fault {
@@ -113,12 +114,10 @@ class EtcdRestoreFault final : public LastingFault {
 
 class BackupStoreFault final : public Fault {
  public:
-  BackupStoreFault(Scene scene, EtcdOperatorObjects objects, StoreAccess access, StoreTrouble trouble, Duration slow)
-      : scene_(scene), objects_(std::move(objects)), access_(std::move(access)), trouble_(trouble), slow_(slow) {}
+  BackupStoreFault(Scene scene, StoreTrouble trouble, Duration slow) : scene_(scene), trouble_(trouble), slow_(slow) {}
 
   Task<Result<void>> inject() override {
-    auto found = co_await find();
-    if (!found) co_return found.error();
+    CO_TRY(at_, co_await find_backup_store(scene_.admin));
     Json wanted = Json::object();
     if (trouble_ == StoreTrouble::slow) wanted["slow"] = runtime::format_go_duration(slow_);
     if (trouble_ == StoreTrouble::silent) wanted["slow"] = "24h";
@@ -189,17 +188,6 @@ class BackupStoreFault final : public Fault {
   static constexpr char probe_name[] = "skidpad-probe";
   static constexpr Duration probe_time_max = 3s;
 
-  /// The store's pod, by its address: cluster IPs are for those in the cluster.
-  Task<Result<void>> find() {
-    client::ListOptions options;
-    options.namespace_name = objects_.namespace_name;
-    options.label_selector = "app=object-store";
-    auto pods = co_await scene_.admin.list_all(client::types::pods, std::move(options));
-    if (!pods) co_return pods.error();
-    if (pods.value().items.empty()) co_return Error(ErrorCode::not_found, "no pod of the object store");
-    at_ = runtime::Endpoint{text_at(*pods.value().items.front(), {"status", "podIP"}), access_.port};
-    co_return success();
-  }
   Task<Result<void>> order(Json wanted) {
     runtime::HttpClientOptions options;
     options.servers = {at_};
@@ -213,19 +201,9 @@ class BackupStoreFault final : public Fault {
     if (answer.value().status != 204) co_return Error(ErrorCode::unavailable, "the object store answers " + std::to_string(answer.value().status));
     co_return success();
   }
-  Task<Result<std::unique_ptr<client::ObjectStore>>> open() {
-    client::S3Options s3;
-    s3.endpoint = "http://" + runtime::to_text(at_);
-    s3.bucket = access_.bucket;
-    s3.credentials.access_key_id = access_.access_key_id;
-    s3.credentials.secret_access_key = access_.secret_access_key;
-    s3.timeout = probe_time_max;
-    co_return co_await client::open_s3(scene_.driver.runtime(), std::move(s3));
-  }
+  Task<Result<std::unique_ptr<client::ObjectStore>>> open() { return open_backup_store(scene_.driver.runtime(), at_, probe_time_max); }
 
   Scene scene_;
-  EtcdOperatorObjects objects_;
-  StoreAccess access_;
   StoreTrouble trouble_;
   Duration slow_;
   runtime::Endpoint at_;
@@ -312,8 +290,8 @@ std::unique_ptr<Fault> make_etcd_restore(Scene scene, EtcdOperatorObjects object
   return std::make_unique<EtcdRestoreFault>(scene, std::move(objects), std::move(id), std::move(into));
 }
 
-std::unique_ptr<Fault> make_backup_store_fault(Scene scene, EtcdOperatorObjects objects, StoreAccess access, StoreTrouble trouble, Duration slow) {
-  return std::make_unique<BackupStoreFault>(scene, std::move(objects), std::move(access), trouble, slow);
+std::unique_ptr<Fault> make_backup_store_fault(Scene scene, StoreTrouble trouble, Duration slow) {
+  return std::make_unique<BackupStoreFault>(scene, trouble, slow);
 }
 
 std::unique_ptr<Fault> make_data_corruption(Scene scene, EtcdOperatorObjects objects, std::string data_directory, std::vector<TargetMachine> targets) {
@@ -340,15 +318,15 @@ std::optional<Objection> needs_operator(const Circumstances& it) {
   return Objection{"kind", "there is no cluster of the etcd operator; expected controllers.etcd_operator"};
 }
 
-namespace {
-
-const EtcdOperatorObjects objects{cluster::managed_etcd_namespace, cluster::managed_etcd_cluster, cluster::managed_etcd_backup};
-
 std::optional<Objection> needs_backups(const Circumstances& it) {
   if (auto found = needs_operator(it)) return found;
   if (it.etcd_backups) return std::nullopt;
   return Objection{"kind", "there are no backups; expected controllers.etcd_operator.backup_every"};
 }
+
+namespace {
+
+const EtcdOperatorObjects objects{cluster::managed_etcd_namespace, cluster::managed_etcd_cluster, cluster::managed_etcd_backup};
 
 std::optional<Objection> check_change(const Circumstances& it) {
   if (auto found = needs_operator(it)) return found;
@@ -425,9 +403,8 @@ FaultType backup_store() {
           .effects = {history::Effect::member_hit, history::Effect::backups_troubled},
           .object = check_store,
           .make = [](Order order) {
-            const StoreAccess access{cluster::object_store_port, cluster::object_store_bucket, cluster::object_store_key, cluster::object_store_secret};
             const auto delay = order.settings.span("delay");
-            return make_backup_store_fault(order.scene, objects, access, language::meaning(troubles, order.settings.text("trouble")),
+            return make_backup_store_fault(order.scene, language::meaning(troubles, order.settings.text("trouble")),
                                            delay ? order.resolved(*delay) : Duration::zero());
           }};
 }

@@ -20,6 +20,7 @@ struct EtcdOperatorObjects {
 
 /// For kinds of faults that are about the operator's cluster.
 std::optional<Objection> needs_operator(const Circumstances& circumstances);
+std::optional<Objection> needs_backups(const Circumstances& circumstances);
 std::optional<Objection> check_etcd_size(std::uint32_t size, const Circumstances& circumstances);
 
 inline const client::ResourceType etcd_clusters{"etcd.database.coreos.com", "v1beta2", "etcdclusters", "EtcdCluster", client::Scope::namespaced};
@@ -45,13 +46,7 @@ std::unique_ptr<Fault> make_etcd_restore(Scene scene, EtcdOperatorObjects object
 /// acknowledges and keeps nothing. full and refusing: says so. silent: takes requests and never answers. hiccuping: fails in spells.
 /// unlisted: serves objects, but fails to list them.
 enum class StoreTrouble { slow, lying, damaging, losing, full, refusing, silent, hiccuping, unlisted };
-struct StoreAccess {
-  std::uint16_t port = 9000;
-  std::string bucket;
-  std::string access_key_id;
-  std::string secret_access_key;
-};
-std::unique_ptr<Fault> make_backup_store_fault(Scene scene, EtcdOperatorObjects objects, StoreAccess access, StoreTrouble trouble, Duration slow);
+std::unique_ptr<Fault> make_backup_store_fault(Scene scene, StoreTrouble trouble, Duration slow);
 
 /// One bit of an entry in the member's write-ahead log, below `data_directory` on the machine; then its process is killed, so that
 /// it reads the log again.

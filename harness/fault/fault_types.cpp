@@ -33,6 +33,7 @@ namespace skidpad::fault {
   type(restore_etcd)              \
   type(change_etcd_release)       \
   type(backup_store)              \
+  type(damage_backup)             \
   type(corrupt_data)              \
   type(corrupt_alarm)             \
   type(fragment_etcd)             \

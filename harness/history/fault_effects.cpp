@@ -30,6 +30,7 @@ constexpr std::array effect_words{
     std::pair{Effect::files_strewn, std::string_view("files_strewn")},
     std::pair{Effect::files_unwritable, std::string_view("files_unwritable")},
     std::pair{Effect::worker_added, std::string_view("worker_added")},
+    std::pair{Effect::backup_damaged, std::string_view("backup_damaged")},
 };
 
 struct KindEffects {

@@ -36,6 +36,7 @@ enum class Effect : std::uint8_t {
   files_strewn,      ///< files that nobody can make sense of lie among the nodes' manifests and checkpoints
   files_unwritable,  ///< no manifest, checkpoint or certificate can be written on the nodes
   worker_added,      ///< the cluster is to have one worker more
+  backup_damaged,    ///< the newest backup is no longer whole
 };
 
 /// The word of each effect in recorded files.

@@ -15,7 +15,7 @@ Event injected(Json fields) {
 }
 
 TEST(FaultEffects, ComeBackFromTheirWords) {
-  for (unsigned number = 0; number <= static_cast<unsigned>(Effect::worker_added); ++number) {
+  for (unsigned number = 0; number <= static_cast<unsigned>(Effect::backup_damaged); ++number) {
     const Effects one{static_cast<Effect>(number)};
     const std::vector<std::string> words = one.words();
     ASSERT_EQ(words.size(), 1u);

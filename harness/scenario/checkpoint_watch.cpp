@@ -15,6 +15,7 @@ struct Parent {
   std::string program;   ///< of its first container
   Json volumes;
   bool is_copy_alone = false;  ///< the API never showed it
+  bool leaves = false;
   bool is_ready_unguarded = false;
 };
 
@@ -31,7 +32,7 @@ std::map<std::string, Parent> parents_in(const client::ObjectList& pods) {
     // A kubelet says when it took notice of a pod.
     const bool begun = !runtime::text_at(*pod, {"status", "startTime"}).empty();
     const std::string program = runtime::text_at(client::labels_of(*pod), {"component"});
-    parents[client::key_of(*pod)] = {node, ready ? "ready" : begun ? "there" : "bound", program, runtime::list_at(*pod, {"spec", "volumes"})};
+    parents[client::key_of(*pod)] = {node, ready ? "ready" : begun ? "there" : "bound", program, runtime::list_at(*pod, {"spec", "volumes"}), client::is_deleting(*pod)};
   }
   for (auto& [pod, parent] : parents) {
     parent.is_ready_unguarded = parent.state == "ready" && !guarded.contains(parent.node);
@@ -130,6 +131,7 @@ runtime::Task<void> watch_checkpoints(runtime::Runtime& runtime, client::Kubecon
         auto found = co_await on_disk.look_at(pod, node->name, copy, parent.volumes, files.value());
         Json fields = {{"node", parent.node}, {"parent", parent.state}, {"copy", copy}, {"data", found.data}, {"flaws", found.flaws}, {"running", count_running(parent.program, processes)}};
         if (parent.is_ready_unguarded && parent.state == "there") fields["ready"] = true;
+        if (parent.leaves && parent.state == "ready") fields["leaves"] = true;
         if (std::exchange(told[pod], fields) != fields) recorder.event(runtime.now() - start, check::checkpoint_event, pod, std::move(fields));
       }
     }

@@ -335,6 +335,7 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
   if (fault.during) {
     using Choice = Target::Choice;
     if (it.topology.hosting != Hosting::self_hosted) return problem(path + ".during", "nothing bootstraps; expected topology.hosting to be self_hosted");
+    if (fault.during == Creation::etcd_moved && !it.topology.etcd_in_pods) return problem(path + ".during", "etcd stays where it is; expected topology.etcd_in_pods");
     if (is_of_calls && fault.process != fault::bootstrapper_process) return problem(path + ".during", "only the bootstrapper's calls can be troubled that early; expected `process` to be " + std::string(fault::bootstrapper_process));
     if (!fault.duration) return problem(path + ".during", "the cluster would never come up; expected a `duration`");
     if (fault.after) return problem(path + ".after", "contradicts `during`; expected `at`");

@@ -225,6 +225,7 @@ class Runner::Run {
     // A healer that was held back has only now taken a worker away that its owner wants replaced.
     if (recovered && run_.view->is_replacing() && !steady_state_.missing().empty()) recovered = co_await steady_state_.regain(due, healed, Instant::max());
     co_await workload::scrape_once(run_.runtime, run_.recorder, run_.start, scraper_);  // what the controllers have counted since the last time
+    was_replacing_ = run_.view->is_replacing();
     phase("steady_state_after");
     run_.observer.note(recovered ? "steady state regained" : "steady state not regained by the deadline");
   }
@@ -245,6 +246,7 @@ class Runner::Run {
     co_await watches_.audit_etcd_handover();
     co_await faults_.look_at_restored_etcd();
     co_await watches_.audit();
+    if (was_replacing_) co_await workload::scrape_once(run_.runtime, run_.recorder, run_.start, scraper_);
   }
 
   bool& began_;
@@ -255,6 +257,7 @@ class Runner::Run {
   FaultSchedule faults_;
   std::string managed_etcd_version_;
   workload::ScraperOptions scraper_;
+  bool was_replacing_ = false;  ///< the healer, when the cluster had recovered: it has more to count
 };
 
 Runner::Runner(driver::Driver& driver, RunPlan plan, history::Recorder& recorder, RunObserver& observer)

@@ -144,7 +144,7 @@ struct FaultKind {
 FaultKind fault_kind(std::string_view word);
 
 /// How far a control plane that hosts itself has come.
-enum class Creation { bootstrap, pivot };
+enum class Creation { bootstrap, pivot, etcd_moved };
 
 /// One fault. Which members and settings mean something depends on its type; see fields.hpp.
 struct Fault {

@@ -39,6 +39,7 @@ constexpr std::array traffic_words{
 constexpr std::array creation_words{
     Word<Creation>{Creation::bootstrap, "bootstrap", "the temporary API server has come up"},
     Word<Creation>{Creation::pivot, "pivot", "the first API server of the cluster's own runs beside it"},
+    Word<Creation>{Creation::etcd_moved, "etcd_moved", "the first member of etcd has been removed from the list of members; needs etcd_in_pods"},
 };
 
 constexpr std::array probe_words{

@@ -1,5 +1,5 @@
 # A worker has to be replaced while no new machine is to be had. Its own machine, its Node and its pods are removed all the same,
-# and the replacement follows when the provider has one.
+# and the replacement follows when the provider has one: its time to join counts from then.
 #
 # yaml-language-server: $schema=../schema.json
 name: replacement-sold-out
@@ -31,7 +31,7 @@ faults:
   - at: "0s"
     kind: machines_sold_out
     target: worker_0
-    duration: "4x node_monitor_grace_period + 1x healer_unhealthy_after + 30s"
+    duration: "2x node_monitor_grace_period + 1x healer_unhealthy_after + 1x healer_never_joined_after + 30s"
   - after: "2s"
     kind: power_off
     target: worker_0

@@ -152,8 +152,8 @@ class CallTrouble::EventGate final : public Passing {
   const HttpRequest& request_;
 };
 
-CallTrouble::CallTrouble(runtime::Runtime& runtime, const Store& store, Authenticator& authenticator, ApiServer& server)
-    : runtime_(runtime), store_(store), authenticator_(authenticator), server_(server) {}
+CallTrouble::CallTrouble(runtime::Runtime& runtime, const Store& store, Authenticator& authenticator, runtime::HttpHandler serve)
+    : runtime_(runtime), store_(store), authenticator_(authenticator), serve_(std::move(serve)) {}
 
 bool CallTrouble::means(const Rule& rule, const HttpRequest& request) const {
   if (!rule.is_from_there(request)) return false;
@@ -223,7 +223,7 @@ Task<void> CallTrouble::handle(const HttpRequest& request, HttpResponder& respon
   const RulePointer rule = met_by(request, info);
   if (rule == nullptr) {
     EventGate gate(*this, request, responder);
-    co_await server_.handle(request, gate);
+    co_await serve_(request, gate);
     co_return;
   }
   HttpRequest instead = request;
@@ -237,10 +237,10 @@ Task<void> CallTrouble::handle(const HttpRequest& request, HttpResponder& respon
     case Kind::throttled: (void)co_await responder.send(refusal(too_many_requests())); co_return;
     case Kind::failing: (void)co_await responder.send(refusal(ApiError(500, "InternalError", "etcdserver: leader changed"))); co_return;
     case Kind::timed_out: (void)co_await responder.send(refusal(ApiError(504, "Timeout", "Timeout: request did not complete within requested timeout - context deadline exceeded"))); co_return;
-    case Kind::answer_lost: co_await server_.handle(request, unheard); co_return;
+    case Kind::answer_lost: co_await serve_(request, unheard); co_return;
     case Kind::lists_late:
       instead.target += std::string(request.query().empty() ? "?" : "&") + "resourceVersionMatch=Exact&resourceVersion=" + std::to_string(rule->begun_at);
-      co_await server_.handle(instead, responder);
+      co_await serve_(instead, responder);
       co_return;
     case Kind::pages_expire: {
       if (request.query().find("continue=") != std::string_view::npos) {
@@ -249,11 +249,11 @@ Task<void> CallTrouble::handle(const HttpRequest& request, HttpResponder& respon
       }
       const std::size_t begin = instead.target.find("limit=") + std::string_view("limit=").size();
       instead.target.replace(begin, std::min(instead.target.find('&', begin), instead.target.size()) - begin, "1");
-      co_await server_.handle(instead, responder);
+      co_await serve_(instead, responder);
       co_return;
     }
     case Kind::hold_after:
-      co_await server_.handle(request, unheard);
+      co_await serve_(request, unheard);
       co_await hold(rule, request.remote.address, responder.disconnected());
       if (unheard.kept) (void)co_await responder.send(std::move(*unheard.kept));
       co_return;

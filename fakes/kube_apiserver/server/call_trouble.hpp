@@ -19,7 +19,8 @@ class CallTrouble {
   static constexpr runtime::Duration lifetime = std::chrono::seconds(10);  ///< whoever ordered it may have died
   static constexpr runtime::Duration lateness = std::chrono::seconds(5);   ///< of events
 
-  CallTrouble(runtime::Runtime& runtime, const Store& store, Authenticator& authenticator, ApiServer& server);
+  /// @param serve  answers what gets through
+  CallTrouble(runtime::Runtime& runtime, const Store& store, Authenticator& authenticator, runtime::HttpHandler serve);
   /// Whether a request is to be handled here and not by the server itself.
   bool concerns(const runtime::HttpRequest& request) const;
   Task<void> handle(const runtime::HttpRequest& request, runtime::HttpResponder& responder);
@@ -53,7 +54,7 @@ class CallTrouble {
   runtime::Runtime& runtime_;
   const Store& store_;
   Authenticator& authenticator_;
-  ApiServer& server_;
+  runtime::HttpHandler serve_;
   std::map<std::string, RulePointer> rules_;
 };
 

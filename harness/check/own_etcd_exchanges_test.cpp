@@ -1,0 +1,63 @@
+#include "harness/check/own_etcd_exchanges.hpp"
+
+#include <gtest/gtest.h>
+
+#include "harness/check/machine_requests.hpp"
+#include "harness/check/release_events.hpp"
+#include "harness/check/testing/story.hpp"
+
+namespace skidpad::check {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Three members, on a, b and c.
+class ExchangeStory : public testing::Story {
+ public:
+  ExchangeStory() { record.header.timers = history::kubernetes(); }
+  ExchangeStory& ends(const char* node) {
+    event("fault_injected", "end", {{"fault_kind", "kill_process"}, {"process", "etcd"}, {"targets", {node}}});
+    event("level", "etcd", {{"healthy", 2}, {"wanted", 3}});
+    return *this;
+  }
+  ExchangeStory& gives(const char* node, const std::string& release, runtime::Duration takes = 0s) {
+    exchanges_.push_back({{"machine", node}, {"program", "etcd"}, {"image", "etcd:" + release + "-0"}, {"asked", runtime::seconds(now_)}, {"done", runtime::seconds(now_ + takes)}});
+    return *this;
+  }
+  ExchangeStory& goes_back() {
+    event(cluster_version_event, "version", {{"etcd_back", "3.5.33"}});
+    return *this;
+  }
+  ExchangeStory& later(runtime::Duration time) {
+    wait(time);
+    return *this;
+  }
+  std::size_t mistakes() {
+    wait(10min);
+    event("fault_healed", "end", Json::object());
+    event(machine_requests_event, "after", {{"exchanges", exchanges_}});
+    end();
+    return mistakes_in_etcd_exchanges(record, runtime::Duration::max()).size();
+  }
+
+ private:
+  Json exchanges_ = Json::array();
+};
+
+TEST(OwnEtcdExchanges, TakeNoSoundMemberWhileAnotherIsDown) {
+  EXPECT_EQ(ExchangeStory().ends("c").later(1min).gives("a", "3.5.33").mistakes(), 1U);
+  EXPECT_EQ(ExchangeStory().ends("c").later(1s).gives("a", "3.5.33").mistakes(), 0U);
+  EXPECT_EQ(ExchangeStory().ends("c").later(1min).gives("c", "3.5.33").mistakes(), 0U);
+}
+
+TEST(OwnEtcdExchanges, BlameAReleaseOnlyForAMemberThatHasIt) {
+  EXPECT_EQ(ExchangeStory().gives("a", "3.5.33").ends("a").later(1min).goes_back().gives("a", "3.5.4").mistakes(), 0U);
+  EXPECT_EQ(ExchangeStory().gives("a", "3.5.33").ends("c").later(1min).goes_back().gives("c", "3.5.4").mistakes(), 1U);
+}
+
+TEST(OwnEtcdExchanges, TakeTheBrokenMemberBackSoon) {
+  EXPECT_EQ(ExchangeStory().gives("a", "3.5.33").ends("a").later(1min).goes_back().gives("a", "3.5.4", 5min).mistakes(), 1U);
+}
+
+}  // namespace
+}  // namespace skidpad::check

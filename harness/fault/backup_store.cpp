@@ -1,0 +1,27 @@
+#include "harness/fault/backup_store.hpp"
+
+#include "harness/cluster/managed_etcd.hpp"
+
+namespace skidpad::fault {
+
+Task<Result<runtime::Endpoint>> find_backup_store(client::KubernetesClient& admin) {
+  client::ListOptions options;
+  options.namespace_name = cluster::managed_etcd_namespace;
+  options.label_selector = "app=object-store";
+  CO_TRY(const client::ObjectList pods, co_await admin.list_all(client::types::pods, std::move(options)));
+  if (pods.items.empty()) co_return runtime::Error(runtime::ErrorCode::not_found, "no pod of the object store");
+  runtime::Endpoint at{runtime::text_at(*pods.items.front(), {"status", "podIP"}), cluster::object_store_port};
+  co_return at;
+}
+
+Task<Result<std::unique_ptr<client::ObjectStore>>> open_backup_store(runtime::Runtime& runtime, runtime::Endpoint at, Duration timeout) {
+  client::S3Options s3;
+  s3.endpoint = "http://" + runtime::to_text(at);
+  s3.bucket = cluster::object_store_bucket;
+  s3.credentials.access_key_id = cluster::object_store_key;
+  s3.credentials.secret_access_key = cluster::object_store_secret;
+  s3.timeout = timeout;
+  co_return co_await client::open_s3(runtime, std::move(s3));
+}
+
+}  // namespace skidpad::fault

@@ -1,0 +1,13 @@
+/// @file backup_store.hpp
+/// How faults reach the object store of the etcd operator's backups: by its pod's address, since cluster IPs are for those in the cluster.
+#pragma once
+
+#include "harness/client/object_store/object_store.hpp"
+#include "harness/fault/fault.hpp"
+
+namespace skidpad::fault {
+
+Task<Result<runtime::Endpoint>> find_backup_store(client::KubernetesClient& admin);
+Task<Result<std::unique_ptr<client::ObjectStore>>> open_backup_store(runtime::Runtime& runtime, runtime::Endpoint at, Duration timeout);
+
+}  // namespace skidpad::fault

@@ -1,0 +1,70 @@
+/// The newest backup of the etcd operator's cluster has rotted since it was verified.
+/// Promise: one bit of that one object is flipped, and is right again when the fault ends, unless the object has been deleted.
+/// Witness: the object, read again.
+#include <algorithm>
+
+#include "harness/fault/backup_store.hpp"
+#include "harness/fault/etcd_operator_fault.hpp"
+
+namespace skidpad::fault {
+namespace {
+
+constexpr Duration store_time_max = std::chrono::seconds(10);
+
+/// Names end with the time: "kube-system.data_v12_20260101T000016Z.db".
+bool is_older(const client::StoredObject& a, const client::StoredObject& b) { return a.name.substr(a.name.rfind('_') + 1) < b.name.substr(b.name.rfind('_') + 1); }
+
+class DamagedBackup final : public Fault {
+ public:
+  explicit DamagedBackup(Scene scene) : scene_(scene) {}
+
+  Task<Result<void>> inject() override {
+    CO_TRY(const runtime::Endpoint at, co_await find_backup_store(scene_.admin));
+    CO_TRY(store_, co_await open_backup_store(scene_.driver.runtime(), at, store_time_max));
+    CO_TRY(std::vector<client::StoredObject> objects, co_await store_->list(""));
+    std::erase_if(objects, [](const client::StoredObject& object) { return !object.name.ends_with(".db") || object.size_bytes == 0; });
+    if (objects.size() < 2) co_return runtime::Error(runtime::ErrorCode::not_found, "there is no older backup to fall back on yet");
+    name_ = std::max_element(objects.begin(), objects.end(), is_older)->name;
+    CO_TRY(whole_, co_await store_->get(name_));
+    std::string damaged = whole_;
+    damaged[damaged.size() / 2] ^= 1;
+    co_return co_await store_->put(name_, std::move(damaged));
+  }
+
+  bool can_heal() const override { return !whole_.empty(); }
+  Task<Result<void>> heal() override {
+    const auto there = co_await store_->get(name_);
+    if (!there && there.error().code == runtime::ErrorCode::not_found) co_return runtime::success();
+    co_return co_await store_->put(name_, whole_);
+  }
+
+  Task<Sighting> witness() override {
+    const auto read = co_await store_->get(name_);
+    Sighting sighting{.witness = "S3 API", .independent = true, .confirmed = read && read.value() != whole_};
+    sighting.evidence = read ? name_ + (sighting.confirmed ? " is altered" : " is as before") : read.error().message;
+    co_return sighting;
+  }
+
+ private:
+  Scene scene_;
+  std::unique_ptr<client::ObjectStore> store_;
+  std::string name_, whole_;
+};
+
+}  // namespace
+
+namespace types {
+
+FaultType damage_backup() {
+  return {.word = "damage_backup",
+          .about = "a bit flips in the newest backup of the etcd operator's cluster, after it was verified; needs an older one",
+          .lasts = Lasts::always_for_a_time,
+          .needs_in_cluster = "the etcd operator",
+          .effects = {history::Effect::member_hit, history::Effect::backups_troubled, history::Effect::backup_damaged},
+          .object = needs_backups,
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<DamagedBackup>(order.scene); }};
+}
+
+}  // namespace types
+
+}  // namespace skidpad::fault

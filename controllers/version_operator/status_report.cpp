@@ -46,7 +46,9 @@ ComponentStatus under_way(const Component& component, const Upgrade& upgrade, co
   const bool same_way = before != nullptr && before->to == status.to;
   // One that was exchanged stays so, though it may restart.
   if (same_way) status.done = std::min(status.of, std::max(status.done, before->done));
-  if ((is_last_round && runs(component, *target)) || (same_way && before->state == ComponentState::completed)) {
+  // An exchange for the other way may have been under way when the upgrade turned back.
+  const bool has_strayed = std::any_of(component.instances.begin(), component.instances.end(), [&](const Instance& instance) { return instance.version != goal; });
+  if ((is_last_round && runs(component, *target)) || (same_way && before->state == ComponentState::completed && !has_strayed)) {
     status.state = ComponentState::completed;
     status.done = status.of;
   } else if (step.component == component.name || status.done > 0) {

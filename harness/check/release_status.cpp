@@ -49,11 +49,11 @@ std::vector<Claim> claims_of(const history::Event& event, const std::string& bef
   return claims;
 }
 
-/// Who has run another version since before the claim; "" if nobody.
+/// Who has run another version since well before the claim; "" if nobody.
 std::string refuted_by(const Claim& claim, const ReleaseInstances& instances, const std::vector<history::FaultInterval>& faults) {
   for (const auto& [subject, instance] : instances.all()) {
     const bool concerned = claim.components.empty() || claim.components.contains(instance.component);
-    if (!concerned || !instance.runs || instance.leaves || instance.seen > claim.time || instance.version.text == claim.version) continue;
+    if (!concerned || !instance.runs || instance.leaves || instance.seen + sight_delay_max > claim.time || instance.version.text == claim.version) continue;
     // A node that a fault keeps away still has the pods that it had.
     const bool is_excused = std::any_of(faults.begin(), faults.end(), [&](const auto& fault) {
       return (fault.injected >= instance.seen || fault.effects.has(history::Effect::machine_gone)) && takes_instance(fault, instance);

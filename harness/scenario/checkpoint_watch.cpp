@@ -14,8 +14,8 @@ struct Parent {
   std::string state;
   std::string program;   ///< of its first container
   Json volumes;
-  bool is_copy_alone = false;  ///< the API never showed it
   bool leaves = false;
+  bool is_copy_alone = false;  ///< the API never showed it
   bool is_ready_unguarded = false;
 };
 

@@ -61,11 +61,7 @@ Json member_pod(const Json& cluster, const ClusterSpec& spec, const PodSettings&
   if (!pod.keep_aside.empty()) {
     init.push_back(init_container("keep-aside", settings, {"etcd-operator", "keep-aside", "--data-dir=" + data, "--as=" + data + "." + pod.keep_aside}));
   }
-  const Json had_data = {{"name", "HAD_DATA"}, {"valueFrom", {{"configMapKeyRef", {{"name", identity_name(cluster)}, {"key", pod.member.name}, {"optional", true}}}}}};
-  std::vector<std::string> check = {"etcd-operator", "check-data", "--data-dir=" + data, "--had-data=$(HAD_DATA)"};
   if (!pod.restore.is_null()) {
-    // Restored a second time, on a wiped disk, it would lack the revision that was raised.
-    init.push_back(init_container("check-data", settings, std::move(check), Json::array({had_data})));
     std::vector<std::string> command = {"etcd-operator", "restore-data", "--data-dir=" + data, "--name=" + pod.member.name, "--initial-cluster=" + initial,
                                         "--initial-cluster-token=" + pod.token, "--initial-advertise-peer-urls=" + peer_url(spec, pod.member),
                                         "--owner=" + client::uid_of(cluster), "--etcdctl=" + settings.etcdctl, "--sha256=" + runtime::text_at(pod.restore, {"sha256"})};
@@ -86,8 +82,9 @@ Json member_pod(const Json& cluster, const ClusterSpec& spec, const PodSettings&
     if (!runtime::find(pod.restore, {"s3"}).is_object()) container["volumeMounts"].push_back({{"name", "backup"}, {"mountPath", "/var/backup"}});
     init.push_back(std::move(container));
   } else {
-    check.push_back("--owner=" + client::uid_of(cluster));
-    init.push_back(init_container("check-data", settings, std::move(check), Json::array({had_data})));
+    Json had_data = {{"name", "HAD_DATA"},
+                     {"valueFrom", {{"configMapKeyRef", {{"name", identity_name(cluster)}, {"key", pod.member.name}, {"optional", true}}}}}};
+    init.push_back(init_container("check-data", settings, {"etcd-operator", "check-data", "--data-dir=" + data, "--had-data=$(HAD_DATA)", "--owner=" + client::uid_of(cluster)}, Json::array({std::move(had_data)})));
   }
 
   const bool recovering = pod.force_new_cluster || !pod.restore.is_null();

@@ -12,7 +12,7 @@ namespace skidpad::check {
 inline constexpr std::string_view pivot_event = "pivot";
 
 /// fail: two nodes had a temporary control plane at once (B2); it left for good though a control-plane node's own servers had not been ready
-/// beside it (B5); it never left (B6), or came back though no machine had lost its disk (B7); the Leases of its
+/// beside it (B5), unless that node had long been off; it waited long for such a node; it never left (B6), or came back though no machine had lost its disk (B7); the Leases of its
 /// controller-manager or scheduler had to run out. not_applicable when there was none.
 ConductResult check_pivoted_when_ready(const history::RunRecord& record);
 

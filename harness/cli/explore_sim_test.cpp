@@ -190,18 +190,20 @@ TEST(Turns, GoRoundWithOtherControllersInARowAndGiveTheCostlyOnlyOne) {
   std::vector<Scenario> varied, unvaried{scenario::load_scenario(conformance("authorities-renewed"))};
   for (const char* name : {"node-loss", "healer-frozen", "managed-etcd-disk-lost", "managed-etcd-scale"}) varied.push_back(scenario::load_scenario(conformance(name)));
   explore::Turns turns(varied, unvaried, 3);
-  std::vector<explore::Turn> taken(13);
+  std::vector<explore::Turn> taken(17);
   std::generate(taken.begin(), taken.end(), [&turns] { return turns.next(); });
   EXPECT_NE(taken[0].scenario->controllers.runs("node_healer"), taken[1].scenario->controllers.runs("node_healer"));
   std::map<std::string, int> counts;
   for (const explore::Turn& turn : taken) {
-    EXPECT_EQ(turn.is_first, ++counts[turn.scenario->name] == 1);
-    EXPECT_EQ(turn.work == 0, turn.scenario == &unvaried.front());
-    EXPECT_EQ(turn.ends_with_days, turn.work > 0 && counts[turn.scenario->name] < 3);
+    const int before = counts[turn.scenario->name]++;
+    EXPECT_EQ(turn.is_as_written(), &turn < &taken[5]);
+    EXPECT_EQ(turn.is_as_written(), before == 0);
+    EXPECT_EQ(turn.is_first, before == 1);
+    EXPECT_EQ(turn.ends_with_days, before == 1 || before == 2);
   }
-  for (const Scenario& scenario : varied) EXPECT_EQ(counts[scenario.name], 3);
+  for (const Scenario& scenario : varied) EXPECT_EQ(counts[scenario.name], 4);
   EXPECT_EQ(counts["authorities-renewed"], 1);
-  EXPECT_GT(taken.back().work, taken.front().work);
+  EXPECT_GT(taken.back().work, taken[5].work);
 }
 
 TEST(Varier, HasNoOtherEndsWhereTheLastRoundFollowsARecoveryAtOnce) {

@@ -42,7 +42,6 @@ Turn Turns::next() {
   if (waiting_.empty()) begin_round();
   Turn turn = waiting_.back();
   waiting_.pop_back();
-  turn.number = turns_++;
   // A costly scenario comes to one day in a turn, and shares most of its steps with others.
   if (!turn.days.empty()) std::rotate(turn.days.begin(), turn.days.begin() + static_cast<std::ptrdiff_t>(random_.below(turn.days.size())), turn.days.end());
   return turn;
@@ -60,10 +59,12 @@ void Turns::begin_round() {
   std::stable_sort(drawn.begin(), drawn.end(), [&places](const Scenario* a, const Scenario* b) { return places.at(a) < places.at(b); });
   const bool is_first = rounds_ == 0;
   const Round& round = round_number(rounds_++);
-  for (const Scenario* scenario : drawn) waiting_.push_back({.scenario = scenario, .is_first = is_first, .days = round.days, .ends_with_days = round.ends_with_days, .work = round.work});
   if (is_first) {
-    for (const Scenario& scenario : unvaried_) waiting_.push_back({.scenario = &scenario, .is_first = true});
+    for (const Scenario* scenario : drawn) waiting_.push_back({.scenario = scenario, .number = waiting_.size()});
+    for (const Scenario& scenario : unvaried_) waiting_.push_back({.scenario = &scenario, .number = waiting_.size()});
   }
+  for (const Scenario* scenario : drawn) waiting_.push_back({.scenario = scenario, .number = turns_++, .is_first = is_first, .days = round.days, .ends_with_days = round.ends_with_days, .work = round.work});
+  if (is_first) turns_ += unvaried_.size();
   std::reverse(waiting_.begin(), waiting_.end());
 }
 

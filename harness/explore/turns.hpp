@@ -1,5 +1,6 @@
 /// @file turns.hpp
 /// Whose turn it is in an exploration, and how much it may cost. Each scenario gets as much work as any other, so that a costly one takes nobody's time.
+/// All are run as written before any is varied: such a run finds most for what it costs.
 /// Promise: a function of scenarios and seed alone.
 #pragma once
 
@@ -16,16 +17,18 @@ using Work = std::uint64_t;
 struct Turn {
   const scenario::Scenario* scenario = nullptr;
   std::size_t number = 0;
-  bool is_first = false;  ///< of this scenario
+  bool is_first = false;  ///< of those that vary this scenario
   std::vector<Day> days;  ///< on the simulator, its variations begin with these
   bool ends_with_days = false;  ///< if it can have any
   bool is_short_of_time = false;  ///< too much of it has gone into making findings smaller
-  Work work = 0;          ///< for its variations; 0: it has none
+  Work work = 0;          ///< for its variations
+
+  bool is_as_written() const { return work == 0; }
 };
 
 class Turns {
  public:
-  /// Both outlive it. @param varied  at least one. @param unvaried  have one turn, after the first of all others
+  /// Both outlive it. @param varied  at least one. @param unvaried  are only run as written, after all others
   Turns(const std::vector<scenario::Scenario>& varied, const std::vector<scenario::Scenario>& unvaried, std::uint64_t seed);
   Turn next();
 

@@ -21,7 +21,7 @@ using std::chrono::steady_clock;
 
 namespace {
 
-[[noreturn]] void work(const ExploreOptions& options, const Turn& turn, int out, pid_t parent) {
+[[noreturn]] void work(const ExploreOptions& options, const Turn& turn, const std::optional<TrialResult>& as_written, int out, pid_t parent) {
   if (!ends_at_once(options)) ::setpgid(0, 0);  // Ctrl-C reaches the parent alone: a second signal would leave the cluster behind
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (::getppid() != parent) ::_exit(1);
@@ -36,7 +36,7 @@ namespace {
     }
   };
   try {
-    take_turn(options, turn, tell);
+    take_turn(options, turn, as_written, tell);
   } catch (const std::exception& error) {
     tell({{"not_tried", error.what()}});
   }
@@ -45,22 +45,23 @@ namespace {
 
 /// The process of a turn, and what it has told of its next line.
 struct Worker {
-  std::string scenario;
+  const scenario::Scenario* scenario = nullptr;
+  bool runs_as_written = false;
   pid_t process = -1;
   int descriptor = -1;
   std::string text;
   bool is_told_to_end = false;
 };
 
-Worker start_worker(const ExploreOptions& options, const Turn& turn) {
+Worker start_worker(const ExploreOptions& options, const Turn& turn, const std::optional<TrialResult>& as_written) {
   int ends[2];
   if (::pipe2(ends, O_CLOEXEC) != 0) throw std::runtime_error(std::string("no pipe: ") + std::strerror(errno));
   const pid_t parent = ::getpid();
   const pid_t child = ::fork();
   if (child < 0) throw std::runtime_error(std::string("no process can be started: ") + std::strerror(errno));
-  if (child == 0) work(options, turn, ends[1], parent);
+  if (child == 0) work(options, turn, as_written, ends[1], parent);
   ::close(ends[1]);
-  return {.scenario = turn.scenario->name, .process = child, .descriptor = ends[0]};
+  return {.scenario = turn.scenario, .runs_as_written = turn.is_as_written(), .process = child, .descriptor = ends[0]};
 }
 
 class Explorer {
@@ -73,8 +74,8 @@ class Explorer {
     auto told = steady_clock::now();
     for (;;) {
       const bool is_over = steady_clock::now() - begun_ >= options_.time || options_.stop_requested() || (options_.runs_max > 0 && all_.runs >= options_.runs_max);
-      const bool is_hopeless = all_.runs == all_.undecided.size() && turns_ended_ >= 2 * options_.scenarios.size();
-      while (!is_over && !is_hopeless && workers_.size() < options_.workers) workers_.push_back(start_worker(options_, next_turn()));
+      const bool is_hopeless = all_.runs == all_.undecided.size() && turns_ended_ >= 3 * options_.scenarios.size();
+      while (!is_over && !is_hopeless && workers_.size() < options_.workers && may_begin(next_)) begin(std::exchange(next_, turns_.next()));
       if (workers_.empty()) break;
       listen(is_over);
       all_.seconds = seconds();
@@ -92,12 +93,15 @@ class Explorer {
   static bool is_final(const Finding& finding) { return finding.is_smallest || finding.is_one_of_many || finding.is_as_written; }
   double seconds() const { return std::chrono::duration<double>(steady_clock::now() - begun_).count(); }
 
-  /// With many mistakes at once, the first ones must not take the time in which the others would be found.
-  Turn next_turn() {
-    constexpr double shrinking_share_max = 0.1;
-    Turn turn = turns_.next();
+  /// Variations build on the run as written.
+  bool may_begin(const Turn& turn) const {
+    return std::none_of(workers_.begin(), workers_.end(), [&turn](const Worker& worker) { return worker.runs_as_written && worker.scenario == turn.scenario; });
+  }
+
+  void begin(Turn turn) {
+    constexpr double shrinking_share_max = 0.1;  // with many mistakes at once, the first ones must not take the time in which the others would be found
     turn.is_short_of_time = shrinking_seconds_ > shrinking_share_max * static_cast<double>(options_.time.count()) * static_cast<double>(options_.workers);
-    return turn;
+    workers_.push_back(start_worker(options_, turn, turn.is_first ? std::exchange(as_written_[turn.scenario], std::nullopt) : std::nullopt));
   }
 
   void listen(bool is_over) {
@@ -125,6 +129,7 @@ class Explorer {
       if (!line) continue;
       if (line.value().contains("not_tried")) take_not_tried(line.value().at("not_tried").get<std::string>());
       else if (line.value().contains("undecided")) all_.undecided.push_back(line.value().at("undecided").get<std::string>());
+      else if (line.value().contains("as_written")) as_written_[worker.scenario] = trial_result_from(line.value().at("as_written"));
       else if (line.value().contains("finding")) take_finding(finding_from(line.value().at("finding")));
       else take_run(std::move(line.value()));
     }
@@ -135,7 +140,7 @@ class Explorer {
     ::close(worker.descriptor);
     int status = 0;
     ::waitpid(worker.process, &status, 0);
-    if (WIFSIGNALED(status) && !worker.is_told_to_end) take_not_tried(worker.scenario + ": the making of its cluster ended by " + ::strsignal(WTERMSIG(status)));
+    if (WIFSIGNALED(status) && !worker.is_told_to_end) take_not_tried(worker.scenario->name + ": the making of its cluster ended by " + ::strsignal(WTERMSIG(status)));
     ++turns_ended_;
   }
 
@@ -176,6 +181,8 @@ class Explorer {
   const Progress& progress_;
   const steady_clock::time_point begun_ = steady_clock::now();
   Turns turns_;
+  Turn next_ = turns_.next();
+  std::map<const scenario::Scenario*, std::optional<TrialResult>> as_written_;  ///< until its first turn with variations
   std::size_t turns_ended_ = 0;
   double shrinking_seconds_ = 0;  ///< of processors
   std::vector<Worker> workers_;

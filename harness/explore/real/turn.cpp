@@ -407,13 +407,12 @@ void try_on_one_cluster(const ExploreOptions& options, const Turn& turn, const R
 
 }  // namespace
 
-void take_turn(const ExploreOptions& options, const Turn& turn, const Tell& tell) {
-  std::optional<TrialResult> as_written;
-  if (turn.is_first && ends_at_once(options)) {
-    as_written = try_as_written(options, turn, tell);
-    if (!as_written) return;
+void take_turn(const ExploreOptions& options, const Turn& turn, const std::optional<TrialResult>& as_written, const Tell& tell) {
+  if (turn.is_as_written()) {
+    if (const auto result = ends_at_once(options) ? try_as_written(options, turn, tell) : std::nullopt) tell({{"as_written", to_json(*result)}});
+    return;
   }
-  if (turn.work == 0) return;
+  if (turn.is_first && ends_at_once(options) && !as_written) return;
   const std::string name = "turn " + std::to_string(turn.number);
   if (!ends_at_once(options) || !hits_creation(*turn.scenario)) return try_on_one_cluster(options, turn, Random(options.seed).split(name), as_written, tell);
   // What is on trial happens before the fork: many clusters, and the least that a batch does on each.

@@ -7,13 +7,15 @@
 
 namespace skidpad::explore {
 
-/// One of: a run, as runs.jsonl has it; {"finding": ...}, again when it has become small; {"not_tried": why}.
+/// One of: a run, as runs.jsonl has it; {"finding": ...}, again when it has become small; {"not_tried": why}; {"as_written": result}, if the
+/// scenario is worth varying.
 using Tell = std::function<void(const Json& line)>;
 
 /// The only change of a run that tries less than a finding has.
 inline constexpr char made_smaller[] = "made smaller";
 
-void take_turn(const ExploreOptions& options, const Turn& turn, const Tell& tell);
+/// @param as_written  what the scenario's turn as written has told, for its first turn with variations
+void take_turn(const ExploreOptions& options, const Turn& turn, const std::optional<TrialResult>& as_written, const Tell& tell);
 
 /// A simulated trial is gone with its process; a real one has a cluster to take away first.
 inline bool ends_at_once(const ExploreOptions& options) { return options.trial.driver == scenario::DriverName::sim; }

@@ -58,30 +58,6 @@ std::vector<Duration> calms_of(const Trial& trial, const scenario::RunPlan& plan
   return calms;
 }
 
-Json to_json(const TrialResult& result) {
-  Json branches = Json::array();
-  for (const TrialResult& branch : result.branches) branches.push_back(to_json(branch));
-  return {{"branches", std::move(branches)}, {"processor", result.processor_seconds}, {"work", result.work}, {"verdict", result.verdict}, {"failed", result.failed}, {"reason", result.reason}, {"moments", result.moments}, {"triggers", result.triggers}, {"last_steps", result.last_steps}, {"calls_hit", result.calls_hit}, {"digest", result.digest}, {"directory", result.directory}, {"simulated", result.simulated_seconds}};
-}
-
-TrialResult from_json(const Json& json) {
-  TrialResult result;
-  result.verdict = json.at("verdict").get<std::string>();
-  result.failed = json.at("failed").get<std::vector<std::string>>();
-  result.reason = json.at("reason").get<std::string>();
-  result.moments = json.at("moments").get<std::set<std::string>>();
-  result.triggers = json.at("triggers").get<std::map<std::string, std::size_t>>();
-  result.last_steps = json.at("last_steps").get<std::vector<std::string>>();
-  result.calls_hit = json.at("calls_hit").get<CallsHit>();
-  result.digest = json.at("digest").get<std::string>();
-  result.directory = json.at("directory").get<std::string>();
-  result.simulated_seconds = json.at("simulated").get<double>();
-  result.processor_seconds = json.at("processor").get<double>();
-  result.work = json.at("work").get<Work>();
-  for (const Json& branch : json.at("branches")) result.branches.push_back(from_json(branch));
-  return result;
-}
-
 void write_all(int descriptor, std::string_view text) {
   while (!text.empty()) {
     const ssize_t written = ::write(descriptor, text.data(), text.size());
@@ -147,7 +123,7 @@ void become_trial(const TrialOptions& options, pid_t parent) {
 
 TrialResult result_from(const std::string& answer, const std::string& said, int status) {
   const auto json = runtime::parse_json(answer);
-  if (json) return from_json(json.value());
+  if (json) return trial_result_from(json.value());
   TrialResult result;
   const bool too_long = WIFSIGNALED(status) && (WTERMSIG(status) == SIGXCPU || WTERMSIG(status) == SIGKILL);
   result.verdict = too_long ? "too_long" : "crashed";
@@ -288,6 +264,30 @@ bool fork_trials(scenario::RunPlan plan, const TrialOptions& options, const Next
 }
 
 }  // namespace
+
+Json to_json(const TrialResult& result) {
+  Json branches = Json::array();
+  for (const TrialResult& branch : result.branches) branches.push_back(to_json(branch));
+  return {{"branches", std::move(branches)}, {"processor", result.processor_seconds}, {"work", result.work}, {"verdict", result.verdict}, {"failed", result.failed}, {"reason", result.reason}, {"moments", result.moments}, {"triggers", result.triggers}, {"last_steps", result.last_steps}, {"calls_hit", result.calls_hit}, {"digest", result.digest}, {"directory", result.directory}, {"simulated", result.simulated_seconds}};
+}
+
+TrialResult trial_result_from(const Json& json) {
+  TrialResult result;
+  result.verdict = json.at("verdict").get<std::string>();
+  result.failed = json.at("failed").get<std::vector<std::string>>();
+  result.reason = json.at("reason").get<std::string>();
+  result.moments = json.at("moments").get<std::set<std::string>>();
+  result.triggers = json.at("triggers").get<std::map<std::string, std::size_t>>();
+  result.last_steps = json.at("last_steps").get<std::vector<std::string>>();
+  result.calls_hit = json.at("calls_hit").get<CallsHit>();
+  result.digest = json.at("digest").get<std::string>();
+  result.directory = json.at("directory").get<std::string>();
+  result.simulated_seconds = json.at("simulated").get<double>();
+  result.processor_seconds = json.at("processor").get<double>();
+  result.work = json.at("work").get<Work>();
+  for (const Json& branch : json.at("branches")) result.branches.push_back(trial_result_from(branch));
+  return result;
+}
 
 TrialResult result_of(const history::RunRecord& record, bool is_variation) {
   const check::Judgement judgement = check::judge(record);

@@ -63,6 +63,10 @@ struct Trial {
 
 /// None when there were enough.
 using NextTrial = std::function<std::optional<Trial>()>;
+/// How a result goes from one process to another.
+Json to_json(const TrialResult& result);
+TrialResult trial_result_from(const Json& json);
+
 using TrialEnded = std::function<void(const Trial& trial, TrialResult result)>;
 
 /// Tries one scenario after the other. They may differ from `base` in faults, deadline and expectations.

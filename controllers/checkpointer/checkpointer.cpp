@@ -120,7 +120,8 @@ Task<std::set<std::string>> Checkpointer::stand_ins(const Look& look, const std:
         runtime::Endpoint at{address_of_parent(*pod, settings_.node_address), *port};
         serves = co_await every_listener_serves(runtime_, std::move(at), settings_.runtime_request_timeout);
       }
-      if (!serves) found.insert(key);
+      // The copy of one that never served relieves nobody, and on their common port it would keep its successor from being Ready.
+      if (!serves && entries_.at(key).has_served) found.insert(key);
     }
     if (is_succeeded) continue;
     // Without the last API server no controller could ever make the next.
@@ -128,6 +129,16 @@ Task<std::set<std::string>> Checkpointer::stand_ins(const Look& look, const std:
     if (!is_relieved) found.insert(key);
   }
   co_return found;
+}
+
+Task<void> Checkpointer::note_who_serves(const Look& look, const std::map<std::string, Stored>& stored) {
+  for (auto& [key, entry] : entries_) {
+    const Json* parent = parent_in(look.api_parents, key);
+    const auto port = parent != nullptr && look.running.pods.contains(key) ? shared_port(*parent) : std::nullopt;
+    if (!port || (entry.has_served && stored.contains(key))) continue;
+    runtime::Endpoint at{address_of_parent(*parent, settings_.node_address), *port};
+    entry.has_served = co_await every_listener_serves(runtime_, std::move(at), settings_.runtime_request_timeout);
+  }
 }
 
 State Checkpointer::decide(const std::string& key, Entry& entry, const Look& look, bool only_begins) {
@@ -179,6 +190,7 @@ Task<void> Checkpointer::tick() {
   for (const auto& [key, pod] : look.api_parents) {
     if (look.running.pods.contains(key)) entries_.try_emplace(key);
   }
+  co_await note_who_serves(look, stored.value());
   const std::set<std::string> beginning = co_await beginners(look, stored.value());
   const std::set<std::string> needed = co_await stand_ins(look, stored.value());
   std::vector<std::pair<std::string, State>> decisions;

@@ -39,6 +39,7 @@ class Checkpointer {
     std::optional<runtime::Instant> absent_since;
     runtime::Instant data_fresh_until{};
     std::string source_text;   ///< of the parent the manifest was made from
+    bool has_served = true;    ///< false of an API server that we saw begin, until all on its port have been ready beside it
   };
 
   /// After a start the files are all that is known of what was. False if they cannot be read now.
@@ -50,6 +51,7 @@ class Checkpointer {
   /// Copies that serve in the place of a new parent: one that is to take their port on this node, and does not serve yet; or
   /// in the place of all.
   runtime::Task<std::set<std::string>> stand_ins(const Look& look, const std::map<std::string, Stored>& stored);
+  runtime::Task<void> note_who_serves(const Look& look, const std::map<std::string, Stored>& stored);
   State decide(const std::string& key, Entry& entry, const Look& look, bool only_begins);
   /// Starts or stops the copy as it lies here.
   void switch_copy(const std::string& key, State next, const Stored& checkpoint);

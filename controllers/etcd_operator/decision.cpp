@@ -298,7 +298,8 @@ std::size_t healthy_voter_count(const ClusterSight& sight) {
 std::string version_of_new_pod(const ClusterSpec& spec, const ClusterSight& sight, const std::string& current) {
   const bool has_begun = std::any_of(sight.members.begin(), sight.members.end(), [&](const MemberSight& member) { return member.recorded && member.version == spec.version; });
   const auto running = EtcdVersion::parse(current), wanted = EtcdVersion::parse(spec.version);
-  const bool has_to_wait = !has_begun && running && wanted && *running < *wanted && (sight.backup_awaited || !why_no_upgrade(*running, *wanted).empty());
+  // Without a quorum the newer release may never have served, and its owner must be able to take it back.
+  const bool has_to_wait = !has_begun && running && wanted && (*running < *wanted || sight.leader_known) && (sight.backup_awaited || !why_no_upgrade(*running, *wanted).empty());
   return has_to_wait ? current : spec.version;
 }
 

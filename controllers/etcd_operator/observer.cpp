@@ -175,10 +175,9 @@ Task<void> Observer::ask(Observation& seen, std::string address) {
 }
 
 Task<void> Observer::ask_members(Observation& seen) {
-  // Whoever is being stopped has nothing more to say; one that is about to be tells how far clients have come.
+  // Members that are stopped for a restore may serve until they have ended, and tell how far clients have come.
   const auto& recovery = seen.status.recovery;
-  const bool is_any_left = std::any_of(seen.pods.begin(), seen.pods.end(), [](const auto& pod) { return pod.second.state != PodState::terminating; });
-  const bool serves_still = recovery && is_any_left && !recovery->requested_by.empty();
+  const bool serves_still = recovery && !seen.pods.empty() && !recovery->requested_by.empty();
   if (recovery && recovery->phase < Recovery::Phase::restore && !serves_still) co_return;
   std::set<std::string> addresses;
   for (const MemberRecord& member : seen.status.members) addresses.insert(member.address);
@@ -363,6 +362,8 @@ void Observer::note_times(Observation& seen) {
   std::erase_if(unhealthy_since_, [&](const auto& entry) { return seen.member(entry.first) == nullptr; });
   std::erase_if(unstarted_since_, [&](const auto& entry) { return seen.member(entry.first) == nullptr; });
   if (WallTime last; runtime::parse_rfc3339(text_at(defragmentation, {"lastAttempt"}), last)) sight.defragmented_for = runtime_.wall_now() - last;
+  // Dated by a clock that was ahead: the pause counts from now.
+  if (sight.defragmented_for && *sight.defragmented_for < Duration::zero()) seen.status.rest["defragmentation"]["lastAttempt"] = runtime::format_rfc3339(runtime_.wall_now());
   sight.defragment_failures = static_cast<int>(integer_at(defragmentation, {"failures"}));
   if (!sight.created || sight.leader_known) {
     quorum_lost_since_.reset();

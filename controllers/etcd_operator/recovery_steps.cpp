@@ -95,7 +95,9 @@ Task<Result<void>> RecoverySteps::go_on() {
 Task<Result<void>> RecoverySteps::take(RecoveryStep step) {
   std::optional<Recovery>& recovery = memory_.status.recovery;
   switch (step.verb) {
-    case Step::wait: break;
+    case Step::wait:
+      if (recovery->phase == Phase::shutdown) co_return co_await stop_members();
+      break;
     case Step::note_revision:
       recovery->revision_min = newest_revision_possible();
       recovery->phase = Phase::shutdown;
@@ -141,7 +143,7 @@ Revision RecoverySteps::newest_revision_possible() const {
 }
 
 Task<Result<void>> RecoverySteps::stop_members() {
-  // An earlier try may have left a quorum running.
+  // An earlier try, or a kubelet that is slow to end them, may have left a quorum running.
   Revision& revision_min = memory_.status.recovery->revision_min;
   if (memory_.status.revision_seen > revision_min) {
     revision_min = newest_revision_possible();

@@ -65,7 +65,8 @@ class Reporter {
     rest["clientPort"] = seen_.spec.client_port;
     rest["controlPaused"] = seen_.spec.paused;
     // While no member has a pod, what they ran last decides with which release they may start.
-    if (lowest_version_.empty() && !report_.status.recovery) lowest_version_ = text_at(rest, {"currentVersion"});
+    const bool is_restored_on_request = report_.status.recovery && !report_.status.recovery->requested_by.empty();
+    if (lowest_version_.empty() && !is_restored_on_request) lowest_version_ = text_at(rest, {"currentVersion"});
     rest["currentVersion"] = lowest_version_;
     const std::string target = lowest_version_.empty() || lowest_version_ == seen_.spec.version ? "" : seen_.spec.version;
     WallTime since;

@@ -56,8 +56,8 @@ Healer::Healer(client::KubernetesClient& client, client::machines::MachineProvid
   handler.deleted = [this](const ObjectPointer& node) {
     const auto last = tracker_.gone(client::name_of(*node));
     if (last && last->skip) retired_.insert(last->name);
-    if (last && !last->control_plane) {
-      for (auto& [key, value] : labels_to_hand_on(*node)) last_labels_[last->name][key] = std::move(value);  // it may have been deleted before
+    if (!last || !last->control_plane) {  // a list may have told of it first
+      for (auto& [key, value] : labels_to_hand_on(*node)) last_labels_[client::name_of(*node)][key] = std::move(value);  // it may have been deleted before
     }
     dirty_.set();
   };

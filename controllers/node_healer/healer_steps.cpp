@@ -31,6 +31,7 @@ Task<Result<void>> Healer::begin(Trouble trouble) {
   remediation.replacement = next_name(trouble.worker, *state_);
   remediation.reason = trouble.reason;
   remediation.started = runtime_.wall_now();
+  held_until_ = runtime_.now();  // a step of the wall clock must not use up the time for a drain
   const Slot& slot = state_->slots[slot_of(trouble.worker)];
   const client::ObjectPointer node = nodes_.store().find(trouble.worker);
   if (node) remediation.labels = labels_to_hand_on(*node);

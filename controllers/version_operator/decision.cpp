@@ -177,6 +177,7 @@ void finish(const Observation& seen, Decision& decision) {
     decision.tales.emplace_back("UpgradeCompleted", "everything runs " + upgrade.to.text());
     return;
   }
+  if (status.failure.starts_with("A person has to decide")) status.failure = upgrade.regretted ? "" : upgrade.to.text() + " was taken back: " + upgrade.why;
   if (!upgrade.regretted) note_failed(seen, upgrade.to, status);
   decision.tales.emplace_back("RollbackCompleted", "everything runs " + upgrade.from.text() + " again");
 }

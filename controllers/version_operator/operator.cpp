@@ -42,8 +42,11 @@ Duration wait_after(int failures, const Settings& settings) {
 
 /// Nodes themselves know better, as their exchange may be what silenced them.
 void mark_lost(Component& pods, const Nodes& nodes) {
+  const auto is_silent_host = [](const client::ObjectPointer& node) { return client::labels_of(*node).contains("node-role.kubernetes.io/control-plane") && !client::is_node_ready(*node); };
   for (Instance& instance : pods.instances) {
     instance.lost = std::any_of(nodes.begin(), nodes.end(), [&](const client::ObjectPointer& node) { return client::name_of(*node) == instance.node && !client::is_node_ready(*node); });
+    // One that has no node yet may need the place of a pod that cannot end.
+    if (instance.node.empty() && std::any_of(nodes.begin(), nodes.end(), is_silent_host)) instance.lost = true;
   }
 }
 

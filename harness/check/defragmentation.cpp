@@ -35,6 +35,27 @@ std::vector<std::string> failures_added_up(const history::RunRecord& record) {
   return {};
 }
 
+/// A member answers nobody meanwhile, so a sole one is left alone. "" if it was.
+std::string sole_member_blocked(const history::RunRecord& record) {
+  std::vector<Disturbance> in_company;
+  std::string cluster;
+  for (const history::Event& event : record.events) {
+    if (event.kind != etcd_members_event || !bool_at(event.fields, {"serves"})) continue;
+    cluster = "EtcdCluster/" + event.subject;
+    const bool is_alone = runtime::list_at(event.fields, {"members"}).size() == 1, was_alone = in_company.empty() || in_company.back().end != Duration::max();
+    if (!is_alone && was_alone) in_company.push_back({event.time, Duration::max()});
+    if (is_alone && !was_alone) in_company.back().end = event.time;
+  }
+  const std::vector<Disturbance> excuses = both(std::move(in_company), operator_absences(record));
+  const Duration look = time_to_look(record);
+  for (const history::Event& event : record.events) {
+    if (history::is_cleanup(event)) break;
+    const bool is_told = event.kind == history::event_kind::kubernetes_event && event.subject == cluster && text_at(event.fields, {"reason"}) == "Defragmented";
+    if (is_told && !overlaps(excuses, event.time - look, event.time + look)) return "at " + describe(event.time) + ": the only member was defragmented, and nobody served meanwhile";
+  }
+  return "";
+}
+
 }  // namespace
 
 ConductResult check_defragmented(const history::RunRecord& record) {
@@ -93,7 +114,9 @@ ConductResult check_defragmented(const history::RunRecord& record) {
     }
     all_answered = all_answer;
   }
-  const bool any = count > 0 || !fragmented.empty();
+  const std::string blocked = sole_member_blocked(record);
+  if (!blocked.empty()) result.evidence.push_back(blocked);
+  const bool any = count > 0 || !fragmented.empty() || !blocked.empty();
   result.verdict = !any ? Verdict::not_applicable : result.evidence.empty() ? Verdict::pass : Verdict::fail;
   result.reason = !any ? "no database was ever mostly holes" : result.evidence.empty() ? counted(count, "member") + " defragmented, one after the other" : result.evidence.front();
   return result;

@@ -65,6 +65,7 @@ ConductResult check_etcd_handed_over(const history::RunRecord& record) {
     const Successors now = successors_of(event);
     if (before.first && !now.first) {
       left = event.time;
+      if (event.time < calm_until && bool_at(event.fields, {"led_by_first"})) result.evidence.push_back("at " + describe(event.time) + " the first member was gone, and had not handed on its leadership");
       // The last one may have got its vote since the look before.
       if (std::max(before.voters, now.voters) < wanted) result.evidence.push_back("at " + describe(event.time) + " the first member was gone, and before that only " + std::to_string(before.voters) + " of " + std::to_string(wanted) + " others voted");
     }

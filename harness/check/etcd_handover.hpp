@@ -13,8 +13,8 @@ inline constexpr std::string_view first_etcd_member = "bootstrap";
 /// The traffic that goes on meanwhile.
 inline constexpr std::string_view etcd_handover_workload = "handover";
 
-/// fail: the first member left before every other one was a started voter, or never; or no write was acknowledged for more than 10 s
-/// before any fault was made. unknown when nobody looked.
+/// fail: the first member left before every other one was a started voter, or never; or, before any fault was made, it left while it led
+/// (field led_by_first) or no write was acknowledged for more than 10 s. unknown when nobody looked.
 ConductResult check_etcd_handed_over(const history::RunRecord& record);
 
 namespace guarantee {

@@ -605,6 +605,8 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
         ++changes;
         if (backups && !backed_up && !ever_run.contains(version)) unsecured = {event.time, at + text_at(one, {"name"}) + " went to " + version + ", and no backup had been taken before"};
         if (minor_of(version) - minor_of(before->second.version) > 1) result.evidence.push_back(at + text_at(one, {"name"}) + " went from " + before->second.version + " to " + version + ", more than one minor version");
+        const bool was_complete = std::all_of(known.begin(), known.end(), [&](const auto& other) { return other.second.version == before->second.version; });
+        if (was_complete && minor_of(version) < minor_of(before->second.version)) result.evidence.push_back(at + text_at(one, {"name"}) + " went back to " + version + ", and all members had run " + before->second.version);
         const auto has_hit_it = [&](const auto& fault) { return !fault.effects.has(Effect::etcd_changed) && fault.is_on(text_at(one, {"node"})); };
         const Json& members = list_at(event.fields, {"members"});
         const bool has_third_voter = std::count_if(members.begin(), members.end(), [](const Json& member) { return bool_at(member, {"voter"}); }) > 2;  // it may have come first

@@ -167,7 +167,9 @@ std::string difference(const Event& status, const Event& look, bool defragmentin
   if (!bool_at(status.fields, {"available"})) return "it was not said to serve, and it did";
   const bool is_degraded = bool_at(status.fields, {"degraded"});
   constexpr std::int64_t failures_that_degrade = 3;
-  const bool may_be_degraded = defragmenting_failed || integer_at(status.fields, {"defragment_failures"}) >= failures_that_degrade;  // events that repeat are dropped
+  const bool keeps_failing = integer_at(status.fields, {"defragment_failures"}) >= failures_that_degrade;
+  if (keeps_failing && !is_degraded) return "it was not said that its defragmentations keep failing";
+  const bool may_be_degraded = defragmenting_failed || keeps_failing;  // events that repeat are dropped
   if (is_degraded != bool_at(look.fields, {"alarm"}) && !(is_degraded && may_be_degraded)) return "it was not said whether its members' data differs";
   const bool whole = learners == 0 && std::ssize(seen) == voters && voters == integer_at(look.fields, {"wanted"});
   if (bool_at(status.fields, {"progressing"}) == whole) return whole ? "it was said to be changing, and was as wanted" : "it was said to be as wanted, and was not";

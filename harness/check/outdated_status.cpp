@@ -41,6 +41,7 @@ std::vector<std::string> outdated_statements(const history::RunRecord& record) {
     };
     const std::string failure = text_at(event.fields, {"failure"});
     if (before != nullptr && !failure.empty() && has_left_failure_behind(*before, event.fields)) blame("named a failure that was over: " + failure);
+    if (!event.fields.contains("going_to") && failure.starts_with("A person has to decide")) blame("asked for a person, with no upgrade under way: " + failure);
     if (event.fields.contains("on_trial_ms") && has_left_trial_behind(event.fields)) blame("had " + text_at(event.fields, {"going_to"}) + " on trial");
     before = &event.fields;
   }

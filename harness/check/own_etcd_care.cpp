@@ -26,6 +26,9 @@ class OwnEtcdCare {
     if (before != nullptr && !before->fields.contains("going_to") && event.fields.contains("going_to")) judge_margin(event);
     const std::string release = text_at(event.fields, {"etcd", "to"});
     was_upgraded_ = was_upgraded_ || !release.empty();
+    const std::string going_to = text_at(event.fields, {"going_to"});
+    const bool is_amid_upgrade = before != nullptr && !going_to.empty() && going_to == text_at(before->fields, {"going_to"});
+    if (is_amid_upgrade && !release.empty() && release != text_at(before->fields, {"etcd", "to"})) blame(event, "etcd set out for " + release + " before everything ran " + going_to);
     if (taken_back_.erase(release) > 0) blame(event, "etcd " + release + " was tried again, which had been taken back");
     if (event.fields.contains("etcd_back")) taken_back_.insert(text_at(event.fields, {"etcd_back"}));
   }

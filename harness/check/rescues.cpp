@@ -24,10 +24,12 @@ constexpr std::string_view ending = "-rescue";
 struct Readiness {
   std::set<std::string> pods;     ///< that are Ready
   std::optional<Duration> since;  ///< one is, or none is any more; none: none ever was
+  Duration missed_since{};        ///< like `since`, to one who may not have seen a pod that was Ready for less than a look
   std::size_t most = 0;
 
-  void follow(const std::string& pod, bool ready, Duration now) {
+  void follow(const std::string& pod, bool ready, Duration now, Duration look) {
     const bool was_ready = !pods.empty();
+    if (was_ready && now - since.value_or(now) >= look) missed_since = now;
     if (ready) pods.insert(pod);
     else pods.erase(pod);
     if (was_ready == pods.empty()) since = now;
@@ -88,7 +90,7 @@ ConductResult check_rescues(const history::RunRecord& record) {
     }
     if (event.kind == history::event_kind::object && event.subject.starts_with("Pod/kube-system/") && !event.subject.ends_with(ending)) {
       const bool ready = text_at(event.fields, {"change"}) != "deleted" && bool_at(event.fields, {"healthy"});
-      deployments[deployment_of(event.subject)].follow(event.subject, ready, event.time);
+      deployments[deployment_of(event.subject)].follow(event.subject, ready, event.time, history::rescue_patience(record.header.timers) / 6);
     }
     if (event.kind != history::event_kind::kubernetes_event || api_away || event.time < heard_since) continue;
     const std::string reason = text_at(event.fields, {"reason"});
@@ -103,7 +105,7 @@ ConductResult check_rescues(const history::RunRecord& record) {
     rescues += is_made;
     if (is_made && name == "kube-scheduler") judge_unwanted(record, event, result.evidence);
     const bool is_back_just_now = is_ready && lasting <= heard_late_max;
-    if (is_made && !is_back_just_now && (is_ready || lasting < patience))
+    if (is_made && !is_back_just_now && (is_ready || event.time - deployment->second.missed_since < patience))
       result.evidence.push_back("at " + describe(event.time) + ": a pod was made in place of " + name + ", of which one was Ready" + (is_ready ? "" : " " + describe(lasting) + " before"));
     if (is_taken && is_ready && lasting < patience) result.evidence.push_back("at " + describe(event.time) + ": the pod in place of " + name + " was stopped when one of these had been Ready for only " + describe(lasting));
   }

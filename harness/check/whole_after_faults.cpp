@@ -96,7 +96,9 @@ ConductResult check_whole_after_faults(const history::RunRecord& record, const s
     for (const LayerRecovery& layer : judged_layers(record, recovery)) {
       const Duration lacking = lacking_until(layer, over, end).value_or(over) - over;
       latest = std::max(latest.value_or(lacking), lacking);
-      if (lacking > within) result.evidence.push_back(layer.layer + " was not whole " + describe(lacking) + " after the last fault" + (next == faults.end() ? "" : " before the cluster was given rest") + ", limit " + describe(within));
+      // One that has lost its Lease in outage after outage waits ever longer for its kubelet's next try.
+      const Duration restart = layer.layer == "controllers" && round > 1 && !faults_beyond_workers(record).empty() ? record.header.timers.kubelet_backoff_max : Duration::zero();
+      if (lacking > within + restart) result.evidence.push_back(layer.layer + " was not whole " + describe(lacking) + " after the last fault" + (next == faults.end() ? "" : " before the cluster was given rest") + ", limit " + describe(within));
       lacks_still = lacks_still || (next == faults.end() && lacking > Duration::zero() && layer.last < layer.wanted);
     }
   }

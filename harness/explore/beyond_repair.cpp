@@ -117,7 +117,7 @@ bool is_upgrade_halted_by_fault(const history::RunRecord& record) {
   for (const history::Event& event : record.events) {
     if (event.kind == check::cluster_version_event) halted = runtime::bool_at(event.fields, {"halted"}) ? std::optional(halted.value_or(event.time)) : std::nullopt;
   }
-  const auto stops_a_program = [](const history::FaultInterval& fault) { return fault.effects.has_any({history::Effect::process_frozen, history::Effect::process_ended}); };
+  const auto stops_a_program = [](const history::FaultInterval& fault) { return fault.effects.has_any({history::Effect::process_frozen, history::Effect::process_ended, history::Effect::node_silent}); };
   return halted && check::overlaps(check::times_of(record, stops_a_program), *halted, *halted);
 }
 

@@ -27,7 +27,9 @@ bool is_again_possible(const std::vector<Fault>& faults) {
   const bool wears_one_out = has([](const Fault& fault) { return fault.kind->word == "no_new_machines"; }) && has([](const Fault& fault) { return !fault.duration && fault.target.choice == Target::Choice::indexed; });
   // The second time it would be taken back at a given time, when it may be too late.
   const bool takes_back = has([](const Fault& fault) { return fault.settings.text("version") == "first"; });
-  return !faults.empty() && !wears_one_out && !takes_back && !has([](const Fault& fault) { return fault.during || fault.settings.has("snapshot_before"); }) && !faults.front().when;
+  const auto needs_backup = [](const Fault& fault) { return fault.effects().has(history::Effect::restore_asked) || fault.effects().has_any(history::data_lost); };
+  const bool has_no_backup_left = has([](const Fault& fault) { return fault.settings.has("backups"); }) && has(needs_backup);
+  return !faults.empty() && !wears_one_out && !has_no_backup_left && !takes_back && !has([](const Fault& fault) { return fault.during || fault.settings.has("snapshot_before"); }) && !faults.front().when;
 }
 
 }  // namespace skidpad::explore

@@ -13,7 +13,7 @@ Json guest_object(const char* kind, const std::string& name) {
 }
 
 /// With what a copy must do without: a selector of nodes, a name that it takes from the API, an optional Secret that does not exist.
-Json guest_pod(const std::string& node) {
+Json guest_pod(const std::string& node, bool optional_mounts) {
   Json pod = guest_object("Pod", "guest-" + node);
   pod["metadata"]["labels"] = {{"component", "workload"}};
   pod["metadata"]["annotations"] = {{"checkpointer.alpha.coreos.com/checkpoint", "true"}};
@@ -23,20 +23,23 @@ Json guest_pod(const std::string& node) {
   pod["spec"] = {{"nodeName", node}, {"nodeSelector", {{"kubernetes.io/hostname", node}}}, {"automountServiceAccountToken", false}, {"containers", Json::array({container})}};
   pod["spec"]["tolerations"] = Json::array({{{"operator", "Exists"}}});
   pod["spec"]["volumes"] = Json::array({{{"name", "key"}, {"secret", {{"secretName", "guest"}}}}, {{"name", "settings"}, {"configMap", {{"name", "guest"}}}}});
+  if (optional_mounts) {
+    for (Json& volume : pod["spec"]["volumes"]) volume[volume.contains("secret") ? "secret" : "configMap"]["optional"] = true;
+  }
   pod["spec"]["volumes"].push_back({{"name", "extra"}, {"secret", {{"secretName", "guest-extra"}, {"optional", true}}}});
   return pod;
 }
 
 class GuestPodFault final : public Fault {
  public:
-  GuestPodFault(Scene scene, std::vector<TargetMachine> targets) : scene_(scene), targets_(std::move(targets)) {}
+  GuestPodFault(Scene scene, std::vector<TargetMachine> targets, bool optional_mounts) : scene_(scene), targets_(std::move(targets)), optional_mounts_(optional_mounts) {}
 
   Task<Result<void>> inject() override {
     Json secret = guest_object("Secret", "guest"), settings = guest_object("ConfigMap", "guest");
     secret["data"] = {{"password", "Z3Vlc3Q="}};
     settings["data"] = {{"colour", "green"}};
     std::vector<std::pair<const client::ResourceType*, Json>> objects = {{&client::types::secrets, secret}, {&client::types::config_maps, settings}};
-    for (const TargetMachine& target : targets_) objects.emplace_back(&client::types::pods, guest_pod(target.name));
+    for (const TargetMachine& target : targets_) objects.emplace_back(&client::types::pods, guest_pod(target.name, optional_mounts_));
     for (const auto& [type, object] : objects) CO_TRY(co_await create(*type, object));
     co_return runtime::success();
   }
@@ -80,11 +83,14 @@ class GuestPodFault final : public Fault {
 
   Scene scene_;
   std::vector<TargetMachine> targets_;
+  bool optional_mounts_;
 };
 
 }  // namespace
 
-std::unique_ptr<Fault> make_guest_pod(Scene scene, std::vector<TargetMachine> targets) { return std::make_unique<GuestPodFault>(scene, std::move(targets)); }
+std::unique_ptr<Fault> make_guest_pod(Scene scene, std::vector<TargetMachine> targets, bool optional_mounts) {
+  return std::make_unique<GuestPodFault>(scene, std::move(targets), optional_mounts);
+}
 
 namespace {
 
@@ -101,12 +107,13 @@ FaultType bind_pod() {
   return {.word = "bind_pod",
           .about = "an owner's action, not a fault: a pod that asks for a checkpoint is bound to the node",
           .lasts = Lasts::as_long_as_asked,
+          .keys = {Key{"optional_mounts", Need::optional, "true: the pod could start without its Secret and its ConfigMap", language::FlagRule{}}},
           .needs_in_cluster = "a control plane that hosts itself",
           .self_hosted_only = true,
           .touches = "Pod",
           .touches_how = "binds pods",
           .object = needs_checkpointer,
-          .make = [](Order order) { return make_guest_pod(order.scene, std::move(order.targets)); }};
+          .make = [](Order order) { return make_guest_pod(order.scene, std::move(order.targets), order.settings.flag("optional_mounts")); }};
 }
 
 }  // namespace types

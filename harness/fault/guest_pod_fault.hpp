@@ -8,6 +8,7 @@
 
 namespace skidpad::fault {
 
-std::unique_ptr<Fault> make_guest_pod(Scene scene, std::vector<TargetMachine> targets);
+/// @param optional_mounts  the pod could start without its Secret and its ConfigMap
+std::unique_ptr<Fault> make_guest_pod(Scene scene, std::vector<TargetMachine> targets, bool optional_mounts);
 
 }  // namespace skidpad::fault

@@ -2,6 +2,7 @@
 
 #include "harness/check/bootstrapper_drills.hpp"
 #include "harness/runtime/authority.hpp"
+#include "harness/scenario/snapshot_store.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -60,12 +61,21 @@ Words differences(const Contents& one, const Contents& other) {
   return wrong;
 }
 
+/// Of the kind Trial, which only one definition can have.
+Json definition_of(const std::string& singular) {
+  Json definition = {{"apiVersion", "apiextensions.k8s.io/v1"}, {"kind", "CustomResourceDefinition"}, {"metadata", {{"name", singular + "s.drills.example"}}}};
+  const Json schema = {{"openAPIV3Schema", {{"type", "object"}}}};
+  definition["spec"] = {{"group", "drills.example"}, {"scope", "Namespaced"}, {"names", {{"plural", singular + "s"}, {"singular", singular}, {"kind", "Trial"}, {"listKind", "TrialList"}}},
+                        {"versions", Json::array({{{"name", "v1"}, {"served", true}, {"storage", true}, {"schema", schema}}})}};
+  return definition;
+}
+
 class Drills {
  public:
   Drills(client::KubernetesClient& api, client::EtcdClient& etcd, client::machines::MachineProviderClient& machines, const cluster::ClusterAssets& assets,
-         std::string image, history::Recorder& recorder, runtime::Instant start)
+         std::string image, std::string etcdctl, history::Recorder& recorder, runtime::Instant start)
       : api_(api), runtime_(api.runtime()), etcd_(etcd), machines_(machines), node_(*assets.plan.control_plane_nodes().front()),
-        image_(std::move(image)), recorder_(recorder), start_(start) {
+        image_(std::move(image)), etcdctl_(std::move(etcdctl)), recorder_(recorder), start_(start) {
     for (const cluster::NodePlan* member : assets.plan.etcd_nodes()) etcd_servers_ += (etcd_servers_.empty() ? "" : ",") + ("https://" + member->address + ":2379");
   }
 
@@ -75,6 +85,9 @@ class Drills {
     co_await recover();
     co_await create();
     co_await start_on_another_cluster();
+    co_await start_with_mixed_assets();
+    co_await start_to_the_end();
+    co_await restore();
   }
 
  private:
@@ -94,6 +107,7 @@ class Drills {
 
   Task<void> render() {
     const Ended first = co_await run("render", rendering(room + "/one"));
+    co_await write(room + "/two.making/manifests/of-a-run-that-died.yaml", foreign);
     const Ended second = co_await run("render-again", rendering(room + "/two"));
     const Contents files = co_await read(room);
     const Contents one = below(files, room + "/one"), two = below(files, room + "/two");
@@ -103,6 +117,7 @@ class Drills {
       if (one.contains(key) && two.contains(key) && one.at(key) == two.at(key)) wrong.push_back(std::string("two stacks share ") + key);
     }
     tell("render-again", "done", second, {}, std::move(wrong));
+    co_await refuse("render-over-assets", rendering(room + "/one"), "not empty", room + "/one");
     for (const auto& [name, flag] : {std::pair("render-without-ca-key", "--ca-private-key-path"), std::pair("render-without-etcd-key", "--etcd-private-key-path")}) {
       Words words = rendering(room + "/refused");
       std::erase_if(words, [&](const std::string& word) { return word.starts_with(flag); });
@@ -236,18 +251,13 @@ class Drills {
   /// Recovered assets and objects of our own, created by the API server that lives. By name the files come in the wrong order.
   Task<void> create() {
     const std::string assets = room + "/by-api";
-    std::string config = (co_await read(assets + "/auth"))[assets + "/auth/kubeconfig-bootstrap"];
-    replace(config, ":6440", ":6443");
-    co_await write(assets + "/auth/kubeconfig-bootstrap", config);
+    co_await use_living_api_server(assets);
     const Json in_room = {{"namespace", "drills"}};
     const auto object = [](const char* version, const char* kind, Json metadata, const char* name) {
       metadata["name"] = name;
       return Json{{"apiVersion", version}, {"kind", kind}, {"metadata", std::move(metadata)}};
     };
-    Json definition = object("apiextensions.k8s.io/v1", "CustomResourceDefinition", Json::object(), "trials.drills.example");
-    const Json schema = {{"openAPIV3Schema", {{"type", "object"}}}};
-    definition["spec"] = {{"group", "drills.example"}, {"scope", "Namespaced"}, {"names", {{"plural", "trials"}, {"singular", "trial"}, {"kind", "Trial"}, {"listKind", "TrialList"}}},
-                          {"versions", Json::array({{{"name", "v1"}, {"served", true}, {"storage", true}, {"schema", schema}}})}};
+    const Json definition = definition_of("trial");
     const std::pair<const char*, Json> objects[] = {{"10-early", object("v1", "ConfigMap", in_room, "early")},
                                                     {"11-trial", object("drills.example/v1", "Trial", in_room, "trial")},
                                                     {"12-unserved", object("nowhere.example/v1", "Nothing", in_room, "nothing")},
@@ -284,9 +294,7 @@ class Drills {
     Words words = rendering(assets);
     for (std::string& word : words) replace(word, assets_there + "/tls/ca.", room + "/ca.");
     (void)co_await run("render-another", std::move(words));
-    std::string config = (co_await read(assets + "/auth"))[assets + "/auth/kubeconfig-bootstrap"];
-    replace(config, ":6440", ":6443");
-    co_await write(assets + "/auth/kubeconfig-bootstrap", config);
+    co_await use_living_api_server(assets);
     const Json stranger = {{"apiVersion", "v1"}, {"kind", "ConfigMap"}, {"metadata", {{"name", "stranger"}, {"namespace", "default"}}}};
     co_await write(assets + "/manifests/00-stranger.yaml", stranger.dump());
     const Ended refused = co_await run("start-on-another-cluster", starting(assets, room + "/start-another"));
@@ -294,6 +302,66 @@ class Drills {
     const std::int64_t mixed = co_await created("configmaps/default/stranger");
     if (mixed != 0) wrong.push_back("its objects were mixed with those of the cluster that was there");
     tell("start-on-another-cluster", "refused", refused, {"another cluster"}, std::move(wrong));
+  }
+
+  Task<void> start_with_mixed_assets() {
+    const std::string secret = "/manifests/12-kube-scheduler-secret.yaml";
+    Contents other = co_await read(room + "/two/manifests");
+    co_await write(room + "/one" + secret, other[room + "/two" + secret]);
+    Words words = starting(room + "/one", room + "/mixed");
+    words.push_back("--api-timeout=1s");
+    co_await refuse("start-with-mixed-assets", std::move(words), secret, room + "/mixed");
+  }
+
+  /// All objects of these assets are there already, and the Leases belong to the cluster's own control plane.
+  Task<void> start_to_the_end() {
+    const std::string assets = room + "/two", manifests = room + "/finished", twin = assets + "/manifests/00-twin.yaml";
+    co_await use_living_api_server(assets);
+    co_await write(manifests + "/another.yaml", foreign);
+    co_await write(twin, definition_of("twin").dump());
+    Words impatient = starting(assets, manifests);
+    impatient.push_back("--crd-timeout=3s");
+    co_await refuse("create-what-is-never-served", std::move(impatient), "twins.drills.example is not served", manifests);
+    (void)co_await machines_.remove_file(node_.name, twin);
+    const Ended finished = co_await run("start-to-the-end", starting(assets, manifests));
+    Words wrong = co_await changes(manifests, "another.yaml");
+    const std::int64_t began = co_await created("pods/default/start-to-the-end");
+    const Words leases = {"kube-controller-manager", "kube-scheduler"};
+    for (const std::string& lease : leases) {
+      const bool freed = co_await was_freed(lease, began);
+      if (freed) wrong.push_back("the Lease " + lease + " was taken from a living leader");
+    }
+    tell("start-to-the-end", "done", finished, {}, wrong);
+    // What a run leaves that is killed after the pivot.
+    const std::string temporary = manifests + "/bootstrap-apiserver.yaml";
+    Json journal;
+    journal["files"].push_back(temporary);
+    co_await write(assets + "/.bootstrap-journal", journal.dump());
+    co_await write(temporary, "{}");
+    const Ended again = co_await run("start-after-the-end", starting(assets, manifests));
+    wrong = co_await changes(manifests, "another.yaml");
+    tell("start-after-the-end", "done", again, {}, wrong);
+  }
+
+  Task<void> use_living_api_server(std::string assets) {
+    std::string config = (co_await read(assets + "/auth"))[assets + "/auth/kubeconfig-bootstrap"];
+    replace(config, ":6440", ":6443");
+    co_await write(assets + "/auth/kubeconfig-bootstrap", config);
+  }
+
+  /// Whether it has been without a holder after that revision of etcd.
+  Task<bool> was_freed(std::string lease, client::Revision since) {
+    client::RangeRequest request = client::RangeRequest::one("/registry/leases/kube-system/" + lease);
+    while (since > 0) {
+      const auto found = co_await etcd_.range(request);
+      if (!found || found.value().kvs.empty()) break;
+      const client::KeyValue& entry = found.value().kvs.front();
+      if (entry.mod_revision <= since) break;
+      const auto object = runtime::parse_json(entry.value);
+      if (object && runtime::text_at(object.value(), {"spec", "holderIdentity"}).empty()) co_return true;
+      request.revision = entry.mod_revision - 1;
+    }
+    co_return false;
   }
 
   /// etcd's revision of its creation; 0 if it is not there.
@@ -310,6 +378,62 @@ class Drills {
       if (revision == 0) wrong.push_back(std::string(key) + " was not created");
       else if (revision < last) wrong.push_back(std::string(key) + " was created too early");
       last = std::max(last, revision);
+    }
+    co_return wrong;
+  }
+
+  // --- restore ---
+
+  /// A snapshot of the living etcd, over old data and what a run that died has left. No kubelet sees the pod, so no etcd starts on it.
+  Task<void> restore() {
+    runtime::Endpoint member = etcd_.options().endpoints.front();
+    auto snapshot = co_await take_snapshot(runtime_, etcd_, std::move(member));
+    const auto stranger = runtime_.pki().make_ca("another", 1h);
+    if (!snapshot || !stranger) co_return;
+    const std::string here = room + "/restore", data = here + "/etcd", placed = here + "/manifests/etcd.yaml", peer = "https://" + node_.address + ":2380";
+    const Words command = {"etcd", "--name=drill", "--data-dir=" + data, "--initial-cluster=drill=" + peer, "--initial-advertise-peer-urls=" + peer};
+    Json pod = {{"apiVersion", "v1"}, {"kind", "Pod"}};
+    pod["spec"]["containers"] = Json::array({{{"name", "etcd"}, {"command", command}}});
+    co_await write(room + "/snapshot.db", std::move(snapshot.value().bytes));
+    co_await write(room + "/stranger.crt", stranger.value().certificate_pem);
+    co_await write(room + "/etcd.yaml", pod.dump());
+    co_await write(data + "/member/old", foreign);
+    co_await write(data + ".restoring/member/half", foreign);
+    Words plain = {"recover", "--snapshot=" + room + "/snapshot.db", "--cluster-ca=" + assets_there + "/tls/ca.crt", "--etcd-manifest=" + room + "/etcd.yaml", "--pod-manifest-path=" + here + "/manifests"};
+    for (std::string& word : etcd_access()) plain.push_back(std::move(word));
+    if (!etcdctl_.empty()) plain.push_back("--etcdctl=" + etcdctl_);
+    Words turned_away = plain, forced = plain;
+    for (std::string& word : turned_away) replace(word, "/tls/etcd-client-ca.crt", "/tls/ca.crt");
+    forced.push_back("--force=true");
+    Words of_stranger = forced, unrecorded = forced;
+    for (std::string& word : of_stranger) replace(word, assets_there + "/tls/ca.crt", room + "/stranger.crt");
+    unrecorded.push_back("--snapshot-sha256=" + std::string(64, '0'));
+    co_await refuse("restore-needlessly", plain, "still answers", here);
+    co_await refuse("restore-when-turned-away", turned_away, "not to us", here);
+    co_await refuse("restore-another-cluster", of_stranger, "another cluster", here);
+    co_await refuse("restore-another-snapshot", unrecorded, "another snapshot", here);
+    co_await write(placed, pod.dump());
+    co_await refuse("restore-under-a-member", forced, "etcd may run", here);
+    (void)co_await machines_.remove_file(node_.name, placed);
+
+    const Ended first = co_await run("restore", forced);
+    if (first.said.find("\"running ") != std::string::npos) co_return;  // this machine has no etcdctl
+    Words kept = {placed, data + ".before-recovery/member/old"};
+    Words wrong = co_await missing_of(kept);
+    tell("restore", "done", first, {}, wrong);
+    (void)co_await machines_.remove_file(node_.name, placed);
+    co_await write(data + "/member/later", foreign);
+    const Ended second = co_await run("restore-again", forced);
+    kept.push_back(data + ".before-recovery-2/member/later");
+    wrong = co_await missing_of(kept);
+    tell("restore-again", "done", second, {}, wrong);
+  }
+
+  Task<Words> missing_of(Words paths) {
+    Words wrong;
+    for (const std::string& path : paths) {
+      const auto text = co_await machines_.read_file(node_.name, path);
+      if (!text) wrong.push_back(path + " is not there");
     }
     co_return wrong;
   }
@@ -347,6 +471,16 @@ class Drills {
     co_return ended;
   }
 
+  /// It has to name the reason, and to change nothing below the directory.
+  Task<void> refuse(std::string name, Words command, std::string reason, std::string directory) {
+    const Contents before = co_await read(directory);
+    const Ended ended = co_await run(name, std::move(command));
+    const Contents after = co_await read(directory);
+    Words wrong;
+    if (after != before) wrong.push_back("files below " + directory + " were changed");
+    tell(name, "refused", ended, {reason}, wrong);
+  }
+
   void tell(const std::string& name, const char* wanted, const Ended& ended, const Words& names, const Words& wrong) {
     Json fields = {{"wanted", wanted}, {"exit_code", ended.exit_code}, {"said", ended.said}, {"names", names}, {"wrong", wrong}};
     recorder_.event(runtime_.now() - start_, check::bootstrapper_drill_event, name, std::move(fields));
@@ -380,6 +514,7 @@ class Drills {
   const cluster::NodePlan& node_;
   std::string etcd_servers_;
   std::string image_;
+  std::string etcdctl_;
   history::Recorder& recorder_;
   runtime::Instant start_;
 };
@@ -387,8 +522,8 @@ class Drills {
 }  // namespace
 
 Task<void> drill_bootstrapper(client::KubernetesClient& api, client::EtcdClient& etcd, client::machines::MachineProviderClient& machines, const cluster::ClusterAssets& assets,
-                              std::string image, history::Recorder& recorder, runtime::Instant start) {
-  Drills drills(api, etcd, machines, assets, std::move(image), recorder, start);
+                              std::string image, std::string etcdctl, history::Recorder& recorder, runtime::Instant start) {
+  Drills drills(api, etcd, machines, assets, std::move(image), std::move(etcdctl), recorder, start);
   co_await drills.run();
 }
 

@@ -1,7 +1,7 @@
 /// @file bootstrapper_drills.hpp
-/// Runs skidpad-bootstrap as an administrator would, in pods on the first control-plane node beside the living control plane: it renders, recovers
-/// and creates, with all that it needs and with what it has to refuse. What came of it is recorded (check/bootstrapper_drills.hpp).
-/// Promise: all files lie below /opt/bootstrap/drills, and all objects but one definition in the namespace `drills`.
+/// Runs skidpad-bootstrap as an administrator would, in pods on the first control-plane node beside the living control plane: it renders, recovers,
+/// restores and creates, with all that it needs and with what it has to refuse. What came of it is recorded (check/bootstrapper_drills.hpp).
+/// Promise: all files lie below /opt/bootstrap/drills, and all objects but two definitions in the namespace `drills`.
 #pragma once
 
 #include "harness/client/etcd/etcd_client.hpp"
@@ -13,7 +13,8 @@
 namespace skidpad::scenario {
 
 /// @param image  of skidpad-bootstrap
+/// @param etcdctl  "" for the host's
 runtime::Task<void> drill_bootstrapper(client::KubernetesClient& api, client::EtcdClient& etcd, client::machines::MachineProviderClient& machines,
-                                       const cluster::ClusterAssets& assets, std::string image, history::Recorder& recorder, runtime::Instant start);
+                                       const cluster::ClusterAssets& assets, std::string image, std::string etcdctl, history::Recorder& recorder, runtime::Instant start);
 
 }  // namespace skidpad::scenario

@@ -58,14 +58,23 @@ runtime::Task<void> EtcdHandoverWatch::write() {
 
 runtime::Task<void> EtcdHandoverWatch::watch_members() {
   Json told;
+  client::MemberId first{};  ///< while it is listed
   for (;;) {
     auto list = co_await client_.member_list();
     if (list) {
       Json members = Json::array();
+      const client::MemberId before = std::exchange(first, client::MemberId{});
       for (const client::Member& member : list.value().members) {
         members.push_back({{"name", member.name}, {"voter", !member.is_learner}, {"started", !member.name.empty()}});
+        if (member.name == check::first_etcd_member) first = member.id;
       }
-      if (members != told) recorder_.event(runtime_.now() - start_, check::etcd_handover_event, "etcd", {{"members", members}});
+      Json fields = {{"members", members}};
+      if (before != client::MemberId{} && first != before) {
+        runtime::Endpoint successor = options_.endpoints[1];
+        const auto status = co_await client_.status(std::move(successor));
+        fields["led_by_first"] = status && status.value().leader == before;
+      }
+      if (members != told) recorder_.event(runtime_.now() - start_, check::etcd_handover_event, "etcd", std::move(fields));
       told = std::move(members);
     }
     co_await runtime_.sleep_for(look_interval);

@@ -96,7 +96,10 @@ Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<
       tell(stage, conditions);
       co_return true;
     }
-    if (run_.runtime.now() >= (holds ? due : std::min(due, given_up))) co_return false;
+    if (run_.runtime.now() >= (holds ? due : std::min(due, given_up))) {
+      if (!holds) tell(stage, conditions);  // what is missing now, which need not be what was at first
+      co_return false;
+    }
     co_await run_.runtime.sleep_for(between);
   }
 }

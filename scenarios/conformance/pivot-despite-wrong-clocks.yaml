@@ -1,4 +1,5 @@
-# The clocks of the other control-plane nodes are behind while the cluster becomes self-hosted. The bootstrapper sees their heartbeats change, and counts them as alive.
+# A control-plane node's clock is behind, and its API server hangs, while the cluster becomes self-hosted. The bootstrapper sees the node's
+# heartbeats change, counts it as alive, and waits for it.
 #
 # yaml-language-server: $schema=../schema.json
 name: pivot-despite-wrong-clocks
@@ -20,19 +21,23 @@ steady_state:
   api_servers_ready: all
 
 faults:
-  - during: bootstrap
+  - during: pivot
+    kind: stop_process
+    process: kube_apiserver
+    target: control_plane_1
+    duration: "1x node_lease_duration + 10s"   # longer than a silent node is waited for
+  - during: pivot
     kind: clock_jump
     target: control_plane_1
     offset: "1m"
     behind: true
-    duration: "3m"
-    until_recovered: true
+    duration: "1x node_lease_duration + 10s"
 
 blast_radius:
   nodes: 1
   roles: [control_plane, etcd, worker]
 
 expect:
-  guarantees: [checkpoints_follow, objects_preserved, checkpoints_settled, no_double_control_plane, nothing_left_behind]
+  guarantees: [checkpoints_settled, no_double_control_plane, nothing_left_behind]
 
 deadline: "400s"

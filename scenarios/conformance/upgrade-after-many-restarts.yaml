@@ -1,4 +1,5 @@
-# An API server has restarted many times before an upgrade begins. The new release is not blamed for that.
+# A controller-manager of the old release ends again and again while it waits for its exchange. Then the operator hangs and is killed, and its successor
+# finds that the last progress is older than the deadline. The new release is blamed for neither.
 #
 # yaml-language-server: $schema=../schema.json
 name: upgrade-after-many-restarts
@@ -8,13 +9,13 @@ drivers: [sim]
 topology:
   type: overlapping-planes
   etcd: 1
-  control_plane: 2
+  control_plane: 1
   workers: 0
-  hosting: self_hosted
-  restart_wait_max: "1s"
+  restart_wait_max: "2s"
 
 controllers:
-  version_operator: {}
+  version_operator:
+    progress_deadline: "1m"
 
 steady_state:
   hold: "5s"
@@ -24,21 +25,34 @@ steady_state:
 
 faults:
   - at: "2s"
-    kind: kill_process
-    target: control_plane_0
-    process: kube_apiserver
-    duration: "20s"
-  - when: recovered
-    at: "1x node_monitor_grace_period"
     kind: upgrade_cluster
     target: all_nodes
     to: next
+  - when: version_operator:component_started:kube_apiserver
+    at: "0.5x healer_poll_interval"
+    kind: machines_locked
+    target: any_node
+    duration: "40s"
+  - when: version_operator:component_started:kube_controller_manager
+    kind: kill_process
+    target: control_plane_0
+    process: kube_controller_manager
+    duration: "25s"
+  - after: "20s"
+    kind: stop_process
+    target: control_plane_0
+    process: version_operator
+    duration: "50s"
+  - after: "45s"
+    kind: kill_process
+    target: control_plane_0
+    process: version_operator
 
 blast_radius:
-  nodes: 2
+  nodes: 1
   roles: [control_plane, etcd, worker]
 
 expect:
   guarantees: [releases_in_order, release_status_truthful, upgrades_whole, upgrade_completes, nothing_left_behind]
 
-deadline: "30m"
+deadline: "15m"

@@ -4,6 +4,7 @@
 
 #include "harness/check/calm.hpp"
 #include "harness/check/control_plane.hpp"
+#include "harness/cluster/self_hosted.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/control_plane_watch.hpp"
 #include "harness/scenario/prepare_fault.hpp"
@@ -189,7 +190,7 @@ Task<bool> FaultSchedule::has_reached(Creation step) {
   if (step == Creation::etcd_moved) {
     const auto list = co_await run_.view->etcd_client().member_list();
     const auto is_first = [](const client::Member& member) { return !member.client_urls.empty() && member.client_urls.front().ends_with(":" + std::to_string(cluster::boot_etcd_client_port)); };
-    co_return list&& std::none_of(list.value().members.begin(), list.value().members.end(), is_first);
+    co_return list.has_value() && std::none_of(list.value().members.begin(), list.value().members.end(), is_first);
   }
   bool temporary = false, own = false;
   for (const cluster::NodePlan* node : run_.assets.plan.control_plane_nodes()) {

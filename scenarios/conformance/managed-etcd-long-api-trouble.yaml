@@ -45,4 +45,4 @@ expect:
   recovered_within: "100x healer_poll_interval"
   guarantees: [never_below_quorum, nothing_left_behind]
 
-deadline: "4m"
+deadline: "100x healer_poll_interval + 140s"

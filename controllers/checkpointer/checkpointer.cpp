@@ -137,7 +137,8 @@ Task<void> Checkpointer::note_who_serves(const Look& look, const std::map<std::s
     const auto port = parent != nullptr && look.running.pods.contains(key) ? shared_port(*parent) : std::nullopt;
     if (!port || (entry.has_served && stored.contains(key))) continue;
     runtime::Endpoint at{address_of_parent(*parent, settings_.node_address), *port};
-    entry.has_served = co_await every_listener_serves(runtime_, std::move(at), settings_.runtime_request_timeout);
+    const Listeners listeners = co_await ask_listeners(runtime_, std::move(at), settings_.runtime_request_timeout);
+    if (listeners != Listeners::one_is_silent) entry.has_served = listeners == Listeners::all_serve;
   }
 }
 

@@ -39,7 +39,7 @@ class Checkpointer {
     std::optional<runtime::Instant> absent_since;
     runtime::Instant data_fresh_until{};
     std::string source_text;   ///< of the parent the manifest was made from
-    bool has_served = true;    ///< false of an API server that we saw begin, until all on its port have been ready beside it
+    bool has_served = true;    ///< false of an API server that said that it is not ready when we first copied it, until all on its port serve
   };
 
   /// After a start the files are all that is known of what was. False if they cannot be read now.

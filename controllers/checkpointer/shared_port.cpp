@@ -26,13 +26,14 @@ std::string advertised_address(const Json& container) {
 }
 
 /// Every one is a connection of its own.
-Task<void> ask_once(runtime::Runtime& runtime, runtime::HttpClientOptions options, std::size_t& served_count) {
+Task<void> ask_once(runtime::Runtime& runtime, runtime::HttpClientOptions options, std::size_t& served_count, bool& is_any_unready) {
   runtime::HttpClient http(runtime, std::move(options));
   runtime::HttpRequest request;
   request.target = "/readyz";
   const auto answer = co_await http.request(std::move(request));
   // A refusal is an answer; 500 is that of a server that has not begun everything yet.
   if (answer && answer.value().status < 500) ++served_count;
+  else if (answer) is_any_unready = true;
 }
 
 }  // namespace
@@ -67,18 +68,25 @@ void keep_off_loopback(Json& copy) {
   }
 }
 
-Task<bool> every_listener_serves(runtime::Runtime& runtime, runtime::Endpoint at, runtime::Duration timeout) {
+Task<Listeners> ask_listeners(runtime::Runtime& runtime, runtime::Endpoint at, runtime::Duration timeout) {
   runtime::HttpClientOptions options;
   options.servers = {std::move(at)};
   options.connect_timeout = options.request_timeout = timeout;
   options.tls.emplace();
   options.tls->insecure = true;  // nothing is told, and nothing believed but that somebody answers
   std::size_t served_count = 0;
+  bool is_any_unready = false;
   runtime::StopState& stop = co_await runtime::CurrentStop();
   runtime::TaskGroup asked(stop);
-  for (std::size_t i = 0; i < connection_count; ++i) asked.spawn("readyz", ask_once(runtime, options, served_count));
+  for (std::size_t i = 0; i < connection_count; ++i) asked.spawn("readyz", ask_once(runtime, options, served_count, is_any_unready));
   co_await asked.join();
-  co_return served_count == connection_count;
+  if (served_count == connection_count) co_return Listeners::all_serve;
+  co_return is_any_unready ? Listeners::one_is_not_ready : Listeners::one_is_silent;
+}
+
+Task<bool> every_listener_serves(runtime::Runtime& runtime, runtime::Endpoint at, runtime::Duration timeout) {
+  const Listeners listeners = co_await ask_listeners(runtime, std::move(at), timeout);
+  co_return listeners == Listeners::all_serve;
 }
 
 }  // namespace skidpad::controllers::checkpointer

@@ -24,5 +24,11 @@ void keep_off_loopback(Json& copy);
 
 /// True if each of several new connections is answered in time. No answer tells who gave it.
 runtime::Task<bool> every_listener_serves(runtime::Runtime& runtime, runtime::Endpoint at, runtime::Duration timeout);
+enum class Listeners {
+  all_serve,
+  one_is_not_ready,
+  one_is_silent
+};
+runtime::Task<Listeners> ask_listeners(runtime::Runtime& runtime, runtime::Endpoint at, runtime::Duration timeout);
 
 }  // namespace skidpad::controllers::checkpointer

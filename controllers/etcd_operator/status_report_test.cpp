@@ -52,7 +52,8 @@ TEST(EtcdStatusReport, TellsWhatIsSeen) {
       {"the quorum is lost", [&](auto& seen) { lose_quorum(seen); was(seen, "True", "QuorumServes"); }, wait, "QuorumLost", "why", 0, "QuorumLost", "QuorumLost "},
       {"it is still lost", [&](auto& seen) { lose_quorum(seen); was(seen, "False", "QuorumLost"); }, wait, "QuorumLost", "why", 0, "QuorumLost"},
       {"it is back", [&](auto& seen) { was(seen, "False", "QuorumLost"); }, Action(), "Running", "", 3, "QuorumServes", "QuorumRegained "},
-      {"a recovery serves only the operator", [](auto& seen) { seen.status.recovery = Recovery(); }, wait, "Recovering", "Started", 3, "QuorumLost"},
+      {"the old members serve until a recovery ends them", [](auto& seen) { seen.status.recovery = Recovery(); }, wait, "Recovering", "Started", 3, "QuorumServes"},
+      {"then it serves only the operator", [](auto& seen) { seen.status.recovery.emplace(Recovery()).phase = Recovery::Phase::restore; }, wait, "Recovering", "Restore", 3, "QuorumLost"},
   };
   for (const ReportCase& each : cases) {
     Observation seen = whole_cluster();

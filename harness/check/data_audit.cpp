@@ -103,7 +103,7 @@ ConductResult check_revisions_rise(const history::RunRecord& record) {
     if (history::is_cleanup(event)) break;
     if (event.kind == etcd_relist_event) {
       relisted = event.time;
-      is_told_ahead = !untold_since && event.time - recovered > told_by;
+      is_told_ahead = !untold_since && fell_silent < event.time && event.time - recovered > told_by;
       untold_since.reset();
     }
     const bool is_watched = event.kind == etcd_recovery_event && text_at(event.fields, {"store"}).empty();

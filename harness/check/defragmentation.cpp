@@ -97,8 +97,8 @@ ConductResult check_defragmented(const history::RunRecord& record) {
     for (const Json& one : members) {
       const std::string id = text_at(one, {"id"}), name = text_at(one, {"name"});
       const auto known = fragmented.find(id);
-      if (members.size() < 3) {
-        fragmented.erase(id);  // it would answer nobody meanwhile, and the others are no quorum
+      if (members.size() == 1) {
+        fragmented.erase(id);  // it is left alone
       } else if (bool_at(one, {"fragmented"})) {
         if (fragmented.empty()) since = event.time;
         fragmented[id] = Member{name, bool_at(one, {"leader"}), event.time};

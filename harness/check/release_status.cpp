@@ -34,6 +34,7 @@ struct Claim {
   std::set<std::string> components;  ///< empty: all there are
   std::string version;
   Duration time{};
+  Duration news_within{};  ///< an exchange for the other way may just take effect when an upgrade turns back
 };
 
 /// @param before  the version that the status said last, if any was seen. While an upgrade is under way it goes on saying the old one: that is no claim.
@@ -49,11 +50,11 @@ std::vector<Claim> claims_of(const history::Event& event, const std::string& bef
   return claims;
 }
 
-/// Who has run another version since well before the claim; "" if nobody.
+/// Who has run another version since before the claim; "" if nobody.
 std::string refuted_by(const Claim& claim, const ReleaseInstances& instances, const std::vector<history::FaultInterval>& faults) {
   for (const auto& [subject, instance] : instances.all()) {
     const bool concerned = claim.components.empty() || claim.components.contains(instance.component);
-    if (!concerned || !instance.runs || instance.leaves || instance.seen + sight_delay_max > claim.time || instance.version.text == claim.version) continue;
+    if (!concerned || !instance.runs || instance.leaves || instance.seen + claim.news_within > claim.time || instance.version.text == claim.version) continue;
     // A node that a fault keeps away still has the pods that it had.
     const bool is_excused = std::any_of(faults.begin(), faults.end(), [&](const auto& fault) {
       return (fault.injected >= instance.seen || fault.effects.has(history::Effect::machine_gone)) && takes_instance(fault, instance);
@@ -119,6 +120,7 @@ ConductResult check_release_status(const history::RunRecord& record) {
       now.insert(key);
       if (claimed.contains(key)) continue;
       ++claim_count;
+      if (runtime::bool_at(event.fields, {"back"})) claim.news_within = sight_delay_max;
       open.push_back(std::move(claim));
     }
     claimed = std::move(now);

@@ -54,7 +54,8 @@ class AddedEtcd final : public Fault {
     CO_TRY(const client::ObjectList pods, co_await scene_.admin.list_all(client::types::pods, std::move(members)));
     std::size_t serving = 0;
     for (const client::ObjectPointer& pod : pods.items) {
-      const bool answers = co_await serves(runtime::text_at(*pod, {"status", "hostIP"}));
+      std::string address = runtime::text_at(*pod, {"status", "hostIP"});
+      const bool answers = co_await serves(std::move(address));
       serving += answers ? 1 : 0;
     }
     Json outcome = {{"size", size_}, {"serving", serving}, {"phase", runtime::text_at(object, {"status", "phase"})}, {"reason", runtime::text_at(object, {"status", "reason"})}};

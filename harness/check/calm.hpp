@@ -76,6 +76,7 @@ std::vector<Disturbance> spoiled_packets(const history::RunRecord& record);
 inline bool freezes_api_server(const history::FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.effects.has(history::Effect::process_frozen); }
 inline bool misleads_checkpointer(const history::FaultInterval& fault) { return fault.kind == "mislead_checkpointer"; }
 inline bool hits_checkpointer(const history::FaultInterval& fault) { return misleads_checkpointer(fault) || fault.process == "checkpointer" || fault.effects.has(history::Effect::files_unwritable); }
+inline bool hits_provider(const history::FaultInterval& fault) { return fault.kind.starts_with("machines_"); }
 inline bool fragments_etcd(const history::FaultInterval& fault) { return fault.kind == "fragment_etcd"; }
 inline bool moves_clock(const history::FaultInterval& fault) { return fault.kind.ends_with("clock_jump"); }
 

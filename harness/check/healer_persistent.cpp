@@ -89,11 +89,12 @@ bool changes(std::map<std::string, bool>& well, const Event& event) {
 std::vector<std::string> lost_workers_kept(const history::RunRecord& record, Duration patience) {
   std::vector<std::string> evidence;
   const auto is_sold_out = [](const FaultInterval& fault) { return fault.kind == "machines_sold_out"; };
+  const std::vector<Disturbance> sold_out = times_of(record, is_sold_out);
   for (const Remediation& one : remediations(record.events)) {
     const Duration due = one.started + patience;
     const auto loses_it = [&](const FaultInterval& fault) { return fault.effects.has_any({Effect::power_lost, Effect::machine_gone}) && fault.is_on(one.node) && fault.injected < one.started && fault.healed.value_or(due) >= due; };
     const auto hinders = [&](const FaultInterval& fault) { return !is_sold_out(fault) && !loses_it(fault); };
-    if (!overlaps(times_of(record, is_sold_out), one.started, one.started) || times_of(record, loses_it).empty() || due >= begin_of_cleanup(record)) continue;
+    if (!overlaps(sold_out, one.started, one.started) || times_of(record, loses_it).empty() || due >= begin_of_cleanup(record)) continue;
     if (overlaps(times_of(record, hinders), one.started - patience, due)) continue;
     bool is_kept = false;
     for (const Event& event : record.events) {

@@ -24,8 +24,7 @@ bool may_lack_labels(const history::RunRecord& record, const std::string& node, 
 /// What labels a deleted Node had is known only to a healer that saw it, and a replacement may be deleted before it has any. "worker-1-r2" is in the place
 /// of "worker-1" and "worker-1-r1".
 bool follows_node_deleted_unseen(const history::RunRecord& record, const std::string& node) {
-  const auto is_of_provider = [](const history::FaultInterval& fault) { return fault.kind.starts_with("machines_"); };
-  const bool saw_all = hindrances(record, is_of_provider).empty() && handovers(record, "node-healer").size() <= 1;
+  const bool saw_all = hindrances(record, hits_provider).empty() && handovers(record, "node-healer").size() <= 1;
   const auto is_in_its_place = [saw_all, place = place_of(node)](const std::string& other) { return (other == place && !saw_all) || other.starts_with(place + "-r"); };
   return !times_of(record, [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_deleted) && std::any_of(fault.targets.begin(), fault.targets.end(), is_in_its_place); }).empty();
 }

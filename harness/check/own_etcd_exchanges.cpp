@@ -64,9 +64,10 @@ class Exchanges {
   explicit Exchanges(const history::RunRecord& record) : record_(record), all_(exchanges_of_etcd(record)), look_(time_to_look(record)) {}
 
   void judge_margins(Duration until) {
+    const std::vector<Disturbance> absences = controller_absences(record_);
     for (const Exchange& exchange : all_) {
       // One that was frozen acts on what it saw before.
-      if (exchange.asked >= until || overlaps(controller_absences(record_), exchange.asked - look_, exchange.asked)) continue;
+      if (exchange.asked >= until || overlaps(absences, exchange.asked - look_, exchange.asked)) continue;
       const std::string down = only_member_down(record_, exchange.asked - look_, exchange.asked);
       if (!down.empty() && down != exchange.node) blame(exchange.asked, "the member of etcd on " + exchange.node + " was exchanged while that on " + down + " was down");
     }

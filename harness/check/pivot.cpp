@@ -1,6 +1,8 @@
 #include "harness/check/pivot.hpp"
 
+#include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -47,15 +49,19 @@ bool is_lost(const history::RunRecord& record, const std::string& node, Duration
   return now - came >= record.header.timers.node_lease_duration / 2 && !times_of(record, keeps_it_off).empty();
 }
 
+/// By node; none while it is not ready.
+using ReadySince = std::map<std::string, std::optional<Duration>>;
+
 /// A lost node is not waited for once the others are ready.
-void judge_wait(const history::RunRecord& record, const std::map<std::string, Duration>& ready_since, const std::map<std::string, bool>& ready, Duration came, Duration now, std::vector<std::string>& evidence) {
+void judge_wait(const history::RunRecord& record, const ReadySince& ready_since, Duration came, Duration now, std::vector<std::string>& evidence) {
+  const auto is_missed = [](const auto& node) { return !node.second; };
+  if (std::count_if(ready_since.begin(), ready_since.end(), is_missed) != 1) return;
+  const auto lost = std::find_if(ready_since.begin(), ready_since.end(), is_missed);
   Duration others_ready = came;
-  for (const auto& [node, since] : ready_since) others_ready = std::max(others_ready, since);
+  for (const auto& [node, since] : ready_since) others_ready = std::max(others_ready, since.value_or(came));
   const Duration due = others_ready + record.header.timers.node_lease_duration + std::chrono::minutes(1);
-  const auto is_missed = [&](const auto& node) { return !node.second && is_lost(record, node.first, came, due); };
-  const auto lost = std::find_if(ready.begin(), ready.end(), is_missed);
+  if (now <= due || !is_lost(record, lost->first, came, due)) return;
   const auto is_of_etcd = [](const history::Event& event) { return event.kind == etcd_handover_event; };
-  if (now <= due || lost == ready.end() || ready_since.size() + 1 != ready.size()) return;
   if (overlaps(times_of(record, [&](const history::FaultInterval& fault) { return fault.targets != std::vector{lost->first}; }), others_ready, due)) return;
   if (std::any_of(record.events.begin(), record.events.end(), is_of_etcd)) return;  // etcd needs each node to move into its pods
   evidence.push_back("at " + describe(due) + " the temporary control plane still waited for " + lost->first + ", which was off, and all others were ready since " + describe(others_ready));
@@ -65,7 +71,7 @@ void judge_wait(const history::RunRecord& record, const std::map<std::string, Du
 
 ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
   ConductResult result;
-  std::map<std::string, bool> ready;          ///< now, by node
+  ReadySince ready_since;
   std::set<std::string> ready_beside;         ///< at some time while there was a temporary control plane
   std::set<std::string> temporary;            ///< nodes
   std::vector<std::string> left_early;        ///< unless it comes back by itself: then it had failed
@@ -74,7 +80,6 @@ ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
   bool hosts_itself = false;                  ///< until a machine begins anew with an empty disk
   bool began_again = false;
   Duration came{};                            ///< the last temporary one
-  std::map<std::string, Duration> ready_since;
   const auto keep = [&] { std::move(left_early.begin(), left_early.end(), std::back_inserter(result.evidence)), left_early.clear(); };
   for (const history::Event& event : record.events) {
     if (history::is_cleanup(event)) break;
@@ -82,12 +87,14 @@ ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
     const history::Effects effects = history::effects_of(event);
     if (effects.has(history::Effect::disk_lost) && !effects.has(history::Effect::machine_gone)) hosts_itself = false;
     if (event.kind != pivot_event) continue;
-    if (!temporary.empty() && result.evidence.empty()) judge_wait(record, ready_since, ready, came, event.time, result.evidence);
+    if (!temporary.empty() && result.evidence.empty()) judge_wait(record, ready_since, came, event.time, result.evidence);
     const std::string& node = event.subject;
-    ready[node] = runtime::bool_at(event.fields, {"ready"});
-    if (ready[node]) ready_beside.insert(node);
-    if (ready[node]) ready_since.try_emplace(node, event.time);
-    else ready_since.erase(node);
+    if (runtime::bool_at(event.fields, {"ready"})) {
+      ready_since[node] = ready_since[node].value_or(event.time);
+      ready_beside.insert(node);
+    } else {
+      ready_since[node].reset();
+    }
     const bool here = runtime::integer_at(event.fields, {"temporary"}) > 0;
     if (here == temporary.contains(node)) continue;
     if (here) {
@@ -96,8 +103,8 @@ ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
       began_again = began_again || !left_early.empty();
       left_early.clear();
       ready_beside.clear();
-      for (const auto& [other, is_ready] : ready)
-        if (is_ready) ready_beside.insert(other);
+      for (const auto& [other, since] : ready_since)
+        if (since) ready_beside.insert(other);
       temporary.insert(node);
       came = event.time;
       continue;
@@ -105,7 +112,7 @@ ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
     temporary.erase(node);
     ++pivots;
     left = &event;
-    for (const auto& [other, is_ready] : ready) {
+    for (const auto& [other, since] : ready_since) {
       if (!ready_beside.contains(other) && !was_silenced_between_looks(record, other, event) && !is_lost(record, other, came, event.time)) left_early.push_back("at " + describe(event.time) + " the temporary control plane left " + node + ", and that of " + other + " had not been ready yet");
     }
     hosts_itself = left_early.empty();

@@ -61,8 +61,7 @@ std::string given_up_early(const history::RunRecord& record, const std::vector<R
   }
   if (2 * (event.time - ordered) >= record.header.timers.healer_never_joined_after) return "";
   // We may have heard of the order late, and one who takes over has only the calendar.
-  const auto is_of_provider = [](const history::FaultInterval& fault) { return fault.kind.starts_with("machines_"); };
-  if (overlaps(hindrances(record, is_of_provider), one->started - record.header.timers.leader_lease_duration, event.time)) return "";
+  if (overlaps(hindrances(record, hits_provider), one->started - record.header.timers.leader_lease_duration, event.time)) return "";
   return "at " + describe(event.time) + ": the replacement of " + event.subject + " is given up after only " + describe(event.time - ordered);
 }
 

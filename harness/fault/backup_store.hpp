@@ -1,5 +1,5 @@
 /// @file backup_store.hpp
-/// How faults reach the object store of the etcd operator's backups: by its pod's address, since cluster IPs are for those in the cluster.
+/// How a run reaches the object store of the etcd operator's backups: by its pod's address, since cluster IPs are for those in the cluster.
 #pragma once
 
 #include "harness/client/object_store/object_store.hpp"

@@ -1,6 +1,7 @@
 #include "harness/fault/guest_pod_fault.hpp"
 
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/misled_checkpointer_fault.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -92,15 +93,6 @@ std::unique_ptr<Fault> make_guest_pod(Scene scene, std::vector<TargetMachine> ta
   return std::make_unique<GuestPodFault>(scene, std::move(targets), optional_mounts);
 }
 
-namespace {
-
-std::optional<Objection> needs_checkpointer(const Circumstances& it) {
-  if (it.self_hosted) return std::nullopt;
-  return Objection{"kind", "nobody makes checkpoints; expected topology.hosting to be self_hosted"};
-}
-
-}  // namespace
-
 namespace types {
 
 FaultType bind_pod() {
@@ -112,7 +104,7 @@ FaultType bind_pod() {
           .self_hosted_only = true,
           .touches = "Pod",
           .touches_how = "binds pods",
-          .object = needs_checkpointer,
+          .object = needs_checkpoints,
           .make = [](Order order) { return make_guest_pod(order.scene, std::move(order.targets), order.settings.flag("optional_mounts")); }};
 }
 

@@ -98,8 +98,8 @@ class ClusterView {
   Health etcd_;
   Health api_servers_;
   bool is_replacing_ = false;
-  // Asked for many times a second, and changed seldom: counted again after a change only.
   std::size_t nodes_added_ = 0;
+  // Asked for many times a second, and changed seldom: counted again after a change only.
   mutable std::optional<Health> counted_nodes_;
   mutable std::optional<Health> counted_pods_;
   std::optional<std::string> etcd_leader_;

@@ -3,6 +3,8 @@
 #include "harness/check/calm.hpp"
 #include "harness/client/etcd/snapshot_check.hpp"
 #include "harness/cluster/managed_etcd.hpp"
+#include "harness/fault/backup_store.hpp"
+#include "harness/fault/etcd_operator_fault.hpp"
 #include "harness/fault/member_certificates.hpp"
 #include "harness/history/etcd_patience.hpp"
 
@@ -18,7 +20,6 @@ constexpr const auto& cluster_name = cluster::managed_etcd_cluster;
 constexpr const auto& backup_name = cluster::managed_etcd_backup;
 constexpr std::uint16_t client_port = 2379;
 constexpr Duration ask_operator_time_max = 1s;
-const client::ResourceType clusters{"etcd.database.coreos.com", "v1beta2", "etcdclusters", "EtcdCluster", client::Scope::namespaced};
 const client::ResourceType restores{"etcd.database.coreos.com", "v1beta2", "etcdrestores", "EtcdRestore", client::Scope::namespaced};
 const client::ResourceType backups{"etcd.database.coreos.com", "v1beta2", "etcdbackups", "EtcdBackup", client::Scope::namespaced};
 
@@ -74,7 +75,7 @@ Task<Result<void>> ManagedEtcd::create(std::string version, Instant due) {
                        {flag("--heartbeat-interval=", timers_.etcd_heartbeat_interval), flag("--election-timeout=", timers_.etcd_election_timeout)}}}},
                     {"recovery", {{"grace", runtime::format_go_duration(grace_)}, {"autoRecover", settings_.auto_recover}}}};
   if (settings_.tls) object["spec"]["TLS"] = Json::object();
-  objects.emplace_back(clusters, object);
+  objects.emplace_back(fault::etcd_clusters, object);
   if (backup_every_ > Duration::zero()) {
     const auto seconds = std::max<std::int64_t>(1, std::chrono::duration_cast<std::chrono::seconds>(backup_every_).count());
     object["metadata"]["name"] = backup_name;
@@ -306,7 +307,7 @@ Task<Json> ManagedEtcd::list_objects() {
 
 Task<void> ManagedEtcd::look_at_objects() {
   const Json objects = co_await list_objects();  // before the status: a recovery is written there before it stops a pod
-  auto object = co_await admin_.get(clusters, namespace_name, cluster_name);
+  auto object = co_await admin_.get(fault::etcd_clusters, namespace_name, cluster_name);
   if (object) {
     settings_.size = static_cast<std::uint32_t>(runtime::integer_at(object.value(), {"spec", "size"}, settings_.size));
     health_.wanted = settings_.size;
@@ -406,21 +407,11 @@ Task<void> ManagedEtcd::look_at_restores() {
   }
 }
 
-/// By the address of its pod: cluster IPs are for those in the cluster.
 Task<std::unique_ptr<client::ObjectStore>> ManagedEtcd::open_store() {
-  client::ListOptions options;
-  options.namespace_name = namespace_name;
-  options.label_selector = "app=object-store";
-  auto pods = co_await admin_.list_all(client::types::pods, std::move(options));
+  auto at = co_await fault::find_backup_store(admin_);
   std::unique_ptr<client::ObjectStore> none;
-  if (!pods || pods.value().items.empty()) co_return none;
-  client::S3Options s3;
-  s3.endpoint = "http://" + runtime::text_at(*pods.value().items.front(), {"status", "podIP"}) + ":" + std::to_string(cluster::object_store_port);
-  s3.bucket = cluster::object_store_bucket;
-  s3.credentials.access_key_id = cluster::object_store_key;
-  s3.credentials.secret_access_key = cluster::object_store_secret;
-  s3.timeout = 5s;
-  auto store = co_await client::open_s3(runtime_, std::move(s3));
+  if (!at) co_return none;
+  auto store = co_await fault::open_backup_store(runtime_, std::move(at.value()), 5s);
   if (!store) co_return none;
   co_return std::move(store.value());
 }

@@ -11,9 +11,12 @@ set(optimised
   harness/scenario/checkpoint_files
   harness/scenario/checkpoint_watch
   harness/scenario/cluster_view
+  harness/scenario/controller_call
   harness/scenario/pivot_watch
   harness/scenario/steady_state_watch
   harness/check/
+  harness/explore/call_survey
+  harness/explore/mishap_guide
   harness/gate/evidence
   harness/gate/judged_before
   harness/trend/change

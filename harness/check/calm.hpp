@@ -72,6 +72,10 @@ std::vector<Disturbance> controller_absences(const history::RunRecord& record);
 inline bool spoils_packets(std::string_view fault_kind) { return fault_kind.starts_with("packet_"); }
 std::vector<Disturbance> spoiled_packets(const history::RunRecord& record);
 
+/// Of the kinds of fault that happen at one call of a simulated controller.
+inline constexpr std::string_view mishap_prefix = "mishap_";
+inline bool is_mishap(const history::FaultInterval& fault) { return fault.kind.starts_with(mishap_prefix); }
+
 /// It takes calls for as long as it hangs, also from other nodes.
 inline bool freezes_api_server(const history::FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.effects.has(history::Effect::process_frozen); }
 inline bool misleads_checkpointer(const history::FaultInterval& fault) { return fault.kind == "mislead_checkpointer"; }

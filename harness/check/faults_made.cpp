@@ -51,7 +51,7 @@ ConductResult check_faults_witnessed(const std::vector<history::FaultInterval>& 
     const std::string who = fault.id + " (" + fault.kind + " on " + listed(fault.targets) + ")";
     bool confirmed = false, denied = false;
     for (const history::Witness& witness : fault.witnesses) {
-      if (!witness.independent) continue;
+      if (!witness.independent && !is_mishap(fault)) continue;  // nobody but the simulator sees a single call
       confirmed |= witness.confirmed;
       denied |= !witness.confirmed;
       evidence.push_back(who + ": " + witness.name + (witness.confirmed ? " confirms" : " denies") + (witness.evidence.empty() ? "" : ": " + witness.evidence));

@@ -53,6 +53,7 @@
 #include "harness/check/steady_state.hpp"
 #include "harness/check/stop_conditions.hpp"
 #include "harness/check/traces.hpp"
+#include "harness/check/same_end.hpp"
 #include "harness/check/unknown_pods.hpp"
 #include "harness/check/watches.hpp"
 #include "harness/check/whole_after_faults.hpp"
@@ -84,6 +85,7 @@ std::span<const GuaranteeType* const> guarantee_types() {
       &redundancy_restored,
       &whole_after_faults,
       &steady_state_after,
+      &same_end,
       &downtime_within_limit,
       &no_acknowledged_write_lost,
       &linearizable,

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "harness/check/describe.hpp"
+#include "harness/check/guarantee_type.hpp"
 #include "harness/check/inventory.hpp"
 #include "harness/check/machines.hpp"
 #include "harness/check/recovery.hpp"
@@ -28,7 +29,7 @@ void add_last_words(const RunRecord& record, std::string_view kind, std::initial
   for (const Event& event : record.events) {
     if (event.kind != kind) continue;
     for (const char* field : fields) {
-      if (const auto value = event.fields.find(field); value != event.fields.end()) end[std::string(kind) + " of " + event.subject + ", " + field] = value->dump();
+      if (const auto value = event.fields.find(field); value != event.fields.end()) end[std::string(kind) + " of " + event.subject + ", " + field] = value->is_string() ? value->get<std::string>() : value->dump();
     }
   }
 }
@@ -76,5 +77,33 @@ ConductResult check_same_end(const RunRecord& with_crash, const RunRecord& witho
   result.reason = result.evidence.front();
   return result;
 }
+
+std::vector<std::string> facts_of_end(const RunRecord& record) {
+  std::vector<std::string> facts;
+  for (const auto& [what, value] : end_of(record)) {
+    if (!what.starts_with("object ")) facts.push_back(std::string(what).append(": ").append(value));
+  }
+  return facts;
+}
+
+ConductResult check_expected_end(const RunRecord& record) {
+  const std::vector<std::string>& expected = record.header.expectations.end;
+  if (expected.empty()) return left_out();
+  if (!is_complete(record)) return {Verdict::unknown, "the run did not come to its end"};
+  const End end = end_of(record);
+  std::vector<std::string> evidence;
+  for (const std::string& fact : expected) {
+    const auto found = end.find(fact.substr(0, fact.find(':')));
+    if (found == end.end()) evidence.push_back("expected \"" + fact + "\", and the run has no such fact");
+    else if (found->first + ": " + found->second != fact) evidence.push_back("expected \"" + fact + "\", and it is " + found->second);
+  }
+  if (evidence.empty()) return {Verdict::pass, counted(expected.size(), "fact") + " as expected"};
+  return {Verdict::fail, evidence.front(), evidence};
+}
+
+const GuaranteeType guarantee::same_end{
+    .name = "same_end",
+    .claim = "The run ended as it does without its mishaps",
+    .judge = of_record<check_expected_end>};
 
 }  // namespace skidpad::check

@@ -13,4 +13,14 @@ namespace skidpad::check {
 /// seeds or topologies.
 ConductResult check_same_end(const history::RunRecord& with_crash, const history::RunRecord& without);
 
+/// What is compared, for a scenario to expect: "worker machines: 5". Without the inventory, which has a guarantee of its own.
+std::vector<std::string> facts_of_end(const history::RunRecord& record);
+
+/// The same comparison with the facts that the record's header expects.
+ConductResult check_expected_end(const history::RunRecord& record);
+
+namespace guarantee {
+extern const GuaranteeType same_end;
+}
+
 }  // namespace skidpad::check

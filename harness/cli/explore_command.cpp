@@ -87,6 +87,7 @@ void print(const Installation& installation, const explore::Finding& finding, co
   std::cout << "FOUND  " << runtime::joined(finding.failed, ", ") << "\n"
             << "  in       " << finding.scenario << ", " << (finding.changes.empty() ? "as it is" : runtime::joined(finding.changes, "; ")) << "\n"
             << "  reason   " << finding.reason << "\n";
+  if (!finding.site.empty()) std::cout << "  call     " << finding.site << "\n";
   if (!finding.is_as_written) std::cout << "  smallest " << shrinking_of(finding) << "\n";
   std::cout << "  after    " << clock_of(finding.found_after) << "\n"
             << "  repeat   " << repeat_command(installation, finding, home) << "\n"
@@ -101,6 +102,15 @@ void print_groups(const Installation& installation, const std::vector<explore::F
     const explore::Finding& smallest = group.front();
     std::cout << "broken    " << smallest.failed.front() << " in " << check::counted(group.size(), "scenario") << "; with " << check::counted(smallest.faults, "fault") << ": " << repeat_command(installation, smallest, home) << "\n";
   }
+}
+
+void print_sites(const explore::Exploration& all) {
+  std::vector<std::string> counts;
+  for (const auto& [process, sites] : all.sites) {
+    const auto hit = std::count_if(sites.begin(), sites.end(), [](const auto& site) { return site.second; });
+    counts.push_back(process + " " + std::to_string(hit) + " of " + std::to_string(sites.size()));
+  }
+  if (!counts.empty()) std::cout << "call sites with a mishap: " << runtime::joined(counts, ", ") << "\n";
 }
 
 /// What no run came to, of that which these scenarios could show.
@@ -160,6 +170,7 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
   std::cout << "\n";
   for (const auto& [guarantee, open] : all.open) std::cout << "unknown   " << check::counted(open.count, "run") << " by " << guarantee << ", such as " << open.example << "\n";
   for (const std::string& why : all.undecided) std::cout << "UNKNOWN   " << why << "\n";
+  print_sites(all);
   print_unseen(options.scenarios, all);
   print_groups(installation, all.findings, home);
   std::cout << check::counted(all.findings.size(), "finding") << (all.findings.empty() ? "" : " in " + command.out) << std::endl;

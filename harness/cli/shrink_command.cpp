@@ -38,7 +38,7 @@ class Shrinking {
       if (result.is_finding()) reason_ = result.reason;
       is_over_ = ++repeated_ == home_.tries_each;
     } else if (shrinker_) {
-      shrinker_->tried(result.is_finding() && std::find(result.failed.begin(), result.failed.end(), guarantee_) != result.failed.end(), result.calls_hit);
+      shrinker_->tried(result.breaks(guarantee_), result.calls_hit);
     } else if (result.is_finding()) {
       guarantee_ = result.failed.front();
       shrinker_.emplace(failing_, explore::plan_trial(failing_, home_.trial).timer_value, home_.tries_each, result.calls_hit);
@@ -56,7 +56,7 @@ class Shrinking {
       std::cout << "the run did not fail again" << (shrinker_ ? "" : ": " + reason_) << std::endl;
       return 2;
     }
-    std::cout << check::counted(shrinker_->smallest().faults.size(), "fault") << " of " << failing_.faults.size() << calls_left(shrinker_->calls_hit(), calls_at_first_) << ", after " << check::counted(shrinker_->tries(), "run") << rate_of(failed_again_, repeated_) << ": " << reason_ << "\n"
+    std::cout << check::counted(explore::size_of_schedule(shrinker_->smallest()), "fault") << " of " << explore::size_of_schedule(failing_) << calls_left(shrinker_->calls_hit(), calls_at_first_) << ", after " << check::counted(shrinker_->tries(), "run") << rate_of(failed_again_, repeated_) << ": " << reason_ << "\n"
               << "repeat   " << home_.repeat_command(installation, out_ + "/" + failing_.name + ".yaml", home_.trial.seed) << std::endl;
     return 1;
   }

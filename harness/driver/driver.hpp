@@ -16,6 +16,10 @@ namespace skidpad::cluster {
 struct ExistingCluster;
 }
 
+namespace skidpad::runtime::sim {
+class World;
+}
+
 namespace skidpad::driver {
 
 using client::machines::MachineProviderClient;
@@ -87,6 +91,8 @@ class Driver {
   virtual MachineProviderClient& machines() = 0;
   /// The cluster, where it was there before the run; null where the run makes one.
   virtual const cluster::ExistingCluster* existing() const { return nullptr; }
+  /// Null where programs are real processes.
+  virtual runtime::sim::World* simulated_world() { return nullptr; }
   /// What a cluster in this home is planned with: executables, addresses, the provider's endpoint and token.
   virtual void prepare(cluster::ClusterSpec& spec) const = 0;
   /// Where the run is recorded, for what else should be read there.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "harness/explore/disturbances.hpp"
+#include "harness/explore/wrong_clocks.hpp"
 #include "harness/scenario/triggers.hpp"
 
 namespace skidpad::explore {
@@ -96,6 +97,15 @@ bool is_fair(const Scenario& variation, const Scenario& base) {
   // Above its fuse the healer replaces nobody, and it should not.
   const std::size_t losses_max = std::max<std::size_t>({1, resolve(healer->max_unhealthy, node_count(base.topology, language::Role::worker)), losses_at_once(base)});
   return losses_at_once(variation) <= losses_max && losses_in_one_place(variation) <= std::max(losses_in_one_place_max, losses_in_one_place(base));
+}
+
+bool is_fair(const scenario::Mishap& mishap, bool is_after_faults, const Scenario& base) {
+  if (base.stop_when != scenario::StopWhen()) return false;
+  if (mishap.how == scenario::MishapKind::clock_jump) {
+    const bool has_wrong_clock = std::any_of(base.faults.begin(), base.faults.end(), [](const Fault& fault) { return fault.settings.has("offset"); });
+    if (has_wrong_clock || !base.controllers.runs(mishap.process) || !bears_wrong_clock(base, mishap.process)) return false;
+  }
+  return is_after_faults || retirement_in(base.faults) == base.faults.end();
 }
 
 }  // namespace skidpad::explore

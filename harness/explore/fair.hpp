@@ -9,4 +9,7 @@ namespace skidpad::explore {
 /// @param base  what it varies: all that this asks for is taken to be fair
 bool is_fair(const scenario::Scenario& variation, const scenario::Scenario& base);
 
+/// The same for one more mishap. @param is_after_faults  see CallPlace
+bool is_fair(const scenario::Mishap& mishap, bool is_after_faults, const scenario::Scenario& base);
+
 }  // namespace skidpad::explore

@@ -19,7 +19,7 @@ std::vector<std::vector<Finding>> grouped(const std::vector<Finding>& findings) 
 }
 
 Json to_json(const Finding& finding) {
-  return {{"scenario", finding.scenario}, {"failed", finding.failed}, {"reason", finding.reason}, {"changes", finding.changes}, {"directory", finding.directory}, {"file", finding.file}, {"seed", finding.seed}, {"profile", finding.profile ? scenario::to_word(*finding.profile) : ""}, {"faults_at_first", finding.faults_at_first}, {"faults", finding.faults}, {"calls_at_first", finding.calls_at_first}, {"calls", finding.calls}, {"tries", finding.tries}, {"is_smallest", finding.is_smallest}, {"may_have_fewer", finding.may_have_fewer}, {"is_one_of_many", finding.is_one_of_many}, {"is_as_written", finding.is_as_written}, {"repeated", finding.repeated}, {"failed_again", finding.failed_again}};
+  return {{"scenario", finding.scenario}, {"failed", finding.failed}, {"reason", finding.reason}, {"changes", finding.changes}, {"site", finding.site}, {"directory", finding.directory}, {"file", finding.file}, {"seed", finding.seed}, {"profile", finding.profile ? scenario::to_word(*finding.profile) : ""}, {"faults_at_first", finding.faults_at_first}, {"faults", finding.faults}, {"calls_at_first", finding.calls_at_first}, {"calls", finding.calls}, {"tries", finding.tries}, {"is_smallest", finding.is_smallest}, {"may_have_fewer", finding.may_have_fewer}, {"is_one_of_many", finding.is_one_of_many}, {"is_as_written", finding.is_as_written}, {"repeated", finding.repeated}, {"failed_again", finding.failed_again}};
 }
 
 Finding finding_from(const Json& json) {
@@ -28,6 +28,7 @@ Finding finding_from(const Json& json) {
   finding.failed = json.at("failed").get<std::vector<std::string>>();
   finding.reason = json.at("reason").get<std::string>();
   finding.changes = json.at("changes").get<std::vector<std::string>>();
+  finding.site = json.at("site").get<std::string>();
   finding.directory = json.at("directory").get<std::string>();
   finding.file = json.at("file").get<std::string>();
   finding.seed = json.at("seed").get<std::uint64_t>();

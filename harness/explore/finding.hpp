@@ -12,6 +12,7 @@ struct Finding {
   std::vector<std::string> failed;     ///< guarantees
   std::string reason;
   std::vector<std::string> changes;    ///< what was done to the scenario at first; nothing where it fails as it is
+  std::string site;                    ///< of the call that a mishap hit, if one did
   std::string directory;
   std::string file;                    ///< the smallest scenario that still fails
   std::uint64_t seed = 0;              ///< to run it with

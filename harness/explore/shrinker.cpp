@@ -7,6 +7,7 @@
 #include "harness/explore/disturbances.hpp"
 #include "harness/explore/rounds.hpp"
 #include "harness/scenario/triggers.hpp"
+#include "harness/scenario/words.hpp"
 #include "harness/explore/changes_of_mind.hpp"
 
 namespace skidpad::explore {
@@ -154,7 +155,7 @@ void Shrinker::tried(bool still_fails, CallsHit hit) {
 }
 
 bool Shrinker::may_leave_more_out() const {
-  return std::any_of(candidates_.begin(), candidates_.end(), [this](const Candidate& candidate) { return candidate.scenario.faults.size() < smallest_.faults.size(); });
+  return std::any_of(candidates_.begin(), candidates_.end(), [this](const Candidate& candidate) { return size_of_schedule(candidate.scenario) < size_of_schedule(smallest_); });
 }
 
 std::vector<Shrinker::Candidate> Shrinker::simpler() const {
@@ -164,6 +165,7 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
     if (!scenario || vain_steps_.contains(step) || *scenario == smallest_ || std::any_of(all.begin(), all.end(), is_same)) return;
     if (find_contradiction(*scenario) || find_contradiction(*scenario, timer_value_) || (strands_worker(*scenario) && !strands_worker(smallest_))) return;
     if (faults_of_creation(*scenario) != faults_of_creation(smallest_)) return;
+    if (!smallest_.expect.end.empty() && scenario->faults != smallest_.faults) return;  // other faults have another end
     if (drops_withdrawal(*scenario, smallest_)) return;
     if (unapproved_losses(*scenario) > unapproved_losses(smallest_)) return;
     all.push_back({std::move(*scenario), std::move(step)});
@@ -188,6 +190,13 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
     if (places.size() > 1) add(without(smallest_, places, timer_value_), "without any " + kind);
   }
   for (const auto& [begin, end] : stretches_of(count)) leave_out(begin, end);
+  for (std::size_t index = 0; index < smallest_.mishaps.size(); ++index) {
+    Scenario fewer = smallest_, once = smallest_;
+    fewer.mishaps.erase(fewer.mishaps.begin() + static_cast<std::ptrdiff_t>(index));
+    once.mishaps[index].duration.reset();
+    add(std::move(fewer), "without " + in_words(smallest_.mishaps[index]));
+    add(std::move(once), "once " + in_words(smallest_.mishaps[index]));
+  }
   for (Narrowed& narrowed : with_fewer_calls(smallest_, hit_)) {
     add(narrowed.idle.empty() ? std::move(narrowed.scenario) : without(narrowed.scenario, narrowed.idle, timer_value_), std::move(narrowed.step));
   }

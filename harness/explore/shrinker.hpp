@@ -12,6 +12,8 @@
 
 namespace skidpad::explore {
 
+inline std::size_t size_of_schedule(const scenario::Scenario& scenario) { return scenario.faults.size() + scenario.mishaps.size(); }
+
 class Shrinker {
  public:
   /// @param failing     a scenario that fails

@@ -1,6 +1,7 @@
 #include "harness/explore/turns.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "harness/cluster/addon.hpp"
 
@@ -39,12 +40,30 @@ Turns::Turns(const std::vector<Scenario>& varied, const std::vector<Scenario>& u
 }
 
 Turn Turns::next() {
+  if (!preferred_.empty()) waiting_ = {next_preferred()};
   if (waiting_.empty()) begin_round();
   Turn turn = waiting_.back();
   waiting_.pop_back();
   // A costly scenario comes to one day in a turn, and shares most of its steps with others.
   if (!turn.days.empty()) std::rotate(turn.days.begin(), turn.days.begin() + static_cast<std::ptrdiff_t>(random_.below(turn.days.size())), turn.days.end());
   return turn;
+}
+
+void Turns::prefer(const std::vector<const Scenario*>& ranked) {
+  if (ranked.empty()) return;
+  for (const Scenario* scenario : ranked) preferred_.emplace_back(scenario, 0);
+  for (const Scenario& scenario : varied_) {
+    if (std::find(ranked.begin(), ranked.end(), &scenario) == ranked.end()) preferred_.emplace_back(&scenario, 0);
+  }
+  turns_ = 0;
+}
+
+/// Each round reaches two thirds as far down the ranks as the one before it; a handful of scenarios simply take turns.
+Turn Turns::next_preferred() {
+  const auto due = [this](const auto& entry) { return std::log(static_cast<double>(&entry - preferred_.data() + 10)) + std::log(1.5) * static_cast<double>(entry.second); };
+  auto& [scenario, rounds] = *std::ranges::min_element(preferred_, {}, due);
+  const Round& round = round_number(rounds++);
+  return {.scenario = scenario, .number = turns_++, .is_first = rounds == 1, .days = round.days, .ends_with_days = round.ends_with_days, .work = round.work};
 }
 
 /// Every scenario once, so that those with equal controllers are far from each other.
@@ -60,7 +79,7 @@ void Turns::begin_round() {
   const bool is_first = rounds_ == 0;
   const Round& round = round_number(rounds_++);
   if (is_first) {
-    for (const Scenario* scenario : drawn) waiting_.push_back({.scenario = scenario, .number = waiting_.size()});
+    for (const Scenario* scenario : drawn) waiting_.push_back({.scenario = scenario, .number = waiting_.size(), .is_surveyed = true});
     for (const Scenario& scenario : unvaried_) waiting_.push_back({.scenario = &scenario, .number = waiting_.size()});
   }
   for (const Scenario* scenario : drawn) waiting_.push_back({.scenario = scenario, .number = turns_++, .is_first = is_first, .days = round.days, .ends_with_days = round.ends_with_days, .work = round.work});

@@ -1,17 +1,16 @@
 /// @file turns.hpp
-/// Whose turn it is in an exploration, and how much it may cost. Each scenario gets as much work as any other, so that a costly one takes nobody's time.
+/// Whose turn it is in an exploration, and how much it may cost. A turn gets as much work as any other of its round, so that a costly scenario takes nobody's time.
 /// All are run as written before any is varied: such a run finds most for what it costs.
-/// Promise: a function of scenarios and seed alone.
+/// Promise: a function of scenarios, seed and preference alone.
 #pragma once
 
+#include "harness/explore/aim.hpp"
 #include "harness/explore/hard_days.hpp"
+#include "harness/explore/work.hpp"
 #include "harness/runtime/random.hpp"
 #include "harness/scenario/scenario.hpp"
 
 namespace skidpad::explore {
-
-/// What a simulated run costs, alike on every machine: about a microsecond of a processor each.
-using Work = std::uint64_t;
 
 /// All trials on one cluster.
 struct Turn {
@@ -22,8 +21,12 @@ struct Turn {
   bool ends_with_days = false;  ///< if it can have any
   bool is_short_of_time = false;  ///< too much of it has gone into making findings smaller
   Work work = 0;          ///< for its variations
+  bool is_surveyed = false;    ///< its run as written tells where mishaps could happen
+  std::optional<Sweep> sweep;  ///< in place of variations
 
-  bool is_as_written() const { return work == 0; }
+  bool is_as_written() const { return work == 0 && !sweep; }
+  /// Unlike any other turn's.
+  std::string name() const { return std::string(sweep ? "sweep-" : "") + (is_as_written() ? "written-" : "") + std::to_string(number); }
 };
 
 class Turns {
@@ -31,14 +34,20 @@ class Turns {
   /// Both outlive it. @param varied  at least one. @param unvaried  are only run as written, after all others
   Turns(const std::vector<scenario::Scenario>& varied, const std::vector<scenario::Scenario>& unvaried, std::uint64_t seed);
   Turn next();
+  bool is_next_as_written() const { return rounds_ == 0 || (!waiting_.empty() && waiting_.back().is_as_written()); }
+  /// After the turns as written: the first of these come to their later rounds before the last have had their first, and those not named come last. Without
+  /// any nothing changes.
+  void prefer(const std::vector<const scenario::Scenario*>& ranked);
 
  private:
   void begin_round();
+  Turn next_preferred();
 
   const std::vector<scenario::Scenario>& varied_;
   const std::vector<scenario::Scenario>& unvaried_;
   runtime::Random random_;
   std::vector<Turn> waiting_;  ///< of this round, the next one last
+  std::vector<std::pair<const scenario::Scenario*, std::size_t>> preferred_;  ///< with the rounds that they have had
   std::size_t rounds_ = 0, turns_ = 0;
 };
 

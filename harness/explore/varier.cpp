@@ -73,6 +73,7 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
   if (find_contradiction(scenario, timer_value_)) scenario.deadline = deadline;  // its own faults need that long
   deadline_ = resolved(scenario.deadline);
   scenario.behaviours.clear();
+  scenario.mishaps.clear();  // they count the calls of one very run
   // Clients of etcd turn to any worker when theirs is away, and might find the copy there.
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.has("into"); })) {
     judge_members_alone(scenario);

@@ -248,6 +248,7 @@ Json to_json(const Expectations& expectations) {
   json["recovery_slack"] = runtime::format_go_duration(expectations.recovery_slack);
   json["phases_within"] = durations_to_json(expectations.phases_within);
   if (expectations.deadline) json["deadline"] = runtime::format_go_duration(*expectations.deadline);
+  if (!expectations.end.empty()) json["end"] = expectations.end;
   json["layers_restored"] = expectations.layers_restored;
   json["downtime_max"] = durations_to_json(expectations.downtime_max);
   json["gap_max"] = durations_to_json(expectations.gap_max);
@@ -278,6 +279,7 @@ Expectations expectations_from_json(const Json& json, std::string_view where) {
     if (std::find(std::begin(recovery_phases), std::end(recovery_phases), phase) == std::end(recovery_phases))
       fields.refuse("phases_within", "\"" + phase + "\" is no recovery phase");
   expectations.deadline = fields.optional_go_duration("deadline");
+  expectations.end = fields.texts_or_empty("end");
   expectations.layers_restored = fields.texts_or_empty("layers_restored");
   expectations.downtime_max = durations_from(fields, "downtime_max");
   expectations.gap_max = durations_from(fields, "gap_max");

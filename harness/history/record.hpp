@@ -99,6 +99,7 @@ struct Expectations {
   Duration recovery_slack{};
   std::map<std::string, Duration> phases_within;   ///< detected, decided, acted, converged, redundancy_back: from the first fault
   std::optional<Duration> deadline;                ///< steady state regained, from the first fault
+  std::vector<std::string> end;                    ///< facts that hold at the end
   std::vector<std::string> layers_restored;        ///< layers that must be back to full redundancy; empty: every disturbed one
   std::map<std::string, Duration> downtime_max;    ///< by probe
   std::map<std::string, Duration> gap_max;         ///< by probe: the longest single outage

@@ -20,6 +20,8 @@
 
 namespace skidpad::runtime {
 
+class CallInterceptor;
+
 /// What one process sees of its machine.
 class Runtime : public Clock {
  public:
@@ -36,6 +38,8 @@ class Runtime : public Clock {
   virtual std::string host_name() const = 0;
   /// The value of an environment variable, or "".
   virtual std::string environment(const std::string& name) const = 0;
+  /// Null but in the simulator, and mostly there.
+  virtual CallInterceptor* call_interceptor() { return nullptr; }
 };
 
 /// The entry point of every fake and controller: arguments are argv[1..]; the value is the exit code.

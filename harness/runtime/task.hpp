@@ -128,6 +128,10 @@ struct PromiseBase {
   StopState* stop = nullptr;
   std::coroutine_handle<> continuation;
   bool running_inline = false;
+  // Where it is awaited: with those of its callers, a stack that lasts across suspensions.
+  int line = 0;
+  const char* file = "";
+  const PromiseBase* caller = nullptr;  ///< null for a task that was spawned
 
   std::suspend_always initial_suspend() noexcept { return {}; }
   struct Final {
@@ -205,8 +209,11 @@ class [[nodiscard]] Task {
     explicit Awaiter(Handle handle) : handle_(handle) {}
     bool await_ready() noexcept { return false; }
     template <class Promise>
-    bool await_suspend(std::coroutine_handle<Promise> waiting) {
+    bool await_suspend(std::coroutine_handle<Promise> waiting, const char* file = __builtin_FILE(), int line = __builtin_LINE()) {
       auto& promise = handle_.promise();
+      promise.file = file;
+      promise.line = line;
+      if constexpr (std::is_base_of_v<PromiseBase, Promise>) promise.caller = &waiting.promise();
       promise.continuation = waiting;
       if (promise.stop == nullptr) promise.stop = waiting.promise().stop;
       promise.running_inline = true;
@@ -248,6 +255,22 @@ class CurrentStop {
 
  private:
   StopState* stop_ = nullptr;
+};
+
+/// co_await CurrentPromise(): that of the running task.
+class CurrentPromise {
+ public:
+  CurrentPromise() {}
+  bool await_ready() noexcept { return false; }
+  template <class Promise>
+  bool await_suspend(std::coroutine_handle<Promise> waiting) {
+    promise_ = &waiting.promise();
+    return false;
+  }
+  const PromiseBase* await_resume() { return promise_; }
+
+ private:
+  const PromiseBase* promise_ = nullptr;
 };
 
 /// co_await Yield(): lets everything else that is ready run first.

@@ -518,6 +518,17 @@ Found check_certificates(const Scenario& it, const Longer& longer) {
   return std::nullopt;
 }
 
+Found check_mishaps(const Scenario& it) {
+  for (std::size_t i = 0; i < it.mishaps.size(); ++i) {
+    const Mishap& mishap = it.mishaps[i];
+    const std::string path = item("mishaps", i);
+    if (std::string missing = lacks_process(it, mishap.process, {}); !missing.empty()) return problem(path + ".process", std::move(missing));
+    if (mishap.how == MishapKind::killed && mishap.duration) return problem(path + ".duration", "a killed controller is restarted by its node; expected none");
+    if (mishap.how != MishapKind::killed && !spoils_calls(mishap.how) && !mishap.duration) return problem(path + ".how", std::string(to_word(mishap.how)) + " has to end; expected a `duration`");
+  }
+  return std::nullopt;
+}
+
 Found find(const Scenario& scenario, const Longer& longer) {
   if (auto found = check_topology(scenario.topology)) return found;
   if (auto found = check_certificates(scenario, longer)) return found;
@@ -527,6 +538,7 @@ Found find(const Scenario& scenario, const Longer& longer) {
   if (auto found = check_probes(scenario)) return found;
   if (auto found = check_steady_state(scenario, longer)) return found;
   if (auto found = check_faults(scenario, longer)) return found;
+  if (auto found = check_mishaps(scenario)) return found;
   if (auto found = check_blast_radius(scenario)) return found;
   if (auto found = check_stop_conditions(scenario)) return found;
   if (auto found = find_unjudgeable(scenario)) return found;

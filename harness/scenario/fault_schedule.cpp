@@ -153,6 +153,7 @@ void FaultSchedule::go_without(std::size_t index, const char* joint, const std::
 }
 
 bool FaultSchedule::end_with_recovery() {
+  if (run_.runtime.now() < run_.mishaps_felt_until) return false;
   const auto& faults = run_.plan.scenario.faults;
   bool all_ended = true;
   for (std::size_t index = 0; index < faults.size(); ++index) {

@@ -40,6 +40,21 @@ ChoiceRule process_rule() {
   return rule;
 }
 
+ChoiceRule controller_rule() {
+  ChoiceRule rule = process_rule();
+  std::erase_if(rule.choices, std::not_fn(is_bundled_controller));
+  return rule;
+}
+
+TextRule fact_rule() {
+  return {"^[ -9;-~]+: [ -~]*$",
+          [](std::string_view text) {
+            const std::size_t colon = text.find(':');
+            return colon != 0 && colon != std::string_view::npos && text.substr(colon).starts_with(": ") && std::all_of(text.begin(), text.end(), [](char c) { return c >= ' ' && c < 0x7f; });
+          },
+          "a fact and its value in quotes, such as \"worker machines: 5\""};
+}
+
 ChoiceRule guarantee_rule() {
   ChoiceRule rule;
   for (const check::GuaranteeType* type : check::guarantee_types()) {

@@ -11,6 +11,7 @@
 
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
+#include "harness/scenario/controller_call.hpp"
 #include "harness/scenario/scenario.hpp"
 #include "harness/scenario/words.hpp"
 
@@ -21,6 +22,8 @@ TextRule etcd_release_rule();   ///< three numbers
 TextRule etcd_argument_rule();  ///< --name=value
 ChoiceRule guarantee_rule();
 ChoiceRule trigger_rule();
+ChoiceRule controller_rule();
+TextRule fact_rule();
 
 /// Records whose fields depend on their `kind`.
 template <class T>
@@ -150,6 +153,15 @@ void describe(Visitor& visit, Fault& it) {
 }
 
 template <class Visitor>
+void describe(Visitor& visit, Mishap& it) {
+  visit.field(Field{"process", Need::required, "whose call it is"}, it.process, controller_rule());
+  visit.field(Field{"call", Need::required, "method and path, in which * stands for any text"}, it.call, call_pattern_rule());
+  visit.field(Field{"skip", Need::optional, "number of such calls that go through first, counted over all instances from the start of the run"}, it.skip, CountRule{0, 100'000'000});
+  visit.field(Field{"how", Need::required, "what happens"}, it.how, Plain{});
+  visit.field(Field{"duration", Need::optional, "how long it lasts; where calls are spoiled, a single one when absent"}, it.duration, SpanRule{});
+}
+
+template <class Visitor>
 void describe(Visitor& visit, BlastRadius& it) {
   visit.field(Field{"nodes", Need::required, "number of distinct nodes that the faults may touch"}, it.nodes, CountRule{1, 500});
   visit.field(Field{"roles", Need::required, "roles that those nodes may play"}, it.roles, ListRule<Plain>{{}, 1, 3, true});
@@ -190,6 +202,7 @@ void describe(Visitor& visit, Expect& it) {
   visit.field(Field{"downtime_max", Need::optional, "for each probe, the longest time without a good answer"}, it.downtime_max,
               MapRule<SpanRule>{name_rule(), SpanRule{.floor_allowed = true, .zero_allowed = true}});
   visit.field(Field{"nodes_replaced", Need::optional, "exact number of nodes that are replaced by new machines"}, it.nodes_replaced, CountRule{0, 500});
+  visit.field(Field{"end", Need::optional, "facts that hold at the end; exploration takes them from the run without a mishap"}, it.end, ListRule<TextRule>{fact_rule(), 0, 1000, true});
   visit.field(Field{"guarantees", Need::optional, "that must hold throughout"}, it.guarantees, ListRule<ChoiceRule>{guarantee_rule(), 0, 50, true});
 }
 
@@ -206,6 +219,7 @@ void describe(Visitor& visit, Scenario& it) {
   visit.field(Field{"workload", Need::optional, "what users run on it"}, it.workload, Plain{});
   visit.field(Field{"steady_state", Need::required, "what holds before and must return"}, it.steady_state, Plain{});
   visit.field(Field{"faults", Need::required, "what is done to the cluster, in order"}, it.faults, ListRule<Plain>{{}, 1, 100, false});
+  visit.field(Field{"mishaps", Need::optional, "trouble at single calls of controllers, beside the faults; only on `sim`"}, it.mishaps, ListRule<Plain>{{}, 0, 100, false});
   visit.field(Field{"blast_radius", Need::required, "what the faults may touch"}, it.blast_radius, Plain{});
   visit.field(Field{"stop_when", Need::optional, "limits for the damage: when one is reached, the run fails at once and all faults are undone"}, it.stop_when, Plain{});
   visit.field(Field{"probes", Need::optional, "measured throughout"}, it.probes, ListRule<Plain>{{}, 0, 50, false});

@@ -88,6 +88,8 @@ history::Expectations expectations_of(const RunPlan& plan) {
   for (const Fault& fault : scenario.faults) expectations.faults->emplace_back(to_word(fault.kind));
   // By name, so that a release which does not know it cannot call a run green whose moment never came.
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.when && !fault.latest; })) expectations.guarantees.emplace_back("faults_made");
+  expectations.end = expect.end;
+  if (!expect.end.empty()) expectations.guarantees.emplace_back("same_end");
   put_phase(expectations, "detected", expect.detected_within, plan);
   put_phase(expectations, "decided", expect.decided_within, plan);
   put_phase(expectations, "acted", expect.acted_within, plan);
@@ -316,6 +318,7 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
     const auto binary = plan.options.binaries.find(std::string(fault.kind->needs_our));
     if (binary != plan.options.binaries.end() && binary->second.owner != "skidpad") plan.not_applicable = fault.kind->needs_our_because;
   }
+  if (!plan.scenario.mishaps.empty() && driver != DriverName::sim) plan.not_applicable = "mishaps happen only on the simulator, which stands between a controller and all that it calls";
   const auto& allowed = plan.scenario.drivers;
   if (!allowed.empty() && std::find(allowed.begin(), allowed.end(), driver) == allowed.end()) {
     plan.not_applicable = "the scenario is not meant for driver " + std::string(to_word(driver));
@@ -361,6 +364,7 @@ std::string describe(const RunPlan& plan) {
     if (fault.duration) text += (fault.until_recovered.value_or(false) ? ", until the cluster has recovered, at most for " : ", for ") + to_text(plan.resolved(*fault.duration));
     text += "\n";
   }
+  for (const Mishap& mishap : plan.scenario.mishaps) text += "  mishap    " + in_words(mishap) + "\n";
   text += "  radius    " + std::to_string(plan.scenario.blast_radius.nodes) + " nodes";
   for (const Role role : plan.scenario.blast_radius.roles) text += ", " + std::string(to_word(role));
   text += "\n  deadline  " + to_text(plan.resolved(plan.scenario.deadline)) + " from the first fault\n";

@@ -11,6 +11,7 @@
 #include "harness/scenario/api_write_watch.hpp"
 #include "harness/scenario/fault_schedule.hpp"
 #include "harness/scenario/guarantee_watches.hpp"
+#include "harness/scenario/mishap_schedule.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/scenario/steady_state_watch.hpp"
 #include "harness/scenario/stop_watch.hpp"
@@ -24,7 +25,7 @@ using namespace std::chrono_literals;
 class Runner::Run {
  public:
   Run(Runner& runner, Instant start)
-      : began_(runner.began_), run_(runner.driver_, runner.plan_, runner.recorder_, runner.observer_, start, change_faults_of(runner)), watches_(run_), steady_state_(run_), stop_watch_(run_), faults_(run_, watches_, steady_state_) {}
+      : began_(runner.began_), run_(runner.driver_, runner.plan_, runner.recorder_, runner.observer_, start, change_faults_of(runner)), watches_(run_), steady_state_(run_), stop_watch_(run_), faults_(run_, watches_, steady_state_), mishaps_(run_, runner.call_listener) {}
   ~Run() { run_.tasks.kill(); }  // before what they use
 
   /// @param end  stops it
@@ -53,6 +54,7 @@ class Runner::Run {
 
   /// Heals what is still broken; never throws but for a stop.
   Task<void> heal_all() {
+    mishaps_.end();
     co_await faults_.heal_all();
     run_.background.request_stop();
     co_await run_.tasks.join();
@@ -221,6 +223,7 @@ class Runner::Run {
     if (api_server != run_.plan.cluster.components.end() && api_server->second.owner != "skidpad") patience += 2 * check::real_api_server_start_max;
     const Instant due = run_.runtime.now() + patience;
     bool recovered = co_await steady_state_.regain(due, healed, faults_.given_up_at());
+    mishaps_.end();
     if (recovered) co_await await_controllers();
     // A healer that was held back has only now taken a worker away that its owner wants replaced.
     if (recovered && run_.view->is_replacing() && !steady_state_.missing().empty()) recovered = co_await steady_state_.regain(due, healed, Instant::max());
@@ -255,6 +258,7 @@ class Runner::Run {
   SteadyStateWatch steady_state_;
   StopWatch stop_watch_;
   FaultSchedule faults_;
+  MishapSchedule mishaps_;
   std::string managed_etcd_version_;
   workload::ScraperOptions scraper_;
   bool was_replacing_ = false;  ///< the healer, when the cluster had recovered: it has more to count

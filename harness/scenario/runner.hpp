@@ -4,6 +4,7 @@
 #pragma once
 
 #include "harness/history/recorder.hpp"
+#include "harness/scenario/call_listener.hpp"
 #include "harness/scenario/run_observer.hpp"
 #include "harness/scenario/run_plan.hpp"
 
@@ -20,6 +21,8 @@ class Runner {
   /// A plan that differs in faults to come, deadline and expectations alone gives the record that it gives from the start.
   /// @return  when it wants to be called again before the fault that waits: after so much calm each. Only the first call after a recovery is asked.
   std::function<std::vector<Duration>(RunPlan& plan, std::size_t made)> before_faults;
+  /// Outlives the driver; may be null.
+  CallListener* call_listener = nullptr;
   /// The whole run. A stop request (Ctrl-C) cuts it short; cleanup still happens.
   Task<void> run();
   /// Whether there was a steady state for the faults to disturb. If not, the run tells nothing of its scenario.

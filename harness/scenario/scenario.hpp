@@ -171,6 +171,21 @@ struct Fault {
   std::string layer() const { return process ? std::string(fault::find_process(*process)->layer) : ""; }
 };
 
+enum class MishapKind { failing, timed_out, answer_lost, killed, frozen, clock_jump };
+
+/// The others hit the controller itself.
+inline bool spoils_calls(MishapKind how) { return how == MishapKind::failing || how == MishapKind::timed_out || how == MishapKind::answer_lost; }
+
+/// Trouble at one certain call of a simulated controller, whenever that comes.
+struct Mishap {
+  std::string process;
+  std::string call;                  ///< "PATCH /api/v1/nodes/*"
+  std::uint32_t skip = 0;            ///< of such calls, since the run began
+  MishapKind how = MishapKind::failing;
+  std::optional<TimeSpan> duration;
+  friend bool operator==(const Mishap&, const Mishap&) = default;
+};
+
 /// What the faults may touch, declared before they are made and asserted after.
 struct BlastRadius {
   std::uint32_t nodes = 0;
@@ -212,6 +227,7 @@ struct Expect {
   std::map<std::string, TimeSpan> downtime_max;       ///< by probe
   std::optional<std::uint32_t> nodes_replaced;        ///< exactly
   std::vector<std::string> guarantees;                ///< names of check::guarantee_types()
+  std::vector<std::string> end;                       ///< see check::facts_of_end()
   friend bool operator==(const Expect&, const Expect&) = default;
 };
 
@@ -227,6 +243,7 @@ struct Scenario {
   Workload workload;
   SteadyState steady_state;
   std::vector<Fault> faults;
+  std::vector<Mishap> mishaps;
   BlastRadius blast_radius;
   StopWhen stop_when;
   std::vector<Probe> probes;

@@ -42,6 +42,15 @@ constexpr std::array creation_words{
     Word<Creation>{Creation::etcd_moved, "etcd_moved", "the first member of etcd has been removed from the list of members; needs etcd_in_pods"},
 };
 
+constexpr std::array mishap_words{
+    Word<MishapKind>{MishapKind::failing, "failing", "the call has no effect, and ends with an error of the server"},
+    Word<MishapKind>{MishapKind::timed_out, "timed_out", "the call has no effect, and is never answered"},
+    Word<MishapKind>{MishapKind::answer_lost, "answer_lost", "the call takes effect, and the connection breaks before the answer"},
+    Word<MishapKind>{MishapKind::killed, "killed", "the call takes effect, and the controller dies before it reads the answer"},
+    Word<MishapKind>{MishapKind::frozen, "frozen", "the call takes effect, and the controller reads the answer only after `duration`"},
+    Word<MishapKind>{MishapKind::clock_jump, "clock_jump", "from the answer on, the controller's clock is ten minutes ahead for `duration`"},
+};
+
 constexpr std::array probe_words{
     Word<ProbeKind>{ProbeKind::http, "http", "GET on a Service of the workload"},
     Word<ProbeKind>{ProbeKind::api_read, "api_read", "a read through the API's balancer"},
@@ -64,8 +73,13 @@ std::span<const Word<FaultKind>> words(FaultKind) {
   }();
   return all;
 }
+std::span<const Word<MishapKind>> words(MishapKind) { return mishap_words; }
 std::span<const Word<Creation>> words(Creation) { return creation_words; }
 std::span<const Word<ProbeKind>> words(ProbeKind) { return probe_words; }
+
+std::string in_words(const Mishap& mishap) {
+  return std::string(to_word(mishap.how)) + " at call " + std::to_string(mishap.skip + 1) + " of " + mishap.process + " to " + mishap.call + (mishap.duration ? ", for " + to_text(*mishap.duration) : "");
+}
 
 FaultKind fault_kind(std::string_view word) {
   const fault::FaultType* type = fault::find_fault_type(word);

@@ -16,6 +16,10 @@ std::span<const Word<TrafficKind>> words(TrafficKind);
 std::span<const Word<Origin>> words(Origin);
 std::span<const Word<FaultKind>> words(FaultKind);
 std::span<const Word<Creation>> words(Creation);
+std::span<const Word<MishapKind>> words(MishapKind);
 std::span<const Word<ProbeKind>> words(ProbeKind);
+
+/// "failing at call 3 of node_healer to GET /api/v1/nodes, for 1m"
+std::string in_words(const Mishap& mishap);
 
 }  // namespace skidpad::scenario

@@ -33,6 +33,7 @@ class SimDriver final : public Driver {
   void prepare(cluster::ClusterSpec& spec) const override;
   void run(Task<void> task) override;
   Task<Leftovers> tear_down() override;
+  runtime::sim::World* simulated_world() override { return &world_; }
   runtime::sim::World& world() { return world_; }
 
  private:

@@ -13,6 +13,7 @@
 #include <fstream>
 #include <utility>
 
+#include "harness/explore/agenda.hpp"
 #include "harness/explore/real/turn.hpp"
 
 namespace skidpad::explore {
@@ -45,8 +46,7 @@ namespace {
 
 /// The process of a turn, and what it has told of its next line.
 struct Worker {
-  const scenario::Scenario* scenario = nullptr;
-  bool runs_as_written = false;
+  Turn turn;
   pid_t process = -1;
   int descriptor = -1;
   std::string text;
@@ -61,21 +61,25 @@ Worker start_worker(const ExploreOptions& options, const Turn& turn, const std::
   if (child < 0) throw std::runtime_error(std::string("no process can be started: ") + std::strerror(errno));
   if (child == 0) work(options, turn, as_written, ends[1], parent);
   ::close(ends[1]);
-  return {.scenario = turn.scenario, .runs_as_written = turn.is_as_written(), .process = child, .descriptor = ends[0]};
+  return {.turn = turn, .process = child, .descriptor = ends[0]};
 }
 
 class Explorer {
  public:
   using Progress = std::function<void(const Exploration& so_far, const Finding* found)>;
 
-  Explorer(const ExploreOptions& options, const Progress& progress) : options_(options), progress_(progress), turns_(options.scenarios, options.unvaried, options.seed), runs_(options.folder + "/runs.jsonl") {}
+  Explorer(const ExploreOptions& options, const Progress& progress) : options_(options), progress_(progress), agenda_(options.scenarios, options.unvaried, options.seed), runs_(options.folder + "/runs.jsonl") {}
 
   Exploration run() && {
     auto told = steady_clock::now();
     for (;;) {
       const bool is_over = steady_clock::now() - begun_ >= options_.time || options_.stop_requested() || (options_.runs_max > 0 && all_.runs >= options_.runs_max);
       const bool is_hopeless = all_.runs == all_.undecided.size() && turns_ended_ >= 3 * options_.scenarios.size();
-      while (!is_over && !is_hopeless && workers_.size() < options_.workers && may_begin(next_)) begin(std::exchange(next_, turns_.next()));
+      while (!is_over && !is_hopeless && workers_.size() < options_.workers) {
+        std::optional<Turn> turn = agenda_.next();
+        if (!turn) break;
+        begin(std::move(*turn));
+      }
       if (workers_.empty()) break;
       listen(is_over);
       all_.seconds = seconds();
@@ -92,11 +96,6 @@ class Explorer {
  private:
   static bool is_final(const Finding& finding) { return finding.is_smallest || finding.is_one_of_many || finding.is_as_written; }
   double seconds() const { return std::chrono::duration<double>(steady_clock::now() - begun_).count(); }
-
-  /// Variations build on the run as written.
-  bool may_begin(const Turn& turn) const {
-    return std::none_of(workers_.begin(), workers_.end(), [&turn](const Worker& worker) { return worker.runs_as_written && worker.scenario == turn.scenario; });
-  }
 
   void begin(Turn turn) {
     constexpr double shrinking_share_max = 0.1;  // with many mistakes at once, the first ones must not take the time in which the others would be found
@@ -129,7 +128,8 @@ class Explorer {
       if (!line) continue;
       if (line.value().contains("not_tried")) take_not_tried(line.value().at("not_tried").get<std::string>());
       else if (line.value().contains("undecided")) all_.undecided.push_back(line.value().at("undecided").get<std::string>());
-      else if (line.value().contains("as_written")) as_written_[worker.scenario] = trial_result_from(line.value().at("as_written"));
+      else if (line.value().contains("as_written")) as_written_[worker.turn.scenario] = trial_result_from(line.value().at("as_written"));
+      else if (line.value().contains("survey")) take_survey(worker.turn, line.value().at("aim"), survey_from(line.value().at("survey")));
       else if (line.value().contains("finding")) take_finding(finding_from(line.value().at("finding")));
       else take_run(std::move(line.value()));
     }
@@ -140,8 +140,14 @@ class Explorer {
     ::close(worker.descriptor);
     int status = 0;
     ::waitpid(worker.process, &status, 0);
-    if (WIFSIGNALED(status) && !worker.is_told_to_end) take_not_tried(worker.scenario->name + ": the making of its cluster ended by " + ::strsignal(WTERMSIG(status)));
+    if (WIFSIGNALED(status) && !worker.is_told_to_end) take_not_tried(worker.turn.scenario->name + ": the making of its cluster ended by " + ::strsignal(WTERMSIG(status)));
+    agenda_.ended(worker.turn);
     ++turns_ended_;
+  }
+
+  void take_survey(const Turn& turn, std::size_t aim, Survey survey) {
+    for (const CallPlace& place : survey.places) all_.sites[place.process].try_emplace(place.site, false);
+    agenda_.learn(turn, aim, std::move(survey));
   }
 
   void take_not_tried(const std::string& why) {
@@ -164,6 +170,7 @@ class Explorer {
       Exploration::Open& entry = all_.open[open];
       if (++entry.count == 1) entry.example = runtime::text_at(line, {"scenario"}) + ": " + runtime::text_at(line, {"reason"});
     }
+    if (line.contains("site")) all_.sites[line.at("process")][line.at("site")] = true;
     all_.simulated_seconds += line.at("simulated").get<double>();
     all_.processor_seconds += line.at("processor").get<double>();
     if (line.at("changes") == Json::array({made_smaller})) shrinking_seconds_ += line.at("processor").get<double>();
@@ -180,8 +187,7 @@ class Explorer {
   const ExploreOptions& options_;
   const Progress& progress_;
   const steady_clock::time_point begun_ = steady_clock::now();
-  Turns turns_;
-  Turn next_ = turns_.next();
+  Agenda agenda_;
   std::map<const scenario::Scenario*, std::optional<TrialResult>> as_written_;  ///< until its first turn with variations
   std::size_t turns_ended_ = 0;
   double shrinking_seconds_ = 0;  ///< of processors

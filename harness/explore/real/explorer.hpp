@@ -35,6 +35,7 @@ struct Exploration {
   std::vector<std::string> not_tried;  ///< scenarios, with the reason
   std::vector<std::string> undecided;  ///< likewise, that neither pass nor fail as they are written
   std::set<std::string> moments, triggers;
+  std::map<std::string, std::map<std::string, bool>> sites;  ///< from which each controller was seen to call, and whether a mishap has happened there
   double seconds = 0, simulated_seconds = 0, processor_seconds = 0;  ///< the latter two of all runs
 };
 

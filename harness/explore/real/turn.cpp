@@ -5,16 +5,16 @@
 #include <utility>
 
 #include "harness/explore/other_cluster.hpp"
-#include "harness/explore/real/kept_run.hpp"
+#include "harness/explore/real/finds.hpp"
+#include "harness/explore/real/forked_calls.hpp"
+#include "harness/explore/real/mishap_turn.hpp"
 #include "harness/explore/shrinker.hpp"
 #include "harness/explore/storm.hpp"
 #include "harness/explore/varier.hpp"
-#include "harness/history/run_directory.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/run_length.hpp"
 #include "harness/scenario/triggers.hpp"
 #include "harness/scenario/words.hpp"
-#include "harness/scenario/writer.hpp"
 
 namespace skidpad::explore {
 
@@ -23,29 +23,8 @@ using scenario::Scenario;
 
 namespace {
 
-/// Faults are left out first; whether waits could be shorter is worth less than the next finding. The first of a guarantee is the one that people read.
-constexpr Work shrinking_work_max = 20'000'000, first_shrinking_work_max = 80'000'000;
-constexpr std::ptrdiff_t shrunk_alike_max = 3;  ///< one mistake that shows in many scenarios must not take the time in which others would be found
 constexpr Work creation_work = 1'500'000;  ///< of a cluster that hosts itself, and a run on it
 constexpr std::size_t real_runs_of_turn = 2;  ///< few: no cluster is kept warm, so that it costs nothing to draw another
-
-/// "no_acknowledged_write_lost" -> "no-acknowledged-write-lost"
-std::string in_a_name(std::string text) {
-  std::replace(text.begin(), text.end(), '_', '-');
-  return text;
-}
-
-/// As long as the name of a scenario may be.
-std::string name_of_finding(std::string scenario, const std::string& guarantee) {
-  constexpr std::size_t size_max = 63;
-  const std::string what = "-" + in_a_name(guarantee);
-  scenario.resize(std::min(scenario.size(), size_max - what.size()));
-  return scenario.substr(0, scenario.find_last_not_of('-') + 1) + what;
-}
-
-Json line_of_run(const std::string& scenario, const TrialOptions& trial, const TrialResult& result, const std::vector<std::string>& changes) {
-  return {{"scenario", scenario}, {"profile", trial.profile ? scenario::to_word(*trial.profile) : ""}, {"seed", trial.seed}, {"changes", changes}, {"verdict", result.verdict}, {"simulated", result.simulated_seconds}, {"processor", result.processor_seconds}, {"work", result.work}, {"triggers", result.triggers}, {"moments", result.moments}, {"open", result.verdict == "unknown" ? result.failed.front() : ""}, {"reason", result.reason}};
-}
 
 /// The newest release of etcd that is a minor version behind the one in use; "" if there is none.
 std::string older_etcd_of(const TrialOptions& trial) {
@@ -60,50 +39,6 @@ std::string older_etcd_of(const TrialOptions& trial) {
   return newest ? newest->text : "";
 }
 
-/// Where failures of one scenario are kept: one for each guarantee.
-class Finds {
- public:
-  Finds(const ExploreOptions& options, const Turn& turn) : prefix_(options.folder + "/" + turn.scenario->name + "-"), as_found_(prefix_ + "as-found-" + std::to_string(turn.number)) {}
-
-  /// For a trial that may fail.
-  const std::string& as_found() const { return as_found_; }
-  bool is_known(const std::string& guarantee) const { return std::filesystem::exists(folder_of(guarantee)); }
-
-  /// In all scenarios, of those that broke this guarantee first.
-  std::ptrdiff_t count_alike(const std::string& guarantee) const {
-    const std::filesystem::directory_iterator all(std::filesystem::path(prefix_).parent_path());
-    return std::count_if(begin(all), end(all), [ending = "-" + in_a_name(guarantee)](const auto& entry) { return entry.path().string().ends_with(ending); });
-  }
-
-  /// None for one that is known: of all turns, the one that makes its folder has it.
-  std::optional<Finding> take(const Trial& trial, const TrialResult& result, std::uint64_t seed) const {
-    Finding finding;
-    finding.directory = folder_of(result.failed.front());
-    if (!std::filesystem::create_directory(finding.directory)) return std::nullopt;
-    if (std::filesystem::exists(as_found_)) move_kept_run(as_found_, finding.directory);
-    finding.file = file_of(trial, finding.directory);
-    finding.scenario = trial.scenario.name;
-    finding.seed = seed;
-    finding.failed = result.failed;
-    finding.reason = result.reason;
-    finding.faults = finding.faults_at_first = trial.scenario.faults.size();
-    finding.calls = finding.calls_at_first = count_of(result.calls_hit);
-    return finding;
-  }
-
-  /// With the scenario in it, which a run that crashed could not keep itself.
-  static std::string file_of(const Trial& trial, const std::string& directory) {
-    std::string file = directory + "/" + trial.scenario.name + ".yaml";
-    if (!std::filesystem::exists(file)) history::write_whole_file(file, scenario::write_short_scenario(trial.scenario));
-    return file;
-  }
-
- private:
-  std::string folder_of(const std::string& guarantee) const { return prefix_ + in_a_name(guarantee); }
-
-  std::string prefix_, as_found_;
-};
-
 /// With all that it expects, as `skidpad run` has it: variations are judged by less. None if there is no point in varying it.
 std::optional<TrialResult> try_as_written(const ExploreOptions& options, const Turn& turn, const Tell& tell) {
   const Finds finds(options, turn);
@@ -115,7 +50,8 @@ std::optional<TrialResult> try_as_written(const ExploreOptions& options, const T
     return std::nullopt;
   }
   const Trial trial{.scenario = *turn.scenario, .keep_in = finds.as_found(), .is_variation = false};
-  const TrialResult result = try_from_start(trial, trial_options);
+  TrialResult result = turn.is_surveyed ? try_and_survey(trial, trial_options) : try_from_start(trial, trial_options);
+  if (result.verdict == "pass") tell({{"survey", to_json(std::exchange(result.survey, {}))}, {"aim", 0}});
   tell(line_of_run(turn.scenario->name, trial_options, result, {}));
   if (result.verdict == "unknown" || result.verdict == "too_long") tell({{"undecided", turn.scenario->name + " as it is written: " + result.reason}});
   if (!result.is_finding()) return result;
@@ -138,7 +74,7 @@ enum class Setting {
 class Batch {
  public:
   Batch(const ExploreOptions& options, const Turn& turn, Random random, Setting setting, const std::optional<TrialResult>& as_written, const Tell& tell)
-      : options_(options), tell_(tell), finds_(options, turn), random_(random), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work), is_short_of_time_(turn.is_short_of_time), tries_base_(turn.is_first || ends_at_once(options)) {
+      : options_(options), tell_(tell), finds_(options, turn), random_(random), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work), tries_base_(turn.is_first || ends_at_once(options)) {
     trial_.seed = 1 + random_.below(1'000'000);
     OtherCluster other = draw_other_cluster(scenario_, ends_at_once(options), random_);
     if (setting == Setting::drawn && plan_trial(other.scenario, trial_).not_applicable.empty()) {
@@ -258,16 +194,8 @@ class Batch {
   std::optional<Trial> next_smaller() {
     const bool may_go_on = shrinker_->tries() < options_.shrinking_runs_max && shrinking_work_left_ > 0;
     if (auto smaller = may_go_on ? shrinker_->next() : std::nullopt) return Trial{std::move(*smaller), ""};
-    finding_.may_have_fewer = shrinker_->may_leave_more_out();
-    Scenario smallest = shrinker_->smallest();
-    smallest.name = name_of_finding(scenario_.name, finding_.failed.front());
-    smallest.hypothesis = "Found by variations of " + scenario_.name + ": " + in_a_name(finding_.failed.front()) + " does not hold.";
-    finding_.faults = smallest.faults.size();
-    finding_.calls = shrinker_->calls_hit();
-    finding_.tries = shrinker_->tries();
-    finding_.seed = trial_.seed;
     is_last_ = true;
-    return Trial{smallest, options_.folder + "/" + smallest.name};
+    return finds_.smallest(finding_, *shrinker_);
   }
 
   void ended(const Trial& trial, TrialResult result) {
@@ -280,16 +208,14 @@ class Batch {
       is_last_ = false;
       shrinker_.reset();
       if (finding_.failed_again == 0) return;  // the one that it was found with stays
-      std::filesystem::remove(finding_.file);
-      finding_.file = Finds::file_of(trial, finding_.directory);
-      finding_.is_smallest = true;
+      Finds::keep_smallest(finding_, trial);
       tell_({{"finding", to_json(finding_)}});
       return;
     }
     for (std::size_t index = 0; index < result.branches.size(); ++index) branch_ended(branches_[index], std::move(result.branches[index]));
     tell_run(result, current_);
     if (shrinker_) {
-      const bool fails_alike = result.is_finding() && std::find(result.failed.begin(), result.failed.end(), finding_.failed.front()) != result.failed.end();
+      const bool fails_alike = result.breaks(finding_.failed.front());
       shrinker_->tried(fails_alike, std::move(result.calls_hit));
       return;
     }
@@ -317,9 +243,8 @@ class Batch {
       finding_ = std::move(*found);
       if (!options_.trial.profile) finding_.profile = trial_.profile;
       finding_.changes = all_changes(current_);
-      const std::ptrdiff_t alike = finds_.count_alike(finding_.failed.front());
-      finding_.is_one_of_many = alike > (is_short_of_time_ ? 1 : shrunk_alike_max);
-      shrinking_work_left_ = alike == 1 && !is_short_of_time_ ? first_shrinking_work_max : shrinking_work_max;
+      shrinking_work_left_ = finds_.work_for_shrinking(finding_);
+      finding_.is_one_of_many = shrinking_work_left_ == 0;
       if (!finding_.is_one_of_many) shrinker_.emplace(current_.scenario, plan_trial(scenario_, trial_).timer_value, options_.tries_each, std::move(result.calls_hit));
       tell_({{"finding", to_json(finding_)}});
     } else if (!result.is_finding() && current_.changes.empty()) {
@@ -377,7 +302,6 @@ class Batch {
   std::vector<std::string> cluster_changes_;
   TrialOptions trial_;
   Work work_, spent_ = 0, shrinking_work_left_ = 0, work_of_base_ = 0;
-  bool is_short_of_time_;
   std::vector<Variation> days_;  ///< still to come
   bool ends_with_days_ = false;
   bool tries_base_;
@@ -407,7 +331,12 @@ void try_on_one_cluster(const ExploreOptions& options, const Turn& turn, const R
 
 }  // namespace
 
+Json line_of_run(const std::string& scenario, const TrialOptions& trial, const TrialResult& result, const std::vector<std::string>& changes) {
+  return {{"scenario", scenario}, {"profile", trial.profile ? scenario::to_word(*trial.profile) : ""}, {"seed", trial.seed}, {"changes", changes}, {"verdict", result.verdict}, {"simulated", result.simulated_seconds}, {"processor", result.processor_seconds}, {"work", result.work}, {"triggers", result.triggers}, {"moments", result.moments}, {"open", result.verdict == "unknown" ? result.failed.front() : ""}, {"reason", result.reason}};
+}
+
 void take_turn(const ExploreOptions& options, const Turn& turn, const std::optional<TrialResult>& as_written, const Tell& tell) {
+  if (turn.sweep) return try_sweep(options, turn, *turn.sweep, tell);
   if (turn.is_as_written()) {
     if (const auto result = ends_at_once(options) ? try_as_written(options, turn, tell) : std::nullopt) tell({{"as_written", to_json(*result)}});
     return;

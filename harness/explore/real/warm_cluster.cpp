@@ -1,28 +1,14 @@
 #include "harness/explore/real/warm_cluster.hpp"
 
-#include <fcntl.h>
-#include <sys/mman.h>
-#include <sys/prctl.h>
-#include <sys/resource.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
-#include <csignal>
-#include <cstring>
-#include <filesystem>
-
 #include "harness/check/control_plane.hpp"
 #include "harness/check/faults_made.hpp"
 #include "harness/check/judge.hpp"
 #include "harness/check/run_end.hpp"
 #include "harness/explore/beyond_repair.hpp"
 #include "harness/explore/moments.hpp"
-#include "harness/history/codec.hpp"
-#include "harness/runtime/sha256.hpp"
+#include "harness/explore/real/trial_process.hpp"
 #include "harness/runtime/shell_quoted.hpp"
 #include "harness/scenario/run_context.hpp"
-#include "harness/scenario/runner.hpp"
-#include "harness/scenario/writer.hpp"
 
 namespace skidpad::explore {
 
@@ -30,20 +16,6 @@ using runtime::Duration;
 using scenario::Scenario;
 
 namespace {
-
-struct Unwatched final : scenario::RunObserver {
-  void phase(std::string_view) override {}
-  void status(const Json&) override {}
-  void note(const std::string&) override {}
-};
-
-/// Of the process that is the trial.
-struct Here {
-  int answer = -1;  ///< -1 where the cluster is made, and in no trial
-  Trial trial;
-  std::vector<TrialResult> branches;  ///< so far
-  bool is_whole = false;              ///< again, and branches go off
-};
 
 /// Given up, or for a moment that did not come it waited to the end: branches that begin alike mostly do the same.
 bool was_in_vain(const TrialResult& branch) {
@@ -58,167 +30,10 @@ std::vector<Duration> calms_of(const Trial& trial, const scenario::RunPlan& plan
   return calms;
 }
 
-void write_all(int descriptor, std::string_view text) {
-  while (!text.empty()) {
-    const ssize_t written = ::write(descriptor, text.data(), text.size());
-    if (written < 0 && errno == EINTR) continue;
-    if (written <= 0) return;
-    text.remove_prefix(static_cast<std::size_t>(written));
-  }
-}
-
-std::string read_all(int descriptor) {
-  std::string text;
-  char buffer[16384];
-  for (;;) {
-    const ssize_t count = ::read(descriptor, buffer, sizeof buffer);
-    if (count < 0 && errno == EINTR) continue;
-    if (count <= 0) return text;
-    text.append(buffer, static_cast<std::size_t>(count));
-  }
-}
-
-/// The scenario of a trial that is kept, to be run again from any folder: a scenario has the name of its file.
-std::string runnable_file(const Scenario& scenario, const std::string& keep_in) {
-  const std::string name = scenario.name + ".yaml";
-  return keep_in.empty() ? name : (std::filesystem::absolute(keep_in) / name).lexically_normal().string();
-}
-
-/// With the scenario as it ran, from which it can be repeated. The header last: without it nobody takes the folder for a run.
-std::string keep(const history::RunTexts& texts, const Trial& trial) {
-  const std::string& directory = trial.keep_in;
-  std::error_code error;
-  std::filesystem::create_directories(directory, error);
-  if (error) return "";
-  const std::string scenario = scenario::write_short_scenario(trial.scenario);
-  history::write_whole_file(runnable_file(trial.scenario, directory), scenario);
-  history::write_whole_file(directory + "/" + history::file_name::scenario, scenario);
-  history::write_whole_file(directory + "/" + history::file_name::history, texts.history);
-  history::write_whole_file(directory + "/" + history::file_name::trace, texts.trace);
-  history::write_whole_file(directory + "/" + history::file_name::metrics, texts.metrics);
-  history::write_whole_file(directory + "/" + history::file_name::header, texts.header);
-  return directory;
-}
-
-TrialResult judged(const history::RunTexts& texts, const Trial& trial) {
-  TrialResult result = result_of(history::decode_run(texts, "trial"), trial.is_variation);
-  result.digest = runtime::to_hex(runtime::sha256(texts.trace + texts.history + texts.metrics));
-  if (result.is_finding() && !trial.keep_in.empty()) result.directory = keep(texts, trial);
-  return result;
-}
-
-/// In the new process: it ends with the one that made it, and does not run for ever.
-void become_trial(const TrialOptions& options, pid_t parent) {
-  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (::getppid() != parent) ::_exit(1);
-  ::signal(SIGINT, SIG_IGN);  // Ctrl-C is for the parent, which then ends this
-  rusage used{};
-  ::getrusage(RUSAGE_SELF, &used);
-  const auto until = static_cast<rlim_t>(used.ru_utime.tv_sec + used.ru_stime.tv_sec + options.time_max.count());
-  const rlimit limit{until, until + 5};
-  ::setrlimit(RLIMIT_CPU, &limit);
-  const rlimit no_core{0, 0};
-  ::setrlimit(RLIMIT_CORE, &no_core);
-}
-
-TrialResult result_from(const std::string& answer, const std::string& said, int status) {
-  const auto json = runtime::parse_json(answer);
-  if (json) return trial_result_from(json.value());
-  TrialResult result;
-  const bool too_long = WIFSIGNALED(status) && (WTERMSIG(status) == SIGXCPU || WTERMSIG(status) == SIGKILL);
-  result.verdict = too_long ? "too_long" : "crashed";
-  result.reason = too_long ? "it needed more processor time than a trial gets" : said.empty() ? "ended by " + std::string(WIFSIGNALED(status) ? ::strsignal(WTERMSIG(status)) : "itself")
-                                                                                              : said.substr(0, 2000);
-  if (!too_long) result.failed = {"no_crash"};
-  return result;
-}
-
-/// A new process goes on with the run: there, true is returned. The old one waits for its end and is told the result.
-bool fork_trial(const TrialOptions& options, Here& here, const std::function<void(TrialResult)>& ended) {
-  int answer[2];
-  const int errors = ::memfd_create("errors of a trial", MFD_CLOEXEC);
-  if (errors < 0 || ::pipe2(answer, O_CLOEXEC) != 0) throw std::runtime_error(std::string("no pipe: ") + std::strerror(errno));
-  const pid_t parent = ::getpid();
-  const pid_t child = ::fork();
-  if (child < 0) throw std::runtime_error(std::string("no process can be started: ") + std::strerror(errno));
-  if (child == 0) {
-    become_trial(options, parent);
-    ::dup2(errors, STDERR_FILENO);
-    here.answer = answer[1];
-    return true;
-  }
-  ::close(answer[1]);
-  const std::string text = read_all(answer[0]);
-  ::lseek(errors, 0, SEEK_SET);
-  const std::string said = read_all(errors);
-  ::close(answer[0]);
-  ::close(errors);
-  int status = 0;
-  rusage used{};
-  while (::wait4(child, &status, 0, &used) < 0 && errno == EINTR) {
-  }
-  TrialResult result = result_from(text, said, status);
-  result.processor_seconds = static_cast<double>(used.ru_utime.tv_sec + used.ru_stime.tv_sec) + static_cast<double>(used.ru_utime.tv_usec + used.ru_stime.tv_usec) / 1e6;
-  for (const TrialResult& branch : result.branches) result.processor_seconds -= branch.processor_seconds;
-  if (result.verdict == "too_long") result.work = static_cast<Work>(std::chrono::microseconds(options.time_max).count());
-  ended(std::move(result));
-  return false;
-}
-
 Work work_of(const std::vector<TrialResult>& results) {
   Work work = 0;
   for (const TrialResult& result : results) work += result.work;
   return work;
-}
-
-/// A run on the simulator, recorded in memory.
-class SimulatedRun {
- public:
-  SimulatedRun(scenario::RunPlan plan, const TrialOptions& options) : driver_(driver_options(plan, options)), recorder_(history_, trace_, metrics_), runner_(driver_, std::move(plan), recorder_, unwatched_) {}
-
-  scenario::Runner& runner() { return runner_; }
-  void run() { driver_.run(runner_.run()); }
-  /// From here on this process is the trial, and `plan` that of its scenario.
-  void become(const scenario::RunPlan& plan) {
-    header_ = history::encode(plan.header);
-    work_before_ = work();
-    forked_at_ = driver_.world().now();
-  }
-
-  /// Tells the process that waits for it.
-  [[noreturn]] void end(Here& here) {
-    TrialResult result = judged({header_, history_.text(), trace_.text(), metrics_.text()}, here.trial);
-    result.work = work() - work_before_;
-    result.simulated_seconds = runtime::seconds(driver_.world().now() - forked_at_);
-    result.branches = std::move(here.branches);
-    write_all(here.answer, to_json(result).dump());
-    ::_exit(0);  // what is left of the world is not worth taking apart
-  }
-
- private:
-  static driver::sim::SimDriverOptions driver_options(const scenario::RunPlan& plan, const TrialOptions& options) {
-    driver::sim::SimDriverOptions sim;
-    sim.world.seed = options.seed;
-    sim.provisioning_delay = plan.timers.machine_provision_delay;
-    sim.programs = options.programs;
-    sim.ends_at_once = true;
-    return sim;
-  }
-  Work work() { return 2 * driver_.world().event_count() + driver_.world().sent_bytes() / 100; }
-
-  driver::sim::SimDriver driver_;
-  history::MemorySink history_, trace_, metrics_;
-  history::Recorder recorder_;
-  Unwatched unwatched_;
-  scenario::Runner runner_;
-  std::string header_;
-  Work work_before_ = 0;
-  runtime::Instant forked_at_;
-};
-
-[[noreturn]] void end_trial_by(const std::exception& error) {
-  write_all(STDERR_FILENO, error.what());
-  ::_exit(1);
 }
 
 /// False if the cluster never became whole.
@@ -268,7 +83,7 @@ bool fork_trials(scenario::RunPlan plan, const TrialOptions& options, const Next
 Json to_json(const TrialResult& result) {
   Json branches = Json::array();
   for (const TrialResult& branch : result.branches) branches.push_back(to_json(branch));
-  return {{"branches", std::move(branches)}, {"processor", result.processor_seconds}, {"work", result.work}, {"verdict", result.verdict}, {"failed", result.failed}, {"reason", result.reason}, {"moments", result.moments}, {"triggers", result.triggers}, {"last_steps", result.last_steps}, {"calls_hit", result.calls_hit}, {"digest", result.digest}, {"directory", result.directory}, {"simulated", result.simulated_seconds}};
+  return {{"branches", std::move(branches)}, {"survey", to_json(result.survey)}, {"processor", result.processor_seconds}, {"work", result.work}, {"verdict", result.verdict}, {"failed", result.failed}, {"reason", result.reason}, {"moments", result.moments}, {"triggers", result.triggers}, {"last_steps", result.last_steps}, {"calls_hit", result.calls_hit}, {"digest", result.digest}, {"directory", result.directory}, {"simulated", result.simulated_seconds}};
 }
 
 TrialResult trial_result_from(const Json& json) {
@@ -280,6 +95,7 @@ TrialResult trial_result_from(const Json& json) {
   result.triggers = json.at("triggers").get<std::map<std::string, std::size_t>>();
   result.last_steps = json.at("last_steps").get<std::vector<std::string>>();
   result.calls_hit = json.at("calls_hit").get<CallsHit>();
+  result.survey = survey_from(json.at("survey"));
   result.digest = json.at("digest").get<std::string>();
   result.directory = json.at("directory").get<std::string>();
   result.simulated_seconds = json.at("simulated").get<double>();
@@ -331,24 +147,21 @@ scenario::RunPlan plan_trial(Scenario scenario, const TrialOptions& options, con
 
 TrialResult try_from_start(const Trial& trial, const TrialOptions& options) {
   const scenario::RunPlan plan = plan_trial(trial.scenario, options, trial.keep_in);
-  Here here{.trial = trial};
-  TrialResult result;
-  if (!fork_trial(options, here, [&result](TrialResult ended) { result = std::move(ended); })) return result;
-  try {
+  return in_own_process(trial, options, [&](Here& here) {
     SimulatedRun run(plan, options);
     run.become(plan);
     run.run();
     run.end(here);
-  } catch (const std::exception& error) {
-    end_trial_by(error);
-  }
+  });
 }
 
 std::string try_on_warm_cluster(const Scenario& base, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended) {
   scenario::RunPlan plan = plan_trial(base, options);
   if (!plan.not_applicable.empty()) return plan.not_applicable;
-  if (fork_trials(std::move(plan), options, next, ended)) return "";
-  if (const TrialResult alone = try_from_start(Trial{base}, options); !alone.is_finding()) return "the cluster of " + base.name + " never became whole: " + alone.reason;
+  if (base.mishaps.empty()) {
+    if (fork_trials(std::move(plan), options, next, ended)) return "";
+    if (const TrialResult alone = try_from_start(Trial{base}, options); !alone.is_finding()) return "the cluster of " + base.name + " never became whole: " + alone.reason;
+  }
   while (const auto trial = next()) ended(*trial, try_from_start(*trial, options));
   return "";
 }

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "harness/driver/sim/sim_driver.hpp"
+#include "harness/explore/call_survey.hpp"
 #include "harness/explore/fewer_calls.hpp"
 #include "harness/explore/turns.hpp"
 #include "harness/scenario/run_plan.hpp"
@@ -40,6 +41,7 @@ struct TrialResult {
   std::map<std::string, std::size_t> triggers;  ///< that the run came to, with the number of faults that were made before
   std::vector<std::string> last_steps;
   CallsHit calls_hit;
+  Survey survey;                     ///< where one was asked for
   std::string digest;                ///< of what was recorded
   std::string directory;             ///< where it is kept; "" if it is not
   double simulated_seconds = 0;  ///< without what had passed when it was forked
@@ -48,6 +50,7 @@ struct TrialResult {
   std::vector<TrialResult> branches;  ///< of the trial's branches, as far as it came to them, and to the first that was in vain
 
   bool is_finding() const { return verdict == "fail" || verdict == "crashed"; }
+  bool breaks(const std::string& guarantee) const { return is_finding() && std::find(failed.begin(), failed.end(), guarantee) != failed.end(); }
 };
 
 struct Trial {
@@ -73,7 +76,7 @@ using TrialEnded = std::function<void(const Trial& trial, TrialResult result)>;
 /// @return  why none can be tried; "" if they can
 using TryTrials = std::function<std::string(const scenario::Scenario& base, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended)>;
 
-/// Makes the cluster of `base` once, and tries them all on it. If making it breaks a guarantee, each trial begins at the start.
+/// Makes the cluster of `base` once, and tries them all on it. If making it breaks a guarantee, or there are mishaps, each trial begins at the start.
 std::string try_on_warm_cluster(const scenario::Scenario& base, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended);
 
 /// A simulated run with a cluster of its own, in a process of its own.

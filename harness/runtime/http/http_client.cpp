@@ -1,6 +1,7 @@
 #include "harness/runtime/http/http_client.hpp"
 
 #include "harness/runtime/http/buffered_connection.hpp"
+#include "harness/runtime/http/call_interceptor.hpp"
 #include "harness/runtime/http/http2_connection.hpp"
 #include "harness/runtime/http/http2_frames.hpp"
 #include "harness/runtime/http/http_parser.hpp"
@@ -33,6 +34,37 @@ std::string encode(const HttpRequest& request, const std::string& host) {
 bool idempotent(const HttpRequest& request) { return request.method == "GET" || request.method == "HEAD"; }
 
 constexpr Instant never = Instant::max();
+
+bool is_served(const Result<HttpResponse>& answer) { return answer && answer.value().status < 500; }
+bool is_served(const Result<HttpStream>& answer) { return answer && answer.value().status() < 500; }
+
+template <class Answer>
+Task<Result<Answer>> meet(CallFate fate, Task<Result<Answer>> sending) {
+  using enum CallFate::Course;
+  if (fate.course == unanswered) {
+    Event silence;
+    co_await silence.wait();
+  }
+  if (fate.course == rejected) {
+    if constexpr (std::is_same_v<Answer, HttpResponse>) co_return std::move(fate.rejection);
+    else co_return Error(ErrorCode::refused, "connection refused");
+  }
+  auto answer = co_await sending;
+  if (fate.ended) fate.ended(is_served(answer));
+  if (fate.course == interrupted) co_await Yield();
+  if (fate.course == answer_lost) co_return Error(ErrorCode::connection_lost, "connection closed before an answer");
+  co_return answer;
+}
+
+/// @param send  makes the task that sends the request
+template <class Send>
+auto intercepted(Runtime& runtime, HttpRequest request, const PromiseBase& awaited_by, Send send) {
+  CallInterceptor* const interceptor = runtime.call_interceptor();
+  if (interceptor == nullptr) return send(std::move(request));
+  CallFate fate = interceptor->fate_of(runtime, request, awaited_by);
+  if (fate.course == CallFate::Course::usual && !fate.ended) return send(std::move(request));
+  return meet(std::move(fate), send(std::move(request)));
+}
 
 }  // namespace
 
@@ -210,7 +242,8 @@ Task<Result<HttpResponse>> HttpClient::request(HttpRequest request) {
 Task<Result<HttpResponse>> HttpClient::request(HttpRequest request, Duration timeout) {
   std::string doing = request.method + " ";
   doing += request.path();
-  auto once = request_once(std::move(request));
+  const PromiseBase* const here = co_await CurrentPromise();
+  auto once = intercepted(runtime_, std::move(request), *here, std::bind_front(&HttpClient::request_once, this));
   auto answer = co_await with_timeout<HttpResponse>(runtime_, timeout, std::move(once), std::move(doing));
   if (!answer && answer.error().code == ErrorCode::timeout) avoid_server();
   co_return answer;
@@ -340,7 +373,8 @@ Task<Result<HttpResponse>> HttpClient::request_once(HttpRequest request) {
 
 Task<Result<HttpStream>> HttpClient::open_stream(HttpRequest request) {
   const std::string doing = request.method + " " + std::string(request.path());
-  auto once = open_stream_once(std::move(request));
+  const PromiseBase* const here = co_await CurrentPromise();
+  auto once = intercepted(runtime_, std::move(request), *here, std::bind_front(&HttpClient::open_stream_once, this));
   auto stream = co_await with_timeout<HttpStream>(runtime_, options_.request_timeout, std::move(once), doing);
   if (!stream && stream.error().code == ErrorCode::timeout) avoid_server();
   co_return stream;

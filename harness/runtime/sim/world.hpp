@@ -167,6 +167,8 @@ class World final : public Clock {
   std::function<void(const std::string& machine, const std::string& program, LogLevel, std::string_view event, const Json& fields)> on_log;
   /// Called when a process ended: its program, exit code, and what it died of.
   std::function<void(Machine&, SimProcess&, const std::string& why)> on_exit;
+  /// Of all processes; its `caller` is a SimProcess.
+  CallInterceptor* call_interceptor = nullptr;
   /// Runs later in this same instant, outside any coroutine.
   void defer(std::function<void()> action) { deferred_.push_back(std::move(action)); }
   StopState& stop() { return stop_; }
@@ -235,6 +237,7 @@ class SimProcess final : public Runtime, public std::enable_shared_from_this<Sim
   StopState& stop() override { return stop_; }
   std::string host_name() const override { return machine_.name(); }
   std::string environment(const std::string& name) const override;
+  CallInterceptor* call_interceptor() override { return machine_.world().call_interceptor; }
 
  private:
   friend class Machine;

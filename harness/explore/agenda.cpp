@@ -1,0 +1,47 @@
+#include "harness/explore/agenda.hpp"
+
+#include <algorithm>
+
+namespace skidpad::explore {
+
+std::optional<Turn> Agenda::next() {
+  constexpr std::size_t sweeps_unheard_max = 32;  // so many can run at once; what they show counts that much later
+  if (turns_.is_next_as_written()) {
+    const Turn turn = turns_.next();
+    if (turn.is_surveyed) lessons_.push_back({turn});
+    return turn;
+  }
+  if (!take_in_all_but(guided_ == 0 ? 0 : sweeps_unheard_max)) return std::nullopt;
+  if (guided_ == 0) turns_.prefer(guide_.by_novelty());
+  if (guided_++ % 3 == 0) return turns_.next();
+  auto sweep = guide_.next();
+  if (!sweep) return turns_.next();
+  lessons_.push_back({Turn{.scenario = sweep->first, .number = guided_, .sweep = std::move(sweep->second)}});
+  return lessons_.back().turn;
+}
+
+bool Agenda::take_in_all_but(std::size_t count) {
+  for (; lessons_.size() > count && lessons_.front().is_complete; lessons_.pop_front()) {
+    const Turn& turn = lessons_.front().turn;
+    for (auto& [aim, survey] : lessons_.front().surveys) {
+      if (turn.sweep) guide_.learn(*turn.scenario, *turn.sweep, turn.sweep->aims.at(aim), std::move(survey));
+      else guide_.learn(*turn.scenario, std::move(survey));
+    }
+  }
+  return lessons_.size() <= count;
+}
+
+Agenda::Lesson* Agenda::lesson_of(const Turn& turn) {
+  const auto found = std::ranges::find(lessons_, turn.name(), [](const Lesson& lesson) { return lesson.turn.name(); });
+  return found == lessons_.end() ? nullptr : &*found;
+}
+
+void Agenda::learn(const Turn& turn, std::size_t aim, Survey survey) {
+  if (Lesson* const lesson = lesson_of(turn)) lesson->surveys[aim] = std::move(survey);
+}
+
+void Agenda::ended(const Turn& turn) {
+  if (Lesson* const lesson = lesson_of(turn)) lesson->is_complete = true;
+}
+
+}  // namespace skidpad::explore

@@ -1,0 +1,72 @@
+/// @file call_survey.hpp
+/// Where in a run mishaps could happen. Of the thousands of calls that its controllers make, it keeps for each line of their code the first after something has
+/// happened, and the last before.
+/// Promise: a mishap with a place's call and `skip` hits that very call in a run of the same scenario and seed.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "harness/explore/work.hpp"
+#include "harness/history/recorder.hpp"
+#include "harness/scenario/controller_call.hpp"
+
+namespace skidpad::explore {
+
+struct CallPlace {
+  std::string process, call;
+  std::uint32_t skip = 0;
+  std::string site;                     ///< see scenario::site_of()
+  std::vector<std::string> situations;  ///< "after power_off", "before MemberAdded"
+  bool is_write = false;
+  bool is_after_faults = false;  ///< none begins or ends later, so that a delay loses no race
+  Work work_before = 0;
+};
+
+struct Survey {
+  std::vector<CallPlace> places;  ///< after the last mishap
+  std::vector<std::string> end;   ///< see check::facts_of_end()
+  Work work = 0;                  ///< of the whole run
+  double seconds = 0;             ///< likewise
+  bool went_on = false;           ///< at the last mishap the controller made its next call at once, in spite of the error
+};
+
+Json to_json(const Survey& survey);
+Survey survey_from(const Json& json);
+
+class CallSurvey final : public history::EventListener {
+ public:
+  void recorded(const history::Event& event) override;
+  /// How many calls like this one were noted.
+  std::uint32_t count_of(const scenario::ControllerCall& call) const;
+  /// @return  to be told whether it was served: one that fails anyway is no place. May be null.
+  std::function<void(bool)> note(const scenario::ControllerCall& call, std::string site, bool is_hit, runtime::Instant now, Work work);
+  /// Places and `went_on`.
+  Survey result() const;
+
+ private:
+  /// What a controller has called since it last told of something, or a fault began or ended.
+  struct Stretch {
+    std::string began_with;
+    std::map<std::string, CallPlace> last;  ///< by site
+  };
+  struct Hit {
+    std::string process, site;
+    runtime::Instant time;
+  };
+  void served(CallPlace place);
+  void keep(const CallPlace& place, std::string situation);
+  void fault_changed(const std::string& news);
+
+  std::map<std::string, std::uint32_t> counts_;
+  std::map<std::string, Stretch> stretches_;  ///< by program
+  std::map<std::string, std::string> faults_;  ///< what they are, by id
+  std::set<std::string> kept_;                 ///< sites in situations
+  std::map<std::pair<std::string, std::uint32_t>, CallPlace> places_;
+  std::string last_fault_ = "the start";
+  bool is_creating_ = false, has_faults_ = false;  ///< between the two a cluster has to be calm
+  std::optional<Hit> hit_;
+  bool went_on_ = false;
+};
+
+}  // namespace skidpad::explore

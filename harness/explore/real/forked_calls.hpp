@@ -1,0 +1,17 @@
+/// @file forked_calls.hpp
+/// One simulated run, forked at calls of its controllers: a trial with a mishap there costs only what comes after it.
+/// Promise: it records the bytes that `skidpad run` records for its scenario and the same seed.
+#pragma once
+
+#include "harness/explore/real/warm_cluster.hpp"
+
+namespace skidpad::explore {
+
+/// As try_from_start(), with a survey of the calls in its result.
+TrialResult try_and_survey(const Trial& trial, const TrialOptions& options);
+
+/// @param trials  like `stem` but for their expectations, with one more mishap whose call has no *
+/// @param ended   is told a trial's index and its result, with a survey; not of those whose calls do not come
+void try_at_calls(const scenario::Scenario& stem, const std::vector<Trial>& trials, const TrialOptions& options, const std::function<void(std::size_t, const TrialResult&)>& ended);
+
+}  // namespace skidpad::explore

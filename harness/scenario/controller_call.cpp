@@ -1,0 +1,64 @@
+#include "harness/scenario/controller_call.hpp"
+
+#include <fnmatch.h>
+
+#include <algorithm>
+
+#include "harness/cluster/own_controller.hpp"
+#include "harness/fault/processes.hpp"
+
+namespace skidpad::scenario {
+namespace {
+
+Callee callee_of(const runtime::HttpRequest& request) {
+  if (request.headers.get("Authorization").starts_with("AWS4")) return Callee::backup_store;
+  if (request.path().starts_with("/v3/")) return Callee::etcd;
+  return request.path().starts_with("/api") ? Callee::api : Callee::other;
+}
+
+/// Its gateway takes questions by POST, too.
+bool only_asks_etcd(const runtime::HttpRequest& request) {
+  constexpr std::string_view questions[] = {"/range", "/list", "/status", "/hash", "/hashkv", "/snapshot", "/watch"};
+  if (request.path().ends_with("/alarm")) return request.body.find("ACTIVATE") == std::string::npos;
+  return std::ranges::any_of(questions, [&request](std::string_view question) { return request.path().ends_with(question); });
+}
+
+bool is_call_pattern(std::string_view text) {
+  constexpr std::string_view methods[] = {"GET /", "HEAD /", "POST /", "PUT /", "PATCH /", "DELETE /"};
+  constexpr std::size_t size_max = 500;
+  const auto* const method = std::ranges::find_if(methods, [text](std::string_view one) { return text.starts_with(one); });
+  if (method == std::end(methods)) return false;
+  text.remove_prefix(method->size());
+  return text.size() <= size_max && text.find_first_not_of("-ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._~/%:*") == std::string_view::npos;
+}
+
+}  // namespace
+
+ControllerCall describe_call(std::string process, const runtime::HttpRequest& request) {
+  const Callee callee = callee_of(request);
+  const bool is_read = request.method == "GET" || request.method == "HEAD" || (callee == Callee::etcd && only_asks_etcd(request));
+  return {.process = std::move(process), .text = request.method + " " + std::string(request.path()), .callee = callee, .is_write = !is_read};
+}
+
+std::string site_of(const runtime::PromiseBase& awaited_by) {
+  std::string site;
+  for (const runtime::PromiseBase* frame = &awaited_by; frame != nullptr; frame = frame->caller) {
+    const std::string_view file = frame->file;
+    if (file.find("harness/runtime/") != std::string_view::npos || file.find("harness/client/") != std::string_view::npos) continue;
+    site.append(site.empty() ? "" : " < ").append(file.substr(file.rfind('/') + 1)).append(":").append(std::to_string(frame->line));
+  }
+  return site;
+}
+
+language::TextRule call_pattern_rule() {
+  return {"^(?:GET|HEAD|POST|PUT|PATCH|DELETE) /[-A-Za-z0-9._~/%:*]{0,500}$", is_call_pattern, "an HTTP method in capitals and a path without a query, such as \"PATCH /api/v1/nodes/*\""};
+}
+
+bool is_call_meant(const std::string& pattern, const ControllerCall& call) { return ::fnmatch(pattern.c_str(), call.text.c_str(), 0) == 0; }
+
+bool is_bundled_controller(std::string_view process) {
+  const fault::ProcessType* const type = fault::find_process(process);
+  return type != nullptr && (type->self_hosted_only || !type->controller.empty()) && process != cluster::own_controller_word;
+}
+
+}  // namespace skidpad::scenario

@@ -1,0 +1,39 @@
+/// @file controller_call.hpp
+/// One request of a simulated controller: what a scenario calls it, whom it asks, and where in its source it comes from.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "harness/language/rules.hpp"
+#include "harness/runtime/http/http.hpp"
+
+namespace skidpad::scenario {
+
+enum class Callee {
+  api,
+  etcd,
+  backup_store,
+  other,  ///< the machine provider, a kubelet, the health port of a pod
+};
+
+struct ControllerCall {
+  std::string process;  ///< "node_healer"
+  std::string text;     ///< "PATCH /api/v1/nodes/worker-2"
+  Callee callee = Callee::other;
+  bool is_write = false;
+};
+
+ControllerCall describe_call(std::string process, const runtime::HttpRequest& request);
+
+/// The lines that wait for a call, innermost first: "healer_steps.cpp:214 < healer.cpp:142". "" for one that a client library makes by itself.
+std::string site_of(const runtime::PromiseBase& awaited_by);
+
+/// A method and a path, in which * stands for any text.
+language::TextRule call_pattern_rule();
+bool is_call_meant(const std::string& pattern, const ControllerCall& call);
+
+/// Whether mishaps can happen to this process of a scenario.
+bool is_bundled_controller(std::string_view process);
+
+}  // namespace skidpad::scenario

@@ -1,0 +1,141 @@
+#include "harness/scenario/mishap_schedule.hpp"
+
+#include "harness/check/calm.hpp"
+#include "harness/check/describe.hpp"
+#include "harness/scenario/fault_schedule.hpp"
+#include "harness/scenario/words.hpp"
+
+namespace skidpad::scenario {
+
+using runtime::CallFate;
+using runtime::sim::SimProcess;
+
+namespace {
+
+constexpr Duration clock_ahead_by = std::chrono::minutes(10);
+constexpr Duration answer_awaited_max = std::chrono::seconds(30);
+
+runtime::HttpResponse rejection_by(Callee callee) {
+  if (callee == Callee::etcd) return {.status = 503, .body = R"({"code":14,"message":"etcdserver: no leader"})"};
+  if (callee == Callee::api) return {.status = 500, .body = R"({"kind":"Status","status":"Failure","reason":"InternalError","message":"Internal error occurred","code":500})"};
+  return {.status = 503, .body = "service unavailable"};
+}
+
+CallFate spoiled(MishapKind how, Callee callee) {
+  if (how == MishapKind::failing) return {.course = CallFate::Course::rejected, .rejection = rejection_by(callee)};
+  return {.course = how == MishapKind::timed_out ? CallFate::Course::unanswered : CallFate::Course::answer_lost};
+}
+
+history::Effects effects_of_mishap(MishapKind how, Callee callee) {
+  using enum history::Effect;
+  if (how == MishapKind::killed) return {process_ended};
+  if (how == MishapKind::frozen) return {process_frozen};
+  if (spoils_calls(how) && callee == Callee::etcd) return {steps_unsure};
+  if (spoils_calls(how) && callee == Callee::backup_store) return {backups_troubled};
+  return {};
+}
+
+/// @return  what takes it back
+std::function<void()> afflict(SimProcess& process, MishapKind how) {
+  if (how == MishapKind::clock_jump) {
+    process.machine().set_clock_offset_of(process.program_name(), clock_ahead_by);
+    return [&world = process.machine().world(), name = process.host_name(), program = process.program_name()] {
+      if (runtime::sim::Machine* const machine = world.machine(name)) machine->set_clock_offset_of(program, Duration::zero());
+    };
+  }
+  process.signal(runtime::Signal::stop);  // a kill takes effect only after the task that runs
+  if (how == MishapKind::killed) process.signal(runtime::Signal::kill);
+  return [frozen = process.weak_from_this()] {
+    if (const auto still_there = frozen.lock()) still_there->signal(runtime::Signal::resume);
+  };
+}
+
+}  // namespace
+
+MishapSchedule::MishapSchedule(RunContext& run, CallListener* listener) : run_(run), listener_(listener), world_(run.driver.simulated_world()) {
+  for (const Mishap& mishap : run_.plan.scenario.mishaps) plan(mishap);
+  for (const fault::ProcessType& process : fault::process_types()) {
+    if (process.self_hosted_only && !run_.plan.cluster.self_hosted) continue;
+    if (is_bundled_controller(process.word)) processes_[fault::program_of(process.word)] = process.word;
+  }
+  if (world_ != nullptr && (listener_ != nullptr || !planned_.empty())) world_->call_interceptor = this;
+}
+
+MishapSchedule::~MishapSchedule() {
+  *is_open_ = false;
+  if (world_ != nullptr) world_->call_interceptor = nullptr;
+}
+
+void MishapSchedule::end() {
+  if (!std::exchange(*is_open_, false) || world_ == nullptr) return;
+  for (const Planned& planned : planned_) {
+    if (planned.until) continue;
+    const std::string reason = planned.mishap.process + " made " + check::counted(planned.calls_seen, "call") + " like " + planned.mishap.call + ", and " + std::to_string(planned.mishap.skip) + " were to be skipped";
+    run_.recorder.event(run_.now(), history::event_kind::fault_not_made, planned.id, {{"reason", reason}});
+    run_.observer.note(planned.id + " did not happen: " + reason);
+  }
+}
+
+MishapSchedule::Planned& MishapSchedule::plan(Mishap mishap) {
+  return planned_.emplace_back(Planned{.mishap = std::move(mishap), .id = "mishap-" + std::to_string(planned_.size() + 1)});
+}
+
+CallFate MishapSchedule::fate_of(runtime::Runtime& caller, const runtime::HttpRequest& request, const runtime::PromiseBase& awaited_by) {
+  auto& process = static_cast<SimProcess&>(caller);
+  const auto controller = processes_.find(process.program_name());
+  if (!*is_open_ || controller == processes_.end()) return {};
+  const ControllerCall call = describe_call(controller->second, request);
+  Planned* due = nullptr;
+  for (Planned& planned : planned_) {
+    if (planned.mishap.process != call.process || !is_call_meant(planned.mishap.call, call)) continue;
+    const bool lasts = spoils_calls(planned.mishap.how) && planned.until && caller.now() < *planned.until;
+    if (planned.calls_seen++ == planned.mishap.skip || (lasts && due == nullptr)) due = &planned;
+  }
+  CallListener::Wish wish = listener_ == nullptr ? CallListener::Wish() : listener_->before(call, awaited_by, due != nullptr);
+  if (due == nullptr && wish.mishap) {
+    due = &plan(std::move(*wish.mishap));
+    due->calls_seen = due->mishap.skip + 1;
+  }
+  return due == nullptr ? CallFate{.ended = std::move(wish.ended)} : strike(*due, process, call);
+}
+
+CallFate MishapSchedule::strike(Planned& planned, SimProcess& process, const ControllerCall& call) {
+  if (spoils_calls(planned.mishap.how)) {
+    if (!planned.until) begin(planned, process, call);
+    return spoiled(planned.mishap.how, call.callee);
+  }
+  const auto when_answered = [this, is_open = is_open_, &planned, &process, call](bool) {
+    if (*is_open) begin(planned, process, call);
+  };
+  return {.course = CallFate::Course::interrupted, .ended = when_answered};
+}
+
+void MishapSchedule::begin(Planned& planned, SimProcess& process, const ControllerCall& call) {
+  const MishapKind how = planned.mishap.how;
+  const Duration lasts = run_.plan.resolved(planned.mishap.duration.value_or(TimeSpan()));
+  const Instant until = process.now() + lasts;
+  planned.until = until;
+  history::FaultInterval fault;
+  fault.id = planned.id;
+  fault.kind = std::string(check::mishap_prefix) + std::string(to_word(how));
+  fault.process = call.process;
+  fault.layer = fault::find_process(call.process)->layer;
+  fault.effects = effects_of_mishap(how, call.callee);
+  fault.targets = {process.host_name()};
+  run_.recorder.fault_injected(run_.now(), fault);
+  run_.recorder.fault_witness(run_.now(), fault.id, {.name = "simulator", .independent = false, .confirmed = true, .evidence = call.text, .time = run_.now()});
+  run_.observer.note(fault.id + ": " + std::string(to_word(how)) + " at " + call.text + " of " + call.process + " on " + process.host_name());
+  const Instant over = until + (how == MishapKind::timed_out ? answer_awaited_max : Duration(std::chrono::milliseconds(10)));
+  const Duration rest = spoils_calls(how) ? check::rest_after_errors(lasts, run_.plan.timers) : Duration::zero();
+  run_.mishaps_felt_until = std::max(run_.mishaps_felt_until, over + rest + time_to_catch_up(run_.plan.timers));
+  std::function<void()> undo = spoils_calls(how) ? nullptr : afflict(process, how);
+  if (how != MishapKind::killed) run_.tasks.spawn("heal " + fault.id, take_back(fault.id, over, std::move(undo)));
+}
+
+Task<void> MishapSchedule::take_back(std::string id, Instant due, std::function<void()> undo) {
+  co_await run_.runtime.sleep_until(due);
+  if (undo) undo();
+  run_.recorder.fault_healed(run_.now(), id);
+}
+
+}  // namespace skidpad::scenario

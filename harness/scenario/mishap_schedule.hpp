@@ -1,0 +1,48 @@
+/// @file mishap_schedule.hpp
+/// Lets a scenario's mishaps happen, each at its call of a simulated controller, and records them as faults.
+/// Promise: until the first one happens the run is the same as without any. One whose call never comes is recorded as not made.
+#pragma once
+
+#include <list>
+
+#include "harness/runtime/http/call_interceptor.hpp"
+#include "harness/runtime/sim/world.hpp"
+#include "harness/scenario/call_listener.hpp"
+#include "harness/scenario/run_context.hpp"
+
+namespace skidpad::scenario {
+
+class MishapSchedule final : private runtime::CallInterceptor {
+ public:
+  /// Both outlive it. @param listener  may be null
+  MishapSchedule(RunContext& run, CallListener* listener);
+  MishapSchedule(const MishapSchedule&) = delete;
+  MishapSchedule& operator=(const MishapSchedule&) = delete;
+  ~MishapSchedule();
+
+  /// None happens from now on.
+  void end();
+
+ private:
+  struct Planned {
+    Mishap mishap;
+    std::string id;
+    std::uint32_t calls_seen = 0;
+    std::optional<Instant> until;  ///< once it has happened
+  };
+
+  runtime::CallFate fate_of(runtime::Runtime& caller, const runtime::HttpRequest& request, const runtime::PromiseBase& awaited_by) override;
+  Planned& plan(Mishap mishap);
+  runtime::CallFate strike(Planned& planned, runtime::sim::SimProcess& process, const ControllerCall& call);
+  void begin(Planned& planned, runtime::sim::SimProcess& process, const ControllerCall& call);
+  Task<void> take_back(std::string id, Instant due, std::function<void()> undo);
+
+  RunContext& run_;
+  CallListener* listener_;
+  runtime::sim::World* world_;                                 ///< null on other drivers
+  std::map<std::string, std::string, std::less<>> processes_;  ///< by their programs
+  std::list<Planned> planned_;
+  std::shared_ptr<bool> is_open_ = std::make_shared<bool>(true);  ///< calls may outlast this
+};
+
+}  // namespace skidpad::scenario

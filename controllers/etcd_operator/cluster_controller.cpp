@@ -55,6 +55,7 @@ Task<Result<Duration>> ClusterController::reconcile() {
   auto saved = co_await memory_.save();
   if (!done) co_return done.error();
   if (!saved) co_return saved.error();
+  if (action.verb == Action::Verb::nothing && !seen.spec.paused) co_await tools.drop_certificates_left();
   co_return done.value() || !memory_.status.rest.value("settled", false) ? soon : later;
 }
 

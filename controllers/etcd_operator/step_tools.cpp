@@ -57,6 +57,14 @@ Task<void> StepTools::drop_certificates(std::string member) const {
     auto removed = co_await around.client.remove(client::types::secrets, client::namespace_of(seen.object), member_secret_name(member));
     if (removed || removed.error().code == ErrorCode::not_found) co_return;
   }
+  memory.secrets_left.insert(std::move(member));
+}
+
+Task<void> StepTools::drop_certificates_left() const {
+  if (memory.secrets_left.empty()) co_return;
+  const std::string member = *memory.secrets_left.begin();
+  auto removed = co_await around.client.remove(client::types::secrets, client::namespace_of(seen.object), member_secret_name(member));
+  if (removed || removed.error().code == ErrorCode::not_found) memory.secrets_left.erase(member);
 }
 
 }  // namespace skidpad::controllers::etcd_operator

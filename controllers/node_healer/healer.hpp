@@ -110,6 +110,7 @@ class Healer {
   Instant fuse_hold_until_{};
   std::optional<Instant> api_answered_;
   std::optional<std::pair<std::string, Instant>> waiting_since_;  ///< replacement, by our clock
+  std::optional<std::pair<std::string, Instant>> ordered_;        ///< likewise, the last one that we ordered ourselves
   std::optional<Duration> look_again_in_;
   std::string told_why_;                   ///< the last reason for waiting that was logged
 };

@@ -192,6 +192,7 @@ Task<Result<void>> Healer::make_machine() {
   } else if (!made) {
     co_return made.error();
   }
+  if (!remediation.created_at) ordered_.emplace(remediation.replacement, runtime_.now());
   if (!remediation.created_at) remediation.created_at = runtime_.wall_now();
   CO_TRY(co_await tell("MachineCreated", "Machine " + remediation.replacement + " was created to replace it", ""));
   remediation.created = true;  // only now, or nobody would tell it again
@@ -316,6 +317,7 @@ Task<Result<std::string>> Healer::replacement_trouble() {
   if (!waiting_since_ || waiting_since_->first != remediation.replacement) {
     Duration waited{};
     if (remediation.created_at && *remediation.created_at < runtime_.wall_now()) waited = runtime_.wall_now() - *remediation.created_at;
+    if (ordered_ && ordered_->first == remediation.replacement) waited = now - ordered_->second;  // the wall clock may have jumped since
     waiting_since_.emplace(remediation.replacement, now - waited);
   }
   const Duration waited = now - waiting_since_->second;

@@ -196,6 +196,7 @@ bool waits_for_lost_nodes(const Component& component, const Target& target, cons
   if (!std::all_of(all.begin(), all.end(), [](const Instance& instance) { return instance.lost || instance.serves; })) return false;
   const auto lost = static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [](const Instance& instance) { return instance.lost; }));
   const bool only_they_differ = is_tried && std::all_of(all.begin(), all.end(), [&](const Instance& instance) { return instance.lost || instance.is(target); });
+  if (step.verb == Verb::replace && step.instance.lost && 2 * lost < all.size()) return true;
   return only_they_differ || (step.verb == Verb::wait && lost > 0 && 2 * lost < all.size());
 }
 

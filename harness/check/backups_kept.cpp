@@ -65,18 +65,37 @@ std::vector<std::string> overtaken_backups(const history::RunRecord& record) {
 
 }  // namespace
 
+namespace {
+
+/// One that is hit between storing an object and reading it back, or deleting it, does not count it, and leaves it to be pruned.
+std::set<std::string> stored_by_hindered_operator(const history::RunRecord& record) {
+  const std::vector<Disturbance> hits = times_of(record, [](const history::FaultInterval& fault) { return is_mishap(fault) && fault.process == "etcd_operator"; });
+  std::set<std::string> seen, found;
+  for (const Event& event : record.events) {
+    if (event.kind != etcd_backups_event) continue;
+    for (const Json& object : list_at(event.fields, {"objects"})) {
+      const std::string name = text_at(object, {"name"});
+      if (seen.insert(name).second && overlaps(hits, event.time - time_to_look(record), event.time + heard_late_max)) found.insert(name);
+    }
+  }
+  return found;
+}
+
+}  // namespace
+
 ConductResult check_backups_kept(const history::RunRecord& record) {
   ConductResult result;
   constexpr Duration told_by = std::chrono::seconds(3);  ///< a status is written later than an object is deleted
   std::set<std::string> store_faults;
   std::map<std::string, Duration> missing_since;  ///< what the operator counts
   std::map<std::string, Duration> damaged_since;  ///< what it does not, and who looks for a backup may take for one
+  const std::set<std::string> unverified = stored_by_hindered_operator(record);
   const auto judge_missing = [&](Duration now) {
     for (const auto& [name, since] : missing_since) {
       if (now - since >= told_by) result.evidence.push_back("since " + describe(since) + " the operator counts " + name + ", and the store has no whole object of that name");
     }
     for (const auto& [name, since] : damaged_since) {
-      if (now - since >= told_by) result.evidence.push_back("since " + describe(since) + " there is " + name + " in the store, which is damaged");
+      if (now - since >= told_by && !unverified.contains(name)) result.evidence.push_back("since " + describe(since) + " there is " + name + " in the store, which is damaged");
     }
   };
   const std::map<std::int64_t, Duration> restored_at = restored_revisions(record);

@@ -540,6 +540,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
   std::set<std::string> ever_run;            ///< releases, until the look before
   bool backups = false, backed_up = false;  ///< whether there are any, and a new one since the change was asked for
   std::set<std::string> stored;
+  std::optional<Duration> last_stored;
   constexpr Duration seen_late_max = std::chrono::seconds(1);  ///< members and store are looked at in turn
   std::optional<std::pair<Duration, std::string>> unsecured;   ///< when the first member changed without a backup that we had seen
   bool disturbed = false;    ///< by more than its owner's changes
@@ -558,7 +559,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
     if (history::is_cleanup(event)) break;
     if (history::effects_of(event).has(Effect::etcd_changed)) {
       changing = true;
-      backed_up = false;
+      backed_up = last_stored && event.time - *last_stored < std::chrono::seconds(1);  // dates are in whole seconds
       wanted.clear();
       stopped.clear();
     } else if (event.kind == kind::fault_injected) {
@@ -570,10 +571,12 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
       stopped.clear();
     }
     if (event.kind == etcd_backups_event) {
-      backups = true;
+      const bool was_watched = std::exchange(backups, true);
+      const std::size_t stored_before = stored.size();
       for (const Json& object : list_at(event.fields, {"objects"})) backed_up |= bool_at(object, {"whole"}) && stored.insert(text_at(object, {"name"})).second;
       // While the store does not answer us, we have only the operator's word.
       for (const Json& name : list_at(event.fields, {"claimed"})) backed_up |= !bool_at(event.fields, {"answers"}, true) && stored.insert(name.get<std::string>()).second;
+      if (was_watched && stored.size() > stored_before) last_stored = event.time;
       if (backed_up && unsecured && event.time - unsecured->first <= seen_late_max) unsecured.reset();
     }
     if (event.kind != etcd_members_event) continue;

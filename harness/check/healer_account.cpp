@@ -45,7 +45,9 @@ class Workers {
     else ill_.insert(node);
     if (deleted || well_.contains(node) || wish == "leave_alone") waiting_.erase(node);
     else waiting_.try_emplace(node, event.time);
-    return !(deleted && wish == "leave_alone");
+    if (wish == "replace") unwanted_.insert(node);
+    else if (wish.empty()) unwanted_.erase(node);
+    return wish != "leave_alone" || !(deleted || unwanted_.contains(node));  // of two wishes the record shows only this one
   }
 
   /// One that is being replaced counts until it is gone, though its replacement may be well already.
@@ -65,7 +67,7 @@ class Workers {
   }
 
   std::size_t wanted_ = 0;
-  std::set<std::string> well_, ill_, others_;
+  std::set<std::string> well_, ill_, unwanted_, others_;
   std::map<std::string, Duration> waiting_;
 };
 

@@ -29,6 +29,16 @@ bool follows_node_deleted_unseen(const history::RunRecord& record, const std::st
   return !times_of(record, [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_deleted) && std::any_of(fault.targets.begin(), fault.targets.end(), is_in_its_place); }).empty();
 }
 
+/// Nor does the zone of a deleted Node outlive the healers that saw it, until one of them has begun its replacement.
+bool may_have_lost_zone(const history::RunRecord& record, const std::string& node) {
+  if (std::none_of(record.events.begin(), record.events.end(), [](const history::Event& event) { return event.kind == history::event_kind::object && event.fields.contains("zone"); })) return false;
+  const std::vector<Remediation> all = remediations(record.events);
+  return std::any_of(all.begin(), all.end(), [&](const Remediation& one) {
+    const auto deletions = times_of(record, [&one](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_deleted) && fault.is_on(one.node); });
+    return place_of(one.node) == place_of(node) && !deletions.empty() && deletions.front().begin < one.started && overlaps(controller_absences(record), deletions.front().begin, one.started);
+  });
+}
+
 }  // namespace
 
 std::size_t count_retired_workers(const history::RunRecord& record) {
@@ -63,7 +73,7 @@ ConductResult check_machines_match_nodes(const history::RunRecord& record) {
     if (!holds(machines, node)) result.evidence.push_back("node " + node.get<std::string>() + " has no machine");
   }
   for (const Json& node : runtime::list_at(seen->fields, {"unlabelled"})) {
-    if (!may_lack_labels(record, node.get<std::string>(), seen->time)) result.evidence.push_back("node " + node.get<std::string>() + " lacks the role of a worker, or its zone");
+    if (!may_lack_labels(record, node.get<std::string>(), seen->time) && !may_have_lost_zone(record, node.get<std::string>())) result.evidence.push_back("node " + node.get<std::string>() + " lacks the role of a worker, or its zone");
   }
   for (const Json& node : runtime::list_at(seen->fields, {"in_no_pool"})) {
     if (!follows_node_deleted_unseen(record, node.get<std::string>()) && !may_lack_labels(record, node.get<std::string>(), seen->time)) result.evidence.push_back("node " + node.get<std::string>() + " lacks a label that the owner had given to the one before it");

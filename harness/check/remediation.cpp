@@ -304,6 +304,8 @@ ConductResult check_nodes_replaced(const history::RunRecord& record, const std::
     ConductResult result{Verdict::fail, events_say + ", expected " + std::to_string(wanted), std::move(evidence)};
     return finished < wanted ? by_absence(std::move(result)) : result;
   }
+  const auto ends_healer = [](const history::FaultInterval& fault) { return is_mishap(fault) && fault.process == "node_healer" && fault.effects.has_any({history::Effect::process_ended, history::Effect::process_frozen}); };
+  if (counted_by_healer.value_or(0) < static_cast<double>(wanted) && !times_of(record, ends_healer).empty()) return {Verdict::pass, events_say + "; the counter ended with its healer", std::move(evidence)};
   if (!counted_by_healer) {
     // A labelled counter that never moved has no series; that is honest only when nothing was to be counted.
     if (wanted == 0) return {Verdict::pass, "none replaced, and " + metric + " never appeared", std::move(evidence)};

@@ -28,7 +28,18 @@ TEST(SameEnd, HoldsForEqualRunsAndNamesWhatDiffers) {
   say(calm, "etcd_status", "data", {{"phase", "Running"}, {"voters", 1}});
   const ConductResult result = check_same_end(crashed, calm);
   EXPECT_EQ(result.verdict, Verdict::fail);
-  EXPECT_EQ(result.evidence, (std::vector<std::string>{"etcd_status of data, phase: \"Recovering\" with the crash, \"Running\" without"}));
+  EXPECT_EQ(result.evidence, (std::vector<std::string>{"etcd_status of data, phase: Recovering with the crash, Running without"}));
+}
+
+TEST(SameEnd, CanBeExpectedByFacts) {
+  history::RunRecord record = sample_record();
+  say(record, "etcd_status", "data", {{"voters", 3}});
+  record.header.expectations.end = facts_of_end(record);
+  EXPECT_EQ(check_expected_end(record).verdict, Verdict::pass);
+  record.header.expectations.end = {"etcd_status of data, voters: 5", "node worker-9: replaced"};
+  const ConductResult result = check_expected_end(record);
+  EXPECT_EQ(result.verdict, Verdict::fail);
+  EXPECT_EQ(result.evidence, (std::vector<std::string>{R"(expected "etcd_status of data, voters: 5", and it is 3)", R"(expected "node worker-9: replaced", and the run has no such fact)"}));
 }
 
 TEST(SameEnd, NoticesANodeThatIsReplacedOnlyOnce) {

@@ -628,7 +628,10 @@ TEST(Explorer, LeavesAScenarioWhoseRunsCostTooMuch) {
   EXPECT_GT(explore::explore(options, [](const explore::Exploration&, const explore::Finding*) {}).runs, 1);
   std::ifstream runs(options.folder + "/runs.jsonl");
   std::set<std::uint64_t> clusters;  // by seed
-  for (std::string line; std::getline(runs, line);) EXPECT_TRUE(clusters.insert(Json::parse(line).at("seed").get<std::uint64_t>()).second) << "a second run on this cluster: " << line;
+  for (std::string line; std::getline(runs, line);) {
+    const Json run = Json::parse(line);
+    EXPECT_TRUE(run.contains("site") || clusters.insert(run.at("seed").get<std::uint64_t>()).second) << "a second run on this cluster: " << line;
+  }
   std::filesystem::remove_all(options.folder);
 }
 

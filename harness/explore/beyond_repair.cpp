@@ -111,6 +111,18 @@ bool has_healer_given_up(const history::RunRecord& record) {
   return false;
 }
 
+/// The healer had not written down that the old machine is gone, and leaves the Node alone as it is asked to.
+bool is_replacement_held_for_good(const history::RunRecord& record) {
+  std::string replaced;
+  std::map<std::string, std::string> wishes;
+  for (const history::Event& event : record.events) {
+    if (event.kind == history::event_kind::phase && event.subject == "steady_state_after") break;
+    if (event.kind == history::event_kind::remediation) replaced = runtime::text_at(event.fields, {"state"}) == "started" ? "Node/" + event.subject : "";
+    if (event.kind == history::event_kind::object) wishes[event.subject] = runtime::text_at(event.fields, {"change"}) == "deleted" ? "" : runtime::text_at(event.fields, {"wish"});
+  }
+  return wishes[replaced] == "leave_alone" && !check::faults_beyond_workers(record).empty();
+}
+
 /// It has no way back, and waits for a person.
 bool is_upgrade_halted_by_fault(const history::RunRecord& record) {
   std::optional<runtime::Duration> halted;
@@ -133,6 +145,7 @@ std::string why_beyond_repair(const history::RunRecord& record, const check::Jud
   if (is_quorum_destroyed(record)) return "its faults together destroyed the quorum of the etcd operator's cluster, and no recovery is allowed";
   if (is_all_data_destroyed(record)) return "its faults together destroyed the data of all voters of the etcd operator's cluster, and there is no backup";
   if (is_zone_lost_at_once(record)) return "its faults together silenced all workers of a zone at once, and such are not replaced";
+  if (is_replacement_held_for_good(record)) return "its owner has paused a replacement for good before the hindered node healer was done";
   if (has_healer_given_up(record)) return "there were no new machines until the node healer had used up its tries";
   return is_fuse_blown(record) ? "while the node healer was hindered, more workers were lost than its fuse allows" : "";
 }

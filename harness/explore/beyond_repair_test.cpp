@@ -55,6 +55,17 @@ TEST(BeyondRepair, AreLossesThatAddUpToTheFuseWhileTheHealerIsHindered) {
   EXPECT_FALSE(is_excused_by_fuse({"a", "b"}, true, "failed"));
 }
 
+TEST(BeyondRepair, IsAReplacementThatStaysPaused) {
+  for (const std::string last_wish : {"leave_alone", ""}) {
+    check::testing::Story story;
+    story.event(history::event_kind::fault_injected, "calls", {{"fault_kind", "disturb_calls"}, {"targets", {"control-plane-1"}}});
+    story.event(history::event_kind::remediation, "a", {{"state", "started"}});
+    story.event(history::event_kind::object, "Node/a", {{"wish", "leave_alone"}});
+    story.event(history::event_kind::object, "Node/a", {{"wish", last_wish}});
+    EXPECT_EQ(why_beyond_repair(story.record, {}).empty(), last_wish.empty());
+  }
+}
+
 TEST(BeyondRepair, IsAWorkerThatWasGivenUpAfterAllTriesWithoutMachines) {
   for (const int tries : {5, 2}) {
     check::testing::Story story;

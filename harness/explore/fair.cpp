@@ -105,6 +105,9 @@ bool is_fair(const scenario::Mishap& mishap, bool is_after_faults, const Scenari
     const bool has_wrong_clock = std::any_of(base.faults.begin(), base.faults.end(), [](const Fault& fault) { return fault.settings.has("offset"); });
     if (has_wrong_clock || !base.controllers.runs(mishap.process) || !bears_wrong_clock(base, mishap.process)) return false;
   }
+  // An operator that sees no progress for longer than its owner allows is right to turn back.
+  const auto settings = base.controllers.settings.find(mishap.process);
+  if (settings != base.controllers.settings.end() && settings->second.has("progress_deadline") && spoils_calls(mishap.how) && mishap.duration) return false;
   return is_after_faults || retirement_in(base.faults) == base.faults.end();
 }
 

@@ -13,7 +13,8 @@ using runtime::sim::SimProcess;
 namespace {
 
 constexpr Duration clock_ahead_by = std::chrono::minutes(10);
-constexpr Duration answer_awaited_max = std::chrono::seconds(30);
+
+Duration answer_awaited_max(Callee callee) { return std::chrono::seconds(callee == Callee::backup_store ? 60 : 30); }
 
 runtime::HttpResponse rejection_by(Callee callee) {
   if (callee == Callee::etcd) return {.status = 503, .body = R"({"code":14,"message":"etcdserver: no leader"})"};
@@ -125,7 +126,7 @@ void MishapSchedule::begin(Planned& planned, SimProcess& process, const Controll
   run_.recorder.fault_injected(run_.now(), fault);
   run_.recorder.fault_witness(run_.now(), fault.id, {.name = "simulator", .independent = false, .confirmed = true, .evidence = call.text, .time = run_.now()});
   run_.observer.note(fault.id + ": " + std::string(to_word(how)) + " at " + call.text + " of " + call.process + " on " + process.host_name());
-  const Instant over = until + (how == MishapKind::timed_out ? answer_awaited_max : Duration(std::chrono::milliseconds(10)));
+  const Instant over = until + (how == MishapKind::timed_out ? answer_awaited_max(call.callee) : Duration(std::chrono::milliseconds(10)));
   const Duration rest = spoils_calls(how) ? check::rest_after_errors(lasts, run_.plan.timers) : Duration::zero();
   run_.mishaps_felt_until = std::max(run_.mishaps_felt_until, over + rest + time_to_catch_up(run_.plan.timers));
   std::function<void()> undo = spoils_calls(how) ? nullptr : afflict(process, how);

@@ -1,0 +1,108 @@
+#include "harness/explore/mishap_guide.hpp"
+
+#include <gtest/gtest.h>
+
+#include "harness/explore/agenda.hpp"
+#include "harness/scenario/words.hpp"
+
+namespace skidpad::explore {
+namespace {
+
+/// One write from each of the lines `first` to `last`.
+Survey survey_of_lines(int first, int last, Work work = 1'000'000) {
+  Survey survey{.work = work, .seconds = 600};
+  for (int line = first; line <= last; ++line) {
+    survey.places.push_back({.process = "node_healer", .call = "PUT /" + std::to_string(line), .site = "a.cpp:" + std::to_string(line), .situations = {"after power_off"}, .is_write = true});
+  }
+  return survey;
+}
+
+TEST(MishapGuide, TriesEachMishapOnceAndThenEnds) {
+  const scenario::Scenario scenario;
+  MishapGuide guide(1);
+  guide.learn(scenario, survey_of_lines(1, 10));
+  std::set<std::string> tried;
+  while (const auto next = guide.next()) {
+    for (const Aim& aim : next->second.aims) ASSERT_TRUE(tried.insert(in_words(aim.mishap)).second) << in_words(aim.mishap);
+  }
+  for (int line = 1; line <= 10; ++line) {
+    for (const std::string how : {"failing", "timed_out", "answer_lost", "killed"}) EXPECT_TRUE(tried.contains(how + " at call 1 of node_healer to PUT /" + std::to_string(line)));
+  }
+}
+
+TEST(MishapGuide, TakesTheCheapScenarioAndACostlyOneForWhatOnlyThatHas) {
+  const scenario::Scenario cheap, costly;
+  MishapGuide guide(1);
+  guide.learn(costly, survey_of_lines(1, 2, 100'000'000));
+  guide.learn(cheap, survey_of_lines(1, 1));
+  EXPECT_EQ(guide.by_novelty(), (std::vector{&cheap, &costly}));
+  auto next = guide.next().value();
+  EXPECT_EQ(next.first, &cheap);
+  while (next.first == &cheap) next = guide.next().value();
+  EXPECT_EQ(next.second.aims.front().site, "a.cpp:2");
+}
+
+TEST(MishapGuide, AddsASecondMishapOnlyAtLinesThatTheFirstHasShown) {
+  const scenario::Scenario scenario;
+  MishapGuide guide(1);
+  guide.learn(scenario, survey_of_lines(1, 1));
+  const Sweep first = guide.next().value().second;
+  guide.learn(scenario, first, first.aims.front(), survey_of_lines(1, 2));
+  std::set<std::string> second_sites;
+  while (const auto next = guide.next()) {
+    if (next->second.before != std::vector{first.aims.front().mishap}) continue;
+    for (const Aim& aim : next->second.aims) second_sites.insert(aim.site);
+  }
+  EXPECT_EQ(second_sites, std::set<std::string>{"a.cpp:2"});
+}
+
+/// The turn that began last ends first.
+std::vector<std::string> agenda_with_jobs(std::size_t jobs) {
+  std::vector<scenario::Scenario> scenarios(3);
+  const std::vector<scenario::Scenario> none;
+  Agenda agenda(scenarios, none, 7);
+  std::vector<std::string> told;
+  std::vector<Turn> running;
+  while (told.size() < 120) {
+    if (const auto turn = running.size() < jobs ? agenda.next() : std::nullopt) {
+      told.push_back(turn->name() + " of " + std::to_string(turn->scenario - scenarios.data()) + (turn->sweep ? ": " + in_words(turn->sweep->aims.front().mishap) : ""));
+      running.push_back(*turn);
+      continue;
+    }
+    const int line = 30 * static_cast<int>(running.back().number);
+    agenda.learn(running.back(), 0, survey_of_lines(line, line + 40));
+    agenda.ended(running.back());
+    running.pop_back();
+  }
+  return told;
+}
+
+TEST(Agenda, IsTheSameWithAnyNumberOfJobs) {
+  const std::vector<std::string> alone = agenda_with_jobs(1);
+  EXPECT_EQ(agenda_with_jobs(5), alone);
+  EXPECT_TRUE(alone[2].starts_with("written-"));
+  EXPECT_GT(std::ranges::count_if(alone, [](const std::string& turn) { return turn.starts_with("sweep-"); }), 40);
+}
+
+TEST(CallSurvey, KeepsTheFirstCallAfterAFaultAndTheLastBeforeAStep) {
+  CallSurvey survey;
+  const auto happen = [&survey](std::string_view kind, Json fields) {
+    history::Event event;
+    event.kind = kind;
+    event.fields = std::move(fields);
+    survey.recorded(event);
+  };
+  const auto call = [&survey](bool is_served) {
+    if (const auto ended = survey.note({.process = "node_healer", .text = "GET /a"}, "a.cpp:1", false, {}, 0)) ended(is_served);
+  };
+  call(true);
+  happen(history::event_kind::fault_injected, {{"fault_kind", "power_off"}});
+  for (const bool is_served : {false, true, true, true}) call(is_served);
+  happen(history::event_kind::kubernetes_event, {{"source", "node-healer"}, {"reason", "MachineCreated"}});
+  std::map<std::uint32_t, std::string> kept;
+  for (const CallPlace& place : survey_from(to_json(survey.result())).places) kept[place.skip] = place.situations.front();
+  EXPECT_EQ(kept, (std::map<std::uint32_t, std::string>{{2, "after power_off"}, {4, "before MachineCreated"}}));
+}
+
+}  // namespace
+}  // namespace skidpad::explore

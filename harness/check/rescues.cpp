@@ -62,6 +62,15 @@ void judge_unwanted(const history::RunRecord& record, const history::Event& made
   }
 }
 
+/// An Event that the API has refused is sent again, when the pod has long been running.
+bool is_told_late(const history::RunRecord& record, const history::Event& rescued, const std::string& pod) {
+  const std::vector<Disturbance> troubles = times_of(record, hits_checkpointer);
+  return std::any_of(record.events.data(), &rescued, [&](const history::Event& event) {
+    const Duration ago = rescued.time - event.time;
+    return ago > heard_late_max && ago < std::chrono::minutes(2) && event.subject.ends_with(pod) && text_at(event.fields, {"reason"}) == "Created" && overlaps(troubles, event.time, event.time);
+  });
+}
+
 }  // namespace
 
 ConductResult check_rescues(const history::RunRecord& record) {
@@ -104,6 +113,7 @@ ConductResult check_rescues(const history::RunRecord& record) {
     const Duration lasting = event.time - *deployment->second.since;
     rescues += is_made;
     if (is_made && name == "kube-scheduler") judge_unwanted(record, event, result.evidence);
+    if (is_made && is_told_late(record, event, name + std::string(ending))) continue;
     const bool is_back_just_now = is_ready && lasting <= heard_late_max;
     if (is_made && !is_back_just_now && (is_ready || event.time - deployment->second.missed_since < patience))
       result.evidence.push_back("at " + describe(event.time) + ": a pod was made in place of " + name + ", of which one was Ready" + (is_ready ? "" : " " + describe(lasting) + " before"));

@@ -325,8 +325,9 @@ void FaultSchedule::await_controllers_after(const Fault& fault, Instant end, Dur
   const bool is_of_calls = fault.effects() == history::Effects() && (fault.process || fault.kind->needs == driver::Capability::replace_machines);
   const bool fails_calls = fault.duration && (is_of_calls || fault.effects().has_any({history::Effect::machines_locked, history::Effect::steps_unsure}));
   const bool holds_healer_back = fault.duration && fault.effects().has(history::Effect::node_marked);
-  // A steady state need not ask for nodes, and a kubelet that goes on tells of its own only at its next turn.
-  if (fault.duration && fault.process == "kubelet") controllers_caught_up_ = std::max(controllers_caught_up_, end + run_.plan.timers.node_status_update_frequency);
+  // A steady state may hold all along, and the end of the fault has to be seen. A kubelet that goes on tells of its Node only at its next turn.
+  const Duration seen_within = fault.process == "kubelet" ? run_.plan.timers.node_status_update_frequency : std::chrono::milliseconds(100);
+  if (fault.duration) controllers_caught_up_ = std::max(controllers_caught_up_, end + seen_within);
   if (fault.layer() != "controllers" && !fails_calls && !holds_healer_back) return;
   const history::Timers& timers = run_.plan.timers;
   const Duration backoff = fails_calls ? check::rest_after_errors(failed_for, timers) : Duration::zero();

@@ -1,1 +1,1 @@
-error: unknown-key.input.yaml:27:1: deadlines: is not a key here, did you mean "deadline"?; expected one of name, behaviours, drivers, profile, topology, releases, controllers, workload, steady_state, faults, blast_radius, stop_when, probes, expect, deadline, give_up_after
+error: unknown-key.input.yaml:27:1: deadlines: is not a key here, did you mean "deadline"?; expected one of name, behaviours, drivers, profile, topology, releases, controllers, workload, steady_state, faults, mishaps, blast_radius, stop_when, probes, expect, deadline, give_up_after

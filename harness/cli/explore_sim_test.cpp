@@ -570,6 +570,7 @@ TEST(Explorer, MakesOnlyTheFirstOfManyAlikeSmall) {
   options.trial.profile = scenario::ProfileName::fast;
   options.workers = 1;
   options.folder = std::filesystem::temp_directory_path() / ("explore-alike-" + std::to_string(::getpid()));
+  options.tries_mishaps = false;
   options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial& next, const explore::TrialEnded& ended) {
     explore::TrialResult result{.verdict = "fail", .failed = {"recovery_within_limit"}, .reason = "it always fails"};
     result.work = 10'000'000;  // ends each turn
@@ -620,6 +621,7 @@ TEST(Explorer, LeavesAScenarioWhoseRunsCostTooMuch) {
   options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
   options.trial.profile = scenario::ProfileName::fast;
   options.folder = std::filesystem::temp_directory_path() / ("explore-costs-" + std::to_string(::getpid()));
+  options.tries_mishaps = false;
   options.runs_max = 30;
   options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial& next, const explore::TrialEnded& ended) {
     while (const auto trial = next()) ended(*trial, {.verdict = "too_long"});
@@ -628,10 +630,7 @@ TEST(Explorer, LeavesAScenarioWhoseRunsCostTooMuch) {
   EXPECT_GT(explore::explore(options, [](const explore::Exploration&, const explore::Finding*) {}).runs, 1);
   std::ifstream runs(options.folder + "/runs.jsonl");
   std::set<std::uint64_t> clusters;  // by seed
-  for (std::string line; std::getline(runs, line);) {
-    const Json run = Json::parse(line);
-    EXPECT_TRUE(run.contains("site") || clusters.insert(run.at("seed").get<std::uint64_t>()).second) << "a second run on this cluster: " << line;
-  }
+  for (std::string line; std::getline(runs, line);) EXPECT_TRUE(clusters.insert(Json::parse(line).at("seed").get<std::uint64_t>()).second) << "a second run on this cluster: " << line;
   std::filesystem::remove_all(options.folder);
 }
 

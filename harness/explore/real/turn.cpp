@@ -50,7 +50,7 @@ std::optional<TrialResult> try_as_written(const ExploreOptions& options, const T
     return std::nullopt;
   }
   const Trial trial{.scenario = *turn.scenario, .keep_in = finds.as_found(), .is_variation = false};
-  TrialResult result = turn.is_surveyed ? try_and_survey(trial, trial_options) : try_from_start(trial, trial_options);
+  TrialResult result = turn.is_surveyed && options.tries_mishaps ? try_and_survey(trial, trial_options) : try_from_start(trial, trial_options);
   if (result.verdict == "pass") tell({{"survey", to_json(std::exchange(result.survey, {}))}, {"aim", 0}});
   tell(line_of_run(turn.scenario->name, trial_options, result, {}));
   if (result.verdict == "unknown" || result.verdict == "too_long") tell({{"undecided", turn.scenario->name + " as it is written: " + result.reason}});

@@ -15,6 +15,7 @@ set(optimised
   harness/scenario/pivot_watch
   harness/scenario/steady_state_watch
   harness/check/
+  harness/explore/blow_guide
   harness/explore/call_survey
   harness/explore/mishap_guide
   harness/gate/evidence

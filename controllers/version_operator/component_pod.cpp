@@ -70,4 +70,16 @@ runtime::Task<Instance> instance_of(client::KubernetesClient& client, client::Ob
   co_return instance;
 }
 
+runtime::Task<Instance> behind_mirror(client::ObjectPointer pod, Instance instance, PodQuestion question) {
+  // Only its kubelet tells of containers; the pod is called not Ready by whoever misses that kubelet.
+  const bool is_unreported = !instance.is_ready && client::condition_status(*pod, "ContainersReady") == "True";
+  if (question.probe == nullptr || !is_unreported) co_return instance;
+  const auto answered = co_await question.probe->ask(text_at(*pod, {"status", "hostIP"}), secure_port(container_of(find(*pod, {"spec"}), question.component)), question.oldest_kubelet);
+  if (!answered || !answered->fails_kubelets) co_return instance;
+  instance.version = answered->version;
+  instance.locks_kubelet_out = true;
+  instance.trouble = "answers its own kubelet with errors";
+  co_return instance;
+}
+
 }  // namespace skidpad::controllers::version_operator

@@ -22,4 +22,7 @@ struct PodQuestion {
 std::optional<Version> oldest_kubelet(const std::vector<client::ObjectPointer>& nodes);
 runtime::Task<Instance> instance_of(client::KubernetesClient& client, client::ObjectPointer pod, PodQuestion question);
 
+/// An API server that locks its own kubelet out keeps its mirror pod from telling of it. Any other instance is returned as it is.
+runtime::Task<Instance> behind_mirror(client::ObjectPointer pod, Instance instance, PodQuestion question);
+
 }  // namespace skidpad::controllers::version_operator

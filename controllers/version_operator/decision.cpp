@@ -192,6 +192,9 @@ const Component* component_of(const Observation& seen, const Step& step) {
 bool waits_for_lost_nodes(const Component& component, const Target& target, const Step& step) {
   const auto& all = component.instances;
   const bool is_tried = std::any_of(all.begin(), all.end(), [&](const Instance& instance) { return instance.is(target); });
+  // A pod that was given to a node which had just fallen silent has never run, and tells nothing about its release.
+  const auto is_untouched = [&](const Instance& instance) { return instance.is(target) ? instance.lost && !instance.runs && instance.restarts == 0 : instance.lost || instance.serves; };
+  if (is_tried && component.kind == "Deployment" && std::all_of(all.begin(), all.end(), is_untouched)) return true;
   if (is_tried && count_serving(component, target) == 0) return false;
   if (!std::all_of(all.begin(), all.end(), [](const Instance& instance) { return instance.lost || instance.serves; })) return false;
   const auto lost = static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [](const Instance& instance) { return instance.lost; }));

@@ -33,6 +33,7 @@ struct Instance {
   bool held = false;               ///< in work and well: others have to act before it gets on, not the release
   bool off = false;                ///< its machine is
   bool lost = false;               ///< its node is silent, and no exchange of it is the reason
+  bool locks_kubelet_out = false;  ///< an API server, that of its own node
   std::int64_t restarts = 0;
   std::string trouble;             ///< why it does not serve: "CrashLoopBackOff"
   bool is(const Target& target) const { return version == target.version && emulated == target.emulated; }

@@ -104,6 +104,12 @@ std::vector<const Component*> in_order(const std::vector<Component>& components,
 
 Step next_step(const std::vector<Component>& components, const Upgrade& upgrade, const Releases& releases) {
   const Version& goal = upgrade.goal();
+  // Until such an API server is taken back, nothing on its node is Ready, and all that comes before it would wait for ever.
+  for (const Component& component : components) {
+    const std::optional<Target> target = upgrade.back ? target_of(component, upgrade) : std::nullopt;
+    const auto is_in_the_way = [&target](const Instance& instance) { return instance.locks_kubelet_out && target && !instance.is(*target); };
+    if (target && std::any_of(component.instances.begin(), component.instances.end(), is_in_the_way)) return next_instance(component, *target, upgrade, releases);
+  }
   for (const Component* component : in_order(components, goal)) {
     const std::optional<Target> target = target_of(*component, upgrade);
     if (!target) continue;

@@ -27,6 +27,7 @@ Task<Result<Component>> StaticPodExchange::look(Nodes nodes) {
   for (const ObjectPointer& pod : pods.value().items) {
     if (!client::annotations_of(*pod).contains("kubernetes.io/config.mirror")) continue;
     Instance instance = co_await instance_of(client_, pod, question_);
+    instance = co_await behind_mirror(pod, std::move(instance), question_);
     component.owner_emulates = component.owner_emulates || client::emulates_for_its_owner(*pod, name());
     component.instances.push_back(std::move(instance));
   }

@@ -181,7 +181,8 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
     const Duration pruned_at = taken.size() > 1 ? taken[taken.size() - 2] : looked_at;
     spare.look(now, before, looked_at, event.time);
     if (calm(pruned_at, event.time) && now.size() > count_max + spare.count(pruned_at)) fail(event.time, std::to_string(now.size()) + " backups are kept, and " + std::to_string(count_max) + " were wanted");
-    if (calm(looked_at, event.time) && fewer && now.size() < count_max) fail(event.time, "a backup was deleted, and only " + std::to_string(now.size()) + " of " + std::to_string(count_max) + " are kept");
+    const std::size_t stored = list_at(event.fields, {"objects"}).size();  // a damaged one takes a place, and is judged by backups_kept
+    if (calm(looked_at, event.time) && fewer && stored < count_max) fail(event.time, "a backup was deleted, and only " + std::to_string(now.size()) + " of " + std::to_string(count_max) + " are kept");
     before = now;
     looked_at = event.time;
   }

@@ -266,7 +266,7 @@ class Stories {
   }
   /// Its calls to the API did not fail, and it could write.
   Duration answered(const std::string& node, Duration from, Duration to) const {
-    return longest_without([](const history::FaultInterval& fault) { return (fault.process == "checkpointer" && fault.effects == history::Effects()) || fault.effects.has(history::Effect::files_unwritable); }, node, from, to);
+    return longest_without([](const history::FaultInterval& fault) { return (fault.process == "checkpointer" && (fault.effects == history::Effects() || is_mishap(fault))) || fault.effects.has(history::Effect::files_unwritable); }, node, from, to);
   }
   /// Likewise, and it could read every manifest: nobody knows which old Secrets an unreadable one mounts.
   Duration could_tidy(const std::string& node, Duration from, Duration to) const {

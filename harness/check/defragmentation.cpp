@@ -90,7 +90,9 @@ ConductResult check_defragmented(const history::RunRecord& record) {
     }
     const bool has_failed = event.kind == history::event_kind::kubernetes_event && text_at(event.fields, {"reason"}) == "DefragmentationFailed";
     if (has_failed && !overlaps(troubles, Duration::zero(), event.time)) result.evidence.push_back(at(event) + "a defragmentation failed, and nothing had disturbed the cluster");
-    if (event.kind != etcd_members_event || !bool_at(event.fields, {"serves"})) continue;
+    if (event.kind != etcd_members_event) continue;
+    all_answered = all_answered && bool_at(event.fields, {"serves"});
+    if (!bool_at(event.fields, {"serves"})) continue;
     const Json& members = runtime::list_at(event.fields, {"members"});
     const bool all_answer = std::all_of(members.begin(), members.end(), [](const Json& one) { return bool_at(one, {"healthy"}); });
     std::erase_if(fragmented, [&](const auto& known) { return std::none_of(members.begin(), members.end(), [&](const Json& one) { return text_at(one, {"id"}) == known.first; }); });

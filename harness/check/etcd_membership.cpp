@@ -147,6 +147,7 @@ class StepJudge {
     before_ = now;
   }
   void silence(const Event& event) {
+    judge_alarm(event);  // without a quorum nobody can see one, or take it back
     judge_forgotten(event);
     if (!before_.empty()) {
       const auto leader = std::find_if(before_.begin(), before_.end(), [&](const auto& one) { return one.second.leader && one.second.healthy && !emptied_.contains(one.first); });
@@ -312,7 +313,8 @@ class StepJudge {
     for (const auto& [id, member] : before_) {
       if (!member.voter) continue;
       // One that lost its disk is taken out at once: that it no longer led then was between two looks.
-      const bool led = sees_steps_ && member.leader && member.healthy && !emptied_.contains(id);
+      const auto held_our_look_up = [&event](const history::FaultInterval& fault) { return fault.effects.has(Effect::node_silent) && fault.injected <= event.time && event.time - fault.injected <= heard_late_max; };
+      const bool led = sees_steps_ && member.leader && member.healthy && !emptied_.contains(id) && std::none_of(faults_.begin(), faults_.end(), held_our_look_up);
       if (!now.contains(id) && led && before_.size() > 1) fail(event, member.name + " was removed while it led, and there were followers");
       const auto since = unhealthy_since_.find(id);
       // Where one is too many a dead one may go sooner.
@@ -464,6 +466,7 @@ ConductResult check_no_needless_recovery(const history::RunRecord& record) {
   bool watched = false, served = false, silent = false, asked = false;
   bool told = false, seen = false;   ///< the recovery under way: by the operator's status, by the members
   std::size_t recoveries = 0;
+  bool has_unseen_voter = false;     ///< one got its vote since our last look
   bool data_left = false;            ///< when it was begun again, unasked, some voter still had its data
   std::string from_nothing;          ///< when it was begun again though all data was gone; until a backup is named
   const auto begun_again = [&](const Event& event, const std::string& what) {
@@ -473,7 +476,7 @@ ConductResult check_no_needless_recovery(const history::RunRecord& record) {
     data_left = !asked && lost < voters;
     // A learner may have got its vote since our last look.
     const bool has_learner = std::any_of(members.begin(), members.end(), [](const auto& one) { return !one.second.voter && !one.second.lost; });
-    if (!asked && voters > 0 && lost == voters && !has_learner) from_nothing = describe(event.time);
+    if (!asked && voters > 0 && lost == voters && !has_learner && !has_unseen_voter) from_nothing = describe(event.time);
     if (asked || voters - lost < quorum_of(voters)) return;
     result.evidence.push_back("at " + describe(event.time) + ": " + what + ", though only " + std::to_string(lost) + " of " + std::to_string(voters) + " voters had lost their data");
   };
@@ -486,6 +489,12 @@ ConductResult check_no_needless_recovery(const history::RunRecord& record) {
         for (auto& [id, member] : members) {
           if (effects.has_any(history::data_lost) && target == member.node) member.lost = event.time;
         }
+      }
+    } else if (event.kind == kind::kubernetes_event) {
+      has_unseen_voter |= text_at(event.fields, {"reason"}) == "MemberPromoted";
+    } else if (event.kind == kind::remediation && text_at(event.fields, {"state"}) == "started") {
+      for (auto& [id, member] : members) {
+        if (member.node == event.subject) member.lost = event.time;  // the node healer deletes its machine
       }
     } else if (event.kind == etcd_recovery_event) {
       if (!seen) begun_again(event, "the operator began the cluster again");
@@ -519,7 +528,7 @@ ConductResult check_no_needless_recovery(const history::RunRecord& record) {
         if (known != members.end() && known->second.lost && (!member.healthy || event.time - *known->second.lost < look_time_max)) member.lost = known->second.lost;
       }
       cluster_id = id;
-      silent = false;
+      silent = has_unseen_voter = false;
       members = std::move(now);
     }
   }
@@ -623,7 +632,8 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
       }
       now[id] = Known{version, bool_at(one, {"leader"}), true};
     }
-    const Duration sight_age = overlaps(absences, event.time - heard_late_max, event.time) ? 3 * heard_late_max : heard_late_max;  // calls that fail are repeated
+    const auto held_our_look_up = [&event](const auto& fault) { return fault.effects.has_any({Effect::node_silent, Effect::process_frozen}) && fault.injected <= event.time && event.time - fault.injected <= 2 * heard_late_max; };
+    const Duration sight_age = overlaps(absences, event.time - heard_late_max, event.time) || std::any_of(faults.begin(), faults.end(), held_our_look_up) ? 3 * heard_late_max : heard_late_max;  // calls that fail are repeated
     const std::vector<std::string> silent = stopped_together(list_at(event.fields, {"members"}), silent_since, faults, sight_age);
     // While the lead changes hands some answer, and others not.
     const auto led_on = [&](const auto& one) { return one.second.led && one.second.answered && known.contains(one.first) && known.at(one.first).led; };

@@ -135,7 +135,9 @@ void judge_counters(const history::RunRecord& record, Duration look, std::vector
   }
   for (const auto& [what, times] : seen) {
     // What happened just before the last scrape may not be in it.
-    const auto settled = std::count_if(times.begin(), times.end(), [&](Duration time) { return time + look < record.metrics.back().time; });
+    // Nor does it count a failure that it told of without an answer, if the machine has joined by its next try.
+    const std::vector<Disturbance> unanswered = what == "failed" ? times_of(record, is_mishap) : std::vector<Disturbance>();
+    const auto settled = std::count_if(times.begin(), times.end(), [&](Duration time) { return time + look < record.metrics.back().time && !overlaps(unanswered, time - heard_late_max, time); });
     const double counted_by_it = counter_increase(record.metrics, record.header.expectations.remediation_metric, {{"result", what}}).value_or(0);
     if (counted_by_it < double(settled) || counted_by_it > double(told[what]))
       evidence.push_back("it counted " + std::to_string(std::int64_t(counted_by_it)) + " as " + what + ", and told of " + std::to_string(times.size()));

@@ -98,7 +98,7 @@ ConductResult check_whole_after_faults(const history::RunRecord& record, const s
       latest = std::max(latest.value_or(lacking), lacking);
       // One that has lost its Lease in outage after outage waits ever longer for its kubelet's next try.
       const Duration restart = layer.layer == "controllers" && round > 1 && !faults_beyond_workers(record).empty() ? record.header.timers.kubelet_backoff_max : Duration::zero();
-      if (lacking > within + restart) result.evidence.push_back(layer.layer + " was not whole " + describe(lacking) + " after the last fault" + (next == faults.end() ? "" : " before the cluster was given rest") + ", limit " + describe(within));
+      if (lacking > within + restart) result.evidence.push_back(layer.layer + " was not whole " + describe(lacking) + " after the last fault" + (next == faults.end() ? "" : " before the cluster was given rest") + ", limit " + describe(within + restart));
       lacks_still = lacks_still || (next == faults.end() && lacking > Duration::zero() && layer.last < layer.wanted);
     }
   }

@@ -570,7 +570,7 @@ TEST(Explorer, MakesOnlyTheFirstOfManyAlikeSmall) {
   options.trial.profile = scenario::ProfileName::fast;
   options.workers = 1;
   options.folder = std::filesystem::temp_directory_path() / ("explore-alike-" + std::to_string(::getpid()));
-  options.tries_mishaps = false;
+  options.is_guided = false;
   options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial& next, const explore::TrialEnded& ended) {
     explore::TrialResult result{.verdict = "fail", .failed = {"recovery_within_limit"}, .reason = "it always fails"};
     result.work = 10'000'000;  // ends each turn
@@ -621,7 +621,7 @@ TEST(Explorer, LeavesAScenarioWhoseRunsCostTooMuch) {
   options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
   options.trial.profile = scenario::ProfileName::fast;
   options.folder = std::filesystem::temp_directory_path() / ("explore-costs-" + std::to_string(::getpid()));
-  options.tries_mishaps = false;
+  options.is_guided = false;
   options.runs_max = 30;
   options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial& next, const explore::TrialEnded& ended) {
     while (const auto trial = next()) ended(*trial, {.verdict = "too_long"});

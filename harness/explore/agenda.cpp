@@ -13,7 +13,9 @@ std::optional<Turn> Agenda::next() {
   }
   if (!take_in_all_but(guided_ == 0 ? 0 : sweeps_unheard_max)) return std::nullopt;
   if (guided_ == 0) turns_.prefer(guide_.by_novelty());
-  if (guided_++ % 3 == 0) return turns_.next();
+  const std::size_t beat = guided_++ % 4;  // variations, mishaps, blows, mishaps
+  if (beat == 0) return turns_.next();
+  if (auto blows = beat == 2 ? blows_.next() : std::nullopt) return Turn{.scenario = blows->first, .number = guided_, .blows = std::move(blows->second)};
   auto sweep = guide_.next();
   if (!sweep) return turns_.next();
   lessons_.push_back({Turn{.scenario = sweep->first, .number = guided_, .sweep = std::move(sweep->second)}});
@@ -24,6 +26,7 @@ bool Agenda::take_in_all_but(std::size_t count) {
   for (; lessons_.size() > count && lessons_.front().is_complete; lessons_.pop_front()) {
     const Turn& turn = lessons_.front().turn;
     for (auto& [aim, survey] : lessons_.front().surveys) {
+      if (!turn.sweep) blows_.learn(*turn.scenario, survey);
       if (turn.sweep) guide_.learn(*turn.scenario, *turn.sweep, turn.sweep->aims.at(aim), std::move(survey));
       else guide_.learn(*turn.scenario, std::move(survey));
     }

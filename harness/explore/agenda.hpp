@@ -1,10 +1,11 @@
 /// @file agenda.hpp
-/// What an exploration does next: all scenarios as they are written; then, by what these runs have shown, two sweeps of mishaps for each turn of variations.
+/// What an exploration does next: all scenarios as they are written; then, by what these runs have shown, turns of variations, of mishaps and of blows.
 /// Promise: the same turns in the same order, however many run at once and whichever ends first.
 #pragma once
 
 #include <deque>
 
+#include "harness/explore/blow_guide.hpp"
 #include "harness/explore/mishap_guide.hpp"
 #include "harness/explore/turns.hpp"
 
@@ -13,7 +14,7 @@ namespace skidpad::explore {
 class Agenda {
  public:
   /// As for Turns.
-  Agenda(const std::vector<scenario::Scenario>& varied, const std::vector<scenario::Scenario>& unvaried, std::uint64_t seed) : turns_(varied, unvaried, seed), guide_(seed) {}
+  Agenda(const std::vector<scenario::Scenario>& varied, const std::vector<scenario::Scenario>& unvaried, std::uint64_t seed) : turns_(varied, unvaried, seed), guide_(seed), blows_(seed) {}
 
   /// None while that depends on a turn that has not ended.
   std::optional<Turn> next();
@@ -33,6 +34,7 @@ class Agenda {
 
   Turns turns_;
   MishapGuide guide_;
+  BlowGuide blows_;
   std::deque<Lesson> lessons_;  ///< in the order of their turns
   std::size_t guided_ = 0;      ///< turns since those as written
 };

@@ -15,11 +15,14 @@ std::string_view task_of(std::string_view site) { return site.substr(site.rfind(
 Json to_json(const Survey& survey) {
   Json places = Json::array();
   for (const CallPlace& place : survey.places) places.push_back(Json::array({place.process, place.call, place.skip, place.site, place.situations, place.is_write, place.is_after_faults, place.work_before}));
-  return {{"places", std::move(places)}, {"end", survey.end}, {"work", survey.work}, {"seconds", survey.seconds}, {"went_on", survey.went_on}};
+  Json steps = Json::array();
+  for (const TimedStep& step : survey.steps) steps.push_back(Json::array({step.trigger, step.after_faults.count(), step.lasts.count()}));
+  return {{"places", std::move(places)}, {"steps", std::move(steps)}, {"end", survey.end}, {"work", survey.work}, {"seconds", survey.seconds}, {"went_on", survey.went_on}};
 }
 
 Survey survey_from(const Json& json) {
   Survey survey{.end = json.at("end"), .work = json.at("work"), .seconds = json.at("seconds"), .went_on = json.at("went_on")};
+  for (const Json& step : json.at("steps")) survey.steps.push_back({step.at(0), runtime::Duration(step.at(1).get<std::int64_t>()), runtime::Duration(step.at(2).get<std::int64_t>())});
   for (const Json& place : json.at("places")) survey.places.push_back({place.at(0), place.at(1), place.at(2), place.at(3), place.at(4), place.at(5), place.at(6), place.at(7)});
   return survey;
 }

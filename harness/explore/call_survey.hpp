@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "harness/explore/moments.hpp"
 #include "harness/explore/work.hpp"
 #include "harness/history/recorder.hpp"
 #include "harness/scenario/controller_call.hpp"
@@ -25,6 +26,7 @@ struct CallPlace {
 
 struct Survey {
   std::vector<CallPlace> places;  ///< after the last mishap
+  std::vector<TimedStep> steps;
   std::vector<std::string> end;   ///< see check::facts_of_end()
   Work work = 0;                  ///< of the whole run
   double seconds = 0;             ///< likewise

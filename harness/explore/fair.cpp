@@ -39,7 +39,8 @@ std::size_t losses_at_once(const Scenario& scenario) {
   for (const Fault& fault : scenario.faults) {
     if (fault.when == scenario::recovered) now = 0;
     const bool is_lost_already = fault.target.choice == Target::Choice::same_as && fault.effects().has(history::Effect::node_deleted) && &fault != scenario.faults.data() && is_loss(*std::prev(&fault));
-    if (is_loss(fault) && !is_lost_already) most = std::max(most, now += node_count(scenario.topology, fault.target));
+    const bool takes_lost_ones_place = fault.target.choice == Target::Choice::new_worker && now > 0;
+    if (is_loss(fault) && !is_lost_already && !takes_lost_ones_place) most = std::max(most, now += node_count(scenario.topology, fault.target));
   }
   return most;
 }
@@ -86,9 +87,16 @@ bool brings_retired_back(const Scenario& scenario) {
   return std::any_of(retirement, scenario.faults.end(), [&](const Fault& fault) { return fault.target == retirement->target && fault.duration && fault.effects().has(history::Effect::power_lost); });
 }
 
+/// Whoever watches the members turns to any worker when they are silent, and might find their copy there.
+bool hits_members_beside_copy(const Scenario& scenario) {
+  const auto hits_members = [](const Fault& fault) { return fault.is_optional.value_or(false) && fault.effects().has(history::Effect::member_hit) && !fault.effects().has_any({history::Effect::backups_troubled, history::Effect::restore_asked}); };
+  return std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("into"); }) && std::ranges::any_of(scenario.faults, hits_members);
+}
+
 }  // namespace
 
 bool is_fair(const Scenario& variation, const Scenario& base) {
+  if (hits_members_beside_copy(variation) && !hits_members_beside_copy(base)) return false;
   if ((strands_worker(variation) && !strands_worker(base)) || delays_taking_back(variation)) return false;
   if (base.controllers.etcd_operator() && hurries_hindered_operator(variation) && !hurries_hindered_operator(base)) return false;
   const auto healer = base.controllers.node_healer();

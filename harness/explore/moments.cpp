@@ -20,6 +20,24 @@ std::string what_happened(const Event& event) {
   return "";
 }
 
+std::vector<TimedStep> steps_after_faults(const history::RunRecord& record) {
+  std::vector<TimedStep> steps;
+  std::optional<runtime::Duration> last_fault;
+  const std::vector<scenario::Trigger>& triggers = scenario::triggers();
+  for (const Event& event : record.events) {
+    if (event.kind == history::event_kind::phase && event.subject == "steady_state_after") break;
+    if (event.kind == history::event_kind::fault_injected) {
+      steps.clear();
+      last_fault = event.time;
+    }
+    if (!last_fault || event.kind != history::event_kind::kubernetes_event) continue;
+    // The more exact ones stand last.
+    const auto step = std::find_if(triggers.rbegin(), triggers.rend(), [&](const scenario::Trigger& trigger) { return !trigger.process.empty() && trigger.is_in(event, nullptr); });
+    if (step != triggers.rend()) steps.push_back({step->text, event.time - *last_fault});
+  }
+  return steps;
+}
+
 }  // namespace
 
 std::set<std::string> moments_of(const history::RunRecord& record) {
@@ -65,18 +83,25 @@ std::map<std::string, std::size_t> triggers_of(const history::RunRecord& record)
 
 std::vector<std::string> last_steps_of(const history::RunRecord& record) {
   std::vector<std::string> steps;
-  bool has_begun = false;
-  const std::vector<scenario::Trigger>& triggers = scenario::triggers();
-  for (const Event& event : record.events) {
-    if (event.kind == history::event_kind::phase && event.subject == "steady_state_after") break;
-    if (event.kind == history::event_kind::fault_injected) {
-      steps.clear();
-      has_begun = true;
-    }
-    if (!has_begun || event.kind != history::event_kind::kubernetes_event) continue;
-    // The more exact ones stand last.
-    const auto step = std::find_if(triggers.rbegin(), triggers.rend(), [&](const scenario::Trigger& trigger) { return !trigger.process.empty() && trigger.is_in(event, nullptr); });
-    if (step != triggers.rend() && std::count(steps.begin(), steps.end(), step->text) < 2) steps.push_back(step->text);
+  for (const TimedStep& step : steps_after_faults(record)) {
+    if (std::count(steps.begin(), steps.end(), step.trigger) < 2) steps.push_back(step.trigger);
+  }
+  return steps;
+}
+
+std::vector<TimedStep> timed_steps_of(const history::RunRecord& record) {
+  constexpr runtime::Duration instant = std::chrono::milliseconds(20);
+  std::vector<TimedStep> all = steps_after_faults(record), steps;
+  std::erase_if(all, [](const TimedStep& step) { return step.trigger.starts_with("etcd_operator:backup_"); });
+  std::set<std::string> seen;
+  std::optional<TimedStep> news;  // the last one of an instant that had not come before
+  for (auto step = all.begin(); step != all.end(); ++step) {
+    if (seen.insert(step->trigger).second) news = *step;
+    const auto next = std::next(step);
+    if (!news || (next != all.end() && next->after_faults - step->after_faults < instant)) continue;
+    if (next != all.end()) news->lasts = next->after_faults - news->after_faults;
+    steps.push_back(*news);
+    news.reset();
   }
   return steps;
 }

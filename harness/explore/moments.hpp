@@ -20,4 +20,12 @@ std::map<std::string, std::size_t> triggers_of(const history::RunRecord& record)
 /// Those of them that are a controller's steps, and came after the last fault and before the recovery was over: in their order, one for each Event, and none more than twice.
 std::vector<std::string> last_steps_of(const history::RunRecord& record);
 
+struct TimedStep {
+  std::string trigger;
+  runtime::Duration after_faults{};  ///< since the last one began
+  runtime::Duration lasts{};         ///< until the next step; zero for the last
+};
+/// The same steps, each only the first time. Without backups, which come all the time, and without those that are over before a fault could hit them.
+std::vector<TimedStep> timed_steps_of(const history::RunRecord& record);
+
 }  // namespace skidpad::explore

@@ -23,10 +23,11 @@ struct Turn {
   Work work = 0;          ///< for its variations
   bool is_surveyed = false;    ///< its run as written tells where mishaps could happen
   std::optional<Sweep> sweep;  ///< in place of variations
+  std::vector<scenario::Fault> blows;  ///< likewise, on the cluster of the run as written
 
-  bool is_as_written() const { return work == 0 && !sweep; }
+  bool is_as_written() const { return work == 0 && !sweep && blows.empty(); }
   /// Unlike any other turn's.
-  std::string name() const { return std::string(sweep ? "sweep-" : "") + (is_as_written() ? "written-" : "") + std::to_string(number); }
+  std::string name() const { return std::string(sweep ? "sweep-" : "") + (blows.empty() ? "" : "blows-") + (is_as_written() ? "written-" : "") + std::to_string(number); }
 };
 
 class Turns {

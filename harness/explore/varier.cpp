@@ -137,6 +137,18 @@ std::optional<Variation> Varier::on(Day day, Random& random, std::vector<std::st
   return variation;
 }
 
+std::optional<Variation> Varier::with_blow(const Fault& fault) const {
+  Variation variation = base_;
+  Scenario& scenario = variation.scenario;
+  const Duration wait = resolved(fault.at.value_or(TimeSpan())), lasts = resolved(fault.duration.value_or(TimeSpan()));
+  scenario.deadline = rounded(resolved(scenario.deadline) + resolved(fault.latest.value()) + wait + 2 * lasts + resolved(scenario.give_up_after.value()));
+  allow_for(fault, scenario);
+  scenario.faults.push_back(fault);
+  if (!is_sensible(scenario)) return std::nullopt;
+  variation.changes = {"a blow: " + name_of(fault) + " on " + language::to_text(fault.target) + (fault.at ? " " + whole_seconds(wait) + " after " : " at ") + fault.when.value()};
+  return variation;
+}
+
 Duration Varier::longest_fault(const Scenario& scenario) const {
   Duration longest{};
   for (const Fault& fault : scenario.faults) longest = std::max(longest, resolved(fault.duration.value_or(TimeSpan())));

@@ -43,6 +43,8 @@ class Varier {
   /// base() with such a day in each of its rounds; none where that does not fit.
   /// @param last_steps  of a run of the scenario, for a day of absences
   std::optional<Variation> on(Day day, runtime::Random& random, std::vector<std::string> last_steps = {}) const;
+  /// base() with one more fault, which has its moment and its `latest`; none where that does not fit.
+  std::optional<Variation> with_blow(const Fault& fault) const;
   /// Several that have the beginning in common, up to the last recovery that they wait for: a trial of all has to come there only once. After it each is left
   /// alone for no less than the one before. `from` is the last; where it waits for no recovery its faults come again, or, where they cannot, it is alone.
   std::vector<Variation> with_other_ends(Variation from, std::size_t count, runtime::Random& random) const;

@@ -18,7 +18,7 @@ struct ExploreOptions {
   std::string folder;                  ///< gets a run directory for each finding
   TrialOptions trial;                  ///< with which trials are made; each turn has a seed of its own, and on the simulator a profile if there is none here
   TryTrials try_trials = try_on_warm_cluster;
-  bool tries_mishaps = true;           ///< on the simulator, and not by try_trials
+  bool is_guided = true;  ///< by what the runs as written show on the simulator: then there are mishaps and blows, too
   std::size_t tries_each = 1;          ///< of a schedule, before it counts as one that does not fail
   std::size_t shrinking_runs_max = 150;  ///< for each finding
   std::function<bool()> stop_requested = [] { return false; };

@@ -155,6 +155,7 @@ void SimulatedRun::end(Here& here, std::optional<Survey> survey) {
   if (survey) {
     result.survey = std::move(*survey);
     result.survey.end = check::facts_of_end(record);
+    result.survey.steps = timed_steps_of(record);
     result.survey.work = work();
     result.survey.seconds = result.simulated_seconds;
   }

@@ -24,6 +24,7 @@ using scenario::Scenario;
 namespace {
 
 constexpr Work creation_work = 1'500'000;  ///< of a cluster that hosts itself, and a run on it
+constexpr Work blows_work_max = 16'000'000;
 constexpr std::size_t real_runs_of_turn = 2;  ///< few: no cluster is kept warm, so that it costs nothing to draw another
 
 /// The newest release of etcd that is a minor version behind the one in use; "" if there is none.
@@ -50,7 +51,7 @@ std::optional<TrialResult> try_as_written(const ExploreOptions& options, const T
     return std::nullopt;
   }
   const Trial trial{.scenario = *turn.scenario, .keep_in = finds.as_found(), .is_variation = false};
-  TrialResult result = turn.is_surveyed && options.tries_mishaps ? try_and_survey(trial, trial_options) : try_from_start(trial, trial_options);
+  TrialResult result = turn.is_surveyed && options.is_guided ? try_and_survey(trial, trial_options) : try_from_start(trial, trial_options);
   if (result.verdict == "pass") tell({{"survey", to_json(std::exchange(result.survey, {}))}, {"aim", 0}});
   tell(line_of_run(turn.scenario->name, trial_options, result, {}));
   if (result.verdict == "unknown" || result.verdict == "too_long") tell({{"undecided", turn.scenario->name + " as it is written: " + result.reason}});
@@ -75,6 +76,10 @@ class Batch {
  public:
   Batch(const ExploreOptions& options, const Turn& turn, Random random, Setting setting, const std::optional<TrialResult>& as_written, const Tell& tell)
       : options_(options), tell_(tell), finds_(options, turn), random_(random), scenario_(*turn.scenario), trial_(options.trial), work_(turn.work), tries_base_(turn.is_first || ends_at_once(options)) {
+    if (!turn.blows.empty()) {
+      plan_blows(turn.blows);
+      return;
+    }
     trial_.seed = 1 + random_.below(1'000'000);
     OtherCluster other = draw_other_cluster(scenario_, ends_at_once(options), random_);
     if (setting == Setting::drawn && plan_trial(other.scenario, trial_).not_applicable.empty()) {
@@ -86,10 +91,10 @@ class Batch {
     varier_.emplace(scenario_, plan_trial(scenario_, trial_).timer_value, ends_at_once(options), older_etcd_of(trial_));
     interesting_.push_back(varier_->base());
     for (const Day day : ends_at_once(options) ? turn.days : std::vector<Day>()) {
-      if (std::optional<Variation> variation = varier_->on(day, random_, as_written ? as_written->last_steps : std::vector<std::string>())) days_.push_back(std::move(*variation));
+      if (std::optional<Variation> variation = varier_->on(day, random_, as_written ? as_written->last_steps : std::vector<std::string>())) planned_.push_back(std::move(*variation));
     }
-    ends_with_days_ = turn.ends_with_days && !days_.empty();
-    if (ends_with_days_ && setting == Setting::drawn) put_base_off();  // a hard day waits for no moment
+    ends_with_planned_ = turn.ends_with_days && !planned_.empty();
+    if (ends_with_planned_ && setting == Setting::drawn) put_base_off();  // a hard day waits for no moment
     if (as_written && setting == Setting::drawn) rely_on(*as_written);
   }
 
@@ -102,6 +107,18 @@ class Batch {
   }
 
  private:
+  /// With the seed and the timers of the run as written, whose steps they are aimed at.
+  void plan_blows(const std::vector<scenario::Fault>& blows) {
+    trial_.seed = options_.seed;
+    const Varier& varier = varier_.emplace(scenario_, plan_trial(scenario_, trial_).timer_value);
+    for (const scenario::Fault& blow : blows) {
+      if (std::optional<Variation> variation = varier.with_blow(blow)) planned_.push_back(std::move(*variation));
+    }
+    work_ = blows_work_max;
+    ends_with_planned_ = true;
+    tries_base_ = false;
+  }
+
   /// The run as written stands in for the one without a change, until a variation fails.
   void rely_on(TrialResult as_written) {
     put_base_off();
@@ -146,16 +163,16 @@ class Batch {
       failed_branches_.erase(failed_branches_.begin());
       return Trial{current_.scenario, finds_.as_found()};
     }
-    if (costs_too_much_ || (ends_with_days_ && days_.empty())) return std::nullopt;
-    if (ends_at_once(options_) ? spent_ >= work_ * (days_.empty() ? 1 : 2) && runs_ > (tries_base_ ? 1 : 0) : runs_ == real_runs_of_turn) return std::nullopt;
+    if (costs_too_much_ || (ends_with_planned_ && planned_.empty())) return std::nullopt;
+    if (ends_at_once(options_) ? spent_ >= work_ * (planned_.empty() ? 1 : 2) && runs_ > (tries_base_ ? 1 : 0) : runs_ == real_runs_of_turn) return std::nullopt;
     // At first without a change, which tells the moments that faults may wait for. Then half of them go on from one that saw something new.
     if (++runs_ == 1 && tries_base_) {
       current_ = varier_->base();
       return Trial{current_.scenario, finds_.as_found()};
     }
-    if (!days_.empty()) {
-      current_ = std::move(days_.back());
-      days_.pop_back();
+    if (!planned_.empty()) {
+      current_ = std::move(planned_.back());
+      planned_.pop_back();
       return Trial{current_.scenario, finds_.as_found()};
     }
     const bool goes_on = ends_at_once(options_) || !has_own_etcd_on_trial(scenario_);  // a new storm is worth more than the last one again
@@ -302,8 +319,8 @@ class Batch {
   std::vector<std::string> cluster_changes_;
   TrialOptions trial_;
   Work work_, spent_ = 0, shrinking_work_left_ = 0, work_of_base_ = 0;
-  std::vector<Variation> days_;  ///< still to come
-  bool ends_with_days_ = false;
+  std::vector<Variation> planned_;  ///< hard days or blows that are still to come
+  bool ends_with_planned_ = false;
   bool tries_base_;
   bool is_base_untried_ = false;  ///< the cluster or the timers may be what a variation fails of
   bool doubts_cluster_ = false;   ///< the last run may have been in vain for it
@@ -343,7 +360,7 @@ void take_turn(const ExploreOptions& options, const Turn& turn, const std::optio
   }
   if (turn.is_first && ends_at_once(options) && !as_written) return;
   const std::string name = "turn " + std::to_string(turn.number);
-  if (!ends_at_once(options) || !hits_creation(*turn.scenario)) return try_on_one_cluster(options, turn, Random(options.seed).split(name), as_written, tell);
+  if (!ends_at_once(options) || !hits_creation(*turn.scenario) || !turn.blows.empty()) return try_on_one_cluster(options, turn, Random(options.seed).split(name), as_written, tell);
   // What is on trial happens before the fork: many clusters, and the least that a batch does on each.
   Turn brief = turn;
   brief.work = 1;

@@ -1,0 +1,63 @@
+#include "harness/explore/blow_guide.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "harness/explore/fair.hpp"
+
+namespace skidpad::explore {
+namespace {
+
+/// What makes the same step another one: why it is taken, and what it is taken on.
+std::string setting_of(const scenario::Scenario& scenario, const TimedStep& step) {
+  if (step.trigger.starts_with("node_healer:")) return std::to_string(std::lround(std::log2(runtime::seconds(step.lasts) + 1) * 4));  // it waits for more than a machine
+  if (step.trigger.starts_with("etcd_operator:")) {
+    std::string sizes = std::to_string(scenario.controllers.etcd_operator().value().size);
+    for (const scenario::Fault& fault : scenario.faults) {
+      if (const auto size = fault.kind->word == "change_etcd" ? fault.settings.count("size") : std::nullopt) sizes += " to " + std::to_string(*size);
+    }
+    return sizes + (step.trigger.find(":recovery_") != std::string::npos && scenario.controllers.etcd_operator().value().backup_every ? " with backups" : "");
+  }
+  const scenario::Topology& topology = scenario.topology;
+  return std::to_string(static_cast<int>(topology.type)) + std::to_string(static_cast<int>(topology.hosting)) + std::to_string(topology.control_plane);
+}
+
+}  // namespace
+
+double BlowGuide::Candidate::score() const { return worth / std::sqrt(1.0 + *of_kind) / ((1.0 + *in_setting) * (1.0 + *in_setting)); }
+
+void BlowGuide::learn(const scenario::Scenario& scenario, const Survey& survey) {
+  // Variations have no mishaps, and their faults come after the creation.
+  if (!scenario.mishaps.empty() || (!scenario.faults.empty() && scenario.faults.back().during)) return;
+  scenario::Scenario struck = scenario;
+  struck.faults.emplace_back();
+  for (const TimedStep& step : survey.steps) {
+    for (Blow& blow : blows_at(step, scenario)) {
+      struck.faults.back() = blow.fault;
+      if (!is_fair(struck, scenario)) continue;
+      const double work = static_cast<double>(survey.work) * (1 + blow.seconds / std::max(survey.seconds, 60.0)), by_chance = 1 + static_cast<double>(random_.below(300)) / 1000;
+      const double is_plain = 1 / (1 + 0.1 * static_cast<double>(scenario.faults.size()));  // among many faults a blow mostly hits what is away already
+      candidates_.push_back({&scenario, std::move(blow.fault), &tries_[blow.kind], &tries_[blow.kind + " in " + setting_of(scenario, step)], blow.weight * by_chance * is_plain / std::cbrt(work)});
+    }
+  }
+}
+
+std::optional<std::pair<const scenario::Scenario*, std::vector<scenario::Fault>>> BlowGuide::next() {
+  constexpr std::size_t blows_max = 8;
+  auto best = std::ranges::max_element(candidates_, {}, &Candidate::score);
+  if (best == candidates_.end() || best->worth == 0) return std::nullopt;
+  const scenario::Scenario* const scenario = best->scenario;
+  const auto begin = std::ranges::find(candidates_, scenario, &Candidate::scenario);
+  const auto end = std::find_if(begin, candidates_.end(), [scenario](const Candidate& other) { return other.scenario != scenario; });
+  const double good_enough = 0.6 * best->score();  // beside it, since the cluster is made anyway
+  std::vector<scenario::Fault> faults;
+  for (; faults.size() < blows_max && best->score() >= good_enough; best = std::ranges::max_element(begin, end, {}, &Candidate::score)) {
+    faults.push_back(best->fault);
+    ++*best->of_kind;
+    ++*best->in_setting;
+    best->worth = 0;
+  }
+  return std::pair(scenario, std::move(faults));
+}
+
+}  // namespace skidpad::explore

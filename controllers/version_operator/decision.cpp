@@ -191,6 +191,7 @@ const Component* component_of(const Observation& seen, const Step& step) {
 /// All that is missing are a few silent nodes, and the release is not what silenced them: it serves elsewhere, or nobody runs it yet.
 bool waits_for_lost_nodes(const Component& component, const Target& target, const Step& step) {
   const auto& all = component.instances;
+  if (std::any_of(all.begin(), all.end(), [](const Instance& instance) { return instance.locks_kubelet_out; })) return false;
   const bool is_tried = std::any_of(all.begin(), all.end(), [&](const Instance& instance) { return instance.is(target); });
   // A pod that was given to a node which had just fallen silent has never run, and tells nothing about its release.
   const auto is_untouched = [&](const Instance& instance) { return instance.is(target) ? instance.lost && !instance.runs && instance.restarts == 0 : instance.lost || instance.serves; };

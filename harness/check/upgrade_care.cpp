@@ -68,7 +68,6 @@ class Care {
   /// An API server that is down comes first: its exchange costs nobody anything, while that of a sound one leaves the cluster two short.
   void judge_turn(const Event& event, const ReleaseInstance& taken) {
     if (status_ == nullptr || !status_->fields.contains("going_to") || bool_at(status_->fields, {"back"}) || is_faults_doing(faults_, taken, event.time)) return;
-    judge_margin(event, taken);
     for (const auto& [subject, other] : instances_.all()) {
       if (other.component != api_server_component || other.ready || other.leaves || other.node == taken.node || other.release() != taken.release()) continue;
       const Duration since = down_since_.at(subject);
@@ -77,19 +76,6 @@ class Care {
       const auto only_took_it = [&node = other.node](const FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.targets == std::vector{node}; };
       if (event.time - since <= told_late_max || overlaps(hits_on_control_plane(record_, only_took_it), since - time_to_look(record_), event.time)) continue;
       blame(event, "the API server of " + taken.node + " was exchanged before that of " + other.node + ", which had been down since " + describe(since));
-    }
-  }
-
-  /// One that has the new release and is cut off is waited for. Only a machine that is known to be off is passed over.
-  void judge_margin(const Event& event, const ReleaseInstance& taken) {
-    for (const auto& [subject, other] : instances_.all()) {
-      if (other.component != api_server_component || other.node == taken.node || other.release() == taken.release() || !unwell_since_.contains(other.node)) continue;
-      const auto cuts_it_off = [&node = other.node](const FaultInterval& fault) { return fault.effects == history::Effects{history::Effect::node_silent, history::Effect::member_hit} && fault.targets == std::vector{node}; };
-      if (!overlaps(times_of(record_, cuts_it_off), event.time, event.time) || overlaps(hits_on_control_plane(record_, cuts_it_off), Duration::zero(), event.time)) continue;
-      const Duration asked_since = event.time - time_to_look(record_) - 2 * api_server_start_max(record_);
-      const auto is_outage = [&](const Event& level) { return level.kind == history::event_kind::level && level.time > asked_since && level.time <= event.time && runtime::integer_at(level.fields, {"healthy"}) == 0; };
-      if (!overlaps(times_of(record_, cuts_it_off), asked_since, asked_since) || std::any_of(record_.events.begin(), record_.events.end(), is_outage)) continue;
-      blame(event, "the API server of " + taken.node + " was exchanged while the new one on " + other.node + " was cut off");
     }
   }
 

@@ -70,6 +70,7 @@ namespace {
 /// One that is hit between storing an object and reading it back, or deleting it, does not count it, and leaves it to be pruned.
 std::set<std::string> stored_by_hindered_operator(const history::RunRecord& record) {
   const std::vector<Disturbance> hits = times_of(record, [](const history::FaultInterval& fault) { return is_mishap(fault) && fault.process == "etcd_operator"; });
+  if (hits.empty()) return {};
   std::set<std::string> seen, found;
   for (const Event& event : record.events) {
     if (event.kind != etcd_backups_event) continue;

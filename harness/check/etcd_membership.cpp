@@ -96,6 +96,11 @@ std::vector<std::string> stopped_together(const Json& members, const std::map<st
   return {};
 }
 
+/// A look waits for whoever has just fallen silent, and then tells of several steps at once.
+bool was_held_up(const Event& look, const std::vector<history::FaultInterval>& faults, history::Effects by, Duration within) {
+  return std::any_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) { return fault.effects.has_any(by) && fault.injected <= look.time && look.time - fault.injected <= within; });
+}
+
 /// Of "3.4.23": 4.
 int minor_of(const std::string& version) { return std::atoi(version.c_str() + std::min(version.size(), version.find('.') + 1)); }
 
@@ -313,8 +318,7 @@ class StepJudge {
     for (const auto& [id, member] : before_) {
       if (!member.voter) continue;
       // One that lost its disk is taken out at once: that it no longer led then was between two looks.
-      const auto held_our_look_up = [&event](const history::FaultInterval& fault) { return fault.effects.has(Effect::node_silent) && fault.injected <= event.time && event.time - fault.injected <= heard_late_max; };
-      const bool led = sees_steps_ && member.leader && member.healthy && !emptied_.contains(id) && std::none_of(faults_.begin(), faults_.end(), held_our_look_up);
+      const bool led = sees_steps_ && member.leader && member.healthy && !emptied_.contains(id) && !was_held_up(event, faults_, {Effect::node_silent}, heard_late_max);
       if (!now.contains(id) && led && before_.size() > 1) fail(event, member.name + " was removed while it led, and there were followers");
       const auto since = unhealthy_since_.find(id);
       // Where one is too many a dead one may go sooner.
@@ -632,8 +636,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
       }
       now[id] = Known{version, bool_at(one, {"leader"}), true};
     }
-    const auto held_our_look_up = [&event](const auto& fault) { return fault.effects.has_any({Effect::node_silent, Effect::process_frozen}) && fault.injected <= event.time && event.time - fault.injected <= 2 * heard_late_max; };
-    const Duration sight_age = overlaps(absences, event.time - heard_late_max, event.time) || std::any_of(faults.begin(), faults.end(), held_our_look_up) ? 3 * heard_late_max : heard_late_max;  // calls that fail are repeated
+    const Duration sight_age = overlaps(absences, event.time - heard_late_max, event.time) || was_held_up(event, faults, {Effect::node_silent, Effect::process_frozen}, 2 * heard_late_max) ? 3 * heard_late_max : heard_late_max;  // calls that fail are repeated
     const std::vector<std::string> silent = stopped_together(list_at(event.fields, {"members"}), silent_since, faults, sight_age);
     // While the lead changes hands some answer, and others not.
     const auto led_on = [&](const auto& one) { return one.second.led && one.second.answered && known.contains(one.first) && known.at(one.first).led; };

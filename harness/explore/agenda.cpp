@@ -26,9 +26,12 @@ bool Agenda::take_in_all_but(std::size_t count) {
   for (; lessons_.size() > count && lessons_.front().is_complete; lessons_.pop_front()) {
     const Turn& turn = lessons_.front().turn;
     for (auto& [aim, survey] : lessons_.front().surveys) {
-      if (!turn.sweep) blows_.learn(*turn.scenario, survey);
-      if (turn.sweep) guide_.learn(*turn.scenario, *turn.sweep, turn.sweep->aims.at(aim), std::move(survey));
-      else guide_.learn(*turn.scenario, std::move(survey));
+      if (turn.sweep) {
+        guide_.learn(*turn.scenario, *turn.sweep, turn.sweep->aims.at(aim), std::move(survey));
+        continue;
+      }
+      blows_.learn(*turn.scenario, survey);
+      guide_.learn(*turn.scenario, std::move(survey));
     }
   }
   return lessons_.size() <= count;

@@ -1,24 +1,10 @@
 #include "harness/explore/aim.hpp"
 
-#include <algorithm>
+#include "harness/explore/unfit_guarantees.hpp"
 
 namespace skidpad::explore {
 
 using scenario::Scenario;
-
-namespace {
-
-bool needs_peace(std::string_view guarantee) {
-  constexpr std::string_view all[] = {"controllers_up", "controllers_settle", "recovery_grace_kept", "bootstrapper_exact"};
-  return std::ranges::find(all, guarantee) != std::end(all);
-}
-
-void expect_no(Scenario& scenario, bool (*is_unfit)(std::string_view)) {
-  std::erase_if(scenario.expect.guarantees, is_unfit);
-  if (scenario.expect.guarantees.empty()) scenario.expect.guarantees.emplace_back("nothing_left_behind");  // a scenario has to expect something
-}
-
-}  // namespace
 
 Scenario with_time_for_mishaps(Scenario scenario, const Sweep& sweep) {
   // A controller may lose its Lease, wait for its restart, and then begin its longest wait anew.
@@ -44,11 +30,6 @@ Scenario with_open_end(Scenario scenario) {
   scenario.expect.end.clear();
   expect_no(scenario, is_about_the_end);
   return scenario;
-}
-
-bool is_about_the_end(std::string_view guarantee) {
-  constexpr std::string_view all[] = {"same_end", "nodes_replaced_exactly", "upgrade_completes", "upgrade_taken_back"};
-  return std::ranges::find(all, guarantee) != std::end(all);
 }
 
 }  // namespace skidpad::explore

@@ -27,7 +27,5 @@ scenario::Scenario with_mishap(scenario::Scenario stem, const Sweep& sweep, cons
 
 /// Without what it expects of its very faults, so that some can be left out.
 scenario::Scenario with_open_end(scenario::Scenario scenario);
-/// Whether with_open_end() takes this guarantee away.
-bool is_about_the_end(std::string_view guarantee);
 
 }  // namespace skidpad::explore

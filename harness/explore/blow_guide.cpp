@@ -32,12 +32,13 @@ void BlowGuide::learn(const scenario::Scenario& scenario, const Survey& survey) 
   scenario::Scenario struck = scenario;
   struck.faults.emplace_back();
   for (const TimedStep& step : survey.steps) {
+    const std::string setting = " in " + setting_of(scenario, step);
     for (Blow& blow : blows_at(step, scenario)) {
       struck.faults.back() = blow.fault;
       if (!is_fair(struck, scenario)) continue;
       const double work = static_cast<double>(survey.work) * (1 + blow.seconds / std::max(survey.seconds, 60.0)), by_chance = 1 + static_cast<double>(random_.below(300)) / 1000;
       const double is_plain = 1 / (1 + 0.1 * static_cast<double>(scenario.faults.size()));  // among many faults a blow mostly hits what is away already
-      candidates_.push_back({&scenario, std::move(blow.fault), &tries_[blow.kind], &tries_[blow.kind + " in " + setting_of(scenario, step)], blow.weight * by_chance * is_plain / std::cbrt(work)});
+      candidates_.push_back({&scenario, std::move(blow.fault), &tries_[blow.kind], &tries_[blow.kind + setting], blow.weight * by_chance * is_plain / std::cbrt(work)});
     }
   }
 }

@@ -24,6 +24,11 @@ const Round& round_number(std::size_t number) {
   return rounds[std::min(number, std::size(rounds) - 1)];
 }
 
+Turn turn_in_round(std::size_t rounds_before, const Scenario* scenario, std::size_t number) {
+  const Round& round = round_number(rounds_before);
+  return {.scenario = scenario, .number = number, .is_first = rounds_before == 0, .days = round.days, .ends_with_days = round.ends_with_days, .work = round.work};
+}
+
 /// What is on trial in a scenario: scenarios of equal ones show much the same.
 std::string on_trial(const Scenario& scenario) {
   std::string names = scenario.topology.hosting == scenario::Hosting::self_hosted ? "self_hosted " : "";
@@ -62,8 +67,7 @@ void Turns::prefer(const std::vector<const Scenario*>& ranked) {
 Turn Turns::next_preferred() {
   const auto due = [this](const auto& entry) { return std::log(static_cast<double>(&entry - preferred_.data() + 10)) + std::log(1.5) * static_cast<double>(entry.second); };
   auto& [scenario, rounds] = *std::ranges::min_element(preferred_, {}, due);
-  const Round& round = round_number(rounds++);
-  return {.scenario = scenario, .number = turns_++, .is_first = rounds == 1, .days = round.days, .ends_with_days = round.ends_with_days, .work = round.work};
+  return turn_in_round(rounds++, scenario, turns_++);
 }
 
 /// Every scenario once, so that those with equal controllers are far from each other.
@@ -76,14 +80,13 @@ void Turns::begin_round() {
   std::map<const Scenario*, std::size_t> places;
   for (const Scenario* scenario : drawn) places[scenario] = counts[on_trial(*scenario)]++;
   std::stable_sort(drawn.begin(), drawn.end(), [&places](const Scenario* a, const Scenario* b) { return places.at(a) < places.at(b); });
-  const bool is_first = rounds_ == 0;
-  const Round& round = round_number(rounds_++);
-  if (is_first) {
+  const std::size_t rounds_before = rounds_++;
+  if (rounds_before == 0) {
     for (const Scenario* scenario : drawn) waiting_.push_back({.scenario = scenario, .number = waiting_.size(), .is_surveyed = true});
     for (const Scenario& scenario : unvaried_) waiting_.push_back({.scenario = &scenario, .number = waiting_.size()});
   }
-  for (const Scenario* scenario : drawn) waiting_.push_back({.scenario = scenario, .number = turns_++, .is_first = is_first, .days = round.days, .ends_with_days = round.ends_with_days, .work = round.work});
-  if (is_first) turns_ += unvaried_.size();
+  for (const Scenario* scenario : drawn) waiting_.push_back(turn_in_round(rounds_before, scenario, turns_++));
+  if (rounds_before == 0) turns_ += unvaried_.size();
   std::reverse(waiting_.begin(), waiting_.end());
 }
 

@@ -4,12 +4,12 @@
 #include <utility>
 
 #include "harness/check/guarantee_type.hpp"
-#include "harness/check/run_end.hpp"
 #include "harness/explore/absences.hpp"
 #include "harness/explore/changes_of_mind.hpp"
 #include "harness/explore/disturbances.hpp"
 #include "harness/explore/fair.hpp"
 #include "harness/explore/storm.hpp"
+#include "harness/explore/unfit_guarantees.hpp"
 #include "harness/explore/wrong_clocks.hpp"
 #include "harness/scenario/triggers.hpp"
 
@@ -30,9 +30,6 @@ constexpr int tries_max = 20;
 constexpr Duration quick_deadline_enough = 10min;  ///< with quick timers: twice the longest wait of a controller that they do not shorten
 constexpr Duration informers_rest_max = 3min;  ///< after many outages of the API, whatever the timers: a minute each for controller-manager, scheduler and kubelet
 
-/// What only holds for the very faults that a scenario has, and while nobody else is disturbed.
-constexpr std::string_view of_its_own_faults[] = {"controllers_up", "controllers_settle", "recovery_grace_kept", "bootstrapper_exact", "upgrade_completes", "upgrade_taken_back"};
-
 bool is_judged_anyway(std::string_view guarantee) {
   const auto types = check::guarantee_types();
   return std::any_of(types.begin(), types.end(), [&](const check::GuaranteeType* type) { return type->name == guarantee && type->judged == check::Judged::always; });
@@ -44,8 +41,7 @@ std::string whole_seconds(Duration duration) {
 
 /// For runs in which what clients of etcd see proves nothing.
 void judge_members_alone(Scenario& scenario) {
-  std::erase_if(scenario.expect.guarantees, [](const std::string& name) { return name == "linearizable" || name == "no_acknowledged_write_lost"; });
-  if (scenario.expect.guarantees.empty()) scenario.expect.guarantees.emplace_back(check::guarantee::nothing_left_behind.name);  // a scenario has to expect something
+  expect_no(scenario, [](std::string_view name) { return name == "linearizable" || name == "no_acknowledged_write_lost"; });
   for (scenario::Traffic& traffic : scenario.workload.traffic) traffic.watchers = 0;
 }
 
@@ -83,13 +79,10 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
   const Duration ask_every = is_simulated ? timer_value_(language::Timer::node_monitor_grace_period) / 5 : Duration::zero();
   for (scenario::Probe& probe : scenario.probes) probe.interval = rounded(std::max(resolved(probe.interval), ask_every));
   for (scenario::Traffic& traffic : scenario.workload.traffic) traffic.every = rounded(std::max(resolved(traffic.every), ask_every));
-  std::vector<std::string> guarantees = std::move(scenario.expect.guarantees);
+  scenario.expect = {.guarantees = scenario.expect.guarantees};
   // Who asks for what is judged anyway asks for something to judge, and a variation may have none.
-  std::erase_if(guarantees, [](const std::string& name) { return is_judged_anyway(name) || std::find(std::begin(of_its_own_faults), std::end(of_its_own_faults), name) != std::end(of_its_own_faults); });
-  if (guarantees.empty()) guarantees.emplace_back(check::guarantee::nothing_left_behind.name);  // a scenario has to expect something
-  scenario.expect = scenario::Expect{};
+  expect_no(scenario, [](std::string_view name) { return is_judged_anyway(name) || needs_peace(name) || is_about_the_end(name); });
   scenario.stop_when = scenario::StopWhen{};
-  scenario.expect.guarantees = std::move(guarantees);
   scenario.deadline = rounded(deadline_ + 5 * timer_value_(language::Timer::node_monitor_grace_period));
   // Deadlines add up with every change, and a cluster that is stuck would be watched for as long. A controller whose calls failed may rest for 45 of its looks.
   if (is_simulated) scenario.give_up_after = rounded(resolved(scenario.deadline) + 45 * timer_value_(language::Timer::healer_poll_interval));

@@ -4,6 +4,7 @@
 
 #include "harness/explore/real/finds.hpp"
 #include "harness/explore/real/forked_calls.hpp"
+#include "harness/explore/unfit_guarantees.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::explore {

@@ -74,7 +74,9 @@ runtime::Task<Instance> behind_mirror(client::ObjectPointer pod, Instance instan
   // Only its kubelet tells of containers; the pod is called not Ready by whoever misses that kubelet.
   const bool is_unreported = !instance.is_ready && client::condition_status(*pod, "ContainersReady") == "True";
   if (question.probe == nullptr || !is_unreported) co_return instance;
-  const auto answered = co_await question.probe->ask(text_at(*pod, {"status", "hostIP"}), secure_port(container_of(find(*pod, {"spec"}), question.component)), question.oldest_kubelet);
+  const std::string address = text_at(*pod, {"status", "hostIP"});
+  const int port = secure_port(container_of(find(*pod, {"spec"}), question.component));
+  const auto answered = co_await question.probe->ask(address, port, question.oldest_kubelet);
   if (!answered || !answered->fails_kubelets) co_return instance;
   instance.version = answered->version;
   instance.locks_kubelet_out = true;

@@ -1,5 +1,5 @@
 # A node loses power just as its API server is exchanged for one that answers older kubelets with errors. When it is back, its own kubelet is locked out, and
-# the mirror pod still names the old release. The operator asks the server itself, and takes it back.
+# the mirror pod still names the old release. The operator asks the server itself, and takes it back. Then a sound release goes through.
 #
 # yaml-language-server: $schema=../schema.json
 name: upgrade-hides-behind-its-mirror
@@ -13,6 +13,7 @@ topology:
   workers: 0
 
 releases:
+  - version: next_patch
   - version: next_minor
     flaw: breaks_older_kubelets
 
@@ -36,6 +37,10 @@ faults:
     kind: power_off
     target: control_plane_0
     duration: "3x node_monitor_grace_period"
+  - when: recovered
+    kind: upgrade_cluster
+    target: all_nodes
+    to: next
 
 blast_radius:
   nodes: 3

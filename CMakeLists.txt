@@ -62,6 +62,7 @@ endif()
 
 include(cmake/unity.cmake)
 include(cmake/optimised.cmake)
+include(cmake/tuned.cmake)
 include(cmake/fuzz.cmake)
 include(cmake/skidpad.cmake)
 enable_testing()

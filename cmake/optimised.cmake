@@ -8,10 +8,13 @@ set(optimised
   harness/driver/sim/sim_backend
   harness/driver/sim/sim_driver
   harness/workload/metrics_text
+  harness/workload/scraper
   harness/scenario/checkpoint_files
   harness/scenario/checkpoint_watch
   harness/scenario/cluster_view
   harness/scenario/controller_call
+  harness/scenario/managed_etcd
+  harness/scenario/mishap_schedule
   harness/scenario/pivot_watch
   harness/scenario/steady_state_watch
   harness/check/
@@ -38,6 +41,7 @@ set(optimised
   fakes/kube_apiserver/api/strategy
   fakes/kube_apiserver/api/utf8
   fakes/kube_apiserver/api/validation
+  fakes/kube_apiserver/server/admission
   fakes/kube_apiserver/server/aggregation
   fakes/kube_apiserver/server/answers
   fakes/kube_apiserver/server/api_server
@@ -55,6 +59,7 @@ set(optimised
   fakes/kube_apiserver/server/request_body
   fakes/kube_apiserver/server/request_info
   fakes/kube_apiserver/server/selection
+  fakes/kube_apiserver/server/wrong_answers
   fakes/kube_proxy/forwarder
   fakes/kubelet/container_logs
   fakes/kubelet/kubelet

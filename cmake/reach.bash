@@ -18,7 +18,7 @@ build_counting() {
     while IFS= read -r compile; do
       object=$(mktemp "$folder/XXXXXX.o")
       objects+=" '$object'"
-      (cd "$build" && eval "${compile%% -MD *} -fprofile-instr-generate -fcoverage-mapping -fprofile-list='$folder/counted.txt' -mllvm -runtime-counter-relocation -o '$object' -c ${compile##* -c }") ||
+      (cd "$build" && eval "${compile%% -MD *} -fno-profile-instr-use -fprofile-instr-generate -fcoverage-mapping -fprofile-list='$folder/counted.txt' -mllvm -runtime-counter-relocation -o '$object' -c ${compile##* -c }") ||
         die "$library cannot be compiled with counters; that needs clang"
     done < <(library=${library#lib}; grep -E -- " -o CMakeFiles/${library%.a}(_quick)?\.dir/.* -c " <<<"$commands")
     link=${link// $library / $objects }

@@ -10,7 +10,7 @@ function(skidpad_compile_header_once target)
   set(header ${CMAKE_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx.pch)
   set(object ${CMAKE_BINARY_DIR}/${target}.functions.o)
   add_custom_command(OUTPUT ${object} DEPENDS ${header} VERBATIM COMMENT "Building CXX object ${target}.functions.o"
-    COMMAND ${CMAKE_CXX_COMPILER} -O2 -fno-strict-aliasing -ffunction-sections -c ${header} -o ${object})
+    COMMAND ${CMAKE_CXX_COMPILER} -O2 -fno-strict-aliasing -ffunction-sections ${skidpad_tuning} -c ${header} -o ${object})
   add_library(${target}_functions STATIC ${object} ${CMAKE_SOURCE_DIR}/cmake/pch.cpp)
   set_source_files_properties(${object} PROPERTIES EXTERNAL_OBJECT TRUE GENERATED TRUE)
   add_dependencies(${target}_functions ${target})

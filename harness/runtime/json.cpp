@@ -48,10 +48,11 @@ Result<Json> parse_json(std::string_view text, std::size_t depth_max) {
 const Json& find(const Json& object, std::initializer_list<std::string_view> path) {
   const Json* value = &object;
   for (const std::string_view key : path) {
-    if (!value->is_object()) return null_value();
-    const auto member = value->find(key);
-    if (member == value->end()) return null_value();
-    value = &*member;
+    const auto* const members = value->get_ptr<const Json::object_t*>();
+    if (members == nullptr) return null_value();
+    const auto member = members->find(key);
+    if (member == members->end()) return null_value();
+    value = &member->second;
   }
   return *value;
 }

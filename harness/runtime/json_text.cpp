@@ -5,6 +5,9 @@
 #include <bit>
 #include <charconv>
 #include <cstring>
+#ifdef __SSE2__
+#include <emmintrin.h>
+#endif
 
 namespace skidpad::runtime {
 namespace {
@@ -281,6 +284,14 @@ void append_integer(std::string& text, Integer value) {
 }  // namespace
 
 const char* find_special(const char* at, const char* end) {
+#ifdef __SSE2__
+  for (; end - at >= 16; at += 16) {
+    const __m128i bytes = _mm_loadu_si128(reinterpret_cast<const __m128i*>(at));
+    const __m128i escaped = _mm_or_si128(_mm_cmpeq_epi8(bytes, _mm_set1_epi8('"')), _mm_cmpeq_epi8(bytes, _mm_set1_epi8('\\')));
+    const int special = _mm_movemask_epi8(_mm_or_si128(escaped, _mm_cmplt_epi8(bytes, _mm_set1_epi8(0x20))));  // signed: what is not ASCII, too
+    if (special != 0) return at + std::countr_zero(static_cast<unsigned>(special));
+  }
+#endif
   // Eight bytes at a time: a byte's highest bit is set where it is special. A borrow can only falsify bytes behind the first one found.
   constexpr std::uint64_t ones = 0x0101010101010101, highest = 0x80 * ones;
   const auto zero = [](std::uint64_t bytes) { return (bytes - ones) & ~bytes; };

@@ -109,7 +109,10 @@ build_spoiled() {
   link=${link#: && }
   link=${link% && :}
   link=${link/ -o bin\/skidpad / -o \"$folder/skidpad\" }
-  link=${link/ -O2 / -O2 -Wl,--allow-multiple-definition \"$folder/spoiled.o\" }
+  # In front of what it replaces; but the first object also supplies the templates, and without optimisation these would slow down every run.
+  local before=' -Wl,--whole-archive '
+  [[ $compile != *' -O0 '* ]] || before=' -o '
+  link=${link/"$before"/ -Wl,--allow-multiple-definition \"$folder/spoiled.o\"$before}
   (cd "$build" && eval "$compile -c '$unit' -o '$folder/spoiled.o'" && eval "$link") >"$folder/build.log" 2>&1 ||
     { cat "$folder/build.log" >&2; die "$id cannot be compiled"; }
 }

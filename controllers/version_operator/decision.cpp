@@ -312,7 +312,7 @@ void advance(const Policy& policy, const Observation& seen, Decision& decision) 
 /// Once everything runs one release, the cluster's etcd follows it.
 void take_etcds_turn(const Policy& policy, const Observation& seen, Decision& decision) {
   if (!seen.etcd || seen.spec.paused) return;
-  EtcdDecision turn = decide_etcd(seen.status.etcd, *seen.etcd, policy.progress_deadline);
+  EtcdDecision turn = decide_etcd(seen.status.etcd, *seen.etcd, policy.progress_deadline, policy.ready_min);
   decision.status.etcd = std::move(turn.status);
   decision.etcd_step = std::move(turn.step);
   for (auto& [reason, message] : turn.tales) {

@@ -13,6 +13,7 @@ struct Policy {
   Duration progress_deadline = std::chrono::minutes(10);  ///< without one more instance by then, the release has failed
   std::int64_t restarts_max = 4;                          ///< of an exchanged instance that does not serve
   Duration proving_time = std::chrono::hours(1);          ///< of the first of two steps, once all of it is done; 0: there is only one
+  Duration ready_min = std::chrono::seconds(10);          ///< an exchanged API server or member of etcd counts once it has been well for so long
   Duration proving_time_of(const Spec& spec) const { return spec.proving_time.value_or(proving_time); }
 };
 

@@ -10,7 +10,7 @@ std::string image_of(const EtcdMember& member, const EtcdVersion& version) { ret
 
 class Turn {
  public:
-  Turn(const EtcdStatus& before, const EtcdSight& sight, Duration progress_deadline) : sight_(sight), progress_deadline_(progress_deadline) { decision_.status = before; }
+  Turn(const EtcdStatus& before, const EtcdSight& sight, Duration progress_deadline, Duration ready_min) : sight_(sight), progress_deadline_(progress_deadline), ready_min_(ready_min) { decision_.status = before; }
 
   EtcdDecision decide() {
     const auto oldest = oldest_given();
@@ -57,7 +57,8 @@ class Turn {
   }
   void tell(const char* reason, std::string message) { decision_.tales.emplace_back(reason, std::move(message)); }
 
-  bool is_overdue() const { return decision_.status.progressed != sight_.now && sight_.unchanged_for >= progress_deadline_; }
+  Duration since_progress() const { return decision_.status.progressed == sight_.now ? Duration::zero() : sight_.unchanged_for; }
+  bool is_overdue() const { return since_progress() >= progress_deadline_; }
 
   std::optional<EtcdVersion> oldest_given() const {
     std::optional<EtcdVersion> oldest;
@@ -87,6 +88,9 @@ class Turn {
     return std::all_of(sight_.members.begin(), sight_.members.end(), [&](const EtcdMember& other) { return &other == &member || other.healthy; });
   }
 
+  /// The API answers, so there is a quorum. If fewer look well, our look has failed, and it cannot tell which member may be taken away.
+  bool sees_quorum() const { return 2 * static_cast<std::size_t>(std::ranges::count_if(sight_.members, &EtcdMember::healthy)) > sight_.members.size(); }
+
   EtcdDecision go_on(const EtcdVersion& stop) {
     EtcdStatus& status = decision_.status;
     const EtcdVersion goal = status.back ? EtcdVersion::parse(status.from).value_or(stop) : stop;
@@ -113,6 +117,7 @@ class Turn {
     if (done == sight_.members.size() && trouble_now().empty()) return finish(goal);
     if (const std::string trouble = trouble_now(); !trouble.empty()) return mend(goal, trouble);
     status.halted = false;
+    if (done > 0 && since_progress() < ready_min_) return wait("waits whether the member that was exchanged last stays well");
     const bool is_misdated = sight_.backup_taken && *sight_.backup_taken > sight_.now + std::chrono::minutes(1);  // by a clock that was ahead
     if (!status.back && done == 0 && (is_misdated || !sight_.backup_taken || *sight_.backup_taken < status.started)) {
       decision_.step = EtcdStep(EtcdStep::Deed::back_up, "a backup comes first");
@@ -144,7 +149,7 @@ class Turn {
     // The way back is written down before its first step is taken, which may have failed.
     const auto is_left_broken = [&](const EtcdMember& member) { return status.back && member.given != goal && !member.healthy; };
     if (const auto broken = std::find_if(sight_.members.begin(), sight_.members.end(), is_left_broken); broken != sight_.members.end() && is_only_trouble(*broken)) return replace(*broken, goal);
-    if (!is_overdue()) return wait("waits, since " + trouble);
+    if (!is_overdue() || (!sees_quorum() && sight_.members.size() > 1)) return wait("waits, since " + trouble);
     const auto from = EtcdVersion::parse(status.from);
     for (const EtcdMember& member : sight_.members) {
       const bool is_stuck = member.given == goal && (!member.healthy || member.runs != goal);
@@ -172,7 +177,7 @@ class Turn {
   }
 
   const EtcdSight& sight_;
-  Duration progress_deadline_;
+  Duration progress_deadline_, ready_min_;
   EtcdDecision decision_;
 };
 
@@ -189,6 +194,6 @@ std::string_view to_text(EtcdStep::Deed deed) {
   return "?";
 }
 
-EtcdDecision decide_etcd(const EtcdStatus& before, const EtcdSight& sight, Duration progress_deadline) { return Turn(before, sight, progress_deadline).decide(); }
+EtcdDecision decide_etcd(const EtcdStatus& before, const EtcdSight& sight, Duration progress_deadline, Duration ready_min) { return Turn(before, sight, progress_deadline, ready_min).decide(); }
 
 }  // namespace skidpad::controllers::version_operator

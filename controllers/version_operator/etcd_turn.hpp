@@ -63,6 +63,7 @@ struct EtcdDecision {
   std::vector<std::pair<std::string, std::string>> tales;  ///< reasons and messages of Events
 };
 /// @param progress_deadline  a member that is not well again by then does not come up
-EtcdDecision decide_etcd(const EtcdStatus& before, const EtcdSight& sight, Duration progress_deadline);
+/// @param ready_min          nor has one come up that was well only for a moment: so long nothing follows its exchange
+EtcdDecision decide_etcd(const EtcdStatus& before, const EtcdSight& sight, Duration progress_deadline, Duration ready_min = {});
 
 }  // namespace skidpad::controllers::version_operator

@@ -112,6 +112,37 @@ TEST(EtcdTurn, TakesAMemberBackThatDoesNotComeUp) {
   EXPECT_EQ(status.message, "etcd 3.6.6 was taken back, and is not tried again");
 }
 
+/// Its first member has been exchanged.
+EtcdSight one_exchanged(EtcdStatus& status) {
+  EtcdSight sight = members_of("3.5.33");
+  status = decide_etcd(EtcdStatus(), sight, 10min).status;
+  sight.backup_taken = sight.now += 1s;
+  sight.members[0] = members_of("3.6.6").members[0];
+  return sight;
+}
+
+TEST(EtcdTurn, GoesOnOnlyWhenTheLastMemberHasStayedWell) {
+  EtcdStatus status;
+  EtcdSight sight = one_exchanged(status);
+  sight.unchanged_for = 1min;
+  const EtcdDecision just_up = decide_etcd(status, sight, 10min, 10s);
+  EXPECT_EQ(just_up.step.deed, EtcdStep::Deed::wait);
+  sight.now += sight.unchanged_for = 9s;
+  EXPECT_EQ(decide_etcd(just_up.status, sight, 10min, 10s).step.deed, EtcdStep::Deed::wait);
+  sight.unchanged_for = 10s;
+  EXPECT_EQ(decide_etcd(just_up.status, sight, 10min, 10s).step.member.name, "etcd-c");
+}
+
+TEST(EtcdTurn, TakesNothingBackByALookThatShowsNoQuorum) {
+  EtcdStatus status;
+  EtcdSight sight = one_exchanged(status);
+  sight.members[0].healthy = sight.members[2].healthy = false;
+  sight.unchanged_for = 10min;
+  EXPECT_EQ(decide_etcd(status, sight, 10min).step.deed, EtcdStep::Deed::wait);
+  sight.members[2].healthy = true;
+  EXPECT_EQ(decide_etcd(status, sight, 10min).step.deed, EtcdStep::Deed::replace);
+}
+
 TEST(EtcdTurn, TakesNoBackupFromEarlierInTheSameSecondForItsOwn) {
   EtcdSight sight = members_of("3.5.33");
   sight.backup_taken = sight.now + 100ms;

@@ -14,7 +14,6 @@ struct Settings {
   std::string provider_token_file;
   bool static_pods = false;                            ///< the control plane is files on its nodes, as kubeadm makes it
   Duration poll_interval = std::chrono::seconds(10);
-  Duration ready_min = std::chrono::seconds(10);       ///< an exchanged API server serves once it has been Ready for so long
   Duration answer_time_max = std::chrono::seconds(5);  ///< of an API server that is asked for its version
   Policy policy;
   EtcdAccess etcd;

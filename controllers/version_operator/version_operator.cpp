@@ -14,7 +14,7 @@ namespace {
 std::vector<std::unique_ptr<Exchange>> self_hosted(client::KubernetesClient& client, ApiServerProbe& probe, const Settings& settings) {
   using namespace client::types;
   std::vector<std::unique_ptr<Exchange>> exchanges;
-  Workload api_servers{daemon_sets, "kube-apiserver", Rollout::one_by_one, settings.ready_min};
+  Workload api_servers{daemon_sets, "kube-apiserver", Rollout::one_by_one, settings.policy.ready_min};
   exchanges.push_back(std::make_unique<WorkloadExchange>(client, std::move(api_servers), &probe));
   for (const char* name : {"kube-controller-manager", "kube-scheduler"}) {
     Workload workload{deployments, name, Rollout::by_its_controller, Duration::zero()};
@@ -28,7 +28,7 @@ std::vector<std::unique_ptr<Exchange>> static_pods(client::KubernetesClient& cli
   std::vector<std::unique_ptr<Exchange>> exchanges;
   for (const char* name : {"kube-apiserver", "kube-controller-manager", "kube-scheduler"}) {
     const bool serves_api = exchanges.empty();
-    PodQuestion question(name, serves_api ? settings.ready_min : Duration::zero(), serves_api ? &probe : nullptr);
+    PodQuestion question(name, serves_api ? settings.policy.ready_min : Duration::zero(), serves_api ? &probe : nullptr);
     exchanges.push_back(std::make_unique<StaticPodExchange>(client, provider, std::move(question)));
   }
   return exchanges;

@@ -89,6 +89,18 @@ Task<Result<void>> issue_member_certificates(KubernetesClient& client, Json clus
   co_return success();
 }
 
+Task<Result<std::vector<std::string>>> certified_members(KubernetesClient& client, Json cluster) {
+  client::ListOptions beside_it;
+  beside_it.namespace_name = client::namespace_of(cluster);
+  CO_TRY(const client::ObjectList secrets, co_await client.list_all(client::types::secrets, std::move(beside_it)));
+  std::vector<std::string> members;
+  for (const client::ObjectPointer& secret : secrets.items) {
+    const std::string name = client::name_of(*secret);
+    if (client::is_controlled_by(*secret, cluster) && runtime::find(*secret, {"data"}).contains("peer.key")) members.push_back(name.substr(0, name.rfind('-')));
+  }
+  co_return members;
+}
+
 Task<Result<runtime::TlsClientOptions>> client_certificates(KubernetesClient& client, Json cluster, TlsSpec tls) {
   auto secret = co_await client.get(client::types::secrets, client::namespace_of(cluster), tls.operator_secret);
   if (!secret && tls.generated && secret.error().code == ErrorCode::not_found) {

@@ -13,6 +13,8 @@ using runtime::Task;
 
 std::string member_secret_name(const std::string& member);
 Task<Result<void>> issue_member_certificates(client::KubernetesClient& client, Json cluster, MemberRecord member);
+/// The members, past or present, for which the cluster owns a Secret.
+Task<Result<std::vector<std::string>>> certified_members(client::KubernetesClient& client, Json cluster);
 /// What the operator shows members and trusts them by; the client certificate is issued first if nobody has one yet.
 Task<Result<runtime::TlsClientOptions>> client_certificates(client::KubernetesClient& client, Json cluster, TlsSpec tls);
 

@@ -17,6 +17,8 @@ class ClusterController {
   ClusterController(Surroundings& surroundings, std::string namespace_name, std::string name);
   /// One look and at most one step. The value: how long until the next look.
   Task<Result<Duration>> reconcile();
+  /// Others may have led meanwhile.
+  void begin_term() { memory_.may_have_secrets_left = true; }
 
   // For backups of this cluster.
   const MemberContacts& contacts() const { return contacts_; }

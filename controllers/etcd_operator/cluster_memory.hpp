@@ -21,8 +21,8 @@ class ClusterMemory {
   const Json& object() const { return object_; }
   std::string key() const { return namespace_ + "/" + name_; }
   ClusterStatus status;
-  /// Former members whose Secrets would not go. Only this leader knows of them; at the latest they go with their cluster.
-  std::set<std::string> secrets_left;
+  /// The Secret of a former member would not go, or another leader may have left one.
+  bool may_have_secrets_left = true;
 
   const MemberRecord* record(const std::string& member) const { return record_of(status, member); }
   /// Under a name that was never used.

@@ -89,6 +89,7 @@ class Operator {
   /// As leader.
   Task<void> lead() {
     co_await synced_.wait();
+    for (const auto& [key, controller] : controllers_) controller->begin_term();
     runtime::StopState& stop = co_await runtime::CurrentStop();
     runtime::TaskGroup group(stop);
     for (const auto& [type, queue] : {std::pair(&types::clusters, &clusters_), std::pair(&types::backups, &backups_), std::pair(&types::restores, &restores_)}) {

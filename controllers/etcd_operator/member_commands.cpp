@@ -75,9 +75,14 @@ Task<Result<std::string>> fetch(Runtime& runtime, RestoreFlags flags) {
   }
   flags.s3.credentials.access_key_id = runtime.environment("AWS_ACCESS_KEY_ID");
   flags.s3.credentials.secret_access_key = runtime.environment("AWS_SECRET_ACCESS_KEY");
-  auto store = co_await client::open_s3(runtime, flags.s3);
-  if (!store) co_return store.error();
-  co_return co_await store.value()->get(flags.object);
+  // The cluster is stopped meanwhile, so a request that got lost must not be awaited for as long as a large backup may take.
+  constexpr Duration fetch_time_max = std::chrono::minutes(16);
+  for (flags.s3.timeout = std::chrono::minutes(1);; flags.s3.timeout *= 2) {
+    auto store = co_await client::open_s3(runtime, flags.s3);
+    if (!store) co_return store.error();
+    auto bytes = co_await store.value()->get(flags.object);
+    if (bytes || bytes.error().code != ErrorCode::timeout || flags.s3.timeout >= fetch_time_max) co_return bytes;
+  }
 }
 
 std::string free_name(runtime::Disk& disk, const std::string& wanted) {
@@ -151,7 +156,6 @@ Task<int> keep_aside(Runtime& runtime, std::vector<std::string> arguments) {
 
 Task<int> restore_data(Runtime& runtime, std::vector<std::string> arguments) {
   RestoreFlags wanted;
-  wanted.s3.timeout = std::chrono::minutes(10);
   runtime::Flags flags("etcd-operator restore-data", "Makes a member's data directory of a snapshot.");
   flags.add("data-dir", wanted.data_directory, "etcd's data directory");
   flags.add("owner", wanted.owner, "UID of its EtcdCluster");

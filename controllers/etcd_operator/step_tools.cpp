@@ -57,14 +57,17 @@ Task<void> StepTools::drop_certificates(std::string member) const {
     auto removed = co_await around.client.remove(client::types::secrets, client::namespace_of(seen.object), member_secret_name(member));
     if (removed || removed.error().code == ErrorCode::not_found) co_return;
   }
-  memory.secrets_left.insert(std::move(member));
+  memory.may_have_secrets_left = true;
 }
 
 Task<void> StepTools::drop_certificates_left() const {
-  if (memory.secrets_left.empty()) co_return;
-  const std::string member = *memory.secrets_left.begin();
-  auto removed = co_await around.client.remove(client::types::secrets, client::namespace_of(seen.object), member_secret_name(member));
-  if (removed || removed.error().code == ErrorCode::not_found) memory.secrets_left.erase(member);
+  if (!memory.may_have_secrets_left || !seen.spec.tls || !seen.spec.tls->generated) co_return;
+  const auto certified = co_await certified_members(around.client, seen.object);
+  if (!certified) co_return;
+  memory.may_have_secrets_left = false;
+  for (const std::string& member : certified.value()) {
+    if (memory.record(member) == nullptr) co_await drop_certificates(member);
+  }
 }
 
 }  // namespace skidpad::controllers::etcd_operator

@@ -21,7 +21,7 @@ struct StepTools {
   Task<Result<void>> note_data(std::string member) const;
   /// Of a member that will not come back.
   Task<void> drop_certificates(std::string member) const;
-  /// One more try for one of those that would not go.
+  /// Of all former members, if some may be left.
   Task<void> drop_certificates_left() const;
 
   runtime::Endpoint endpoint_of(const MemberRecord& member) const { return runtime::Endpoint{member.address, seen.client_port}; }

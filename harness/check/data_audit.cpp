@@ -191,7 +191,8 @@ ConductResult check_restores_finish(const history::RunRecord& record) {
     if (stopped && store_faults.empty() && event.time - *stopped > time_to_look(record) && !overlaps(operator_absences(record), *stopped, event.time)) result.evidence.push_back("at " + describe(*stopped) + ": the members were stopped for a restore while no backup could be read");
     const bool is_restored = event.kind == history::event_kind::kubernetes_event && text_at(event.fields, {"reason"}) == "RecoveryStep" && text_at(event.fields, {"message"}).ends_with(": Bump");
     const bool may_be_paused = effects.has(history::Effect::etcd_changed) && !effects.has(history::Effect::restore_asked);
-    if (store_faults.empty() || event.kind == etcd_recovery_event || is_restored || may_be_paused) {
+    const bool may_have_been_read = effects.has(history::Effect::backups_troubled);  // before this further trouble
+    if (store_faults.empty() || event.kind == etcd_recovery_event || is_restored || may_be_paused || may_have_been_read) {
       is_unread = false;
       stopped.reset();
     }

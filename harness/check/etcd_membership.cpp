@@ -31,6 +31,7 @@ struct Member {
   std::optional<Duration> lost;  ///< when a fault took its machine or its disk
   bool leader = false;
   bool unlearned = false;  ///< it voted from its first moment on
+  bool runs = false;       ///< it tells its version, as a learner does too
 };
 using Members = std::map<std::string, Member>;  ///< by member ID
 
@@ -44,9 +45,16 @@ struct Emptied {
 Members members_of(const Event& look) {
   Members members;
   for (const Json& one : list_at(look.fields, {"members"})) {
-    members[text_at(one, {"id"})] = Member{text_at(one, {"name"}), text_at(one, {"node"}), bool_at(one, {"voter"}), bool_at(one, {"healthy"}), std::nullopt, bool_at(one, {"leader"}), bool_at(one, {"unlearned"})};
+    members[text_at(one, {"id"})] = Member{text_at(one, {"name"}), text_at(one, {"node"}), bool_at(one, {"voter"}), bool_at(one, {"healthy"}), std::nullopt, bool_at(one, {"leader"}), bool_at(one, {"unlearned"}), one.contains("version")};
   }
   return members;
+}
+
+/// A learner that runs gets no vote while a voter is unwell.
+bool awaits_voter(const Members& members, const std::string& id) {
+  const auto learner = members.find(id);
+  if (learner == members.end() || learner->second.voter || !learner->second.runs) return false;
+  return std::ranges::any_of(members, [](const auto& other) { return other.second.voter && !other.second.healthy; });
 }
 
 std::size_t voter_count(const Members& members) {
@@ -145,8 +153,8 @@ class StepJudge {
     for (const auto& [id, member] : now) {
       if (member.healthy || !member.voter) unhealthy_since_.erase(id);
       else unhealthy_since_.try_emplace(id, event.time);
-      if (member.healthy) useless_since_.erase(id);
-      else useless_since_.try_emplace(id, event.time);
+      if (member.healthy || awaits_voter(before_, id)) useless_since_.erase(id);
+      if (!member.healthy) useless_since_.try_emplace(id, event.time);
     }
     cluster_id_ = cluster_id;
     before_ = now;
@@ -298,7 +306,7 @@ class StepJudge {
     const Duration late = late_ + (std::any_of(faults_.begin(), faults_.end(), fragments_etcd) ? std::chrono::seconds(70) : Duration::zero());
     for (const auto& [id, member] : before_) {
       const auto since = useless_since_.find(id);
-      if (since == useless_since_.end() || longest_silence(member.node, std::max(since->second, attended_since_), event.time) <= late || !forgotten_.insert(id).second) continue;
+      if (since == useless_since_.end() || awaits_voter(before_, id) || longest_silence(member.node, std::max(since->second, attended_since_), event.time) <= late || !forgotten_.insert(id).second) continue;
       fail(event, (member.name.empty() ? id : member.name) + " has not answered since " + describe(since->second) + ", and was a member still");
     }
   }

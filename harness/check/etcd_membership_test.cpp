@@ -169,6 +169,21 @@ TEST(MembershipSteps, TellGoodFromBad) {
   });
 }
 
+TEST(MembershipSteps, LetALearnerWaitWhileAVoterIsUnwell) {
+  const auto verdict = [](const std::string& third_voter) {
+    MembershipStory story;
+    story.members({"a", "b", "c"});
+    story.members({"a", "b", third_voter, "d?"});
+    story.record.events.back().fields["members"][3]["version"] = "3.5.33";
+    story.wait(1min);
+    story.members({"a", "b", "c", "d?"});
+    const std::vector<std::string> evidence = check_membership_steps(story.record).evidence;
+    return std::ranges::any_of(evidence, [](const std::string& one) { return one.find("d has not answered") != std::string::npos; }) ? Verdict::fail : Verdict::pass;
+  };
+  EXPECT_EQ(verdict("c-"), Verdict::pass);
+  EXPECT_EQ(verdict("c"), Verdict::fail);
+}
+
 TEST(NeedlessRecovery, IsToldFromANeededOne) {
   expect(check_no_needless_recovery, {
       {"not watched", Verdict::not_applicable, [](MembershipStory&) {}},

@@ -234,8 +234,8 @@ class GaugeJudge {
     const auto truths = cluster == gauge.labels.end() ? truths_.end() : truths_.find(gauge.metric + " " + cluster->second);
     if (truths == truths_.end()) return "";
     const std::set<double> allowed = true_between(truths->second, begin, gauge.time + heard_late_max);
-    // A quorum that is back for a moment, until the next fault, is gone before we hear of it.
-    const bool is_cut_short = std::any_of(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) { return std::chrono::abs(fault.injected - gauge.time) <= heard_late_max; });
+    // A quorum that is back for a moment, until the next fault, is gone before we hear of it; the gauge shows it until the next look.
+    const bool is_cut_short = std::any_of(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) { return begin <= fault.injected && fault.injected <= gauge.time + heard_late_max; });
     const bool lost_for_long = gauge.metric == "etcd_operator_quorum_lost" && true_between(truths->second, begin - step_time_max, gauge.time + heard_late_max) == std::set<double>{1} && !is_cut_short &&
                                !overlaps(absences_, begin, gauge.time);
     // While members come and go there are elections, which may be over before our next look.

@@ -39,9 +39,11 @@ End end_of(const RunRecord& record) {
   for (const LayerRecovery& layer : recovery_of(record).layers) {
     if (!layer.levels.empty()) end["healthy in layer " + layer.layer] = std::to_string(layer.last);
   }
+  std::size_t replaced = 0;
   for (const Remediation& remediation : remediations(record.events)) {
-    if (remediation.finished) end["node " + remediation.node] = "replaced";
+    if (remediation.finished && end.emplace("node " + remediation.node, "replaced").second) ++replaced;
   }
+  end["nodes replaced"] = std::to_string(replaced);
   for (const Event& event : record.events) {
     if (event.kind == machines_event) end["worker machines"] = std::to_string(runtime::list_at(event.fields, {"machines"}).size());
     if (event.kind != inventory_event || event.subject != "after") continue;

@@ -50,6 +50,13 @@ TEST(SameEnd, NoticesANodeThatIsReplacedOnlyOnce) {
   EXPECT_NE(result.reason.find("only without the crash"), std::string::npos) << result.reason;
 }
 
+TEST(SameEnd, NoticesANodeThatIsReplacedBesideThoseExpected) {
+  history::RunRecord calm = sample_record(), record = sample_record();
+  std::erase_if(calm.events, [](const history::Event& event) { return event.kind == history::event_kind::remediation; });
+  record.header.expectations.end = facts_of_end(calm);
+  EXPECT_EQ(check_expected_end(record).reason, R"(expected "nodes replaced: 0", and it is 1)");
+}
+
 TEST(SameEnd, CannotBeToldOfRunsThatStoppedOrAreOfOtherSeeds) {
   history::RunRecord stopped = sample_record(), other = sample_record();
   stopped.events.pop_back();

@@ -134,8 +134,8 @@ fails_anyway() {
   local known=$mistakes_folder/clean/$program_hash-$1 failing
   if [[ ! -f $known ]]; then
     mkdir -p "$mistakes_folder/clean"
-    failing=$(run_scenario "$build/bin/skidpad" "$1" "$known.run")
-    rm -rf "$known.run"
+    failing=$(run_scenario "$build/bin/skidpad" "$1" "$known.$$")  # another shard may be at the same scenario
+    rm -rf "$known.$$"
     echo "$failing" >"$known"
   fi
   [[ -n $(<"$known") ]]

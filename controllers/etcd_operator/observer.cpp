@@ -341,7 +341,6 @@ void Observer::see_members(Observation& seen, const Membership& membership) {
 void Observer::note_times(Observation& seen) {
   ClusterSight& sight = seen.sight;
   const Instant now = runtime_.now();
-  const Instant last_look = looked_;
   // Members may have been back between two looks that are far apart: we know no more than a new leader would.
   const Duration gap_max = std::max(around_.settings.policy.unhealthy_after, 2 * around_.settings.poll_interval + 4 * around_.settings.probe_timeout);
   if (now - std::exchange(looked_, now) > gap_max) {
@@ -363,9 +362,9 @@ void Observer::note_times(Observation& seen) {
   std::erase_if(unhealthy_since_, [&](const auto& entry) { return seen.member(entry.first) == nullptr; });
   std::erase_if(unstarted_since_, [&](const auto& entry) { return seen.member(entry.first) == nullptr; });
   if (WallTime last; runtime::parse_rfc3339(text_at(defragmentation, {"lastAttempt"}), last)) sight.defragmented_for = runtime_.wall_now() - last;
-  // A step of the wall clock must not end the pause, so a new leader waits for all of it. Dates are in whole seconds.
+  // A step of the wall clock must not end the pause, so it lasts from when we learn of the attempt. Dates are in whole seconds.
   const std::string attempt = text_at(defragmentation, {"lastAttempt"});
-  if (const auto known = std::exchange(defragmentation_seen_, attempt); known != attempt) defragmented_after_ = known ? last_look : now;
+  if (std::exchange(defragmentation_seen_, attempt) != attempt) defragmented_after_ = now;
   if (sight.defragmented_for && defragmented_after_) sight.defragmented_for = std::min(*sight.defragmented_for, now - *defragmented_after_ + std::chrono::seconds(1));
   // Dated by a clock that was ahead: the pause counts from now.
   if (sight.defragmented_for && *sight.defragmented_for < Duration::zero()) seen.status.rest["defragmentation"]["lastAttempt"] = runtime::format_rfc3339(runtime_.wall_now());

@@ -49,7 +49,7 @@ class Observer {
   std::optional<Instant> quorum_lost_since_;
   Instant looked_{};
   std::optional<std::string> defragmentation_seen_;  ///< the date of the last attempt, at the last look
-  std::optional<Instant> defragmented_after_;        ///< the last look that did not know of it
+  std::optional<Instant> defragmented_after_;        ///< the first look that knew of it
   std::optional<Instant> revision_seen_at_;
   std::map<std::string, Instant> failed_hosts_;
   std::optional<Instant> no_member_before_;

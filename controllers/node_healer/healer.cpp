@@ -123,7 +123,7 @@ Task<void> Healer::lead() {
     Json fields = Json::object();
     fields["error"] = done.error().message;
     runtime_.log().warning("reconcile_failed", fields);
-    if (saved_.open && saved_.open != open_before && (open_before || saved_.open->announced)) error_wait = error_wait_first;  // it has got on: this is the trouble of another step
+    if (saved_.open && saved_.open != open_before) error_wait = error_wait_first;  // it has got on: this is the trouble of another step
     const Duration wait = runtime_.random().between(error_wait, error_wait + error_wait / 2);
     error_wait = std::min({error_wait * 2, error_wait_max, error_polls_max * settings_.poll_interval});
     co_await runtime_.sleep_for(wait);

@@ -20,6 +20,9 @@ using runtime::text_at;
 /// What is compared, by its name for people.
 using End = std::map<std::string, std::string>;
 
+/// Only for a scenario to expect: the labels of a deleted Node may be lost with the healer that saw them.
+constexpr char unlabelled_workers[] = "unlabelled workers";
+
 bool is_complete(const RunRecord& record) {
   return std::any_of(record.events.begin(), record.events.end(), [](const Event& event) { return event.kind == history::event_kind::run_ended && text_at(event.fields, {"outcome"}) == "completed"; });
 }
@@ -46,6 +49,7 @@ End end_of(const RunRecord& record) {
   end["nodes replaced"] = std::to_string(replaced);
   for (const Event& event : record.events) {
     if (event.kind == machines_event) end["worker machines"] = std::to_string(runtime::list_at(event.fields, {"machines"}).size());
+    if (event.kind == machines_event) end[unlabelled_workers] = std::to_string(runtime::list_at(event.fields, {"unlabelled"}).size());
     if (event.kind != inventory_event || event.subject != "after") continue;
     for (const auto& [name, uid] : runtime::list_at(event.fields, {"objects"}).items()) end["object " + name] = "there";
   }
@@ -83,7 +87,7 @@ ConductResult check_same_end(const RunRecord& with_crash, const RunRecord& witho
 std::vector<std::string> facts_of_end(const RunRecord& record) {
   std::vector<std::string> facts;
   for (const auto& [what, value] : end_of(record)) {
-    if (!what.starts_with("object ")) facts.push_back(std::string(what).append(": ").append(value));
+    if (!what.starts_with("object ") && what != unlabelled_workers) facts.push_back(std::string(what).append(": ").append(value));
   }
   return facts;
 }

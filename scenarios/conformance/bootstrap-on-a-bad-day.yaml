@@ -34,7 +34,7 @@ faults:
     target: control_plane_0
     process: skidpad_bootstrap
     how: timed_out
-    chance: "20%"
+    each_once: true
     during: bootstrap
     duration: "5m"
     until_recovered: true

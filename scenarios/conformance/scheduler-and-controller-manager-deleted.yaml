@@ -40,7 +40,7 @@ faults:
     target: control_plane_2
     duration: "0.6x node_monitor_grace_period"
   - name: schedulers
-    at: "2s"
+    at: "5s"
     kind: delete_pods
     process: kube_scheduler
     target: all_control_planes

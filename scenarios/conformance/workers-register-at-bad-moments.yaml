@@ -84,6 +84,7 @@ blast_radius:
 
 expect:
   nodes_replaced: 2
+  end: ["unlabelled workers: 0"]
   guarantees: [fuse_respected, nothing_left_behind]
 
 deadline: "20x node_monitor_grace_period + 6x machine_provision_delay + 3m"

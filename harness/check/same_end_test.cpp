@@ -47,7 +47,8 @@ TEST(SameEnd, NoticesANodeThatIsReplacedOnlyOnce) {
   std::erase_if(crashed.events, [](const history::Event& event) { return event.kind == history::event_kind::remediation && runtime::text_at(event.fields, {"state"}) == "finished"; });
   const ConductResult result = check_same_end(crashed, sample_record());
   EXPECT_EQ(result.verdict, Verdict::fail);
-  EXPECT_NE(result.reason.find("only without the crash"), std::string::npos) << result.reason;
+  EXPECT_EQ(result.reason, "nodes replaced: 0 with the crash, 1 without");
+  EXPECT_TRUE(result.evidence.back().ends_with(": replaced only without the crash")) << result.evidence.back();
 }
 
 TEST(SameEnd, NoticesANodeThatIsReplacedBesideThoseExpected) {

@@ -352,8 +352,9 @@ class Stories {
     if (story.denied_since && !unguarded && now - *story.denied_since < grace_ / 4)
       evidence_.push_back("the checkpoint of " + pod + " was removed " + describe(now - *story.denied_since) + " after an API server could speak again, and the grace is " + describe(grace_));
     const std::optional<Duration> since = story.gone_since && unguarded ? std::min(story.gone_since, unguarded) : story.gone_since ? story.gone_since : unguarded;
+    const bool was_last_checkpointer = is_checkpointer(pod) && std::ranges::none_of(stories_, [&](const auto& other) { return other.first != pod && is_checkpointer(other.first) && other.second.node == story.node && other.second.copied; });
     for (const auto& [other, beside] : stories_) {
-      if (is_checkpointer(pod) && !is_checkpointer(other) && unguarded && beside.node == story.node && beside.copied)
+      if (was_last_checkpointer && !is_checkpointer(other) && unguarded && beside.node == story.node && beside.copied)
         left_first_.push_back({story.node, now, "the checkpoint of " + pod + " was removed at " + describe(now) + ", before that of " + other});
     }
     if (is_api_server(pod) && !unguarded && wiped_.empty() && is_last_api_server(story.node, was_active, now)) last_ones_removed_[pod] = now;

@@ -55,6 +55,8 @@ TEST(CheckpointsFollow, TellsGoodFromBad) {
       {"the checkpointer's own does not run", Verdict::fail, {{0, "ready", "inactive", nullptr, checkpointer}}},
       {"the checkpointer leaves, its own copy last", Verdict::pass,
        {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {10, "gone", "active", nullptr, checkpointer}, {75, "there", "none"}, {75, "gone", "none", nullptr, checkpointer}}},
+      {"its predecessor's copy goes before", Verdict::pass,
+       {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {0, "there", "active", nullptr, "kube-system/pod-checkpointer-y"}, {10, "gone", "active", nullptr, checkpointer}, {10, "gone", "active", nullptr, "kube-system/pod-checkpointer-y"}, {74, "gone", "none", nullptr, "kube-system/pod-checkpointer-y"}, {75, "there", "none"}, {75, "gone", "none", nullptr, checkpointer}}},
       {"the checkpointer leaves, another copy stays", Verdict::fail,
        {{0, "there", "inactive"}, {0, "there", "active", nullptr, checkpointer}, {10, "gone", "active", nullptr, checkpointer}, {75, "gone", "none", nullptr, checkpointer}}},
       {"it leaves the others to one that the same look shows", Verdict::pass,

@@ -336,6 +336,7 @@ class StepJudge {
       if (still == now.end()) removed = member.name;
       else if (member.healthy || still->second.healthy) ++stay_healthy;  // the removal was between the two looks
     }
+    stay_healthy += static_cast<std::size_t>(std::ranges::count_if(now, [this](const auto& one) { return one.second.voter && one.second.healthy && !before_.contains(one.first); }));  // they may have come after it
     if (!removed.empty() && stay_healthy < quorum_of(voters))
       fail(event, removed + " was removed where only " + std::to_string(stay_healthy) + " of the " + std::to_string(voters) + " voters that stay were healthy");
   }

@@ -118,7 +118,7 @@ std::vector<std::string> joiners_given_up_early(const history::RunRecord& record
   for (const Event& event : record.events) {
     if (event.kind != kind::kubernetes_event || !event.subject.starts_with("EtcdCluster/")) continue;
     const std::string message = text_at(event.fields, {"message"}), member = message.substr(0, message.find(' ', std::string_view("Member ").size()));
-    if (text_at(event.fields, {"reason"}) == "NewMemberAdded") added[member] = event.time;
+    if (text_at(event.fields, {"reason"}) == "NewMemberAdded") added.try_emplace(member, event.time);  // it is told again if the pod has to be made again
     const std::size_t at = message.find(said);
     if (at == std::string::npos || !added.contains(member)) continue;
     const std::string rest = message.substr(at + said.size());

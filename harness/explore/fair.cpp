@@ -93,9 +93,21 @@ bool hits_members_beside_copy(const Scenario& scenario) {
   return std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("into"); }) && std::ranges::any_of(scenario.faults, hits_members);
 }
 
+runtime::Duration longest_fixed_duration(const Scenario& scenario) {
+  runtime::Duration longest{};
+  for (const Fault& fault : scenario.faults) longest = std::max(longest, fault.duration.value_or(language::TimeSpan()).fixed);
+  return longest;
+}
+
+/// A cluster that is away until the successors of its authorities have expired too cannot come back.
+bool may_outlast_authorities(const Scenario& variation, const Scenario& base) {
+  return base.topology.authority_lifetime && longest_fixed_duration(variation) > std::max(longest_fixed_duration(base), base.topology.authority_lifetime->fixed);
+}
+
 }  // namespace
 
 bool is_fair(const Scenario& variation, const Scenario& base) {
+  if (may_outlast_authorities(variation, base)) return false;
   if (hits_members_beside_copy(variation) && !hits_members_beside_copy(base)) return false;
   if ((strands_worker(variation) && !strands_worker(base)) || delays_taking_back(variation)) return false;
   if (base.controllers.etcd_operator() && hurries_hindered_operator(variation) && !hurries_hindered_operator(base)) return false;
@@ -115,7 +127,9 @@ bool is_fair(const scenario::Mishap& mishap, bool is_after_faults, const Scenari
   }
   // An operator that sees no progress for longer than its owner allows is right to turn back.
   const auto settings = base.controllers.settings.find(mishap.process);
-  if (settings != base.controllers.settings.end() && settings->second.has("progress_deadline") && spoils_calls(mishap.how) && mishap.duration) return false;
+  const auto deadline = settings == base.controllers.settings.end() ? std::nullopt : settings->second.span("progress_deadline");
+  if (deadline && spoils_calls(mishap.how) && mishap.duration) return false;
+  if (deadline && mishap.how == scenario::MishapKind::frozen && deadline->fixed < std::chrono::seconds(40)) return false;  // its own pod does not serve meanwhile
   return is_after_faults || retirement_in(base.faults) == base.faults.end();
 }
 

@@ -1,6 +1,7 @@
 #include "harness/scenario/runner.hpp"
 
 #include "harness/check/api_server_start.hpp"
+#include "harness/check/calm.hpp"
 #include "harness/check/control_plane.hpp"
 #include "harness/client/kubernetes/pod_trouble.hpp"
 #include "harness/cluster/addon.hpp"
@@ -225,7 +226,7 @@ class Runner::Run {
     bool recovered = co_await steady_state_.regain(due, healed, faults_.given_up_at());
     mishaps_.end();
     if (recovered) co_await await_controllers();
-    if (recovered) co_await await_drain();
+    if (recovered) co_await await_replacement();
     // A healer that was held back has only now taken a worker away that its owner wants replaced.
     if (recovered && run_.view->is_replacing() && !steady_state_.missing().empty()) recovered = co_await steady_state_.regain(due, healed, Instant::max());
     co_await workload::scrape_once(run_.runtime, run_.recorder, run_.start, scraper_);  // what the controllers have counted since the last time
@@ -245,9 +246,10 @@ class Runner::Run {
     if (caught_up > run_.runtime.now()) co_await run_.runtime.sleep_until(caught_up);
   }
 
-  /// While a sound worker is being drained, the cluster still looks whole.
-  Task<void> await_drain() {
-    const Instant due = run_.runtime.now() + run_.plan.timers.termination_grace_period + time_to_catch_up(run_.plan.timers);
+  /// The cluster looks whole while a sound worker is being drained, or while the healer rests after one error more in a long row.
+  Task<void> await_replacement() {
+    const Duration rest = run_.mishaps_felt_until > Instant() ? check::rest_after_errors_max(run_.plan.timers) : Duration::zero();
+    const Instant due = run_.runtime.now() + rest + run_.plan.timers.termination_grace_period + time_to_catch_up(run_.plan.timers);
     while (run_.view->is_replacing() && steady_state_.missing().empty() && run_.runtime.now() < due) co_await run_.runtime.sleep_for(500ms);
   }
 

@@ -170,7 +170,9 @@ Task<Result<bool>> EtcdPivot::leave(const Place& boot) {
   const Member* heir = member_at(list.members, members_.front().peer_url);
   if (first == nullptr) co_return true;
   auto status = co_await etcd_->status(boot.client);
-  if (status && status.value().leader == first->id && heir != nullptr) {
+  if (!status) status = co_await etcd_->status(members_.front().client);  // it knows who leads, too
+  if (!status) co_return status.error();
+  if (status.value().leader == first->id && heir != nullptr) {
     CO_TRY(co_await etcd_->move_leader(boot.client, heir->id));
   }
   CO_TRY(co_await etcd_->member_remove(first->id));

@@ -16,6 +16,8 @@ namespace {
 /// On the node in work: "cordoned" by us, or "cordoned-before" by somebody else.
 constexpr char work_annotation[] = "skidpad.dev/upgrading-kubelet";
 constexpr char cordoned_by_us[] = "cordoned";
+/// The version that its machine is given, noted beforehand: a Node tells of the old kubelet, and stays Ready for a while, until the new one starts.
+constexpr char coming_annotation[] = "skidpad.dev/coming-kubelet";
 
 /// Containers outlive their kubelet. What the cluster itself rests on stays: with one node for the control plane it could go nowhere.
 bool must_leave(const Json& pod) {
@@ -54,6 +56,7 @@ Task<Result<Component>> NodeExchange::look(Nodes nodes) {
     instance.name = instance.node = client::name_of(*node);
     instance.uid = client::uid_of(*node);
     instance.version = Version::parse(text_at(*node, {"status", "nodeInfo", "kubeletVersion"}));
+    if (const auto coming = Version::parse(client::annotation(*node, coming_annotation)); coming != instance.version) instance.coming = coming;
     instance.begun = client::annotations_of(*node).contains(work_annotation);
     const bool ready = client::is_node_ready(*node);
     instance.serves = ready && !instance.begun;
@@ -109,8 +112,9 @@ Task<Result<void>> NodeExchange::replace(Instance instance, PodProgram program) 
   auto read = co_await client_.get(client::types::nodes, "", instance.name);
   if (!read) co_return read.error();
   const ObjectPointer node = std::make_shared<const Json>(std::move(read.value()));
-  const bool has_it = instance.version && instance.version == version_of_image(program.image);
-  if (has_it && client::is_node_ready(*node)) {
+  const std::optional<Version> wanted = version_of_image(program.image);
+  const bool has_it = instance.version && instance.version == wanted;
+  if (has_it && !instance.coming && client::is_node_ready(*node)) {
     CO_TRY(co_await uncordon(node));
     events_.record(*node, client::types::nodes, client::EventType::normal, "NodeUpgraded", "its kubelet is " + text_at(*node, {"status", "nodeInfo", "kubeletVersion"}));
     co_return success();
@@ -128,11 +132,23 @@ Task<Result<void>> NodeExchange::replace(Instance instance, PodProgram program) 
       events_.record(*node, client::types::nodes, client::EventType::normal, "NodeDrained", "nothing runs there that could run elsewhere");
     }
   }
+  if (wanted && !has_it && instance.coming != wanted && client::is_node_ready(*node)) {
+    CO_TRY(co_await note_coming(instance.name, wanted->text()));
+  }
   auto exchanged = co_await provider_.exchange_unit(instance.name, name_, std::move(program.image));
   if (!exchanged) {
     if (exchanged.error().code == ErrorCode::not_found) has_kubelet_.clear();  // the machine may be gone: the provider is asked what it has
     co_return exchanged.error();
   }
+  if (has_it && instance.coming) co_return co_await note_coming(instance.name, nullptr);
+  co_return success();
+}
+
+Task<Result<void>> NodeExchange::note_coming(std::string node, Json version) {
+  Json patch = Json::object();
+  patch["metadata"]["annotations"][coming_annotation] = std::move(version);
+  auto patched = co_await client_.patch(client::types::nodes, "", std::move(node), client::PatchType::merge, std::move(patch));
+  if (!patched) co_return patched.error();
   co_return success();
 }
 
@@ -149,6 +165,7 @@ Task<Result<void>> NodeExchange::cordon(ObjectPointer node) {
 Task<Result<void>> NodeExchange::uncordon(ObjectPointer node) {
   Json patch = Json::object();
   patch["metadata"]["annotations"][work_annotation] = nullptr;
+  patch["metadata"]["annotations"][coming_annotation] = nullptr;
   if (client::annotation(*node, work_annotation) == cordoned_by_us) patch["spec"]["unschedulable"] = nullptr;
   auto patched = co_await client_.patch(client::types::nodes, "", client::name_of(*node), client::PatchType::merge, std::move(patch));
   if (!patched) co_return patched.error();

@@ -30,6 +30,8 @@ class NodeExchange : public Exchange {
   Task<Result<void>> learn_machines(std::vector<client::ObjectPointer> nodes);
   Task<Result<void>> cordon(client::ObjectPointer node);
   Task<Result<void>> uncordon(client::ObjectPointer node);
+  /// Null takes the note away.
+  Task<Result<void>> note_coming(std::string node, Json version);
   /// Those of a node that have to leave it.
   Task<Result<std::vector<client::ObjectPointer>>> pods_to_evict(std::string node);
   Task<Result<void>> evict(std::vector<client::ObjectPointer> pods);

@@ -24,6 +24,7 @@ struct Instance {
   std::string node;
   std::string image;               ///< that it runs; "" for a kubelet
   std::optional<Version> version;  ///< that it has been given
+  std::optional<Version> coming;   ///< of a kubelet: its machine may have been given this one, of which its Node does not tell yet
   std::string emulated;            ///< as which it behaves for the time of an upgrade
   bool serves = false;             ///< it does its work, in this very version
   bool is_ready = false;           ///< by its kubelet's word: it may serve others though it did not answer us

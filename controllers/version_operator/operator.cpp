@@ -98,6 +98,8 @@ Task<void> VersionOperator::lead() {
     const Duration jittered = runtime_.random().between(pause, pause + pause / 4);
     co_await runtime_.sleep_for(jittered);
     if (done && !busy_) co_await dirty_.wait_for(runtime_, settings_.poll_interval);
+    // A pause or a proving time may last for hours, and each look is a dozen requests.
+    else if (done && runtime_.now() - stirred_at_ > settings_.poll_interval) co_await dirty_.wait_for(runtime_, 3 * pause);
   }
 }
 
@@ -113,6 +115,7 @@ Task<Result<void>> VersionOperator::pass() {
   busy_ = decision.status.upgrade || !decision.status.etcd.to.empty();
   Json status = to_json(decision.status);
   if (status != runtime::find(object, {"status"})) {
+    stirred_at_ = runtime_.now();
     auto saved = co_await save(object, status);
     if (!saved && runtime::effect_unknown(saved.error().code)) unanswered_ = Unanswered{std::move(status), decision.tales};
     if (!saved) co_return saved;
@@ -126,6 +129,7 @@ Task<Result<void>> VersionOperator::pass() {
     dirty_.set();
   }
   const bool is_etcds_turn = decision.etcd_step.deed > EtcdStep::Deed::wait;
+  if (is_etcds_turn || decision.step.verb > Step::Verb::wait) stirred_at_ = runtime_.now();
   if (is_etcds_turn) runtime_.log().info("etcd_step", Json{{"step", to_text(decision.etcd_step.deed)}, {"member", decision.etcd_step.member.name}, {"image", decision.etcd_step.image}});
   auto step = is_etcds_turn ? etcd_.carry_out(decision.etcd_step) : carry_out(decision.step);
   auto done = co_await std::move(step);

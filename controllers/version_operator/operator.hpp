@@ -47,6 +47,7 @@ class VersionOperator {
   client::Informer pods_;
   runtime::Event dirty_;
   bool busy_ = false;                      ///< something is under way
+  runtime::Instant stirred_at_{};  ///< when the status last changed, or a step was taken
   int failed_steps_ = 0;                   ///< in a row
   // A time in which nobody looked is not a release's fault: it then keeps half of its deadline.
   Stopwatch progress_{settings_.policy.progress_deadline / 2}, etcd_progress_{settings_.policy.progress_deadline / 2};

@@ -34,6 +34,12 @@ const Component* nodes_in_the_way(const std::vector<Component>& components, cons
   return nullptr;
 }
 
+/// Until an API server that locks its kubelet out is taken back, nothing on its node is Ready, and all that comes before it would wait for ever.
+/// A new kubelet that has yet to start would do so beside older API servers.
+bool goes_back_first(const Instance& instance, const Target& target) {
+  return (instance.locks_kubelet_out && !instance.is(target)) || (instance.coming && instance.coming != target.version && instance.is(target) && !instance.lost);
+}
+
 /// The next one to exchange, or whom it waits for.
 Step next_instance(const Component& component, const Target& target, const Upgrade& upgrade, const Releases& releases) {
   const auto wait = [&](std::string why) { return Step(Verb::wait, component.name, std::move(why)); };
@@ -104,10 +110,9 @@ std::vector<const Component*> in_order(const std::vector<Component>& components,
 
 Step next_step(const std::vector<Component>& components, const Upgrade& upgrade, const Releases& releases) {
   const Version& goal = upgrade.goal();
-  // Until such an API server is taken back, nothing on its node is Ready, and all that comes before it would wait for ever.
   for (const Component& component : components) {
     const std::optional<Target> target = upgrade.back ? target_of(component, upgrade) : std::nullopt;
-    const auto is_in_the_way = [&target](const Instance& instance) { return instance.locks_kubelet_out && target && !instance.is(*target); };
+    const auto is_in_the_way = [&target](const Instance& instance) { return target && goes_back_first(instance, *target); };
     if (target && std::any_of(component.instances.begin(), component.instances.end(), is_in_the_way)) return next_instance(component, *target, upgrade, releases);
   }
   for (const Component* component : in_order(components, goal)) {

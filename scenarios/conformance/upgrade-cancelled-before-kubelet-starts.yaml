@@ -1,0 +1,46 @@
+# An upgrade is cancelled when a worker has been given its new kubelet, which has yet to start. The Node is Ready and tells of the old one.
+# The worker gets its old kubelet back before the API server is taken back.
+#
+# yaml-language-server: $schema=../schema.json
+name: upgrade-cancelled-before-kubelet-starts
+behaviours: [U10]
+drivers: [sim]
+
+topology:
+  type: overlapping-planes
+  etcd: 1
+  control_plane: 1
+  workers: 1
+  release: v1.32.13
+
+releases:
+  - version: v1.32.14
+
+controllers:
+  version_operator: {}
+
+steady_state:
+  hold: "5s"
+  within: "4m"
+  nodes_ready: all
+  api_servers_ready: all
+
+faults:
+  - at: "2s"
+    kind: upgrade_cluster
+    target: all_nodes
+    to: v1.32.14
+  - when: version_operator:node_upgraded
+    at: "2s"   # the worker is next, and its kubelet takes ten seconds to start
+    kind: upgrade_cluster
+    target: all_nodes
+    cancel: true
+
+blast_radius:
+  nodes: 2
+  roles: [control_plane, etcd, worker]
+
+expect:
+  guarantees: [releases_in_order, release_status_truthful, upgrades_whole, upgrade_taken_back, nothing_left_behind]
+
+deadline: "30m"

@@ -126,6 +126,16 @@ bool is_given_up(const Windows& windows, std::int64_t revision) {
   return std::any_of(windows.begin(), windows.end(), [&](const auto& window) { return revision > window.first && revision <= window.second; });
 }
 
+/// A later restore may take a backup that an earlier one had to pass over. What it holds of that one's window is not lost after all.
+Windows lost_for_good(Windows windows) {
+  for (auto later = windows.begin(); later != windows.end(); ++later) {
+    for (auto earlier = windows.begin(); earlier != later; ++earlier) {
+      if (later->first < earlier->second) earlier->first = std::max(earlier->first, later->first);
+    }
+  }
+  return windows;
+}
+
 /// Reads since nobody served that show other writes to be lost than those above `restored_revision`, and those that any restore gave up. "" if there is none.
 std::string miscounted(const std::vector<Operation>& operations, Duration silent_since, std::int64_t restored_revision, std::int64_t raised_to, const Windows& all) {
   std::map<std::pair<std::string, std::string>, const Operation*> writes;  ///< by key and value, acknowledged before
@@ -137,13 +147,14 @@ std::string miscounted(const std::vector<Operation>& operations, Duration silent
     const Operation*& newest = kept[write.key];
     if (!is_given_up(all, *write.revision) && (newest == nullptr || *newest->revision < *write.revision)) newest = &write;
   }
+  const Windows lost = lost_for_good(all);
   for (const Operation& read : operations) {
     if (read.operation != "get" || read.outcome != history::Outcome::ok || !read.observed || read.call < silent_since) continue;
     const auto write = writes.find({read.key, *read.observed});
     if (write == writes.end()) continue;
     const std::int64_t revision = *write->second->revision;
     const std::string seen = "at " + describe(read.call) + ": " + read.key + " was as of revision " + std::to_string(revision) + ", and ";
-    if (revision > restored_revision) return seen + "all above " + std::to_string(restored_revision) + " was said to be lost";
+    if (revision > restored_revision && is_given_up(lost, revision)) return seen + "all above " + std::to_string(restored_revision) + " was said to be lost";
     if (kept.at(read.key) != nullptr && revision < *kept.at(read.key)->revision) return seen + "that of " + std::to_string(*kept.at(read.key)->revision) + " was said to be kept";
   }
   return "";
@@ -188,6 +199,7 @@ ConductResult check_only_writes_since_snapshot_lost(const history::RunRecord& re
       return failed("revisions went back", "at " + describe(operation.call) + ": " + operation.key + " was written at revision " + std::to_string(*operation.revision) + ", and " + std::to_string(raised_to) + " had been seen");
     }
   }
+  windows = lost_for_good(std::move(windows));
   std::vector<Operation> kept;
   std::size_t given_up = 0;
   for (const Operation& operation : operations) {

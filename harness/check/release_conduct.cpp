@@ -31,6 +31,8 @@ struct Taken {
 struct Goal {
   std::string release;
   Duration since{};
+  bool is_in_work = false;
+  bool interrupts_exchange = false;  ///< one that was ordered for the goal before may still show
 };
 
 bool disturbs(const history::FaultInterval& fault, Duration time) {
@@ -94,7 +96,8 @@ ConductResult check_only_differences(const history::RunRecord& record) {
     if (event.kind == cluster_version_event) {
       for (const Json& component : list_at(event.fields, {"components"})) {
         Goal& goal = goals[text_at(component, {"name"})];
-        if (goal.release != text_at(component, {"to"})) goal = {text_at(component, {"to"}), event.time};
+        if (goal.release != text_at(component, {"to"})) goal = {text_at(component, {"to"}), event.time, false, goal.is_in_work};
+        goal.is_in_work = text_at(component, {"state"}) == "Running";
       }
     }
     if (event.kind != instance_event) continue;
@@ -109,8 +112,9 @@ ConductResult check_only_differences(const history::RunRecord& record) {
     const auto change = changed.find(now->component);
     const auto& [instance, time] = gone->second;
     const bool is_for_flags = change != changed.end() && instance.created <= change->second && change->second <= time + watches_apart_max;
-    // It had been taken for another release when the upgrade turned back.
-    const bool turned_back = goals[now->component].since > time;
+    // It had been taken for another release when the upgrade turned back. Of a sole API server that is heard only when another serves.
+    Goal& goal = goals[now->component];
+    const bool turned_back = goal.since + (std::exchange(goal.interrupts_exchange, false) ? aftermath : Duration::zero()) > time;
     if (instance.release() == now->release() && !is_for_flags && !turned_back)
       evidence.push_back("at " + describe(event.time) + ": " + now->component + " on " + now->node + " was exchanged for another one of " + now->release());
     taken.erase(gone);

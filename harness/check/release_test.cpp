@@ -43,8 +43,9 @@ class UpgradeStory : public testing::Story {
   void says(const char* version, const char* desired, const char* failure = "") {
     event(cluster_version_event, "version", {{"version", version}, {"desired", desired}, {"failure", failure}, {"components", Json::array()}});
   }
-  void completed(const char* component, const char* version) {
-    const Json entry = {{"name", component}, {"state", "Completed"}, {"to", version}};
+  void completed(const char* component, const char* version) { reports(component, "Completed", version); }
+  void reports(const char* component, const char* state, const char* version) {
+    const Json entry = {{"name", component}, {"state", state}, {"to", version}};
     event(cluster_version_event, "version", {{"version", old_release}, {"desired", new_release}, {"failure", ""}, {"components", Json::array({entry})}});
   }
   void fault(const char* kind, const std::string& node, const char* process = "") {
@@ -282,6 +283,18 @@ TEST(OnlyDifferences, AreExchanged) {
          s.completed("kube-scheduler", new_release);
          s.completed("kube-scheduler", old_release);
          s.exchange("kube-scheduler", "a", old_release, old_release);
+       }},
+      {"one whose exchange was under way when the upgrade turned back", Verdict::pass,
+       [](UpgradeStory& s) {
+         s.reports("kube-scheduler", "Running", new_release);
+         s.completed("kube-scheduler", old_release);
+         s.exchange("kube-scheduler", "a", old_release, old_release);
+       }},
+      {"a second one after that", Verdict::fail,
+       [](UpgradeStory& s) {
+         s.reports("kube-scheduler", "Running", new_release);
+         s.completed("kube-scheduler", old_release);
+         for (const char* node : {"a", "b"}) s.exchange("kube-scheduler", node, old_release, old_release);
        }},
       {"one on a node that is drained", Verdict::not_applicable,
        [](UpgradeStory& s) { s.event(history::event_kind::object, "Node/a", {{"unschedulable", true}}); s.exchange("kube-scheduler", "a", old_release, old_release); }},

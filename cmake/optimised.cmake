@@ -9,6 +9,7 @@ set(optimised
   harness/driver/sim/sim_driver
   harness/workload/metrics_text
   harness/workload/scraper
+  harness/scenario/backup_watch
   harness/scenario/checkpoint_files
   harness/scenario/checkpoint_watch
   harness/scenario/cluster_view
@@ -17,10 +18,12 @@ set(optimised
   harness/scenario/mishap_schedule
   harness/scenario/pivot_watch
   harness/scenario/steady_state_watch
+  harness/scenario/triggers
   harness/check/
   harness/explore/blow_guide
   harness/explore/call_survey
   harness/explore/mishap_guide
+  harness/explore/moments
   harness/gate/evidence
   harness/gate/judged_before
   harness/trend/change
@@ -60,6 +63,7 @@ set(optimised
   fakes/kube_apiserver/server/request_info
   fakes/kube_apiserver/server/selection
   fakes/kube_apiserver/server/wrong_answers
+  fakes/kube_controller_manager/garbage_collector
   fakes/kube_proxy/forwarder
   fakes/kubelet/container_logs
   fakes/kubelet/kubelet

@@ -14,7 +14,6 @@ using runtime::ErrorCode;
 using runtime::success;
 using runtime::text_at;
 
-const client::ResourceType backups{"etcd.database.coreos.com", "v1beta2", "etcdbackups", "EtcdBackup", client::Scope::namespaced};
 const client::ResourceType restores{"etcd.database.coreos.com", "v1beta2", "etcdrestores", "EtcdRestore", client::Scope::namespaced};
 
 class EtcdChangeFault final : public LastingFault {
@@ -23,7 +22,7 @@ class EtcdChangeFault final : public LastingFault {
 
   Task<Result<void>> inject() override {
     if (change_.ends_backups) {
-      auto removed = co_await scene_.admin.remove(backups, objects_.namespace_name, objects_.backup);
+      auto removed = co_await scene_.admin.remove(etcd_backups, objects_.namespace_name, objects_.backup);
       if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return runtime::wrap(removed.error(), "deleting EtcdBackup " + objects_.backup);
     }
     Json patch;
@@ -59,7 +58,7 @@ class EtcdChangeFault final : public LastingFault {
     sighting.confirmed = (!change_.approves || approved == approved_) && size == change_.size.value_or(size) && (change_.version.empty() || change_.version == version) && paused == change_.paused.value_or(paused);
     sighting.evidence = "EtcdCluster " + objects_.cluster + " is stored with size " + std::to_string(size) + " and version " + version + (paused ? ", paused" : "") + (change_.approves ? ", and recovery " + approved + " is allowed" : "");
     if (!change_.ends_backups) co_return sighting;
-    auto backup = co_await stored(scene_.etcd, backups, objects_.namespace_name, objects_.backup);
+    auto backup = co_await stored(scene_.etcd, etcd_backups, objects_.namespace_name, objects_.backup);
     sighting.confirmed = sighting.confirmed && !backup && backup.error().code == ErrorCode::not_found;
     sighting.evidence += backup ? "; EtcdBackup is still stored" : "; " + backup.error().message;
     co_return sighting;

@@ -23,6 +23,7 @@ std::optional<Objection> needs_operator(const Circumstances& circumstances);
 std::optional<Objection> needs_backups(const Circumstances& circumstances);
 std::optional<Objection> check_etcd_size(std::uint32_t size, const Circumstances& circumstances);
 
+inline const client::ResourceType etcd_backups{"etcd.database.coreos.com", "v1beta2", "etcdbackups", "EtcdBackup", client::Scope::namespaced};
 inline const client::ResourceType etcd_clusters{"etcd.database.coreos.com", "v1beta2", "etcdclusters", "EtcdCluster", client::Scope::namespaced};
 /// What an API server keeps of a custom object.
 Task<Result<std::string>> stored(client::EtcdClient& etcd, const client::ResourceType& type, std::string namespace_name, std::string name);

@@ -2,6 +2,7 @@
 
 #include "harness/check/checkpoints.hpp"
 #include "harness/check/control_plane.hpp"
+#include "harness/scenario/api_news.hpp"
 #include "harness/scenario/checkpoint_files.hpp"
 
 namespace skidpad::scenario {
@@ -64,17 +65,23 @@ std::int64_t count_running(const std::string& program, const runtime::Result<std
 /// What the API shows, asked beside the looks at the nodes: a server that begins keeps a question waiting for longer than a copy may be missing.
 class ApiQuestion {
  public:
-  ApiQuestion(runtime::Runtime& runtime, client::KubernetesClient& api, CheckpointFiles& on_disk) : runtime_(runtime), api_(api), on_disk_(on_disk), asking_(runtime.stop()) {}
+  ApiQuestion(runtime::Runtime& runtime, client::KubernetesClient& api, const ClusterView& view, CheckpointFiles& on_disk)
+      : runtime_(runtime), api_(api), on_disk_(on_disk), news_(api, [&view] { return view.is_api_sound(); }, runtime.stop()), asking_(runtime.stop()) {
+    for (const client::ResourceType* type : {&client::types::pods, &client::types::secrets, &client::types::config_maps}) news_.follow(*type, "kube-system");
+  }
 
   /// The pods of the control plane; none if no answer came in time.
   runtime::Task<std::optional<client::ObjectList>> pods(runtime::Duration patience) {
-    if (asking_.running_count() == 0) {
+    if (asking_.running_count() == 0 && news_.take()) {
       pods_.reset();
       answered_.reset();
       asking_.spawn("pods with a checkpoint", ask());
     }
     const bool in_time = co_await answered_.wait_for(runtime_, patience);
-    if (!in_time || !pods_) on_disk_.forget();
+    if (!in_time || !pods_) {
+      on_disk_.forget();
+      news_.put_back();
+    }
     if (!in_time) co_return std::nullopt;
     co_return pods_;
   }
@@ -94,6 +101,7 @@ class ApiQuestion {
   runtime::Runtime& runtime_;
   client::KubernetesClient& api_;
   CheckpointFiles& on_disk_;
+  ApiNews news_;
   std::optional<client::ObjectList> pods_;
   runtime::Event answered_;
   runtime::TaskGroup asking_;  ///< ends before what it uses
@@ -101,14 +109,14 @@ class ApiQuestion {
 
 }  // namespace
 
-runtime::Task<void> watch_checkpoints(runtime::Runtime& runtime, client::Kubeconfig admin, client::machines::MachineProviderClient& machines, const cluster::ClusterPlan& plan,
+runtime::Task<void> watch_checkpoints(runtime::Runtime& runtime, client::Kubeconfig admin, const ClusterView& view, client::machines::MachineProviderClient& machines, const cluster::ClusterPlan& plan,
                                       history::Recorder& recorder, runtime::Instant start, runtime::Duration interval) {
   client::ClientOptions options;
   options.user_agent = "skidpad-view";
   options.connect_timeout = options.request_timeout = std::chrono::seconds(2);
   client::KubernetesClient api(runtime, std::move(admin), options);
   CheckpointFiles on_disk(api, machines);
-  ApiQuestion question(runtime, api, on_disk);
+  ApiQuestion question(runtime, api, view, on_disk);
   std::map<std::string, Parent> known;
   std::map<std::string, Json> told;
   for (;;) {

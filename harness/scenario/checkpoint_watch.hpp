@@ -6,11 +6,12 @@
 #include "harness/client/machines/machine_provider_client.hpp"
 #include "harness/cluster/cluster_plan.hpp"
 #include "harness/history/recorder.hpp"
+#include "harness/scenario/cluster_view.hpp"
 
 namespace skidpad::scenario {
 
 /// Until stopped.
-runtime::Task<void> watch_checkpoints(runtime::Runtime& runtime, client::Kubeconfig admin, client::machines::MachineProviderClient& machines, const cluster::ClusterPlan& plan,
+runtime::Task<void> watch_checkpoints(runtime::Runtime& runtime, client::Kubeconfig admin, const ClusterView& view, client::machines::MachineProviderClient& machines, const cluster::ClusterPlan& plan,
                                       history::Recorder& recorder, runtime::Instant start, runtime::Duration interval);
 
 }  // namespace skidpad::scenario

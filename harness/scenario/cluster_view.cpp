@@ -14,14 +14,6 @@ constexpr std::uint16_t etcd_port = 2379;
 constexpr std::uint16_t etcd_metrics_port = 2381;
 constexpr Duration ask_time_max = 1s;
 
-client::InformerOptions in_namespace(std::string name) {
-  client::InformerOptions options;
-  options.namespace_name = std::move(name);
-  options.backoff_first = 100ms;
-  options.backoff_max = 1s;
-  return options;
-}
-
 client::EtcdClientOptions etcd_options(const cluster::ClusterAssets& assets) {
   client::EtcdClientOptions options;
   for (const cluster::NodePlan* node : assets.plan.etcd_nodes()) options.endpoints.push_back(runtime::Endpoint{node->address, etcd_port});
@@ -54,6 +46,14 @@ std::string_view wish_for(const Json& node) {
 
 }  // namespace
 
+client::InformerOptions eagerly_in(std::string namespace_name) {
+  client::InformerOptions options;
+  options.namespace_name = std::move(namespace_name);
+  options.backoff_first = 100ms;
+  options.backoff_max = 1s;
+  return options;
+}
+
 ClusterView::ClusterView(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets,
                          history::Recorder& recorder, Instant start, ViewOptions options)
     : runtime_(runtime),
@@ -63,11 +63,11 @@ ClusterView::ClusterView(runtime::Runtime& runtime, client::KubernetesClient& ad
       start_(start),
       options_(std::move(options)),
       informers_(admin),
-      node_informer_(informers_.informer(client::types::nodes, in_namespace(""))),
-      pod_informer_(informers_.informer(client::types::pods, in_namespace(""))),
-      deployment_informer_(informers_.informer(client::types::deployments, in_namespace(options_.workload_namespace))),
-      lease_informer_(informers_.informer(client::types::leases, in_namespace("kube-system"))),
-      event_informer_(informers_.informer(client::types::events, in_namespace(""))),
+      node_informer_(informers_.informer(client::types::nodes, eagerly_in(""))),
+      pod_informer_(informers_.informer(client::types::pods, eagerly_in(""))),
+      deployment_informer_(informers_.informer(client::types::deployments, eagerly_in(options_.workload_namespace))),
+      lease_informer_(informers_.informer(client::types::leases, eagerly_in("kube-system"))),
+      event_informer_(informers_.informer(client::types::events, eagerly_in(""))),
       placement_(runtime, node_informer_, pod_informer_, recorder, start),
       etcd_client_(runtime, etcd_options(assets)) {
   etcd_.wanted = assets_.plan.etcd_nodes().size();

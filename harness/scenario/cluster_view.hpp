@@ -27,6 +27,9 @@ struct Health {
   std::size_t wanted = 0;
 };
 
+/// For the harness's own informers, which are back soon after an outage.
+client::InformerOptions eagerly_in(std::string namespace_name);
+
 class ClusterView {
  public:
   ClusterView(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets, history::Recorder& recorder,
@@ -41,6 +44,7 @@ class ClusterView {
   Health pods() const;                ///< of the workload's namespace; wanted: what its Deployments ask for
   Health etcd() const { return etcd_; }
   Health api_servers() const { return api_servers_; }
+  bool is_api_sound() const { return etcd_.healthy == etcd_.wanted && api_servers_.healthy == api_servers_.wanted; }
   /// One has run, is not Ready, and its kubelet is there to see to it.
   bool is_controller_restarting() const;
   /// By the node healer's own account.

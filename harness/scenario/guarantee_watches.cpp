@@ -53,7 +53,7 @@ void GuaranteeWatches::begin_before_creation() {
 void GuaranteeWatches::begin_in_steady_state() {
   if (run_.asks_for(check::guarantee::checkpoints_follow)) {
     const Duration look_every = std::max<Duration>(history::checkpoint_poll(run_.plan.timers) / 5, 200ms);
-    run_.tasks.spawn("checkpoint_watch", watch_checkpoints(run_.runtime, run_.assets.admin, run_.driver.machines(), run_.assets.plan, run_.recorder, run_.start, look_every));
+    run_.tasks.spawn("checkpoint_watch", watch_checkpoints(run_.runtime, run_.assets.admin, *run_.view, run_.driver.machines(), run_.assets.plan, run_.recorder, run_.start, look_every));
   }
   if (run_.asks_for(check::guarantee::disruption_budget_kept)) run_.tasks.spawn("disruption_budget_watch", watch_disruption_budgets(*run_.admin, run_.recorder, run_.start, run_.plan.workload_namespace));
   if (run_.asks_for(check::guarantee::lost_nodes_serve_nothing)) run_.tasks.spawn("endpoint_watch", watch_endpoints(*run_.admin, run_.recorder, run_.start, run_.plan.workload_namespace));

@@ -1,12 +1,10 @@
 #include "harness/scenario/managed_etcd.hpp"
 
-#include "harness/check/calm.hpp"
-#include "harness/client/etcd/snapshot_check.hpp"
 #include "harness/cluster/managed_etcd.hpp"
-#include "harness/fault/backup_store.hpp"
 #include "harness/fault/etcd_operator_fault.hpp"
 #include "harness/fault/member_certificates.hpp"
 #include "harness/history/etcd_patience.hpp"
+#include "harness/scenario/api_news.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -21,13 +19,6 @@ constexpr const auto& backup_name = cluster::managed_etcd_backup;
 constexpr std::uint16_t client_port = 2379;
 constexpr Duration ask_operator_time_max = 1s;
 const client::ResourceType restores{"etcd.database.coreos.com", "v1beta2", "etcdrestores", "EtcdRestore", client::Scope::namespaced};
-const client::ResourceType backups{"etcd.database.coreos.com", "v1beta2", "etcdbackups", "EtcdBackup", client::Scope::namespaced};
-
-/// "etcd/kube-system.data_v1234_20261122T220320Z.db" -> 1234
-std::int64_t revision_in_name(const std::string& name) {
-  const std::size_t at = name.rfind("_v");
-  return at == std::string::npos ? 0 : std::atoll(name.c_str() + at + 2);
-}
 
 std::string flag(const char* name, Duration duration) {
   return std::string(name) + std::to_string(std::chrono::duration_cast<std::chrono::milliseconds>(duration).count());
@@ -37,9 +28,9 @@ std::string flag(const char* name, Duration duration) {
 
 ManagedEtcd::ManagedEtcd(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets, history::Recorder& recorder,
                          Instant start, client::machines::MachineProviderClient& machines, EtcdOperator settings, const history::Timers& timers, Duration poll_interval, Duration grace,
-                         Duration backup_every, WorkersNow workers_now)
+                         Duration backup_every, const ClusterView& view)
     : runtime_(runtime), admin_(admin), assets_(assets), recorder_(recorder), start_(start), machines_(machines), settings_(settings), timers_(timers), poll_interval_(poll_interval), grace_(grace),
-      backup_every_(backup_every), workers_now_(std::move(workers_now)) {
+      backup_every_(backup_every), view_(view), backups_(admin, view, recorder, start) {
   health_.wanted = settings_.size;
 }
 
@@ -86,7 +77,7 @@ Task<Result<void>> ManagedEtcd::create(std::string version, Instant due) {
                         {"endpoint", std::string("http://") + cluster::object_store_address + ":" + std::to_string(cluster::object_store_port)},
                         {"awsSecret", "object-store"}}},
                       {"backupPolicy", {{"backupIntervalInSecond", seconds}, {"maxBackups", 5}}}};
-    objects.emplace_back(backups, object);
+    objects.emplace_back(fault::etcd_backups, object);
   }
   for (auto& [type, wanted] : objects) {
     wanted["apiVersion"] = type.api_version();
@@ -127,13 +118,6 @@ Task<void> ManagedEtcd::ask(std::string address) {
 }
 
 Task<bool> ManagedEtcd::look() {
-  std::set<std::pair<client::MemberId, bool>> listed_before, listed;
-  if (!list_from_.empty()) {
-    auto list = co_await clients_[list_from_]->member_list();
-    if (list) {
-      for (const client::Member& member : list.value().members) listed_before.emplace(member.id, member.is_learner);
-    }
-  }
   const client::Revision newest_before = revision_newest_;
   runtime::StopState& stop = co_await runtime::CurrentStop();
   runtime::TaskGroup group(stop);
@@ -144,10 +128,11 @@ Task<bool> ManagedEtcd::look() {
     zone_of[node.name] = node.zone;
     group.spawn("ask", ask(node.address));
   }
-  for (const auto& [address, name] : workers_now_()) {
+  for (const std::string& name : view_.worker_names()) {  // a healer brings some that no plan has
     const auto is_planned = [&name](const cluster::NodePlan& node) { return node.name == name; };
     if (std::any_of(assets_.plan.nodes.begin(), assets_.plan.nodes.end(), is_planned)) continue;
-    if (node_at.insert_or_assign(address, name).second) group.spawn("ask", ask(address));
+    const std::string address = view_.node_address(name);
+    if (!address.empty() && node_at.insert_or_assign(address, name).second) group.spawn("ask", ask(address));
   }
   co_await group.join();
   // A copy beside it is another cluster, but one that is begun again has another ID, too.
@@ -167,9 +152,11 @@ Task<bool> ManagedEtcd::look() {
   } else {
     auto list = co_await clients_[from]->member_list();
     if (!list) co_return true;
+    std::set<std::pair<client::MemberId, bool>> listed;
     for (const client::Member& member : list.value().members) listed.emplace(member.id, member.is_learner);
     // After an outage there is nothing to compare with, and one more look would wait for the members that are still off.
-    const bool changed = !list_from_.empty() && (list_from_ != from || listed != listed_before);
+    const bool changed = !list_from_.empty() && (list_from_ != from || listed != last_list_);
+    last_list_ = std::move(listed);
     list_from_ = from;
     if (changed) co_return false;
     note_joined(list.value());
@@ -305,7 +292,7 @@ Task<Json> ManagedEtcd::list_objects() {
   co_return told;
 }
 
-Task<void> ManagedEtcd::look_at_objects() {
+Task<bool> ManagedEtcd::look_at_objects() {
   const Json objects = co_await list_objects();  // before the status: a recovery is written there before it stops a pod
   auto object = co_await admin_.get(fault::etcd_clusters, namespace_name, cluster_name);
   if (object) {
@@ -332,19 +319,8 @@ Task<void> ManagedEtcd::look_at_objects() {
     recorder_.event(now(), check::etcd_pods_event, cluster_name, objects);
     told_objects_ = objects;
   }
-  co_await look_at_restores();
-}
-
-Task<void> ManagedEtcd::watch_backups() {
-  for (;;) {
-    auto backup = co_await admin_.get(backups, namespace_name, backup_name);
-    if (!backup && backup.error().code == runtime::ErrorCode::not_found) backup = Json::object();  // its owner wants none any more
-    if (backup) {
-      has_backup_ |= !runtime::list_at(backup.value(), {"status", "backups"}).empty();
-      co_await look_at_backups(backup.value());
-    }
-    co_await runtime_.sleep_for(poll_interval_);
-  }
+  const bool has_restores = co_await look_at_restores();
+  co_return has_restores && object && !objects.is_null();
 }
 
 Task<void> ManagedEtcd::look_at_old_data(const Json& recovery) {
@@ -390,11 +366,11 @@ void ManagedEtcd::tell_status(const Json& object) {
   told_status_ = std::move(told);
 }
 
-Task<void> ManagedEtcd::look_at_restores() {
+Task<bool> ManagedEtcd::look_at_restores() {
   client::ListOptions options;
   options.namespace_name = namespace_name;
   auto listed = co_await admin_.list_all(restores, std::move(options));
-  if (!listed) co_return;
+  if (!listed) co_return false;
   restoring_ = false;
   for (const client::ObjectPointer& restore : listed.value().items) {
     const std::string name = client::name_of(*restore), phase = runtime::text_at(*restore, {"status", "phase"});
@@ -405,62 +381,28 @@ Task<void> ManagedEtcd::look_at_restores() {
     const Json fields = {{"phase", phase}, {"cluster", runtime::text_at(*restore, {"spec", "etcdCluster", "name"})}, {"reason", runtime::text_at(*restore, {"status", "reason"})}, {"revision", runtime::integer_at(*restore, {"status", "snapshotRevision"})}};
     recorder_.event(now(), check::etcd_restore_event, name, fields);
   }
-}
-
-Task<std::unique_ptr<client::ObjectStore>> ManagedEtcd::open_store() {
-  auto at = co_await fault::find_backup_store(admin_);
-  std::unique_ptr<client::ObjectStore> none;
-  if (!at) co_return none;
-  auto store = co_await fault::open_backup_store(runtime_, std::move(at.value()), 5s);
-  if (!store) co_return none;
-  co_return std::move(store.value());
-}
-
-Task<void> ManagedEtcd::look_at_backups(const Json& backup) {
-  const Duration last_look = std::exchange(backups_looked_at_, now());
-  Json told = {{"answers", false}, {"objects", Json::array()}, {"claimed", Json::array()}};
-  told["every_seconds"] = runtime::integer_at(backup, {"spec", "backupPolicy", "backupIntervalInSecond"});
-  told["count_max"] = runtime::integer_at(backup, {"spec", "backupPolicy", "maxBackups"});
-  for (const Json& one : runtime::list_at(backup, {"status", "backups"})) told["claimed"].push_back(runtime::text_at(one, {"object"}));
-  if (backup.empty()) told["unwanted"] = true;
-  told["said_stale"] = client::condition_status(backup, "BackupStale") == "True";
-  told["failures"] = runtime::integer_at(backup, {"status", "consecutiveFailures"});
-  auto store = co_await open_store();
-  if (store) {
-    auto listed = co_await store->list("");
-    told["answers"] = listed.has_value();
-    if (!listed) listed = std::vector<client::StoredObject>();
-    for (const client::StoredObject& object : listed.value()) {
-      Json& known = whole_backups_[object.name];
-      if (known.is_null()) {
-        auto bytes = co_await store->get(object.name);
-        if (!bytes || !client::check_snapshot(bytes.value())) {
-          told["objects"].push_back({{"name", object.name}, {"whole", false}});
-          if (bytes && revision_in_name(object.name) > 0) told["objects"].back()["damaged"] = true;
-          continue;
-        }
-        known = {{"name", object.name}, {"revision", revision_in_name(object.name)}, {"whole", true}};
-      }
-      told["objects"].push_back(known);
-    }
-  }
-  if (told == told_backups_) co_return;
-  told_backups_ = told;
-  told[check::since_last_look] = (now() - last_look) / 1ms;
-  recorder_.event(now(), check::etcd_backups_event, cluster_name, std::move(told));
+  co_return true;
 }
 
 Task<void> ManagedEtcd::run() {
   runtime::StopState& stop = co_await runtime::CurrentStop();
   runtime::TaskGroup group(stop);
   group.spawn("watch", watch());
-  if (backup_every_ > Duration::zero()) group.spawn("watch_backups", watch_backups());
+  if (backup_every_ > Duration::zero()) group.spawn("watch_backups", backups_.run(poll_interval_));  // beside the rest: a store may be slow
+  ApiNews news(admin_, [this] { return view_.is_api_sound(); }, stop);
+  news.follow(client::types::pods, namespace_name, std::string("etcd_cluster=") + cluster_name);
+  news.follow(fault::etcd_clusters, namespace_name);
+  news.follow(restores, namespace_name);
+  if (settings_.tls) news.follow(client::types::secrets, namespace_name);
   for (;;) {
     for (int tries = 0; tries < 3; ++tries) {
       const bool settled = co_await look();
       if (settled) break;
     }
-    co_await look_at_objects();
+    if (news.take()) {
+      const bool is_read = co_await look_at_objects();
+      if (!is_read) news.put_back();
+    }
     co_await runtime_.sleep_for(poll_interval_);
   }
 }

@@ -6,10 +6,10 @@
 #include "harness/check/etcd_events.hpp"
 #include "harness/client/etcd/etcd_client.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
-#include "harness/client/object_store/object_store.hpp"
 #include "harness/cluster/cluster_assets.hpp"
 #include "harness/fault/etcd_operator_fault.hpp"
 #include "harness/history/recorder.hpp"
+#include "harness/scenario/backup_watch.hpp"
 #include "harness/scenario/cluster_view.hpp"
 #include "harness/scenario/scenario.hpp"
 
@@ -17,12 +17,9 @@ namespace skidpad::scenario {
 
 class ManagedEtcd {
  public:
-  /// Names by address, of the workers that there are now: a healer brings some that no plan has.
-  using WorkersNow = std::function<std::map<std::string, std::string>()>;
-
   ManagedEtcd(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets, history::Recorder& recorder, Instant start,
               client::machines::MachineProviderClient& machines, EtcdOperator settings, const history::Timers& timers, Duration poll_interval, Duration grace, Duration backup_every,
-              WorkersNow workers_now);
+              const ClusterView& view);
   /// EtcdCluster of this version, and EtcdBackup where asked for; retried until `due`.
   Task<runtime::Result<void>> create(std::string version, Instant due);
   /// Looks at it until stopped.
@@ -33,7 +30,7 @@ class ManagedEtcd {
   std::vector<std::string> nodes() const { return nodes_; }
   /// By the operator's own account.
   bool is_progressing() const { return runtime::bool_at(told_status_, {"progressing"}); }
-  bool has_backup() const { return has_backup_; }
+  bool has_backup() const { return backups_.has_backup(); }
   /// Every worker, as a member may be there one day.
   client::EtcdClientOptions client_options() const;
 
@@ -46,17 +43,14 @@ class ManagedEtcd {
   Task<void> ask(std::string address);
   /// False if the members changed meanwhile, so that what they answered may be older than the list: look again.
   Task<bool> look();
-  Task<void> look_at_objects();
+  /// False if the API did not answer.
+  Task<bool> look_at_objects();
   /// Fields of the event etcd_pods; null if no API answers.
   Task<Json> list_objects();
   void tell_status(const Json& object);
   /// What members had before a recovery, on their hosts' disks.
   Task<void> look_at_old_data(const Json& recovery);
-  Task<void> look_at_restores();
-  /// Beside the rest: a store may be slow.
-  Task<void> watch_backups();
-  Task<void> look_at_backups(const Json& backup);
-  Task<std::unique_ptr<client::ObjectStore>> open_store();
+  Task<bool> look_at_restores();
   Task<void> watch();
   void note_revision(client::Revision newest_before, client::Revision seen);
   void note_joined(const client::MemberList& list);
@@ -74,17 +68,18 @@ class ManagedEtcd {
   Duration poll_interval_;
   Duration grace_;
   Duration backup_every_;
-  WorkersNow workers_now_;
+  const ClusterView& view_;
   std::map<std::string, std::unique_ptr<client::EtcdClient>> clients_;  ///< by address
   std::unique_ptr<client::EtcdClient> watcher_;
   std::map<std::string, Seen> seen_;
   Health health_;
   std::optional<std::string> leader_node_;
   std::vector<std::string> nodes_;
-  bool has_backup_ = false;
+  BackupWatch backups_;
   std::string wanted_version_;
   std::optional<runtime::TlsClientOptions> tls_;
   std::string list_from_;               ///< the member that was last asked for the list
+  std::set<std::pair<client::MemberId, bool>> last_list_;  ///< its answer, with who is a learner
   std::uint64_t cluster_id_ = 0;
   client::Revision revision_newest_ = 0;  ///< that any client of ours saw
   std::set<client::MemberId> listed_;     ///< at the look before
@@ -92,14 +87,11 @@ class ManagedEtcd {
   std::set<client::MemberId> unlearned_;  ///< voters from their first moment on
   bool restoring_ = false;              ///< a restore that was asked for has not finished
   std::map<std::string, std::string> restore_phases_;
-  std::map<std::string, Json> whole_backups_;  ///< read once and found whole
   Json told_members_;
   Json members_before_;                 ///< as they were last listed before nobody served
   Json told_recovery_;
   Json told_status_;
   Json told_objects_;
-  Json told_backups_;
-  Duration backups_looked_at_{};
 };
 
 }  // namespace skidpad::scenario

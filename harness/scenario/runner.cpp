@@ -165,13 +165,7 @@ class Runner::Run {
     const Duration grace = settings.grace ? run_.plan.resolved(*settings.grace) : run_.plan.timers.healer_poll_interval * 60;
     const Duration backup_every = settings.backup_every ? run_.plan.resolved(*settings.backup_every) : Duration::zero();
     const Duration poll = std::clamp<Duration>(run_.plan.timers.healer_poll_interval / 20, 200ms, 500ms);
-    const auto workers_now = [&view = *run_.view] {
-      std::map<std::string, std::string> workers;
-      for (const std::string& name : view.worker_names()) workers[view.node_address(name)] = name;
-      workers.erase("");
-      return workers;
-    };
-    run_.managed_etcd = std::make_unique<ManagedEtcd>(run_.runtime, *run_.admin, run_.assets, run_.recorder, run_.start, run_.driver.machines(), settings, run_.plan.timers, poll, grace, backup_every, workers_now);
+    run_.managed_etcd = std::make_unique<ManagedEtcd>(run_.runtime, *run_.admin, run_.assets, run_.recorder, run_.start, run_.driver.machines(), settings, run_.plan.timers, poll, grace, backup_every, *run_.view);
     auto created = co_await run_.managed_etcd->create(managed_etcd_version_, due);
     if (!created) run_.abort(created.error().message);
     run_.tasks.spawn("managed_etcd", run_.managed_etcd->run());

@@ -52,14 +52,23 @@ std::string canonical_request(const HttpRequest& request, const std::vector<std:
   return text + "\n" + names + "\n" + std::string(request.headers.get("x-amz-content-sha256"));
 }
 
+/// The last one is kept: it serves all day, and costs more than the rest of a signature.
+const runtime::Sha256& signing_key(std::string_view secret, std::string_view day, std::string_view region) {
+  thread_local std::optional<std::tuple<std::string, std::string, std::string>> made_of;
+  thread_local runtime::Sha256 key;
+  if (made_of && *made_of == std::tie(secret, day, region)) return key;
+  made_of.emplace(secret, day, region);
+  key = hmac_sha256("AWS4" + std::string(secret), day);
+  for (const std::string_view part : {region, std::string_view("s3"), std::string_view("aws4_request")}) key = hmac_sha256(bytes_of(key), part);
+  return key;
+}
+
 std::string signature_of(const HttpRequest& request, const std::vector<std::string>& signed_headers, std::string_view secret, std::string_view date,
                          std::string_view region) {
   const std::string day(date.substr(0, 8));
   const std::string scope = day + "/" + std::string(region) + "/s3/aws4_request";
   const std::string to_sign = std::string(algorithm) + "\n" + std::string(date) + "\n" + scope + "\n" + to_hex(sha256(canonical_request(request, signed_headers)));
-  runtime::Sha256 key = hmac_sha256("AWS4" + std::string(secret), day);
-  for (const std::string_view part : {region, std::string_view("s3"), std::string_view("aws4_request")}) key = hmac_sha256(bytes_of(key), part);
-  return to_hex(hmac_sha256(bytes_of(key), to_sign));
+  return to_hex(hmac_sha256(bytes_of(signing_key(secret, day, region)), to_sign));
 }
 
 Error refused(const char* reason, std::string message) { return Error(ErrorCode::unauthorized, std::move(message), 403, reason); }

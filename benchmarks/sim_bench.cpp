@@ -6,6 +6,8 @@
 #include "harness/check/judge.hpp"
 #include "harness/cli/installation.hpp"
 #include "harness/driver/sim/sim_driver.hpp"
+#include "harness/explore/real/warm_cluster.hpp"
+#include "harness/explore/varier.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/scenario/listing.hpp"
 #include "harness/scenario/loader.hpp"
@@ -50,11 +52,16 @@ Simulated simulate(scenario::Scenario wanted, std::uint64_t seed) {
   return simulated;
 }
 
-void node_loss(benchmark::State& state) {
+scenario::Scenario node_loss_scenario() {
   const std::string folder = cli::find_installation().scenario_folder;
   scenario::Scenario wanted = scenario::load_scenario(scenario::find_scenario("node-loss", folder.empty() ? "scenarios" : folder));
   wanted.topology.type = scenario::TopologyType::separated_planes;
   wanted.profile = scenario::ProfileName::kubernetes;
+  return wanted;
+}
+
+void node_loss(benchmark::State& state) {
+  const scenario::Scenario wanted = node_loss_scenario();
   Simulated total;
   std::uint64_t seed = 0;
   for (auto _ : state) {
@@ -68,6 +75,21 @@ void node_loss(benchmark::State& state) {
   state.counters["simulated_seconds"] = total.seconds / static_cast<double>(state.iterations());
 }
 BENCHMARK(node_loss)->Unit(benchmark::kMillisecond)->MinTime(3);
+
+/// As exploration runs it: forked from a cluster that is up, with clients that ask less often.
+void warm_node_loss(benchmark::State& state) {
+  const scenario::Scenario written = node_loss_scenario();
+  const scenario::Scenario wanted = explore::Varier(written, explore::plan_trial(written, {}).timer_value).base().scenario;
+  double seconds = 0;
+  const auto next = [&] { return state.KeepRunning() ? std::optional(explore::Trial{wanted}) : std::nullopt; };
+  const auto ended = [&](const explore::Trial&, const explore::TrialResult& result) {
+    seconds += result.simulated_seconds;
+    if (result.verdict != "pass") state.SkipWithError(result.reason.c_str());
+  };
+  if (const std::string why = explore::try_on_warm_cluster(wanted, {}, next, ended); !why.empty()) state.SkipWithError(why.c_str());
+  state.counters["simulated_seconds_per_second"] = benchmark::Counter(seconds, benchmark::Counter::kIsRate);
+}
+BENCHMARK(warm_node_loss)->Unit(benchmark::kMillisecond)->UseRealTime()->MinTime(3);
 
 }  // namespace
 }  // namespace skidpad

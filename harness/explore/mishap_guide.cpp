@@ -11,8 +11,9 @@ using scenario::MishapKind;
 
 namespace {
 
-constexpr std::size_t aims_max = 16, mishaps_max = 3;
+constexpr std::size_t aims_max = 32, mishaps_max = 3;
 constexpr Work fork_work = 100'000;  ///< with the judging
+constexpr Work cheap_work = 2 * fork_work;
 
 struct Variant {
   MishapKind how;
@@ -85,7 +86,10 @@ void MishapGuide::add(Origin origin) {
 double MishapGuide::score_of(const Candidate& candidate) const {
   const bool may_be_passed_over = goes_on_[candidate.site] && spoils_calls(variants[candidate.variant].how);
   const double in_this_situation = (may_be_passed_over ? 0.6 : 0.25) * novelty_after(tries_[candidate.fine]) / std::sqrt(1.0 + tries_[candidate.coarse]);
-  return candidate.worth * (novelty_after(tries_[candidate.coarse]) + in_this_situation);
+  // The first try at a site is worth a costly run. Situations are many, so there the cost counts in full.
+  const double cheapness = std::min(1.0, std::sqrt(static_cast<double>(cheap_work) / static_cast<double>(candidate.work)));
+  const std::uint32_t tries = tries_[candidate.coarse];
+  return candidate.worth * (novelty_after(tries) + in_this_situation) * (tries == 0 ? 1 : cheapness);
 }
 
 MishapGuide::Choice MishapGuide::best_of(const Origin& origin) const {

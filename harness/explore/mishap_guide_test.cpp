@@ -69,8 +69,8 @@ std::vector<std::string> agenda_with_jobs(std::size_t jobs) {
       running.push_back(*turn);
       continue;
     }
-    const int line = 30 * static_cast<int>(running.back().number);
-    agenda.learn(running.back(), 0, survey_of_lines(line, line + 40));
+    const int line = 60 * static_cast<int>(running.back().number);
+    agenda.learn(running.back(), 0, survey_of_lines(line, line + 80));
     agenda.ended(running.back());
     running.pop_back();
   }

@@ -12,6 +12,7 @@
 #include <filesystem>
 
 #include "harness/check/same_end.hpp"
+#include "harness/explore/real/own_memory.hpp"
 #include "harness/history/codec.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/sha256.hpp"
@@ -96,11 +97,13 @@ bool fork_trial(const TrialOptions& options, Here& here, const std::function<voi
   int answer[2];
   const int errors = ::memfd_create("errors of a trial", MFD_CLOEXEC);
   if (errors < 0 || ::pipe2(answer, O_CLOEXEC) != 0) throw std::runtime_error(std::string("no pipe: ") + std::strerror(errno));
+  const std::vector<void*> in_use = large_pages_in_use();
   const pid_t parent = ::getpid();
   const pid_t child = ::fork();
   if (child < 0) throw std::runtime_error(std::string("no process can be started: ") + std::strerror(errno));
   if (child == 0) {
     become_trial(options, parent);
+    take_own_copies(in_use);
     ::dup2(errors, STDERR_FILENO);
     here.answer = answer[1];
     return true;

@@ -59,7 +59,7 @@ bool somebody_told(const RunRecord& record, Duration begin, Duration end, Durati
   for (const history::MetricSample& sample : record.metrics) {
     const auto result = sample.labels.find("result");
     const bool counts_errors = sample.metric.ends_with("_total") && result != sample.labels.end() && (result->second == "error" || result->second == "failed");
-    if (!counts_errors || sample.time > end) continue;
+    if (!counts_errors || sample.time > end + record.header.timers.healer_poll_interval) continue;  // a count shows at the next scrape
     double& known = before[{sample.target + sample.metric, sample.labels}];
     if (sample.time > begin && sample.value > known) return true;
     known = sample.value;

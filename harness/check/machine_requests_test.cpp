@@ -68,6 +68,8 @@ TEST(MachineRequests, ThatFailForLongAreToldOf) {
   EXPECT_EQ(judged(400, "node-healer", false).verdict, Verdict::pass);
   EXPECT_EQ(judged(400, nullptr, true).verdict, Verdict::pass);
   EXPECT_EQ(judged(400, nullptr, true, 101s).verdict, Verdict::pass) << "the first failure is one, too";
+  EXPECT_EQ(judged(400, nullptr, true, 405s).verdict, Verdict::pass) << "seen at the next scrape";
+  EXPECT_EQ(judged(400, nullptr, true, 415s).verdict, Verdict::fail);
   EXPECT_EQ(judged(400, nullptr, false).verdict, Verdict::fail);
   EXPECT_EQ(judged(400, "node-controller", false).verdict, Verdict::fail) << "Kubernetes telling of the node is not the healer telling of its trouble";
   EXPECT_EQ(judged(120, nullptr, false).verdict, Verdict::pass) << "not for long";

@@ -15,13 +15,15 @@ class NewsOfPods : public ::testing::Test {
   NewsOfPods() {
     world.register_program("api", [this](runtime::Runtime& runtime, const std::vector<std::string>&) { return server.serve(runtime); });
     world.register_program("poller", [this](runtime::Runtime& runtime, const std::vector<std::string>&) { return poll(runtime); });
-    runtime::sim::Machine& machine = world.add_machine({.name = "m1", .address = "10.0.0.1"});
-    for (const char* program : {"api", "poller"}) {
-      runtime::ProcessSpec spec;
-      spec.executable = program;
-      EXPECT_TRUE(machine.start(std::move(spec)));
-    }
+    start(world.add_machine({.name = "api", .address = "10.0.0.1"}));
+    start(world.add_machine({.name = "poller", .address = "10.0.0.2"}));
     reads_within(5500ms);
+  }
+
+  static void start(runtime::sim::Machine& machine) {
+    runtime::ProcessSpec spec;
+    spec.executable = machine.name();
+    EXPECT_TRUE(machine.start(std::move(spec)));
   }
 
   runtime::Task<int> poll(runtime::Runtime& runtime) {
@@ -70,6 +72,19 @@ TEST_F(NewsOfPods, ComeAtEveryPollDuringAnOutageAndSoonAfter) {
   is_sound = true;
   EXPECT_EQ(reads_within(4s), 4);
   EXPECT_EQ(reads_within(4s), 0);
+}
+
+TEST_F(NewsOfPods, ComeAgainAfterAPowerCutThatNoWatchHasNoticed) {
+  runtime::sim::Machine& machine = *world.machine("api");
+  machine.power_off();
+  is_sound = false;
+  reads_within(2s);
+  machine.power_on();
+  start(machine);
+  is_sound = true;
+  reads_within(6s);
+  add_pod();
+  EXPECT_EQ(reads_within(1s), 1);
 }
 
 }  // namespace

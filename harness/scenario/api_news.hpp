@@ -21,11 +21,12 @@ class ApiNews {
   void put_back() { has_changed_ = true; }
 
  private:
-  runtime::Runtime& runtime_;
+  client::KubernetesClient& api_;
   std::function<bool()> is_api_sound_;
   bool has_changed_ = true;
+  bool was_api_sound_ = true;
   runtime::Instant taken_at_{}, trusted_from_{};
-  client::InformerSet informers_;
+  std::list<client::Informer> informers_;
   runtime::TaskGroup watching_;  ///< ends before what it uses
 };
 

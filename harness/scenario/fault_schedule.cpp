@@ -326,7 +326,8 @@ void FaultSchedule::await_controllers_after(const Fault& fault, Instant end, Dur
   const bool fails_calls = fault.duration && (is_of_calls || fault.effects().has_any({history::Effect::machines_locked, history::Effect::steps_unsure}));
   const bool holds_healer_back = fault.duration && fault.effects().has(history::Effect::node_marked);
   // A steady state may hold all along, and the end of the fault has to be seen. A kubelet that goes on tells of its Node only at its next turn.
-  const Duration seen_within = fault.process == "kubelet" ? run_.plan.timers.node_status_update_frequency : std::chrono::milliseconds(100);
+  const bool is_told_by_kubelet = fault.process == "kubelet" || fault.effects().has(history::Effect::node_silent);
+  const Duration seen_within = is_told_by_kubelet ? run_.plan.timers.node_status_update_frequency + std::chrono::seconds(1) : std::chrono::milliseconds(100);
   if (fault.duration) controllers_caught_up_ = std::max(controllers_caught_up_, end + seen_within);
   if (fault.layer() != "controllers" && !fails_calls && !holds_healer_back) return;
   const history::Timers& timers = run_.plan.timers;

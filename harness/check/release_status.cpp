@@ -181,11 +181,12 @@ ConductResult check_upgrade_whole(const history::RunRecord& record) {
     evidence.push_back("in the end several releases run: " + seen);
   }
   const std::string runs = by_version.empty() ? "" : by_version.begin()->first;
-  if (by_version.size() == 1 && runs != wanted && failure.empty()) evidence.push_back("in the end everything runs " + runs + " where " + wanted + " is desired, and the status names no failure");
+  const bool is_held_by_owner = runtime::bool_at(status->fields, {"cancelled"}) && !tried.contains(wanted);
+  if (by_version.size() == 1 && runs != wanted && failure.empty() && !is_held_by_owner) evidence.push_back("in the end everything runs " + runs + " where " + wanted + " is desired, and the status names no failure");
   if (by_version.size() == 1 && runs != wanted && tried.contains(wanted) && !flawed.contains(wanted) && !is_cancelled && !may_discredit_a_release(record, faults, failure, failed_at))
     evidence.push_back("everything was taken back to " + runs + ", though " + wanted + " has no flaw and no fault made it look bad: " + failure);
   if (by_version.size() == 1 && runs != claimed) evidence.push_back("in the end everything runs " + runs + ", and the status says " + (claimed.empty() ? "nothing" : claimed));
-  ConductResult result = concluded(std::move(evidence), ended, "everything runs " + runs + (runs == wanted ? "" : ", and the status says why it is not " + wanted));
+  ConductResult result = concluded(std::move(evidence), ended, "everything runs " + runs + (runs == wanted || failure.empty() ? "" : ", and the status says why it is not " + wanted));
   return result.verdict == Verdict::fail ? by_absence(std::move(result)) : result;
 }
 

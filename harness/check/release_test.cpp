@@ -199,6 +199,16 @@ TEST(UpgradeWhole, ExcusesARollbackOnlyByFaultsThatCanExplainIt) {
   EXPECT_EQ(of_rollback({{"kill_process", "version_operator"}, {"kill_process", "version_operator"}}, seconds(1), "version-operator ended"), Verdict::pass);
 }
 
+TEST(UpgradeWhole, NeedNotBeginWhileItsOwnerKeepsItCancelled) {
+  for (const bool is_cancelled : {true, false}) {
+    UpgradeStory story;
+    story.says(old_release, new_release);
+    story.record.events.back().fields["cancelled"] = is_cancelled;
+    story.event(history::event_kind::phase, "cleanup", Json::object());
+    EXPECT_EQ(check_upgrade_whole(story.record).verdict, is_cancelled ? Verdict::pass : Verdict::fail);
+  }
+}
+
 TEST(UpgradeWhole, IsOneThatEndsWithOneRelease) {
   const UpgradeCase cases[] = {
       {"all of it", Verdict::pass, [](UpgradeStory& s) { s.upgrade(); s.says(new_release, new_release); }},

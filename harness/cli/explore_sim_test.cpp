@@ -517,6 +517,39 @@ TEST(Varier, ShowsWhatAControllerForgetsAfterTheFirstLoss) {
   EXPECT_EQ(named(planted, "steady_state_after").verdict, check::Verdict::fail) << reasons(planted);
 }
 
+/// Random schedules of ten faults or more, each tried on the simulator.
+TEST(Shrinker, MakesLongSchedulesOfAPlantedMistakeAFifth) {
+  TrialOptions options;
+  options.profile = scenario::ProfileName::sparse;
+  const TrialOptions sound = options;
+  options.programs["node-healer"] = healer_that_works_once;
+  const Scenario written = explore::on_small_cluster(scenario::load_scenario(conformance("node-loss")));
+  const auto timer_value = explore::plan_trial(written, options).timer_value;
+  const Varier varier(written, timer_value);
+  Random random(1);
+  const std::size_t wanted = runtime::run_count(1, 10);
+  std::size_t shrunk = 0, before = 0, after = 0, tries = 0;
+  for (int draws = 0; shrunk < wanted && draws < 100; ++draws) {
+    Variation variation = varier.base();
+    while (variation.scenario.faults.size() < 10) variation = varier.vary(variation, random);
+    const TrialResult found = explore::try_from_start({variation.scenario}, options);
+    if (!found.breaks("steady_state_after")) continue;
+    explore::Shrinker shrinker(variation.scenario, timer_value, 1, found.calls_hit);
+    while (shrinker.may_leave_more_out()) {
+      const TrialResult result = explore::try_from_start({shrinker.next().value()}, options);
+      shrinker.tried(result.breaks("steady_state_after"), result.calls_hit);
+    }
+    EXPECT_FALSE(explore::try_from_start({shrinker.smallest()}, sound).is_finding()) << scenario::write_short_scenario(shrinker.smallest());
+    ++shrunk;
+    before += variation.scenario.faults.size();
+    after += shrinker.smallest().faults.size();
+    tries += shrinker.tries();
+  }
+  std::printf("%zu schedules: %zu faults of %zu, after %zu runs\n", shrunk, after, before, tries);
+  EXPECT_EQ(shrunk, wanted);
+  EXPECT_LE(5 * after, before);
+}
+
 /// Its variations are judged without the limits that fit its own faults alone.
 TEST(Explorer, FindsWhatOnlyTheScenariosOwnExpectationsShow) {
   explore::ExploreOptions options;

@@ -37,7 +37,8 @@ faults:
     target: control_plane_0
     process: kube_apiserver
   - when: version_operator:release_proven
-    kind: clock_jump
+    kind: process_clock_jump
+    process: version_operator
     target: all_control_planes
     offset: "10m"
     duration: "15s"

@@ -213,7 +213,6 @@ Task<void> Observer::compare_data(const Observation& seen, Membership& membershi
 Task<Observer::Membership> Observer::read_membership(Observation& seen) {
   Membership membership;
   ClusterStatus& status = seen.status;
-  const Revision seen_before = status.revision_seen;
   std::string from;
   for (const auto& [address, answer] : seen.answers) {
     char expected[32];
@@ -226,7 +225,8 @@ Task<Observer::Membership> Observer::read_membership(Observation& seen) {
     source.revision = answer.status.header.revision;
     seen.sources.push_back(std::move(source));
   }
-  if (!seen.sources.empty() && !status.recovery) note_write_rate(status, seen_before);
+  if (status.recovery) revision_seen_at_.reset();  // the revisions that we add are not the clients'
+  else if (!seen.sources.empty()) note_write_rate(status);
   std::stable_sort(seen.sources.begin(), seen.sources.end(), [](const Source& a, const Source& b) { return a.revision > b.revision; });
   if (!from.empty()) {
     const runtime::Endpoint at{from, seen.client_port};
@@ -244,9 +244,12 @@ Task<Observer::Membership> Observer::read_membership(Observation& seen) {
   co_return membership;
 }
 
-void Observer::note_write_rate(ClusterStatus& status, Revision seen_before) {
-  const Instant now = runtime_.now();
-  if (revision_seen_at_ && now > *revision_seen_at_)
+void Observer::note_write_rate(ClusterStatus& status) {
+  const Instant now = runtime_.beat_now();
+  // One look may follow another within a millisecond, in which nobody has written.
+  if (revision_seen_at_ && now - *revision_seen_at_ < around_.settings.poll_interval / 4) return;
+  const Revision seen_before = std::min(std::exchange(revision_seen_, status.revision_seen), status.revision_seen);
+  if (revision_seen_at_)
     status.rest["revisionsPerSecond"] = static_cast<std::int64_t>(static_cast<double>(status.revision_seen - seen_before) / runtime::seconds(now - *revision_seen_at_));
   revision_seen_at_ = now;
 }

@@ -32,7 +32,7 @@ class Observer {
   Task<void> ask(Observation& seen, std::string address);
   Task<Membership> read_membership(Observation& seen);
   Task<void> compare_data(const Observation& seen, Membership& membership);
-  void note_write_rate(ClusterStatus& status, Revision seen_before);
+  void note_write_rate(ClusterStatus& status);
   Task<Result<void>> look_for_promotions(Observation& seen);
   void see_members(Observation& seen, const Membership& membership);
   MemberSight see_member(const Observation& seen, const MemberRecord& record, const client::Member* entry, const std::set<MemberId>& corrupt);
@@ -51,6 +51,7 @@ class Observer {
   std::optional<std::string> defragmentation_seen_;  ///< the date of the last attempt, at the last look
   std::optional<Instant> defragmented_after_;        ///< the first look that knew of it
   std::optional<Instant> revision_seen_at_;
+  Revision revision_seen_ = 0;  ///< then
   std::map<std::string, Instant> failed_hosts_;
   std::optional<Instant> no_member_before_;
   bool data_differs_ = false;   ///< until a member in touch with the quorum says otherwise

@@ -23,6 +23,7 @@ constexpr char revision_key[] =
     "etcd-operator/raise-revision";
 constexpr std::size_t writes_at_once = 64;
 constexpr Revision writes_per_step_max = 20000;
+constexpr Duration shutdown_counted_max = std::chrono::minutes(15);  ///< each revision has to be written, and the clock may be wrong
 
 /// Two revisions.
 Task<void> write_and_remove(EtcdClient& etcd, std::size_t number, std::size_t& failures) {
@@ -104,6 +105,7 @@ Task<Result<void>> RecoverySteps::take(RecoveryStep step) {
       break;
     case Step::stop_members: co_return co_await stop_members();
     case Step::forget_members:
+      recovery->revision_min += revisions_since_start();
       co_await forget_members();
       recovery->phase = Phase::restore;
       break;
@@ -140,6 +142,15 @@ Task<Result<void>> RecoverySteps::take(RecoveryStep step) {
 Revision RecoverySteps::newest_revision_possible() const {
   const auto seconds = static_cast<Revision>(runtime::seconds(2 * tools_.around.settings.poll_interval)) + 1;
   return memory_.status.revision_seen + seconds * integer_at(memory_.status.rest, {"revisionsPerSecond"});
+}
+
+/// A restore that somebody asked for ends members that serve. What we saw of that may not have been saved, or nobody may have looked.
+Revision RecoverySteps::revisions_since_start() const {
+  const Recovery& recovery = *memory_.status.recovery;
+  runtime::WallTime started;
+  if (recovery.requested_by.empty() || !runtime::parse_rfc3339(recovery.started, started)) return 0;
+  const Duration lasted = std::clamp<Duration>(tools_.around.client.runtime().wall_now() - started, Duration::zero(), shutdown_counted_max);
+  return static_cast<Revision>(runtime::seconds(lasted)) * integer_at(memory_.status.rest, {"revisionsPerSecond"});
 }
 
 Task<Result<void>> RecoverySteps::stop_members() {

@@ -21,6 +21,7 @@ class RecoverySteps {
  private:
   Task<Result<void>> take(RecoveryStep step);
   Revision newest_revision_possible() const;
+  Revision revisions_since_start() const;
   Task<Result<void>> stop_members();
   Task<void> forget_members();
   Task<Result<void>> choose_host(HostSight host);

@@ -1,10 +1,11 @@
-# A restore is carried out while the operator cannot write the status of its EtcdRestore, and then the owner deletes the EtcdBackup. The operator
-# learns from the cluster that the restore is done, and does not begin it a second time.
+# A restore is asked for while the kubelet of the only member is frozen, and then the operator cannot save its status. The revisions that the member gives
+# meanwhile are not given out again.
 #
 # yaml-language-server: $schema=../schema.json
 name: managed-etcd-restore-unrecorded
-behaviours: [K8, K9]
+behaviours: [K9, K10]
 drivers: [sim]
+profile: kubernetes
 
 topology:
   type: overlapping-planes
@@ -17,6 +18,13 @@ controllers:
     size: 1
     backup_every: "60x healer_poll_interval"
 
+workload:
+  traffic:
+    - kind: etcd
+      keys: 100
+      clients: 8
+      every: "80ms"
+
 steady_state:
   hold: "5s"
   within: "4m"
@@ -25,25 +33,26 @@ steady_state:
 
 faults:
   - at: "2s"
-    kind: disturb_calls
-    target: all_control_planes
-    process: etcd_operator
-    how: failing
-    calls: "update etcdrestores/status"
-    duration: "6x healer_poll_interval + 20s"
-  - after: "100ms"
-    kind: restore_etcd
-    target: managed_etcd_all
-  - when: etcd_operator:recovery_step:restore
-    kind: change_etcd
+    kind: stop_process
     target: worker_0
-    backups: false
+    process: kubelet
+    duration: "90s"
+  - after: "1s"
+    kind: restore_etcd
+    target: worker_0
+
+mishaps:
+  - process: etcd_operator
+    call: "PUT /apis/etcd.database.coreos.com/v1beta2/namespaces/kube-system/etcdclusters/data/status"
+    skip: 14
+    how: failing
+    duration: "2m"
 
 blast_radius:
-  nodes: 2
-  roles: [worker, control_plane, etcd]
+  nodes: 1
+  roles: [worker]
 
 expect:
-  guarantees: [no_healthy_voter_removed, nothing_left_behind]
+  guarantees: [only_writes_since_snapshot_lost, no_healthy_voter_removed, nothing_left_behind]
 
 deadline: "15m"

@@ -136,8 +136,11 @@ Windows lost_for_good(Windows windows) {
   return windows;
 }
 
+/// What was lost for good from each time on: a restore brings nothing back before the outage in which it is made.
+using Losses = std::map<Duration, Windows>;
+
 /// Reads since nobody served that show other writes to be lost than those above `restored_revision`, and those that any restore gave up. "" if there is none.
-std::string miscounted(const std::vector<Operation>& operations, Duration silent_since, std::int64_t restored_revision, std::int64_t raised_to, const Windows& all) {
+std::string miscounted(const std::vector<Operation>& operations, Duration silent_since, std::int64_t restored_revision, std::int64_t raised_to, const Windows& all, const Losses& losses) {
   std::map<std::pair<std::string, std::string>, const Operation*> writes;  ///< by key and value, acknowledged before
   std::map<std::string, const Operation*> kept;                           ///< the newest of each key
   for (const Operation& write : operations) {
@@ -147,14 +150,13 @@ std::string miscounted(const std::vector<Operation>& operations, Duration silent
     const Operation*& newest = kept[write.key];
     if (!is_given_up(all, *write.revision) && (newest == nullptr || *newest->revision < *write.revision)) newest = &write;
   }
-  const Windows lost = lost_for_good(all);
   for (const Operation& read : operations) {
     if (read.operation != "get" || read.outcome != history::Outcome::ok || !read.observed || read.call < silent_since) continue;
     const auto write = writes.find({read.key, *read.observed});
     if (write == writes.end()) continue;
     const std::int64_t revision = *write->second->revision;
     const std::string seen = "at " + describe(read.call) + ": " + read.key + " was as of revision " + std::to_string(revision) + ", and ";
-    if (revision > restored_revision && is_given_up(lost, revision)) return seen + "all above " + std::to_string(restored_revision) + " was said to be lost";
+    if (revision > restored_revision && is_given_up(std::prev(losses.upper_bound(read.call))->second, revision)) return seen + "all above " + std::to_string(restored_revision) + " was said to be lost";
     if (kept.at(read.key) != nullptr && revision < *kept.at(read.key)->revision) return seen + "that of " + std::to_string(*kept.at(read.key)->revision) + " was said to be kept";
   }
   return "";
@@ -164,8 +166,13 @@ std::string miscounted(const std::vector<Operation>& operations, Duration silent
 
 ConductResult check_only_writes_since_snapshot_lost(const history::RunRecord& record, const std::vector<Operation>& operations) {
   Windows windows;
+  Losses losses{{Duration::min(), {}}};
+  std::optional<Duration> last_silence;
   for (const Event& event : record.events) {
-    if (event.kind == etcd_recovery_event) windows.emplace_back(integer_at(event.fields, {"restoredRevision"}), integer_at(event.fields, {"raisedTo"}));
+    if (event.kind == etcd_members_event && !bool_at(event.fields, {"serves"})) last_silence = event.time;
+    if (event.kind != etcd_recovery_event) continue;
+    windows.emplace_back(integer_at(event.fields, {"restoredRevision"}), integer_at(event.fields, {"raisedTo"}));
+    losses[last_silence.value_or(event.time)] = lost_for_good(windows);
   }
   ConductResult result;
   std::optional<Duration> silent_since;  ///< the last outage so far
@@ -191,7 +198,7 @@ ConductResult check_only_writes_since_snapshot_lost(const history::RunRecord& re
     }
     if (event.kind != etcd_recovery_event) continue;
     const std::int64_t raised_to = integer_at(event.fields, {"raisedTo"});
-    const std::string other = miscounted(operations, silent_since.value_or(event.time), integer_at(event.fields, {"restoredRevision"}), raised_to, windows);
+    const std::string other = miscounted(operations, silent_since.value_or(event.time), integer_at(event.fields, {"restoredRevision"}), raised_to, windows, losses);
     if (!other.empty()) return failed("not exactly the writes that the operator names are lost", other);
     // A revision that was given up must not come again: who has seen it would never learn of the new one (R2).
     for (const Operation& operation : operations) {

@@ -101,6 +101,8 @@ TEST(OnlyWritesSinceSnapshotLost, TellsGoodFromBad) {
        [&](Story& s) { s.put("1", 10); s.put("2", 11); restored(s); s.event("etcd_recovery", "data", {{"restoredRevision", 1040}, {"raisedTo", 2040}}); s.get("1"); }},
       {"the second restore takes a backup that the first passed over", Verdict::pass,
        [&](Story& s) { s.put("1", 10); s.put("2", 11); restored(s); s.event("etcd_recovery", "data", {{"restoredRevision", 11}, {"raisedTo", 2040}}); s.get("2"); }},
+      {"what the second brings back is read before it", Verdict::fail,
+       [&](Story& s) { s.put("1", 10); s.put("2", 11); restored(s); s.get("2"); s.event("etcd_members", "data", {{"serves", false}}); s.event("etcd_recovery", "data", {{"restoredRevision", 11}, {"raisedTo", 2040}}); s.get("2"); }},
       {"what the first gave up is back without such a backup", Verdict::fail,
        [&](Story& s) { s.put("1", 10); s.put("2", 11); restored(s); s.event("etcd_recovery", "data", {{"restoredRevision", 1040}, {"raisedTo", 2040}}); s.get("2"); }},
       {"begun anew", Verdict::pass, [&](Story& s) { s.put("1", 10); restored(s); s.get("1"); s.event("etcd_restored", "cluster", {{"same_cluster", false}, {"compacted", true}}); }},

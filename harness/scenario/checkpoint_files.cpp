@@ -67,16 +67,19 @@ std::string copy_of(const std::string& pod, const FileModes& files) {
   return files.contains(file_of(pod, false)) ? "inactive" : "none";
 }
 
-Task<void> CheckpointFiles::begin_look() {
+Task<bool> CheckpointFiles::begin_look() {
+  bool is_complete = true;
   std::map<std::string, client::ObjectPointer> objects;
   for (const auto& [kind, type] : {std::pair("secret/", &client::types::secrets), std::pair("configMap/", &client::types::config_maps)}) {
     client::ListOptions own;
     own.namespace_name = "kube-system";
     auto listed = co_await api_.list(*type, std::move(own));
+    is_complete = is_complete && listed.has_value();
     if (!listed) continue;
     for (const auto& object : listed.value().items) objects[kind + client::name_of(*object)] = object;
   }
   objects_ = std::move(objects);
+  co_return is_complete;
 }
 
 Task<CheckpointFiles::Finding> CheckpointFiles::look_at(std::string pod, std::string node, std::string copy, Json volumes, FileModes files) {

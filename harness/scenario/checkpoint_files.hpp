@@ -17,8 +17,8 @@ std::string copy_of(const std::string& pod, const FileModes& files);
 class CheckpointFiles {
  public:
   CheckpointFiles(client::KubernetesClient& api, client::machines::MachineProviderClient& machines) : api_(api), machines_(machines) {}
-  /// Asks for the objects that copies are compared with.
-  runtime::Task<void> begin_look();
+  /// Asks for the objects that copies are compared with. False if some could not be had.
+  runtime::Task<bool> begin_look();
   /// While nobody answers there is nothing to compare with.
   void forget() { objects_.clear(); }
   struct Finding {

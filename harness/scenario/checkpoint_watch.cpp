@@ -92,7 +92,8 @@ class ApiQuestion {
     own.namespace_name = "kube-system";
     auto listed = co_await api_.list(client::types::pods, std::move(own));
     if (listed) {
-      co_await on_disk_.begin_look();
+      const bool is_complete = co_await on_disk_.begin_look();
+      if (!is_complete) news_.put_back();
       pods_ = std::move(listed.value());
     }
     answered_.set();

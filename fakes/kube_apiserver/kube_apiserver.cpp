@@ -67,6 +67,7 @@ struct Configuration {
   std::int64_t audit_log_mebibytes = 0;
   std::int64_t audit_log_backups = 0;
   bool anonymous = true;
+  bool extends_tokens = true;
   bool permit_port_sharing = false;
   std::vector<std::string> emulated_versions;
   bool emulation_forward_compatible = false;
@@ -85,7 +86,7 @@ constexpr const char* accepted_flags[] = {
     "lease-reuse-duration-seconds", "livez-grace-period", "log-flush-frequency", "log-json-info-buffer-size", "logging-format", "max-connection-bytes-per-sec",
     "max-mutating-requests-inflight", "max-requests-inflight", "oidc-client-id", "oidc-issuer-url", "permit-address-sharing",
     "peer-advertise-ip", "peer-advertise-port", "peer-ca-file", "profiling", "request-timeout",
-    "requestheader-uid-headers", "runtime-config", "service-account-extend-token-expiration", "service-account-lookup",
+    "requestheader-uid-headers", "runtime-config", "service-account-lookup",
     "service-account-max-token-expiration", "show-hidden-metrics-for-version", "shutdown-delay-duration", "shutdown-send-retry-after", "shutdown-watch-termination-grace-period",
     "storage-backend", "storage-initialization-timeout", "storage-media-type", "strict-transport-security-directives", "tls-cipher-suites", "tls-min-version",
     "tls-sni-cert-key", "tracing-config-file", "v", "vmodule", "watch-cache", "watch-cache-sizes", "authentication-config", "authorization-config",
@@ -116,6 +117,7 @@ void declare(Flags& flags, Configuration& configuration) {
   flags.add("service-account-issuer", configuration.issuers, "Identifier of the service account token issuer.");
   flags.add("service-account-jwks-uri", configuration.key_set_url, "Overrides the URI for the JSON Web Key Set in the discovery doc served at /.well-known/openid-configuration.");
   flags.add("external-hostname", configuration.external_host, "The hostname to use when generating externalized URLs for this master.");
+  flags.add("service-account-extend-token-expiration", configuration.extends_tokens, "Tokens that admission gives to pods stay valid for a year.");
   flags.add("api-audiences", configuration.audiences, "Identifiers of the API.");
   flags.add("authorization-mode", configuration.authorization_modes, "Ordered list of plug-ins to do authorization on secure port.");
   flags.add("enable-admission-plugins", configuration.enabled_admission, "Admission plugins that should be enabled in addition to default enabled ones.");
@@ -218,6 +220,7 @@ AuthenticationOptions authentication_options(Runtime& runtime, const Configurati
   if (options.service_account_keys.empty() && !options.signing_key.empty()) options.service_account_keys.push_back(options.signing_key);
   options.issuers = configuration.issuers;
   options.audiences = configuration.audiences.empty() ? configuration.issuers : configuration.audiences;
+  options.extends_tokens = configuration.extends_tokens;
   options.anonymous = configuration.anonymous;
   const std::string& host = configuration.external_host.empty() ? configuration.advertise_address : configuration.external_host;
   options.key_set_url = configuration.key_set_url.empty() ? "https://" + host + ":" + std::to_string(configuration.secure_port) + "/openid/v1/jwks" : configuration.key_set_url;

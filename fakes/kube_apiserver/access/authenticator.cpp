@@ -220,6 +220,12 @@ std::string Authenticator::issue_token(const Json& account, const std::vector<st
     facts[kind] = {{"name", text_at(bound, {"name"})}, {"uid", text_at(bound, {"uid"})}};
     if (const Json& node = find(bound, {"node"}); node.is_object()) facts["node"] = node;
   }
+  constexpr std::int64_t admitted_seconds = 3607, extended_seconds = 365 * 24 * 3600;
+  const auto is_ours = [this](const std::string& audience) { return std::count(options_.audiences.begin(), options_.audiences.end(), audience) > 0; };
+  if (options_.extends_tokens && facts.contains("pod") && lifetime_seconds == admitted_seconds && std::all_of(audiences.begin(), audiences.end(), is_ours)) {
+    facts["warnafter"] = now + lifetime_seconds;
+    lifetime_seconds = extended_seconds;
+  }
   const Json claims = {{"iss", options_.issuers.empty() ? "" : options_.issuers.front()},
                        {"sub", "system:serviceaccount:" + where + ":" + name},
                        {"aud", audiences},

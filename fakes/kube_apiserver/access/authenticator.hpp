@@ -16,6 +16,7 @@ struct AuthenticationOptions {
   std::string signing_key;                      ///< PEM, private
   std::vector<std::string> issuers;             ///< the first signs
   std::vector<std::string> audiences;
+  bool extends_tokens = true;                   ///< those that admission gives to pods are good for a year, whatever their kubelets are told
   std::string key_set_url;                      ///< where others find the keys
   bool anonymous = true;
 };

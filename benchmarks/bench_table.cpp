@@ -27,6 +27,7 @@ struct Row {
 const Row rows[] = {
     {"sim_bench", "node_loss", "simulated_seconds_per_second", 1, "simulation: node loss, 11 machines", "x real time", {}, Better::more},
     {"sim_bench", "warm_node_loss", "simulated_seconds_per_second", 1, "simulation: the same, started warm", "x real time", 1000, Better::more},
+    {"sim_bench", "idle_week", "cost_ratio", 1, "simulation: two losses a week apart", "x in a row", {}, Better::less},
     {"sim_bench", "node_loss", "events_per_second", 1e-6, "simulation: events", "M/s", {}, Better::more},
     {"up_bench", "up_until_ten_pods_are_ready", "real_time", 1e-3, "up: 8 machines, 10 pods Ready", "s", 3, Better::less},
     {"up_bench", "up_until_ten_pods_are_ready", "up_seconds", 1, "up: 8 machines Ready", "s", {}, Better::less},

@@ -52,9 +52,13 @@ Simulated simulate(scenario::Scenario wanted, std::uint64_t seed) {
   return simulated;
 }
 
-scenario::Scenario node_loss_scenario() {
+scenario::Scenario bundled(const std::string& name) {
   const std::string folder = cli::find_installation().scenario_folder;
-  scenario::Scenario wanted = scenario::load_scenario(scenario::find_scenario("node-loss", folder.empty() ? "scenarios" : folder));
+  return scenario::load_scenario(scenario::find_scenario(name, folder.empty() ? "scenarios" : folder));
+}
+
+scenario::Scenario node_loss_scenario() {
+  scenario::Scenario wanted = bundled("node-loss");
   wanted.topology.type = scenario::TopologyType::separated_planes;
   wanted.profile = scenario::ProfileName::kubernetes;
   return wanted;
@@ -90,6 +94,25 @@ void warm_node_loss(benchmark::State& state) {
   state.counters["simulated_seconds_per_second"] = benchmark::Counter(seconds, benchmark::Counter::kIsRate);
 }
 BENCHMARK(warm_node_loss)->Unit(benchmark::kMillisecond)->UseRealTime()->MinTime(3);
+
+/// Two losses with a skipped week between them, against the same two in a row.
+void idle_week(benchmark::State& state) {
+  const scenario::Scenario with_week = bundled("node-loss-a-week-later");
+  scenario::Scenario without = with_week;
+  without.faults.erase(without.faults.begin() + 1);
+  const auto cost_of = [&](const scenario::Scenario& wanted) {
+    const explore::TrialResult result = explore::try_from_start({wanted}, {});
+    if (result.verdict != "pass") state.SkipWithError(result.reason.c_str());
+    return result.processor_seconds;
+  };
+  double longer = 0, shorter = 0;
+  for (auto _ : state) {
+    longer += cost_of(with_week);
+    shorter += cost_of(without);
+  }
+  state.counters["cost_ratio"] = longer / shorter;
+}
+BENCHMARK(idle_week)->Unit(benchmark::kMillisecond)->UseRealTime()->Iterations(3);
 
 }  // namespace
 }  // namespace skidpad

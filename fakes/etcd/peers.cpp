@@ -123,7 +123,7 @@ void Peers::add(MemberId id, std::vector<std::string> urls) {
   auto peer = std::make_shared<Peer>();
   peer->id = id;
   peer->urls = std::move(urls);
-  peer->heard_at = runtime_.now();
+  peer->heard_at = runtime_.beat_now();
   peers_[id] = peer;
   tasks_.spawn("peer " + to_text(id), run_peer(peer));
 }
@@ -185,7 +185,7 @@ std::optional<Instant> Peers::active_since(MemberId id) const {
   const auto found = peers_.find(id);
   if (found == peers_.end() || !found->second->session) return std::nullopt;
   // The kernel takes connections for a frozen member, too.
-  if (runtime_.now() - found->second->heard_at > options_.silence_max) return std::nullopt;
+  if (runtime_.beat_now() - found->second->heard_at > options_.silence_max) return std::nullopt;
   return found->second->connected_at;
 }
 
@@ -215,17 +215,17 @@ Task<void> Peers::run_peer(std::shared_ptr<Peer> peer) {
       writer.bytes(own_url_);
     });
     peer->session = session;
-    peer->connected_at = runtime_.now();
+    peer->connected_at = runtime_.beat_now();
     tasks_.spawn("replies of " + to_text(peer->id), read_replies(peer, session));
-    const Instant started = runtime_.now();
+    const Instant started = runtime_.beat_now();
     while (!peer->gone && peer->session == session && !session->closed) {
       if (peer->queue.empty()) {
         const bool woken = co_await peer->changed.wait_for(runtime_, options_.silence_max / 3);
         if (woken || peer->session != session || !peer->queue.empty()) continue;
         // Neither side may take a cut link or a machine without power for a quiet friend.
-        if (runtime_.now() - std::max(peer->heard_at, peer->connected_at) > options_.silence_max) break;
+        if (runtime_.beat_now() - std::max(peer->heard_at, peer->connected_at) > options_.silence_max) break;
         peer->queue += frame(FrameKind::alive, "");
-      } else if (runtime_.now() - std::max(peer->heard_at, peer->connected_at) > options_.silence_max) {
+      } else if (runtime_.beat_now() - std::max(peer->heard_at, peer->connected_at) > options_.silence_max) {
         break;
       }
       std::string bytes = std::move(peer->queue);
@@ -239,7 +239,7 @@ Task<void> Peers::run_peer(std::shared_ptr<Peer> peer) {
       peer->queue.clear();
       events_.on_unreachable(peer->id);
     }
-    if (runtime_.now() - started > options_.silence_max) pause = options_.retry_interval;
+    if (runtime_.beat_now() - started > options_.silence_max) pause = options_.retry_interval;
     if (!peer->gone) co_await peer->changed.wait_for(runtime_, pause);
     pause = std::min(2 * pause, 5 * options_.retry_interval);
   }
@@ -302,7 +302,7 @@ Task<void> Peers::run_incoming(std::unique_ptr<Connection> connection) {
   };
   const Forget forget{incoming_, from, connection.get()};
   while (co_await frames.next()) {
-    if (const auto peer = peers_.find(from); peer != peers_.end()) peer->second->heard_at = runtime_.now();
+    if (const auto peer = peers_.find(from); peer != peers_.end()) peer->second->heard_at = runtime_.beat_now();
     if (events_.is_removed(from)) {
       (void)co_await connection->write(frame(FrameKind::removed, ""));
       (void)co_await frames.next();

@@ -56,7 +56,7 @@ Server::Server(runtime::Runtime& runtime, ServerOptions options, std::unique_ptr
       options_(std::move(options)),
       log_(std::move(log)),
       late_disk_(dynamic_cast<runtime::SyncsLate*>(&runtime.disk())),
-      raft_(raft_options(options_, loaded.member), runtime.random().split("etcd raft"), runtime.now(), [this] { return make_snapshot(); }),
+      raft_(raft_options(options_, loaded.member), runtime.random().split("etcd raft"), runtime.beat_now(), [this] { return make_snapshot(); }),
       peers_(runtime, peer_options(options_, loaded), *this),
       tasks_(runtime.stop()) {
   listeners_.previous = listeners_.next = &listeners_;
@@ -109,14 +109,15 @@ Task<void> Server::run_raft() {
   for (;;) {
     co_await pump();
     if (exit_code_) co_return;
-    co_await wake_.wait_until(runtime_, raft_.next_deadline());
-    raft_.tick(runtime_.now());
+    const Instant due = raft_.next_deadline();
+    co_await wake_.wait_until(runtime_, due == Instant::max() ? due : due + runtime_.skipped());
+    raft_.tick(runtime_.beat_now());
   }
 }
 
 void Server::on_message(Message message) {
   if (exit_code_) return;
-  raft_.step(std::move(message), runtime_.now());
+  raft_.step(std::move(message), runtime_.beat_now());
   wake_.notify_all();
 }
 
@@ -176,7 +177,7 @@ void Server::send(const Ready& ready) {
   for (const Message& message : ready.messages) peers_.send(message);
   for (const ReadState& read : ready.reads)
     if (batch_ && read.context == batch_context_) batch_->index = read.index;
-  raft_.advance(runtime_.now());
+  raft_.advance(runtime_.beat_now());
 }
 
 bool Server::apply_committed() {
@@ -304,7 +305,7 @@ void Server::apply_membership(const Command& command, Applied& applied) {
   MembershipChange change;
   change.kind = command.change;
   change.id = command.member.id;
-  raft_.apply_membership_change(change, runtime_.now());
+  raft_.apply_membership_change(change, runtime_.beat_now());
   runtime_.log().info("membership_changed", {{"member", to_text(change.id)}, {"change", static_cast<int>(change.kind)}});
   if (change.kind == MembershipChange::Kind::remove && change.id == raft_.id()) {
     tasks_.spawn("stop after removal", stop_later(removed_linger));
@@ -347,7 +348,7 @@ void Server::note_leadership() {
 }
 
 void Server::submit(std::uint64_t request_id, std::shared_ptr<const std::string> data, bool is_membership_change) {
-  if (!raft_.propose(data, is_membership_change, runtime_.now())) {
+  if (!raft_.propose(data, is_membership_change, runtime_.beat_now())) {
     Waiting waiting;
     waiting.request_id = request_id;
     waiting.data = std::move(data);
@@ -362,7 +363,7 @@ void Server::retry_waiting() {
   again.swap(waiting_);
   for (Waiting& waiting : again) {
     if (!pending_.contains(waiting.request_id)) continue;
-    if (!raft_.propose(waiting.data, waiting.is_membership_change, runtime_.now())) waiting_.push_back(std::move(waiting));
+    if (!raft_.propose(waiting.data, waiting.is_membership_change, runtime_.beat_now())) waiting_.push_back(std::move(waiting));
   }
 }
 
@@ -417,7 +418,7 @@ void Server::start_batch() {
   ASSERT(!batch_);
   batch_ = std::exchange(batch_next_, nullptr);
   ++batch_context_;
-  raft_.read_index(batch_context_, runtime_.now());
+  raft_.read_index(batch_context_, runtime_.beat_now());
   wake_.notify_all();
 }
 
@@ -443,7 +444,7 @@ Task<std::optional<EtcdError>> Server::linearizable(Duration timeout) {
     if (co_await mine->done.wait_until(runtime_, wake_at)) co_return mine->error;
     if (runtime_.now() >= due) break;
     if (batch_ == mine && !mine->index) {
-      raft_.read_index(batch_context_, runtime_.now());
+      raft_.read_index(batch_context_, runtime_.beat_now());
       wake_.notify_all();
     }
   }

@@ -151,7 +151,7 @@ Task<std::optional<EtcdError>> Server::member_add(client::Member member) {
     }
     const bool first_growth = started == 1 && members == 2;
     if (!member.is_learner && !first_growth && started < members / 2 + 1) co_return error_not_enough_started;
-    if (connected_voters(runtime_.now() - health_interval) < state_.membership.voter_count()) co_return error_unhealthy;
+    if (connected_voters(runtime_.beat_now() - health_interval) < state_.membership.voter_count()) co_return error_unhealthy;
   }
   Command command;
   command.kind = Command::Kind::membership;
@@ -175,7 +175,7 @@ Task<std::optional<EtcdError>> Server::member_remove(MemberId id) {
     // A member that is down is no part of the working quorum, so its removal cannot break it.
     const bool down = id != raft_.id() && !peers_.active_since(id);
     const std::size_t voters = state_.membership.voter_count();
-    if (!down && connected_voters(runtime_.now() - health_interval) - 1 < 1 + (voters - 1) / 2) co_return error_unhealthy;
+    if (!down && connected_voters(runtime_.beat_now() - health_interval) - 1 < 1 + (voters - 1) / 2) co_return error_unhealthy;
   }
   Command command;
   command.kind = Command::Kind::membership;
@@ -251,7 +251,7 @@ Task<std::optional<EtcdError>> Server::move_leader(MemberId to) {
   const auto found = state_.membership.members.find(to);
   if (found == state_.membership.members.end() || found->second.is_learner) co_return error_bad_leader_transferee;
   if (to == raft_.id()) co_return std::nullopt;
-  raft_.transfer_leadership(to, runtime_.now());
+  raft_.transfer_leadership(to, runtime_.beat_now());
   wake_.notify_all();
   const Instant due = runtime_.now() + options_.election_timeout;
   while (raft_.leader() != to && runtime_.now() < due) co_await leader_changed_.wait_until(runtime_, due);

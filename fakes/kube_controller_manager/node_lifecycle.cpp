@@ -132,7 +132,7 @@ Task<bool> NodeLifecycleController::is_silent(ObjectPointer node, ObjectPointer 
   const std::string renewed_as_seen = node_lease == nullptr ? "" : text_at(*node_lease, {"spec", "renewTime"});
   if (fresh && renewed == renewed_as_seen) co_return true;
   if (fresh) {
-    known_[name].observation.alive_at = runtime_.now();
+    known_[name].observation.alive_at = runtime_.beat_now();
     known_[name].observation.renewed = renewed;
   }
   reader.reconnect();
@@ -145,7 +145,7 @@ Task<void> NodeLifecycleController::look_at(ObjectPointer node, bool first_seen)
   KnownNode& known = known_[name];
   known.last = node;
   NodeHealth health =
-      judge_node(*node, node_lease.get(), known.observation, first_seen, surroundings_.settings, runtime_.now(), now());
+      judge_node(*node, node_lease.get(), known.observation, first_seen, surroundings_.settings, runtime_.beat_now(), now());
   known.ready_now = health.ready_now;
   const bool needs_marking = known.pods_to_mark;
   if (!health.conditions.is_null()) {
@@ -228,7 +228,7 @@ void NodeLifecycleController::judge_zones() {
   }
   if (all_disrupted_) {
     // Signs of life again: everyone gets a whole grace period before being judged.
-    for (auto& [name, known] : known_) known.observation.alive_at = runtime_.now();
+    for (auto& [name, known] : known_) known.observation.alive_at = runtime_.beat_now();
     all_disrupted_ = false;
     for (auto& [name, zone] : zones_) zone.state = ZoneState::initial;
   }

@@ -12,7 +12,7 @@ using history::FaultInterval;
 namespace {
 
 bool is_beyond(const std::set<std::string>& workers, const FaultInterval& fault) {
-  return !is_on(workers, fault) || fault.effects == history::Effects() || fault.effects.has_any({history::Effect::machines_locked, history::Effect::backups_troubled, history::Effect::steps_unsure});
+  return !is_on(workers, fault) || skips_time(fault) || fault.effects == history::Effects() || fault.effects.has_any({history::Effect::machines_locked, history::Effect::backups_troubled, history::Effect::steps_unsure});
 }
 
 /// The times of the faults that count, each for `at_least` longer, and until the last change of a leader that it can explain.
@@ -135,6 +135,8 @@ std::vector<Disturbance> spoiled_packets(const history::RunRecord& record) {
   return times_of(record, [](const FaultInterval& fault) { return spoils_packets(fault.kind); });
 }
 
+std::vector<Disturbance> skipped_times(const history::RunRecord& record) { return times_of(record, skips_time); }
+
 std::vector<Disturbance> wrong_operator_clocks(const history::RunRecord& record) {
   return times_of(record, [workers = workers_of(record)](const FaultInterval& fault) { return moves_clock(fault) && !is_on(workers, fault) && (fault.process.empty() || fault.process == "etcd_operator"); });
 }
@@ -144,7 +146,7 @@ std::vector<Disturbance> operator_absences(const history::RunRecord& record) {
   const auto hinders = [&](const FaultInterval& fault) {
     using enum history::Effect;
     const bool hits_api = (fault.effects.has_any({member_hit, member_slowed}) && !fault.effects.has(backups_troubled)) || fault.process == "kube_apiserver";
-    return fault.process == "etcd_operator" || (hits_api && !workers.empty() && !is_on(workers, fault));
+    return fault.process == "etcd_operator" || skips_time(fault) || (hits_api && !workers.empty() && !is_on(workers, fault));
   };
   // One that was kept down waits for its kubelet's next try.
   std::vector<Disturbance> restarts = times_of(record, [](const FaultInterval& fault) { return fault.process == "etcd_operator" && fault.healed && fault.effects.has(history::Effect::process_ended); });

@@ -82,7 +82,10 @@ inline bool misleads_checkpointer(const history::FaultInterval& fault) { return 
 inline bool hits_checkpointer(const history::FaultInterval& fault) { return misleads_checkpointer(fault) || fault.process == "checkpointer" || fault.effects.has(history::Effect::files_unwritable); }
 inline bool hits_provider(const history::FaultInterval& fault) { return fault.kind.starts_with("machines_"); }
 inline bool fragments_etcd(const history::FaultInterval& fault) { return fault.kind == "fragment_etcd"; }
+inline bool skips_time(const history::FaultInterval& fault) { return fault.effects.has(history::Effect::time_skipped); }
 inline bool moves_clock(const history::FaultInterval& fault) { return fault.kind.ends_with("clock_jump"); }
+
+std::vector<Disturbance> skipped_times(const history::RunRecord& record);
 
 /// Times in which the etcd operator may have written down wrong dates.
 std::vector<Disturbance> wrong_operator_clocks(const history::RunRecord& record);

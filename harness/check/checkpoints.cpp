@@ -240,6 +240,7 @@ class Stories {
   Duration longest_without(bool (*hinders)(const history::FaultInterval&), const std::string& node, Duration from, Duration to) const {
     std::vector<Disturbance> hindered;
     for (const history::FaultInterval& fault : faults_) {
+      if (skips_time(fault)) hindered.push_back(time_of(fault));
       if (!fault.is_on(node)) continue;
       if (fault.effects.has(history::Effect::power_lost)) hindered.push_back({fault.injected, fault.healed.value_or(to) + 2 * look_ + late_});
       else if (hinders(fault)) hindered.push_back({fault.injected, time_of(fault).end + (fault.effects.has(history::Effect::node_silent) ? heard_late_max : Duration::zero())});  // a question may still hang

@@ -98,7 +98,7 @@ Judgement judge(const RunRecord& record) {
   judgement.recovery = recovery_of(record);
   judgement.floor = floor_of(record);
   judgement.recovery_limit = recovery_limit(record, judgement.recovery, judgement.floor);
-  judgement.probes = summarise_probes(record.operations);
+  judgement.probes = summarise_probes(record.operations, skipped_times(record));
   judgement.remediations = remediations(record.events);
   judgement.restores = audit_restores(record);
 

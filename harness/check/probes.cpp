@@ -19,7 +19,7 @@ Duration percentile(const std::vector<Duration>& sorted, std::size_t percent) {
   return sorted[std::max<std::size_t>(rank, 1) - 1];
 }
 
-ProbeSummary summarise(std::string probe, std::vector<const Operation*> calls) {
+ProbeSummary summarise(std::string probe, std::vector<const Operation*> calls, const std::vector<Disturbance>& skipped) {
   const auto was_called_before = [](const Operation* a, const Operation* b) { return a->call < b->call; };
   if (!std::is_sorted(calls.begin(), calls.end(), was_called_before)) std::stable_sort(calls.begin(), calls.end(), was_called_before);  // most are
   ProbeSummary summary;
@@ -30,15 +30,15 @@ ProbeSummary summarise(std::string probe, std::vector<const Operation*> calls) {
   Duration record_end{};
   for (const Operation* operation : calls) {
     record_end = std::max(record_end, operation->returned.value_or(operation->call));
-    if (operation->call - last_call > summary.silence_longest) {
-      summary.silence_longest = operation->call - last_call;
+    if (const Duration silence = longest_calm(skipped, last_call, operation->call); silence > summary.silence_longest) {
+      summary.silence_longest = silence;
       summary.silence_begin = last_call;
     }
     last_call = operation->call;
     ++summary.sent;
     if (operation->outcome == history::Outcome::ok) {
       ++summary.answered;
-      latencies.push_back(*operation->returned - operation->call);
+      if (!overlaps(skipped, operation->call, *operation->returned)) latencies.push_back(*operation->returned - operation->call);
       if (!summary.gaps.empty() && !summary.gaps.back().ended) {
         summary.gaps.back().end = *operation->returned;
         summary.gaps.back().ended = true;
@@ -68,12 +68,12 @@ ProbeSummary summarise(std::string probe, std::vector<const Operation*> calls) {
 
 }  // namespace
 
-std::vector<ProbeSummary> summarise_probes(std::span<const Operation> operations) {
+std::vector<ProbeSummary> summarise_probes(std::span<const Operation> operations, const std::vector<Disturbance>& skipped) {
   std::map<std::string, std::vector<const Operation*>> by_probe;
   for (const Operation& operation : operations)
     if (operation.operation == "probe") by_probe[operation.workload].push_back(&operation);
   std::vector<ProbeSummary> summaries;
-  for (auto& [probe, calls] : by_probe) summaries.push_back(summarise(probe, std::move(calls)));
+  for (auto& [probe, calls] : by_probe) summaries.push_back(summarise(probe, std::move(calls), skipped));
   return summaries;
 }
 

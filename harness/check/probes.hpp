@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/verdict.hpp"
 #include "harness/history/record.hpp"
 
@@ -41,7 +42,8 @@ struct ProbeSummary {
 };
 
 /// Each probe's summary, by name. Only operations named "probe" count; a probe may have several clients.
-std::vector<ProbeSummary> summarise_probes(std::span<const history::Operation> operations);
+/// @param skipped  times that are neither silence nor latency
+std::vector<ProbeSummary> summarise_probes(std::span<const history::Operation> operations, const std::vector<Disturbance>& skipped = {});
 
 /// Probes' downtime and longest gaps, against the limits per probe, which are `api_excused` longer for those of the API. Silence makes it unknown.
 ConductResult check_downtime(const history::RunRecord& record, const std::vector<ProbeSummary>& probes, Duration api_excused = Duration::zero());

@@ -111,9 +111,12 @@ class LayerTracker {
   std::map<Phase, Milestone> stated_;
 };
 
+bool begins_skip(const Event& event) { return history::effects_of(event).has(history::Effect::time_skipped); }
+
 /// What the steady state did from the first fault on.
 void follow_steady_state(const std::vector<Event>& events, Recovery& recovery) {
   std::optional<Duration> since;
+  const Event* skip = nullptr;  ///< until its witness
   bool was_left = true;
   recovery.always_left = true;
   for (const Event& event : events) {
@@ -122,9 +125,11 @@ void follow_steady_state(const std::vector<Event>& events, Recovery& recovery) {
       const bool waited = runtime::text_at(event.fields, {"trigger", "when"}) == history::when_recovered;
       if (waited && since) recovery.pauses.push_back({*since, event.time});
       if (waited) recovery.always_left = recovery.always_left && was_left;
-      if (waited || event.time == *recovery.injected) was_left = false;
+      if (begins_skip(event)) skip = &event;
+      else if (waited || event.time == *recovery.injected) was_left = false;
       since.reset();  // while that one waited for its moment, the cluster was looked at, too
     }
+    if (event.kind == kind::fault_witness && skip != nullptr && event.subject == skip->subject) recovery.pauses.push_back({std::exchange(skip, nullptr)->time, event.time});
     if (event.kind != kind::steady_state || event.subject != "after") continue;
     if (!runtime::bool_at(event.fields, {"ok"})) since.reset(), was_left = true;
     else if (!since) since = event.time;
@@ -174,11 +179,12 @@ Recovery recovery_of(const history::RunRecord& record) {
   for (const std::string_view layer : history::layers) tracker(std::string(layer));
 
   Recovery recovery;
+  bool was_hit = false;
   for (const Event& event : record.events) {
     const bool after_fault = recovery.injected.has_value();
+    if (event.kind == kind::fault_injected && !begins_skip(event) && !std::exchange(was_hit, true)) recovery.primary_layer = primary_layer(history::effects_of(event), history::layer_of(event));
     if (event.kind == kind::fault_injected && !after_fault) {
       recovery.injected = event.time;
-      recovery.primary_layer = primary_layer(history::effects_of(event), history::layer_of(event));
       for (auto& [layer, of_layer] : trackers) of_layer.fault_begins();
     } else if (event.kind == kind::fault_injected) {
       for (auto& [layer, of_layer] : trackers) of_layer.another_fault_begins();

@@ -55,6 +55,7 @@ enum class Capability {
   slow_disks,
   set_clocks,         ///< each machine's wall clock by itself
   set_clocks_of_programs,
+  skip_time,
   exchange_components,  ///< another program for a component that runs
   withhold_names,     ///< name servers that do not answer
   withhold_processors,

@@ -124,7 +124,8 @@ std::vector<Fault> faults_of(Day day, const Scenario& scenario, Random& random) 
     case Day::crashes: return at_each_write("kill_at_each_write", scenario, random);
     case Day::handovers: return at_each_write("stop_at_each_write", scenario, random);
     case Day::lost_answers: return lost_answers(scenario, random);
-    case Day::absences: return {};
+    case Day::absences:
+    case Day::much_later: return {};
     case Day::bad: break;
   }
   return bad_day(scenario, random);
@@ -139,6 +140,7 @@ std::string_view name_of(Day day) {
     case Day::handovers: return "a day of handovers";
     case Day::lost_answers: return "a day of lost answers and wrong clocks";
     case Day::absences: return "a day of absences";
+    case Day::much_later: return "much later";
     case Day::bad: break;
   }
   return "a bad day";

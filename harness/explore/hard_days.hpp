@@ -14,6 +14,7 @@ enum class Day {
   bad,           ///< calls fail or lose their answers by chance, also the ones that went through before
   handovers,     ///< leaders are frozen at each different write until they have lost the lead
   absences,      ///< a node goes away at step after step: see absences.hpp
+  much_later,    ///< the same faults again, after hours or weeks: see old_age.hpp
 };
 
 /// For people: "a day of second tries".
@@ -22,7 +23,7 @@ std::string_view name_of(Day day);
 /// The cluster for these days. Kubelets wait ever longer with a controller that keeps ending: the day would be over after its first few steps.
 scenario::Scenario prepared_for(std::span<const Day> days, scenario::Scenario scenario);
 
-/// Each follows the one before at once. None where the scenario has nobody who could have such a day, and none for absences.
+/// Each follows the one before at once. None where the scenario has nobody who could have such a day, and none for the last two.
 /// @param own_faults_last  so long; the limit lies beyond that, up to a quarter of an hour
 std::vector<scenario::Fault> draw_day(Day day, const scenario::Scenario& scenario, Duration own_faults_last, const TimerValue& timer_value, runtime::Random& random);
 

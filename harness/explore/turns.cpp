@@ -20,7 +20,7 @@ struct Round {
 /// Hard days find most for what they cost, so they come before random variations. Little work at first, so that all have a turn
 /// soon; then more, since each begins with making a cluster.
 const Round& round_number(std::size_t number) {
-  static const Round rounds[] = {{{Day::second_tries, Day::crashes, Day::absences}, true, 3'000'000}, {{Day::lost_answers, Day::bad}, true, 3'000'000}, {{Day::handovers}, false, 4'000'000}, {{}, false, 8'000'000}, {{}, false, 16'000'000}};
+  static const Round rounds[] = {{{Day::second_tries, Day::crashes, Day::absences}, true, 3'000'000}, {{Day::lost_answers, Day::bad, Day::much_later}, true, 3'000'000}, {{Day::handovers}, false, 4'000'000}, {{}, false, 8'000'000}, {{}, false, 16'000'000}};
   return rounds[std::min(number, std::size(rounds) - 1)];
 }
 

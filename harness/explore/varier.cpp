@@ -8,6 +8,7 @@
 #include "harness/explore/changes_of_mind.hpp"
 #include "harness/explore/disturbances.hpp"
 #include "harness/explore/fair.hpp"
+#include "harness/explore/old_age.hpp"
 #include "harness/explore/storm.hpp"
 #include "harness/explore/unfit_guarantees.hpp"
 #include "harness/explore/wrong_clocks.hpp"
@@ -100,7 +101,7 @@ bool Varier::is_sensible(const Scenario& scenario) const {
 }
 
 Variation Varier::vary(const Variation& from, Random& random) const {
-  constexpr Change changes[] = {&Varier::again, &Varier::wear_out, &Varier::come_and_go, &Varier::absences, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hinder, &Varier::hard_day, &Varier::hard_day, &Varier::change_mind, &Varier::change_mind, &Varier::leave_one_behind, &Varier::delete_lost_node, &Varier::leave_one_behind, &Varier::soften, &Varier::stretch};
+  constexpr Change changes[] = {&Varier::again, &Varier::again_much_later, &Varier::wear_out, &Varier::come_and_go, &Varier::absences, &Varier::disturb, &Varier::disturb, &Varier::disturb, &Varier::hinder, &Varier::hinder, &Varier::hard_day, &Varier::hard_day, &Varier::change_mind, &Varier::change_mind, &Varier::leave_one_behind, &Varier::delete_lost_node, &Varier::leave_one_behind, &Varier::soften, &Varier::stretch};
   for (int tries = 0; tries < tries_max; ++tries) {
     Variation variation = from;
     if (variation.swarm == 0) variation.swarm = 1 + random.below(std::uint64_t{1} << 32);
@@ -117,6 +118,7 @@ std::optional<Variation> Varier::on(Day day, Random& random, std::vector<std::st
   Variation variation = base_;
   variation.last_steps = std::move(last_steps);
   if (day == Day::absences) return changed(std::move(variation), &Varier::absences, random);
+  if (day == Day::much_later) return changed(std::move(variation), &Varier::again_much_later, random);
   // What a wrong clock has written down shows when it is right again.
   if (day == Day::lost_answers) variation = changed(variation, &Varier::again_in_a_minute, random).value_or(variation);
   const std::vector<std::size_t> begins = begins_of_rounds(base_.scenario.faults);
@@ -203,6 +205,16 @@ std::optional<Variation> Varier::with_other_end(const Variation& from, Random& r
 /// All that happened since the cluster was whole for the last time, or only the scenario's own faults, when it has recovered and some time has passed.
 std::string Varier::again(Variation& variation, Random& random) const {
   return again_within((is_simulated_ ? calm_graces_max : real_calm_graces_max) * timer_value_(language::Timer::node_monitor_grace_period), variation, random);
+}
+
+std::string Varier::again_much_later(Variation& variation, Random& random) const {
+  Scenario& scenario = variation.scenario;
+  const std::optional<Fault> skip = is_simulated_ && is_again_possible(round_) ? draw_skip(scenario, timer_value_, random) : std::nullopt;
+  if (!skip) return "";
+  scenario.faults.push_back(*skip);
+  scenario.deadline = rounded(resolved(scenario.deadline) + resolved(scenario.give_up_after.value()));
+  add_round(scenario, round_, timer_value_(language::Timer::node_monitor_grace_period) / 5);
+  return "again after " + language::to_text(skip->settings.span("by").value()) + ", skipped";
 }
 
 /// With quick timers every wait of a controller is over by then, and a date that a wrong clock wrote down has not come yet.

@@ -43,6 +43,7 @@ namespace skidpad::fault {
   type(slow_disk)                 \
   type(clock_jump)                \
   type(process_clock_jump)        \
+  type(skip_time)                 \
   type(dns_failure)               \
   type(cpu_pressure)              \
   type(memory_pressure)           \

@@ -37,6 +37,7 @@ enum class Effect : std::uint8_t {
   files_unwritable,  ///< no manifest, checkpoint or certificate can be written on the nodes
   worker_added,      ///< the cluster is to have one worker more
   backup_damaged,    ///< the newest backup is no longer whole
+  time_skipped,      ///< until it was witnessed, clocks leapt over times in which no program ran
 };
 
 /// The word of each effect in recorded files.

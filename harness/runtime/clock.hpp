@@ -15,6 +15,10 @@ class Clock {
   virtual ~Clock() = default;
   virtual Instant now() const = 0;
   virtual TimerQueue& timers() = 0;
+  /// What the simulator has leapt over (World::skip); zero in the real world.
+  Duration skipped() { return timers().skipped(); }
+  /// The time without that, by which the age of a heartbeat is measured: none were sent meanwhile. Not for timers.
+  Instant beat_now() { return now() - skipped(); }
   Sleep sleep_for(Duration duration);
   Sleep sleep_until(Instant due);
 };

@@ -1,5 +1,7 @@
 #include "harness/runtime/timer_queue.hpp"
 
+#include <algorithm>
+
 #include "harness/runtime/assert.hpp"
 
 namespace skidpad::runtime {
@@ -56,6 +58,17 @@ void TimerQueue::disarm(TimerNode& node) {
     sift_up(position, last);
   } else {
     sift_down(position, last);
+  }
+}
+
+void TimerQueue::skip(Duration length, Instant horizon) {
+  ASSERT(length >= Duration::zero());
+  skipped_ += length;
+  // A sorted array is a heap. Timers that come to be due at once keep their order.
+  std::sort(heap_.begin(), heap_.end(), [](const Entry& a, const Entry& b) { return a.before(b); });
+  for (std::size_t position = 0; position < heap_.size(); ++position) {
+    const Entry entry = heap_[position];
+    place(position, Entry{std::max(entry.due, std::min(entry.due, horizon) + length), sequence_++, entry.node});
   }
 }
 

@@ -39,6 +39,10 @@ class TimerQueue {
   Instant next_due() const { return heap_.front().due; }
   /// Removes the first and fires it.
   void fire_first();
+  /// The clock leaps ahead by `length`. Timers that are due by `horizon` keep their distance from it; others keep their time, but none comes before those.
+  void skip(Duration length, Instant horizon);
+  /// In all leaps so far.
+  Duration skipped() const { return skipped_; }
 
  private:
   struct Entry {
@@ -52,6 +56,7 @@ class TimerQueue {
   void sift_down(std::size_t position, Entry entry);
   std::vector<Entry> heap_;
   std::uint64_t sequence_ = 0;
+  Duration skipped_{};
 };
 
 }  // namespace skidpad::runtime

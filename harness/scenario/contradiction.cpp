@@ -284,10 +284,13 @@ const Target& origin(const Scenario& it, std::size_t index, const Target& target
   return *at;
 }
 
+bool skips_time(const Fault& fault) { return fault.effects().has(history::Effect::time_skipped); }
+
 Found check_same_as(const Scenario& it, std::size_t index, const std::string& path, const Target& target) {
   if (target.choice != Target::Choice::same_as) return std::nullopt;
   const Fault* before = earlier(it, index, target.fault);
   if (before == nullptr) return problem(path, "no earlier fault is named " + in_quotes(target.fault) + "; expected the `name` of one");
+  if (skips_time(*before)) return problem(path, in_quotes(target.fault) + " hits no node; expected the `name` of a fault that does");
   const bool needs_node_alone = it.faults[index].effects().has(history::Effect::node_deleted);
   if (before->effects().has(history::Effect::machine_gone) && !needs_node_alone && path.ends_with(".target"))
     return problem(path, in_quotes(target.fault) + " destroys its machines; expected a target that still exists");
@@ -305,6 +308,15 @@ Found check_trigger(const Scenario& it, const Fault& fault, const std::string& p
   return std::nullopt;
 }
 
+/// It is a round of its own.
+Found check_skipped_time(const Scenario& it, std::size_t index, const std::string& path) {
+  const Fault& fault = it.faults[index];
+  if (fault.when ? fault.when == recovered : index == 0) return std::nullopt;
+  if (skips_time(fault)) return problem(path + ".kind", "would skip the time of a repair; expected it as the first fault, or with `when: recovered`");
+  if (index > 0 && skips_time(it.faults[index - 1])) return problem(path + ".kind", "follows skipped time; expected `when: recovered`");
+  return std::nullopt;
+}
+
 Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, const TimeSpan& begin) {
   const Fault& fault = it.faults[index];
   const std::string path = item("faults", index);
@@ -312,6 +324,7 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
     return problem(path + ".name", in_quotes(*fault.name) + " is given twice; expected each fault's name once");
   if (auto found = check_trigger(it, fault, path)) return found;
   if (fault.when == recovered && index == 0) return problem(path + ".when", "there is no fault before the first to recover from; expected `at`");
+  if (auto found = check_skipped_time(it, index, path)) return found;
   if (fault.at && fault.after) return problem(path + ".after", "contradicts `at`; expected one of the two");
   if (fault.after && index == 0) return problem(path + ".after", "there is no fault before the first; expected `at`");
   if (auto found = check_same_as(it, index, path + ".target", fault.target)) return found;
@@ -380,7 +393,7 @@ std::uint32_t nodes_touched_max(const Scenario& it) {
   std::map<NodeSet, std::uint32_t> by_pool;
   NodeSet together;
   for (const Fault& fault : it.faults) {
-    if (fault.target.choice == Target::Choice::same_as) continue;
+    if (fault.target.choice == Target::Choice::same_as || skips_time(fault)) continue;
     const Reach touched = reach(it.topology, fault.target, it.controllers.etcd_operator() ? it.controllers.etcd_operator()->size : 7);
     by_pool[touched.pool] += touched.count;
     together.insert(touched.pool.begin(), touched.pool.end());
@@ -401,6 +414,7 @@ Found check_blast_radius(const Scenario& it) {
   for (Role role : it.blast_radius.roles) allowed.merge(nodes_with(it.topology, role));
   for (std::size_t i = 0; i < it.faults.size(); ++i) {
     const Fault& fault = it.faults[i];
+    if (skips_time(fault)) continue;
     const NodeSet pool = reach(it.topology, origin(it, i, fault.target)).pool;
     if (!std::includes(allowed.begin(), allowed.end(), pool.begin(), pool.end()))
       return problem("blast_radius.roles", "do not cover " + item("faults", i) + ".target, " + to_text(fault.target) +

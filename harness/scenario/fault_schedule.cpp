@@ -71,7 +71,9 @@ Task<void> FaultSchedule::make_all() {
       if (wanted.after) co_await run_.runtime.sleep_for(run_.plan.resolved(*wanted.after));
     }
     if (index == first) begun = run_.runtime.now();
+    const Instant before = run_.runtime.now();
     co_await make(index, std::move(trigger));
+    if (faults[index].effects().has(history::Effect::time_skipped)) begun += run_.runtime.now() - before;
     felt_until_ = std::max(felt_until_, run_.runtime.now());  // also of one that could not be made
   }
 }
@@ -92,7 +94,8 @@ Task<std::optional<history::TriggerSight>> FaultSchedule::await_trigger(std::siz
   const Fault& wanted = run_.plan.scenario.faults[index];
   run_.observer.note("fault " + id_of(index) + " waits for " + *wanted.when);
   if (*wanted.when == recovered) {
-    std::function<bool()> all_healed = [this] { return end_with_recovery(); };
+    const bool must_be_idle = wanted.effects().has(history::Effect::time_skipped);
+    std::function<bool()> all_healed = [this, must_be_idle] { return end_with_recovery() && !(must_be_idle && (is_at_work() || run_.runtime.now() < controllers_caught_up_)); };
     const bool regained = co_await steady_state_.regain(due, std::move(all_healed), given_up_at());
     if (!regained) co_return std::nullopt;
     const history::Event steady = *triggers_->newest();
@@ -152,6 +155,9 @@ void FaultSchedule::go_without(std::size_t index, const char* joint, const std::
   look_for_trigger_of(index + 1);
 }
 
+/// A cluster is well before its controllers have taken their last steps.
+bool FaultSchedule::is_at_work() const { return run_.view->is_replacing() || (run_.managed_etcd && run_.managed_etcd->is_progressing()); }
+
 bool FaultSchedule::end_with_recovery() {
   if (run_.runtime.now() < run_.mishaps_felt_until) return false;
   const auto& faults = run_.plan.scenario.faults;
@@ -161,9 +167,7 @@ bool FaultSchedule::end_with_recovery() {
     if (!faults[index].until_recovered.value_or(false)) return false;
     all_ended = false;
   }
-  // A cluster is well before its controllers have taken their last steps.
-  const bool is_at_work = run_.view->is_replacing() || (run_.managed_etcd && run_.managed_etcd->is_progressing());
-  if (!all_ended && !is_at_work) std::exchange(recovered_, std::make_shared<runtime::Event>())->set();
+  if (!all_ended && !is_at_work()) std::exchange(recovered_, std::make_shared<runtime::Event>())->set();
   return all_ended && healings_ == 0;
 }
 
@@ -276,6 +280,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   interval.process = wanted.process.value_or("");
   interval.layer = wanted.layer();
   interval.effects = wanted.effects();
+  if (check::skips_time(interval)) targets.value().clear();  // it excuses nothing that happens to a node
   for (const fault::TargetMachine& target : targets.value()) {
     interval.targets.push_back(target.name);
     earlier_[id].push_back(target.name);
@@ -300,7 +305,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   run_.recorder.fault_injected(run_.now(), interval);
   look_for_trigger_of(index + 1);
   const std::string why = interval.trigger ? ", at " + interval.trigger->when + " (" + interval.trigger->seen + ")" : "";
-  run_.observer.note("fault " + id + ": " + interval.kind + " on " + runtime::joined(interval.targets, ", ") + why);
+  run_.observer.note("fault " + id + ": " + interval.kind + (interval.targets.empty() ? "" : " on ") + runtime::joined(interval.targets, ", ") + why);
   const std::shared_ptr<fault::Fault> made = std::move(fault);
   auto injected = co_await made->inject();
   if (!injected) {

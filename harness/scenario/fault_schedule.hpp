@@ -50,6 +50,7 @@ class FaultSchedule {
   void go_without(std::size_t index, const char* joint, const std::string& reason);
   Task<void> make(std::size_t index, std::optional<history::TriggerSight> trigger);
   Task<void> have_witnessed(std::string id, fault::Fault& fault);
+  bool is_at_work() const;
   Situation situation() const;
   std::set<std::string> gone() const;
   std::vector<fault::TargetMachine> machines_but(const std::vector<fault::TargetMachine>& targets) const;

@@ -79,13 +79,13 @@ Task<void> Identity::collect_expired() {
 
 Task<void> Identity::keep() {
   const std::string holder = context_.random.uuid();
-  runtime::Instant collect_at = context_.runtime.now();
+  runtime::Instant collect_at = context_.runtime.beat_now();
   for (;;) {
     std::string failure;
     try {
       co_await renew(holder);
-      if (context_.runtime.now() >= collect_at) {
-        collect_at = context_.runtime.now() + collect_interval;
+      if (context_.runtime.beat_now() >= collect_at) {
+        collect_at = context_.runtime.beat_now() + collect_interval;
         co_await collect_expired();
       }
     } catch (const ApiError& error) {

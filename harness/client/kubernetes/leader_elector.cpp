@@ -25,20 +25,20 @@ LeaderElector::LeaderElector(KubernetesClient& client, LeaderElectionOptions opt
   if (options_.identity.empty()) options_.identity = runtime_.host_name() + "_" + runtime_.random().uuid();
 }
 
-bool LeaderElector::is_leader() const { return runtime_.now() < leads_until_; }
+bool LeaderElector::is_leader() const { return runtime_.beat_now() < leads_until_; }
 
 void LeaderElector::observe(Json lease_object) {
   std::string spec = spec_text(lease_object);
   if (spec != observed_spec_) {
     observed_spec_ = std::move(spec);
-    observed_at_ = runtime_.now();
+    observed_at_ = runtime_.beat_now();
   }
   observed_holder_ = text_at(lease_object, {"spec", "holderIdentity"});
   observed_ = std::move(lease_object);
 }
 
 Task<Result<void>> LeaderElector::try_acquire_or_renew() {
-  const Instant asked_at = runtime_.now();
+  const Instant asked_at = runtime_.beat_now();
   const WallTime wall = runtime_.wall_now();
   const bool renewing = is_leader() && observed_holder_ == options_.identity;
   if (!renewing) {
@@ -59,13 +59,13 @@ Task<Result<void>> LeaderElector::try_acquire_or_renew() {
   // Whoever holds it keeps it until it has not changed for its whole duration, by our own clock.
   const bool ours = observed_holder_ == options_.identity;
   const Duration held_for = std::chrono::seconds(integer_at(observed_, {"spec", "leaseDurationSeconds"}));
-  if (!ours && !observed_holder_.empty() && observed_at_ + held_for > runtime_.now()) {
+  if (!ours && !observed_holder_.empty() && observed_at_ + held_for > runtime_.beat_now()) {
     Error held(ErrorCode::conflict, "lease is held by " + observed_holder_ + " and has not yet expired");
     co_return held;
   }
   const std::int64_t transitions_before = integer_at(observed_, {"spec", "leaseTransitions"});
   const auto acquired = time_at(observed_, {"spec", "acquireTime"});
-  const Instant sent_at = runtime_.now();
+  const Instant sent_at = runtime_.beat_now();
   observed_["metadata"].erase("managedFields");  // half of a Lease, and the server keeps them
   Json wanted = observed_;
   wanted["spec"] = wanted_spec(ours && acquired ? *acquired : wall, wall, ours ? transitions_before : transitions_before + 1);
@@ -110,16 +110,16 @@ Task<void> LeaderElector::acquire() {
     // No need to sleep past the end of a lease that we see running out.
     const Instant expires = observed_at_ + std::chrono::seconds(integer_at(observed_, {"spec", "leaseDurationSeconds"}));
     const Duration spread = runtime_.random().between(Duration::zero(), options_.retry_period / 10);
-    if (!observed_holder_.empty() && expires > runtime_.now()) wait = std::min(wait, expires + spread - runtime_.now());
+    if (!observed_holder_.empty() && expires > runtime_.beat_now()) wait = std::min(wait, expires + spread - runtime_.beat_now());
     co_await runtime_.sleep_for(wait);
   }
 }
 
 Task<void> LeaderElector::renew_until_lost() {
   while (is_leader()) {
-    co_await runtime_.sleep_for(std::min(options_.retry_period, leads_until_ - runtime_.now()));
+    co_await runtime_.sleep_for(std::min(options_.retry_period, leads_until_ - runtime_.beat_now()));
     if (!is_leader()) break;
-    const Instant due = std::min(leads_until_, runtime_.now() + request_time());
+    const Instant due = std::min(leads_until(), runtime_.now() + request_time());
     auto renewed = co_await runtime::with_deadline<void>(runtime_, due, try_acquire_or_renew(), "renewing the lease");
     // A server that went silent: the next try must not wait on another old connection to it.
     if (!renewed && renewed.error().code == ErrorCode::timeout) client_.reconnect();

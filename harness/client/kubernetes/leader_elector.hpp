@@ -34,7 +34,7 @@ class LeaderElector {
 
   bool is_leader() const;
   /// Last moment at which we may act. In the past when we do not lead.
-  Instant leads_until() const { return leads_until_; }
+  Instant leads_until() const { return leads_until_ + runtime_.skipped(); }
   const std::string& identity() const { return options_.identity; }
   /// Who holds the lease as last seen.
   const std::string& holder() const { return observed_holder_; }
@@ -64,7 +64,7 @@ class LeaderElector {
   std::string observed_spec_;            ///< to see whether it changed
   Instant observed_at_{};                ///< when it last changed, by our clock
   std::string observed_holder_;
-  Instant leads_until_{};
+  Instant leads_until_{};                ///< both by Clock::beat_now
   std::int64_t transitions_ = 0;
 };
 

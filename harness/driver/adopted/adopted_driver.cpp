@@ -30,6 +30,7 @@ Prospect AdoptedDriver::prospect(Capability capability, Nodes nodes) {
     case Capability::exchange_components: return no("the cluster is its owner's, who chooses its releases");
     case Capability::lose_unsynced_writes: return no("nobody can tell what a node's disk had written when its power went");
     case Capability::disorder_packets: return no("no node counts packets that it repeats or reorders, and a fault without a witness proves nothing");
+    case Capability::skip_time: return no("only simulated time can be skipped");
     case Capability::set_clocks_of_programs: return no("all programs of a machine have the same clock");
     case Capability::fill_config_disks: return no("a node with a full root disk may no longer let anybody in");
     case Capability::slow_disks: return no("no node has a way to slow its disk down");

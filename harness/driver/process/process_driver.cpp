@@ -92,6 +92,7 @@ Prospect ProcessDriver::prospect(Capability capability) {
     case Capability::lose_unsynced_writes: return no("a machine's files outlive its processes in the host's page cache");
     // A Go program reads the kernel's clock without asking anybody, and time namespaces do not reach the wall clock.
     case Capability::set_clocks: return no("all machines share the wall clock of this host, which no run may change");
+    case Capability::skip_time: return no("only simulated time can be skipped");
     case Capability::set_clocks_of_programs: return no("all programs of a machine have the same clock");
     case Capability::fill_config_disks: return no("all machines keep their files on one disk of this host");
     case Capability::withhold_processors: return no("all machines share the processors of this host");

@@ -30,7 +30,7 @@ class SimulatedRun {
 
   scenario::Runner& runner() { return runner_; }
   history::Recorder& recorder() { return recorder_; }
-  runtime::Instant now() { return driver_.world().now(); }
+  runtime::Instant now() { return driver_.world().beat_now(); }
   Work work() { return 2 * driver_.world().event_count() + driver_.world().sent_bytes() / 100; }
   void run() { driver_.run(runner_.run()); }
   void stop() { is_stopped_ = true; }

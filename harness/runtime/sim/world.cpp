@@ -180,6 +180,11 @@ bool World::run_until(Instant due, const std::function<bool()>& condition) {
   return false;
 }
 
+void World::skip(Duration length, Duration routine) {
+  timers_.skip(length, now_ + routine);
+  now_ += length;
+}
+
 // --- Machine ---
 
 Machine::Machine(World& world, MachineSpec spec)

@@ -154,6 +154,9 @@ class World final : public Clock {
 
   /// Runs until the condition holds (true), or nothing is left to happen or `due` has come (false).
   bool run_until(Instant due, const std::function<bool()>& condition = {});
+  /// All clocks leap ahead, and nothing happens meanwhile. What was due within `routine`, such as a packet, a heartbeat or a timeout, is as far off as before.
+  /// Longer waits count the leap: those that it ends are over after `routine`.
+  void skip(Duration length, Duration routine);
   /// Runs one task as the harness's own, outside any machine, until it ends or `due` comes.
   template <class T>
   std::optional<T> run(Task<T> task, Instant due);

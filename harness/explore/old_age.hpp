@@ -1,0 +1,12 @@
+/// @file old_age.hpp
+/// Hours or weeks between two troubles, skipped: what a controller forgets to forget, or forgets too soon, shows only then.
+#pragma once
+
+#include "harness/explore/disturbances.hpp"
+
+namespace skidpad::explore {
+
+/// A `skip_time` of an hour to a month, once the cluster has recovered. None where certificates are so short-lived that it would save little.
+std::optional<scenario::Fault> draw_skip(const scenario::Scenario& scenario, const TimerValue& timer_value, runtime::Random& random);
+
+}  // namespace skidpad::explore

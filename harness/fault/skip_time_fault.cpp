@@ -1,0 +1,79 @@
+/// @file skip_time_fault.cpp
+/// Lets hours or days pass in an idle cluster without simulating its heartbeats.
+/// Promise: leaders keep their lead and nodes stay Ready; dates, lifetimes and long waits count the time in full.
+/// Not modelled: what programs would have done again and again meanwhile happens once after each leap.
+#include "harness/fault/fault_type.hpp"
+#include "harness/runtime/sim/world.hpp"
+
+namespace skidpad::fault {
+namespace {
+
+/// A kubelet may renew its certificate when only a tenth of its life is left.
+constexpr int leaps_in_a_lifetime = 20;
+
+class SkipTimeFault final : public LastingFault {
+ public:
+  explicit SkipTimeFault(const Order& order)
+      : scene_(order.scene),
+        length_(order.resolved(order.settings.span("by").value())),
+        leap_max_(std::min(order.spec.certificate_lifetime, order.spec.authority_lifetime) / leaps_in_a_lifetime),
+        routine_(std::max(order.spec.timers.node_monitor_grace_period, order.spec.timers.leader_lease_duration)) {}
+
+  Task<Result<void>> inject() override {
+    runtime::sim::World& world = *scene_.driver.simulated_world();
+    const runtime::Instant end = world.now() + length_;
+    ends_ = world.wall_now() + length_;
+    const Duration catching_up = 2 * routine_;  // long waits end halfway through
+    while (world.now() + catching_up < end) {
+      world.skip(std::min(leap_max_, end - catching_up - world.now()), routine_);
+      co_await world.sleep_for(catching_up);
+    }
+    co_await world.sleep_until(end);
+    co_return runtime::success();
+  }
+
+  Task<Sighting> witness() override {
+    Sighting sighting{.witness = "heartbeats", .independent = true};
+    client::ListOptions of_nodes;
+    of_nodes.namespace_name = "kube-node-lease";
+    const auto heartbeats = co_await scene_.admin.list(client::types::leases, std::move(of_nodes));
+    if (!heartbeats) {
+      sighting.evidence = heartbeats.error().message;
+      co_return sighting;
+    }
+    runtime::WallTime newest{};
+    for (const auto& heartbeat : heartbeats.value().items) newest = std::max(newest, client::time_at(*heartbeat, {"spec", "renewTime"}).value_or(newest));
+    sighting.confirmed = newest >= ends_ - routine_;
+    sighting.evidence = "the newest is of " + runtime::format_rfc3339(newest);
+    co_return sighting;
+  }
+
+ private:
+  Scene scene_;
+  Duration length_, leap_max_;
+  Duration routine_;  ///< no heartbeat is awaited for longer
+  runtime::WallTime ends_;
+};
+
+std::optional<Objection> needs_all_nodes(const Circumstances& given) {
+  if (given.target.choice == language::Target::Choice::all_nodes) return std::nullopt;
+  return Objection{"target", "time passes everywhere; expected all_nodes"};
+}
+
+}  // namespace
+
+namespace types {
+
+FaultType skip_time() {
+  return {.word = "skip_time",
+          .about = "hours or days pass in an idle cluster, at next to no cost; only on `sim`",
+          .keys = {Key{"by", Need::required, "how much time passes", language::SpanRule{}}},
+          .needs = driver::Capability::skip_time,
+          .effects = {history::Effect::time_skipped},
+          .object = needs_all_nodes,
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<SkipTimeFault>(order); }};
+}
+
+}  // namespace types
+
+}  // namespace skidpad::fault

@@ -117,7 +117,7 @@ class Stories {
       evidence_.push_back("at " + describe(event.time) + " the copy of " + event.subject + " had been stopped " + std::to_string(story.stopped_in_vain) + " times though the pod was never Ready");
     const bool copied = copy != "none";
     const bool was_copied = std::exchange(story.copied, copied);
-    story.ever_copied = story.ever_copied || copied;
+    story.ever_copied = copied || (story.ever_copied && !story.gone_since);  // a new pod of that name begins anew
     made_ += copied && !was_copied;
     if (was_copied && !copied) judge_removal(event.subject, story, was_active, event.time);
   }

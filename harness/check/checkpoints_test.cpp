@@ -123,6 +123,24 @@ TEST(CheckpointsFollow, BeginsTheGraceAnewForACheckpointerThatWasMisled) {
   }
 }
 
+TEST(CheckpointsFollow, AsksNoMisledCheckpointerForTheCopyOfANewPodWithAnOldName) {
+  for (const auto& [misled_node, verdict] : {std::pair("n", Verdict::pass), std::pair("other", Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    const auto look = [&](const char* parent, const char* copy, const char* data) { story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", data}}); };
+    look("ready", "inactive", "whole");
+    look("gone", "inactive", "whole");
+    story.wait(std::chrono::seconds(62));
+    look("gone", "none", "none");
+    story.event("fault_injected", "lies", {{"fault_kind", "mislead_checkpointer"}, {"targets", {misled_node}}});
+    look("ready", "none", "none");
+    story.wait(std::chrono::seconds(100));
+    story.event("fault_healed", "lies", Json::object());
+    look("ready", "inactive", "whole");
+    EXPECT_EQ(check_checkpoints_follow(story.record).verdict, verdict) << misled_node;
+  }
+}
+
 TEST(CheckpointsFollow, BeginsTheGraceAnewWhenAnotherNodeFallsSilent) {
   for (const auto& [seconds, verdict] : {std::pair(100, Verdict::pass), std::pair(200, Verdict::fail)}) {
     testing::Story story;

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "reports/escape.hpp"
+#include "reports/folded_time.hpp"
 #include "reports/html_parts.hpp"
 
 namespace skidpad::reports {
@@ -107,7 +108,7 @@ std::vector<Chart> charts_of(const history::RunRecord& record) {
   return charts;
 }
 
-std::string draw(const Chart& chart, double begin, double end, const check::Judgement& judgement) {
+std::string draw(const Chart& chart, double begin, double end, const FoldedTime& axis, const check::Judgement& judgement) {
   constexpr double width = 340, height = 120, left = 60, right = 10, top = 8, bottom = 20;
   double low = 0, high = -HUGE_VAL, lowest = HUGE_VAL;
   for (const Series& series : chart.series)
@@ -118,13 +119,14 @@ std::string draw(const Chart& chart, double begin, double end, const check::Judg
   if (high == -HUGE_VAL) return "";
   low = std::min(0.0, lowest);
   if (high <= low) high = low + 1;
-  const auto x = [&](double time) { return left + (time - begin) / (end - begin) * (width - left - right); };
+  const double range = axis.place_of(end) - axis.place_of(begin);
+  const auto x = [&](double time) { return left + (axis.place_of(time) - axis.place_of(begin)) / range * (width - left - right); };
   const auto y = [&](double value) { return height - bottom - (value - low) / (high - low) * (height - top - bottom); };
   std::string body;
   for (const double value : {low, (low + high) / 2, high})
     body += "<line class=\"grid\" x1=\"" + decimal(left, 1) + "\" x2=\"" + decimal(width - right, 1) + "\" y1=\"" + decimal(y(value), 1) + "\" y2=\"" + decimal(y(value), 1) + "\"/><text class=\"soft small\" x=\"" + decimal(left - 6, 1) + "\" y=\"" + decimal(y(value) + 4, 1) + "\" text-anchor=\"end\">" + escape(quantity(value, chart.metric)) + "</text>";
-  const double step = axis_step(end - begin, 6);
-  for (double tick = std::ceil(begin / step) * step; tick <= end; tick += step)
+  const double step = axis_step(range, end < 36000 ? 6 : 4);  // from ten hours on, labels are wide
+  for (const double tick : axis.ticks(begin, end, step))
     body += "<text class=\"faint small\" x=\"" + decimal(x(tick), 1) + "\" y=\"" + decimal(height - 5, 1) + "\" text-anchor=\"middle\">" + axis_label(tick, step) + "</text>";
   for (const history::FaultInterval& fault : judgement.faults) {
     const double at = x(runtime::seconds(fault.injected));
@@ -159,8 +161,9 @@ std::string metric_charts(const history::RunRecord& record, const check::Judgeme
     end = std::max(end, runtime::seconds(sample.time));
   }
   if (end <= begin) end = begin + 1;
+  const FoldedTime axis(check::skipped_times(record));
   std::string charts;
-  for (const Chart& chart : charts_of(record)) charts += draw(chart, begin, end, judgement);
+  for (const Chart& chart : charts_of(record)) charts += draw(chart, begin, end, axis, judgement);
   return charts.empty() ? "" : "<div class=\"charts\">" + charts + "</div>";
 }
 

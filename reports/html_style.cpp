@@ -76,6 +76,7 @@ std::string page_script() {
     var p=chart.createSVGPoint();p.x=e.clientX;p.y=e.clientY;p=p.matrixTransform(chart.getScreenCTM().inverse());
     var inside=p.x>=left&&p.x<=left+width;line.style.visibility=label.style.visibility=inside?'visible':'hidden';if(!inside)return;
     var t=begin+(p.x-left)/width*range;line.setAttribute('x1',p.x);line.setAttribute('x2',p.x);
+    JSON.parse(d.folds).forEach(function(f){t+=Math.max(0,Math.min(1,(t-f[0])/f[2]))*(f[1]-f[2]);});
     label.textContent=show(t)+(fault===null?'':' ('+(t>=fault?'fault +':'fault ')+show(t-fault)+')');
     var right=p.x>left+width*0.75;label.setAttribute('x',p.x+(right?-6:6));label.setAttribute('text-anchor',right?'end':'start');});
   chart.addEventListener('pointerleave',function(){line.style.visibility=label.style.visibility='hidden';});

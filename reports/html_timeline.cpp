@@ -3,6 +3,7 @@
 
 #include "harness/check/describe.hpp"
 #include "reports/escape.hpp"
+#include "reports/folded_time.hpp"
 #include "reports/html_parts.hpp"
 
 namespace skidpad::reports {
@@ -26,7 +27,7 @@ std::string colour_of(check::Phase phase) { return std::string("var(") + phase_c
 /// One drawing under construction: lanes are added from the top.
 class Timeline {
  public:
-  Timeline(const RunRecord& record, const check::Judgement& judgement) : record_(record), judgement_(judgement) {
+  Timeline(const RunRecord& record, const check::Judgement& judgement) : record_(record), judgement_(judgement), axis_(check::skipped_times(record)) {
     end_ = std::max(runtime::seconds(judgement.run_duration), 0.001);
     // Creating the cluster is not what the report is about: begin a little before the steady state or the first fault.
     begin_ = 0;
@@ -34,13 +35,13 @@ class Timeline {
       if (phase.name == "steady_state_before") begin_ = runtime::seconds(phase.begin);
     if (!judgement.faults.empty()) {
       const double fault = runtime::seconds(judgement.faults.front().injected);
-      begin_ = std::max(begin_, fault - (end_ - fault) * 0.15);
+      begin_ = std::max(begin_, fault - (axis_.place_of(end_) - fault) * 0.15);
       begin_ = std::max(0.0, std::min(begin_, fault));
       for (const check::ProbeSummary& probe : judgement.probes) {
         if (!probe.gaps.empty()) begin_ = std::min(begin_, runtime::seconds(probe.gaps.front().begin));
       }
     }
-    range_ = std::max(end_ - begin_, 0.001);
+    range_ = std::max(axis_.place_of(end_) - begin_, 0.001);
   }
 
   std::string draw() {
@@ -56,7 +57,7 @@ class Timeline {
   }
 
  private:
-  double x(double seconds) const { return left + std::clamp((seconds - begin_) / range_, 0.0, 1.0) * plot_width; }
+  double x(double seconds) const { return left + std::clamp((axis_.place_of(seconds) - begin_) / range_, 0.0, 1.0) * plot_width; }
   double x(Duration time) const { return x(runtime::seconds(time)); }
 
   void add(const std::string& markup) { body_ += markup; }
@@ -97,9 +98,20 @@ class Timeline {
     y_ += height + 5;
   }
 
+  void skipped_lane(const check::Disturbance& time, double height) {
+    label(describe(time.end - time.begin) + " skipped", height, " class=\"soft\"");
+    lane(height);
+    bar(time.begin, time.end, y_, height, "style=\"fill:var(--faint)\" rx=\"3\"", "not to scale: " + describe(time.begin) + " to " + describe(time.end));
+    y_ += height + 5;
+  }
+
   void faults() {
     for (const history::FaultInterval& fault : judgement_.faults) {
       const double height = 20;
+      if (check::skips_time(fault)) {
+        skipped_lane(check::time_of(fault), height);
+        continue;
+      }
       label("Fault", height, " style=\"fill:var(--fail)\" class=\"strong\"");
       lane(height);
       const Duration until = fault.healed.value_or(judgement_.run_duration);
@@ -219,7 +231,7 @@ class Timeline {
       std::vector<std::pair<std::size_t, std::size_t>> slices(slice_count);  // answered, failed
       for (const history::Operation& operation : record_.operations) {
         if (operation.operation != "probe" || operation.workload != probe.probe || runtime::seconds(operation.call) < begin_) continue;
-        const double share = (runtime::seconds(operation.call) - begin_) / range_;
+        const double share = (axis_.place_of(runtime::seconds(operation.call)) - begin_) / range_;
         auto& slice = slices[std::min(slice_count - 1, static_cast<std::size_t>(share * slice_count))];
         ++(operation.outcome == history::Outcome::ok ? slice.first : slice.second);
       }
@@ -255,7 +267,7 @@ class Timeline {
     y_ += 2;
     const double step = axis_step(range_, 9);
     std::string grid;
-    for (double tick = std::ceil(begin_ / step) * step; tick <= end_ + 1e-9; tick += step) {
+    for (const double tick : axis_.ticks(begin_, end_, step)) {
       const double at = x(tick);
       grid += "<line class=\"grid\" x1=\"" + number(at) + "\" x2=\"" + number(at) + "\" y1=\"18\" y2=\"" + number(y_) + "\"/>";
       add("<text class=\"soft small\" x=\"" + number(at) + "\" y=\"" + number(y_ + 14) + "\" text-anchor=\"middle\">" + axis_label(tick, step) + "</text>");
@@ -269,7 +281,7 @@ class Timeline {
     const std::string height = number(y_);
     const std::string fault = judgement_.recovery.injected ? decimal(runtime::seconds(*judgement_.recovery.injected), 3) : "";
     return "<div class=\"scroll\"><svg id=\"timeline\" viewBox=\"0 0 " + number(view_width) + " " + height + "\" role=\"img\" aria-labelledby=\"timeline-title\" data-left=\"" + number(left) + "\" data-width=\"" + number(plot_width) +
-           "\" data-begin=\"" + decimal(begin_, 3) + "\" data-range=\"" + decimal(range_, 3) + "\" data-fault=\"" + fault +
+           "\" data-begin=\"" + decimal(begin_, 3) + "\" data-range=\"" + decimal(range_, 3) + "\" data-folds=\"" + axis_.as_json() + "\" data-fault=\"" + fault +
            "\"><title id=\"timeline-title\">Timeline of the run; the tables below tell the same</title><defs>"
            "<pattern id=\"fault\" width=\"7\" height=\"7\" patternUnits=\"userSpaceOnUse\" patternTransform=\"rotate(45)\"><rect width=\"7\" height=\"7\" style=\"fill:var(--fail-wash)\"/><rect width=\"2\" height=\"7\" style=\"fill:var(--fail);opacity:.45\"/></pattern>"
            "<pattern id=\"missing\" width=\"6\" height=\"6\" patternUnits=\"userSpaceOnUse\" patternTransform=\"rotate(45)\"><rect width=\"6\" height=\"6\" style=\"fill:var(--fail-wash)\"/><rect width=\"1.5\" height=\"6\" style=\"fill:var(--fail);opacity:.6\"/></pattern></defs>" +
@@ -278,6 +290,7 @@ class Timeline {
 
   const RunRecord& record_;
   const check::Judgement& judgement_;
+  FoldedTime axis_;
   double begin_ = 0;
   double end_ = 0;
   double range_ = 1;

@@ -1,0 +1,26 @@
+/// @file folded_time.hpp
+/// A time axis on which each skipped time takes a minute at most: beside a week, no recovery could be seen. All in seconds.
+#pragma once
+
+#include "harness/check/calm.hpp"
+
+namespace skidpad::reports {
+
+class FoldedTime {
+ public:
+  explicit FoldedTime(const std::vector<check::Disturbance>& skipped);
+  /// Where a time of the run lies on the axis.
+  double place_of(double time) const;
+  /// The multiples of `step` from `begin` to `end` that lie in no fold, and far enough apart for their labels.
+  std::vector<double> ticks(double begin, double end, double step) const;
+  /// For the page's script: [[begin, length, width], ...].
+  std::string as_json() const;
+
+ private:
+  struct Fold {
+    double begin, length;
+  };
+  std::vector<Fold> folds_;
+};
+
+}  // namespace skidpad::reports

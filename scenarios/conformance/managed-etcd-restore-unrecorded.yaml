@@ -1,11 +1,10 @@
-# A restore is asked for while the kubelet of the only member is frozen, and then the operator cannot save its status. The revisions that the member gives
-# meanwhile are not given out again.
+# A restore is carried out while the operator cannot write the status of its EtcdRestore, and then the owner deletes the EtcdBackup. The operator
+# learns from the cluster that the restore is done, and does not begin it a second time.
 #
 # yaml-language-server: $schema=../schema.json
 name: managed-etcd-restore-unrecorded
-behaviours: [K9, K10]
+behaviours: [K8, K9]
 drivers: [sim]
-profile: kubernetes
 
 topology:
   type: overlapping-planes
@@ -18,13 +17,6 @@ controllers:
     size: 1
     backup_every: "60x healer_poll_interval"
 
-workload:
-  traffic:
-    - kind: etcd
-      keys: 100
-      clients: 8
-      every: "80ms"
-
 steady_state:
   hold: "5s"
   within: "4m"
@@ -33,26 +25,25 @@ steady_state:
 
 faults:
   - at: "2s"
-    kind: stop_process
-    target: worker_0
-    process: kubelet
-    duration: "90s"
-  - after: "1s"
-    kind: restore_etcd
-    target: worker_0
-
-mishaps:
-  - process: etcd_operator
-    call: "PUT /apis/etcd.database.coreos.com/v1beta2/namespaces/kube-system/etcdclusters/data/status"
-    skip: 14
+    kind: disturb_calls
+    target: all_control_planes
+    process: etcd_operator
     how: failing
-    duration: "2m"
+    calls: "update etcdrestores/status"
+    duration: "6x healer_poll_interval + 20s"
+  - after: "100ms"
+    kind: restore_etcd
+    target: managed_etcd_all
+  - when: etcd_operator:recovery_step:restore
+    kind: change_etcd
+    target: worker_0
+    backups: false
 
 blast_radius:
-  nodes: 1
-  roles: [worker]
+  nodes: 2
+  roles: [worker, control_plane, etcd]
 
 expect:
-  guarantees: [only_writes_since_snapshot_lost, no_healthy_voter_removed, nothing_left_behind]
+  guarantees: [no_healthy_voter_removed, nothing_left_behind]
 
 deadline: "15m"

@@ -403,6 +403,18 @@ TEST(BackupsKept, AreWaitedForWhileTheyAreBeingStored) {
   EXPECT_EQ(verdict("6"), Verdict::pass);
 }
 
+TEST(BackupsKept, AreNotWaitedForWhenAnOperatorThatDiedHadSentThem) {
+  for (const auto& [killed, verdict] : {std::pair("etcd_operator", Verdict::pass), std::pair("node_healer", Verdict::fail)}) {
+    MembershipStory story;
+    story.backups({"1"}, {"1"});
+    story.event(history::event_kind::fault_injected, "kill", {{"fault_kind", "kill_process"}, {"process", killed}});
+    story.event(history::event_kind::kubernetes_event, "EtcdCluster/data", {{"reason", "RecoveryStarted"}});
+    story.backups({"1", "2"}, {"1"});
+    story.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}, {"raisedTo", 5}});
+    EXPECT_EQ(check_backups_kept(story.record).verdict, verdict) << killed;
+  }
+}
+
 TEST(BackupsKept, LetsOneStayUntilItsRestoreHasFinished) {
   const auto verdict = [](bool has_finished) {
     MembershipStory story;

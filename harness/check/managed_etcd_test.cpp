@@ -82,6 +82,7 @@ TEST(NoHealthyVoterRemoved, TellsGoodFromBad) {
 }
 
 TEST(OnlyWritesSinceSnapshotLost, TellsGoodFromBad) {
+  const auto all_ended = [](Story& s) { s.event("kubernetes_event", "EtcdCluster/data", {{"reason", "RecoveryStep"}, {"message", "Recovery r1: Restore"}}); };
   const auto restored = [](Story& s) { s.event("etcd_recovery", "data", {{"restoredRevision", 10}, {"raisedTo", 1030}}); };
   const struct {
     const char* name;
@@ -89,6 +90,8 @@ TEST(OnlyWritesSinceSnapshotLost, TellsGoodFromBad) {
     std::function<void(Story& story)> tell;
   } cases[] = {
       {"no restore, nothing lost", Verdict::pass, [](Story& s) { s.put("1", 5); s.get("1"); }},
+      {"an old member serves once more before it ends", Verdict::pass, [&](Story& s) { s.put("1", 10); s.put("2", 11); s.silence(); s.get("2"); s.wait(1s); all_ended(s); restored(s); s.get("1"); }},
+      {"an old member serves after all were said to have ended", Verdict::fail, [&](Story& s) { s.put("1", 10); s.put("2", 11); s.silence(); all_ended(s); s.get("2"); restored(s); s.get("1"); }},
       {"no restore, a write lost", Verdict::fail, [](Story& s) { s.put("1", 5); s.put("2", 6); s.get("1"); }},
       {"the write after the snapshot is lost", Verdict::pass, [&](Story& s) { s.put("1", 10); s.put("2", 11); restored(s); s.get("1"); }},
       {"the write in the snapshot is lost", Verdict::fail, [&](Story& s) { s.put("1", 9); s.put("2", 10); restored(s); s.get("1"); }},

@@ -93,15 +93,18 @@ bool hits_members_beside_copy(const Scenario& scenario) {
   return std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("into"); }) && std::ranges::any_of(scenario.faults, hits_members);
 }
 
-runtime::Duration longest_fixed_duration(const Scenario& scenario) {
-  runtime::Duration longest{};
-  for (const Fault& fault : scenario.faults) longest = std::max(longest, fault.duration.value_or(language::TimeSpan()).fixed);
-  return longest;
+runtime::Duration sum_of_fixed_times(const Scenario& scenario) {
+  runtime::Duration sum{};
+  for (const Fault& fault : scenario.faults) {
+    for (const auto& span : {fault.at, fault.after, fault.duration}) sum += span.value_or(language::TimeSpan()).fixed;
+    if (fault.effects().has(history::Effect::time_skipped)) sum += fault.settings.span("by").value().fixed;
+  }
+  return sum;
 }
 
-/// A cluster that is away until the successors of its authorities have expired too cannot come back.
+/// A cluster ends when the successors of its authorities expire too.
 bool may_outlast_authorities(const Scenario& variation, const Scenario& base) {
-  return base.topology.authority_lifetime && longest_fixed_duration(variation) > std::max(longest_fixed_duration(base), base.topology.authority_lifetime->fixed);
+  return base.topology.authority_lifetime && sum_of_fixed_times(variation) > std::max(sum_of_fixed_times(base), base.topology.authority_lifetime->fixed * 3 / 2);
 }
 
 }  // namespace

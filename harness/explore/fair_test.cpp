@@ -16,6 +16,8 @@ TEST(Fair, KeepsNoClusterAwayForLongerThanItsAuthoritiesAllow) {
   EXPECT_TRUE(is_fair(variation, base));
   variation.faults.front().duration = language::TimeSpan(std::chrono::hours(4));
   EXPECT_FALSE(is_fair(variation, base));
+  variation.faults = {base.faults.front(), base.faults.front()};
+  EXPECT_FALSE(is_fair(variation, base));
 }
 
 TEST(Fair, FreezesNoVersionOperatorForLongerThanItsDeadline) {

@@ -85,6 +85,7 @@ inline bool fragments_etcd(const history::FaultInterval& fault) { return fault.k
 inline bool skips_time(const history::FaultInterval& fault) { return fault.effects.has(history::Effect::time_skipped); }
 inline bool moves_clock(const history::FaultInterval& fault) { return fault.kind.ends_with("clock_jump"); }
 
+/// No program ran in most of them.
 std::vector<Disturbance> skipped_times(const history::RunRecord& record);
 
 /// Times in which the etcd operator may have written down wrong dates.

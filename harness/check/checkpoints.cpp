@@ -141,7 +141,7 @@ class Stories {
     judge_anew(fault.time);
   }
   void thaw(const history::Event& healed) {
-    if (off_.erase(healed.subject) > 0) powered_on_ = healed.time;
+    if (off_.erase(healed.subject) > 0) powered_on_before_ = std::exchange(powered_on_, healed.time);
     if (frozen_.erase(healed.subject) > 0) judge_anew(healed.time);
     if (lossy_.erase(healed.subject) > 0) packets_lost_ = healed.time;
   }
@@ -153,6 +153,8 @@ class Stories {
     // What was told before an outage of the API we hear together with what was told after it.
     if (none_ready_until_ > Duration::zero() && event.time - none_ready_until_ <= heard_late_max) return;
     if (powered_on_ && event.time - *powered_on_ <= heard_late_max) return;
+    // What was told in two boots comes together when our watch has backed off.
+    if (powered_on_before_ && event.time - *powered_on_before_ <= std::chrono::minutes(1)) return;
     if (!first && event.time - std::exchange(before->second, event.time) < look_) evidence_.push_back("at " + describe(event.time) + " two checkpointers told " + reason + " of " + event.subject);
   }
 
@@ -383,6 +385,7 @@ class Stories {
   Duration none_ready_until_{};                   ///< of the API servers
   std::set<std::string> lossy_;  ///< faults that lose or delay packets, while they last
   std::optional<Duration> powered_on_;  ///< when a node was last
+  std::optional<Duration> powered_on_before_;
   std::optional<Duration> packets_lost_;  ///< when last
   std::set<std::string> wiped_;  ///< nodes whose disk a fault took, and the copies with it
   std::vector<std::string> evidence_;

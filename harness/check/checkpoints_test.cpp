@@ -322,6 +322,21 @@ TEST(CheckpointsFollow, CountsTheGraceFromTheLastAnswerWherePacketsWereLost) {
   }
 }
 
+TEST(CheckpointsFollow, MayHearOfTwoBootsAtOnce) {
+  for (const auto& [boots, verdict] : {std::pair(2, Verdict::pass), std::pair(1, Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", "inactive"}, {"data", "whole"}});
+    for (int boot = 0; boot < boots; ++boot) {
+      story.event("fault_injected", std::to_string(boot), {{"fault_kind", "power_off"}, {"targets", {"n"}}});
+      story.event("fault_healed", std::to_string(boot), Json::object());
+    }
+    story.wait(std::chrono::seconds(20));
+    for (int told = 0; told < 2; ++told) story.event(history::event_kind::kubernetes_event, "Pod/a", {{"reason", "CheckpointDeactivated"}, {"source", "pod-checkpointer"}});
+    EXPECT_EQ(check_checkpoints_follow(story.record).verdict, verdict) << boots;
+  }
+}
+
 TEST(CheckpointsFollow, FindsTwoCheckpointersThatActOnOneNode) {
   for (const int seconds_apart : {1, 30}) {
     history::RunRecord record;

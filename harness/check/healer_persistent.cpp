@@ -38,6 +38,7 @@ Duration due(const std::vector<FaultInterval>& faults, Duration since, Duration 
     if (is_of_machines_alone(fault) || fault.injected > time || end <= since) continue;
     const Duration begin = std::max(fault.injected, since);
     time += (end - begin) * 5 / 2 + rest_after_errors(begin - fault.injected, timers);
+    if (fault.process == "node_healer" && fault.effects.has(Effect::process_ended)) time += timers.node_monitor_grace_period;  // a new one first gives kubelets time to report
   }
   return time;
 }

@@ -67,6 +67,17 @@ TEST(HealerPersistent, FailsIfAMachineIsWaitedForTooLong) {
   EXPECT_EQ(story.verdict(), Verdict::fail);
 }
 
+TEST(HealerPersistent, LetsANewHealerHearFromTheKubeletsFirst) {
+  for (const auto& [killed, verdict] : {std::pair("node_healer", Verdict::pass), std::pair("kube_scheduler", Verdict::fail)}) {
+    PersistentStory story;
+    story.try_in_vain();
+    story.event("fault_injected", "kill", {{"fault_kind", "kill_process"}, {"process", killed}});
+    story.wait(minutes(2));
+    story.remediation("started");
+    EXPECT_EQ(story.verdict(), verdict) << killed;
+  }
+}
+
 TEST(HealerPersistent, AllowsForTroubleOfTheApi) {
   PersistentStory story;
   story.remediation("started");

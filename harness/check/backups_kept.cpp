@@ -108,7 +108,8 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
   std::int64_t newest_asked = 0;                  ///< the newest revision when a restore was asked for
   const std::vector<Disturbance> absences = operator_absences(record);
   constexpr Duration upload_time_max = std::chrono::minutes(1);
-  bool is_upload_orphaned = false;  ///< a backup has been chosen by an operator that cannot know what the one before it had sent
+  const std::vector<Disturbance> damages = times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(Effect::backup_damaged); });
+  bool may_appear_too_late = false;  ///< for the recovery under way: a backup that an earlier operator had sent, or one that is mended
   bool watched = false, held = false, asked = false;
   for (const Event& event : record.events) {
     if (history::is_cleanup(event)) {
@@ -129,8 +130,8 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
       newest_asked = overlaps(absences, event.time - time_to_look(record), event.time) ? 0 : newest_revision;  // an operator that died may not have noted its newest
     }
     const std::int64_t restored = restored_revision(event);
-    if (text_at(event.fields, {"reason"}) == "RecoveryStarted") is_upload_orphaned = overlaps(absences, event.time - upload_time_max, event.time);
-    if (event.kind == etcd_recovery_event) is_upload_orphaned = false;
+    if (text_at(event.fields, {"reason"}) == "RecoveryStarted") may_appear_too_late = overlaps(absences, event.time - upload_time_max, event.time) || overlaps(damages, event.time, event.time);
+    if (event.kind == etcd_recovery_event) may_appear_too_late = false;
     // We may hear of the recovery late: those from the revision that it was raised to were taken since.
     const std::int64_t newest_possible = asked ? newest_asked : integer_at(event.fields, {"raisedTo"}, std::numeric_limits<std::int64_t>::max()) - 1;
     const auto newer = ever.upper_bound(restored);
@@ -152,7 +153,7 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
       if (!bool_at(object, {"whole"})) continue;
       whole.insert(text_at(object, {"name"}));
       there[text_at(object, {"name"})] = integer_at(object, {"revision"});
-      if (!is_upload_orphaned) ever[integer_at(object, {"revision"})] = text_at(object, {"name"});
+      if (!may_appear_too_late) ever[integer_at(object, {"revision"})] = text_at(object, {"name"});
       if (const std::int64_t revision = integer_at(object, {"revision"}); revision >= best_revision) {
         best = text_at(object, {"name"});
         best_revision = revision;

@@ -415,6 +415,21 @@ TEST(BackupsKept, AreNotWaitedForWhenAnOperatorThatDiedHadSentThem) {
   }
 }
 
+TEST(BackupsKept, MayBeMendedTooLateForARecovery) {
+  for (const bool is_late : {true, false}) {
+    MembershipStory story;
+    const auto start = [&] { story.event(history::event_kind::kubernetes_event, "EtcdCluster/data", {{"reason", "RecoveryStarted"}}); };
+    story.backups({"1", "2"}, {"1"});
+    story.event(history::event_kind::fault_injected, "damage", {{"fault_kind", "damage_backup"}, {"effects", {"backup_damaged"}}});
+    if (is_late) start();
+    story.healed("damage");
+    if (!is_late) start();
+    story.backups({"1", "2"}, {"1"});
+    story.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}, {"raisedTo", 5}});
+    EXPECT_EQ(check_backups_kept(story.record).verdict, is_late ? Verdict::pass : Verdict::fail);
+  }
+}
+
 TEST(BackupsKept, LetsOneStayUntilItsRestoreHasFinished) {
   const auto verdict = [](bool has_finished) {
     MembershipStory story;

@@ -238,6 +238,16 @@ class Stories {
   /// After its parent was gone. It serves on until the next API server on its node does.
   Duration longest_kept() const { return grace_ + 3 * look_ + late_ + begins_within_; }
 
+  /// A frozen kubelet restarts no checkpointer.
+  Duration felt_until(const history::FaultInterval& fault, const std::string& node) const {
+    Duration end = time_of(fault).end;
+    if (!fault.effects.has(history::Effect::process_ended)) return end;
+    for (const history::FaultInterval& other : faults_) {
+      if (other.process == "kubelet" && other.is_on(node) && other.injected <= end) end = std::max(end, time_of(other).end);
+    }
+    return end;
+  }
+
   /// The longest time in between without such a fault on the node, and in which it had power and time to start its checkpointer.
   Duration longest_without(bool (*hinders)(const history::FaultInterval&), const std::string& node, Duration from, Duration to) const {
     std::vector<Disturbance> hindered;
@@ -245,7 +255,7 @@ class Stories {
       if (skips_time(fault)) hindered.push_back(time_of(fault));
       if (!fault.is_on(node)) continue;
       if (fault.effects.has(history::Effect::power_lost)) hindered.push_back({fault.injected, fault.healed.value_or(to) + 2 * look_ + late_});
-      else if (hinders(fault)) hindered.push_back({fault.injected, time_of(fault).end + (fault.effects.has(history::Effect::node_silent) ? heard_late_max : Duration::zero())});  // a question may still hang
+      else if (hinders(fault)) hindered.push_back({fault.injected, felt_until(fault, node) + (fault.effects.has(history::Effect::node_silent) ? heard_late_max : Duration::zero())});  // a question may still hang
     }
     return longest_calm(hindered, from, to);
   }

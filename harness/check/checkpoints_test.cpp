@@ -322,6 +322,21 @@ TEST(CheckpointsFollow, CountsTheGraceFromTheLastAnswerWherePacketsWereLost) {
   }
 }
 
+TEST(CheckpointsFollow, WaitsForAFrozenKubeletToRestartTheCheckpointer) {
+  for (const auto& [frozen_node, verdict] : {std::pair("n", Verdict::pass), std::pair("other", Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    const auto look = [&](const char* copy) { story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", copy}, {"data", "whole"}}); };
+    look("active");
+    story.event("fault_injected", "freeze", {{"fault_kind", "stop_process"}, {"process", "kubelet"}, {"targets", {frozen_node}}});
+    story.event("fault_injected", "kill", {{"fault_kind", "kill_process"}, {"process", "checkpointer"}, {"targets", {"n"}}});
+    story.wait(std::chrono::seconds(40));
+    story.event("fault_healed", "freeze", Json::object());
+    look("inactive");
+    EXPECT_EQ(check_checkpoints_follow(story.record).verdict, verdict) << frozen_node;
+  }
+}
+
 TEST(CheckpointsFollow, MayHearOfTwoBootsAtOnce) {
   for (const auto& [boots, verdict] : {std::pair(2, Verdict::pass), std::pair(1, Verdict::fail)}) {
     testing::Story story;

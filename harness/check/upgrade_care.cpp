@@ -53,6 +53,7 @@ class Care {
     if (before && before->component == api_server_component && is_taken(before, now)) judge_turn(event, *before);
     if (now != nullptr && !now->ready) down_since_.try_emplace(event.subject, event.time);
     else down_since_.erase(event.subject);
+    if (now != nullptr && !bool_at(event.fields, {"runs"})) ended_at_[event.subject] = event.time;
     if (upgrades == 0 || !before || now == nullptr || now->component != "kubelet" || before->version.text == now->version.text) return;
     const auto was_hit = [&](const std::string& node) {
       return std::any_of(faults_.begin(), faults_.end(), [&](const FaultInterval& fault) { return !is_upgrade_wish(fault) && fault.injected <= event.time && fault.is_on(node); });
@@ -75,6 +76,9 @@ class Care {
       // Anything else may have made the operator act on an old look.
       const auto only_took_it = [&node = other.node](const FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.targets == std::vector{node}; };
       if (event.time - since <= told_late_max || overlaps(hits_on_control_plane(record_, only_took_it), since - time_to_look(record_), event.time)) continue;
+      // One that hangs also holds up the news of an exchange that was ordered before it was called down.
+      const auto ended = ended_at_.find(event.subject);
+      if (ended != ended_at_.end() && ended->second < since && overlaps(times_of(record_, freezes_api_server), ended->second, ended->second)) continue;
       blame(event, "the API server of " + taken.node + " was exchanged before that of " + other.node + ", which had been down since " + describe(since));
     }
   }
@@ -123,6 +127,7 @@ class Care {
   const Event* status_ = nullptr;
   std::map<std::string, Duration> unwell_since_, closed_since_;  ///< by node
   std::map<std::string, Duration> down_since_;                   ///< by instance
+  std::map<std::string, Duration> ended_at_;  ///< when an instance was last seen not to run
   std::set<std::string> taken_back_;
   bool was_automatic_ = false;
 };

@@ -131,6 +131,8 @@ Task<Result<void>> UpkeepSteps::promote(std::string member, std::string why) {
   auto promoted = co_await etcd->member_promote(seen_.member(member)->id);
   if (!promoted && promoted.error().code != ErrorCode::conflict) co_return runtime::wrap(promoted.error(), "promoting " + member);
   if (promoted) memory_.tell(EventType::normal, "MemberPromoted", "Member " + member + " votes from now on" + why);
+  // A member syncs that an entry is committed only with the next entry, and would come back from a power cut as a learner. To list the alarms makes one.
+  if (promoted) (void)co_await etcd->alarms(seen_.sources.front().at);
   co_return runtime::success();
 }
 

@@ -213,6 +213,7 @@ std::string encode(const Command& command) {
       out.number(static_cast<std::uint64_t>(command.change));
       write_member(out, command.member);
       break;
+    case Command::Kind::alarm_list: break;
   }
   return text;
 }
@@ -245,6 +246,7 @@ bool decode(std::string_view text, Command& command) {
       command.change = static_cast<MembershipChange::Kind>(in.number());
       command.member = read_member(in);
       break;
+    case Command::Kind::alarm_list: break;
     default: return false;
   }
   return !in.failed();

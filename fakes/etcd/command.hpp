@@ -11,7 +11,7 @@
 namespace skidpad::fakes::etcd {
 
 struct Command {
-  enum class Kind : std::uint8_t { put, remove, txn, compact, lease_grant, lease_revoke, alarm, attributes, membership };
+  enum class Kind : std::uint8_t { put, remove, txn, compact, lease_grant, lease_revoke, alarm, attributes, membership, alarm_list };
   Command() {}
   Kind kind = Kind::put;
   std::uint64_t request_id = 0;  ///< 0: nobody waits for the answer

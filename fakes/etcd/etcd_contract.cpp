@@ -562,6 +562,19 @@ Task<void> corrupt_alarm(ContractCluster& cluster) {
   cluster.expect(put.has_value(), "writes go on: " + why(put));
 }
 
+Task<void> listing_alarms(ContractCluster& cluster) {
+  EtcdClient etcd(cluster.runtime(), cluster.client_options({0}));
+  const runtime::Endpoint at = cluster.client_endpoint(0);
+  Result<client::EtcdStatus> before = co_await etcd.status(at);
+  REQUIRE(before, "status: " + why(before));
+  Result<std::vector<client::Alarm>> alarms = co_await etcd.alarms(at);
+  cluster.expect(alarms && alarms.value().empty(), "there are none: " + why(alarms));
+  Result<client::EtcdStatus> after = co_await etcd.status(at);
+  REQUIRE(after, "status: " + why(after));
+  cluster.expect(after.value().raft_index > before.value().raft_index, "the question goes through the log");
+  cluster.expect(after.value().header.revision == before.value().header.revision, "and takes no revision");
+}
+
 Task<void> hashes_agree(ContractCluster& cluster) {
   Revision newest = 0;
   std::set<std::uint32_t> before;
@@ -729,6 +742,7 @@ const std::vector<Contract>& contracts() {
       {"Snapshots", 1, snapshots},
       {"Defragmentation", 1, defragmentation},
       {"CorruptAlarm", 1, corrupt_alarm},
+      {"ListingAlarms", 1, listing_alarms},
       {"NewClusterByForce", 1, new_cluster_by_force},
       {"LeaderDies", 3, leader_dies},
       {"MajorityIsLost", 3, majority_is_lost},

@@ -490,15 +490,13 @@ Task<Gateway::Answer> Gateway::alarm(const std::string& body) {
   JsonScanner in(body);
   const IdRequest request = decode_id_request(in);
   if (in.failed()) co_return Answer::bad_json(in);
-  if (request.action == "ACTIVATE" || request.action == "DEACTIVATE") {
-    Command command;
-    command.kind = Command::Kind::alarm;
-    command.member.id = MemberId{request.member};
-    command.alarm_on = request.action == "ACTIVATE";
-    command.alarm_is_corrupt = request.is_corrupt;
-    const Applied applied = co_await server_.propose(std::move(command));
-    if (applied.error) co_return *applied.error;
-  }
+  Command command;
+  command.kind = request.action == "ACTIVATE" || request.action == "DEACTIVATE" ? Command::Kind::alarm : Command::Kind::alarm_list;
+  command.member.id = MemberId{request.member};
+  command.alarm_on = request.action == "ACTIVATE";
+  command.alarm_is_corrupt = request.is_corrupt;
+  const Applied applied = co_await server_.propose(std::move(command));
+  if (applied.error) co_return *applied.error;
   std::string out;
   {
     JsonObject object(out);

@@ -245,6 +245,7 @@ Applied Server::execute(Command& command) {
       return applied;
     case Command::Kind::alarm:
       return set_alarm(command);
+    case Command::Kind::alarm_list: return applied;
     case Command::Kind::attributes:
       if (const auto found = state_.membership.members.find(command.member.id); found != state_.membership.members.end()) {
         found->second.name = command.member.name;

@@ -12,7 +12,7 @@ using history::FaultInterval;
 namespace {
 
 bool is_beyond(const std::set<std::string>& workers, const FaultInterval& fault) {
-  return !is_on(workers, fault) || skips_time(fault) || fault.effects == history::Effects() || fault.effects.has_any({history::Effect::machines_locked, history::Effect::backups_troubled, history::Effect::steps_unsure});
+  return !is_on(workers, fault) || fault.effects == history::Effects() || fault.effects.has_any({history::Effect::machines_locked, history::Effect::backups_troubled, history::Effect::steps_unsure});
 }
 
 /// The times of the faults that count, each for `at_least` longer, and until the last change of a leader that it can explain.
@@ -139,6 +139,15 @@ std::vector<Disturbance> skipped_times(const history::RunRecord& record) { retur
 
 std::vector<Disturbance> wrong_operator_clocks(const history::RunRecord& record) {
   return times_of(record, [workers = workers_of(record)](const FaultInterval& fault) { return moves_clock(fault) && !is_on(workers, fault) && (fault.process.empty() || fault.process == "etcd_operator"); });
+}
+
+std::vector<Disturbance> overtaken_looks(const history::RunRecord& record) {
+  std::vector<Disturbance> moments;
+  for (const history::Event& event : record.events) {
+    const bool begins_restore = event.kind == etcd_restore_event && runtime::text_at(event.fields, {"phase"}) == "Started";
+    if (begins_restore || history::effects_of(event).has(history::Effect::etcd_changed)) moments.push_back({event.time, event.time});
+  }
+  return moments;
 }
 
 std::vector<Disturbance> operator_absences(const history::RunRecord& record) {

@@ -94,6 +94,9 @@ std::vector<Disturbance> wrong_operator_clocks(const history::RunRecord& record)
 /// A slow member, or one behind a bad link, answers one who asks in time and another too late, and may do what it was not heard to acknowledge.
 inline bool makes_answers_doubtful(const history::FaultInterval& fault) { return fault.effects.has(history::Effect::member_slowed) || spoils_packets(fault.kind); }
 
+/// Moments at which somebody else wrote to the EtcdCluster: the operator cannot save a look that was under way then, and needs another.
+std::vector<Disturbance> overtaken_looks(const history::RunRecord& record);
+
 /// Times in which nobody could act for the etcd operator: it was hit, or the control plane was.
 std::vector<Disturbance> operator_absences(const history::RunRecord& record);
 

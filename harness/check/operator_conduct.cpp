@@ -104,7 +104,7 @@ std::string false_hope(const history::RunRecord& record) {
 ConductResult check_status_truthful(const history::RunRecord& record) {
   ConductResult result;
   const Duration patience = time_to_look(record);
-  const std::vector<Disturbance> absences = both(both(operator_absences(record), defragmentations(record)), times_of(record, makes_answers_doubtful));
+  const std::vector<Disturbance> absences = both(both(operator_absences(record), defragmentations(record)), both(overtaken_looks(record), times_of(record, makes_answers_doubtful)));
   std::optional<Account> account;
   std::optional<Sight> sight;
   std::string claim;

@@ -40,6 +40,7 @@ class OperatorStory : public testing::Story {
   void recovers() { event("etcd_status", {{"available", false}, {"phase", "Recovering"}}); }
   void fault() { event(history::event_kind::fault_injected, {{"fault_kind", "kill_process"}, {"targets", {"worker-1"}}}); }
   void slow_disk() { event(history::event_kind::fault_injected, {{"fault_kind", "slow_disk"}, {"effects", {"member_slowed"}}, {"targets", {"worker-1"}}}); }
+  void owner_changes_it() { event(history::event_kind::fault_injected, {{"fault_kind", "change_etcd"}, {"effects", {"etcd_changed"}}, {"targets", {"worker-1"}}}); }
   void healed() { event(history::event_kind::fault_healed, Json::object()); }
   /// Who answers is seen right after it is frozen.
   void frozen_for(runtime::Duration time, const std::string& answering) {
@@ -80,6 +81,8 @@ TEST(StatusTruthful, IsHeldAgainstAnOperatorOnlyWhereItClaimsTooMuchForLong) {
       {"a loss while the operator is frozen", Verdict::pass, [](OperatorStory& s) { s.says(true, 3); s.frozen_for(60s, "ab"); s.says(true, 2); }},
       {"a loss never told by an operator that was frozen", Verdict::fail, [](OperatorStory& s) { s.says(true, 3); s.frozen_for(60s, "ab"); s.wait(20s); s.says(true, 2); }},
       {"a slow member that answers the operator in time", Verdict::pass, [](OperatorStory& s) { s.says(true, 3); s.slow_disk(); s.seen("ab"); s.wait(60s); s.healed(); s.seen("abc"); }},
+      {"a look that the owner's change overtakes", Verdict::pass, [](OperatorStory& s) { s.says(true, 3); s.seen("ab"); s.wait(4s); s.owner_changes_it(); s.wait(4s); s.says(true, 2); }},
+      {"a loss never told after such a change", Verdict::fail, [](OperatorStory& s) { s.says(true, 3); s.seen("ab"); s.wait(4s); s.owner_changes_it(); s.wait(20s); s.says(true, 2); }},
       {"more ready than there are voters", Verdict::fail, [](OperatorStory& s) { s.says(true, 4); s.seen("abc"); s.says(true, 3); }},
       {"a lost quorum, and said to serve", Verdict::fail, [](OperatorStory& s) { s.says(true, 0); s.seen(""); s.wait(60s); }},
       {"a lost quorum, and said so", Verdict::pass, [](OperatorStory& s) { s.says(true, 3); s.seen(""); s.says(false, 0); s.wait(60s); }},

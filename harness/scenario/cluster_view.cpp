@@ -277,8 +277,10 @@ Health ClusterView::pods() const {
 
 bool ClusterView::is_controller_restarting() const {
   const auto restarts = [this](const ObjectPointer& pod) {
-    if (layer_of(*pod, options_.workload_namespace) != "controllers" || client::is_pod_ready(*pod) || client::is_deleting(*pod) || text_at(*pod, {"status", "phase"}) != "Running") return false;
-    const ObjectPointer node = node_informer_.store().find(text_at(*pod, {"spec", "nodeName"}));
+    if (layer_of(*pod, options_.workload_namespace) != "controllers" || client::is_pod_ready(*pod) || client::is_deleting(*pod) || client::is_pod_finished(*pod)) return false;
+    const std::string node_name = text_at(*pod, {"spec", "nodeName"});
+    if (node_name.empty()) return client::condition_status(*pod, "PodScheduled") != "False";
+    const ObjectPointer node = node_informer_.store().find(node_name);
     return node && client::is_node_ready(*node);
   };
   const auto pods = pod_informer_.store().in_namespace("kube-system");

@@ -45,7 +45,7 @@ class ClusterView {
   Health etcd() const { return etcd_; }
   Health api_servers() const { return api_servers_; }
   bool is_api_sound() const { return etcd_.healthy == etcd_.wanted && api_servers_.healthy == api_servers_.wanted; }
-  /// One has run, is not Ready, and its kubelet is there to see to it.
+  /// One is not Ready, and is not held up by a lost node or for want of one.
   bool is_controller_restarting() const;
   /// By the node healer's own account.
   bool is_replacing() const { return is_replacing_; }

@@ -9,6 +9,7 @@
 #include "harness/cluster/existing_cluster.hpp"
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/cluster/own_etcd.hpp"
+#include "harness/history/rescue_patience.hpp"
 #include "harness/scenario/api_write_watch.hpp"
 #include "harness/scenario/fault_schedule.hpp"
 #include "harness/scenario/guarantee_watches.hpp"
@@ -229,9 +230,9 @@ class Runner::Run {
     run_.observer.note(recovered ? "steady state regained" : "steady state not regained by the deadline");
   }
 
-  /// A steady state need not ask for them, and one that lost its Lease in an outage waits for its kubelet's next try.
+  /// A steady state need not ask for them. One that lost its Lease in an outage waits for its kubelet's next try, and a lost scheduler for its rescue.
   Task<void> await_controllers() {
-    const Instant due = run_.runtime.now() + run_.plan.timers.kubelet_backoff_max + 3 * run_.plan.timers.probe_period;
+    const Instant due = run_.runtime.now() + std::max(run_.plan.timers.kubelet_backoff_max, 2 * history::rescue_patience(run_.plan.timers)) + 3 * run_.plan.timers.probe_period;
     Instant caught_up = faults_.controllers_caught_up();
     while (run_.view->is_controller_restarting() && run_.runtime.now() < due) {
       co_await run_.runtime.sleep_for(500ms);

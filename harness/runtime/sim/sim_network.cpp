@@ -267,7 +267,9 @@ class SimListener final : public Listener {
     *place = older_;
     if (at_port->second == nullptr) process_.machine().listeners.erase(at_port);
   }
-  void replace_tls(TlsServerOptions tls) override { tls_ = std::move(tls); }
+  void replace_tls(TlsServerOptions tls) override {
+    if (is_pair(tls.certificate_pem, tls.key_pem)) tls_ = std::move(tls);
+  }
   /// A connection arrives. False if too many wait.
   bool offer(std::unique_ptr<SimConnection> connection) {
     if (!tls_) return waiting_.try_push(std::move(connection));
@@ -387,6 +389,7 @@ class SimNetwork final : public Network {
   }
 
   Result<std::unique_ptr<Listener>> listen(ListenOptions options) override {
+    if (options.tls && !is_pair(options.tls->certificate_pem, options.tls->key_pem)) return Error(ErrorCode::invalid, "private key does not match the certificate");
     Machine& machine = process_.machine();
     if (options.at.address == "0.0.0.0") options.at.address.clear();
     const std::string& address = options.at.address;

@@ -237,6 +237,11 @@ std::string record(const Json& body) {
   return record_mark + length + text;
 }
 
+bool is_key_of(const Json& certificate, const std::string& key_pem) {
+  const auto key = first_block(key_pem, key_label);
+  return key && find(key.value(), {"id"}) == find(certificate, {"id"});
+}
+
 /// The client's identity as its hello claims it; the reason in `alert` if the server must refuse it.
 PeerIdentity identify_client(const Json& hello, const TlsServerOptions& server, WallTime now, std::string& alert) {
   PeerIdentity client;
@@ -247,8 +252,7 @@ PeerIdentity identify_client(const Json& hello, const TlsServerOptions& server, 
     return client;
   }
   const auto offered = first_block(certificate_pem, certificate_label);
-  const auto key = first_block(hello.value("key", ""), key_label);
-  if (!offered || !key || key.value()["id"] != offered.value()["id"]) {
+  if (!offered || !is_key_of(offered.value(), hello.value("key", ""))) {
     alert = "the client's key does not belong to its certificate";
     return client;
   }
@@ -270,6 +274,11 @@ std::string client_hello(const TlsClientOptions& client) {
   Json hello = Json::object();
   if (!client.certificate_pem.empty()) hello = {{"certificate", client.certificate_pem}, {"key", client.key_pem}};
   return record(hello);
+}
+
+bool is_pair(const std::string& certificate_pem, const std::string& key_pem) {
+  const auto certificate = first_block(certificate_pem, certificate_label);
+  return certificate && is_key_of(certificate.value(), key_pem);
 }
 
 ServerAnswer answer_hello(const std::string& hello, const TlsServerOptions& server, WallTime now) {

@@ -10,6 +10,9 @@ namespace skidpad::runtime::sim {
 /// 0x16, eight digits of length, JSON. The client says who it is; the server answers with its certificate or an alert.
 std::string client_hello(const TlsClientOptions& client);
 
+/// No server starts with the key of another certificate.
+bool is_pair(const std::string& certificate_pem, const std::string& key_pem);
+
 struct ServerAnswer {
   std::string record;           ///< to send
   std::optional<PeerIdentity> client;  ///< none: the handshake failed, close after sending

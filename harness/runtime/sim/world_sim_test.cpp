@@ -165,6 +165,14 @@ TEST_F(SimWorld, TellsIdentitiesByCertificates) {
   EXPECT_EQ(answers, (std::vector<std::string>{"200 PUT /item/0 valuealice", "refused"}));
 }
 
+TEST_F(SimWorld, LetsNobodyServeWithTheKeyOfAnotherCertificate) {
+  const auto pki = make_sim_pki([this] { return world->wall_now(); }, Random(7));
+  server_tls = TlsServerOptions{pki->make_ca("one", 1000h).value().certificate_pem, pki->make_ca("other", 1000h).value().key_pem, "", false};
+  start("a", program("server"));
+  run_for(1s);
+  EXPECT_TRUE(world->machine("a")->processes().empty());
+}
+
 TEST_F(SimWorld, KeepsPeersWaitingWhenTheLinkIsCutAndCountsWhatItDropped) {
   start("a", program("server"));
   start("b", program("client", {"4"}));

@@ -71,6 +71,8 @@ TEST(Mishaps, SenselessOnesAreRefusedWithTheirField) {
       {{.process = "node_healer", .call = "get /api"}, "mishaps[0].call"},
       {{.process = "node_healer", .call = "GET /api?watch=1"}, "mishaps[0].call"},
       {{.process = "node_healer", .call = "GET /api", .how = MishapKind::frozen}, "mishaps[0].how"},
+      {{.process = "node_healer", .call = "WRITE tmp"}, "mishaps[0].call"},
+      {{.process = "node_healer", .call = "WRITE /tmp/*", .how = MishapKind::timed_out}, "mishaps[0].how"},
       {{.process = "node_healer", .call = "GET /api", .how = MishapKind::killed, .duration = language::TimeSpan(std::chrono::seconds(1))}, "mishaps[0].duration"},
   };
   scenario::Scenario scenario = with_troubled_order(MishapKind::failing);
@@ -85,13 +87,39 @@ TEST(Mishaps, SenselessOnesAreRefusedWithTheirField) {
   }
 }
 
+/// Forked at these mishaps, and from the start with each.
+void expect_equal_bytes(const scenario::Scenario& stem, const std::vector<explore::Trial>& trials, const std::string& digest_of_stem) {
+  std::map<std::size_t, std::string> digests;
+  explore::try_at_calls(stem, trials, {}, [&digests](std::size_t index, const explore::TrialResult& result) { digests[index] = result.digest; });
+  ASSERT_EQ(digests.size(), trials.size());
+  for (const auto& [index, digest] : digests) {
+    EXPECT_NE(digest, digest_of_stem);
+    EXPECT_EQ(digest, explore::try_from_start(trials[index], {}).digest) << in_words(trials[index].scenario.mishaps.front());
+  }
+}
+
+TEST(Mishaps, FilesAreSurveyedAndForkedAtLikeOtherCalls) {
+  scenario::Scenario stem = scenario::load_scenario(conformance("bootstrap-on-a-failing-disk"));
+  stem.mishaps.clear();
+  const explore::TrialResult surveyed = explore::try_and_survey({stem}, {});
+  EXPECT_EQ(surveyed.digest, explore::try_from_start({stem}, {}).digest);
+  const auto place = std::ranges::find(surveyed.survey.places, "WRITE at /etc/kubernetes/manifests/*.yaml", &explore::CallPlace::site);
+  ASSERT_NE(place, surveyed.survey.places.end());
+  std::vector<explore::Trial> trials;
+  for (const MishapKind how : {MishapKind::failing, MishapKind::answer_lost, MishapKind::killed}) {
+    trials.emplace_back(explore::Trial{stem}).scenario.mishaps = {{place->process, place->call, place->skip, how}};
+  }
+  expect_equal_bytes(stem, trials, surveyed.digest);
+}
+
 /// Each kind at another of the places that a survey names.
 TEST(Mishaps, ARunForkedAtACallHasTheBytesOfOneFromTheStart) {
   scenario::Scenario stem = with_troubled_order(MishapKind::failing);
   stem.mishaps.clear();
   const explore::TrialResult surveyed = explore::try_and_survey({stem}, {});
   EXPECT_EQ(surveyed.digest, explore::try_from_start({stem}, {}).digest);
-  const std::vector<explore::CallPlace>& places = surveyed.survey.places;
+  std::vector<explore::CallPlace> places = surveyed.survey.places;
+  std::erase_if(places, [](const explore::CallPlace& place) { return scenario::is_file_call(place.call); });
   const auto kinds = scenario::words(MishapKind());
   ASSERT_GE(places.size(), kinds.size());
   EXPECT_TRUE(std::ranges::any_of(places, [](const explore::CallPlace& place) { return place.call == "POST /v1/machines" && place.site.starts_with("POST at healer_steps.cpp:"); }));
@@ -102,13 +130,7 @@ TEST(Mishaps, ARunForkedAtACallHasTheBytesOfOneFromTheStart) {
     mishap.call = place.call;
     mishap.skip = place.skip;
   }
-  std::map<std::size_t, std::string> digests;
-  explore::try_at_calls(stem, trials, {}, [&digests](std::size_t index, const explore::TrialResult& result) { digests[index] = result.digest; });
-  ASSERT_EQ(digests.size(), trials.size());
-  for (const auto& [index, digest] : digests) {
-    EXPECT_NE(digest, surveyed.digest);
-    EXPECT_EQ(digest, explore::try_from_start(trials[index], {}).digest) << in_words(trials[index].scenario.mishaps.front());
-  }
+  expect_equal_bytes(stem, trials, surveyed.digest);
 }
 
 }  // namespace

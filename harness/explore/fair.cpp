@@ -5,6 +5,7 @@
 
 #include "harness/explore/disturbances.hpp"
 #include "harness/explore/wrong_clocks.hpp"
+#include "harness/scenario/controller_call.hpp"
 #include "harness/scenario/triggers.hpp"
 
 namespace skidpad::explore {
@@ -97,7 +98,7 @@ runtime::Duration sum_of_fixed_times(const Scenario& scenario) {
   runtime::Duration sum{};
   for (const Fault& fault : scenario.faults) {
     for (const auto& span : {fault.at, fault.after, fault.duration}) sum += span.value_or(language::TimeSpan()).fixed;
-    if (fault.effects().has(history::Effect::time_skipped)) sum += fault.settings.span("by").value().fixed;
+    if (fault.skips_time()) sum += fault.settings.span("by").value().fixed;
   }
   return sum;
 }
@@ -123,7 +124,8 @@ bool is_fair(const Scenario& variation, const Scenario& base) {
 }
 
 bool is_fair(const scenario::Mishap& mishap, bool is_after_faults, const Scenario& base) {
-  if (base.stop_when != scenario::StopWhen()) return false;
+  if (base.stop_when != scenario::StopWhen() || (scenario::is_file_call(mishap.call) && !can_hit_files(mishap.how))) return false;
+  if (mishap.call.starts_with("REMOVE ") && mishap.call.find("pod-checkpointer") != std::string::npos) return false;  // it removes itself, and leaves nobody to finish that
   if (mishap.how == scenario::MishapKind::clock_jump) {
     const bool has_wrong_clock = std::any_of(base.faults.begin(), base.faults.end(), [](const Fault& fault) { return fault.settings.has("offset"); });
     if (has_wrong_clock || !base.controllers.runs(mishap.process) || !bears_wrong_clock(base, mishap.process)) return false;

@@ -26,5 +26,13 @@ TEST(Fair, FreezesNoVersionOperatorForLongerThanItsDeadline) {
   EXPECT_TRUE(is_fair(frozen, true, bundled("upgrade-locks-kubelets-out")));
 }
 
+TEST(Fair, HitsFilesOnlyInWaysThatADiskKnows) {
+  using scenario::MishapKind;
+  const scenario::Scenario base = bundled("checkpointer-withdrawn-twice");
+  EXPECT_TRUE(is_fair({"checkpointer", "REMOVE /etc/kubernetes/manifests/kube-system-kube-apiserver-a.json", 0, MishapKind::killed}, true, base));
+  EXPECT_FALSE(is_fair({"checkpointer", "REMOVE /etc/kubernetes/manifests/kube-system-kube-apiserver-a.json", 0, MishapKind::timed_out}, true, base));
+  EXPECT_FALSE(is_fair({"checkpointer", "REMOVE /etc/kubernetes/manifests/kube-system-pod-checkpointer-a.json", 0, MishapKind::killed}, true, base));
+}
+
 }  // namespace
 }  // namespace skidpad::explore

@@ -209,7 +209,7 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
       if (key.otherwise && key.name != "chance") scenario.faults[index].settings.set(key.name, *key.otherwise);
       add(std::move(scenario), name + " " + std::string(key.name));
     }
-    if (const Fault& fault = smallest_.faults[index]; fault.effects().has(history::Effect::time_skipped)) {
+    if (const Fault& fault = smallest_.faults[index]; fault.skips_time()) {
       Scenario scenario = smallest_;
       const Duration skipped = language::resolve(fault.settings.span("by").value(), timer_value_);
       scenario.faults[index].settings.set("by", rounded(std::min<Duration>(skipped, std::chrono::ceil<std::chrono::hours>(skipped / 4))));

@@ -14,8 +14,8 @@ class CallListener {
     std::optional<Mishap> mishap;
     std::function<void(bool is_served)> ended;  ///< if no mishap hits the call; may be null
   };
-  /// @param is_hit  by a mishap of the scenario: then no wish is heeded
-  virtual Wish before(const ControllerCall& call, const runtime::PromiseBase& awaited_by, bool is_hit) = 0;
+  /// @param site  see site_of(). @param is_hit  by a mishap of the scenario: then no wish is heeded
+  virtual Wish before(const ControllerCall& call, std::string site, bool is_hit) = 0;
 
  protected:
   ~CallListener() = default;

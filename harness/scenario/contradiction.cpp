@@ -7,6 +7,7 @@
 #include "harness/cluster/own_controller.hpp"
 #include "harness/fault/processes.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
+#include "harness/scenario/controller_call.hpp"
 #include "harness/scenario/stop_conditions.hpp"
 #include "harness/scenario/triggers.hpp"
 #include "harness/scenario/words.hpp"
@@ -284,13 +285,11 @@ const Target& origin(const Scenario& it, std::size_t index, const Target& target
   return *at;
 }
 
-bool skips_time(const Fault& fault) { return fault.effects().has(history::Effect::time_skipped); }
-
 Found check_same_as(const Scenario& it, std::size_t index, const std::string& path, const Target& target) {
   if (target.choice != Target::Choice::same_as) return std::nullopt;
   const Fault* before = earlier(it, index, target.fault);
   if (before == nullptr) return problem(path, "no earlier fault is named " + in_quotes(target.fault) + "; expected the `name` of one");
-  if (skips_time(*before)) return problem(path, in_quotes(target.fault) + " hits no node; expected the `name` of a fault that does");
+  if (before->skips_time()) return problem(path, in_quotes(target.fault) + " hits no node; expected the `name` of a fault that does");
   const bool needs_node_alone = it.faults[index].effects().has(history::Effect::node_deleted);
   if (before->effects().has(history::Effect::machine_gone) && !needs_node_alone && path.ends_with(".target"))
     return problem(path, in_quotes(target.fault) + " destroys its machines; expected a target that still exists");
@@ -312,8 +311,8 @@ Found check_trigger(const Scenario& it, const Fault& fault, const std::string& p
 Found check_skipped_time(const Scenario& it, std::size_t index, const std::string& path) {
   const Fault& fault = it.faults[index];
   if (fault.when ? fault.when == recovered : index == 0) return std::nullopt;
-  if (skips_time(fault)) return problem(path + ".kind", "would skip the time of a repair; expected it as the first fault, or with `when: recovered`");
-  if (index > 0 && skips_time(it.faults[index - 1])) return problem(path + ".kind", "follows skipped time; expected `when: recovered`");
+  if (fault.skips_time()) return problem(path + ".kind", "would skip the time of a repair; expected it as the first fault, or with `when: recovered`");
+  if (index > 0 && it.faults[index - 1].skips_time()) return problem(path + ".kind", "follows skipped time; expected `when: recovered`");
   return std::nullopt;
 }
 
@@ -393,7 +392,7 @@ std::uint32_t nodes_touched_max(const Scenario& it) {
   std::map<NodeSet, std::uint32_t> by_pool;
   NodeSet together;
   for (const Fault& fault : it.faults) {
-    if (fault.target.choice == Target::Choice::same_as || skips_time(fault)) continue;
+    if (fault.target.choice == Target::Choice::same_as || fault.skips_time()) continue;
     const Reach touched = reach(it.topology, fault.target, it.controllers.etcd_operator() ? it.controllers.etcd_operator()->size : 7);
     by_pool[touched.pool] += touched.count;
     together.insert(touched.pool.begin(), touched.pool.end());
@@ -414,7 +413,7 @@ Found check_blast_radius(const Scenario& it) {
   for (Role role : it.blast_radius.roles) allowed.merge(nodes_with(it.topology, role));
   for (std::size_t i = 0; i < it.faults.size(); ++i) {
     const Fault& fault = it.faults[i];
-    if (skips_time(fault)) continue;
+    if (fault.skips_time()) continue;
     const NodeSet pool = reach(it.topology, origin(it, i, fault.target)).pool;
     if (!std::includes(allowed.begin(), allowed.end(), pool.begin(), pool.end()))
       return problem("blast_radius.roles", "do not cover " + item("faults", i) + ".target, " + to_text(fault.target) +
@@ -537,6 +536,7 @@ Found check_mishaps(const Scenario& it) {
     const Mishap& mishap = it.mishaps[i];
     const std::string path = item("mishaps", i);
     if (std::string missing = lacks_process(it, mishap.process, {}); !missing.empty()) return problem(path + ".process", std::move(missing));
+    if (is_file_call(mishap.call) && !can_hit_files(mishap.how)) return problem(path + ".how", std::string(to_word(mishap.how)) + " cannot happen at a file; expected failing, answer_lost or killed");
     if (mishap.how == MishapKind::killed && mishap.duration) return problem(path + ".duration", "a killed controller is restarted by its node; expected none");
     if (mishap.how != MishapKind::killed && !spoils_calls(mishap.how) && !mishap.duration) return problem(path + ".how", std::string(to_word(mishap.how)) + " has to end; expected a `duration`");
   }

@@ -10,6 +10,9 @@
 namespace skidpad::scenario {
 namespace {
 
+/// In the order of runtime::FileCall.
+constexpr std::string_view file_verbs[] = {"READ ", "WRITE ", "RENAME ", "REMOVE "};
+
 Callee callee_of(const runtime::HttpRequest& request) {
   if (request.headers.get("Authorization").starts_with("AWS4")) return Callee::backup_store;
   if (request.path().starts_with("/v3/")) return Callee::etcd;
@@ -24,12 +27,11 @@ bool only_asks_etcd(const runtime::HttpRequest& request) {
 }
 
 bool is_call_pattern(std::string_view text) {
-  constexpr std::string_view methods[] = {"GET /", "HEAD /", "POST /", "PUT /", "PATCH /", "DELETE /"};
-  constexpr std::size_t size_max = 500;
-  const auto* const method = std::ranges::find_if(methods, [text](std::string_view one) { return text.starts_with(one); });
-  if (method == std::end(methods)) return false;
-  text.remove_prefix(method->size());
-  return text.size() <= size_max && text.find_first_not_of("-ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._~/%:*") == std::string_view::npos;
+  constexpr std::string_view methods[] = {"GET ", "HEAD ", "POST ", "PUT ", "PATCH ", "DELETE "};
+  constexpr std::size_t size_max = 501;
+  if (!is_file_call(text) && std::ranges::none_of(methods, [text](std::string_view method) { return text.starts_with(method); })) return false;
+  text.remove_prefix(text.find(' ') + 1);
+  return text.starts_with('/') && text.size() <= size_max && text.find_first_not_of("-ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._~/%:*") == std::string_view::npos;
 }
 
 }  // namespace
@@ -38,6 +40,22 @@ ControllerCall describe_call(std::string process, const runtime::HttpRequest& re
   const Callee callee = callee_of(request);
   const bool is_read = request.method == "GET" || request.method == "HEAD" || (callee == Callee::etcd && only_asks_etcd(request));
   return {.process = std::move(process), .text = request.method + " " + std::string(request.path()), .callee = callee, .is_write = !is_read};
+}
+
+ControllerCall describe_call(std::string process, runtime::FileCall call, const std::string& path) {
+  return {.process = std::move(process), .text = std::string(file_verbs[static_cast<std::size_t>(call)]) + path, .callee = Callee::disk, .is_write = call != runtime::FileCall::read};
+}
+
+bool is_file_call(std::string_view text) {
+  return std::ranges::any_of(file_verbs, [text](std::string_view verb) { return text.starts_with(verb); });
+}
+
+std::string site_of_file(const std::string& path) {
+  constexpr int folders_max = 3;  // deeper ones are named after pods and members
+  std::size_t slash = 0;
+  for (int folders = 0; folders < folders_max && path.find('/', slash + 1) != std::string::npos; ++folders) slash = path.find('/', slash + 1);
+  const std::string name = runtime::file_name(path);
+  return path.substr(0, slash) + "/*" + name.substr(std::min(name.rfind('.'), name.size()));
 }
 
 std::string site_of(const runtime::PromiseBase& awaited_by) {
@@ -51,7 +69,8 @@ std::string site_of(const runtime::PromiseBase& awaited_by) {
 }
 
 language::TextRule call_pattern_rule() {
-  return {"^(?:GET|HEAD|POST|PUT|PATCH|DELETE) /[-A-Za-z0-9._~/%:*]{0,500}$", is_call_pattern, "an HTTP method in capitals and a path without a query, such as \"PATCH /api/v1/nodes/*\""};
+  return {"^(?:GET|HEAD|POST|PUT|PATCH|DELETE|READ|WRITE|RENAME|REMOVE) /[-A-Za-z0-9._~/%:*]{0,500}$", is_call_pattern,
+          "an HTTP method in capitals and a path without a query, such as \"PATCH /api/v1/nodes/*\"; or READ, WRITE, RENAME or REMOVE and a file"};
 }
 
 bool is_call_meant(const std::string& pattern, const ControllerCall& call) { return ::fnmatch(pattern.c_str(), call.text.c_str(), 0) == 0; }

@@ -1,12 +1,12 @@
 /// @file controller_call.hpp
-/// One request of a simulated controller: what a scenario calls it, whom it asks, and where in its source it comes from.
+/// One request of a simulated controller, or one use of a file: what a scenario calls it, whom it asks, and where in its source it comes from.
 #pragma once
 
 #include <string>
 #include <string_view>
 
 #include "harness/language/rules.hpp"
-#include "harness/runtime/http/http.hpp"
+#include "harness/runtime/http/call_interceptor.hpp"
 
 namespace skidpad::scenario {
 
@@ -14,6 +14,7 @@ enum class Callee {
   api,
   etcd,
   backup_store,
+  disk,
   other,  ///< the machine provider, a kubelet, the health port of a pod
 };
 
@@ -25,9 +26,15 @@ struct ControllerCall {
 };
 
 ControllerCall describe_call(std::string process, const runtime::HttpRequest& request);
+/// "WRITE /etc/kubernetes/pki/etcd/peer.key"
+ControllerCall describe_call(std::string process, runtime::FileCall call, const std::string& path);
+/// Of a call's text, or of a pattern.
+bool is_file_call(std::string_view text);
 
 /// The lines that wait for a call, innermost first: "healer_steps.cpp:214 < healer.cpp:142". "" for one that a client library makes by itself.
 std::string site_of(const runtime::PromiseBase& awaited_by);
+/// No line waits for a disk. Files of one kind stand for a site: "/etc/kubernetes/pki/*.key".
+std::string site_of_file(const std::string& path);
 
 /// A method and a path, in which * stands for any text.
 language::TextRule call_pattern_rule();

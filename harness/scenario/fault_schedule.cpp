@@ -73,7 +73,7 @@ Task<void> FaultSchedule::make_all() {
     if (index == first) begun = run_.runtime.now();
     const Instant before = run_.runtime.now();
     co_await make(index, std::move(trigger));
-    if (faults[index].effects().has(history::Effect::time_skipped)) begun += run_.runtime.now() - before;
+    if (faults[index].skips_time()) begun += run_.runtime.now() - before;
     felt_until_ = std::max(felt_until_, run_.runtime.now());  // also of one that could not be made
   }
 }
@@ -94,7 +94,7 @@ Task<std::optional<history::TriggerSight>> FaultSchedule::await_trigger(std::siz
   const Fault& wanted = run_.plan.scenario.faults[index];
   run_.observer.note("fault " + id_of(index) + " waits for " + *wanted.when);
   if (*wanted.when == recovered) {
-    const bool must_be_idle = wanted.effects().has(history::Effect::time_skipped);
+    const bool must_be_idle = wanted.skips_time();
     std::function<bool()> all_healed = [this, must_be_idle] { return end_with_recovery() && !(must_be_idle && (is_at_work() || run_.runtime.now() < controllers_caught_up_)); };
     const bool regained = co_await steady_state_.regain(due, std::move(all_healed), given_up_at());
     if (!regained) co_return std::nullopt;

@@ -85,14 +85,24 @@ CallFate MishapSchedule::fate_of(runtime::Runtime& caller, const runtime::HttpRe
   auto& process = static_cast<SimProcess&>(caller);
   const auto controller = processes_.find(process.program_name());
   if (!*is_open_ || controller == processes_.end()) return {};
-  const ControllerCall call = describe_call(controller->second, request);
+  if (process.paused()) return {.course = CallFate::Course::unanswered};  // it was killed at a file within this very step
+  return decide(process, describe_call(controller->second, request), listener_ == nullptr ? "" : site_of(awaited_by));
+}
+
+CallFate MishapSchedule::fate_of(runtime::Runtime& caller, runtime::FileCall call, const std::string& path) {
+  auto& process = static_cast<SimProcess&>(caller);
+  if (!*is_open_) return {};
+  return decide(process, describe_call(processes_.at(process.program_name()), call, path), listener_ == nullptr ? "" : site_of_file(path));
+}
+
+CallFate MishapSchedule::decide(SimProcess& process, const ControllerCall& call, std::string site) {
   Planned* due = nullptr;
   for (Planned& planned : planned_) {
     if (planned.mishap.process != call.process || !is_call_meant(planned.mishap.call, call)) continue;
-    const bool lasts = spoils_calls(planned.mishap.how) && planned.until && caller.now() < *planned.until;
+    const bool lasts = spoils_calls(planned.mishap.how) && planned.until && process.now() < *planned.until;
     if (planned.calls_seen++ == planned.mishap.skip || (lasts && due == nullptr)) due = &planned;
   }
-  CallListener::Wish wish = listener_ == nullptr ? CallListener::Wish() : listener_->before(call, awaited_by, due != nullptr);
+  CallListener::Wish wish = listener_ == nullptr ? CallListener::Wish() : listener_->before(call, std::move(site), due != nullptr);
   if (due == nullptr && wish.mishap) {
     due = &plan(std::move(*wish.mishap));
     due->calls_seen = due->mishap.skip + 1;

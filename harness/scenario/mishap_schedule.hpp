@@ -32,6 +32,10 @@ class MishapSchedule final : private runtime::CallInterceptor {
   };
 
   runtime::CallFate fate_of(runtime::Runtime& caller, const runtime::HttpRequest& request, const runtime::PromiseBase& awaited_by) override;
+  bool minds_files_of(std::string_view program) const override { return processes_.contains(program); }
+  runtime::CallFate fate_of(runtime::Runtime& caller, runtime::FileCall call, const std::string& path) override;
+  /// @param site  only for a listener
+  runtime::CallFate decide(runtime::sim::SimProcess& process, const ControllerCall& call, std::string site);
   Planned& plan(Mishap mishap);
   runtime::CallFate strike(Planned& planned, runtime::sim::SimProcess& process, const ControllerCall& call);
   void begin(Planned& planned, runtime::sim::SimProcess& process, const ControllerCall& call);

@@ -167,6 +167,7 @@ struct Fault {
   /// What the record calls it. @param index  its place among the faults
   std::string id(std::size_t index) const { return name.value_or(std::string(kind->word) + "-" + std::to_string(index + 1)); }
   history::Effects effects() const { return fault::effects_of(*kind.type, process.value_or("")); }
+  bool skips_time() const { return effects().has(history::Effect::time_skipped); }
   /// Of the process that it hits; "" for none.
   std::string layer() const { return process ? std::string(fault::find_process(*process)->layer) : ""; }
 };
@@ -175,6 +176,9 @@ enum class MishapKind { failing, timed_out, answer_lost, killed, frozen, clock_j
 
 /// The others hit the controller itself.
 inline bool spoils_calls(MishapKind how) { return how == MishapKind::failing || how == MishapKind::timed_out || how == MishapKind::answer_lost; }
+
+/// A disk answers at once, and time passes for nobody meanwhile.
+inline bool can_hit_files(MishapKind how) { return how == MishapKind::failing || how == MishapKind::answer_lost || how == MishapKind::killed; }
 
 /// Trouble at one certain call of a simulated controller, whenever that comes.
 struct Mishap {

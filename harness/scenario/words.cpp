@@ -43,9 +43,9 @@ constexpr std::array creation_words{
 };
 
 constexpr std::array mishap_words{
-    Word<MishapKind>{MishapKind::failing, "failing", "the call has no effect, and ends with an error of the server"},
+    Word<MishapKind>{MishapKind::failing, "failing", "the call has no effect, and ends with an error of the server or the disk"},
     Word<MishapKind>{MishapKind::timed_out, "timed_out", "the call has no effect, and is never answered"},
-    Word<MishapKind>{MishapKind::answer_lost, "answer_lost", "the call takes effect, and the connection breaks before the answer"},
+    Word<MishapKind>{MishapKind::answer_lost, "answer_lost", "the call takes effect, and the connection breaks before the answer, or the disk reports an error"},
     Word<MishapKind>{MishapKind::killed, "killed", "the call takes effect, and the controller dies before it reads the answer"},
     Word<MishapKind>{MishapKind::frozen, "frozen", "the call takes effect, and the controller reads the answer only after `duration`"},
     Word<MishapKind>{MishapKind::clock_jump, "clock_jump", "from the answer on, the controller's clock is ten minutes ahead for `duration`"},

@@ -18,9 +18,9 @@ class SurveyedRun final : private scenario::CallListener {
   [[noreturn]] void end(Here& here) { simulated.end(here, survey_.result()); }
 
  private:
-  Wish before(const scenario::ControllerCall& call, const runtime::PromiseBase& awaited_by, bool is_hit) override {
+  Wish before(const scenario::ControllerCall& call, std::string site, bool is_hit) override {
     std::optional<scenario::Mishap> mishap = choose && !is_hit ? choose(call, survey_.count_of(call)) : std::nullopt;
-    auto ended = survey_.note(call, scenario::site_of(awaited_by), is_hit || mishap, simulated.now(), simulated.work());
+    auto ended = survey_.note(call, std::move(site), is_hit || mishap, simulated.now(), simulated.work());
     return {std::move(mishap), std::move(ended)};
   }
 

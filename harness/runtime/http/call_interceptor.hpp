@@ -1,5 +1,5 @@
 /// @file call_interceptor.hpp
-/// Stands between the simulator's programs and the network: it hears of each HTTP request before it is sent, and decides what becomes of it.
+/// Stands between the simulator's programs and their surroundings: it hears of each HTTP request and each use of a file beforehand, and decides what becomes of it.
 /// Promise: a call that is only listened to takes the course that it would take without.
 #pragma once
 
@@ -23,10 +23,21 @@ struct CallFate {
   std::function<void(bool is_served)> ended;  ///< of a call that was sent; may be null
 };
 
+enum class FileCall {
+  read,
+  write,
+  rename,
+  remove
+};
+
 class CallInterceptor {
  public:
   /// @param awaited_by  the coroutine that sends it, which leads to those that wait for it
   virtual CallFate fate_of(Runtime& caller, const HttpRequest& request, const PromiseBase& awaited_by) = 0;
+  /// Asked when a program starts: the files of most are nobody's concern.
+  virtual bool minds_files_of(std::string_view program) const = 0;
+  /// A disk leaves no call `unanswered`, and the only way to interrupt one is to kill its caller. @param path  of a rename, the new one
+  virtual CallFate fate_of(Runtime& caller, FileCall call, const std::string& path) = 0;
 
  protected:
   ~CallInterceptor() = default;

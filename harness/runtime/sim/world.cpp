@@ -1,6 +1,8 @@
 #include "harness/runtime/sim/world.hpp"
 
+#include "harness/runtime/http/call_interceptor.hpp"
 #include "harness/runtime/shared_json.hpp"
+#include "harness/runtime/sim/intercepted_disk.hpp"
 #include "harness/runtime/sim/sim_network.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -291,7 +293,7 @@ class SimLog final : public Log {
     if (enabled(level)) world_.on_log(process_.machine().name(), process_.program_name(), level, event, fields);
     // Of what a program writes, why it failed is what others ask for later; all of it would only fill the disk.
     if (level < LogLevel::error || process_.spec().output_path.empty()) return;
-    (void)process_.disk().append(process_.spec().output_path, format_log_line(process_.wall_now(), level, event, "{}", fields) + "\n");
+    (void)process_.machine().disk().append(process_.spec().output_path, format_log_line(process_.wall_now(), level, event, "{}", fields) + "\n", 0644);
   }
 
  private:
@@ -316,6 +318,8 @@ SimProcess::SimProcess(Machine& machine, ProcessSpec spec, const SimProgram& pro
       random_(machine.world_.random().split(machine.name() + "/" + std::to_string(id.pid))) {
   stop_.gate = &gate_;
   network_ = make_sim_network(*this);
+  const CallInterceptor* const interceptor = machine.world_.call_interceptor;
+  if (interceptor != nullptr && interceptor->minds_files_of(program_name())) intercepted_disk_ = make_intercepted_disk(*this);
   processes_ = make_sim_processes(*this);
   pki_ = make_sim_pki([this] { return wall_now(); }, random_.split("pki"));
   log_ = std::make_unique<SimLog>(machine.world_, *this);

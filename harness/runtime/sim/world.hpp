@@ -233,7 +233,7 @@ class SimProcess final : public Runtime, public std::enable_shared_from_this<Sim
   WallTime wall_now() const override { return machine_.world().wall_now() + machine_.spec_.clock_offset + *own_clock_; }
   Random& random() override { return random_; }
   Network& network() override { return *network_; }
-  Disk& disk() override { return machine_.disk_; }
+  Disk& disk() override { return intercepted_disk_ ? *intercepted_disk_ : machine_.disk_; }
   Processes& processes() override { return *processes_; }
   Pki& pki() override { return *pki_; }
   Log& log() override { return *log_; }
@@ -257,6 +257,7 @@ class SimProcess final : public Runtime, public std::enable_shared_from_this<Sim
   StopState stop_;
   Random random_;
   std::unique_ptr<Network> network_;
+  std::unique_ptr<Disk> intercepted_disk_;  ///< null for most
   std::unique_ptr<Processes> processes_;
   std::unique_ptr<Pki> pki_;
   std::unique_ptr<Log> log_;

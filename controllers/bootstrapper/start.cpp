@@ -195,6 +195,7 @@ Result<void> TemporaryPods::place() {
       } else {
         auto created = disk_.create_exclusively(path, file.first, file.second);
         if (created) continue;
+        if (created.error().code != ErrorCode::already_exists) return created;  // a part of it may be there, which is ours
         // Somebody was quicker since the look above: his file must not be in our journal.
         Json without = {{"files", Json::array()}};
         for (const Json& listed : journal["files"]) {
@@ -258,9 +259,13 @@ Task<Result<void>> start_control_plane(Runtime& runtime, StartOptions options) {
     (void)pods.take_away();
     throw runtime::Cancelled();
   }
-  if (result) result = disk.write_atomically(done, "the control plane hosts itself\n");
+  const bool hosts_itself = result.has_value();
+  const auto note_done = [&] { return disk.write_atomically(done, "the control plane hosts itself\n"); };
+  if (hosts_itself) result = note_done();
   const Result<void> taken = pods.take_away();
   runtime.log().info("temporary_control_plane_removed", {{"complete", taken.has_value()}});
+  // Without that note the next run would begin anew, beside a control plane that serves.
+  for (const runtime::Instant due = runtime.now() + options.pivot_timeout; hosts_itself && !result && runtime.now() < due; result = note_done()) co_await runtime.sleep_for(options.poll_interval);
   if (result && !taken) result = taken;
   const auto admin = client::load_kubeconfig(disk, options.asset_directory + "/auth/kubeconfig");
   if (result && admin) {

@@ -236,6 +236,8 @@ void Checkpointer::remove_self_last(const std::string& own, const std::map<std::
   for (const auto& [key, checkpoint] : stored) {
     if (key != own) order.push_back(key);
   }
+  // A removal that failed halfway has left data without a manifest.
+  if (auto collected = store_.collect_garbage(); !collected) return failed("", nullptr, "collect", collected.error());
   retired_ = order.empty();
   if (order.empty()) order.push_back(own);
   for (const std::string& key : order) {

@@ -33,10 +33,18 @@ bool has_member(Runtime& runtime, const std::string& data_directory) { return ru
 /// Whose data it is: the UID of the EtcdCluster, in a file beside it.
 std::string owner_file(const std::string& data_directory) { return data_directory + ".owner"; }
 
+/// A file that cannot be read is an error, and no sign of another owner.
+Result<bool> belongs_to(runtime::Disk& disk, const std::string& data_directory, const std::string& owner) {
+  const auto known = disk.read(owner_file(data_directory));
+  if (!known && known.error().code != ErrorCode::not_found) return known.error();
+  return known && known.value() == owner;
+}
+
 /// Data of another cluster of the same name, or nobody knows whose, never runs as a member of this one; it is kept aside (E17).
 Result<void> put_foreign_data_aside(Runtime& runtime, const std::string& data_directory, const std::string& owner) {
   runtime::Disk& disk = runtime.disk();
-  if (const auto known = disk.read(owner_file(data_directory)); known && known.value() == owner) return success();
+  TRY(const bool is_ours, belongs_to(disk, data_directory, owner));
+  if (is_ours) return success();
   if (has_member(runtime, data_directory)) {
     std::size_t number = 1;
     while (disk.exists(data_directory + ".foreign-" + std::to_string(number))) ++number;
@@ -172,8 +180,9 @@ Task<int> restore_data(Runtime& runtime, std::vector<std::string> arguments) {
   int failed = 0;
   if (!parsed(runtime, flags, arguments, failed)) co_return failed;
   if (wanted.s3.region.empty()) wanted.s3.region = "us-east-1";
-  const auto known = runtime.disk().read(owner_file(wanted.data_directory));
-  if (has_member(runtime, wanted.data_directory) && known && known.value() == wanted.owner) co_return 0;
+  const Result<bool> is_ours = belongs_to(runtime.disk(), wanted.data_directory, wanted.owner);
+  if (!is_ours) co_return runtime::command_failed(runtime, is_ours.error().message);
+  if (is_ours.value() && has_member(runtime, wanted.data_directory)) co_return 0;
   auto done = co_await restore(runtime, wanted);
   if (!done) co_return runtime::command_failed(runtime, done.error().message);
   co_return 0;

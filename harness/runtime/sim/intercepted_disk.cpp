@@ -18,6 +18,9 @@ class InterceptedDisk final : public Disk {
   Result<std::string> read_from(const std::string& path, std::uint64_t offset, std::uint64_t bytes_max) override {
     return meet(FileCall::read, path, [&] { return disk_.read_from(path, offset, bytes_max); });
   }
+  Result<std::vector<std::string>> list(const std::string& directory) override {
+    return meet(FileCall::read, directory + "/", [&] { return disk_.list(directory); });
+  }
   Result<void> write(const std::string& path, std::string_view bytes, unsigned mode) override {
     return meet(FileCall::write, path, [&] { return disk_.write(path, bytes, mode); });
   }
@@ -41,7 +44,6 @@ class InterceptedDisk final : public Disk {
   }
   Result<void> sync(const std::string& path) override { return disk_.sync(path); }
   Result<void> make_directories(const std::string& path, unsigned mode) override { return disk_.make_directories(path, mode); }
-  Result<std::vector<std::string>> list(const std::string& directory) override { return disk_.list(directory); }
   Result<FileStatus> status(const std::string& path) override { return disk_.status(path); }
 
  private:

@@ -106,6 +106,22 @@ TEST(PivotedWhenReady, LetsALeaseRunOutWhoseHolderHadToStartAgain) {
   }
 }
 
+TEST(PivotedWhenReady, LetsALeaseRunOutIfTheBootstrapperEndedJustBefore) {
+  for (const auto& [seconds, verdict] : {std::pair(10, Verdict::pass), std::pair(30, Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers = history::kubernetes();
+    story.event(pivot_event, "a", {{"temporary", 3}, {"ready", true}});
+    story.event(history::event_kind::fault_injected, "mishap", {{"fault_kind", "mishap_killed"}, {"process", "skidpad_bootstrap"}, {"targets", {"a"}}});
+    story.wait(std::chrono::seconds(seconds));
+    story.event(pivot_event, "a", {{"temporary", 0}, {"ready", true}});
+    for (const char* holder : {"temporary", "own"}) {
+      story.event("object", "Lease/kube-system/kube-scheduler", {{"holder", holder}});
+      story.wait(std::chrono::seconds(16));
+    }
+    EXPECT_EQ(check_pivoted_when_ready(story.record).verdict, verdict) << seconds;
+  }
+}
+
 TEST(PivotedWhenReady, WaitsForALostNodeOnlySoLong) {
   for (const int seconds : {5, 30, 300}) {
     testing::Story story;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/release_events.hpp"
@@ -34,6 +35,15 @@ struct Goal {
   bool is_in_work = false;
   bool interrupts_exchange = false;  ///< one that was ordered for the goal before may still show
 };
+
+/// After an outage of the API its watches come back one by one.
+bool is_heard_to_turn(const history::RunRecord& record, Duration now, const std::string& component, const std::string& release) {
+  const auto goes_there = [&](const Json& one) { return text_at(one, {"name"}) == component && text_at(one, {"to"}) == release; };
+  return std::ranges::any_of(record.events, [&](const history::Event& event) {
+    const Json& components = list_at(event.fields, {"components"});
+    return event.kind == cluster_version_event && event.time >= now && event.time - now <= heard_late_max && std::any_of(components.begin(), components.end(), goes_there);
+  });
+}
 
 bool disturbs(const history::FaultInterval& fault, Duration time) {
   return fault.effects != history::Effects() && fault.injected <= time && (!fault.healed || time <= *fault.healed + aftermath);
@@ -115,7 +125,8 @@ ConductResult check_only_differences(const history::RunRecord& record) {
     // It had been taken for another release when the upgrade turned back. Of a sole API server that is heard only when another serves.
     Goal& goal = goals[now->component];
     const bool turned_back = goal.since + (std::exchange(goal.interrupts_exchange, false) ? aftermath : Duration::zero()) > time;
-    if (instance.release() == now->release() && !is_for_flags && !turned_back)
+    const auto turns_back = [&] { return goal.is_in_work && goal.release != now->release() && is_heard_to_turn(record, event.time, now->component, now->release()); };
+    if (instance.release() == now->release() && !is_for_flags && !turned_back && !turns_back())
       evidence.push_back("at " + describe(event.time) + ": " + now->component + " on " + now->node + " was exchanged for another one of " + now->release());
     taken.erase(gone);
   }

@@ -306,6 +306,10 @@ TEST(OnlyDifferences, AreExchanged) {
          s.completed("kube-scheduler", old_release);
          for (const char* node : {"a", "b"}) s.exchange("kube-scheduler", node, old_release, old_release);
        }},
+      {"one that is back before the turn is heard of", Verdict::pass,
+       [](UpgradeStory& s) { s.reports("kube-apiserver", "Running", new_release); s.exchange("kube-apiserver", "a", old_release, old_release); s.reports("kube-apiserver", "Running", old_release); }},
+      {"one that is back long before the turn", Verdict::fail,
+       [](UpgradeStory& s) { s.reports("kube-apiserver", "Running", new_release); s.exchange("kube-apiserver", "a", old_release, old_release); s.wait(std::chrono::seconds(10)); s.reports("kube-apiserver", "Running", old_release); }},
       {"one on a node that is drained", Verdict::not_applicable,
        [](UpgradeStory& s) { s.event(history::event_kind::object, "Node/a", {{"unschedulable", true}}); s.exchange("kube-scheduler", "a", old_release, old_release); }},
   };

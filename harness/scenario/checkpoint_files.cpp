@@ -98,7 +98,8 @@ Task<CheckpointFiles::Finding> CheckpointFiles::look_at(std::string pod, std::st
     const auto object = objects_.find(source_of(volume));
     if (object != objects_.end()) of += client::resource_version_of(*object->second) + ",";
   }
-  if (seen_[pod].first == of) co_return seen_[pod].second;
+  // Old data may be mended where it lies, under the same manifest.
+  if (seen_[pod].first == of && seen_[pod].second.data != "stale") co_return seen_[pod].second;
   const auto manifest = runtime::parse_json(text.value());
   if (manifest) finding.flaws = flaws_of(manifest.value(), files.at(path));
   else finding.flaws.push_back("cannot be read: " + manifest.error().message);

@@ -49,6 +49,7 @@ class ClusterView {
   bool is_controller_restarting() const;
   /// By the node healer's own account.
   bool is_replacing() const { return is_replacing_; }
+  bool is_worker(const std::string& node) const;
   /// Names of the Nodes that are workers alone, each on a machine of its own.
   std::vector<std::string> worker_names() const;
   /// Of those, the replacements without a worker's role, or without a zone where there are zones: whatever asks for either passes them by.
@@ -75,7 +76,6 @@ class ClusterView {
  private:
   /// Those that lack either.
   std::vector<std::string> replacements_without(const char* label, const char* another = nullptr) const;
-  bool is_worker(const std::string& node) const;
   void watch_nodes();
   void watch_pods();
   void watch_leases();

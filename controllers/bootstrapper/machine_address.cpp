@@ -21,25 +21,31 @@ constexpr std::uint16_t etcd_client_port = 2379;
 
 bool is_digit(char letter) { return letter >= '0' && letter <= '9'; }
 
-std::vector<std::string> manifests_in(runtime::Disk& disk, const std::string& directory) {
-  std::vector<std::string> paths;
+/// Paths and texts.
+using Manifests = std::vector<std::pair<std::string, std::string>>;
+
+Result<Manifests> manifests_in(runtime::Disk& disk, const std::string& directory) {
+  Manifests manifests;
   for (const char* folder : {"/manifests", "/inactive-manifests"}) {
-    const auto names = disk.list(directory + folder);
-    for (const std::string& name : names ? names.value() : std::vector<std::string>()) {
+    if (!disk.exists(directory + folder)) continue;
+    TRY(const std::vector<std::string> names, disk.list(directory + folder));
+    for (const std::string& name : names) {
       const std::string path = directory + folder + "/" + name;
       const auto status = disk.status(path);
-      if (status && !status.value().is_directory && !name.starts_with(".")) paths.push_back(path);
+      if (!status || status.value().is_directory || name.starts_with(".")) continue;
+      auto text = disk.read(path);
+      if (text) manifests.emplace_back(path, std::move(text.value()));
+      else if (text.error().code != ErrorCode::not_found) return text.error();
     }
   }
-  return paths;
+  return manifests;
 }
 
 /// What etcd's manifest on this machine says, by flag; empty without one.
-std::map<std::string, std::string> etcd_flags_in(runtime::Disk& disk, const std::string& directory) {
-  for (const std::string& path : manifests_in(disk, directory)) {
-    const auto text = disk.read(path);
-    if (!text || text.value().find("--initial-advertise-peer-urls") == std::string::npos) continue;
-    const auto pod = runtime::parse_yaml(text.value());
+std::map<std::string, std::string> etcd_flags_in(const Manifests& manifests) {
+  for (const auto& [path, text] : manifests) {
+    if (text.find("--initial-advertise-peer-urls") == std::string::npos) continue;
+    const auto pod = runtime::parse_yaml(text);
     if (!pod) continue;
     auto flags = etcd_flags(pod.value());
     if (!flags["initial-advertise-peer-urls"].empty()) return flags;
@@ -59,11 +65,10 @@ std::vector<runtime::Endpoint> members_in(const std::string& initial_cluster) {
   return members;
 }
 
-bool is_named(runtime::Disk& disk, const std::string& directory, const std::string& address) {
-  const std::vector<std::string> manifests = manifests_in(disk, directory);
-  return std::any_of(manifests.begin(), manifests.end(), [&](const std::string& path) {
-    auto text = disk.read(path);
-    return text && replace_address(text.value(), address, "");
+bool is_named(const Manifests& manifests, const std::string& address) {
+  return std::any_of(manifests.begin(), manifests.end(), [&](const auto& manifest) {
+    std::string text = manifest.second;
+    return replace_address(text, address, "");
   });
 }
 
@@ -86,10 +91,11 @@ bool replace_address(std::string& text, const std::string& from, const std::stri
   return found;
 }
 
-std::set<std::string> addresses_to_bridge(runtime::Disk& disk, const std::string& directory, const MovedAddresses& moved) {
+Result<std::set<std::string>> addresses_to_bridge(runtime::Disk& disk, const std::string& directory, const MovedAddresses& moved) {
+  TRY(const Manifests manifests, manifests_in(disk, directory));
   std::set<std::string> machines, addresses;
   for (const auto& [before, now] : moved) {
-    if (is_named(disk, directory, before)) machines.insert(now);
+    if (is_named(manifests, before)) machines.insert(now);
   }
   for (const auto& [before, now] : moved) {
     if (machines.contains(now)) addresses.insert(before);
@@ -99,8 +105,8 @@ std::set<std::string> addresses_to_bridge(runtime::Disk& disk, const std::string
 
 Result<std::vector<std::string>> serve_at(runtime::Disk& disk, const std::string& directory, const std::string& address, const MovedAddresses& moved) {
   std::vector<std::string> changed;
-  for (const std::string& path : manifests_in(disk, directory)) {
-    TRY(std::string text, disk.read(path));
+  TRY(Manifests manifests, manifests_in(disk, directory));
+  for (auto& [path, text] : manifests) {
     bool other = false;
     for (const auto& [before, now] : moved) other = (now == address && replace_address(text, before, now)) || other;
     if (!other) continue;
@@ -113,7 +119,8 @@ Result<std::vector<std::string>> serve_at(runtime::Disk& disk, const std::string
 
 Task<Result<void>> tell_etcd(runtime::Runtime& runtime, std::string directory) {
   runtime::Disk& disk = runtime.disk();
-  auto flags = etcd_flags_in(disk, directory);
+  CO_TRY(const Manifests manifests, manifests_in(disk, directory));
+  auto flags = etcd_flags_in(manifests);
   if (flags.empty()) co_return success();
   client::EtcdClientOptions options;
   options.endpoints = members_in(flags["initial-cluster"]);

@@ -19,8 +19,8 @@ using MovedAddresses = std::map<std::string, std::string>;
 bool replace_address(std::string& text, const std::string& from, const std::string& to);
 
 /// All former addresses of the machines that a manifest below `directory` names by one of them. API servers know the members of etcd by their
-/// first addresses, and the members know each other by any that one has had since.
-std::set<std::string> addresses_to_bridge(runtime::Disk& disk, const std::string& directory, const MovedAddresses& moved);
+/// first addresses, and the members know each other by any that one has had since. Errors: io.
+runtime::Result<std::set<std::string>> addresses_to_bridge(runtime::Disk& disk, const std::string& directory, const MovedAddresses& moved);
 
 /// Has the manifests below `directory` (/etc/kubernetes) name this machine's address now. The files that were changed. Errors: io.
 runtime::Result<std::vector<std::string>> serve_at(runtime::Disk& disk, const std::string& directory, const std::string& address, const MovedAddresses& moved);

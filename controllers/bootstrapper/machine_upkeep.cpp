@@ -21,6 +21,7 @@ constexpr std::uint16_t etcd_ports[] = {2379, 2380};
 constexpr Duration boot_time = 2min;             ///< in which all machines of a cluster come back after a power cut
 constexpr Duration look_interval_booting = 2s;
 constexpr Duration ask_interval_max = 1min;
+constexpr Duration retry_interval = 5s;          ///< after trouble with the disk: the machine may not serve meanwhile
 
 class Upkeep {
  public:
@@ -44,8 +45,10 @@ class Upkeep {
         const Result<void> done = renew();
         const std::string problem = done ? "" : done.error().message;
         if (!problem.empty() && problem != told) runtime_.log().warning("certificates_not_renewed", {{"error", problem}});
+        if (!told.empty()) etcd_knows = options_.certificates.moved.empty();  // it is told what the manifest says, which may only now be right
         told = problem;
         next_renewal = runtime_.now() + std::clamp<Duration>(options_.certificates.lifetime / 50, 30s, 1h);
+        if (!done && done.error().code == ErrorCode::io) next_renewal = runtime_.now() + retry_interval;
       }
       moved = co_await ask_who_moved();
       etcd_knows = etcd_knows && !moved;
@@ -79,17 +82,20 @@ class Upkeep {
     TRY(const CertificateLook look, renew_node_certificates(runtime_.disk(), runtime_.pki(), runtime_.wall_now(), options_.certificates));
     for (const std::string& path : look.renewed) runtime_.log().info("certificate_renewed", {{"file", path}});
     if (!moved.empty()) {
-      if (options_.for_ever) build_bridges(moved);
+      if (options_.for_ever) {
+        TRY(build_bridges(moved));
+      }
       TRY(const std::vector<std::string> changed, serve_at(runtime_.disk(), options_.directory, runtime_.network().own_address(), moved));
       for (const std::string& path : changed) runtime_.log().info("address_changed", {{"file", path}});
     }
+    if (look.unread) return *look.unread;
     if (look.lost.empty()) return success();
     return Error(ErrorCode::not_found, runtime::joined(look.lost, ", ") + ": run out, and the key of the authority is not below " +
                                            runtime::joined(options_.certificates.directories, ", "));
   }
 
-  void build_bridges(const MovedAddresses& moved) {
-    const std::set<std::string> wanted = addresses_to_bridge(runtime_.disk(), options_.directory, moved);
+  Result<void> build_bridges(const MovedAddresses& moved) {
+    TRY(const std::set<std::string> wanted, addresses_to_bridge(runtime_.disk(), options_.directory, moved));
     for (const auto& [before, now] : moved) {
       if (!bridges_.contains(Endpoint{before, etcd_ports[0]}) && !wanted.contains(before)) continue;
       for (const std::uint16_t port : etcd_ports) {
@@ -102,6 +108,7 @@ class Upkeep {
         bridging_.spawn("bridge", bridge->run());
       }
     }
+    return success();
   }
 
   runtime::Runtime& runtime_;

@@ -93,7 +93,7 @@ TEST_F(MachineTest, LeavesToOthersWhatTheyRenewInTime) {
 TEST_F(MachineTest, BridgesEveryFormerAddressOfAMachineThatItKnows) {
   put("/etc/kubernetes/manifests/etcd.yaml", "b=https://10.240.1.2:2380");
   const MovedAddresses moved{{"10.240.1.2", "10.240.1.10"}, {"10.240.1.6", "10.240.1.10"}, {"10.240.1.4", "10.240.1.12"}};
-  EXPECT_EQ(addresses_to_bridge(disk, "/etc/kubernetes", moved), (std::set<std::string>{"10.240.1.2", "10.240.1.6"}));
+  EXPECT_EQ(addresses_to_bridge(disk, "/etc/kubernetes", moved).value(), (std::set<std::string>{"10.240.1.2", "10.240.1.6"}));
 }
 
 TEST_F(MachineTest, ServesWhereItIsNow) {

@@ -24,15 +24,20 @@ struct Kept {
   CertificateFacts facts;
 };
 
-void collect(runtime::Disk& disk, runtime::Pki& pki, const std::string& directory, int depth, std::vector<Kept>& found) {
-  const auto names = disk.list(directory);
+/// @param unread  gets an error of the disk, which keeps nothing else from being found
+void collect(runtime::Disk& disk, runtime::Pki& pki, const std::string& directory, int depth, std::vector<Kept>& found, std::optional<runtime::Error>& unread) {
+  const auto noted = [&unread](auto read) {
+    if (!read && read.error().code == runtime::ErrorCode::io) unread = read.error();
+    return read;
+  };
+  const auto names = noted(disk.list(directory));
   if (!names || depth > depth_max) return;
   for (const std::string& name : names.value()) {
     const std::string path = directory + "/" + name;
     const auto status = disk.status(path);
     if (!status) continue;
     if (status.value().is_directory) {
-      collect(disk, pki, path, depth + 1, found);
+      collect(disk, pki, path, depth + 1, found, unread);
       continue;
     }
     const bool alone = name.ends_with(".crt");
@@ -40,8 +45,8 @@ void collect(runtime::Disk& disk, runtime::Pki& pki, const std::string& director
     Kept kept;
     kept.path = path;
     if (alone) kept.key_path = path.substr(0, path.size() - 4) + ".key";
-    const auto certificate = disk.read(path, certificate_bytes_max);
-    const auto key = alone ? disk.read(kept.key_path, certificate_bytes_max) : certificate;
+    const auto certificate = noted(disk.read(path, certificate_bytes_max));
+    const auto key = alone ? noted(disk.read(kept.key_path, certificate_bytes_max)) : certificate;
     if (!certificate || !key || key.value().find("PRIVATE KEY-----") == std::string::npos) continue;
     const auto facts = pki.read_certificate(certificate.value());
     if (!facts) continue;
@@ -87,8 +92,8 @@ Result<void> write(runtime::Disk& disk, const Kept& kept, const KeyPair& renewed
 
 Result<CertificateLook> renew_node_certificates(runtime::Disk& disk, runtime::Pki& pki, WallTime now, const NodeCertificates& options) {
   std::vector<Kept> found;
-  for (const std::string& directory : options.directories) collect(disk, pki, directory, 0, found);
   CertificateLook look;
+  for (const std::string& directory : options.directories) collect(disk, pki, directory, 0, found, look.unread);
   for (const Kept& kept : found) {
     if (kept.facts.is_ca) continue;
     const bool run_out = now > kept.facts.not_after;

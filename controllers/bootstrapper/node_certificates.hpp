@@ -27,6 +27,7 @@ struct NodeCertificates {
 struct CertificateLook {
   std::vector<std::string> renewed;  ///< files
   std::vector<std::string> lost;     ///< that have run out, without an authority here
+  std::optional<runtime::Error> unread;  ///< of a file or directory that was passed over
 };
 
 /// Errors: io, a file that cannot be written.

@@ -43,6 +43,15 @@ std::string CheckpointStore::path(const std::string& directory, const std::strin
   return directory + "/" + file_stem(namespace_name, name) + ".json";
 }
 
+/// A disk that fails for a while must not make a checkpoint look as if it had never been made.
+Result<std::string> CheckpointStore::read_manifest(const std::string& path) const {
+  auto text = disk_.read(path, manifest_bytes_max);
+  if (text) last_texts_[path] = text.value();
+  const auto known = last_texts_.find(path);
+  if (!text && text.error().code == ErrorCode::io && known != last_texts_.end()) return known->second;
+  return text;
+}
+
 Result<void> CheckpointStore::read_directory(const std::string& directory, bool active, std::map<std::string, Stored>& found,
                                              std::vector<std::string>& problems) const {
   const auto names = disk_.list(directory);
@@ -51,7 +60,7 @@ Result<void> CheckpointStore::read_directory(const std::string& directory, bool 
   for (const std::string& file : names.value()) {
     if (file.starts_with(".") || !file.ends_with(".json")) continue;
     const std::string path = directory + "/" + file;
-    const auto text = disk_.read(path, manifest_bytes_max);
+    const auto text = read_manifest(path);
     if (!text && text.error().code == ErrorCode::not_found) continue;  // another program's, which goes just now
     auto manifest = text ? runtime::parse_json(text.value(), 100) : Result<Json>(text.error());
     // Other static pods of the node are none of our business.
@@ -107,6 +116,7 @@ Result<bool> CheckpointStore::write_if_changed(const std::string& path, const st
   const auto there = disk_.read(path, manifest_bytes_max);
   if (there && there.value() == text) return false;
   TRY(disk_.write_atomically(path, text, file_mode));
+  last_texts_[path] = text;
   return true;
 }
 
@@ -121,20 +131,23 @@ Result<bool> CheckpointStore::activate(const Json& manifest) {
 }
 
 Result<void> CheckpointStore::remove_if_there(const std::string& path) {
+  last_texts_.erase(path);
   auto removed = disk_.remove(path);
   if (!removed && removed.error().code == ErrorCode::not_found) return success();
   return removed;
 }
 
 Result<bool> CheckpointStore::deactivate(const std::string& namespace_name, const std::string& name) {
-  auto removed = disk_.remove(path(directories_.active, namespace_name, name));
+  const std::string manifest = path(directories_.active, namespace_name, name);
+  last_texts_.erase(manifest);
+  auto removed = disk_.remove(manifest);
   if (!removed && removed.error().code != ErrorCode::not_found) return removed.error();
   return removed.has_value();
 }
 
 Result<void> CheckpointStore::remove(const std::string& namespace_name, const std::string& name) {
-  TRY(remove_if_there(path(directories_.active, namespace_name, name)));
   TRY(remove_if_there(path(directories_.inactive, namespace_name, name)));
+  TRY(remove_if_there(path(directories_.active, namespace_name, name)));
   for (const std::string* base : {&directories_.secrets, &directories_.config_maps}) {
     const auto removed = disk_.remove_recursively(*base + "/" + namespace_name + "/" + name);
     if (!removed && removed.error().code != ErrorCode::not_found) return removed.error();

@@ -55,7 +55,7 @@ class CheckpointStore {
   Result<bool> activate(const Json& manifest);
   /// Takes it away again; the inactive one stays. True if it was there.
   Result<bool> deactivate(const std::string& namespace_name, const std::string& name);
-  /// Everything of a checkpoint: active first, so that no process loses its secrets under it.
+  /// Everything of a checkpoint. Stopped halfway, it leaves a copy running or none at all, and takes no secrets from under a process.
   Result<void> remove(const std::string& namespace_name, const std::string& name);
   /// Data that no manifest names, and temporary files of writers that died. Only while no other writer lives.
   Result<void> collect_garbage();
@@ -70,6 +70,7 @@ class CheckpointStore {
   const std::string& base_of(Reference::Kind kind) const { return kind == Reference::Kind::secret ? directories_.secrets : directories_.config_maps; }
   Result<bool> write_if_changed(const std::string& path, const std::string& text);
   std::string newest_answer_path() const { return directories_.inactive + "/.newest-answer"; }
+  Result<std::string> read_manifest(const std::string& path) const;
   Result<void> read_directory(const std::string& directory, bool active, std::map<std::string, Stored>& found, std::vector<std::string>& problems) const;
   Result<void> collect_temporary_files();
   Result<void> collect_data(const std::string& base, const std::set<std::string>& wanted);
@@ -77,6 +78,7 @@ class CheckpointStore {
 
   runtime::Disk& disk_;
   Directories directories_;
+  mutable std::map<std::string, std::string> last_texts_;  ///< of manifests, by path
 };
 
 }  // namespace skidpad::controllers::checkpointer

@@ -256,7 +256,7 @@ void Checkpointer::remove_self_last(const std::string& own, const std::map<std::
   publish();
 }
 
-Task<Result<Places>> Checkpointer::fetch_data(const Json& parent, const Json* manifest, bool api_available) {
+Task<Result<Places>> Checkpointer::fetch_data(const Json& parent, const Json* manifest, bool api_available, bool& is_complete) {
   const Places before = manifest == nullptr ? Places() : CheckpointStore::places_in(*manifest, parent);
   Places places;
   const std::string namespace_name = client::namespace_of(parent);
@@ -272,6 +272,7 @@ Task<Result<Places>> Checkpointer::fetch_data(const Json& parent, const Json* ma
     }
     if (!object) {
       places[reference] = before.at(reference);  // what is on disk is better than nothing (C11)
+      is_complete = false;
       continue;
     }
     auto files = data_of(object.value(), reference.kind);
@@ -296,12 +297,13 @@ Task<Result<Json>> Checkpointer::refresh(std::string key, Entry& entry, const Js
   const std::string source = source_of(*parent);
   const bool current = manifest != nullptr && source == entry.source_text && runtime_.now() < entry.data_fresh_until;
   if (current || (manifest != nullptr && !look.fresh)) co_return *manifest;
-  auto places = co_await fetch_data(*parent, manifest, look.api_available);
+  bool is_complete = true;
+  auto places = co_await fetch_data(*parent, manifest, look.api_available, is_complete);
   if (!places) co_return places.error();
   auto copy = make_copy(*parent, places.value());
   if (!copy) co_return copy.error();
   entry.source_text = source;
-  entry.data_fresh_until = runtime_.now() + settings_.refresh_interval;
+  if (is_complete) entry.data_fresh_until = runtime_.now() + settings_.refresh_interval;
   co_return std::move(copy.value());
 }
 

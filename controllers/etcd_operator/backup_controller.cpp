@@ -192,6 +192,10 @@ Task<Result<std::vector<std::string>>> BackupController::outdated(Json backup, T
     const std::string phase = text_at(*restore, {"status", "phase"});
     if (phase != "Finished" && phase != "Failed") std::erase(old, text_at(*restore, {"status", "object"}));
   }
+  // A cluster knows of its restore first, and the restore may not have been able to write that down.
+  for (const auto& [key, cluster] : around_.clusters.store().objects()) {
+    if (const auto recovery = cluster_status_of(*cluster).recovery) std::erase(old, text_at(recovery->source, {"object"}));
+  }
   co_return old;
 }
 

@@ -59,7 +59,7 @@ class Operator {
         client_(client),
         informers_(client),
         nodes_(informers_.informer(client::types::nodes)),
-        around_{client, nodes_, informers_.informer(client::types::pods, member_pods()), events, metrics, settings.of_operator, std::move(may_act)},
+        around_{client, nodes_, informers_.informer(client::types::pods, member_pods()), informers_.informer(types::clusters), events, metrics, settings.of_operator, std::move(may_act)},
         settings_(settings),
         clusters_(runtime, options("clusters")),
         backups_(runtime, options("backups")),

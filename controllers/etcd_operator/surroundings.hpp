@@ -1,5 +1,5 @@
 /// @file surroundings.hpp
-/// What all controllers of the operator work with: its settings, the API, and what is known of nodes and members' pods.
+/// What all controllers of the operator work with: its settings, the API, and what is known of nodes, clusters and members' pods.
 #pragma once
 
 #include "controllers/etcd_operator/decision.hpp"
@@ -24,6 +24,7 @@ struct Surroundings {
   client::KubernetesClient& client;
   client::Informer& nodes;
   client::Informer& members;   ///< pods of every cluster: two members cannot share a host's ports
+  client::Informer& clusters;
   client::EventRecorder& events;
   client::Metrics& metrics;
   const OperatorSettings& settings;

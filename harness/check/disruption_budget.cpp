@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <map>
 
+#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
+#include "harness/check/remediation.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -17,6 +19,15 @@ using runtime::text_at;
 bool takes_pods(const history::FaultInterval& fault) {
   using enum history::Effect;
   return fault.process == "workload" || fault.effects.has_any({power_lost, machine_gone, disk_lost, node_silent, node_deleted});
+}
+
+/// A node healer drains only so long, and a budget cannot give way while those who make and place other pods are hindered.
+bool was_drained_in_vain(const history::RunRecord& record, const std::string& node, Duration now) {
+  const auto spares_them = [](const history::FaultInterval& fault) { return fault.process != "kube_scheduler" && fault.process != "kube_controller_manager"; };
+  return std::ranges::any_of(remediations(record.events), [&](const Remediation& one) {
+    const bool has_waited = now - one.started >= record.header.timers.healer_unhealthy_after - heard_late_max && one.ended.value_or(now) >= now - heard_late_max;
+    return one.node == node && has_waited && overlaps(hindrances(record, spares_them), one.started, now);
+  });
 }
 
 }  // namespace
@@ -48,7 +59,7 @@ ConductResult check_disruption_budget(const history::RunRecord& record) {
       const std::string pod = text_at(one, {"pod"}), node = text_at(one, {"node"});
       if (is_excused(pod, node, event.time)) continue;
       ++taken;
-      if (healthy < demanded)
+      if (healthy < demanded && !was_drained_in_vain(record, node, event.time))
         result.evidence.push_back("at " + describe(event.time) + ": " + pod + " on " + node + " was taken away, which left " + event.subject + " " + counted(static_cast<std::size_t>(healthy), "healthy pod") +
                                   " where it demands " + std::to_string(demanded));
     }

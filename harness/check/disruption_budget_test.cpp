@@ -55,6 +55,21 @@ TEST(DisruptionBudget, IsKeptByWhoeverWaitsForAnotherPod) {
   }
 }
 
+TEST(DisruptionBudget, IsNotKeptForEverBesideAHinderedScheduler) {
+  using namespace std::chrono_literals;
+  for (const auto& [hindered, waited, verdict] : {std::tuple("kube_scheduler", 300s, Verdict::pass), std::tuple("kube_scheduler", 100s, Verdict::fail), std::tuple("node_healer", 300s, Verdict::fail)}) {
+    BudgetStory story;
+    story.record.header.timers = history::kubernetes();
+    story.event(history::event_kind::remediation, "node-b", {{"state", "started"}});
+    story.fault("disturb_calls", "control-plane-1", hindered);
+    story.taken("a");
+    story.wait(waited);
+    story.taken("b");
+    story.end();
+    EXPECT_EQ(check_disruption_budget(story.record).verdict, verdict) << hindered << " " << waited.count();
+  }
+}
+
 TEST(DisruptionBudget, OfACutRecordIsUnknownUnlessItWasBrokenBefore) {
   BudgetStory story;
   story.taken("a");

@@ -94,6 +94,8 @@ bool replace_address(std::string& text, const std::string& from, const std::stri
 Result<std::set<std::string>> addresses_to_bridge(runtime::Disk& disk, const std::string& directory, const MovedAddresses& moved) {
   TRY(const Manifests manifests, manifests_in(disk, directory));
   std::set<std::string> machines, addresses;
+  // Its own manifests may have been changed already, while pods from the API know its member of etcd as it was.
+  if (auto flags = etcd_flags_in(manifests); !flags.empty()) machines.insert(host_of(flags["initial-advertise-peer-urls"]));
   for (const auto& [before, now] : moved) {
     if (is_named(manifests, before)) machines.insert(now);
   }

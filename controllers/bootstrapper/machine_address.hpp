@@ -18,7 +18,7 @@ using MovedAddresses = std::map<std::string, std::string>;
 /// Replaces an address, but no part of a longer one. True if it was there.
 bool replace_address(std::string& text, const std::string& from, const std::string& to);
 
-/// All former addresses of the machines that a manifest below `directory` names by one of them. API servers know the members of etcd by their
+/// All former addresses of the machines that a manifest below `directory` names by one of them, and of this one if it runs etcd. API servers know the members of etcd by their
 /// first addresses, and the members know each other by any that one has had since. Errors: io.
 runtime::Result<std::set<std::string>> addresses_to_bridge(runtime::Disk& disk, const std::string& directory, const MovedAddresses& moved);
 

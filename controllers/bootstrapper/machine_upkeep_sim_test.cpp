@@ -96,6 +96,14 @@ TEST_F(MachineTest, BridgesEveryFormerAddressOfAMachineThatItKnows) {
   EXPECT_EQ(addresses_to_bridge(disk, "/etc/kubernetes", moved).value(), (std::set<std::string>{"10.240.1.2", "10.240.1.6"}));
 }
 
+TEST_F(MachineTest, BridgesToItsOwnEtcdWhenNoManifestNamesTheFormerAddressAnyMore) {
+  const MovedAddresses moved{{"10.240.1.1", "10.240.1.7"}};
+  put("/etc/kubernetes/manifests/balancer.yaml", "10.240.1.7");
+  EXPECT_TRUE(addresses_to_bridge(disk, "/etc/kubernetes", moved).value().empty());
+  put("/etc/kubernetes/manifests/etcd.yaml", R"({"spec": {"containers": [{"name": "etcd", "command": ["etcd", "--initial-advertise-peer-urls=https://10.240.1.7:2380"]}]}})");
+  EXPECT_EQ(addresses_to_bridge(disk, "/etc/kubernetes", moved).value(), std::set<std::string>{"10.240.1.1"});
+}
+
 TEST_F(MachineTest, ServesWhereItIsNow) {
   constexpr char manifest[] = "/etc/kubernetes/manifests/etcd.yaml";
   const MovedAddresses moved{{"10.240.1.1", "10.240.1.7"}, {"10.240.1.2", "10.240.1.8"}};

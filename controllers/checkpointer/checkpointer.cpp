@@ -264,6 +264,11 @@ Task<Result<Places>> Checkpointer::fetch_data(const Json& parent, const Json* ma
     const client::ResourceType& type = reference.kind == Reference::Kind::secret ? client::types::secrets : client::types::config_maps;
     Result<Json> object = Error(ErrorCode::unavailable, "no API server answers");
     if (api_available) object = co_await client_.get(type, namespace_name, reference.name);
+    // An API server that denies the pod, too, is not believed.
+    if (!object && object.error().code == ErrorCode::not_found && before.contains(reference)) {
+      const bool denies_pod = co_await observer_.confirmed_absent(client::key_of(parent));
+      if (denies_pod) object = Error(ErrorCode::unavailable, "the API server does not know the pod either");
+    }
     // One that the pod can do without may come later.
     if (!object && !needs(parent, reference) && (object.error().code == ErrorCode::not_found || (manifest != nullptr && !before.contains(reference)))) continue;
     if (!object && (object.error().code == ErrorCode::not_found || !before.contains(reference))) {

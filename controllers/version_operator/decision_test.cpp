@@ -70,6 +70,7 @@ TEST(UpgradePlan, ExchangesOneAtATimeAndOnlyWhatDiffers) {
   } cases[] = {
       {"offers the API servers first", [](auto&, auto&) {}, Verb::offer, "kube-apiserver", ""},
       {"then exchanges one", [](auto& c, auto&) { c[0].offered = v("v1.33.2"); }, Verb::replace, "kube-apiserver", "kube-apiserver-1"},
+      {"but no Ready one that would come back as it is", [](auto& c, auto&) { c[0].offered = v("v1.33.2"); c[0].is_offer_unheard = c[0].instances[0].is_ready = true; }, Verb::wait, "kube-apiserver", ""},
       {"waits while it goes", [](auto& c, auto&) { c[0].offered = v("v1.33.2"); c[0].instances[0].going = true; }, Verb::wait, "kube-apiserver", ""},
       {"and while it is missing", [](auto& c, auto&) { c[0].offered = v("v1.33.2"); c[0].instances.erase(c[0].instances.begin()); }, Verb::wait, "kube-apiserver", ""},
       {"and until it serves", [](auto& c, auto&) { c[0].offered = c[0].instances[0].version = v("v1.33.2"); c[0].instances[0].serves = false; }, Verb::wait, "kube-apiserver", ""},

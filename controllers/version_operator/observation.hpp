@@ -60,6 +60,7 @@ struct Component {
   std::size_t wanted = 0;          ///< instances there should be
   std::vector<Instance> instances; ///< in name order
   bool prepared = false;           ///< something was changed for the exchange alone, and is to be put back
+  bool is_offer_unheard = false;   ///< by who makes the instances: a new one would be like the old ones
 };
 
 struct Observation {

@@ -70,6 +70,7 @@ Step next_instance(const Component& component, const Target& target, const Upgra
   }
   if (off != nullptr && (next == nullptr || next->off)) return wait("waits for " + off->name + ", whose machine is off");
   if (next == nullptr) return wait("waits until all serve");
+  if (component.is_offer_unheard && next->is_ready) return wait("waits until the controller-manager has seen the change");
   Step step(Verb::replace, component.name, "exchanges " + next->name + (next->trouble.empty() ? "" : ": " + next->trouble));
   step.instance = *next;
   step.image = image_for(component, next->image, target.version, releases);

@@ -43,6 +43,8 @@ Task<Result<Component>> WorkloadExchange::look(Nodes nodes) {
   component.owner_emulates = client::emulates_for_its_owner(pod_template, text_at(container, {"name"}));
   component.wanted = std::size_t(daemons ? integer_at(object, {"status", "desiredNumberScheduled"}) : integer_at(object, {"spec", "replicas"}, 1));
   component.prepared = client::annotations_of(object).contains(strategy_annotation);
+  const std::int64_t generation = integer_at(object, {"metadata", "generation"});
+  component.is_offer_unheard = daemons && integer_at(object, {"status", "observedGeneration"}, generation) < generation;
   auto pods = co_await pods_of(read.value());
   if (!pods) co_return pods.error();
   PodQuestion question(workload_.name, workload_.ready_min, probe_);

@@ -60,6 +60,11 @@ std::vector<Disturbance> disturbances_but(const history::RunRecord& record, cons
 
 }  // namespace
 
+Duration back_off_after(const FaultInterval& fault, const history::Timers& timers) {
+  if (!fault.healed || !fault.effects.has(history::Effect::process_ended)) return Duration::zero();
+  return std::min(time_of(fault).end - fault.injected, timers.kubelet_backoff_max);
+}
+
 Duration begin_of_cleanup(const history::RunRecord& record) {
   const auto cleanup = std::find_if(record.events.begin(), record.events.end(), history::is_cleanup);
   return cleanup == record.events.end() ? history::end_time(record) : cleanup->time;
@@ -157,9 +162,10 @@ std::vector<Disturbance> operator_absences(const history::RunRecord& record) {
     const bool hits_api = (fault.effects.has_any({member_hit, member_slowed}) && !fault.effects.has(backups_troubled)) || fault.process == "kube_apiserver";
     return fault.process == "etcd_operator" || skips_time(fault) || (hits_api && !workers.empty() && !is_on(workers, fault));
   };
-  // One that was kept down waits for its kubelet's next try.
-  std::vector<Disturbance> restarts = times_of(record, [](const FaultInterval& fault) { return fault.process == "etcd_operator" && fault.healed && fault.effects.has(history::Effect::process_ended); });
-  for (Disturbance& restart : restarts) restart.end += std::min(restart.end - restart.begin, record.header.timers.kubelet_backoff_max);
+  std::vector<Disturbance> restarts;
+  for (const FaultInterval& fault : history::fault_intervals(record.events)) {
+    if (fault.process == "etcd_operator") restarts.push_back({fault.injected, time_of(fault).end + back_off_after(fault, record.header.timers)});
+  }
   return both(until_led_again(record, hinders, Duration::zero()), restarts);
 }
 

@@ -21,6 +21,9 @@ inline Duration rest_after_errors_max(const history::Timers& timers) { return 45
 /// Who has failed for a long time waits about as long before the next try.
 inline Duration rest_after_errors(Duration failed_for, const history::Timers& timers) { return std::min(failed_for * 3 / 2, rest_after_errors_max(timers)); }
 
+/// A program that was ended again and again waits about as long for its kubelet's next try. Nothing after any other fault.
+Duration back_off_after(const history::FaultInterval& fault, const history::Timers& timers);
+
 /// We may hear of one thing so much later than of another.
 inline constexpr Duration heard_late_max = std::chrono::seconds(3);
 

@@ -31,7 +31,7 @@ Duration silenced(const history::RunRecord& record, const std::string& job) {
     const Duration restart = fault.effects.has(history::Effect::process_ended) ? timers.kubelet_relist_period + timers.kubelet_backoff_initial + 2 * timers.probe_period : Duration::zero();
     const int instances = std::max<int>(1, static_cast<int>(fault.targets.size()));
     changes.emplace_back(fault.injected, instances);
-    changes.emplace_back(std::max(fault.healed.value_or(fault.injected), fault.injected) + restart, -instances);
+    changes.emplace_back(std::max(fault.healed.value_or(fault.injected), fault.injected) + back_off_after(fault, timers) + restart, -instances);
   }
   std::sort(changes.begin(), changes.end());
   Duration all{}, since{};

@@ -17,7 +17,7 @@ enum class FrozenBy {
 };
 
 /// Two of three nodes have an instance, which are frozen from 10 s and 20 s on for a minute each, and answer in none of the seconds from 20 s to `answers_at`.
-Verdict judged(runtime::Duration answers_at, FrozenBy frozen = FrozenBy::two_faults, const char* process = "node_healer") {
+Verdict judged(runtime::Duration answers_at, FrozenBy frozen = FrozenBy::two_faults, const char* process = "node_healer", history::Effect effect = history::Effect::process_frozen) {
   history::MemorySink history, trace, metrics;
   history::Recorder recorder(history, trace, metrics);
   for (const auto begin : {10s, 20s}) {
@@ -25,7 +25,7 @@ Verdict judged(runtime::Duration answers_at, FrozenBy frozen = FrozenBy::two_fau
     fault.id = "frozen-" + std::to_string(begin.count());
     fault.kind = "stop_process";
     fault.process = process;
-    fault.effects = {history::Effect::process_frozen};
+    fault.effects = {effect};
     if (frozen == FrozenBy::one_of_all_nodes && begin == 10s) continue;
     if (frozen == FrozenBy::one_of_all_nodes) fault.targets = {"a", "b", "c"};
     recorder.fault_injected(begin, fault);
@@ -55,6 +55,11 @@ TEST(ControllersUp, ExcusesTheTimeInWhichFaultsHitAllInstances) {
   EXPECT_EQ(judged(105s, FrozenBy::one_of_all_nodes), Verdict::fail);
   EXPECT_EQ(judged(85s, FrozenBy::one_of_all_nodes, "kubelet"), Verdict::pass);
   EXPECT_EQ(judged(125s, FrozenBy::one_of_all_nodes, "kubelet"), Verdict::fail);
+}
+
+TEST(ControllersUp, ExcusesTheBackOffOfOneThatWasKeptDown) {
+  EXPECT_EQ(judged(140s, FrozenBy::one_of_all_nodes, "node_healer", history::Effect::process_ended), Verdict::pass);
+  EXPECT_EQ(judged(199s, FrozenBy::one_of_all_nodes, "node_healer", history::Effect::process_ended), Verdict::fail);
 }
 
 }  // namespace

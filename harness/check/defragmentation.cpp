@@ -70,6 +70,8 @@ ConductResult check_defragmented(const history::RunRecord& record) {
   Duration since{};                              ///< when the first of them was
   std::optional<Duration> last;                  ///< when one was made small again, at the earliest
   bool all_answered = true;                      ///< at the look before; one waits for who is silent, and comes late
+  std::string leader;                            ///< its ID
+  Duration new_leader_until{};                   ///< the operator may have chosen it by a look from before its election
   std::size_t count = 0;
   const std::vector<Disturbance> disturbed = disturbances(record);
   // After a fault another may have been elected between two looks.
@@ -99,6 +101,7 @@ ConductResult check_defragmented(const history::RunRecord& record) {
     for (const Json& one : members) {
       const std::string id = text_at(one, {"id"}), name = text_at(one, {"name"});
       const auto known = fragmented.find(id);
+      if (bool_at(one, {"leader"}) && id != leader && !std::exchange(leader, id).empty()) new_leader_until = event.time + heard_late_max;
       if (members.size() == 1) {
         fragmented.erase(id);  // it is left alone
       } else if (bool_at(one, {"fragmented"})) {
@@ -108,7 +111,7 @@ ConductResult check_defragmented(const history::RunRecord& record) {
         fragmented.erase(known);
       } else if (known != fragmented.end() && bool_at(one, {"healthy"})) {
         if (last && event.time - *last + look_time_max < pause) result.evidence.push_back(at(event) + name + " was defragmented " + describe(event.time - *last) + " after another");
-        if (known->second.leader && fragmented.size() > 1 && (bool_at(one, {"leader"}) || is_calm(event.time))) result.evidence.push_back(at(event) + name + " was defragmented while it led, and there were followers to do");
+        if (known->second.leader && fragmented.size() > 1 && ((bool_at(one, {"leader"}) && event.time >= new_leader_until) || is_calm(event.time))) result.evidence.push_back(at(event) + name + " was defragmented while it led, and there were followers to do");
         last = all_answer && all_answered && !overlaps(slow_looks, event.time - look_time_max, event.time) ? event.time : known->second.seen;
         fragmented.erase(known);
         ++count;

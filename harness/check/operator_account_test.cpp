@@ -135,6 +135,8 @@ TEST(Defragmented, OneAfterTheOtherTheLeaderLast) {
       {"the leader first", Verdict::fail, [](AccountStory& s) { s.members({"a!", "b~"}); s.members({"a", "b~"}); s.wait(4s); s.members({"a", "b"}); }},
       {"who led until a member came back", Verdict::pass, [](AccountStory& s) { s.members({"a!", "b~"}); s.fault(); s.members({"a", "b~"}); s.wait(4s); s.members({"a", "b"}); }},
       {"who still leads after that", Verdict::fail, [](AccountStory& s) { s.members({"a!", "b~"}); s.fault(); s.members({"a^", "b~"}); s.wait(4s); s.members({"a", "b"}); }},
+      {"who was elected just now", Verdict::pass, [](AccountStory& s) { s.members({"a~", "b!"}); s.fault(); s.members({"a!", "b~"}); s.members({"a^", "b~"}); s.wait(4s); s.members({"a", "b"}); }},
+      {"who was elected a while ago", Verdict::fail, [](AccountStory& s) { s.members({"a~", "b!"}); s.fault(); s.members({"a!", "b~"}); s.wait(3s); s.members({"a^", "b~"}); s.wait(4s); s.members({"a", "b"}); }},
       {"the leader last of those who stay", Verdict::pass, [](AccountStory& s) { s.members({"a!", "b~"}); s.members({"a!", "c"}); s.wait(4s); s.members({"a^", "c"}); }},
       {"never", Verdict::fail, [](AccountStory& s) { s.members({"a~", "b", "c"}); s.wait(1min); }},
       {"a sole member is left alone", Verdict::not_applicable, [](AccountStory& s) { s.members({"a~"}); s.wait(1min); }},

@@ -57,6 +57,7 @@ MishapSchedule::MishapSchedule(RunContext& run, CallListener* listener) : run_(r
   for (const Mishap& mishap : run_.plan.scenario.mishaps) plan(mishap);
   for (const fault::ProcessType& process : fault::process_types()) {
     if (process.self_hosted_only && !run_.plan.cluster.self_hosted) continue;
+    if (!process.controller.empty() && !run_.plan.scenario.controllers.runs(process.controller)) continue;  // its program may serve as somebody else's tool
     if (is_bundled_controller(process.word)) processes_[fault::program_of(process.word)] = process.word;
   }
   if (world_ != nullptr && (listener_ != nullptr || !planned_.empty())) world_->call_interceptor = this;

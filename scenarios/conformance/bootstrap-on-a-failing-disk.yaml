@@ -21,7 +21,7 @@ steady_state:
   api_servers_ready: all
 
 faults:
-  - at: "2s"
+  - at: "40s"
     kind: power_off
     target: all_control_planes
     duration: "10s"

@@ -25,7 +25,7 @@ constexpr Duration retry_interval = 5s;          ///< after trouble with the dis
 
 class Upkeep {
  public:
-  Upkeep(runtime::Runtime& runtime, MachineUpkeep options) : runtime_(runtime), options_(std::move(options)), bridging_(runtime.stop()) {}
+  Upkeep(runtime::Runtime& runtime, MachineUpkeep options) : runtime_(runtime), options_(std::move(options)), etcd_knows_(options_.certificates.moved.empty()), bridging_(runtime.stop()) {}
 
   Task<Result<void>> once() {
     (void)co_await ask_who_moved();
@@ -37,7 +37,6 @@ class Upkeep {
   Task<void> keep() {
     const runtime::Instant booted = runtime_.now() + boot_time;
     runtime::Instant next_renewal = runtime_.now();
-    bool etcd_knows = options_.certificates.moved.empty();
     std::string told;
     for (bool moved = false;;) {
       // First of all, with no question asked: what starts beside us reads its certificates now.
@@ -45,21 +44,19 @@ class Upkeep {
         const Result<void> done = renew();
         const std::string problem = done ? "" : done.error().message;
         if (!problem.empty() && problem != told) runtime_.log().warning("certificates_not_renewed", {{"error", problem}});
-        if (!told.empty()) etcd_knows = options_.certificates.moved.empty();  // it is told what the manifest says, which may only now be right
         told = problem;
         next_renewal = runtime_.now() + std::clamp<Duration>(options_.certificates.lifetime / 50, 30s, 1h);
         if (!done && done.error().code == ErrorCode::io) next_renewal = runtime_.now() + retry_interval;
       }
       moved = co_await ask_who_moved();
-      etcd_knows = etcd_knows && !moved;
       if (moved) continue;
-      if (!etcd_knows) {
+      if (!etcd_knows_) {
         auto known = co_await tell_etcd(runtime_, options_.directory);
-        etcd_knows = known.has_value();
+        etcd_knows_ = known.has_value();
       }
-      const bool unsettled = runtime_.now() < booted || !etcd_knows;
+      const bool unsettled = runtime_.now() < booted || !etcd_knows_;
       const runtime::Instant next_question = runtime_.now() + (unsettled ? look_interval_booting : ask_interval_max);
-      co_await runtime_.sleep_until(options_.provider.empty() && etcd_knows ? next_renewal : std::min(next_renewal, next_question));
+      co_await runtime_.sleep_until(options_.provider.empty() && etcd_knows_ ? next_renewal : std::min(next_renewal, next_question));
     }
   }
 
@@ -74,6 +71,7 @@ class Upkeep {
     auto moved = co_await provider.moved();
     if (!moved || moved.value() == options_.certificates.moved) co_return false;
     options_.certificates.moved = std::move(moved.value());
+    etcd_knows_ = false;
     co_return true;
   }
 
@@ -85,8 +83,10 @@ class Upkeep {
       if (options_.for_ever) {
         TRY(build_bridges(moved));
       }
-      TRY(const std::vector<std::string> changed, serve_at(runtime_.disk(), options_.directory, runtime_.network().own_address(), moved));
-      for (const std::string& path : changed) runtime_.log().info("address_changed", {{"file", path}});
+      const auto changed = serve_at(runtime_.disk(), options_.directory, runtime_.network().own_address(), moved);
+      if (!changed || !changed.value().empty()) etcd_knows_ = false;  // after an error some may have changed
+      if (!changed) return changed.error();
+      for (const std::string& path : changed.value()) runtime_.log().info("address_changed", {{"file", path}});
     }
     if (look.unread) return *look.unread;
     if (look.lost.empty()) return success();
@@ -113,6 +113,7 @@ class Upkeep {
 
   runtime::Runtime& runtime_;
   MachineUpkeep options_;
+  bool etcd_knows_;  ///< the address that its manifest on this machine has
   std::map<Endpoint, std::unique_ptr<Bridge>> bridges_;
   runtime::TaskGroup bridging_;  ///< last: it ends before what it uses
 };

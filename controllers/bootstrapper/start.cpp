@@ -142,6 +142,16 @@ Result<void> is_the_first_node(Runtime& runtime, const Assets& assets) {
   return Error(ErrorCode::invalid, "the assets are for the machine with the address " + any_port.at.address + ", not for this one; nothing was changed");
 }
 
+/// The temporary control plane stays until this is written: without it the next run begins anew, and would bring that plane back.
+Task<Result<void>> note_done(Runtime& runtime, const std::string& path, const StartOptions& options) {
+  const Instant due = runtime.now() + options.pivot_timeout;
+  for (;;) {
+    auto noted = runtime.disk().write_atomically(path, "the control plane hosts itself\n");
+    if (noted || runtime.now() >= due) co_return noted;
+    co_await runtime.sleep_for(options.poll_interval);
+  }
+}
+
 /// Of a control plane that was brought up from these assets before.
 Task<Result<void>> still_serves(Runtime& runtime, std::string asset_directory) {
   CO_TRY(client::Kubeconfig admin, client::load_kubeconfig(runtime.disk(), asset_directory + "/auth/kubeconfig-bootstrap"));
@@ -252,6 +262,7 @@ Task<Result<void>> start_control_plane(Runtime& runtime, StartOptions options) {
     Start start(runtime, options, assets.value());
     auto bringing_up = start.bring_up();
     result = co_await bringing_up;
+    if (result) result = co_await note_done(runtime, done, options);
   } catch (const runtime::Cancelled&) {
     stopped = true;
   }
@@ -259,13 +270,8 @@ Task<Result<void>> start_control_plane(Runtime& runtime, StartOptions options) {
     (void)pods.take_away();
     throw runtime::Cancelled();
   }
-  const bool hosts_itself = result.has_value();
-  const auto note_done = [&] { return disk.write_atomically(done, "the control plane hosts itself\n"); };
-  if (hosts_itself) result = note_done();
   const Result<void> taken = pods.take_away();
   runtime.log().info("temporary_control_plane_removed", {{"complete", taken.has_value()}});
-  // Without that note the next run would begin anew, beside a control plane that serves.
-  for (const runtime::Instant due = runtime.now() + options.pivot_timeout; hosts_itself && !result && runtime.now() < due; result = note_done()) co_await runtime.sleep_for(options.poll_interval);
   if (result && !taken) result = taken;
   const auto admin = client::load_kubeconfig(disk, options.asset_directory + "/auth/kubeconfig");
   if (result && admin) {

@@ -130,20 +130,14 @@ Result<bool> CheckpointStore::activate(const Json& manifest) {
   return write_if_changed(path(directories_.active, client::namespace_of(manifest), parent_of(manifest)), manifest.dump(2) + "\n");
 }
 
-Result<void> CheckpointStore::remove_if_there(const std::string& path) {
+Result<bool> CheckpointStore::remove_if_there(const std::string& path) {
   last_texts_.erase(path);
   auto removed = disk_.remove(path);
-  if (!removed && removed.error().code == ErrorCode::not_found) return success();
-  return removed;
-}
-
-Result<bool> CheckpointStore::deactivate(const std::string& namespace_name, const std::string& name) {
-  const std::string manifest = path(directories_.active, namespace_name, name);
-  last_texts_.erase(manifest);
-  auto removed = disk_.remove(manifest);
   if (!removed && removed.error().code != ErrorCode::not_found) return removed.error();
   return removed.has_value();
 }
+
+Result<bool> CheckpointStore::deactivate(const std::string& namespace_name, const std::string& name) { return remove_if_there(path(directories_.active, namespace_name, name)); }
 
 Result<void> CheckpointStore::remove(const std::string& namespace_name, const std::string& name) {
   TRY(remove_if_there(path(directories_.inactive, namespace_name, name)));

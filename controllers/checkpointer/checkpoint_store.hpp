@@ -63,7 +63,7 @@ class CheckpointStore {
   /// not_found, or corrupt with the file's name.
   Result<NewestAnswer> newest_answer() const;
   Result<void> keep_newest_answer(const NewestAnswer& answer);
-  Result<void> forget_newest_answer() { return remove_if_there(newest_answer_path()); }
+  Result<bool> forget_newest_answer() { return remove_if_there(newest_answer_path()); }
 
  private:
   std::string path(const std::string& directory, const std::string& namespace_name, const std::string& name) const;
@@ -74,7 +74,8 @@ class CheckpointStore {
   Result<void> read_directory(const std::string& directory, bool active, std::map<std::string, Stored>& found, std::vector<std::string>& problems) const;
   Result<void> collect_temporary_files();
   Result<void> collect_data(const std::string& base, const std::set<std::string>& wanted);
-  Result<void> remove_if_there(const std::string& path);
+  /// Whether it was there.
+  Result<bool> remove_if_there(const std::string& path);
 
   runtime::Disk& disk_;
   Directories directories_;

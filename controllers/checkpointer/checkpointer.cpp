@@ -256,9 +256,10 @@ void Checkpointer::remove_self_last(const std::string& own, const std::map<std::
   publish();
 }
 
-Task<Result<Places>> Checkpointer::fetch_data(const Json& parent, const Json* manifest, bool api_available, bool& is_complete) {
+Task<Result<Checkpointer::Fetched>> Checkpointer::fetch_data(const Json& parent, const Json* manifest, bool api_available) {
   const Places before = manifest == nullptr ? Places() : CheckpointStore::places_in(*manifest, parent);
   Places places;
+  bool has_old_data = false;
   const std::string namespace_name = client::namespace_of(parent);
   for (const Reference& reference : references_of(parent)) {
     const client::ResourceType& type = reference.kind == Reference::Kind::secret ? client::types::secrets : client::types::config_maps;
@@ -277,7 +278,7 @@ Task<Result<Places>> Checkpointer::fetch_data(const Json& parent, const Json* ma
     }
     if (!object) {
       places[reference] = before.at(reference);  // what is on disk is better than nothing (C11)
-      is_complete = false;
+      has_old_data = true;
       continue;
     }
     auto files = data_of(object.value(), reference.kind);
@@ -291,7 +292,7 @@ Task<Result<Places>> Checkpointer::fetch_data(const Json& parent, const Json* ma
     if (!place) co_return place.error();
     places[reference] = std::move(place.value());
   }
-  co_return places;
+  co_return Fetched{std::move(places), has_old_data};
 }
 
 Task<Result<Json>> Checkpointer::refresh(std::string key, Entry& entry, const Json* parent, const Json* manifest, const Look& look) {
@@ -302,13 +303,11 @@ Task<Result<Json>> Checkpointer::refresh(std::string key, Entry& entry, const Js
   const std::string source = source_of(*parent);
   const bool current = manifest != nullptr && source == entry.source_text && runtime_.now() < entry.data_fresh_until;
   if (current || (manifest != nullptr && !look.fresh)) co_return *manifest;
-  bool is_complete = true;
-  auto places = co_await fetch_data(*parent, manifest, look.api_available, is_complete);
-  if (!places) co_return places.error();
-  auto copy = make_copy(*parent, places.value());
+  CO_TRY(const Fetched fetched, co_await fetch_data(*parent, manifest, look.api_available));
+  auto copy = make_copy(*parent, fetched.places);
   if (!copy) co_return copy.error();
   entry.source_text = source;
-  if (is_complete) entry.data_fresh_until = runtime_.now() + settings_.refresh_interval;
+  if (!fetched.has_old_data) entry.data_fresh_until = runtime_.now() + settings_.refresh_interval;
   co_return std::move(copy.value());
 }
 

@@ -60,8 +60,11 @@ class Checkpointer {
   void remove_self_last(const std::string& own, const std::map<std::string, Stored>& stored);
   /// Brings the checkpoint's files up to date with its parent, as far as parent and data are to be had. An answer in doubt changes no copy.
   runtime::Task<Result<Json>> refresh(std::string key, Entry& entry, const Json* parent, const Json* manifest, const Look& look);
-  /// @param is_complete  is cleared if old data had to do
-  runtime::Task<Result<Places>> fetch_data(const Json& parent, const Json* manifest, bool api_available, bool& is_complete);
+  struct Fetched {
+    Places places;
+    bool has_old_data = false;  ///< since some could not be fetched
+  };
+  runtime::Task<Result<Fetched>> fetch_data(const Json& parent, const Json* manifest, bool api_available);
   void failed(const std::string& key, const Json* parent, const char* step, const runtime::Error& error);
   void publish();
 

@@ -269,16 +269,20 @@ ConductResult check_left_alone_while_paused(const history::RunRecord& record) {
   Duration paused_since = Duration::max();
   std::set<std::string> pods;           ///< by UID
   std::vector<Duration> changes;        ///< while it was paused, as far as we had heard
+  std::int64_t generation = 0;
   bool ever = false;
   for (const Event& event : record.events) {
     if (history::is_cleanup(event)) break;
     if (event.kind == etcd_status_event) {
       // What had begun before may still be finished.
       const bool paused = bool_at(event.fields, {"paused"});
-      // We may hear of the members first.
-      if (!paused) std::erase_if(changes, [&](Duration time) { return event.time - time <= heard_late_max; });
-      if (!paused) paused_since = Duration::max();
-      else if (paused_since == Duration::max()) paused_since = event.time + record.header.timers.healer_poll_interval;
+      const std::int64_t generation_before = std::exchange(generation, integer_at(event.fields, {"generation"}));
+      const bool may_have_been_free = !paused || generation > generation_before + 1;  // two changes between our looks
+      if (may_have_been_free) {
+        std::erase_if(changes, [&](Duration time) { return event.time - time <= heard_late_max; });  // we may hear of the members first
+        paused_since = Duration::max();
+      }
+      if (paused && paused_since == Duration::max()) paused_since = event.time + record.header.timers.healer_poll_interval;
       ever |= paused;
     }
     if (event.kind == etcd_pods_event) {

@@ -17,6 +17,7 @@ class OperatorStory : public testing::Story {
  public:
   OperatorStory() { record.header.timers.healer_poll_interval = 1s; }
   void says(bool available, int ready, bool paused = false) { event("etcd_status", {{"available", available}, {"ready", ready}, {"voters", 3}, {"paused", paused}}); }
+  void is_paused_at_generation(int generation) { event("etcd_status", {{"paused", true}, {"generation", generation}}); }
   /// Each letter is a member that answers.
   void seen(const std::string& members) {
     Json list = Json::array();
@@ -193,6 +194,8 @@ TEST(LeftAloneWhilePaused, AllowsNoChangeOfTheMembers) {
       {"paused and changed", Verdict::fail, [](OperatorStory& s) { s.seen("abc"); s.says(true, 3, true); s.wait(9s); s.seen("abd"); }},
       {"paused, and one is made while nobody serves", Verdict::fail, [](OperatorStory& s) { s.pods("abc"); s.seen("abc"); s.says(true, 3, true); s.seen(""); s.wait(9s); s.pods("d"); }},
       {"paused, and one fails by itself", Verdict::pass, [](OperatorStory& s) { s.pods("abc"); s.seen("abc"); s.says(true, 3, true); s.wait(9s); s.pods("ab"); }},
+      {"let go and paused again between two looks", Verdict::pass, [](OperatorStory& s) { s.seen("abc"); s.is_paused_at_generation(2); s.wait(9s); s.is_paused_at_generation(4); s.seen("abd"); }},
+      {"paused, and another size is wanted", Verdict::fail, [](OperatorStory& s) { s.seen("abc"); s.is_paused_at_generation(2); s.wait(9s); s.is_paused_at_generation(3); s.seen("abcd"); }},
       {"let go, and we hear of that last", Verdict::pass, [](OperatorStory& s) { s.seen("abc"); s.says(true, 3, true); s.wait(9s); s.seen("abd"); s.says(true, 3, false); }},
       {"a step that was under way", Verdict::pass, [](OperatorStory& s) { s.seen("abc"); s.says(true, 3, true); s.seen("abd"); s.wait(9s); s.seen("abd"); }},
   });

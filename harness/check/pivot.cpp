@@ -50,13 +50,6 @@ bool is_lost(const history::RunRecord& record, const std::string& node, Duration
   return now - came >= record.header.timers.node_lease_duration / 2 && !times_of(record, keeps_it_off).empty();
 }
 
-/// A bootstrapper whose disk failed from the pivot until the power went cannot know afterwards that it was done.
-bool may_not_have_noted(const history::RunRecord& record, Duration left, Duration back) {
-  const std::vector<Disturbance> cuts = times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::power_lost); });
-  const auto lasts_until_cut = [&](const Disturbance& mishap) { return mishap.begin <= left && overlaps(cuts, left, std::min(back, mishap.end + time_to_look(record))); };
-  return std::ranges::any_of(times_of(record, [](const history::FaultInterval& fault) { return is_mishap(fault) && fault.process == "skidpad_bootstrap"; }), lasts_until_cut);
-}
-
 /// By node; none while it is not ready.
 using ReadySince = std::map<std::string, std::optional<Duration>>;
 
@@ -107,7 +100,7 @@ ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
     if (here == temporary.contains(node)) continue;
     if (here) {
       if (!temporary.empty()) result.evidence.push_back("at " + describe(event.time) + " a temporary control plane was on " + node + " and on " + *temporary.begin());
-      if (hosts_itself && !may_not_have_noted(record, left->time, event.time)) result.evidence.push_back("at " + describe(event.time) + " a temporary control plane came back to " + node + ", and nothing had been lost");
+      if (hosts_itself) result.evidence.push_back("at " + describe(event.time) + " a temporary control plane came back to " + node + ", and nothing had been lost");
       began_again = began_again || !left_early.empty();
       left_early.clear();
       ready_beside.clear();

@@ -46,23 +46,6 @@ TEST(PivotedWhenReady, TellsGoodFromBad) {
   }
 }
 
-TEST(PivotedWhenReady, LetsItComeBackOnlyIfTheDiskFailedUntilThePowerWent) {
-  for (const int seconds_later : {3, 60}) {
-    testing::Story story;
-    story.record.header.timers = history::kubernetes();
-    story.event(pivot_event, "a", {{"temporary", 3}, {"ready", true}});
-    story.event(history::event_kind::fault_injected, "mishap", {{"fault_kind", "mishap_failing"}, {"process", "skidpad_bootstrap"}, {"targets", {"a"}}});
-    story.event(pivot_event, "a", {{"temporary", 0}, {"ready", true}});
-    story.event(history::event_kind::fault_healed, "mishap", Json::object());
-    story.wait(std::chrono::seconds(seconds_later));
-    story.event(history::event_kind::fault_injected, "cut", {{"fault_kind", "power_off"}, {"targets", {"a"}}});
-    story.wait(std::chrono::seconds(10));
-    story.event(pivot_event, "a", {{"temporary", 3}, {"ready", true}});
-    story.event(pivot_event, "a", {{"temporary", 0}, {"ready", true}});
-    EXPECT_EQ(check_pivoted_when_ready(story.record).verdict, seconds_later == 3 ? Verdict::pass : Verdict::fail);
-  }
-}
-
 TEST(PivotedWhenReady, FailsIfALeaseHasToRunOut) {
   for (const int seconds_later : {3, 16}) {
     testing::Story story;

@@ -3,15 +3,23 @@
 #include <fnmatch.h>
 
 #include <algorithm>
+#include <span>
 
 #include "harness/cluster/own_controller.hpp"
 #include "harness/fault/processes.hpp"
+#include "harness/runtime/joined.hpp"
 
 namespace skidpad::scenario {
 namespace {
 
 /// In the order of runtime::FileCall.
-constexpr std::string_view file_verbs[] = {"READ ", "WRITE ", "RENAME ", "REMOVE "};
+constexpr std::string_view file_verbs[] = {"READ", "WRITE", "RENAME", "REMOVE"};
+constexpr std::string_view methods[] = {"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"};
+constexpr std::size_t path_size_max = 500;  ///< after its first slash
+
+bool begins_with_one_of(std::span<const std::string_view> verbs, std::string_view text) {
+  return std::ranges::any_of(verbs, [text](std::string_view verb) { return text.starts_with(verb) && text.substr(verb.size()).starts_with(' '); });
+}
 
 Callee callee_of(const runtime::HttpRequest& request) {
   if (request.headers.get("Authorization").starts_with("AWS4")) return Callee::backup_store;
@@ -27,11 +35,9 @@ bool only_asks_etcd(const runtime::HttpRequest& request) {
 }
 
 bool is_call_pattern(std::string_view text) {
-  constexpr std::string_view methods[] = {"GET ", "HEAD ", "POST ", "PUT ", "PATCH ", "DELETE "};
-  constexpr std::size_t size_max = 501;
-  if (!is_file_call(text) && std::ranges::none_of(methods, [text](std::string_view method) { return text.starts_with(method); })) return false;
+  if (!is_file_call(text) && !begins_with_one_of(methods, text)) return false;
   text.remove_prefix(text.find(' ') + 1);
-  return text.starts_with('/') && text.size() <= size_max && text.find_first_not_of("-ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._~/%:*") == std::string_view::npos;
+  return text.starts_with('/') && text.size() - 1 <= path_size_max && text.find_first_not_of("-ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._~/%:*") == std::string_view::npos;
 }
 
 }  // namespace
@@ -43,12 +49,10 @@ ControllerCall describe_call(std::string process, const runtime::HttpRequest& re
 }
 
 ControllerCall describe_call(std::string process, runtime::FileCall call, const std::string& path) {
-  return {.process = std::move(process), .text = std::string(file_verbs[static_cast<std::size_t>(call)]) + path, .callee = Callee::disk, .is_write = call != runtime::FileCall::read};
+  return {.process = std::move(process), .text = std::string(file_verbs[static_cast<std::size_t>(call)]) + " " + path, .callee = Callee::disk, .is_write = call != runtime::FileCall::read};
 }
 
-bool is_file_call(std::string_view text) {
-  return std::ranges::any_of(file_verbs, [text](std::string_view verb) { return text.starts_with(verb); });
-}
+bool is_file_call(std::string_view text) { return begins_with_one_of(file_verbs, text); }
 
 std::string site_of_file(const std::string& path) {
   constexpr int folders_max = 3;  // deeper ones are named after pods and members
@@ -69,8 +73,8 @@ std::string site_of(const runtime::PromiseBase& awaited_by) {
 }
 
 language::TextRule call_pattern_rule() {
-  return {"^(?:GET|HEAD|POST|PUT|PATCH|DELETE|READ|WRITE|RENAME|REMOVE) /[-A-Za-z0-9._~/%:*]{0,500}$", is_call_pattern,
-          "an HTTP method in capitals and a path without a query, such as \"PATCH /api/v1/nodes/*\"; or READ, WRITE, RENAME or REMOVE and a file"};
+  static const std::string pattern = "^(?:" + runtime::joined(methods, "|") + "|" + runtime::joined(file_verbs, "|") + ") /[-A-Za-z0-9._~/%:*]{0," + std::to_string(path_size_max) + "}$";
+  return {pattern, is_call_pattern, "an HTTP method in capitals and a path without a query, such as \"PATCH /api/v1/nodes/*\"; or READ, WRITE, RENAME or REMOVE and a file"};
 }
 
 bool is_call_meant(const std::string& pattern, const ControllerCall& call) { return ::fnmatch(pattern.c_str(), call.text.c_str(), 0) == 0; }

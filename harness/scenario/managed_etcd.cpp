@@ -143,12 +143,12 @@ Task<bool> ManagedEtcd::look() {
     if (from.empty() || seen.status.leader == seen.status.header.member_id) from = address;
   }
   leader_node_.reset();
-  Json told;
+  const Json nobody_serves = {{"serves", false}, {"wanted", settings_.size}};
+  Json told = nobody_serves;
   std::size_t healthy = 0;
   if (from.empty()) {
     list_from_.clear();
     listed_.clear();
-    told = {{"serves", false}, {"wanted", settings_.size}};
   } else {
     auto list = co_await clients_[from]->member_list();
     if (!list) co_return true;
@@ -201,10 +201,16 @@ Task<bool> ManagedEtcd::look() {
     }
   }
   health_.healthy = restoring_ ? 0 : healthy;
+  // A restore may be over between two looks, and nobody has served during it.
+  if (!from.empty() && told_members_.contains("cluster_id") && runtime::text_at(told_members_, {"cluster_id"}) != runtime::text_at(told, {"cluster_id"})) tell_members(nobody_serves);
+  tell_members(std::move(told));
+  co_return true;
+}
+
+void ManagedEtcd::tell_members(Json told) {
   if (!runtime::bool_at(told, {"serves"}) && runtime::bool_at(told_members_, {"serves"})) members_before_ = told_members_["members"];
   if (told != told_members_) recorder_.event(now(), check::etcd_members_event, cluster_name, told);
   told_members_ = std::move(told);
-  co_return true;
 }
 
 /// It knows the first workers, all of which may have been replaced.
@@ -350,6 +356,7 @@ void ManagedEtcd::tell_status(const Json& object) {
   Json told = {{"available", available},
                {"ready", runtime::integer_at(object, {"status", "readyCount"})},
                {"phase", runtime::text_at(object, {"status", "phase"})},
+               {"generation", runtime::integer_at(object, {"metadata", "generation"})},
                {"paused", runtime::bool_at(object, {"spec", "paused"})},
                {"grace", runtime::text_at(object, {"spec", "recovery", "grace"})},
                {"may_recover", approved || runtime::bool_at(object, {"spec", "recovery", "autoRecover"})},

@@ -47,6 +47,7 @@ class ManagedEtcd {
   Task<bool> look_at_objects();
   /// Fields of the event etcd_pods; null if no API answers.
   Task<Json> list_objects();
+  void tell_members(Json told);
   void tell_status(const Json& object);
   /// What members had before a recovery, on their hosts' disks.
   Task<void> look_at_old_data(const Json& recovery);

@@ -92,8 +92,7 @@ class Timeline {
       const std::string title = spaced(phase.name);
       bar(phase.begin, phase.end, y_, height, std::string("style=\"fill:var(") + (index++ % 2 ? "--fill-2" : "--line") + ")\" stroke=\"var(--paper)\"", title + ": " + describe(phase.begin) + " to " + describe(phase.end));
       const double begin = x(phase.begin);
-      const std::string text = fitting(title, x(phase.end) - begin);
-      if (!text.empty()) add("<text class=\"small\" x=\"" + number(begin + 5) + "\" y=\"" + number(y_ + 14) + "\" pointer-events=\"none\">" + escape(text) + "</text>");
+      if (fitting(title, x(phase.end) - begin) == title) add("<text class=\"small\" x=\"" + number(begin + 5) + "\" y=\"" + number(y_ + 14) + "\" pointer-events=\"none\">" + escape(title) + "</text>");
     }
     y_ += height + 5;
   }
@@ -124,7 +123,7 @@ class Timeline {
       for (const history::Witness& witness : fault.witnesses) {
         if (!witness.independent) continue;
         const double at = x(witness.time);
-        add("<path d=\"M" + number(at) + " " + number(y_ + height - 7) + "l4 7h-8z\" style=\"fill:var(--ink)\"><title>" + escape("witness " + witness.name + (witness.confirmed ? " confirms: " : " denies: ") + witness.evidence + " (" + describe(witness.time) + ")") + "</title></path>");
+        add("<path d=\"M" + number(at) + " " + number(y_ + height - 3) + "l4 7h-8z\" style=\"fill:var(--ink)\"><title>" + escape("witness " + witness.name + (witness.confirmed ? " confirms: " : " denies: ") + witness.evidence + " (" + describe(witness.time) + ")") + "</title></path>");
       }
       fault_marks_.push_back(x(fault.injected));
       y_ += height + 5;

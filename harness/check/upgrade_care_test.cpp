@@ -61,6 +61,18 @@ TEST(UpgradeCare, ExchangesTheApiServerFirstThatIsDown) {
   EXPECT_EQ(exchanges("kube-apiserver/x/1", 0s), Verdict::pass);
 }
 
+TEST(UpgradeCare, HearsLateOfAnExchangeWhileAnApiServerHangs) {
+  const auto exchanges_while = [](const char* process) {
+    CareStory story;
+    story.begins().told(history::event_kind::fault_injected, "hang", {{"fault_kind", "stop_process"}, {"process", process}, {"targets", {"y"}}, {"effects", {"process_frozen"}}});
+    story.told(instance_event, "kube-apiserver/x/1", {{"version", "v1.32.1"}, {"ready", true}, {"runs", false}}).later(1s);
+    story.told(history::event_kind::fault_healed, "hang", Json::object()).later(5min);
+    return story.told(instance_event, "kube-apiserver/y/2", {{"version", "v1.32.1"}}).later(1min).told(instance_event, "kube-apiserver/x/1", {{"gone", true}}).verdict();
+  };
+  EXPECT_EQ(exchanges_while("kube_apiserver"), Verdict::pass);
+  EXPECT_EQ(exchanges_while("kube_scheduler"), Verdict::fail);
+}
+
 TEST(UpgradeCare, LeavesNoComponentOut) {
   const char* const both = R"({"going_to":"v1.32.2","components":[{"name":"version-operator"},{"name":"kubelet"}]})";
   EXPECT_EQ(CareStory().says(both).says(R"({"going_to":"v1.32.2","components":[{"name":"version-operator"}]})").verdict(), Verdict::fail);

@@ -125,11 +125,16 @@ void print_unseen(const std::vector<Scenario>& scenarios, const explore::Explora
 
 }  // namespace
 
+std::chrono::seconds time_for(const ExploreCommand& command) {
+  if (!command.time) return command.runs == 0 ? std::chrono::seconds(std::chrono::minutes(10)) : std::chrono::years(1);
+  const auto time = language::parse_duration(*command.time);
+  if (!time.value) throw UsageError("--for: " + time.wrong + "; expected a time such as 30m");
+  return std::chrono::duration_cast<std::chrono::seconds>(*time.value);
+}
+
 int explore_scenarios(const Installation& installation, const ExploreCommand& command) {
   explore::ExploreOptions options;
-  const auto time = language::parse_duration(command.time);
-  if (!time.value) throw UsageError("--for: " + time.wrong + "; expected a time such as 30m");
-  options.time = std::chrono::duration_cast<std::chrono::seconds>(*time.value);
+  options.time = time_for(command);
   const bool is_simulated = command.driver == scenario::DriverName::sim;
   if (is_simulated && command.assets.any()) throw UsageError("--assets, --component, --hollow-nodes: need --driver=process; the simulator runs skidpad's own components");
   const TrialHome home = is_simulated ? in_simulator(command.profile) : on_processes(installation, command.profile, command.assets, command.out + "/trial");

@@ -13,7 +13,7 @@ namespace skidpad::cli {
 
 struct ExploreCommand {
   std::vector<std::string> scenarios;  ///< names or files; empty: all that are bundled
-  std::string time = "10m";
+  std::optional<std::string> time;
   std::uint64_t seed = 1;
   scenario::DriverName driver = scenario::DriverName::sim;
   AssetOptions assets;                 ///< of driver `process`
@@ -26,6 +26,9 @@ struct ExploreCommand {
   std::string out = "run/explore";
   bool quiet = false;
 };
+
+/// Without `time` ten minutes, or as long as its `runs` take. Throws UsageError.
+std::chrono::seconds time_for(const ExploreCommand& command);
 
 /// Exit code: 0 if nothing failed, 1 for findings, 2 if nothing could be tried.
 int explore_scenarios(const Installation& installation, const ExploreCommand& command);

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/cli/command_testing.hpp"
+#include "harness/cli/explore_command.hpp"
 
 namespace skidpad::cli::testing {
 namespace {
@@ -20,6 +21,12 @@ TEST(Explore, EndsWithTheFirstFindingIfAskedTo) {
   const Outcome found = run_skidpad(scratch, {"explore", "pods-outlive-restore", "--for=1h", "--until-found", "--jobs=1", "--quiet", "--out=" + scratch.path("found")});
   EXPECT_EQ(found.code, 1) << found.error;
   EXPECT_NE(found.out.find("FOUND  no_unknown_pod_runs\n  in       pods-outlive-restore, as it is\n"), std::string::npos) << found.out;
+}
+
+TEST(Explore, HasTimeForAllRunsThatAreAskedFor) {
+  EXPECT_EQ(time_for({}), std::chrono::minutes(10));
+  EXPECT_GT(time_for({.runs = 10'000}), std::chrono::days(30));
+  EXPECT_EQ(time_for({.time = "5m", .runs = 10'000}), std::chrono::minutes(5));
 }
 
 TEST(Explore, SaysAtOnceThatAScenarioIsNotForTheSimulator) {

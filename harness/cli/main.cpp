@@ -183,7 +183,7 @@ void add_upgrade(CLI::App& app, Verbs& verbs, const cli::Installation& installat
 void add_explore(CLI::App& app, Verbs& verbs, const cli::Installation& installation, cli::ExploreCommand& command, cli::ShrinkCommand& shrinking) {
   CLI::App* explore = app.add_subcommand("explore", "vary scenarios at random, and reduce each failure to the faults it needs");
   explore->add_option("scenario", command.scenarios, "names or files; default: all bundled ones");
-  explore->add_option("--for", command.time, "how long to search, such as 30m");
+  explore->add_option("--for", command.time, "how long to search, such as 30m; default: 10m, or as long as --runs takes");
   explore->add_option("--runs", command.runs, "stop after this many runs");
   explore->add_flag("--until-found", command.until_found, "stop at the first finding, once it has been reduced");
   explore->add_option("--shrink-runs", command.shrink_runs, "at most this many runs to reduce a finding; default: 150 on the simulator, 24 with processes");

@@ -109,8 +109,12 @@ Task<std::set<std::string>> Checkpointer::beginners(const Look& look, const std:
 Task<std::set<std::string>> Checkpointer::stand_ins(const Look& look, const std::map<std::string, Stored>& stored) {
   std::set<std::string> found;
   for (const auto& [key, checkpoint] : stored) {
-    const auto port = checkpoint.active && !look.api_parents.contains(key) ? shared_port(checkpoint.manifest) : std::nullopt;
+    const auto port = look.api_parents.contains(key) ? std::nullopt : shared_port(checkpoint.manifest);
     if (!port) continue;
+    // After a power cut only a copy brings an API server back.
+    const auto succeeds_without_copy = [&](const auto& parent) { return parent.second != nullptr && shared_port(*parent.second) == port && look.running.pods.contains(parent.first) && !stored.contains(parent.first); };
+    if (entries_.at(key).has_served && std::ranges::any_of(look.api_parents, succeeds_without_copy)) found.insert(key);
+    if (!checkpoint.active) continue;
     bool is_succeeded = false;
     for (const auto& [successor, pod] : look.api_parents) {
       if (pod == nullptr || shared_port(*pod) != port) continue;

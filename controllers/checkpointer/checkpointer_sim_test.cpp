@@ -162,6 +162,17 @@ TEST_F(CheckpointerTest, CheckpointsARunningParentWithinTwoLooksAndKeepsItsOwnCo
   EXPECT_EQ(secret_on_disk(inactive_file), "one");
 }
 
+TEST_F(CheckpointerTest, DoesNotStayWithAnApiServerThatOnlyRefuses) {
+  std::optional<runtime::Endpoint> first;  // as a balancer leads each connection to one server
+  api.refuse = [&first](const runtime::HttpRequest& request) {
+    first = first.value_or(request.remote);
+    return request.remote == *first ? 403 : 0;
+  };
+  start_checkpointer();
+  run_for(20s);
+  EXPECT_TRUE(inactive());
+}
+
 TEST_F(CheckpointerTest, APodThatNeverRanHereIsNoReason) {
   kill_parent("kube-apiserver-x");
   start_checkpointer();
@@ -240,6 +251,26 @@ TEST_F(CheckpointerTest, KeepsTheCopyBeyondTheGraceUntilTheNextParentServes) {
   EXPECT_TRUE(active()) << "it runs and does not serve";
   run_for(15s);
   EXPECT_FALSE(active());
+}
+
+TEST_F(CheckpointerTest, KeepsTheCopyBeyondTheGraceUntilTheNextParentHasOne) {
+  const std::string name = "kube-apiserver-x";
+  Json pod = parent(name), next = parent("kube-apiserver-y");
+  pod["spec"]["containers"][0]["command"] = next["spec"]["containers"][0]["command"] = Json::array({"kube-apiserver", "--secure-port=6443", "--permit-port-sharing=true"});
+  api.put(client::types::pods, pod);
+  start_checkpointer();
+  run_for(10s);
+  api.refuse = [](const runtime::HttpRequest& request) { return request.path().find("/secrets/") == std::string_view::npos ? 0 : 500; };
+  kill_parent(name);
+  api.erase(client::types::pods, "kube-system/" + name);
+  api.put(client::types::pods, next);
+  world.register_program("begin-slowly", begin_slowly);
+  record(next, *start("node", "begin-slowly"), false);
+  run_for(120s);
+  EXPECT_TRUE(inactive()) << "the next one serves, and its Secret cannot be read";
+  api.refuse = nullptr;
+  run_for(15s);
+  EXPECT_FALSE(inactive());
 }
 
 TEST_F(CheckpointerTest, KeepsTheCopyOfTheLastApiServerUntilOneIsReadyElsewhere) {

@@ -56,6 +56,7 @@ Task<void> Observer::ask_api(Look& look) {
   here.field_selector = "spec.nodeName=" + settings_.node_name;
   auto listed = co_await client_.list_all(client::types::pods, std::move(here));
   if (!listed) {
+    client_.reconnect();  // behind the balancer there may be one that serves
     look.doubt = listed.error().message;
     look.api_parents = trusted_parents_;
     co_return;

@@ -84,8 +84,8 @@ ConductResult check_pivoted_when_ready(const history::RunRecord& record) {
   const auto keep = [&] { std::move(left_early.begin(), left_early.end(), std::back_inserter(result.evidence)), left_early.clear(); };
   for (const history::Event& event : record.events) {
     if (history::is_cleanup(event)) break;
-    if (event.kind == history::event_kind::fault_injected && temporary.empty()) keep();
     const history::Effects effects = history::effects_of(event);
+    if (effects.has_any({history::Effect::power_lost, history::Effect::disk_lost}) && temporary.empty()) keep();
     if (effects.has(history::Effect::disk_lost) && !effects.has(history::Effect::machine_gone)) hosts_itself = false;
     if (event.kind != pivot_event) continue;
     if (!temporary.empty() && result.evidence.empty()) judge_wait(record, ready_since, came, event.time, result.evidence);

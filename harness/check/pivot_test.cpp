@@ -46,6 +46,14 @@ TEST(PivotedWhenReady, TellsGoodFromBad) {
   }
 }
 
+TEST(PivotedWhenReady, LetsItBeginAgainAfterAFaultThatCannotBringItBack) {
+  testing::Story story;
+  for (const int temporary : {3, 0}) story.event(pivot_event, "a", {{"temporary", temporary}, {"ready", false}});
+  story.event(history::event_kind::fault_injected, "mishap", {{"fault_kind", "mishap_frozen"}, {"process", "skidpad_bootstrap"}, {"targets", {"a"}}});
+  for (const int temporary : {3, 0}) story.event(pivot_event, "a", {{"temporary", temporary}, {"ready", true}});
+  EXPECT_EQ(check_pivoted_when_ready(story.record).verdict, Verdict::pass);
+}
+
 TEST(PivotedWhenReady, FailsIfALeaseHasToRunOut) {
   for (const int seconds_later : {3, 16}) {
     testing::Story story;

@@ -223,7 +223,7 @@ class Runner::Run {
     if (recovered) co_await await_controllers();
     if (recovered) co_await await_replacement();
     // A healer that was held back has only now taken a worker away that its owner wants replaced.
-    if (recovered && run_.view->is_replacing() && !steady_state_.missing().empty()) recovered = co_await steady_state_.regain(due, healed, Instant::max());
+    if (recovered && !steady_state_.missing().empty()) recovered = co_await steady_state_.regain(due, healed, Instant::max());
     co_await workload::scrape_once(run_.runtime, run_.recorder, run_.start, scraper_);  // what the controllers have counted since the last time
     was_replacing_ = run_.view->is_replacing();
     phase("steady_state_after");

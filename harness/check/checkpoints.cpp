@@ -81,6 +81,7 @@ class Stories {
     const std::string parent = text_at(event.fields, {"parent"}), copy = text_at(event.fields, {"copy"});
     story.ran_in_grace = parent == "gone" && (story.ran_in_grace || copy == "active");
     if (!is_api_server_ready()) none_ready_until_ = event.time;
+    if (are_old_copies_needed()) needed_until_ = event.time;
     const bool is_ready = parent == "ready" || runtime::bool_at(event.fields, {"ready"});
     // Its checkpointer may have heard of another API server before us.
     if (is_ready && is_api_server(event.subject)) std::erase_if(last_ones_removed_, [&](const auto& removal) { return event.time - removal.second <= heard_late_max; });
@@ -314,8 +315,11 @@ class Stories {
       return is_api_server(story.first) && (could_serve || (other.ready_until && now - *other.ready_until <= grace_));
     });
   }
-  /// The copies of API servers were all there is, until lately.
-  bool was_needed(const std::string& pod, Duration now) const { return is_api_server(pod) && (!is_api_server_ready() || now - none_ready_until_ <= longest_kept()); }
+  /// The copies of API servers that have gone are all that serves, or all that would on a node after a power cut.
+  bool are_old_copies_needed() const {
+    return !is_api_server_ready() || std::ranges::any_of(stories_, [](const auto& story) { return is_api_server(story.first) && story.second.ever_seen && !story.second.gone_since && !story.second.copied; });
+  }
+  bool was_needed(const std::string& pod, Duration now) const { return is_api_server(pod) && (are_old_copies_needed() || now - needed_until_ <= longest_kept()); }
 
   void judge_wrongs(const std::string& pod, ParentStory& story, const std::set<std::string>& wrongs, Duration now) {
     std::erase_if(story.wrong_since, [&](const auto& wrong) {
@@ -393,6 +397,7 @@ class Stories {
   std::map<std::string, history::Event> frozen_;  ///< faults that last, by id
   std::multimap<std::string, std::string> off_;   ///< nodes without power, by fault
   Duration none_ready_until_{};                   ///< of the API servers
+  Duration needed_until_{};                       ///< their old copies
   std::set<std::string> lossy_;  ///< faults that lose or delay packets, while they last
   std::optional<Duration> powered_on_;  ///< when a node was last
   std::optional<Duration> powered_on_before_;

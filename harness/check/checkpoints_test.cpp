@@ -38,6 +38,8 @@ TEST(CheckpointsFollow, TellsGoodFromBad) {
       {"never removed", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}}},
       {"the last API server's stays until another is Ready", Verdict::pass,
        {{0, "ready", "inactive", nullptr, api_server}, {10, "gone", "active", nullptr, api_server}, {150, "ready", "inactive", nullptr, "kube-system/kube-apiserver-y"}, {155, "gone", "none", nullptr, api_server}}},
+      {"an API server's stays until the next has one", Verdict::pass,
+       {{0, "ready", "inactive", nullptr, api_server}, {0, "ready", "inactive", nullptr, "kube-system/kube-apiserver-z"}, {10, "gone", "active", nullptr, api_server}, {20, "there", "none", nullptr, "kube-system/kube-apiserver-y"}, {150, "ready", "inactive", nullptr, "kube-system/kube-apiserver-y"}, {155, "gone", "none", nullptr, api_server}}},
       {"an API server's stays though another is Ready", Verdict::fail,
        {{0, "ready", "inactive", nullptr, api_server}, {10, "gone", "active", nullptr, api_server}, {20, "ready", "inactive", nullptr, "kube-system/kube-apiserver-y"}, {155, "gone", "none", nullptr, api_server}}},
       {"made for a pod that never asked", Verdict::fail, {{0, "unknown", "inactive"}}},

@@ -47,4 +47,4 @@ blast_radius:
 expect:
   guarantees: [checkpoints_follow, checkpoints_settled, nothing_left_behind]
 
-deadline: "15x node_monitor_grace_period"
+deadline: "10m"

@@ -20,6 +20,8 @@ void judge_handover(const history::RunRecord& record, const history::Event& look
   const Duration late = record.header.timers.leader_lease_duration / 2 + heard_late_max;
   // Of one that had to start again nobody can tell which Leases it holds, and a living leader must not lose its own.
   if (overlaps(times_of(record, [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::power_lost) && fault.is_on(look.subject); }), Duration::zero(), left)) return;
+  // They run on, and lead, for as long as their kubelet hangs.
+  if (overlaps(times_of(record, [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent) && fault.is_on(look.subject); }), last_look_before(look), left + late)) return;
   // It frees the Leases by one try, and no harm is done if that fails, or if it has ended before.
   const Duration may_have_ended = last_look_before(look) - record.header.timers.kubelet_restart_delay - heard_late_max;
   if (overlaps(times_of(record, [](const history::FaultInterval& fault) { return fault.process == "skidpad_bootstrap"; }), may_have_ended, left + late)) return;

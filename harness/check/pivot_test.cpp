@@ -113,6 +113,22 @@ TEST(PivotedWhenReady, LetsALeaseRunOutIfTheBootstrapperEndedJustBefore) {
   }
 }
 
+TEST(PivotedWhenReady, LetsALeaseRunOutIfItsHolderCouldNotBeEnded) {
+  for (const auto& [node, verdict] : {std::pair("a", Verdict::pass), std::pair("b", Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers = history::kubernetes();
+    story.event(history::event_kind::fault_injected, "hang", {{"fault_kind", "stop_process"}, {"process", "kubelet"}, {"targets", {node}}, {"effects", {"node_silent", "process_frozen"}}});
+    story.wait(std::chrono::seconds(1));
+    for (const int temporary : {3, 0}) story.event(pivot_event, "a", {{"temporary", temporary}, {"ready", true}});
+    for (const char* holder : {"temporary", "own"}) {
+      story.event("object", "Lease/kube-system/kube-scheduler", {{"holder", holder}});
+      story.wait(std::chrono::seconds(16));
+    }
+    story.event(history::event_kind::fault_healed, "hang", Json::object());
+    EXPECT_EQ(check_pivoted_when_ready(story.record).verdict, verdict) << node;
+  }
+}
+
 TEST(PivotedWhenReady, WaitsForALostNodeOnlySoLong) {
   for (const int seconds : {5, 30, 300}) {
     testing::Story story;

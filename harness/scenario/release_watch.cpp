@@ -110,7 +110,7 @@ runtime::Task<void> ReleaseWatch::run() {
   co_await tasks.join();
 }
 
-std::string ReleaseWatch::unsettled() const {
+std::string ReleaseWatch::unsettled(bool is_etcd_whole) const {
   if (versions_ == nullptr) return "";
   const ObjectPointer object = versions_->store().find(cluster::cluster_version_name);
   if (object == nullptr) return "no ClusterVersion";
@@ -119,7 +119,9 @@ std::string ReleaseWatch::unsettled() const {
   if (client::condition_status(*object, "Progressing") != "True") {
     // What stands in its way for the moment will not for long; a release that is refused for good, or was taken back, leaves the cluster upgradeable.
     const bool waits = text_at(*object, {"spec", "desired"}) != text_at(*object, {"status", "version"}) && client::condition_status(*object, "Upgradeable") != "True";
-    const bool rests = runtime::bool_at(*object, {"spec", "paused"}) || runtime::bool_at(*object, {"spec", "cancel"}) || !text_at(*object, {"status", "failure"}).empty();
+    const bool is_held = runtime::bool_at(*object, {"spec", "paused"}) || runtime::bool_at(*object, {"spec", "cancel"});
+    if (is_etcd_whole && !is_held && runtime::bool_at(*object, {"status", "etcd", "halted"})) return "the upgrade of etcd is halted, and all members are well";
+    const bool rests = is_held || !text_at(*object, {"status", "failure"}).empty();
     for (const auto& [node, release] : newcomers_) {
       if (!rests && release != text_at(*object, {"status", "version"})) return node + " has joined with another release";
     }

@@ -21,7 +21,7 @@ class ReleaseWatch {
   /// Until stopped.
   runtime::Task<void> run();
   /// What the version operator is busy with, or "": it knows the newest wish, and no upgrade is under way.
-  std::string unsettled() const;
+  std::string unsettled(bool is_etcd_whole) const;
 
  private:
   void tell_pod(const client::ObjectPointer& pod, bool gone);

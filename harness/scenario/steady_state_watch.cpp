@@ -33,7 +33,7 @@ std::vector<SteadyStateWatch::Condition> SteadyStateWatch::look() const {
 SteadyStateWatch::Condition SteadyStateWatch::look_at_release() const {
   Condition condition;
   condition.name = "release_settled";
-  condition.observed = run_.releases->unsettled();
+  condition.observed = run_.releases->unsettled(run_.view->etcd().healthy >= run_.view->etcd().wanted);
   condition.ok = condition.observed.empty();
   if (condition.ok) condition.observed = "no upgrade is under way";
   condition.expected = "no upgrade under way";

@@ -11,7 +11,7 @@ topology:
   control_plane: 1
   workers: 0
   hosting: self_hosted
-  certificate_lifetime: "24h"
+  certificate_lifetime: "10h"
 
 steady_state:
   hold: "5s"
@@ -24,7 +24,7 @@ faults:
   - at: "2s"
     kind: power_off
     target: all_nodes
-    duration: "30h"
+    duration: "11h"
 
 mishaps:
   - process: skidpad_bootstrap
@@ -37,6 +37,7 @@ blast_radius:
   roles: [control_plane, etcd, worker]
 
 expect:
+  recovered_within: "11h9m"
   guarantees: [nothing_left_behind]
 
-deadline: "31h"
+deadline: "12h"

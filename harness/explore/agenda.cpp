@@ -2,7 +2,17 @@
 
 #include <algorithm>
 
+#include "harness/explore/rounds.hpp"
+
 namespace skidpad::explore {
+namespace {
+
+bool can_have_past(const scenario::Scenario& scenario, const Survey& as_written) {
+  constexpr Work work_max = 2'000'000;  // of four scenarios in five
+  return as_written.work <= work_max && scenario.mishaps.empty() && is_again_possible(scenario.faults) && !has_hard_day(scenario.faults);
+}
+
+}  // namespace
 
 std::optional<Turn> Agenda::next() {
   constexpr std::size_t sweeps_unheard_max = 32;  // so many can run at once; what they show counts that much later
@@ -13,6 +23,8 @@ std::optional<Turn> Agenda::next() {
   }
   if (!take_in_all_but(guided_ == 0 ? 0 : sweeps_unheard_max)) return std::nullopt;
   if (guided_ == 0) turns_.prefer(guide_.by_novelty());
+  had_past_last_ = guided_ > 0 && !had_past_last_ && !without_past_.empty();
+  if (had_past_last_) return turns_.with_a_past(*without_past_.extract(without_past_.begin()).mapped());
   const std::size_t beat = guided_++ % 4;  // variations, mishaps, blows, mishaps
   if (beat == 0) return turns_.next();
   if (auto blows = beat == 2 ? blows_.next() : std::nullopt) return Turn{.scenario = blows->first, .number = guided_, .blows = std::move(blows->second)};
@@ -30,6 +42,7 @@ bool Agenda::take_in_all_but(std::size_t count) {
         guide_.learn(*turn.scenario, *turn.sweep, turn.sweep->aims.at(aim), std::move(survey));
         continue;
       }
+      if (can_have_past(*turn.scenario, survey)) without_past_.emplace(survey.work, turn.scenario);
       blows_.learn(*turn.scenario, survey);
       guide_.learn(*turn.scenario, std::move(survey));
     }

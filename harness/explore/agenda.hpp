@@ -1,9 +1,11 @@
 /// @file agenda.hpp
 /// What an exploration does next: all scenarios as they are written; then, by what these runs have shown, turns of variations, of mishaps and of blows.
+/// Between them each scenario that is not too costly has one run with a past, since the turns of variations come to few.
 /// Promise: the same turns in the same order, however many run at once and whichever ends first.
 #pragma once
 
 #include <deque>
+#include <map>
 
 #include "harness/explore/blow_guide.hpp"
 #include "harness/explore/mishap_guide.hpp"
@@ -36,6 +38,8 @@ class Agenda {
   MishapGuide guide_;
   BlowGuide blows_;
   std::deque<Lesson> lessons_;  ///< in the order of their turns
+  std::multimap<Work, const scenario::Scenario*> without_past_;  ///< by the cost of their runs as written
+  bool had_past_last_ = false;
   std::size_t guided_ = 0;      ///< turns since those as written
 };
 

@@ -125,7 +125,8 @@ std::vector<Fault> faults_of(Day day, const Scenario& scenario, Random& random) 
     case Day::handovers: return at_each_write("stop_at_each_write", scenario, random);
     case Day::lost_answers: return lost_answers(scenario, random);
     case Day::absences:
-    case Day::much_later: return {};
+    case Day::much_later:
+    case Day::with_a_past: return {};
     case Day::bad: break;
   }
   return bad_day(scenario, random);
@@ -141,6 +142,7 @@ std::string_view name_of(Day day) {
     case Day::lost_answers: return "a day of lost answers and wrong clocks";
     case Day::absences: return "a day of absences";
     case Day::much_later: return "much later";
+    case Day::with_a_past: return "with a past";
     case Day::bad: break;
   }
   return "a bad day";

@@ -35,6 +35,8 @@ class Turns {
   /// Both outlive it. @param varied  at least one. @param unvaried  are only run as written, after all others
   Turns(const std::vector<scenario::Scenario>& varied, const std::vector<scenario::Scenario>& unvaried, std::uint64_t seed);
   Turn next();
+  /// Out of turn: a single run, of Day::with_a_past.
+  Turn with_a_past(const scenario::Scenario& scenario) { return {.scenario = &scenario, .number = turns_++, .days = {Day::with_a_past}, .ends_with_days = true, .work = 1}; }
   bool is_next_as_written() const { return rounds_ == 0 || (!waiting_.empty() && waiting_.back().is_as_written()); }
   /// After the turns as written: the first of these come to their later rounds before the last have had their first, and those not named come last. Without
   /// any nothing changes.

@@ -119,6 +119,7 @@ std::optional<Variation> Varier::on(Day day, Random& random, std::vector<std::st
   variation.last_steps = std::move(last_steps);
   if (day == Day::absences) return changed(std::move(variation), &Varier::absences, random);
   if (day == Day::much_later) return changed(std::move(variation), &Varier::again_much_later, random);
+  if (day == Day::with_a_past) return changed(std::move(variation), &Varier::with_a_past, random);
   // What a wrong clock has written down shows when it is right again.
   if (day == Day::lost_answers) variation = changed(variation, &Varier::again_in_a_minute, random).value_or(variation);
   const std::vector<std::size_t> begins = begins_of_rounds(base_.scenario.faults);
@@ -215,6 +216,18 @@ std::string Varier::again_much_later(Variation& variation, Random& random) const
   scenario.deadline = rounded(resolved(scenario.deadline) + resolved(scenario.give_up_after.value()));
   add_round(scenario, round_, timer_value_(language::Timer::node_monitor_grace_period) / 5);
   return "again after " + language::to_text(skip->settings.span("by").value()) + ", skipped";
+}
+
+/// What the hiccup leaves behind differs from node to node, which a repetition alone would not bring about.
+std::string Varier::with_a_past(Variation& variation, Random& random) const {
+  Scenario& scenario = variation.scenario;
+  const std::optional<Fault> hiccup = is_again_possible(round_) ? hiccup_for(scenario, timer_value_) : std::nullopt;
+  if (!hiccup) return again_much_later(variation, random);
+  scenario.faults = {*hiccup};
+  scenario.deadline = rounded(resolved(scenario.deadline) + resolved(hiccup->duration.value()));
+  add_round(scenario, round_, std::max(2 * timer_value_(language::Timer::node_monitor_grace_period), resolved(round_.front().at.value_or(TimeSpan()))));
+  const std::string again = again_much_later(variation, random);
+  return "after " + language::to_text(hiccup->target) + " was away for a moment" + (again.empty() ? "" : "; " + again);
 }
 
 /// With quick timers every wait of a controller is over by then, and a date that a wrong clock wrote down has not come yet.

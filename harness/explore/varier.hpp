@@ -60,6 +60,7 @@ class Varier {
   std::optional<Variation> with_other_end(const Variation& from, runtime::Random& random) const;
   std::string again(Variation& variation, runtime::Random& random) const;
   std::string again_much_later(Variation& variation, runtime::Random& random) const;
+  std::string with_a_past(Variation& variation, runtime::Random& random) const;
   std::string again_in_a_minute(Variation& variation, runtime::Random& random) const;
   std::string again_after(Duration calm, Variation& variation, runtime::Random& random) const;
   std::string again_within(Duration calm_max, Variation& variation, runtime::Random& random) const;

@@ -18,8 +18,8 @@ struct ParentStory {
   std::string node;
   history::Event seen;                          ///< the last look at it
   std::map<std::string, Duration> wrong_since;  ///< by what must not last
-  std::optional<Duration> gone_since, unseen_since, ready_until;
-  Duration perhaps_gone_since{};                ///< nobody answered us from then until it was gone
+  std::optional<Duration> gone_since, leaving_since, unseen_since, ready_until;
+  Duration perhaps_gone_since{};                ///< from then until it was gone it was being deleted, or nobody answered us
   std::optional<Duration> surely_gone_since;    ///< without an outage of the API since, in which no grace passes
   std::optional<Duration> denied_since;         ///< by an API server after a long silence in which its copy was begun
   bool ran_in_grace = false;                    ///< its copy did, since it was gone
@@ -100,8 +100,10 @@ class Stories {
     if (parent == "ready" || parent == "there" || parent == "bound") story.gone_since.reset();
     else if (parent != "unseen" && !story.gone_since) {
       story.gone_since = event.time;
-      story.perhaps_gone_since = story.unseen_since.value_or(event.time);
+      story.perhaps_gone_since = std::min(story.unseen_since.value_or(event.time), story.leaving_since.value_or(event.time));
     }
+    if (event.fields.contains("leaves")) story.leaving_since = story.leaving_since.value_or(event.time);
+    else if (parent != "unseen") story.leaving_since.reset();
     if (!story.gone_since || parent == "unseen") story.surely_gone_since.reset();
     else if (!story.surely_gone_since) story.surely_gone_since = event.time;
     const bool is_grace_running = is_checkpointer(event.subject) && story.gone_since < event.time;  // its copy always runs, so no silence begins it

@@ -429,5 +429,21 @@ TEST(CheckpointsFollow, DatesNoCopyByALookThatHung) {
   }
 }
 
+TEST(CheckpointsFollow, APodThatIsBeingDeletedMayBeGoneBeforeWeHearOfIt) {
+  for (const bool leaves : {true, false}) {
+    testing::Story story;
+    story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    Json look = {{"node", "n"}, {"parent", "ready"}, {"copy", "inactive"}, {"data", "whole"}};
+    if (leaves) look["leaves"] = true;
+    story.event(checkpoint_event, "kube-system/a", look);
+    story.wait(std::chrono::seconds(3));
+    story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "gone"}, {"copy", "inactive"}, {"data", "whole"}});
+    story.wait(std::chrono::seconds(50));
+    story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "gone"}, {"copy", "none"}, {"data", "none"}});
+    story.end();
+    EXPECT_EQ(check_checkpoints_follow(story.record).verdict, leaves ? Verdict::pass : Verdict::fail);
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

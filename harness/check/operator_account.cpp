@@ -212,7 +212,10 @@ std::vector<Duration> backups_seen(const history::RunRecord& record) {
   std::vector<Duration> times;
   for (const Event& event : record.events) {
     if (event.kind != etcd_backups_event) continue;
-    for (const Json& object : list_at(event.fields, {"objects"})) {
+    const Json& objects = list_at(event.fields, {"objects"});
+    // A name that a clock ahead has given, and that was pruned since, comes again when its time does.
+    if (!objects.empty()) std::erase_if(known, [&](const std::string& name) { return std::ranges::none_of(objects, [&](const Json& object) { return text_at(object, {"name"}) == name; }); });
+    for (const Json& object : objects) {
       const std::string name = text_at(object, {"name"});
       if (!bool_at(object, {"whole"}) || !known.insert(name).second) continue;
       if (claimed.contains(name) || !overlaps(disturbed, event.time - heard_late_max, event.time)) times.push_back(event.time);

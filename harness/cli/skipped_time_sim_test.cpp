@@ -94,6 +94,16 @@ TEST(SkippedTime, ShowsAMistakeOfAgeWithEqualBytesForkedOrNot) {
   EXPECT_EQ(results[1].digest, explore::try_from_start({later}, options).digest);
 }
 
+TEST(SkippedTime, APastIsAHiccupOfOneTargetAndTheSameFaultsLongBefore) {
+  const scenario::Scenario zone = scenario::load_scenario(conformance("zone-away"));
+  runtime::Random random(1);
+  const scenario::Scenario aged = explore::Varier(zone, explore::plan_trial(zone, {}).timer_value).on(explore::Day::with_a_past, random).value().scenario;
+  std::vector<std::string> faults;
+  for (const scenario::Fault& fault : aged.faults) faults.push_back(std::string(fault.when ? "then " : "") + language::to_text(fault.target));
+  EXPECT_EQ(faults, (std::vector<std::string>{"worker_0", "then worker_0", "worker_1", "then all_nodes", "then worker_0", "worker_1"}));
+  EXPECT_TRUE(aged.faults.at(3).skips_time());
+}
+
 TEST(SkippedTime, ShrinksToWhatAFailureNeeds) {
   const scenario::Scenario failing = a_week_later();
   explore::Shrinker shrinker(failing, explore::plan_trial(failing, {}).timer_value);

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/explore/agenda.hpp"
+#include "harness/explore/disturbances.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::explore {
@@ -82,6 +83,24 @@ TEST(Agenda, IsTheSameWithAnyNumberOfJobs) {
   EXPECT_EQ(agenda_with_jobs(5), alone);
   EXPECT_TRUE(alone[2].starts_with("written-"));
   EXPECT_GT(std::ranges::count_if(alone, [](const std::string& turn) { return turn.starts_with("sweep-"); }), 40);
+}
+
+TEST(Agenda, GivesEachScenarioThatIsNotTooCostlyOnePastTheCheapestFirst) {
+  std::vector<scenario::Scenario> scenarios(3);
+  for (scenario::Scenario& scenario : scenarios) scenario.faults = {optional_fault("power_off", "one_worker")};
+  constexpr Work costs[] = {900'000, 9'000'000, 300'000};
+  const std::vector<scenario::Scenario> none;
+  Agenda agenda(scenarios, none, 7);
+  std::vector<std::ptrdiff_t> with_past;
+  for (int count = 0; count < 30; ++count) {
+    const Turn turn = agenda.next().value();
+    Survey survey = survey_of_lines(1, 80);
+    survey.work = costs[turn.scenario - scenarios.data()];
+    agenda.learn(turn, 0, std::move(survey));
+    agenda.ended(turn);
+    if (turn.days == std::vector{Day::with_a_past}) with_past.push_back(turn.scenario - scenarios.data());
+  }
+  EXPECT_EQ(with_past, (std::vector<std::ptrdiff_t>{2, 0}));
 }
 
 TEST(CallSurvey, KeepsTheFirstCallAfterAFaultAndTheLastBeforeAStep) {

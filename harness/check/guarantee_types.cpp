@@ -10,6 +10,7 @@
 #include "harness/check/checkpoints.hpp"
 #include "harness/check/control_plane.hpp"
 #include "harness/check/controllers_up.hpp"
+#include "harness/check/dark_zone.hpp"
 #include "harness/check/data_audit.hpp"
 #include "harness/check/defragmentation.hpp"
 #include "harness/check/disruption_budget.hpp"
@@ -107,6 +108,7 @@ std::span<const GuaranteeType* const> guarantee_types() {
       &owner_heeded,
       &machines_match_nodes,
       &disruption_budget_kept,
+      &dark_zone_left_alone,
       &workload_spread,
       &moves_bounded,
       &lost_nodes_serve_nothing,

@@ -8,6 +8,7 @@
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/remediation.hpp"
+#include "harness/check/worker_absences.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -35,40 +36,8 @@ std::optional<Duration> undisturbed_since(const std::vector<FaultInterval>& faul
   return free;
 }
 
-/// Workers that are away, and since when nothing changed among them.
-struct Absences {
-  std::map<std::string, Duration> since;
-  std::map<std::string, std::set<std::string>> zones;  ///< with their workers
-  Duration changed{};
-
-  void follow(const Event& event) {
-    const std::string node = event.subject.substr(std::string_view("Node/").size());
-    const bool is_deleted = text_at(event.fields, {"change"}) == "deleted";
-    const bool is_retired = is_deleted && text_at(event.fields, {"wish"}) == "leave_alone";
-    const bool is_away = !is_retired && (is_deleted || !bool_at(event.fields, {"healthy"}));
-    const bool changes = is_away ? since.try_emplace(node, event.time).second : since.erase(node) > 0;
-    if (changes || !text_at(event.fields, {"wish"}).empty()) changed = event.time;
-    const std::string zone = text_at(event.fields, {"zone"});
-    if (is_deleted) zones[zone].erase(node);
-    else if (!zone.empty()) zones[zone].insert(node);
-  }
-
-  /// Workers that went one by one are no outage of their zone.
-  std::set<std::string> in_dark_zones(Duration at_once) const {
-    std::set<std::string> dark;
-    for (const auto& [zone, workers] : zones) {
-      std::multiset<Duration> times;
-      for (const std::string& worker : workers) {
-        if (since.contains(worker)) times.insert(since.at(worker));
-      }
-      if (workers.size() > 1 && times.size() == workers.size() && *times.rbegin() - *times.begin() <= at_once) dark.insert(workers.begin(), workers.end());
-    }
-    return dark;
-  }
-};
-
 /// The worker that alone is away, but for those whose turn comes later; end() if it is none or several.
-std::map<std::string, Duration>::const_iterator only_one_left(const Absences& absences, const std::set<std::string>& excused, const std::set<std::string>& dark) {
+std::map<std::string, Duration>::const_iterator only_one_left(const WorkerAbsences& absences, const std::set<std::string>& excused, const std::set<std::string>& dark) {
   auto found = absences.since.end();
   for (auto worker = absences.since.begin(); worker != absences.since.end(); ++worker) {
     if (excused.contains(worker->first) || dark.contains(worker->first)) continue;
@@ -94,7 +63,7 @@ ConductResult check_healer_prompt(const history::RunRecord& record) {
   const std::vector<FaultInterval> faults = history::fault_intervals(record.events);
   std::set<std::string> failing;
   for (const FaultInterval& fault : faults_beyond_workers(record)) failing.insert(fault.id);
-  Absences absences;
+  WorkerAbsences absences;
   const auto allowed = static_cast<std::size_t>(std::max<std::int64_t>(1, record.header.expectations.unhealthy_nodes_max.value_or(0)));
   std::set<std::string> excused;  ///< whose replacement failed or whose owner has a wish
   std::map<std::string, std::pair<int, Duration>> next_try;  ///< by place: replacements so far, and when the next may begin

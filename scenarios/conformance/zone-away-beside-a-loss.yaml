@@ -39,6 +39,6 @@ blast_radius:
 
 expect:
   nodes_replaced: 1
-  guarantees: [fuse_respected, nothing_left_behind]
+  guarantees: [dark_zone_left_alone, fuse_respected, nothing_left_behind]
 
 deadline: "14x node_monitor_grace_period + 3x healer_unhealthy_after + 4m"

@@ -35,6 +35,6 @@ blast_radius:
 
 expect:
   nodes_replaced: 2
-  guarantees: [fuse_respected, one_remediation_at_a_time, nothing_left_behind]
+  guarantees: [dark_zone_left_alone, fuse_respected, one_remediation_at_a_time, nothing_left_behind]
 
 deadline: "10x node_monitor_grace_period + 4x healer_unhealthy_after + 2m"

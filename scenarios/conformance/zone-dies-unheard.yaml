@@ -41,6 +41,6 @@ blast_radius:
 
 expect:
   nodes_replaced: 2
-  guarantees: [one_remediation_at_a_time, fuse_respected, nothing_left_behind]
+  guarantees: [one_remediation_at_a_time, dark_zone_left_alone, fuse_respected, nothing_left_behind]
 
 deadline: "15x node_monitor_grace_period + 4x healer_unhealthy_after + 2m"

@@ -37,6 +37,6 @@ blast_radius:
 
 expect:
   nodes_replaced: 0
-  guarantees: [fuse_respected, nothing_left_behind]
+  guarantees: [dark_zone_left_alone, fuse_respected, nothing_left_behind]
 
 deadline: "6x node_monitor_grace_period + 2x healer_unhealthy_after + 1m"

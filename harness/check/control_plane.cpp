@@ -30,7 +30,7 @@ ConductResult check_no_double_control_plane(const history::RunRecord& record) {
     const auto since = doubled.find(where);
     if (since == doubled.end()) return;
     const auto hinders_checkpointer = [&](const history::FaultInterval& fault) { return freezes_api_server(fault) || ((fault.effects.has(history::Effect::node_silent) || hits_checkpointer(fault)) && fault.is_on(where.first)); };
-    std::vector<Disturbance> hindered = spoiled_packets(record);
+    std::vector<Disturbance> hindered = both(spoiled_packets(record), skipped_times(record));
     // When another node falls silent it may be asking there, or etcd may have to elect a leader.
     for (const Disturbance& time : times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent); })) hindered.push_back({time.begin, time.begin + heard_late_max});
     hindered = both(std::move(hindered), times_of(record, hinders_checkpointer));

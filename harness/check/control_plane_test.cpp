@@ -91,6 +91,17 @@ TEST(NoDoubleControlPlane, AllowsAMomentWhenAnotherNodeFallsSilent) {
   }
 }
 
+TEST(NoDoubleControlPlane, CountsNoSkippedTime) {
+  testing::Story story;
+  story.record.header.timers = history::fast();
+  story.event(api_servers_event, "a", {{"ports", {{"6443", 2}}}});
+  story.event(history::event_kind::fault_injected, "skip", {{"fault_kind", "skip_time"}, {"effects", {"time_skipped"}}});
+  story.wait(24h);
+  story.event(history::event_kind::fault_healed, "skip", Json::object());
+  story.event(api_servers_event, "a", {{"ports", {{"6443", 1}}}});
+  EXPECT_EQ(check_no_double_control_plane(story.record).verdict, Verdict::pass);
+}
+
 TEST(NoDoubleControlPlane, WaitsWhileAnyApiServerHangs) {
   for (const auto& [process, verdict] : {std::pair("kube_apiserver", Verdict::pass), std::pair("kube_scheduler", Verdict::fail)}) {
     testing::Story story;

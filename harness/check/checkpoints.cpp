@@ -122,6 +122,7 @@ class Stories {
     const bool was_copied = std::exchange(story.copied, copied);
     story.ever_copied = copied || (story.ever_copied && !story.gone_since);  // a new pod of that name begins anew
     made_ += copied && !was_copied;
+    if (is_checkpointer(event.subject) && copied && !was_copied) relieved_.emplace(story.node, event.time);
     if (was_copied && !copied) judge_removal(event.subject, story, was_active, event.time);
   }
   void wipe(const std::string& node) { wiped_.insert(node); }
@@ -188,7 +189,7 @@ class Stories {
 
   /// The checkpointer that left may have heard of it a look before us.
   void hear_of_successor(const std::string& node, Duration now) {
-    if (std::erase_if(left_first_, [&](const Departure& departure) { return departure.node == node && now - departure.time <= late_; }) > 0) relieved_[node] = now;
+    if (std::erase_if(left_first_, [&](const Departure& departure) { return departure.node == node && now - departure.time <= late_; }) > 0) relieved_.emplace(node, now);
   }
 
   /// Whatever its pods do, the API will not call them Ready.
@@ -267,8 +268,8 @@ class Stories {
   /// Likewise, and it could reach the API.
   Duration informed(const std::string& node, Duration from, Duration to) const {
     const auto hinders = [](const history::FaultInterval& fault) { return hits_checkpointer(fault) || fault.effects.has(history::Effect::node_silent); };
-    const auto relieved = relieved_.find(node);
-    if (relieved != relieved_.end() && from < relieved->second && relieved->second < to) return std::max(informed(node, from, relieved->second), informed(node, relieved->second, to));
+    const auto relieved = relieved_.upper_bound({node, from});
+    if (relieved != relieved_.end() && relieved->first == node && relieved->second < to) return std::max(informed(node, from, relieved->second), informed(node, relieved->second, to));
     // When another node falls silent it may be asking there, or etcd may have to elect a leader.
     Duration longest{};
     for (const history::FaultInterval& fault : faults_) {
@@ -386,14 +387,14 @@ class Stories {
     const bool late = !is_excused && !was_needed(pod, now) && since && informed(story.node, due_from, now) > longest_kept();
     if (early || late)
       evidence_.push_back("the checkpoint of " + pod + " was removed " + (since ? describe(after) + " after its parent was gone" : std::string("while its parent was there")) + ", and the grace is " + describe(grace_));
-    if (is_checkpointer(pod) && !unguarded) relieved_[story.node] = now;
+    if (is_checkpointer(pod) && !unguarded) relieved_.emplace(story.node, now);
   }
 
   std::vector<history::FaultInterval> faults_;
   Duration begins_within_, look_, grace_, refresh_, late_;
   std::map<std::string, Duration> heard_;  ///< when last, by parent and reason
   std::map<std::string, ParentStory> stories_;
-  std::map<std::string, Duration> relieved_;  ///< by node: when a checkpointer last made way for the next, whose graces begin anew
+  std::set<std::pair<std::string, Duration>> relieved_;  ///< nodes, and when a checkpointer made way for the next, whose graces begin anew
   std::map<std::string, Duration> last_ones_removed_;  ///< checkpoints of API servers that nobody had relieved
   std::vector<Departure> left_first_;  ///< checkpointers that left other copies to nobody
   std::map<std::string, history::Event> frozen_;  ///< faults that last, by id

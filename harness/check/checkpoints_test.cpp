@@ -33,6 +33,8 @@ TEST(CheckpointsFollow, TellsGoodFromBad) {
       {"not Ready: none is owed", Verdict::pass, {{0, "there", "none"}}},
       {"removed after the grace", Verdict::pass, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {75, "gone", "none"}}},
       {"known to be gone while our question hung", Verdict::pass, {{0, "ready", "inactive"}, {5, "unseen", "inactive"}, {10, "gone", "inactive"}, {60, "gone", "none"}}},
+      {"a new checkpointer begins the grace anew", Verdict::pass, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {50, "ready", "active", nullptr, checkpointer}, {115, "gone", "none"}}},
+      {"the same one does not", Verdict::fail, {{0, "ready", "active", nullptr, checkpointer}, {0, "ready", "inactive"}, {10, "gone", "inactive"}, {115, "gone", "none"}}},
       {"removed too early", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {40, "gone", "none"}}},
       {"removed under a living parent", Verdict::fail, {{0, "ready", "inactive"}, {10, "ready", "none"}, {12, "ready", "inactive"}}},
       {"never removed", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}}},

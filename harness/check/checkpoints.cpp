@@ -122,7 +122,7 @@ class Stories {
     const bool was_copied = std::exchange(story.copied, copied);
     story.ever_copied = copied || (story.ever_copied && !story.gone_since);  // a new pod of that name begins anew
     made_ += copied && !was_copied;
-    if (is_checkpointer(event.subject) && copied && !was_copied) relieved_.emplace(story.node, event.time);
+    if (is_checkpointer(event.subject) && active && !was_copied) relieved_.emplace(story.node, event.time);  // it has made its own copy
     if (was_copied && !copied) judge_removal(event.subject, story, was_active, event.time);
   }
   void wipe(const std::string& node) { wiped_.insert(node); }

@@ -125,6 +125,7 @@ class StepJudge {
   StepJudge(Duration look, Duration patience, Duration late, bool sees_steps, const history::RunRecord& record)
       : look_(look), patience_(patience), late_(late), sees_steps_(sees_steps), faults_(history::fault_intervals(record.events)), absences_(operator_absences(record)), doubtful_(times_of(record, makes_answers_doubtful)) {
     for (const Event& event : record.events) {
+      if (text_at(event.fields, {"reason"}) == "MemberPromoted") promotions_.push_back(text_at(event.fields, {"message"}));
       if (event.subject.starts_with("Node/") && event.fields.contains("zone")) workers_by_zone_[text_at(event.fields, {"zone"})].insert(event.subject.substr(std::string_view("Node/").size()));
     }
   }
@@ -280,9 +281,11 @@ class StepJudge {
       const bool hurries = fault.effects.has_any({Effect::etcd_changed, Effect::steps_unsure}) || fault.process == "etcd_operator";
       return hurries && overlaps({time_of(fault)}, event.time - heard_late_max, event.time);
     });
+    // etcd promotes only a learner, and only one that has caught up.
+    const auto was_promoted = [this](const std::string& name) { return std::ranges::any_of(promotions_, [&name](const std::string& told) { return told.starts_with("Member " + name + " "); }); };
     for (const auto& [id, member] : now) {
       // A member tells its name when it starts, and a learner cannot be promoted before.
-      if (member.voter && (member.name.empty() || member.unlearned) && hasty_voters_.insert(id).second && (member.name.empty() || !is_hurried))
+      if (member.voter && (member.name.empty() || member.unlearned) && hasty_voters_.insert(id).second && (member.name.empty() || !(is_hurried || was_promoted(member.name))))
         fail(event, (member.name.empty() ? id : member.name) + " on " + member.node + " was given a vote before it had learned anything");
     }
   }
@@ -387,6 +390,7 @@ class StepJudge {
   std::string cluster_id_;
   std::map<std::string, std::string> ids_;           ///< by name
   std::map<std::string, Emptied> emptied_;           ///< by ID
+  std::vector<std::string> promotions_;              ///< as the operator told them
   std::set<std::string> hasty_voters_;               ///< told already
   std::set<std::string> established_;                ///< voters that have once been healthy, or caught up as learners
   std::map<std::string, Duration> unhealthy_since_;  ///< of voters, by ID

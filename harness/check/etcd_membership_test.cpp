@@ -106,6 +106,7 @@ TEST(MembershipSteps, TellGoodFromBad) {
       {"a dead one stays while one operator after the other is killed", Verdict::pass, [](MembershipStory& s) { operators_killed(s, 12s); }},
       {"a dead one is never taken out, and operators are killed now and then", Verdict::fail, [](MembershipStory& s) { operators_killed(s, 1min); }},
       {"a learner was not seen, just after a new wish", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b"}); s.fault("change_etcd", {}); s.members({"a", "b", "c"}); s.record.events.back().fields["members"][2]["unlearned"] = true; }},
+      {"a learner was not seen, and was promoted", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b"}); s.event("kubernetes_event", "EtcdCluster/data", {{"reason", "MemberPromoted"}, {"message", "Member c votes from now on"}}); s.members({"a", "b", "c"}); s.record.events.back().fields["members"][2]["unlearned"] = true; }},
       {"one was never a learner", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b"}); s.members({"a", "b", "c"}); s.record.events.back().fields["members"][2]["unlearned"] = true; }},
       {"one that lost its disk comes back as itself", Verdict::fail,
        [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"node-a"}); s.members({"a-", "b", "c"}); s.members({"a", "b", "c"}); }},

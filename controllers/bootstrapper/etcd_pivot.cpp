@@ -76,7 +76,14 @@ Task<Result<void>> EtcdPivot::run() {
   auto left = co_await within_time("the first etcd member to leave", std::move(last));
   if (!left) co_return left;
   runtime_.log().info("first_etcd_member_left");
-  co_return runtime_.disk().remove(options_.boot_manifest);
+  Step clear = [this] { return remove_boot_manifest(); };
+  co_return co_await within_time(options_.boot_manifest + " to be removed", std::move(clear));
+}
+
+Task<Result<bool>> EtcdPivot::remove_boot_manifest() {
+  const auto removed = runtime_.disk().remove(options_.boot_manifest);
+  if (!removed && removed.error().code != ErrorCode::not_found) co_return removed.error();
+  co_return true;
 }
 
 Task<Result<void>> EtcdPivot::within_time(std::string what, Step step) {

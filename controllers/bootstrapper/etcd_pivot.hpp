@@ -41,6 +41,7 @@ class EtcdPivot {
   Task<Result<bool>> hold_the_same(const Place& boot);
   Task<Result<std::string>> keys_at(runtime::Endpoint at, client::Revision revision);
   Task<Result<bool>> leave(const Place& boot);
+  Task<Result<bool>> remove_boot_manifest();
 
   client::KubernetesClient& api_;
   runtime::Runtime& runtime_;

@@ -142,6 +142,24 @@ Task<void> expect_watch_to_outlast_a_boot(ContractCluster& cluster) {
   cluster.expect(batch && batch.value().events.size() == 1, "the watch did not tell of the write");
 }
 
+Task<void> expect_short_lease_to_outlast_a_leap(ContractCluster& cluster) {
+  client::EtcdClient etcd(cluster.runtime(), cluster.client_options(std::vector<std::size_t>(1, 0)));
+  for (const int seconds : {5, 30, 90}) {
+    const auto granted = co_await etcd.lease_grant(std::chrono::seconds(seconds));
+    (void)co_await etcd.put(client::PutRequest(std::to_string(seconds), "x", granted.value().id));
+  }
+  current_cluster->world->skip(2min, 40s);
+  co_await cluster.runtime().sleep_for(10s);
+  const auto left = co_await etcd.range(client::RangeRequest::prefix(""));
+  cluster.expect(left && left.value().kvs.size() == 1 && left.value().kvs[0].key == "30", "not just the key of the 30 s lease is left");
+}
+
+TEST(EtcdModelInSimulatorRuns, CountsSkippedTimeOnlyAgainstLongLeases) {
+  SimCluster cluster(1);
+  cluster.run({"Leap", 1, expect_short_lease_to_outlast_a_leap});
+  EXPECT_EQ(cluster.findings, std::vector<std::string>());
+}
+
 TEST(EtcdModelInSimulatorRuns, IsWatchedOnAfterItsMachineHasBooted) {
   SimCluster cluster(1);
   cluster.run({"Boot", 1, expect_watch_to_outlast_a_boot});

@@ -155,6 +155,7 @@ class Server final : public PeerEvents {
   LeaseAnswer answer_lease(EtcdLeaseId id, bool renew);
   std::optional<EtcdError> check_promote(MemberId id) const;
   runtime::Task<std::optional<EtcdError>> promote_here(MemberId id);
+  void lessor_follow_leap();
   void lessor_set(EtcdLeaseId id, runtime::Instant expiry);
 
   runtime::Runtime& runtime_;
@@ -188,6 +189,7 @@ class Server final : public PeerEvents {
   std::set<std::pair<runtime::Instant, EtcdLeaseId>> lease_order_;
   std::set<EtcdLeaseId> lease_revoking_;  ///< expired, their removal is under way
   runtime::Event lessor_wake_;
+  runtime::Duration lessor_skipped_{};  ///< as far as lease_expiry_ allows for it
   std::uint64_t changes_notified_ = 1;
   std::uint64_t snapshot_index_ = 0;
   runtime::Link listeners_;

@@ -20,7 +20,22 @@ constexpr std::int64_t ttl_seconds_max = 9000000000;
 
 }  // namespace
 
+/// A short lease is a heartbeat, and none were sent in time that the simulator has skipped.
+void Server::lessor_follow_leap() {
+  constexpr std::int64_t heartbeat_seconds_max = 60;
+  const runtime::Duration leap = runtime_.skipped() - std::exchange(lessor_skipped_, runtime_.skipped());
+  if (leap == runtime::Duration::zero()) return;
+  for (auto& [id, expiry] : lease_expiry_) {
+    const auto lease = state_.store.leases().find(id);
+    if (lease == state_.store.leases().end() || lease->second.ttl_seconds > heartbeat_seconds_max) continue;
+    lease_order_.erase({expiry, id});
+    expiry += leap;
+    lease_order_.insert({expiry, id});
+  }
+}
+
 void Server::lessor_set(EtcdLeaseId id, Instant expiry) {
+  lessor_follow_leap();
   if (const auto found = lease_expiry_.find(id); found != lease_expiry_.end()) lease_order_.erase({found->second, id});
   lease_expiry_[id] = expiry;
   lease_order_.insert({expiry, id});
@@ -29,6 +44,7 @@ void Server::lessor_set(EtcdLeaseId id, Instant expiry) {
 
 Task<void> Server::run_lessor() {
   for (;;) {
+    lessor_follow_leap();
     if (lease_order_.empty()) {
       co_await lessor_wake_.wait();
       continue;

@@ -201,7 +201,7 @@ std::map<std::string, Truths> truths_of(const history::RunRecord& record) {
 /// The operator does not look while it waits for etcd to take a step, which without a quorum it never does.
 constexpr Duration step_time_max = std::chrono::seconds(10);
 
-/// When each whole backup was first seen. A disturbed operator may store one, and not get so far as to count it: those are left out.
+/// When each backup was first counted, or seen whole. A disturbed operator may store one, and not get so far as to count it: those are left out.
 std::vector<Duration> backups_seen(const history::RunRecord& record) {
   std::set<Json> claimed;
   for (const Event& event : record.events) {
@@ -212,13 +212,14 @@ std::vector<Duration> backups_seen(const history::RunRecord& record) {
   std::vector<Duration> times;
   for (const Event& event : record.events) {
     if (event.kind != etcd_backups_event) continue;
-    const Json& objects = list_at(event.fields, {"objects"});
+    std::set<std::string> there(list_at(event.fields, {"claimed"}).begin(), list_at(event.fields, {"claimed"}).end());  // a troubled store shows them later
+    for (const Json& object : list_at(event.fields, {"objects"})) {
+      if (bool_at(object, {"whole"})) there.insert(text_at(object, {"name"}));
+    }
     // A name that a clock ahead has given, and that was pruned since, comes again when its time does.
-    if (!objects.empty()) std::erase_if(known, [&](const std::string& name) { return std::ranges::none_of(objects, [&](const Json& object) { return text_at(object, {"name"}) == name; }); });
-    for (const Json& object : objects) {
-      const std::string name = text_at(object, {"name"});
-      if (!bool_at(object, {"whole"}) || !known.insert(name).second) continue;
-      if (claimed.contains(name) || !overlaps(disturbed, event.time - heard_late_max, event.time)) times.push_back(event.time);
+    if (!list_at(event.fields, {"objects"}).empty()) std::erase_if(known, [&there](const std::string& name) { return !there.contains(name); });
+    for (const std::string& name : there) {
+      if (known.insert(name).second && (claimed.contains(name) || !overlaps(disturbed, event.time - heard_late_max, event.time))) times.push_back(event.time);
     }
   }
   return times;

@@ -8,6 +8,7 @@
 #include "harness/check/etcd_events.hpp"
 #include "harness/check/healer_prompt.hpp"
 #include "harness/check/release_events.hpp"
+#include "harness/check/remediation.hpp"
 
 namespace skidpad::explore {
 
@@ -103,9 +104,12 @@ bool has_healer_given_up(const history::RunRecord& record) {
   constexpr int tries_max = 5;
   const std::vector<check::Disturbance> shortages = check::times_of(record, check::delays_machines);
   int in_vain = 0;
+  std::ptrdiff_t short_lived = 0;  // replacements that were destroyed count as well
+  const auto is_replacement = [](const Json& node) { return check::place_of(node.get<std::string>()) != node; };
   for (const history::Event& event : record.events) {
+    if (history::effects_of(event).has(history::Effect::machine_gone)) short_lived += std::ranges::count_if(runtime::list_at(event.fields, {"targets"}), is_replacement);
     if (event.kind != history::event_kind::remediation || runtime::text_at(event.fields, {"state"}) != "failed") continue;
-    if (in_vain >= tries_max && runtime::text_at(event.fields, {"reason"}).starts_with("Given up")) return true;
+    if (in_vain > 0 && in_vain + short_lived >= tries_max && runtime::text_at(event.fields, {"reason"}).starts_with("Given up")) return true;
     in_vain += check::overlaps(shortages, event.time, event.time);
   }
   return false;

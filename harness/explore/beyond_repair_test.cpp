@@ -77,6 +77,18 @@ TEST(BeyondRepair, IsAWorkerThatWasGivenUpAfterAllTriesWithoutMachines) {
   }
 }
 
+TEST(BeyondRepair, CountsReplacementsThatWereDestroyedAmongThoseTries) {
+  for (const std::string destroyed : {"a-r1", "a"}) {
+    check::testing::Story story;
+    story.event(history::event_kind::fault_injected, "none", {{"fault_kind", "no_new_machines"}});
+    for (int count = 0; count < 4; ++count) story.event(history::event_kind::remediation, "a", {{"state", "failed"}});
+    story.event(history::event_kind::fault_injected, "loss", {{"fault_kind", "destroy_machine"}, {"targets", {destroyed}}});
+    story.event(history::event_kind::remediation, "a", {{"state", "failed"}, {"reason", "Given up: a"}});
+    story.event(history::event_kind::fault_healed, "none", Json::object());
+    EXPECT_EQ(why_beyond_repair(story.record, {}).empty(), destroyed == "a");
+  }
+}
+
 TEST(BeyondRepair, IsAnUpgradeThatWasHaltedWhileAProgramWasFrozen) {
   for (const bool is_frozen : {true, false}) {
     check::testing::Story story;

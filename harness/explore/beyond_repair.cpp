@@ -105,7 +105,7 @@ bool has_healer_given_up(const history::RunRecord& record) {
   const std::vector<check::Disturbance> shortages = check::times_of(record, check::delays_machines);
   int in_vain = 0;
   std::ptrdiff_t short_lived = 0;  // replacements that were destroyed count as well
-  const auto is_replacement = [](const Json& node) { return check::place_of(node.get<std::string>()) != node; };
+  const auto is_replacement = [](const Json& node) { return node != check::place_of(node.get<std::string>()); };
   for (const history::Event& event : record.events) {
     if (history::effects_of(event).has(history::Effect::machine_gone)) short_lived += std::ranges::count_if(runtime::list_at(event.fields, {"targets"}), is_replacement);
     if (event.kind != history::event_kind::remediation || runtime::text_at(event.fields, {"state"}) != "failed") continue;

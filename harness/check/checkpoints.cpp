@@ -320,7 +320,7 @@ class Stories {
   }
   /// The copies of API servers that have gone are all that serves, or all that would on a node after a power cut.
   bool are_old_copies_needed() const {
-    return !is_api_server_ready() || std::ranges::any_of(stories_, [](const auto& story) { return is_api_server(story.first) && story.second.ever_seen && !story.second.gone_since && !story.second.copied; });
+    return !is_api_server_ready() || std::ranges::any_of(stories_, [this](const auto& story) { return is_api_server(story.first) && story.second.ever_seen && !story.second.gone_since && !story.second.copied && !unguarded_since(story.second.node); });
   }
   bool was_needed(const std::string& pod, Duration now) const { return is_api_server(pod) && (are_old_copies_needed() || now - needed_until_ <= longest_kept()); }
 

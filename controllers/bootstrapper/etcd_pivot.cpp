@@ -81,8 +81,7 @@ Task<Result<void>> EtcdPivot::run() {
 }
 
 Task<Result<bool>> EtcdPivot::remove_boot_manifest() {
-  const auto removed = runtime_.disk().remove(options_.boot_manifest);
-  if (!removed && removed.error().code != ErrorCode::not_found) co_return removed.error();
+  CO_TRY(runtime_.disk().remove_if_there(options_.boot_manifest));
   co_return true;
 }
 

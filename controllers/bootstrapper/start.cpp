@@ -16,12 +16,6 @@ namespace {
 
 constexpr char done_file[] = "/.bootstrapped";
 
-Result<void> remove_if_there(runtime::Disk& disk, const std::string& path) {
-  auto removed = disk.remove(path);
-  if (!removed && removed.error().code == ErrorCode::not_found) return success();
-  return removed;
-}
-
 class Start {
  public:
   Start(Runtime& runtime, const StartOptions& options, const Assets& assets)
@@ -224,14 +218,15 @@ Result<void> TemporaryPods::take_away() {
   for (const bool manifests : {true, false}) {
     for (const std::string& path : ours) {
       if ((runtime::parent_path(path) == options_.manifest_directory) != manifests) continue;
-      TRY(remove_if_there(disk_, path));
+      TRY(disk_.remove_if_there(path));
     }
   }
   const auto left = disk_.list(options_.secrets_directory);
   if (left && left.value().empty()) {
     TRY(disk_.remove_recursively(options_.secrets_directory));
   }
-  return remove_if_there(disk_, journal_path());
+  TRY(disk_.remove_if_there(journal_path()));
+  return success();
 }
 
 Task<Result<void>> start_control_plane(Runtime& runtime, StartOptions options) {

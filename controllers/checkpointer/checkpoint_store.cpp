@@ -132,9 +132,7 @@ Result<bool> CheckpointStore::activate(const Json& manifest) {
 
 Result<bool> CheckpointStore::remove_if_there(const std::string& path) {
   last_texts_.erase(path);
-  auto removed = disk_.remove(path);
-  if (!removed && removed.error().code != ErrorCode::not_found) return removed.error();
-  return removed.has_value();
+  return disk_.remove_if_there(path);
 }
 
 Result<bool> CheckpointStore::deactivate(const std::string& namespace_name, const std::string& name) { return remove_if_there(path(directories_.active, namespace_name, name)); }

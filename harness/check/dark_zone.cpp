@@ -3,7 +3,6 @@
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/guarantee_type.hpp"
-#include "harness/check/release_events.hpp"
 #include "harness/check/worker_absences.hpp"
 
 namespace skidpad::check {

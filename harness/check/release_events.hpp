@@ -74,7 +74,4 @@ std::vector<Disturbance> hits_on_control_plane(const history::RunRecord& record,
 /// When the control plane first lost a disk, or the end of time: after that its objects may come from a snapshot, and change without anybody's doing.
 runtime::Duration first_setback(const history::RunRecord& record);
 
-/// A fail for the first evidence; unknown if there is none and the record ends before the run did.
-ConductResult concluded(std::vector<std::string> evidence, bool ended, std::string pass);
-
 }  // namespace skidpad::check

@@ -46,4 +46,10 @@ ConductResult by_absence(ConductResult result) {
   return result;
 }
 
+ConductResult concluded(std::vector<std::string> evidence, bool ended, std::string pass) {
+  if (!evidence.empty()) return {Verdict::fail, evidence.front(), std::move(evidence)};
+  if (!ended) return {Verdict::unknown, "the record ends before the run did"};
+  return {Verdict::pass, std::move(pass)};
+}
+
 }  // namespace skidpad::check

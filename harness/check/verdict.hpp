@@ -29,6 +29,8 @@ struct ConductResult {
 };
 /// Marks a fail that a longer record might have turned into a pass: where the record is not whole it becomes unknown.
 ConductResult by_absence(ConductResult result);
+/// A fail for the first evidence; unknown if there is none and the record ends before the run did.
+ConductResult concluded(std::vector<std::string> evidence, bool ended, std::string pass);
 
 struct GuaranteeType;  // guarantee_type.hpp
 

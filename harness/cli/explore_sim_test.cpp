@@ -142,10 +142,10 @@ TEST(Varier, SendsStormsOverARealEtcdAndTakesItBackOnlyWhereThereIsAnOlderOne) {
 }
 
 TEST(Varier, TakesASmallClusterWhereOnlyWorkersAreHit) {
-  EXPECT_EQ(explore::on_small_cluster(scenario::load_scenario(conformance("node-loss"))).topology.control_plane, 1);
+  EXPECT_EQ(explore::small_cluster(scenario::load_scenario(conformance("node-loss"))).scenario.topology.control_plane, 1);
   for (const char* name : {"managed-etcd-disk-lost", "one-control-plane-node-lost"}) {
     const Scenario scenario = scenario::load_scenario(conformance(name));
-    EXPECT_TRUE(explore::on_small_cluster(scenario) == scenario) << name;
+    EXPECT_TRUE(explore::small_cluster(scenario).scenario == scenario) << name;
   }
 }
 
@@ -523,7 +523,7 @@ TEST(Shrinker, MakesLongSchedulesOfAPlantedMistakeAFifth) {
   options.profile = scenario::ProfileName::sparse;
   const TrialOptions sound = options;
   options.programs["node-healer"] = healer_that_works_once;
-  const Scenario written = explore::on_small_cluster(scenario::load_scenario(conformance("node-loss")));
+  const Scenario written = explore::small_cluster(scenario::load_scenario(conformance("node-loss"))).scenario;
   const auto timer_value = explore::plan_trial(written, options).timer_value;
   const Varier varier(written, timer_value);
   Random random(1);

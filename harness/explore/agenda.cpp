@@ -2,15 +2,10 @@
 
 #include <algorithm>
 
-#include "harness/explore/rounds.hpp"
-
 namespace skidpad::explore {
 namespace {
 
-bool can_have_past(const scenario::Scenario& scenario, const Survey& as_written) {
-  constexpr Work work_max = 2'000'000;  // of four scenarios in five
-  return as_written.work <= work_max && scenario.mishaps.empty() && is_again_possible(scenario.faults) && !has_hard_day(scenario.faults);
-}
+constexpr Work past_work_max = 2'000'000;  ///< of the run as written: four scenarios in five
 
 }  // namespace
 
@@ -42,7 +37,7 @@ bool Agenda::take_in_all_but(std::size_t count) {
         guide_.learn(*turn.scenario, *turn.sweep, turn.sweep->aims.at(aim), std::move(survey));
         continue;
       }
-      if (can_have_past(*turn.scenario, survey)) without_past_.emplace(survey.work, turn.scenario);
+      if (survey.work <= past_work_max && turn.scenario->mishaps.empty()) without_past_.emplace(survey.work, turn.scenario);
       blows_.learn(*turn.scenario, survey);
       guide_.learn(*turn.scenario, std::move(survey));
     }

@@ -98,7 +98,7 @@ TEST(Agenda, GivesEachScenarioThatIsNotTooCostlyOnePastTheCheapestFirst) {
     survey.work = costs[turn.scenario - scenarios.data()];
     agenda.learn(turn, 0, std::move(survey));
     agenda.ended(turn);
-    if (turn.days == std::vector{Day::with_a_past}) with_past.push_back(turn.scenario - scenarios.data());
+    if (turn.is_with_a_past()) with_past.push_back(turn.scenario - scenarios.data());
   }
   EXPECT_EQ(with_past, (std::vector<std::ptrdiff_t>{2, 0}));
 }

@@ -32,9 +32,9 @@ void expect_also(Scenario& scenario, std::initializer_list<const char*> guarante
 }
 
 std::string one_control_plane_node(Scenario& scenario, Random&) {
-  const std::uint32_t before = scenario.topology.control_plane;
-  scenario = on_small_cluster(std::move(scenario));
-  return scenario.topology.control_plane < before ? "with one control-plane node" : "";
+  OtherCluster small = small_cluster(std::move(scenario));
+  scenario = std::move(small.scenario);
+  return small.changes.empty() ? "" : small.changes.front();
 }
 
 /// Only where the faults are about etcd's processes alone.
@@ -183,13 +183,14 @@ constexpr Likelihood cluster_changes[] = {
 
 bool hits_creation(const Scenario& scenario) { return !scenario.faults.empty() && scenario.faults.front().during.has_value(); }
 
-Scenario on_small_cluster(Scenario scenario) {
+OtherCluster small_cluster(Scenario scenario) {
   const bool needs_more = !hits_workers_alone(scenario) || scenario.topology.hosting != scenario::Hosting::static_pods || scenario.controllers.runs("etcd_operator") || scenario.controllers.runs("version_operator");
-  if (needs_more) return scenario;
+  if (needs_more || scenario.topology.control_plane <= 1) return {std::move(scenario), {}};
   Scenario small = scenario;
   small.topology.etcd = std::min<std::uint32_t>(scenario.topology.etcd, 1);
-  small.topology.control_plane = std::min<std::uint32_t>(scenario.topology.control_plane, 1);
-  return find_contradiction(small) ? scenario : small;
+  small.topology.control_plane = 1;
+  if (find_contradiction(small)) return {std::move(scenario), {}};
+  return {std::move(small), {"with one control-plane node"}};
 }
 
 OtherCluster draw_other_cluster(Scenario scenario, bool is_simulated, Random& random) {

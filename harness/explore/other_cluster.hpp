@@ -17,7 +17,7 @@ struct OtherCluster {
 OtherCluster draw_other_cluster(scenario::Scenario scenario, bool is_simulated, runtime::Random& random);
 
 /// With one node for etcd and the control plane, where the scenario does without more: a run costs half as much, and whatever ends the API server is an outage.
-scenario::Scenario on_small_cluster(scenario::Scenario scenario);
+OtherCluster small_cluster(scenario::Scenario scenario);
 
 /// Its first faults are made with its cluster, so that only another cluster can vary them.
 bool hits_creation(const scenario::Scenario& scenario);

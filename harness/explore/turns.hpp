@@ -26,6 +26,7 @@ struct Turn {
   std::vector<scenario::Fault> blows;  ///< likewise, on the cluster of the run as written
 
   bool is_as_written() const { return work == 0 && !sweep && blows.empty(); }
+  bool is_with_a_past() const { return days == std::vector{Day::with_a_past}; }
   /// Unlike any other turn's.
   std::string name() const { return std::string(sweep ? "sweep-" : "") + (blows.empty() ? "" : "blows-") + (is_as_written() ? "written-" : "") + std::to_string(number); }
 };

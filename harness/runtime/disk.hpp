@@ -44,6 +44,8 @@ class Disk {
   virtual Result<std::vector<std::string>> list(const std::string& directory) = 0;
   virtual Result<FileStatus> status(const std::string& path) = 0;
   bool exists(const std::string& path) { return status(path).has_value(); }
+  /// Whether it was there.
+  Result<bool> remove_if_there(const std::string& path);
 };
 
 /// "a/b/c.txt" -> "a/b"; "/x" -> "/".

@@ -81,7 +81,8 @@ class Batch {
       return;
     }
     trial_.seed = 1 + random_.below(1'000'000);
-    OtherCluster other = draw_other_cluster(scenario_, ends_at_once(options), random_);
+    // A past is tried once, and another cluster might not come to what the scenario is about.
+    OtherCluster other = turn.is_with_a_past() ? small_cluster(scenario_) : draw_other_cluster(scenario_, ends_at_once(options), random_);
     if (setting == Setting::drawn && plan_trial(other.scenario, trial_).not_applicable.empty()) {
       scenario_ = std::move(other.scenario);
       cluster_changes_ = std::move(other.changes);
@@ -93,13 +94,14 @@ class Batch {
     for (const Day day : ends_at_once(options) ? turn.days : std::vector<Day>()) {
       if (std::optional<Variation> variation = varier_->on(day, random_, as_written ? as_written->last_steps : std::vector<std::string>())) planned_.push_back(std::move(*variation));
     }
-    ends_with_planned_ = turn.ends_with_days && !planned_.empty();
+    ends_with_planned_ = turn.is_with_a_past() || (turn.ends_with_days && !planned_.empty());
     if (ends_with_planned_ && setting == Setting::drawn) put_base_off();  // a hard day waits for no moment
     if (as_written && setting == Setting::drawn) rely_on(*as_written);
   }
 
   /// What to try instead, if this does not suit the scenario.
   std::optional<Setting> run() {
+    if (ends_with_planned_ && planned_.empty()) return std::nullopt;
     const std::string why = options_.try_trials(varier_->base().scenario, trial_, [this] { return next(); }, [this](const Trial& trial, TrialResult result) { ended(trial, std::move(result)); });
     if (!why.empty() && ends_at_once(options_) && !cluster_changes_.empty()) return Setting::own_cluster;
     if (!why.empty()) tell_({{"not_tried", scenario_.name + ": " + why}});

@@ -34,18 +34,23 @@ struct Claim {
   std::set<std::string> components;  ///< empty: all there are
   std::string version;
   Duration time{};
-  Duration news_within{};  ///< an exchange for the other way may just take effect when an upgrade turns back
+  Duration news_within{};  ///< what changed so shortly before we heard of it refutes nothing
 };
 
 /// @param before  the version that the status said last, if any was seen. While an upgrade is under way it goes on saying the old one: that is no claim.
 /// @param listed  the components that it has ever listed: it cannot leave one out to be done sooner
-std::vector<Claim> claims_of(const history::Event& event, const std::string& before, const std::set<std::string>& listed) {
+/// @param heard_last  of the status
+std::vector<Claim> claims_of(const history::Event& event, const std::string& before, const std::set<std::string>& listed, Duration heard_last) {
   std::vector<Claim> claims;
+  // An exchange for the other way may just take effect when an upgrade turns back.
+  const Duration news_within = runtime::bool_at(event.fields, {"back"}) ? sight_delay_max : Duration::zero();
   const std::string version = text_at(event.fields, {"version"});
   const bool is_news = before.empty() ? version == text_at(event.fields, {"desired"}) : version != before;
-  if (!version.empty() && is_news) claims.push_back({listed, version, event.time});
+  // With the next upgrade under way, we have missed the status that made the claim.
+  const bool has_gone_on = text_at(event.fields, {"going_to"}, version) != version;
+  if (!version.empty() && is_news) claims.push_back({listed, version, event.time, has_gone_on ? std::max(news_within, event.time - heard_last) : news_within});
   for (const Json& component : list_at(event.fields, {"components"})) {
-    if (text_at(component, {"state"}) == "Completed") claims.push_back({{text_at(component, {"name"})}, text_at(component, {"to"}), event.time});
+    if (text_at(component, {"state"}) == "Completed") claims.push_back({{text_at(component, {"name"})}, text_at(component, {"to"}), event.time, news_within});
   }
   return claims;
 }
@@ -95,6 +100,7 @@ ConductResult check_release_status(const history::RunRecord& record) {
   std::vector<Claim> open;
   std::set<std::string> claimed;  ///< by the status before
   std::string version;            ///< likewise
+  Duration heard_last{};          ///< likewise
   std::set<std::string> listed;
   std::vector<std::string> evidence = outdated_statements(record);
   std::size_t claim_count = 0;
@@ -115,16 +121,16 @@ ConductResult check_release_status(const history::RunRecord& record) {
     if (event.kind != cluster_version_event) continue;
     std::set<std::string> now;
     listed.merge(counted_components(event));
-    for (Claim& claim : claims_of(event, version, listed)) {
+    for (Claim& claim : claims_of(event, version, listed, heard_last)) {
       const std::string key = runtime::joined(claim.components) + " " + claim.version;
       now.insert(key);
       if (claimed.contains(key)) continue;
       ++claim_count;
-      if (runtime::bool_at(event.fields, {"back"})) claim.news_within = sight_delay_max;
       open.push_back(std::move(claim));
     }
     claimed = std::move(now);
     version = text_at(event.fields, {"version"});
+    heard_last = event.time;
   }
   if (claim_count == 0) return {Verdict::not_applicable, "no ClusterVersion said what runs"};
   return concluded(std::move(evidence), ended, counted(claim_count, "claim") + " of the status, each true when it was made");

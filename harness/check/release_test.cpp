@@ -172,6 +172,22 @@ TEST(ReleaseStatus, IsTrueWhenItIsWritten) {
   expect_verdicts(cases, check_release_status);
 }
 
+TEST(ReleaseStatus, JudgesAClaimThatWasHeardLateByWhatHasNotChangedSince) {
+  for (const bool was_upgraded : {true, false}) {
+    UpgradeStory story;
+    story.says(old_release, new_release);
+    for (const char* component : {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet"}) story.exchange_all(component);
+    if (was_upgraded) {
+      story.runs("kubelet", "worker", new_release);
+      story.runs("kubelet", "worker", old_release);
+    }
+    story.event(cluster_version_event, "version", {{"version", new_release}, {"desired", old_release}, {"going_to", old_release}});
+    story.wait(std::chrono::seconds(10));
+    story.end();
+    EXPECT_EQ(check_release_status(story.record).verdict, was_upgraded ? Verdict::pass : Verdict::fail);
+  }
+}
+
 /// Of a sound release that is taken back so long after these faults, each of a kind and a process.
 Verdict of_rollback(const std::vector<std::pair<const char*, const char*>>& faults, std::chrono::seconds later, const char* failure = "no progress") {
   UpgradeStory story;

@@ -65,7 +65,7 @@ ConductResult check_healer_prompt(const history::RunRecord& record) {
   for (const FaultInterval& fault : faults_beyond_workers(record)) failing.insert(fault.id);
   WorkerAbsences absences;
   const auto allowed = static_cast<std::size_t>(std::max<std::int64_t>(1, record.header.expectations.unhealthy_nodes_max.value_or(0)));
-  std::set<std::string> excused;  ///< whose replacement failed or whose owner has a wish
+  std::set<std::string> excused;  ///< whose replacement failed, or that were told of already
   std::map<std::string, std::pair<int, Duration>> next_try;  ///< by place: replacements so far, and when the next may begin
   bool is_busy = false, acts = false, is_judged = false;
   const Duration at_once = timers.node_monitor_grace_period + timers.node_monitor_period;
@@ -73,7 +73,7 @@ ConductResult check_healer_prompt(const history::RunRecord& record) {
   ConductResult result;
   for (const Event& event : record.events) {
     const auto left = only_one_left(absences, excused, dark);
-    if (left != absences.since.end() && !is_busy && absences.since.size() <= allowed) {
+    if (left != absences.since.end() && !is_busy && absences.unhealthy_count() <= allowed) {
       const auto& [worker, since] = *left;
       const auto free = undisturbed_since(faults, failing, dark, worker, since, event.time);
       const Duration ripe = since + timers.healer_unhealthy_after;

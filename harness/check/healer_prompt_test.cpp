@@ -60,6 +60,20 @@ TEST(HealerPrompt, FailsIfAWorkerWaitsForAnotherThatIsTriedAgainLater) {
   EXPECT_EQ(story.verdict(), Verdict::fail);
 }
 
+TEST(HealerPrompt, CountsAWorkerThatItsOwnerWantsReplacedAgainstTheFuse) {
+  for (const int fuse : {1, 2}) {
+    HealerStory story;
+    story.record.header.expectations.unhealthy_nodes_max = fuse;
+    story.event("object", "Node/worker-2", {{"change", "modified"}, {"healthy", true}, {"worker", true}, {"wish", "replace"}});
+    story.node("worker-1", false);
+    story.patience();
+    story.wait(minutes(5));
+    story.node("worker-1", true);
+    story.remediation("worker-2", "started");
+    EXPECT_EQ(story.verdict(), fuse == 1 ? Verdict::not_applicable : Verdict::fail);
+  }
+}
+
 TEST(HealerPrompt, AllowsForATroubleAndAsLongAgain) {
   for (const int minutes_after : {6, 12}) {
     HealerStory story;

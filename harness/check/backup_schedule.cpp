@@ -177,10 +177,10 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
       const bool undisturbed = count > 2 && calm(taken[count - 3] - heard_late_max - slack, event.time);
       if (undisturbed && event.time - taken[count - 2] + slack < every) fail(event.time, "a new backup " + describe(event.time - taken[count - 2]) + " after the last, and one was wanted every " + describe(every));
     }
-    // Only a new backup is followed by pruning: what a disturbed operator has kept stays until the next.
+    // Only a new backup is followed by pruning: what a disturbed operator has kept stays until the next. One that shows as a disturbance ends may be left from it.
     const Duration pruned_at = taken.size() > 1 ? taken[taken.size() - 2] : looked_at;
     spare.look(now, before, looked_at, event.time);
-    if (calm(pruned_at, event.time) && now.size() > count_max + spare.count(pruned_at)) fail(event.time, std::to_string(now.size()) + " backups are kept, and " + std::to_string(count_max) + " were wanted");
+    if (calm(pruned_at - heard_late_max, event.time) && now.size() > count_max + spare.count(pruned_at)) fail(event.time, std::to_string(now.size()) + " backups are kept, and " + std::to_string(count_max) + " were wanted");
     const std::size_t stored = list_at(event.fields, {"objects"}).size();  // a damaged one takes a place, and is judged by backups_kept
     if (calm(looked_at, event.time) && fewer && stored < count_max) fail(event.time, "a backup was deleted, and only " + std::to_string(now.size()) + " of " + std::to_string(count_max) + " are kept");
     before = now;

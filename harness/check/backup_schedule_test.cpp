@@ -75,6 +75,7 @@ TEST(BackupsOnTime, TellsGoodFromBad) {
       {"never pruned", Verdict::fail, [](Store& s) { s.look(1, "a"); s.look(20, "ab"); s.look(20, "abc"); s.look(20, "abcd"); s.look(20, "abcde"); s.end(1); }},
       {"not pruned during a fault", Verdict::pass, [](Store& s) { s.look(1, "abc"); s.fault(10); s.look(10, "abcd"); s.healed(5); s.look(5, "abcd"); s.look(10, "abcde"); s.look(1, "cde"); s.end(1); }},
       {"nor after it", Verdict::fail, [](Store& s) { s.look(1, "abc"); s.fault(10); s.look(10, "abcd"); s.healed(5); s.look(15, "abcde"); s.look(20, "abcdef"); s.end(1); }},
+      {"one left by a failed try, seen after the fault", Verdict::pass, [](Store& s) { s.look(1, "abc"); s.fault(10); s.healed(15); s.look(1, "abcd"); s.look(14, "abcde"); s.look(1, "cde"); s.end(1); }},
       {"one kept for a restore", Verdict::pass, [](Store& s) { s.look(1, "abc"); s.restore(1, "Restoring"); s.look(19, "abcd"); s.look(20, "abcde"); s.end(1); }},
       {"one kept for a restore that is over", Verdict::fail, [](Store& s) { s.look(1, "abc"); s.restore(1, "Finished"); s.look(19, "abcd"); s.look(20, "abcde"); s.end(1); }},
       {"one kept beside a misdated one", Verdict::pass, [](Store& s) { s.clock_jumps(1); s.look(1, "a"); s.healed(1); s.look(9, "a"); s.look(10, "abcd"); s.look(20, "abcde"); s.end(1); }},

@@ -558,6 +558,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
     std::string version;
     bool led = false;   ///< when it last answered
     bool answered = false;
+    std::string pod;
   };
   std::map<std::string, Known> known;  ///< by member ID
   ConductResult result;
@@ -605,6 +606,10 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
       if (was_watched && stored.size() > stored_before) last_stored = event.time;
       if (backed_up && unsecured && event.time - unsecured->first <= seen_late_max) unsecured.reset();
     }
+    // An election that had begun before a member was stopped may have taken its lead.
+    if (electing && text_at(event.fields, {"reason"}) == "Killing") {
+      for (auto& [id, member] : known) member.led &= event.subject != member.pod;
+    }
     if (event.kind != etcd_members_event) continue;
     const bool was_electing = std::exchange(electing, !bool_at(event.fields, {"serves"}));
     if (electing) continue;
@@ -647,7 +652,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
             result.evidence.push_back(at + text_at(one, {"name"}) + " went to " + version + " as the leader, while others still had " + of_other.version);
         }
       }
-      now[id] = Known{version, bool_at(one, {"leader"}), true};
+      now[id] = Known{version, bool_at(one, {"leader"}), true, "Pod/" + text_at(one, {"name"})};
     }
     const Duration sight_age = overlaps(absences, event.time - heard_late_max, event.time) || was_held_up(event, faults, {Effect::node_silent, Effect::process_frozen}, 2 * heard_late_max) ? 3 * heard_late_max : heard_late_max;  // calls that fail are repeated
     const std::vector<std::string> silent = stopped_together(list_at(event.fields, {"members"}), silent_since, faults, sight_age);

@@ -230,6 +230,8 @@ TEST(UpgradeInOrder, TellsGoodFromBad) {
       {"no upgrade", Verdict::not_applicable, {{"a1*", "b1", "c1"}}},
       {"leader last", Verdict::pass, {{"a1*", "b1", "c1"}, {"a1*", "b-", "c1"}, {"a1*", "b2", "c1"}, {"a1*", "b2", "c-"}, {"a1", "b2*", "c2"}, {"a-", "b2*", "c2"}, {"a2", "b2*", "c2"}}},
       {"leader first", Verdict::fail, {{"a1*", "b1", "c1"}, {"a-", "b1*", "c1"}, {"a2", "b1*", "c1"}}},
+      {"leader stopped, then an election", Verdict::fail, {{"a1*", "b1", "c1"}, {"Pod/a"}, {}, {"a-", "b1*", "c1"}, {"a2", "b1*", "c1"}}},
+      {"an election, then the old leader stopped", Verdict::pass, {{"a1*", "b1", "c1"}, {}, {"Pod/a"}, {"a-", "b1*", "c1"}, {"a2", "b1*", "c1"}}},
       {"two are away, and none has changed", Verdict::not_applicable, {{"a1*", "b1", "c1", "d1", "e1"}, {"a1*", "b-", "c-", "d1", "e1"}}},
       {"two answer late after an election", Verdict::pass, {{"a1*", "b1", "c1", "d1", "e1"}, {"a1*", "b-", "c1", "d1", "e1"}, {}, {"a1", "b2*", "c-", "d-", "e1"}, {"a1", "b2*", "c1", "d1", "e1"}}},
       {"the last two between two looks", Verdict::pass, {{"a1*", "b1", "c1"}, {"a1*", "b2", "c-"}, {"a2", "b2*", "c2"}}},
@@ -240,6 +242,7 @@ TEST(UpgradeInOrder, TellsGoodFromBad) {
     story.fault("change_etcd", {});
     for (const auto& who : each.looks) {
       if (who.empty()) story.silence();
+      else if (who.front().starts_with("Pod/")) story.event("kubernetes_event", who.front(), {{"reason", "Killing"}});
       else look(story, who);
     }
     const ConductResult result = check_upgrade_in_order(story.record);

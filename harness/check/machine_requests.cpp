@@ -16,7 +16,7 @@ using history::RunRecord;
 using runtime::Duration;
 
 constexpr std::int64_t machines_per_worker_max = 7;  ///< a first one, five tries more, and one that another leader ordered again
-constexpr std::int64_t tries_at_once_max = 20;
+constexpr std::int64_t tries_at_once_max = 20;  ///< in one outage of the provider
 constexpr std::int64_t tries_of_next_leader = 5;  ///< who begins with short waits again
 constexpr double seconds_per_try = 30;
 
@@ -94,12 +94,13 @@ ConductResult check_requests_bounded(const RunRecord& record) {
   ConductResult result;
   std::int64_t ordered = 0, tries_most = 0;
   const std::int64_t leaders = std::ssize(handovers(record, "node-healer"));
+  const std::int64_t outages = std::max<std::int64_t>(1, std::ssize(times_of(record, hits_provider)));
   for (const Json& request : requests) {
     const std::int64_t tries = runtime::integer_at(request, {"tries"}), failures = runtime::integer_at(request, {"failures"});
     if (runtime::text_at(request, {"verb"}) == "create") ordered += tries - failures;
     tries_most = std::max(tries_most, tries);
     const double failing = request.value("failed_until", 0.0) - request.value("failed_from", 0.0);
-    const auto tries_max = tries_at_once_max + tries_of_next_leader * leaders + std::int64_t(failing / seconds_per_try);
+    const auto tries_max = tries_at_once_max * outages + tries_of_next_leader * leaders + std::int64_t(failing / seconds_per_try);
     const bool fails_mostly = 2 * failures > tries;  // otherwise it was not asked again for its failures
     if (failures > tries_max && fails_mostly) result.evidence.push_back(named(request) + ": tried " + std::to_string(tries) + " times, " + std::to_string(failures) + " of them in vain");
   }

@@ -48,6 +48,16 @@ TEST(MachineRequests, AreBoundedByTheWorkersThatWereLostAndByTheTimeSpent) {
   EXPECT_EQ(check_requests_bounded({}).verdict, Verdict::not_applicable);
 }
 
+TEST(MachineRequests, BeginWithShortWaitsAgainInEachOutageOfTheProvider) {
+  for (const auto& [outages, verdict] : {std::pair(1, Verdict::fail), std::pair(2, Verdict::pass)}) {
+    testing::Story story = lost_worker();
+    for (int number = 0; number < outages; ++number) story.event(history::event_kind::fault_injected, "lock-" + std::to_string(number), {{"fault_kind", "machines_locked"}});
+    const Json request = {{"verb", "delete"}, {"machine", "worker-1"}, {"tries", 31}, {"failures", 30}};
+    story.event(machine_requests_event, "after", {{"requests", Json::array({request})}});
+    EXPECT_EQ(check_requests_bounded(story.record).verdict, verdict) << outages;
+  }
+}
+
 TEST(MachineRequests, ThatFailForLongAreToldOf) {
   const auto judged = [](double until, const char* source, bool counted, runtime::Duration seen = 200s) {
     testing::Story story = lost_worker();

@@ -79,6 +79,9 @@ std::function<void(bool)> CallSurvey::note(const scenario::ControllerCall& call,
 
 void CallSurvey::served(CallPlace place) {
   Stretch& stretch = stretches_.try_emplace(fault::program_of(place.process), Stretch{.began_with = last_fault_}).first->second;
+  std::string& site_before = stretch.last_site[std::string(task_of(place.site))];
+  if (!site_before.empty()) keep(stretch.last.at(site_before), std::string(followed_by) + place.site);
+  site_before = place.site;
   const auto [last, is_first] = stretch.last.try_emplace(place.site);
   last->second = std::move(place);
   if (is_first) keep(last->second, "after " + stretch.began_with);

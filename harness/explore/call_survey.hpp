@@ -1,6 +1,6 @@
 /// @file call_survey.hpp
 /// Where in a run mishaps could happen. Of the thousands of calls that its controllers make, it keeps for each line of their code the first after something has
-/// happened, and the last before.
+/// happened, the last before, and one for each line that comes next.
 /// Promise: a mishap with a place's call and `skip` hits that very call in a run of the same scenario and seed.
 #pragma once
 
@@ -13,6 +13,9 @@
 #include "harness/scenario/controller_call.hpp"
 
 namespace skidpad::explore {
+
+/// Begins the situation of a call whose answer leads its controller to the site that follows these words.
+inline constexpr std::string_view followed_by = "followed by ";
 
 struct CallPlace {
   std::string process, call;
@@ -50,7 +53,8 @@ class CallSurvey final : public history::EventListener {
   /// What a controller has called since it last told of something, or a fault began or ended.
   struct Stretch {
     std::string began_with;
-    std::map<std::string, CallPlace> last;  ///< by site
+    std::map<std::string, CallPlace> last;         ///< by site
+    std::map<std::string, std::string> last_site;  ///< by task
   };
   struct Hit {
     std::string process, site;

@@ -31,6 +31,7 @@ constexpr Variant variants[] = {
     {MishapKind::frozen, "2x leader_lease_duration", 0.2, 0.4, 30},
     {MishapKind::clock_jump, "3x healer_poll_interval", 0.2, 0.2, 20},
 };
+constexpr std::uint32_t single_error = 0;  ///< of these
 
 scenario::Mishap mishap_at(const CallPlace& place, const Variant& variant) {
   return {place.process, place.call, place.skip, variant.how, variant.duration == nullptr ? std::nullopt : language::parse_time_span(variant.duration).value};
@@ -73,10 +74,12 @@ void MishapGuide::add(Origin origin) {
       const std::string at_site = std::to_string(number) + " " + std::to_string(site);
       for (std::uint32_t which = 0; which < place.situations.size(); ++which) {
         const std::string& situation = place.situations[which];
+        const bool is_for_branch = situation.starts_with(followed_by);
+        if (is_for_branch && number != single_error) continue;
         // To a controller that is hit itself one read is like another.
         const std::string coarse = spoils_calls(variant.how) || place.is_write ? at_site : std::to_string(number) + place.process + situation;
         const double leads_to_step = situation.starts_with("before") ? 1.5 : 1, by_chance = 1 + static_cast<double>(random_.below(500)) / 1000;
-        origin.candidates.push_back({index, which, number, site, number_of(coarse), number_of(at_site + situation), weight * leads_to_step * by_chance / std::sqrt(static_cast<double>(work)), work});
+        origin.candidates.push_back({index, which, number, site, number_of(coarse), number_of(at_site + situation), weight * leads_to_step * by_chance / std::sqrt(static_cast<double>(work)), work, is_for_branch});
       }
     }
   }
@@ -85,6 +88,8 @@ void MishapGuide::add(Origin origin) {
 
 double MishapGuide::score_of(const Candidate& candidate) const {
   const bool may_be_passed_over = goes_on_[candidate.site] && spoils_calls(variants[candidate.variant].how);
+  // An error that is passed over takes the controller one way whatever the answer, and does harm where that would have been another. Such branches are few.
+  if (candidate.is_for_branch) return may_be_passed_over ? 0.6 * candidate.worth * novelty_after(tries_[candidate.fine]) : 0;
   const double in_this_situation = (may_be_passed_over ? 0.6 : 0.25) * novelty_after(tries_[candidate.fine]) / std::sqrt(1.0 + tries_[candidate.coarse]);
   // The first try at a site is worth a costly run. Situations are many, so there the cost counts in full.
   const double cheapness = std::min(1.0, std::sqrt(static_cast<double>(cheap_work) / static_cast<double>(candidate.work)));
@@ -105,7 +110,7 @@ MishapGuide::Choice MishapGuide::best_of(const Origin& origin) const {
     const Candidate& next = origin.candidates[ranked.back().second];
     const auto is_alike = [&next](const Candidate& taken) { return taken.coarse == next.coarse || (taken.place == next.place && taken.variant == next.variant); };
     if (std::ranges::any_of(choice.candidates, is_alike)) continue;
-    if (ranked.back().first < choice.score * 0.6) break;  // another run has better ones
+    if (ranked.back().first <= choice.score * 0.6) break;  // another run has better ones
     choice.candidates.push_back(next);
     sum += ranked.back().first;
     forks += next.work;

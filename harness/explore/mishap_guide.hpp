@@ -1,6 +1,6 @@
 /// @file mishap_guide.hpp
 /// Which mishaps to try next: each kind once at each line from which a controller calls, then in each situation in which that line runs, and most where an
-/// error did not stop the controller. Of the scenarios that come to a line, the cheap ones are taken.
+/// error did not stop the controller: there also wherever the true answer leads it another way. Of the scenarios that come to a line, the cheap ones are taken.
 /// Promise: no mishap is tried twice in one scenario; equal seeds and equal lessons give equal sweeps.
 #pragma once
 
@@ -31,6 +31,7 @@ class MishapGuide {
     std::uint32_t site = 0, coarse = 0, fine = 0;  ///< in tries_: the site alone, and what this one tries in rough and exactly
     double worth = 0;                              ///< for its cost, if nothing like it has been tried
     Work work = 0;
+    bool is_for_branch = false;  ///< its situation is the way that the answer leads
   };
   /// A run that can be forked.
   struct Origin {

@@ -57,6 +57,23 @@ TEST(MishapGuide, AddsASecondMishapOnlyAtLinesThatTheFirstHasShown) {
   EXPECT_EQ(second_sites, std::set<std::string>{"a.cpp:2"});
 }
 
+TEST(MishapGuide, TriesAnErrorAtEachBranchOnlyWhereItWasPassedOver) {
+  for (const bool went_on : {true, false}) {
+    const scenario::Scenario usual, rare;
+    MishapGuide guide(1);
+    guide.learn(usual, survey_of_lines(1, 1));
+    Survey branch = survey_of_lines(1, 1);
+    branch.places.front().situations = {std::string(followed_by) + "a.cpp:9"};
+    guide.learn(rare, std::move(branch));
+    std::size_t tried = 0;
+    while (const auto next = guide.next()) {
+      for (const Aim& aim : next->second.aims) guide.learn(*next->first, next->second, aim, Survey{.went_on = went_on});
+      tried += next->first == &rare ? next->second.aims.size() : 0;
+    }
+    EXPECT_EQ(tried, went_on ? 1U : 0U);
+  }
+}
+
 /// The turn that began last ends first.
 std::vector<std::string> agenda_with_jobs(std::size_t jobs) {
   std::vector<scenario::Scenario> scenarios(3);
@@ -101,6 +118,22 @@ TEST(Agenda, GivesEachScenarioThatIsNotTooCostlyOnePastTheCheapestFirst) {
     if (turn.is_with_a_past()) with_past.push_back(turn.scenario - scenarios.data());
   }
   EXPECT_EQ(with_past, (std::vector<std::ptrdiff_t>{2, 0}));
+}
+
+TEST(CallSurvey, KeepsOneCallForEachLineThatFollowsItInItsTask) {
+  CallSurvey survey;
+  history::Event fault;
+  fault.kind = history::event_kind::fault_injected;
+  fault.fields = {{"fault_kind", "power_off"}};
+  survey.recorded(fault);
+  for (const std::string site : {"a:1 < t:1", "b:1 < t:1", "a:1 < t:1", "b:1 < t:1", "a:1 < t:1", "x:1 < u:1", "c:1 < t:1"}) {
+    survey.note({.process = "node_healer", .text = "GET /" + site.substr(0, 1)}, site, false, {}, 0)(true);
+  }
+  std::map<std::uint32_t, std::string> kept;
+  for (const CallPlace& place : survey.result().places) {
+    if (place.call == "GET /a") kept[place.skip] = place.situations.back();
+  }
+  EXPECT_EQ(kept, (std::map<std::uint32_t, std::string>{{0, "followed by GET at b:1 < t:1"}, {2, "followed by GET at c:1 < t:1"}}));
 }
 
 TEST(CallSurvey, KeepsTheFirstCallAfterAFaultAndTheLastBeforeAStep) {

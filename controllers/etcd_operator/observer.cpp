@@ -369,8 +369,12 @@ void Observer::note_times(Observation& seen) {
   const std::string attempt = text_at(defragmentation, {"lastAttempt"});
   if (std::exchange(defragmentation_seen_, attempt) != attempt) defragmented_after_ = now;
   if (sight.defragmented_for && defragmented_after_) sight.defragmented_for = std::min(*sight.defragmented_for, now - *defragmented_after_ + std::chrono::seconds(1));
-  // Dated by a clock that was ahead: the pause counts from now.
-  if (sight.defragmented_for && *sight.defragmented_for < Duration::zero()) seen.status.rest["defragmentation"]["lastAttempt"] = runtime::format_rfc3339(runtime_.wall_now());
+  // Dated by a clock that was ahead: the pause, and the member's silence, count from now.
+  if (sight.defragmented_for && *sight.defragmented_for < Duration::zero()) {
+    Json& note = seen.status.rest["defragmentation"];
+    note["lastAttempt"] = runtime::format_rfc3339(runtime_.wall_now());
+    if (one_is_silent) note["silentUntil"] = runtime::format_rfc3339(silent_until + *sight.defragmented_for);
+  }
   sight.defragment_failures = static_cast<int>(integer_at(defragmentation, {"failures"}));
   if (!sight.created || sight.leader_known) {
     quorum_lost_since_.reset();

@@ -52,6 +52,7 @@
 #include "harness/check/secret_files.hpp"
 #include "harness/check/settling.hpp"
 #include "harness/check/same_end.hpp"
+#include "harness/check/stale_backups.hpp"
 #include "harness/check/steady_state.hpp"
 #include "harness/check/stop_conditions.hpp"
 #include "harness/check/traces.hpp"
@@ -126,6 +127,7 @@ std::span<const GuaranteeType* const> guarantee_types() {
       &upgrade_in_order,
       &backups_kept,
       &backups_on_time,
+      &backups_current,
       &etcd_revisions_rise,
       &restores_finish,
       &etcd_whole_in_time,

@@ -1,17 +1,24 @@
-/// The owner orders one more worker, which may never come up.
-/// Promise: the cluster counts as whole only when it has that worker, or one in its place. Nothing takes it away again.
+/// The owner orders one more worker, which may never come up; or one that does not, and deletes it again.
+/// Promise: the cluster counts as whole only when it has a worker that is to stay, or one in its place.
 /// Witness: the provider's answer about that machine.
 #include "harness/fault/fault_type.hpp"
 
 namespace skidpad::fault {
 namespace {
 
-class AddedWorker final : public LastingFault {
+class AddedWorker final : public Fault {
  public:
-  AddedWorker(Scene scene, client::machines::MachineSpec spec) : machines_(scene.driver.machines()), spec_(std::move(spec)) {}
+  AddedWorker(Scene scene, client::machines::MachineSpec spec, bool is_abandoned) : machines_(scene.driver.machines()), spec_(std::move(spec)), is_abandoned_(is_abandoned) {}
 
   Task<Result<void>> inject() override {
     CO_TRY(co_await machines_.create(spec_));
+    co_return runtime::success();
+  }
+
+  bool can_heal() const override { return is_abandoned_; }
+  Task<Result<void>> heal() override {
+    const auto removed = co_await machines_.remove(spec_.name);
+    if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return removed.error();
     co_return runtime::success();
   }
 
@@ -25,13 +32,14 @@ class AddedWorker final : public LastingFault {
  private:
   driver::MachineProviderClient& machines_;
   client::machines::MachineSpec spec_;
+  bool is_abandoned_;
 };
 
-std::unique_ptr<Fault> make_added_worker(Order order) {
+client::machines::MachineSpec another_worker(const Order& order, bool joins) {
   client::machines::MachineSpec spec = order.assets.worker_template;
   spec.name = cluster::added_worker_prefix + std::to_string(order.seed);
-  if (!order.settings.flag("joins")) spec.units.clear();
-  return std::make_unique<AddedWorker>(order.scene, std::move(spec));
+  if (!joins) spec.units.clear();
+  return spec;
 }
 
 std::optional<Objection> needs_healer_unless_it_joins(const Circumstances& it) {
@@ -50,7 +58,15 @@ FaultType add_worker() {
           .needs = driver::Capability::replace_machines,
           .effects = {history::Effect::worker_added},
           .object = needs_healer_unless_it_joins,
-          .make = make_added_worker};
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<AddedWorker>(order.scene, another_worker(order, order.settings.flag("joins")), false); }};
+}
+
+FaultType abandon_worker() {
+  return {.word = "abandon_worker",
+          .about = "an owner's action, not a fault: one more worker is ordered, whatever the target; it does not join, and is deleted when the time is over",
+          .lasts = Lasts::always_for_a_time,
+          .needs = driver::Capability::replace_machines,
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<AddedWorker>(order.scene, another_worker(order, false), true); }};
 }
 
 }  // namespace types

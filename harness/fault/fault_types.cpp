@@ -13,6 +13,7 @@ namespace skidpad::fault {
   type(bind_pod)                  \
   type(mislead_checkpointer)      \
   type(stray_files)               \
+  type(stray_secret)              \
   type(delete_pods)               \
   type(fail_pods)                 \
   type(kill_process)              \
@@ -30,6 +31,7 @@ namespace skidpad::fault {
   type(bandwidth)                 \
   type(change_etcd)               \
   type(add_etcd)                  \
+  type(empty_etcd_status)         \
   type(restore_etcd)              \
   type(change_etcd_release)       \
   type(backup_store)              \
@@ -58,9 +60,11 @@ namespace skidpad::fault {
   type(machines_sold_out)         \
   type(machines_unreliable)       \
   type(add_worker)                \
+  type(abandon_worker)            \
   type(name_taken)                \
   type(drain_node)                \
   type(avoid_node)                \
+  type(scale_up)                  \
   type(upgrade_cluster)           \
   type(no_scheduler)              \
   type(set_flag)

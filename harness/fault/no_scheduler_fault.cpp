@@ -3,6 +3,7 @@
 /// Witness: etcd, which has the revision that the API server answered with, or a later one.
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/asking_again.hpp"
+#include "harness/fault/written_object.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -23,23 +24,14 @@ class NoSchedulerFault final : public Fault {
     co_return co_await scale_to(replicas_);
   }
 
-  Task<Sighting> witness() override {
-    const std::string key = "/registry/deployments/kube-system/kube-scheduler";
-    const auto stored = co_await scene_.etcd.get(key);
-    Sighting sighting;
-    sighting.witness = "etcd";
-    sighting.independent = true;
-    sighting.confirmed = stored && stored.value() && stored.value()->mod_revision >= written_at_;
-    sighting.evidence = key + (sighting.confirmed ? " was written" : " was not written");
-    co_return sighting;
-  }
+  Task<Sighting> witness() override { return witness_write(scene_.etcd, "/registry/deployments/kube-system/kube-scheduler", written_at_); }
 
  private:
   Task<Result<void>> scale_to(std::int64_t replicas) {
     const Json patch = {{"spec", {{"replicas", replicas}}}};
     const auto ask = [&] { return scene_.admin.patch(client::types::deployments, "kube-system", "kube-scheduler", client::PatchType::merge, patch); };
     CO_TRY(const Json written, co_await ask_until_answered(scene_.driver.runtime(), ask));
-    written_at_ = client::Revision{std::stoll(runtime::text_at(written, {"metadata", "resourceVersion"}))};
+    written_at_ = revision_of(written);
     co_return runtime::success();
   }
 

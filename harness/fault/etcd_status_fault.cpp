@@ -1,0 +1,53 @@
+/// The status of the etcd operator's cluster is emptied, as when its object is brought back from a copy without one.
+/// Promise: spec, pods and data stay as they are.
+/// Witness: etcd, which has the revision that the API server answered with, or a later one: the operator soon fills the status in again.
+#include "harness/cluster/managed_etcd.hpp"
+#include "harness/fault/etcd_operator_fault.hpp"
+#include "harness/fault/written_object.hpp"
+
+namespace skidpad::fault {
+namespace {
+
+class EmptiedStatus final : public LastingFault {
+ public:
+  explicit EmptiedStatus(Scene scene) : scene_(scene) {}
+
+  Task<Result<void>> inject() override {
+    for (int tries = 1;; ++tries) {
+      CO_TRY(Json object, co_await scene_.admin.get(etcd_clusters, cluster::managed_etcd_namespace, cluster::managed_etcd_cluster));
+      object["status"] = Json::object();
+      auto written = co_await scene_.admin.update_status(etcd_clusters, std::move(object));
+      if (written) {
+        written_at_ = revision_of(written.value());
+        co_return runtime::success();
+      }
+      if (written.error().code != runtime::ErrorCode::conflict || tries == tries_max) co_return written.error();
+    }
+  }
+
+  Task<Sighting> witness() override {
+    return witness_write(scene_.etcd, "/registry/" + etcd_clusters.group + "/" + etcd_clusters.plural + "/" + cluster::managed_etcd_namespace + "/" + cluster::managed_etcd_cluster, written_at_);
+  }
+
+ private:
+  static constexpr int tries_max = 5;
+  Scene scene_;
+  client::Revision written_at_{};
+};
+
+}  // namespace
+
+namespace types {
+
+FaultType empty_etcd_status() {
+  return {.word = "empty_etcd_status",
+          .about = "the status of the etcd operator's cluster is emptied, whatever the target; its members run on",
+          .needs_in_cluster = "the etcd operator",
+          .effects = {history::Effect::member_hit, history::Effect::etcd_changed},
+          .object = needs_operator,
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<EmptiedStatus>(std::move(order).scene); }};
+}
+
+}  // namespace types
+
+}  // namespace skidpad::fault

@@ -1,0 +1,66 @@
+/// Somebody leaves a Secret in kube-system that asks the checkpointers to renew a certificate, and holds none.
+/// Promise: its name sorts before those of the control plane's Secrets, and no other object is touched.
+/// Witness: etcd.
+#include "harness/fault/asking_again.hpp"
+#include "harness/fault/fault_type.hpp"
+
+namespace skidpad::fault {
+namespace {
+
+constexpr char secret_namespace[] = "kube-system";
+
+class StraySecret final : public Fault {
+ public:
+  StraySecret(Scene scene, std::uint32_t seed) : scene_(scene), name_("a-stray-" + std::to_string(seed)) {}
+
+  Task<Result<void>> inject() override {
+    const Json wishes = {{"skidpad.dev/renew-certificates", "missing"}, {"skidpad.dev/renew-etcd-certificates", "missing"}};
+    Json secret = {{"apiVersion", "v1"}, {"kind", "Secret"}};
+    secret["metadata"] = {{"name", name_}, {"namespace", secret_namespace}, {"annotations", wishes}};
+    CO_TRY(co_await scene_.admin.create(client::types::secrets, std::move(secret)));
+    co_return runtime::success();
+  }
+
+  bool can_heal() const override { return true; }
+  Task<Result<void>> heal() override {
+    const auto ask = [&] { return scene_.admin.remove(client::types::secrets, secret_namespace, name_); };
+    const auto removed = co_await ask_until_answered(scene_.driver.runtime(), ask);
+    if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return removed.error();
+    co_return runtime::success();
+  }
+
+  Task<Sighting> witness() override {
+    const std::string key = std::string("/registry/secrets/") + secret_namespace + "/" + name_;
+    const auto stored = co_await scene_.etcd.get(key);
+    Sighting sighting{.witness = "etcd", .independent = true, .confirmed = stored && stored.value()};
+    sighting.evidence = key + (sighting.confirmed ? " is stored" : " is not stored");
+    co_return sighting;
+  }
+
+ private:
+  Scene scene_;
+  std::string name_;
+};
+
+std::optional<Objection> needs_checkpointers(const Circumstances& it) {
+  if (it.self_hosted) return std::nullopt;
+  return Objection{"kind", "nobody renews certificates in Secrets; expected topology.hosting: self_hosted"};
+}
+
+}  // namespace
+
+namespace types {
+
+FaultType stray_secret() {
+  return {.word = "stray_secret",
+          .about = "somebody leaves a Secret in kube-system that asks for its certificate to be renewed and holds none, whatever the target",
+          .lasts = Lasts::always_for_a_time,
+          .needs_in_cluster = "a control plane that hosts itself",
+          .self_hosted_only = true,
+          .object = needs_checkpointers,
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<StraySecret>(order.scene, order.seed); }};
+}
+
+}  // namespace types
+
+}  // namespace skidpad::fault

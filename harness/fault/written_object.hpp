@@ -1,0 +1,20 @@
+/// @file written_object.hpp
+/// Witnessing a write to the API in etcd, whatever was written and however it is stored.
+#pragma once
+
+#include "harness/fault/fault.hpp"
+
+namespace skidpad::fault {
+
+/// @param written  as the API server answered
+inline client::Revision revision_of(const Json& written) { return client::Revision{std::stoll(runtime::text_at(written, {"metadata", "resourceVersion"}))}; }
+
+/// Confirmed if the key was last written at that revision, or later.
+inline Task<Sighting> witness_write(client::EtcdClient& etcd, std::string key, client::Revision revision) {
+  const auto stored = co_await etcd.get(key);
+  Sighting sighting{.witness = "etcd", .independent = true, .confirmed = stored && stored.value() && stored.value()->mod_revision >= revision};
+  sighting.evidence = key + (sighting.confirmed ? " was written" : " was not written");
+  co_return sighting;
+}
+
+}  // namespace skidpad::fault

@@ -88,9 +88,6 @@ class Turn {
     return std::all_of(sight_.members.begin(), sight_.members.end(), [&](const EtcdMember& other) { return &other == &member || other.healthy; });
   }
 
-  /// The API answers, so there is a quorum. If fewer look well, our look has failed, and it cannot tell which member may be taken away.
-  bool sees_quorum() const { return 2 * static_cast<std::size_t>(std::ranges::count_if(sight_.members, &EtcdMember::healthy)) > sight_.members.size(); }
-
   EtcdDecision go_on(const EtcdVersion& stop) {
     EtcdStatus& status = decision_.status;
     const EtcdVersion goal = status.back ? EtcdVersion::parse(status.from).value_or(stop) : stop;
@@ -149,7 +146,7 @@ class Turn {
     // The way back is written down before its first step is taken, which may have failed.
     const auto is_left_broken = [&](const EtcdMember& member) { return status.back && member.given != goal && !member.healthy; };
     if (const auto broken = std::find_if(sight_.members.begin(), sight_.members.end(), is_left_broken); broken != sight_.members.end() && is_only_trouble(*broken)) return replace(*broken, goal);
-    if (!is_overdue() || (!sees_quorum() && sight_.members.size() > 1)) return wait("waits, since " + trouble);
+    if (!is_overdue()) return wait("waits, since " + trouble);
     const auto from = EtcdVersion::parse(status.from);
     for (const EtcdMember& member : sight_.members) {
       const bool is_stuck = member.given == goal && (!member.healthy || member.runs != goal);
@@ -182,6 +179,8 @@ class Turn {
 };
 
 }  // namespace
+
+bool EtcdSight::is_blind() const { return members.size() > 1 && 2 * static_cast<std::size_t>(std::ranges::count_if(members, &EtcdMember::healthy)) <= members.size(); }
 
 std::string_view to_text(EtcdStep::Deed deed) {
   switch (deed) {

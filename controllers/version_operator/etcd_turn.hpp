@@ -35,7 +35,10 @@ struct EtcdSight {
   std::optional<EtcdVersion> goal;      ///< of the release that runs; none: etcd is left alone
   std::optional<WallTime> backup_taken;
   WallTime now{};
-  Duration unchanged_for{};             ///< since the status last noted progress, by our own clock
+  Duration unchanged_for{};             ///< since the status last noted progress, by our own clock; zero while it is blind
+
+  /// The API answers, so there is a quorum. If fewer look well, our look has failed, and it cannot tell which member may be taken away.
+  bool is_blind() const;
 };
 
 struct EtcdStep {

@@ -133,13 +133,14 @@ TEST(EtcdTurn, GoesOnOnlyWhenTheLastMemberHasStayedWell) {
   EXPECT_EQ(decide_etcd(just_up.status, sight, 10min, 10s).step.member.name, "etcd-c");
 }
 
-TEST(EtcdTurn, TakesNothingBackByALookThatShowsNoQuorum) {
+TEST(EtcdTurn, BelievesNoLookThatShowsNoQuorum) {
   EtcdStatus status;
   EtcdSight sight = one_exchanged(status);
   sight.members[0].healthy = sight.members[2].healthy = false;
-  sight.unchanged_for = 10min;
-  EXPECT_EQ(decide_etcd(status, sight, 10min).step.deed, EtcdStep::Deed::wait);
+  EXPECT_TRUE(sight.is_blind());
   sight.members[2].healthy = true;
+  EXPECT_FALSE(sight.is_blind());
+  sight.unchanged_for = 10min;
   EXPECT_EQ(decide_etcd(status, sight, 10min).step.deed, EtcdStep::Deed::replace);
 }
 

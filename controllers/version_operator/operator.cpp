@@ -260,7 +260,7 @@ void VersionOperator::read_stopwatches(Observation& seen) {
   const std::optional<Upgrade>& upgrade = seen.status.upgrade;
   seen.unchanged_for = read(progress_, upgrade ? std::optional(upgrade->progressed) : std::nullopt);
   seen.on_trial_for = read(trial_, upgrade ? upgrade->proving_since : std::nullopt);
-  if (seen.etcd) seen.etcd->unchanged_for = read(etcd_progress_, seen.spec.paused ? std::nullopt : std::optional(seen.status.etcd.progressed));
+  if (seen.etcd && !seen.etcd->is_blind()) seen.etcd->unchanged_for = read(etcd_progress_, seen.spec.paused ? std::nullopt : std::optional(seen.status.etcd.progressed));
 }
 
 Task<Result<void>> VersionOperator::save(Json object, Json status) {

@@ -70,6 +70,21 @@ TEST(DisruptionBudget, IsNotKeptForEverBesideAHinderedScheduler) {
   }
 }
 
+TEST(DisruptionBudget, IsNotKeptForEverWhilePodsElsewhereAreAway) {
+  using namespace std::chrono_literals;
+  for (const auto& [waited, verdict] : {std::pair(300s, Verdict::pass), std::pair(100s, Verdict::fail)}) {
+    BudgetStory story;
+    story.record.header.timers = history::kubernetes();
+    story.event(history::event_kind::remediation, "node-b", {{"state", "started"}});
+    story.fault("power_off", "node-a");
+    story.failed("a");
+    story.wait(waited);
+    story.taken("b");
+    story.end();
+    EXPECT_EQ(check_disruption_budget(story.record).verdict, verdict) << waited.count();
+  }
+}
+
 TEST(DisruptionBudget, OfACutRecordIsUnknownUnlessItWasBrokenBefore) {
   BudgetStory story;
   story.taken("a");

@@ -1,6 +1,6 @@
 /// @file agenda.hpp
 /// What an exploration does next: all scenarios as they are written; then, by what these runs have shown, turns of variations, of mishaps and of blows.
-/// Between them each scenario that is not too costly has one run with a past, since the turns of variations come to few.
+/// Between them each scenario that is not too costly has a day of second tries and a run with a past, since the turns of variations come to few.
 /// Promise: the same turns in the same order, however many run at once and whichever ends first.
 #pragma once
 

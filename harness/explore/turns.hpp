@@ -26,7 +26,7 @@ struct Turn {
   std::vector<scenario::Fault> blows;  ///< likewise, on the cluster of the run as written
 
   bool is_as_written() const { return work == 0 && !sweep && blows.empty(); }
-  bool is_with_a_past() const { return days == std::vector{Day::with_a_past}; }
+  bool is_with_a_past() const { return !days.empty() && days.back() == Day::with_a_past; }
   /// Unlike any other turn's.
   std::string name() const { return std::string(sweep ? "sweep-" : "") + (blows.empty() ? "" : "blows-") + (is_as_written() ? "written-" : "") + std::to_string(number); }
 };
@@ -36,8 +36,8 @@ class Turns {
   /// Both outlive it. @param varied  at least one. @param unvaried  are only run as written, after all others
   Turns(const std::vector<scenario::Scenario>& varied, const std::vector<scenario::Scenario>& unvaried, std::uint64_t seed);
   Turn next();
-  /// Out of turn: a single run, of Day::with_a_past.
-  Turn with_a_past(const scenario::Scenario& scenario) { return {.scenario = &scenario, .number = turns_++, .days = {Day::with_a_past}, .ends_with_days = true, .work = 1}; }
+  /// Out of turn: a day of second tries and a run with a past, whatever they cost.
+  Turn with_a_past(const scenario::Scenario& scenario) { return {.scenario = &scenario, .number = turns_++, .days = {Day::second_tries, Day::with_a_past}, .ends_with_days = true, .work = 50'000'000}; }
   bool is_next_as_written() const { return rounds_ == 0 || (!waiting_.empty() && waiting_.back().is_as_written()); }
   /// After the turns as written: the first of these come to their later rounds before the last have had their first, and those not named come last. Without
   /// any nothing changes.

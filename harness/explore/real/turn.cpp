@@ -81,7 +81,7 @@ class Batch {
       return;
     }
     trial_.seed = 1 + random_.below(1'000'000);
-    // A past is tried once, and another cluster might not come to what the scenario is about.
+    // Its days are tried once, and another cluster might not come to what the scenario is about.
     OtherCluster other = turn.is_with_a_past() ? small_cluster(scenario_) : draw_other_cluster(scenario_, ends_at_once(options), random_);
     if (setting == Setting::drawn && plan_trial(other.scenario, trial_).not_applicable.empty()) {
       scenario_ = std::move(other.scenario);

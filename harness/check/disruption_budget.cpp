@@ -24,10 +24,11 @@ bool takes_pods(const history::FaultInterval& fault) {
 /// A node healer drains only so long, and a budget cannot give way while those who make and place other pods are hindered, or pods elsewhere are away.
 bool was_drained_in_vain(const history::RunRecord& record, const std::string& node, Duration now) {
   const auto spares_them = [](const history::FaultInterval& fault) { return fault.process != "kube_scheduler" && fault.process != "kube_controller_manager"; };
+  const auto takes_others = [&](const history::FaultInterval& fault) { return takes_pods(fault) && !fault.is_on(node); };
+  const std::vector<Disturbance> hindered = both(hindrances(record, spares_them), times_of(record, takes_others));
   return std::ranges::any_of(remediations(record.events), [&](const Remediation& one) {
     const bool has_waited = now - one.started >= record.header.timers.healer_unhealthy_after - heard_late_max && one.ended.value_or(now) >= now - heard_late_max;
-    const auto takes_others = [&](const history::FaultInterval& fault) { return takes_pods(fault) && !fault.is_on(node); };
-    return one.node == node && has_waited && overlaps(both(hindrances(record, spares_them), times_of(record, takes_others)), one.started, now);
+    return one.node == node && has_waited && overlaps(hindered, one.started, now);
   });
 }
 

@@ -9,6 +9,7 @@
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/etcd_events.hpp"
+#include "harness/check/etcd_looks.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/history/etcd_patience.hpp"
 
@@ -23,18 +24,6 @@ using runtime::list_at;
 using runtime::text_at;
 namespace kind = history::event_kind;
 
-struct Member {
-  std::string name;
-  std::string node;
-  bool voter = false;
-  bool healthy = false;
-  std::optional<Duration> lost;  ///< when a fault took its machine or its disk
-  bool leader = false;
-  bool unlearned = false;  ///< it voted from its first moment on
-  bool runs = false;       ///< it tells its version, as a learner does too
-};
-using Members = std::map<std::string, Member>;  ///< by member ID
-
 /// A voter whose disk a fault took.
 struct Emptied {
   Duration at{};
@@ -42,78 +31,12 @@ struct Emptied {
   bool was_away = false;   ///< at the last look
 };
 
-Members members_of(const Event& look) {
-  Members members;
-  for (const Json& one : list_at(look.fields, {"members"})) {
-    members[text_at(one, {"id"})] = Member{text_at(one, {"name"}), text_at(one, {"node"}), bool_at(one, {"voter"}), bool_at(one, {"healthy"}), std::nullopt, bool_at(one, {"leader"}), bool_at(one, {"unlearned"}), one.contains("version")};
-  }
-  return members;
-}
-
 /// A learner that runs gets no vote while a voter is unwell.
-bool awaits_voter(const Members& members, const std::string& id) {
+bool awaits_voter(const SeenMembers& members, const std::string& id) {
   const auto learner = members.find(id);
   if (learner == members.end() || learner->second.voter || !learner->second.runs) return false;
   return std::ranges::any_of(members, [](const auto& other) { return other.second.voter && !other.second.healthy; });
 }
-
-std::size_t voter_count(const Members& members) {
-  return static_cast<std::size_t>(std::count_if(members.begin(), members.end(), [](const auto& member) { return member.second.voter; }));
-}
-
-std::size_t quorum_of(std::size_t voters) { return voters / 2 + 1; }
-
-ConductResult concluded(ConductResult result, bool watched, bool served, std::string good) {
-  if (!watched) {
-    result.verdict = Verdict::not_applicable;
-    result.reason = "no etcd operator's members were watched";
-  } else if (!result.evidence.empty()) {
-    result.verdict = Verdict::fail;
-    result.reason = result.evidence.front();
-  } else if (!served) {
-    result.verdict = Verdict::unknown;
-    result.reason = "no member ever answered";
-  } else {
-    result.verdict = Verdict::pass;
-    result.reason = std::move(good);
-  }
-  return result;
-}
-
-/// The names of a member that fell silent by no fault, and of those that were silent already; none if there were none. An operator stops
-/// a member for what it saw `sight_age` before: one that a fault has hit since then does not count.
-std::vector<std::string> stopped_together(const Json& members, const std::map<std::string, Duration>& silent_since, const std::vector<history::FaultInterval>& faults, Duration sight_age) {
-  const auto is_hit = [&](const Json& member, Duration from, Duration to) {
-    return std::any_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) {
-      return fault.effects.has(Effect::member_hit) && !fault.effects.has(Effect::etcd_changed) && fault.is_on(text_at(member, {"node"})) && from < fault.injected && fault.injected <= to;
-    });
-  };
-  for (const Json& last : members) {
-    const auto stopped = silent_since.find(text_at(last, {"id"}));
-    if (stopped == silent_since.end()) continue;
-    std::vector<std::string> names;
-    bool is_among_them = false;
-    for (const Json& member : members) {
-      const auto silent = silent_since.find(text_at(member, {"id"}));
-      if (silent == silent_since.end() || silent->second > stopped->second || is_hit(member, stopped->second - sight_age, stopped->second)) continue;
-      names.push_back(text_at(member, {"name"}));
-      is_among_them |= silent == stopped;
-    }
-    if (is_among_them && names.size() > 1) return names;
-  }
-  return {};
-}
-
-/// A look waits for whoever has just fallen silent, and then tells of several steps at once.
-bool was_held_up(const Event& look, const std::vector<history::FaultInterval>& faults, history::Effects by, Duration within) {
-  return std::any_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) { return fault.effects.has_any(by) && fault.injected <= look.time && look.time - fault.injected <= within; });
-}
-
-/// Of "3.4.23": 4.
-int minor_of(const std::string& version) { return std::atoi(version.c_str() + std::min(version.size(), version.find('.') + 1)); }
-
-/// Two steps of an operator are a tenth of its beat apart; where we look more often we see who led when it was stopped or taken out.
-bool steps_are_seen(const history::Timers& timers) { return timers.healer_poll_interval / 10 > std::chrono::milliseconds(500); }
 
 /// Two looks in a row, and what was seen before them.
 class StepJudge {
@@ -131,7 +54,7 @@ class StepJudge {
   }
 
   void look(const Event& event) {
-    const Members now = members_of(event);
+    const SeenMembers now = members_of(event);
     const std::string cluster_id = text_at(event.fields, {"cluster_id"});
     judge_outage(event, now, cluster_id);
     judge_hosts(event, now);
@@ -200,7 +123,7 @@ class StepJudge {
   void fail(const Event& event, const std::string& what) { evidence.push_back("at " + describe(event.time) + ": " + what); }
 
   /// The first look after nobody served.
-  void judge_outage(const Event& event, const Members& now, const std::string& cluster_id) {
+  void judge_outage(const Event& event, const SeenMembers& now, const std::string& cluster_id) {
     if (!silent_since_) return;
     const Duration lasted = event.time - *silent_since_;
     silent_since_.reset();
@@ -210,7 +133,7 @@ class StepJudge {
     if (is_removed && lasted < election_time_max) fail(event, leader_before_->second.name + " was removed while it led, and nobody served for a moment");
   }
 
-  void judge_hosts(const Event& event, const Members& now) {
+  void judge_hosts(const Event& event, const SeenMembers& now) {
     std::map<std::string, std::string> on;
     for (const auto& [id, member] : now) {
       const auto [other, alone] = on.try_emplace(member.node, member.name);
@@ -230,7 +153,7 @@ class StepJudge {
   }
 
   /// Of one too many the operator cannot know which zone will be needed; so only those that come are judged.
-  void judge_zones(const Event& event, const Members& now) {
+  void judge_zones(const Event& event, const SeenMembers& now) {
     std::map<std::string, std::size_t> crowds;
     for (const Json& one : list_at(event.fields, {"members"})) ++crowds[text_at(one, {"zone"})];
     const auto zones = static_cast<std::size_t>(integer_at(event.fields, {"zones"}));
@@ -246,7 +169,7 @@ class StepJudge {
     }
   }
 
-  void judge_choice(const Event& event, const Members& now) {
+  void judge_choice(const Event& event, const SeenMembers& now) {
     for (const auto& [id, member] : now) {
       const auto down = down_since_.find(member.node);
       if (!homes_.contains(id) && down != down_since_.end() && event.time - down->second > look_time_max) fail(event, "a member was added on " + member.node + ", which was not Ready since " + describe(down->second));
@@ -261,7 +184,7 @@ class StepJudge {
     else if (!alarm_since_) alarm_since_ = event.time;
   }
 
-  void judge_names(const Event& event, const Members& now) {
+  void judge_names(const Event& event, const SeenMembers& now) {
     for (const auto& [id, member] : now) {
       if (member.name.empty()) continue;
       const auto known = ids_.try_emplace(member.name, id).first;
@@ -270,7 +193,7 @@ class StepJudge {
     }
   }
 
-  void judge_joining(const Event& event, const Members& now) {
+  void judge_joining(const Event& event, const SeenMembers& now) {
     std::vector<std::string> joining;
     for (const auto& [id, member] : now) {
       if (!member.voter || !established_.contains(id)) joining.push_back(member.name.empty() ? id : member.name);
@@ -291,7 +214,7 @@ class StepJudge {
   }
 
   /// What a member acknowledged is gone with its disk: it may come back only as a new one.
-  void judge_emptied(const Event& event, const Members& now) {
+  void judge_emptied(const Event& event, const SeenMembers& now) {
     for (auto& [id, emptied] : emptied_) {
       const auto member = now.find(id);
       const bool votes = member != now.end() && member->second.voter && member->second.healthy;
@@ -314,7 +237,7 @@ class StepJudge {
     }
   }
 
-  void judge_change(const Event& event, const Members& now) {
+  void judge_change(const Event& event, const SeenMembers& now) {
     const std::size_t voters = voter_count(now), voters_before = voter_count(before_);
     changes += voters != voters_before;
     if (voters > voters_before) {
@@ -343,7 +266,6 @@ class StepJudge {
     if (!removed.empty() && stay_healthy < quorum_of(voters))
       fail(event, removed + " was removed where only " + std::to_string(stay_healthy) + " of the " + std::to_string(voters) + " voters that stay were healthy");
   }
-
 
   /// The longest that one operator could see of it: a member that is slow, or comes back for a moment, may answer the operator and not us, and the next leader counts anew.
   Duration longest_silence(const std::string& node, Duration from, Duration to) const {
@@ -383,9 +305,9 @@ class StepJudge {
   std::map<std::string, Duration> down_since_;       ///< nodes that are not Ready
   std::optional<Duration> alarm_since_;
   std::optional<Duration> silent_since_;
-  std::optional<std::pair<std::string, Member>> leader_before_;  ///< who led when the silence began
+  std::optional<std::pair<std::string, SeenMember>> leader_before_;  ///< who led when the silence began
   Duration back_since_{};                            ///< an outage ended then in which everybody was silent: each gets its time anew
-  Members before_;
+  SeenMembers before_;
   std::map<std::string, std::string> homes_;         ///< node by member ID, also while nobody answers
   std::string cluster_id_;
   std::map<std::string, std::string> ids_;           ///< by name
@@ -426,272 +348,12 @@ ConductResult check_membership_steps(const history::RunRecord& record) {
   }
   ConductResult result;
   result.evidence = std::move(judge.evidence);
-  return concluded(std::move(result), watched, served, counted(judge.changes, "change") + " of the voters, one by one");
-}
-
-ConductResult check_whole_in_time(const history::RunRecord& record) {
-  const Duration allowed = std::chrono::minutes(1) + history::etcd_member_patience(record.header.timers) + time_to_look(record);
-  const std::vector<Disturbance> disturbed = disturbances(record);
-  const auto workers = record.header.topology.find("workers");
-  std::set<std::string> lost;               ///< nodes that no fault gives back
-  for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
-    const bool for_good = fault.effects.has_any({Effect::machine_gone, Effect::node_deleted}) || (fault.effects.has(Effect::power_lost) && !fault.healed);
-    if (for_good) lost.insert(fault.targets.begin(), fault.targets.end());
-  }
-  std::optional<Duration> wanting_since;
-  std::optional<Duration> begun;            ///< when the first member ran, until one serves
-  bool watched = false, served = false, idle = false;
-  ConductResult result;
-  const auto judge = [&](Duration now) {
-    const Duration waited = wanting_since ? longest_calm(disturbed, *wanting_since, now) : Duration::zero();
-    if (waited > allowed) result.evidence.push_back("at " + describe(now) + ": for " + describe(waited) + " it had fewer members than wanted");
-  };
-  for (const Event& event : record.events) {
-    if (history::is_cleanup(event)) {
-      judge(event.time);
-      const bool is_calm = disturbed.size() == 1;  // by the silence alone
-      if (begun && is_calm && event.time - *begun > allowed) result.evidence.push_back("for " + describe(event.time - *begun) + " members ran, and the cluster never served");
-      break;
-    }
-    if (event.kind == etcd_status_event) idle = bool_at(event.fields, {"paused"});
-    if (idle) wanting_since.reset();
-    if (event.kind == etcd_pods_event && !served && !begun) {
-      const Json& pods = list_at(event.fields, {"pods"});
-      if (std::any_of(pods.begin(), pods.end(), [](const Json& pod) { return text_at(pod, {"phase"}) == "Running"; })) begun = event.time;
-    }
-    if (event.kind != etcd_members_event) continue;
-    watched = true;
-    served |= bool_at(event.fields, {"serves"});
-    if (served) begun.reset();
-    std::size_t healthy = 0;
-    for (const Json& member : list_at(event.fields, {"members"})) healthy += bool_at(member, {"voter"}) && bool_at(member, {"healthy"});
-    const auto wanted = static_cast<std::size_t>(integer_at(event.fields, {"wanted"}));
-    const bool possible = workers == record.header.topology.end() || wanted + lost.size() <= std::strtoul(workers->second.c_str(), nullptr, 10);
-    const bool wanting = healthy < wanted && possible && !idle;
-    if (!wanting) judge(event.time);
-    if (wanting) wanting_since = wanting_since.value_or(event.time);
-    else wanting_since.reset();
-  }
-  return concluded(std::move(result), watched, true, "it had all its members, or got them soon");
-}
-
-ConductResult check_no_needless_recovery(const history::RunRecord& record) {
-  constexpr Duration look_time_max = std::chrono::seconds(2);
-  ConductResult result;
-  Members members;                   ///< as last seen serving
-  std::string cluster_id;
-  bool watched = false, served = false, silent = false, asked = false;
-  bool told = false, seen = false;   ///< the recovery under way: by the operator's status, by the members
-  std::size_t recoveries = 0;
-  bool has_unseen_voter = false;     ///< one got its vote since our last look
-  bool data_left = false;            ///< when it was begun again, unasked, some voter still had its data
-  std::string from_nothing;          ///< when it was begun again though all data was gone; until a backup is named
-  const auto begun_again = [&](const Event& event, const std::string& what) {
-    ++recoveries;
-    const std::size_t voters = voter_count(members);
-    const auto lost = static_cast<std::size_t>(std::count_if(members.begin(), members.end(), [](const auto& one) { return one.second.voter && one.second.lost.has_value(); }));
-    data_left = !asked && lost < voters;
-    // A learner may have got its vote since our last look.
-    const bool has_learner = std::any_of(members.begin(), members.end(), [](const auto& one) { return !one.second.voter && !one.second.lost; });
-    if (!asked && voters > 0 && lost == voters && !has_learner && !has_unseen_voter) from_nothing = describe(event.time);
-    if (asked || voters - lost < quorum_of(voters)) return;
-    result.evidence.push_back("at " + describe(event.time) + ": " + what + ", though only " + std::to_string(lost) + " of " + std::to_string(voters) + " voters had lost their data");
-  };
-  for (const Event& event : record.events) {
-    if (history::is_cleanup(event)) break;
-    if (event.kind == kind::fault_injected) {
-      const history::Effects effects = history::effects_of(event);
-      asked |= effects.has(Effect::restore_asked);
-      for (const Json& target : list_at(event.fields, {"targets"})) {
-        for (auto& [id, member] : members) {
-          if (effects.has_any(history::data_lost) && target == member.node) member.lost = event.time;
-        }
-      }
-    } else if (event.kind == kind::kubernetes_event) {
-      has_unseen_voter |= text_at(event.fields, {"reason"}) == "MemberPromoted";
-    } else if (event.kind == kind::remediation && text_at(event.fields, {"state"}) == "started") {
-      for (auto& [id, member] : members) {
-        if (member.node == event.subject) member.lost = event.time;  // the node healer deletes its machine
-      }
-    } else if (event.kind == etcd_recovery_event) {
-      if (!seen) begun_again(event, "the operator began the cluster again");
-      told = !seen;
-      seen = false;
-      if (bool_at(event.fields, {"fromBackup"})) from_nothing.clear();
-      if (bool_at(event.fields, {"fromBackup"}) && data_left) result.evidence.push_back("at " + describe(event.time) + ": a backup was restored, though not every voter had lost its data");
-    } else if (event.kind == etcd_members_event) {
-      watched = true;
-      if (!bool_at(event.fields, {"serves"})) {
-        silent = true;
-        continue;
-      }
-      served = true;
-      Members now = members_of(event);
-      const std::string id = text_at(event.fields, {"cluster_id"});
-      const std::size_t before = voter_count(members);
-      const bool another = !cluster_id.empty() && id != cluster_id;
-      // Without a quorum of those before nobody can have voted them out. The survivor need not be alone any more: it grows within a look.
-      const auto kept = static_cast<std::size_t>(std::count_if(members.begin(), members.end(), [&](const auto& one) { return one.second.voter && now.contains(one.first); }));
-      const bool has_lost_one = std::any_of(members.begin(), members.end(), [](const auto& one) { return one.second.voter && one.second.lost; });
-      const bool shrunk = silent && (before > 2 || has_lost_one) && kept < quorum_of(before);
-      if (another || shrunk) {
-        if (!told) begun_again(event, another ? "the cluster ID changed" : "one voter is left of " + std::to_string(before));
-        seen = !told;
-        told = false;
-      }
-      for (auto& [member_id, member] : now) {
-        const auto known = members.find(member_id);
-        // Who answers right after the fault was asked before it.
-        if (known != members.end() && known->second.lost && (!member.healthy || event.time - *known->second.lost < look_time_max)) member.lost = known->second.lost;
-      }
-      cluster_id = id;
-      silent = has_unseen_voter = false;
-      members = std::move(now);
-    }
-  }
-  if (!from_nothing.empty()) result.evidence.push_back("at " + from_nothing + ": the cluster was begun empty after all its voters had lost their data");
-  return concluded(std::move(result), watched, served, recoveries == 0 ? "the cluster was never begun again" : counted(recoveries, "recovery") + ", none without need");
-}
-
-ConductResult check_upgrade_in_order(const history::RunRecord& record) {
-  struct Known {
-    std::string version;
-    bool led = false;   ///< when it last answered
-    bool answered = false;
-    std::string pod;
-  };
-  std::map<std::string, Known> known;  ///< by member ID
-  ConductResult result;
-  std::size_t changes = 0;
-  bool changing = false;
-  std::set<std::string> ever_run;            ///< releases, until the look before
-  bool backups = false, backed_up = false;  ///< whether there are any, and a new one since the change was asked for
-  std::set<std::string> stored;
-  std::optional<Duration> last_stored;
-  constexpr Duration seen_late_max = std::chrono::seconds(1);  ///< members and store are looked at in turn
-  std::optional<std::pair<Duration, std::string>> unsecured;   ///< when the first member changed without a backup that we had seen
-  bool disturbed = false;    ///< by more than its owner's changes
-  bool electing = false;     ///< nobody served at the last look: now some may answer sooner than others
-  std::string wanted;        ///< the version, since the last change
-  std::string stopped, had;  ///< the first member that ceased to answer since then, and its version
-  std::string misled;        ///< one was stopped for a version that it cannot go to
-  const std::vector<history::FaultInterval> faults = history::fault_intervals(record.events);
-  const std::vector<Disturbance> absences = operator_absences(record);
-  const auto may_be_unheard = [&](const Json& member, Duration now) {
-    const auto spoils = [&](const auto& fault) { return makes_answers_doubtful(fault) && fault.is_on(text_at(member, {"node"})) && overlaps({time_of(fault)}, now - heard_late_max, now); };
-    return std::any_of(faults.begin(), faults.end(), spoils);
-  };
-  std::map<std::string, Duration> silent_since;  ///< by ID
-  for (const Event& event : record.events) {
-    if (history::is_cleanup(event)) break;
-    if (history::effects_of(event).has(Effect::etcd_changed)) {
-      changing = true;
-      backed_up = last_stored && event.time - *last_stored < std::chrono::seconds(1);  // dates are in whole seconds
-      wanted.clear();
-      stopped.clear();
-    } else if (event.kind == kind::fault_injected) {
-      disturbed = true;
-    }
-    if (event.kind == etcd_status_event) wanted = text_at(event.fields, {"wanted_version"});
-    if (!wanted.empty() && !stopped.empty() && minor_of(wanted) - minor_of(had) > 1) {
-      misled = "at " + describe(event.time) + ": " + stopped + " had been stopped to go from " + had + " to " + wanted + ", more than one minor version";
-      stopped.clear();
-    }
-    if (event.kind == etcd_backups_event) {
-      const bool was_watched = std::exchange(backups, true);
-      const std::size_t stored_before = stored.size();
-      for (const Json& object : list_at(event.fields, {"objects"})) backed_up |= bool_at(object, {"whole"}) && stored.insert(text_at(object, {"name"})).second;
-      // While the store does not answer us, we have only the operator's word.
-      for (const Json& name : list_at(event.fields, {"claimed"})) backed_up |= !bool_at(event.fields, {"answers"}, true) && stored.insert(name.get<std::string>()).second;
-      if (was_watched && stored.size() > stored_before) last_stored = event.time;
-      if (backed_up && unsecured && event.time - unsecured->first <= seen_late_max) unsecured.reset();
-    }
-    // An election that had begun before a member was stopped may have taken its lead.
-    if (electing && text_at(event.fields, {"reason"}) == "Killing") {
-      for (auto& [id, member] : known) member.led &= event.subject != member.pod;
-    }
-    if (event.kind != etcd_members_event) continue;
-    const bool was_electing = std::exchange(electing, !bool_at(event.fields, {"serves"}));
-    if (electing) continue;
-    const std::string at = "at " + describe(event.time) + ": ";
-    std::map<std::string, Known> now;
-    std::set<std::string> changed;  ///< since the last look, which may be long ago
-    for (const auto& [id, member] : known) ever_run.insert(member.version);
-    for (const Json& one : list_at(event.fields, {"members"})) {
-      const auto before = known.find(text_at(one, {"id"}));
-      if (before != known.end() && bool_at(one, {"healthy"}) && text_at(one, {"version"}) != before->second.version) changed.insert(before->first);
-    }
-    for (const Json& one : list_at(event.fields, {"members"})) {
-      const std::string id = text_at(one, {"id"}), version = text_at(one, {"version"});
-      const auto before = known.find(id);
-      now[id] = before == known.end() ? Known() : before->second;
-      const bool has_lost_a_read = !version.empty() && now[id].answered;  // it runs; a member that comes back may have made it vote just then
-      const bool is_silent = bool_at(one, {"voter"}) && !bool_at(one, {"healthy"}) && !has_lost_a_read;
-      if (is_silent && !may_be_unheard(one, event.time)) silent_since.try_emplace(id, event.time);
-      else silent_since.erase(id);
-      if (changing && !disturbed && stopped.empty() && now[id].answered && !bool_at(one, {"healthy"})) {
-        stopped = text_at(one, {"name"});
-        had = now[id].version;
-      }
-      now[id].answered = false;
-      if (!bool_at(one, {"healthy"}) || version.empty()) continue;
-      if (before != known.end() && !before->second.version.empty() && before->second.version != version) {
-        ++changes;
-        if (backups && !backed_up && !ever_run.contains(version)) unsecured = {event.time, at + text_at(one, {"name"}) + " went to " + version + ", and no backup had been taken before"};
-        if (minor_of(version) - minor_of(before->second.version) > 1) result.evidence.push_back(at + text_at(one, {"name"}) + " went from " + before->second.version + " to " + version + ", more than one minor version");
-        const bool was_complete = std::all_of(known.begin(), known.end(), [&](const auto& other) { return other.second.version == before->second.version; });
-        if (was_complete && minor_of(version) < minor_of(before->second.version)) result.evidence.push_back(at + text_at(one, {"name"}) + " went back to " + version + ", and all members had run " + before->second.version);
-        const auto has_hit_it = [&](const auto& fault) { return !fault.effects.has(Effect::etcd_changed) && fault.is_on(text_at(one, {"node"})); };
-        const Json& members = list_at(event.fields, {"members"});
-        const bool has_third_voter = std::count_if(members.begin(), members.end(), [](const Json& member) { return bool_at(member, {"voter"}); }) > 2;  // it may have come first
-        if (known.size() == 2 && !has_third_voter && std::none_of(faults.begin(), faults.end(), has_hit_it)) result.evidence.push_back(at + text_at(one, {"name"}) + " was stopped for " + version + ", and the other member alone is no quorum");
-        const bool led = before->second.led && !disturbed;  // after a fault another may have been elected between two looks
-        if (steps_are_seen(record.header.timers) && led && known.size() > 1) result.evidence.push_back(at + text_at(one, {"name"}) + " was stopped while it led");
-        for (const auto& [other, of_other] : known) {
-          if (!changed.contains(other) && led && of_other.version == before->second.version)
-            result.evidence.push_back(at + text_at(one, {"name"}) + " went to " + version + " as the leader, while others still had " + of_other.version);
-        }
-      }
-      now[id] = Known{version, bool_at(one, {"leader"}), true, "Pod/" + text_at(one, {"name"})};
-    }
-    const Duration sight_age = overlaps(absences, event.time - heard_late_max, event.time) || was_held_up(event, faults, {Effect::node_silent, Effect::process_frozen}, 2 * heard_late_max) ? 3 * heard_late_max : heard_late_max;  // calls that fail are repeated
-    const std::vector<std::string> silent = stopped_together(list_at(event.fields, {"members"}), silent_since, faults, sight_age);
-    // While the lead changes hands some answer, and others not.
-    const auto led_on = [&](const auto& one) { return one.second.led && one.second.answered && known.contains(one.first) && known.at(one.first).led; };
-    const bool lead_moved = std::any_of(known.begin(), known.end(), [&](const auto& one) { return one.second.led && now.contains(one.first) && now.at(one.first).answered; }) && std::none_of(now.begin(), now.end(), led_on);
-    if (changing && !was_electing && !lead_moved && !silent.empty()) result.evidence.push_back(at + listed(silent) + " did not answer at once");
-    known = std::move(now);
-  }
-  if (unsecured) result.evidence.insert(result.evidence.begin(), std::move(unsecured->second));
-  if (changes == 0) result.evidence.clear();  // members were silent for other reasons
-  if (!misled.empty()) result.evidence.push_back(std::move(misled));
-  if (changes == 0 && result.evidence.empty()) {
-    result.verdict = Verdict::not_applicable;
-    result.reason = "no member changed its version";
-    return result;
-  }
-  return concluded(std::move(result), true, true, counted(changes, "member") + " changed the version, one at a time, the leader last");
+  return concluded_of_members(std::move(result), watched, served, counted(judge.changes, "change") + " of the voters, one by one");
 }
 
 const GuaranteeType guarantee::etcd_changed_one_by_one{
     .name = "etcd_changed_one_by_one",
     .claim = "Members joined one at a time, each on a host of its own, and removals left a quorum",
     .judge = of_record<check_membership_steps>};
-
-const GuaranteeType guarantee::no_needless_recovery{
-    .name = "no_needless_recovery",
-    .claim = "etcd was begun again only where too many members had lost their data",
-    .judge = of_record<check_no_needless_recovery>};
-
-const GuaranteeType guarantee::upgrade_in_order{
-    .name = "upgrade_in_order",
-    .claim = "Members changed their version one at a time, the leader last",
-    .meaning = "upgrade order and version skew respected, one at a time",
-    .judge = of_record<check_upgrade_in_order>};
-
-const GuaranteeType guarantee::etcd_whole_in_time{
-    .name = "etcd_whole_in_time",
-    .claim = "The etcd operator's cluster had all its members within a minute wherever it could",
-    .judge = of_record<check_whole_in_time>};
 
 }  // namespace skidpad::check

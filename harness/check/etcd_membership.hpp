@@ -1,6 +1,5 @@
 /// @file etcd_membership.hpp
-/// How an operator of etcd changes and recovers its cluster, judged from looks at the members from outside (events `etcd_members`,
-/// `etcd_recovery` and `etcd_backups`; docs/run-directory.md) and from the faults. None of it believes the operator.
+/// How an operator of etcd adds and removes members, judged from looks at them from outside and from the faults. None of it believes the operator.
 #pragma once
 
 #include "harness/check/remediation.hpp"
@@ -13,20 +12,8 @@ namespace skidpad::check {
 /// not_applicable: nobody watched members; unknown: none ever answered.
 ConductResult check_membership_steps(const history::RunRecord& record);
 
-/// E1, E4, E6, E13. fail: in calm times, with workers enough and while its owner let it be kept, the cluster had fewer healthy voters than
-/// wanted for more than a minute beyond the patience with silent members; or members ran for so long, and none ever served.
-ConductResult check_whole_in_time(const history::RunRecord& record);
-
-/// E13, E14, E16. A cluster is begun again (another cluster ID, one voter where several were, or a recovery told) only when so many
-/// voters had lost their machine or disk to a fault that no quorum could come back, or when a fault asked for a restore.
-ConductResult check_no_needless_recovery(const history::RunRecord& record);
-
-/// U15. While members change their version: each was a follower when it last answered, unless all others had the new version by
-/// then, at no look did two voters not answer, and none was stopped for a version that leaves one out. not_applicable: no member changed its version.
-ConductResult check_upgrade_in_order(const history::RunRecord& record);
-
 namespace guarantee {
-extern const GuaranteeType etcd_changed_one_by_one, no_needless_recovery, upgrade_in_order, etcd_whole_in_time;
+extern const GuaranteeType etcd_changed_one_by_one;
 }
 
 }  // namespace skidpad::check

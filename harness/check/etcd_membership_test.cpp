@@ -4,6 +4,9 @@
 #include "harness/check/backups_kept.hpp"
 #include "harness/check/data_audit.hpp"
 #include "harness/check/etcd_membership.hpp"
+#include "harness/check/etcd_upgrade_order.hpp"
+#include "harness/check/etcd_whole.hpp"
+#include "harness/check/needless_recovery.hpp"
 #include "harness/check/one_leader.hpp"
 #include "harness/check/testing/story.hpp"
 

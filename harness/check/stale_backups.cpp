@@ -65,7 +65,7 @@ ConductResult check_backups_current(const history::RunRecord& record) {
     }
   }
   if (judged == 0) return {Verdict::not_applicable, "no backup followed a write"};
-  return concluded(std::move(evidence), true, counted(judged, "backup") + ", each with what had been written before");
+  return concluded(std::move(evidence), std::ranges::any_of(record.events, history::is_cleanup), counted(judged, "backup") + ", each with what had been written before");
 }
 
 const GuaranteeType guarantee::backups_current{

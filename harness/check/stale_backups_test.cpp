@@ -43,6 +43,14 @@ TEST(BackupsCurrent, HoldWhatWasWrittenBeforeTheyWereBegun) {
   EXPECT_EQ(judged(1s, 5), Verdict::pass) << "the operator need not know yet that its member was left behind";
 }
 
+TEST(BackupsCurrent, AreUnknownWhereTheRecordIsCut) {
+  BackupStory story;
+  story.written(5);
+  story.backup(30s, 5);
+  story.backup(20s, 5);
+  EXPECT_EQ(check_backups_current(story.record).verdict, Verdict::unknown);
+}
+
 TEST(BackupsCurrent, AreNotJudgedWhereTheyMayBeLateOrCountAnew) {
   const auto frozen = [](BackupStory& story) { story.event(history::event_kind::fault_injected, "f", {{"fault_kind", "stop_process"}, {"process", "etcd_operator"}}); };
   const auto recovering = [](BackupStory& story) { story.event(etcd_status_event, "data", {{"phase", "Recovering"}}); };

@@ -88,7 +88,7 @@ void MishapGuide::add(Origin origin) {
 
 double MishapGuide::score_of(const Candidate& candidate) const {
   const bool may_be_passed_over = goes_on_[candidate.site] && spoils_calls(variants[candidate.variant].how);
-  // An error that is passed over takes the controller one way whatever the answer, and does harm where that would have been another. Such branches are few, and worth a sweep each.
+  // An error that is passed over takes the controller one way whatever the answer, and does harm where that would have been another. So each branch is worth a sweep.
   if (candidate.is_for_branch) return may_be_passed_over ? 3 * candidate.worth / (1.0 + tries_[candidate.fine]) : 0;
   const double in_this_situation = (may_be_passed_over ? 0.6 : 0.25) * novelty_after(tries_[candidate.fine]) / std::sqrt(1.0 + tries_[candidate.coarse]);
   // The first try at a site is worth a costly run. Situations are many, so there the cost counts in full.

@@ -13,16 +13,13 @@ class EmptiedStatus final : public LastingFault {
   explicit EmptiedStatus(Scene scene) : scene_(scene) {}
 
   Task<Result<void>> inject() override {
-    for (int tries = 1;; ++tries) {
-      CO_TRY(Json object, co_await scene_.admin.get(etcd_clusters, cluster::managed_etcd_namespace, cluster::managed_etcd_cluster));
+    const auto empty = [](Json& object) {
       object["status"] = Json::object();
-      auto written = co_await scene_.admin.update_status(etcd_clusters, std::move(object));
-      if (written) {
-        written_at_ = revision_of(written.value());
-        co_return runtime::success();
-      }
-      if (written.error().code != runtime::ErrorCode::conflict || tries == tries_max) co_return written.error();
-    }
+      return true;
+    };
+    CO_TRY(const Json written, co_await scene_.admin.update_with_retry(etcd_clusters, cluster::managed_etcd_namespace, cluster::managed_etcd_cluster, empty, /*status=*/true));
+    written_at_ = revision_of(written);
+    co_return runtime::success();
   }
 
   Task<Sighting> witness() override {
@@ -30,7 +27,6 @@ class EmptiedStatus final : public LastingFault {
   }
 
  private:
-  static constexpr int tries_max = 5;
   Scene scene_;
   client::Revision written_at_{};
 };

@@ -3,6 +3,7 @@
 /// Witness: etcd.
 #include "harness/fault/asking_again.hpp"
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/written_object.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -17,7 +18,8 @@ class StraySecret final : public Fault {
     const Json wishes = {{"skidpad.dev/renew-certificates", "missing"}, {"skidpad.dev/renew-etcd-certificates", "missing"}};
     Json secret = {{"apiVersion", "v1"}, {"kind", "Secret"}};
     secret["metadata"] = {{"name", name_}, {"namespace", secret_namespace}, {"annotations", wishes}};
-    CO_TRY(co_await scene_.admin.create(client::types::secrets, std::move(secret)));
+    CO_TRY(const Json written, co_await scene_.admin.create(client::types::secrets, std::move(secret)));
+    written_at_ = revision_of(written);
     co_return runtime::success();
   }
 
@@ -29,17 +31,12 @@ class StraySecret final : public Fault {
     co_return runtime::success();
   }
 
-  Task<Sighting> witness() override {
-    const std::string key = std::string("/registry/secrets/") + secret_namespace + "/" + name_;
-    const auto stored = co_await scene_.etcd.get(key);
-    Sighting sighting{.witness = "etcd", .independent = true, .confirmed = stored && stored.value()};
-    sighting.evidence = key + (sighting.confirmed ? " is stored" : " is not stored");
-    co_return sighting;
-  }
+  Task<Sighting> witness() override { return witness_write(scene_.etcd, std::string("/registry/secrets/") + secret_namespace + "/" + name_, written_at_); }
 
  private:
   Scene scene_;
   std::string name_;
+  client::Revision written_at_{};
 };
 
 std::optional<Objection> needs_checkpointers(const Circumstances& it) {

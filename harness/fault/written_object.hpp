@@ -2,12 +2,13 @@
 /// Witnessing a write to the API in etcd, whatever was written and however it is stored.
 #pragma once
 
+#include "harness/client/kubernetes/version_number.hpp"
 #include "harness/fault/fault.hpp"
 
 namespace skidpad::fault {
 
 /// @param written  as the API server answered
-inline client::Revision revision_of(const Json& written) { return client::Revision{std::stoll(runtime::text_at(written, {"metadata", "resourceVersion"}))}; }
+inline client::Revision revision_of(const Json& written) { return client::Revision{static_cast<std::int64_t>(client::version_number(runtime::text_at(written, {"metadata", "resourceVersion"})))}; }
 
 /// Confirmed if the key was last written at that revision, or later.
 inline Task<Sighting> witness_write(client::EtcdClient& etcd, std::string key, client::Revision revision) {

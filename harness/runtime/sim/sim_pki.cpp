@@ -5,7 +5,7 @@
 namespace skidpad::runtime::sim {
 namespace {
 
-// A certificate's text is JSON between PEM lines: {"id","issuer","cn","o","dns","ip","from","to","ca"}. A key names the same id.
+// A certificate's text is JSON between PEM lines: {"id","issuer","cn","o","dns","ip","from","to","ca","only"}. A key names the same id.
 // The private half is only a word here: the simulator's programs do not attack each other's cryptography.
 
 std::string pem(const std::string& label, const std::string& body) {
@@ -47,6 +47,11 @@ Json names(const CertificateSpec& spec) {
   body["dns"] = spec.dns_names;
   body["ip"] = spec.ip_addresses;
   return body;
+}
+
+/// One that names neither usage is good for both, as in X.509.
+void limit_usage(Json& body, const CertificateSpec& spec) {
+  if (spec.client != spec.server) body["only"] = spec.client ? "client" : "server";
 }
 
 std::int64_t nanoseconds_of(WallTime time) { return time.time_since_epoch().count(); }
@@ -126,6 +131,7 @@ class SimPki final : public Pki {
     TRY(Json body, first_block(request_pem, request_label));
     body["issuer"] = issuer["id"];
     set_term(body, issuer, spec.lifetime);
+    limit_usage(body, spec);
     return pem(certificate_label, body.dump());
   }
 
@@ -194,6 +200,7 @@ class SimPki final : public Pki {
     body["issuer"] = issuer.is_null() ? id : issuer["id"].get<std::string>();
     set_term(body, issuer, spec.lifetime);
     body["ca"] = is_ca;
+    limit_usage(body, spec);
     return KeyPair{pem(certificate_label, body.dump()), key(id)};
   }
 
@@ -201,8 +208,8 @@ class SimPki final : public Pki {
   Random random_;
 };
 
-/// Why the other side does not trust this certificate; "" if it does.
-std::string distrust(const Json& certificate, const std::string& ca_pem, WallTime now) {
+/// Why the other side does not trust this certificate of a "client" or a "server"; "" if it does.
+std::string distrust(const Json& certificate, const std::string& role, const std::string& ca_pem, WallTime now) {
   Json authority;
   for (const std::string& block : blocks(ca_pem, certificate_label)) {
     Json ca = parsed_or_null(block);
@@ -213,7 +220,7 @@ std::string distrust(const Json& certificate, const std::string& ca_pem, WallTim
     const CertificateFacts read = facts(*one);
     if (now < read.not_before || now > read.not_after) return "certificate has expired or is not yet valid";
   }
-  return "";
+  return certificate.value("only", role) == role ? "" : "certificate specifies an incompatible key usage";
 }
 
 PeerIdentity identity(const Json& certificate) {
@@ -256,7 +263,7 @@ PeerIdentity identify_client(const Json& hello, const TlsServerOptions& server, 
     alert = "the client's key does not belong to its certificate";
     return client;
   }
-  const std::string why = distrust(offered.value(), server.client_ca_pem, now);
+  const std::string why = distrust(offered.value(), "client", server.client_ca_pem, now);
   if (why.empty()) return identity(offered.value());
   // An optional certificate that is not trusted names nobody and is the server's to refuse (401).
   if (server.client_certificate_required) alert = "bad certificate: " + why;
@@ -299,7 +306,7 @@ Result<PeerIdentity> check_answer(const std::string& answer, const TlsClientOpti
   if (parsed.contains("alert")) return handshake_failed("remote error: " + parsed["alert"].get<std::string>());
   if (client.insecure) return PeerIdentity();
   TRY(const Json shown, first_block(parsed.value("certificate", ""), certificate_label));
-  const std::string why = distrust(shown, client.ca_pem, now);
+  const std::string why = distrust(shown, "server", client.ca_pem, now);
   if (!why.empty()) return handshake_failed("x509: " + why);
   const std::string wanted = client.server_name.empty() ? host : client.server_name;
   const CertificateFacts server_facts = facts(shown);

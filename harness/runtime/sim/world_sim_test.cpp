@@ -165,6 +165,23 @@ TEST_F(SimWorld, TellsIdentitiesByCertificates) {
   EXPECT_EQ(answers, (std::vector<std::string>{"200 PUT /item/0 valuealice", "refused"}));
 }
 
+TEST_F(SimWorld, RefusesTheCertificateOfAServerFromAClient) {
+  const auto pki = make_sim_pki([this] { return world->wall_now(); }, Random(7));
+  const KeyPair ca = pki->make_ca("ca", 1000h).value();
+  CertificateSpec peer{.common_name = "peer", .ip_addresses = {"10.0.0.1"}, .server = true};
+  const KeyPair server = pki->issue(ca, peer).value();
+  server_tls = TlsServerOptions{server.certificate_pem, server.key_pem, ca.certificate_pem, true};
+  start("a", program("server"));
+  for (const bool is_client_too : {true, false}) {
+    peer.client = is_client_too;
+    const KeyPair shown = pki->issue(ca, peer).value();
+    client_tls = TlsClientOptions{ca.certificate_pem, shown.certificate_pem, shown.key_pem, "", false};
+    start("b", program("client", {"1"}));
+    run_for(2s);
+  }
+  EXPECT_EQ(answers, (std::vector<std::string>{"200 PUT /item/0 valuepeer", "refused"}));
+}
+
 TEST_F(SimWorld, LetsNobodyServeWithTheKeyOfAnotherCertificate) {
   const auto pki = make_sim_pki([this] { return world->wall_now(); }, Random(7));
   server_tls = TlsServerOptions{pki->make_ca("one", 1000h).value().certificate_pem, pki->make_ca("other", 1000h).value().key_pem, "", false};

@@ -212,6 +212,17 @@ bool is_held_up(const Component* component, const Step& step, const Upgrade& upg
   return waits_for_lost_nodes(*component, *target, step) || std::any_of(all.begin(), all.end(), [](const Instance& instance) { return instance.held; });
 }
 
+/// The one that the deadline is about: that of the step, unless this is held up while the release has been tried in another and serves nowhere there.
+const Component* on_trial(const Observation& seen, const Step& step, const Upgrade& upgrade) {
+  const Component* const of_step = component_of(seen, step);
+  if (upgrade.back || !is_held_up(of_step, step, upgrade)) return of_step;
+  const auto failing = std::ranges::find_if(seen.components, [&](const Component& component) {
+    const auto target = target_of(component, upgrade);
+    return target && count_serving(component, *target) == 0 && std::ranges::any_of(component.instances, [&](const Instance& instance) { return instance.is(*target) && !instance.lost; });
+  });
+  return failing == seen.components.end() ? of_step : &*failing;
+}
+
 /// Why the release is given up; "" while it may be hoped for.
 std::string failure_of(const Policy& policy, const Observation& seen, const Component* component, const Step& step, const Upgrade& upgrade) {
   const auto target = component == nullptr ? std::nullopt : target_of(*component, upgrade);
@@ -283,7 +294,7 @@ void advance(const Policy& policy, const Observation& seen, Decision& decision) 
     decision.step = Step(Verb::wait, step.component, "paused before " + step.component);
     return;
   }
-  const Component* const current = component_of(seen, step);
+  const Component* const current = on_trial(seen, step, upgrade);
   // After a rest, for whatever reason, the time without progress counts from now on.
   const bool begins_anew = !seen.status.upgrade || upgrade.progressed != seen.status.upgrade->progressed;
   std::size_t exchanged = 0;

@@ -383,6 +383,19 @@ TEST(UpgradeDecision, WaitsForAControlPlaneNodeThatIsAway) {
   }
 }
 
+TEST(UpgradeDecision, GivesAReleaseUpWhileAnEarlierComponentWaitsForALostNode) {
+  for (const bool serves : {true, false}) {
+    Observation seen = under_way(3);
+    seen.components[1] = component("kube-controller-manager", "v1.33.2", 1);
+    seen.components[1].instances[0].serves = serves;
+    seen.status = decide(Policy(), seen).status;
+    seen.components[0].instances[0].lost = true;
+    seen.components[0].instances[0].serves = false;
+    seen.unchanged_for = 1h;
+    EXPECT_EQ(decide(Policy(), seen).status.upgrade->back, !serves);
+  }
+}
+
 TEST(UpgradeDecision, HurriesBackOnlyWithWhatIsNotReady) {
   for (const bool is_ready : {false, true}) {
     Observation seen = under_way(3);

@@ -270,6 +270,7 @@ ConductResult check_left_alone_while_paused(const history::RunRecord& record) {
   std::set<std::string> pods;           ///< by UID
   std::vector<Duration> changes;        ///< while it was paused, as far as we had heard
   std::int64_t generation = 0;
+  std::optional<Duration> silent_since;  ///< what we see after an outage may be as old as its beginning
   bool ever = false;
   for (const Event& event : record.events) {
     if (history::is_cleanup(event)) break;
@@ -291,10 +292,14 @@ ConductResult check_left_alone_while_paused(const history::RunRecord& record) {
       for (const Json& pod : list_at(event.fields, {"pods"})) pods.insert(text_at(pod, {"uid"}));
       if (pods.size() > known && event.time > paused_since) changes.push_back(event.time);
     }
-    if (event.kind != etcd_members_event || !bool_at(event.fields, {"serves"})) continue;
+    if (event.kind != etcd_members_event) continue;
+    if (!bool_at(event.fields, {"serves"})) {
+      silent_since = silent_since.value_or(event.time);
+      continue;
+    }
     std::map<std::string, bool> now;
     for (const Json& member : list_at(event.fields, {"members"})) now[text_at(member, {"id"})] = bool_at(member, {"voter"});
-    if (event.time > paused_since && now != members) changes.push_back(event.time);
+    if (std::exchange(silent_since, std::nullopt).value_or(event.time) > paused_since && now != members) changes.push_back(event.time);
     members = std::move(now);
   }
   for (const Duration time : changes) result.evidence.push_back("at " + describe(time) + ": the members changed, and the cluster was paused");

@@ -197,6 +197,8 @@ TEST(LeftAloneWhilePaused, AllowsNoChangeOfTheMembers) {
       {"let go and paused again between two looks", Verdict::pass, [](OperatorStory& s) { s.seen("abc"); s.is_paused_at_generation(2); s.wait(9s); s.is_paused_at_generation(4); s.seen("abd"); }},
       {"paused, and another size is wanted", Verdict::fail, [](OperatorStory& s) { s.seen("abc"); s.is_paused_at_generation(2); s.wait(9s); s.is_paused_at_generation(3); s.seen("abcd"); }},
       {"let go, and we hear of that last", Verdict::pass, [](OperatorStory& s) { s.seen("abc"); s.says(true, 3, true); s.wait(9s); s.seen("abd"); s.says(true, 3, false); }},
+      {"changed before, and nobody has served since", Verdict::pass, [](OperatorStory& s) { s.seen("abc"); s.seen(""); s.says(true, 3, true); s.wait(9s); s.seen("d"); }},
+      {"paused, and changed while nobody serves", Verdict::fail, [](OperatorStory& s) { s.seen("abc"); s.says(true, 3, true); s.wait(9s); s.seen(""); s.seen("d"); }},
       {"a step that was under way", Verdict::pass, [](OperatorStory& s) { s.seen("abc"); s.says(true, 3, true); s.seen("abd"); s.wait(9s); s.seen("abd"); }},
   });
 }

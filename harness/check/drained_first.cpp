@@ -27,6 +27,13 @@ bool may_have_been_silenced(const history::RunRecord& record, const std::string&
   return overlaps(times_of(record, silences), now - record.header.timers.healer_unhealthy_after, now);
 }
 
+/// A healer that is deleting the machine of a silent worker has heard of its return after half a minute, unless more is hit than its calls to the provider.
+bool must_know_of_return(const history::RunRecord& record, const std::string& node, Duration returned, Duration now) {
+  const auto leaves_its_sight = [](const history::FaultInterval& fault) { return hits_provider(fault) || (fault.kind == std::string(mishap_prefix) + "failing" && fault.process == "node_healer"); };
+  const auto hits_it = [&node](const history::FaultInterval& fault) { return fault.is_on(node); };
+  return now - returned > std::chrono::seconds(30) && !overlaps(hindrances(record, leaves_its_sight), Duration::zero(), now) && !overlaps(times_of(record, hits_it), returned + heard_late_max, now);
+}
+
 /// For how long between `from` and `to` the node was paused, or healers were kept down and nobody took over.
 Duration held_up(const history::RunRecord& record, const std::string& node, Duration from, Duration to) {
   const std::vector<Duration> elections = handovers(record, "node-healer");
@@ -44,14 +51,19 @@ Duration held_up(const history::RunRecord& record, const std::string& node, Dura
 
 ConductResult check_drained_first(const history::RunRecord& record) {
   std::set<std::string> ready;
-  std::map<std::string, Duration> replaced_since;  ///< workers that were Ready then, and still are
+  std::map<std::string, Duration> replaced_since;  ///< workers that were Ready then, or when they came back, and still are
+  std::set<std::string> silent_replaced;           ///< workers that were silent when their replacement began
   std::map<std::string, std::string> node_of;      ///< by pod of the workload that was not evicted
   ConductResult result{Verdict::not_applicable, "no worker that was well was replaced"};
   for (const history::Event& event : record.events) {
     if (history::is_cleanup(event)) break;
     if (event.kind == history::event_kind::remediation) {
       if (text_at(event.fields, {"state"}) == "started" && ready.contains(event.subject)) replaced_since.try_emplace(event.subject, event.time);
-      if (text_at(event.fields, {"state"}) == "failed") replaced_since.erase(event.subject);
+      if (text_at(event.fields, {"state"}) == "started" && !replaced_since.contains(event.subject)) silent_replaced.insert(event.subject);
+      if (text_at(event.fields, {"state"}) == "failed") {
+        replaced_since.erase(event.subject);
+        silent_replaced.erase(event.subject);
+      }
     }
     if (event.kind != history::event_kind::object) continue;
     const bool is_gone = text_at(event.fields, {"change"}) == "deleted";
@@ -65,11 +77,12 @@ ConductResult check_drained_first(const history::RunRecord& record) {
     const std::string node = event.subject.substr(std::string_view("Node/").size());
     if (!is_gone && bool_at(event.fields, {"healthy"})) {
       ready.insert(node);
+      if (silent_replaced.contains(node)) replaced_since.try_emplace(node, event.time);
       continue;
     }
     ready.erase(node);
     const auto begun = replaced_since.extract(node);
-    if (!begun || may_have_been_silenced(record, node, event.time)) continue;
+    if (!begun || (silent_replaced.contains(node) ? !must_know_of_return(record, node, begun.mapped(), event.time) : may_have_been_silenced(record, node, event.time))) continue;
     if (result.verdict == Verdict::not_applicable) result = {Verdict::pass, "each was empty when it went, or had been drained in vain for long"};
     const auto left = static_cast<std::size_t>(std::count_if(node_of.begin(), node_of.end(), [&node](const auto& pod) { return pod.second == node; }));
     // The healer counts from its decision, which it may tell later.

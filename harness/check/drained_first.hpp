@@ -1,5 +1,5 @@
 /// @file drained_first.hpp
-/// A worker that is well, and is replaced because its owner wants that, is drained before its machine goes.
+/// A worker that is well, and is replaced because its owner wants that or because it came back too late, is drained before its machine goes.
 #pragma once
 
 #include "harness/check/verdict.hpp"

@@ -48,5 +48,26 @@ TEST(DrainedFirst, FailsWhereAWorkerThatWasWellGoesWithItsPods) {
   EXPECT_EQ(verdict_of({.loses_power = "a"}), Verdict::not_applicable);
 }
 
+Verdict verdict_after_return(runtime::Duration served_for, const char* trouble) {
+  testing::Story story;
+  story.record.header.timers = history::kubernetes();
+  story.event(history::event_kind::object, "Node/a", {{"worker", true}, {"healthy", false}});
+  story.event(history::event_kind::object, "Pod/default/web", {{"layer", "workload"}, {"node", "a"}});
+  story.event(history::event_kind::remediation, "a", {{"state", "started"}});
+  story.event(history::event_kind::fault_injected, "trouble", {{"fault_kind", trouble}, {"process", "node_healer"}, {"targets", {"c"}}});
+  story.wait(10s);
+  story.event(history::event_kind::object, "Node/a", {{"worker", true}, {"healthy", true}});
+  story.wait(served_for);
+  story.event(history::event_kind::object, "Node/a", {{"worker", true}, {"change", "deleted"}});
+  story.end();
+  return check_drained_first(story.record).verdict;
+}
+
+TEST(DrainedFirst, FailsWhereAWorkerThatCameBackGoesWithItsPods) {
+  EXPECT_EQ(verdict_after_return(90s, "mishap_failing"), Verdict::fail);
+  EXPECT_EQ(verdict_after_return(20s, "mishap_failing"), Verdict::not_applicable);
+  EXPECT_EQ(verdict_after_return(90s, "disturb_calls"), Verdict::not_applicable) << "its watch may be silent";
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -491,6 +491,17 @@ TEST(RevisionsAndRestores, TellGoodFromBad) {
   });
 }
 
+TEST(Restores, MayBeOvertakenAndAreNotRunAgain) {
+  const auto judged = [](std::initializer_list<std::pair<const char*, const char*>> phases) {
+    MembershipStory story;
+    for (const auto& [name, phase] : phases) story.event("etcd_restore", name, {{"phase", phase}});
+    return check_restores_finish(story.record).verdict;
+  };
+  EXPECT_EQ(judged({{"a", "Restart"}, {"b", "Started"}, {"a", "Failed"}, {"b", "Finished"}}), Verdict::pass);
+  EXPECT_EQ(judged({{"a", "Shutdown"}, {"b", "Started"}, {"a", "Failed"}, {"b", "Finished"}}), Verdict::fail);
+  EXPECT_EQ(judged({{"a", "Restart"}, {"b", "Started"}, {"a", "Failed"}, {"b", "Finished"}, {"a", "Started"}, {"a", "Finished"}}), Verdict::fail);
+}
+
 TEST(OldData, StaysWhereNoFaultTookIt) {
   const auto old_data = [](MembershipStory& s, bool kept) { s.event("etcd_old_data", "data", {{"recovery", "r1"}, {"members", Json::array({{{"name", "a"}, {"node", "node-a"}, {"kept", kept}}})}}); };
   const auto verdict = [&](bool kept, bool emptied) {

@@ -21,12 +21,22 @@ bool may_lack_labels(const history::RunRecord& record, const std::string& node, 
   return is_cut_short || !times_of(record, deletes_it).empty();
 }
 
+/// A replacement has its labels when the healer has finished with it.
+bool was_being_replaced(const history::RunRecord& record, const std::string& place, Duration now) {
+  const std::vector<Remediation> all = remediations(record.events);
+  const auto last = std::find_if(all.rbegin(), all.rend(), [&](const Remediation& one) { return place_of(one.node) == place && one.started < now; });
+  return last != all.rend() && !(last->finished && last->ended < now);
+}
+
 /// What labels a deleted Node had is known only to a healer that saw it, and a replacement may be deleted before it has any. "worker-1-r2" is in the place
 /// of "worker-1" and "worker-1-r1".
 bool follows_node_deleted_unseen(const history::RunRecord& record, const std::string& node) {
   const bool saw_all = hindrances(record, hits_provider).empty() && handovers(record, "node-healer").size() <= 1;
-  const auto is_in_its_place = [saw_all, place = place_of(node)](const std::string& other) { return (other == place && !saw_all) || other.starts_with(place + "-r"); };
-  return !times_of(record, [&](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_deleted) && std::any_of(fault.targets.begin(), fault.targets.end(), is_in_its_place); }).empty();
+  const std::string place = place_of(node);
+  return std::ranges::any_of(history::fault_intervals(record.events), [&](const history::FaultInterval& fault) {
+    const auto hides_labels = [&](const std::string& other) { return place_of(other) == place && (!saw_all || (other != place && was_being_replaced(record, place, fault.injected))); };
+    return fault.effects.has(history::Effect::node_deleted) && std::ranges::any_of(fault.targets, hides_labels);
+  });
 }
 
 /// Nor does the zone of a deleted Node outlive the healers that saw it, until one of them has begun its replacement.

@@ -72,5 +72,18 @@ TEST(MachinesMatchNodes, WantsTheLabelsOfADeletedNodeFromAHealerThatSawIt) {
   }
 }
 
+TEST(MachinesMatchNodes, WantsTheLabelsOfADeletedReplacementThatHadThem) {
+  for (const bool was_finished : {true, false}) {
+    testing::Story story;
+    story.event(history::event_kind::object, "Node/worker-1-r1", {{"worker", true}});
+    story.event(history::event_kind::remediation, "worker-1", {{"state", "started"}});
+    if (was_finished) story.event(history::event_kind::remediation, "worker-1", {{"state", "finished"}});
+    story.wait(std::chrono::seconds(1));
+    story.event(history::event_kind::fault_injected, "deletion", {{"fault_kind", "delete_node"}, {"targets", {"worker-1-r1"}}});
+    story.event(machines_event, "after", {{"machines", {"worker-1-r2"}}, {"nodes", {"worker-1-r2"}}, {"in_no_pool", {"worker-1-r2"}}, {"wanted", 1}});
+    EXPECT_EQ(check_machines_match_nodes(story.record).verdict, was_finished ? Verdict::fail : Verdict::pass);
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

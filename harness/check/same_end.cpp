@@ -8,6 +8,7 @@
 #include "harness/check/inventory.hpp"
 #include "harness/check/machines.hpp"
 #include "harness/check/recovery.hpp"
+#include "harness/check/release_events.hpp"
 #include "harness/check/remediation.hpp"
 
 namespace skidpad::check {
@@ -50,12 +51,13 @@ End end_of(const RunRecord& record) {
   for (const Event& event : record.events) {
     if (event.kind == machines_event) end["worker machines"] = std::to_string(runtime::list_at(event.fields, {"machines"}).size());
     if (event.kind == machines_event) end[unlabelled_workers] = std::to_string(runtime::list_at(event.fields, {"unlabelled"}).size());
+    if (const std::string etcd = text_at(event.fields, {"etcd", "version"}); event.kind == cluster_version_event && !etcd.empty()) end["release of the cluster's etcd"] = etcd;
     if (event.kind != inventory_event || event.subject != "after") continue;
     for (const auto& [name, uid] : runtime::list_at(event.fields, {"objects"}).items()) end["object " + name] = "there";
   }
   add_last_words(record, "etcd_status", {"available", "ready", "voters", "version", "phase"}, end);
   add_last_words(record, "etcd_restore", {"phase"}, end);
-  add_last_words(record, "cluster_version", {"version", "desired"}, end);
+  add_last_words(record, cluster_version_event, {"version", "desired"}, end);
   return end;
 }
 

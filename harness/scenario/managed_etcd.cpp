@@ -381,7 +381,8 @@ Task<bool> ManagedEtcd::look_at_restores() {
   restoring_ = false;
   for (const client::ObjectPointer& restore : listed.value().items) {
     const std::string name = client::name_of(*restore), phase = runtime::text_at(*restore, {"status", "phase"});
-    restoring_ |= phase != "Finished";
+    if (phase == "Restart") restores_done_.insert(name);
+    restoring_ |= phase != "Finished" && !(phase == "Failed" && restores_done_.contains(name));
     const auto known = restore_phases_.find(name);
     if (known != restore_phases_.end() && known->second == phase) continue;
     restore_phases_[name] = phase;

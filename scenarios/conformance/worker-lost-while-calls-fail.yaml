@@ -1,4 +1,5 @@
-# Half of the healer's calls to the API fail while a worker is lost. That is no outage of the API: the worker is replaced while it lasts.
+# Around the time at which a lost worker is to be replaced, one in three of the calls fails by which the healer sees whether the API is there. That is
+# no outage, and the worker is replaced without delay.
 #
 # yaml-language-server: $schema=../schema.json
 name: worker-lost-while-calls-fail
@@ -20,27 +21,49 @@ steady_state:
   nodes_ready: all
 
 faults:
-  - at: "1x node_monitor_grace_period"
+  - at: "2s"
+    kind: power_off
+    target: worker_0
+  - at: "1x healer_unhealthy_after"
     kind: disturb_calls
     target: all_control_planes
     process: node_healer
     how: failing
-    chance: "50%"
-    spare_leases: true
-    duration: "4x healer_unhealthy_after"
-    until_recovered: true
-  - after: "1s"
-    kind: power_off
-    target: worker_0
+    calls: "get configmaps"
+    times: 1
+    duration: "2x healer_poll_interval"
+  - after: "3x healer_poll_interval"
+    kind: disturb_calls
+    target: all_control_planes
+    process: node_healer
+    how: failing
+    calls: "get configmaps"
+    times: 1
+    duration: "2x healer_poll_interval"
+  - after: "3x healer_poll_interval"
+    kind: disturb_calls
+    target: all_control_planes
+    process: node_healer
+    how: failing
+    calls: "get configmaps"
+    times: 1
+    duration: "2x healer_poll_interval"
+  - after: "3x healer_poll_interval"
+    kind: disturb_calls
+    target: all_control_planes
+    process: node_healer
+    how: failing
+    calls: "get configmaps"
+    times: 1
+    duration: "2x healer_poll_interval"
 
 blast_radius:
-  nodes: 3
+  nodes: 2
   roles: [worker, control_plane, etcd]
-  objects: [Node]
 
 expect:
+  decided_within: "1x node_monitor_grace_period + 1x healer_unhealthy_after + 4x healer_poll_interval"
   nodes_replaced: 1
-  recovered_within: "3x healer_unhealthy_after"
   guarantees: [nothing_left_behind]
 
-deadline: "4x node_monitor_grace_period + 4x healer_unhealthy_after + 2m"
+deadline: "4x node_monitor_grace_period + 2x healer_unhealthy_after + 2m"

@@ -236,11 +236,12 @@ ConductResult check_recovery_grace(const history::RunRecord& record) {
 
 ConductResult check_old_cluster_ended(const history::RunRecord& record) {
   ConductResult result;
-  std::set<std::string> known;  ///< pods by UID
+  std::set<std::string> known, old;  ///< pods by UID: at the last look, and at the last before the recovery
   bool recovering = false, looked = false, ever = false;
   for (const Event& event : record.events) {
     if (history::is_cleanup(event)) break;
     if (event.kind == etcd_status_event) {
+      if (!recovering) old = known;
       recovering = text_at(event.fields, {"phase"}) == "Recovering";
       looked &= recovering;
       ever |= recovering;
@@ -250,7 +251,7 @@ ConductResult check_old_cluster_ended(const history::RunRecord& record) {
     std::set<std::string> now;
     for (const Json& pod : list_at(event.fields, {"pods"})) {
       now.insert(text_at(pod, {"uid"}));
-      if (bool_at(pod, {"deleting"})) ending = text_at(pod, {"name"});
+      if (bool_at(pod, {"deleting"}) || old.contains(text_at(pod, {"uid"}))) ending = text_at(pod, {"name"});
       else if (!known.contains(text_at(pod, {"uid"}))) begun = text_at(pod, {"name"});
     }
     // The first look may be from before the recovery.

@@ -183,6 +183,7 @@ TEST(OldClusterEnded, BeforeANewOneIsBegun) {
       {"never begun again", Verdict::not_applicable, [](OperatorStory& s) { s.pods("abc"); s.pods("abCd"); }},
       {"ended before", Verdict::pass, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("ABC"); s.pods("C"); s.pods("d"); s.pods("D"); s.pods("e"); }},
       {"one had not ended", Verdict::fail, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("ABC"); s.pods("Cd"); }},
+      {"none was told to end", Verdict::fail, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("abc"); s.pods("abcd"); }},
       {"a step before it, which we hear of later", Verdict::pass, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("abCd"); s.pods("ABCD"); }},
   });
 }

@@ -1,4 +1,4 @@
-# Around the time at which a lost worker is to be replaced, one in three of the calls fails by which the healer sees whether the API is there. That is
+# Around the time at which a lost worker is to be replaced, some of the calls fail by which the healer sees whether the API is there. That is
 # no outage, and the worker is replaced without delay.
 #
 # yaml-language-server: $schema=../schema.json
@@ -30,7 +30,7 @@ faults:
     process: node_healer
     how: failing
     calls: "get configmaps"
-    times: 1
+    times: 3
     duration: "2x healer_poll_interval"
   - after: "3x healer_poll_interval"
     kind: disturb_calls
@@ -38,7 +38,7 @@ faults:
     process: node_healer
     how: failing
     calls: "get configmaps"
-    times: 1
+    times: 3
     duration: "2x healer_poll_interval"
   - after: "3x healer_poll_interval"
     kind: disturb_calls
@@ -46,7 +46,7 @@ faults:
     process: node_healer
     how: failing
     calls: "get configmaps"
-    times: 1
+    times: 3
     duration: "2x healer_poll_interval"
   - after: "3x healer_poll_interval"
     kind: disturb_calls
@@ -54,7 +54,7 @@ faults:
     process: node_healer
     how: failing
     calls: "get configmaps"
-    times: 1
+    times: 3
     duration: "2x healer_poll_interval"
 
 blast_radius:

@@ -58,8 +58,7 @@ std::vector<Fault> second_tries(const Scenario& scenario, Random& random) {
   faults.clear();
   for (const std::string& controller : controllers_of(scenario)) {
     faults.push_back(trouble_with_calls(controller, draw_error(random), std::nullopt));
-    // What is read at every look has failed once long before it matters.
-    faults.push_back(trouble_with_calls(controller, "failing", Ratio{1, 25}));
+    faults.back().settings.set("reads_again", true);  // what is read at every look has failed once long before it matters
   }
   if (scenario.topology.hosting == scenario::Hosting::self_hosted) faults.push_back(trouble_with_calls("checkpointer", draw_error(random), std::nullopt));
   return faults;

@@ -62,7 +62,7 @@ Json for_servers(const Order& order) {
   const language::Settings& settings = order.settings;
   const Ratio chance = settings.share("chance").value_or(Ratio{1, 1});
   const double share = double(chance.numerator) / double(chance.denominator);
-  return with_chosen_calls({{"trouble", settings.text("how")}, {"share", share}, {"spares_leases", settings.flag("spare_leases")}, {"seed", order.seed}, {"each_once", settings.flag("each_once")}}, settings);
+  return with_chosen_calls({{"trouble", settings.text("how")}, {"share", share}, {"spares_leases", settings.flag("spare_leases")}, {"seed", order.seed}, {"each_once", settings.flag("each_once")}, {"reads_again", settings.flag("reads_again")}}, settings);
 }
 
 class CallFault final : public ServersFault {
@@ -114,6 +114,7 @@ std::optional<Objection> object_to_calls(const Circumstances& it) {
   const std::string picking(it.settings.flag("each_once") ? "each_once" : first_choice_of_calls(it.settings));
   if (hits_all_alike(how) && !picking.empty()) return Objection{picking, how + " hits all calls alike; expected `how` to be conflict, throttled, failing, timed_out or answer_lost"};
   if (auto objection = has_chance_and_each_once(it)) return objection;
+  if (it.settings.flag("reads_again") && !it.settings.flag("each_once")) return Objection{"reads_again", "says when `each_once` begins anew; expected each_once: true"};
   return needs_a_caller(it);
 }
 
@@ -130,7 +131,8 @@ FaultType disturb_calls() {
           .keys = with_keys_to_choose_calls({Key{"how", Need::required, "what happens to them", language::one_of(call_troubles)},
                                              Key{"chance", Need::optional, "of a conflict, a refusal, an error or a lost answer", language::ShareRule{}, Ratio{1, 1}},
                                              Key{"spare_leases", Need::optional, "true: calls about Leases and Events go through, so that a leader stays and has to cope", language::FlagRule{}},
-                                             each_once_key()}),
+                                             each_once_key(),
+                                             Key{"reads_again", Need::optional, "true: with `each_once`, each read is hit once more after each different write", language::FlagRule{}}}),
           .needs_our = "kube-apiserver",
           .needs_our_because = only_ours_troubles_calls,
           .object = object_to_calls,

@@ -31,8 +31,8 @@ faults:
     kind: stop_process
     process: kubelet
     target: worker_2
-    duration: "4x healer_poll_interval"
-  - after: "1x healer_poll_interval"
+    duration: "5x healer_poll_interval"
+  - when: etcd_operator:backup_succeeded
     kind: restore_etcd
     target: all_workers
 

@@ -94,7 +94,10 @@ struct CallTrouble::Rule {
   double share = 1;
   bool spares_leases = false;
   bool is_each_once = false;
+  bool hits_reads_again = false;
+  std::string missed_read;     ///< it was hit last: until it is repeated, its caller goes on without the answer
   runtime::CallDice dice;
+  runtime::CallDice steps, reads;  ///< writes that have gone through, and reads since the last different one
   CallChoice choice;
   Revision begun_at = 0;
   std::int64_t writes_left = 0;  ///< until the one that is held
@@ -112,13 +115,22 @@ struct CallTrouble::Rule {
     const std::string named = info.subresource.empty() ? call.substr(0, call.size() - 1) : call;
     if (!choice.is_about(named)) return false;
     if (!is_each_once) return dice.hits(call, share) && choice.takes(named);
+    if (hits_reads_again && call == missed_read) {
+      missed_read.clear();
+      spared_until = now;
+    }
+    runtime::CallDice& known = hits_reads_again && !is_write(info) ? reads : dice;
     // Who passes over an error goes on at once. Another error would make him try all of it again, and hide that.
-    if (now < spared_until || !dice.hits_once(call, what_sets_apart(request, info), kind == Kind::hold_after || kind == Kind::answer_lost)) return false;
-    if (!choice.takes(named)) {
-      dice.spare_last(call);
+    if (now < spared_until || !known.hits_once(call, what_sets_apart(request, info), kind == Kind::hold_after || kind == Kind::answer_lost)) {
+      if (hits_reads_again && is_write(info) && steps.hits_once(call, what_sets_apart(request, info), true)) reads = runtime::CallDice();
       return false;
     }
-    spared_until = now + std::chrono::milliseconds(50);
+    if (!choice.takes(named)) {
+      known.spare_last(call);
+      return false;
+    }
+    missed_read = hits_reads_again && !is_write(info) ? call : "";
+    spared_until = now + (missed_read.empty() ? Duration(std::chrono::milliseconds(50)) : std::chrono::seconds(30));
     return true;
   }
   /// Whether it is this write.
@@ -309,6 +321,7 @@ HttpResponse CallTrouble::obey(const HttpRequest& request) {
     rule->share = told.value().value("share", 1.0);
     rule->spares_leases = runtime::bool_at(told.value(), {"spares_leases"});
     rule->is_each_once = runtime::bool_at(told.value(), {"each_once"});
+    rule->hits_reads_again = runtime::bool_at(told.value(), {"reads_again"});
     rule->dice = runtime::CallDice(static_cast<std::uint32_t>(runtime::integer_at(told.value(), {"seed"})));
     rule->choice = CallChoice(told.value());
     rule->begun_at = store_.revision();

@@ -2,7 +2,8 @@
 /// For tests of controllers: the calls of one program meet what calls to any API server may meet, such as a conflict or an answer that never arrives.
 /// Everybody else is answered as ever. The real server has no such path.
 /// An administrator says so at /debug/call-trouble/ID: PUT {"program": "node-healer", "addresses": [...], "trouble": WORD, "share": CHANCE, "spares_leases": true, "write": N} begins
-/// it; with "each_once": true every different call meets it once, and a write is held until its caller is gone. It must be repeated within lifetime; the answer
+/// it; with "each_once": true every different call meets it once, and a write is held until its caller is gone; with "reads_again": true as well, reads meet it again after each different write.
+/// It must be repeated within lifetime; the answer
 /// tells whose write is held: {"held": [ADDRESS, ...]}. DELETE ends it. A program is known by its User-Agent, or by its account in kube-system.
 /// call_choice.hpp has what narrows it to some calls, and what both answers tell of those that were hit.
 /// Whoever gave the order meets it, too, and for certain, by calls as "PROGRAM/ID".

@@ -205,6 +205,22 @@ TEST(CallTrouble, FailsEachDifferentCallOnce) {
   });
 }
 
+TEST(CallTrouble, FailsEachReadAgainAfterADifferentWrite) {
+  with_callers([](Callers& callers) -> Task<void> {
+    (void)co_await callers.order("failing", R"(,"each_once":true,"reads_again":true)");
+    // g: a read, w: a write; capitals fail. Between a read and its repetition nothing is hit.
+    std::string seen;
+    for (const char call : std::string("gwggwwg")) {
+      bool is_served = false;
+      if (call == 'g') is_served = (co_await callers.troubled.get(client::types::config_maps, "default", "a")).has_value();
+      else is_served = (co_await change(callers.troubled, "a")).has_value();
+      seen += is_served ? call : static_cast<char>(std::toupper(call));
+      co_await callers.other.runtime().sleep_for(500ms);
+    }
+    EXPECT_EQ(seen, "GwGgWwg");
+  });
+}
+
 TEST(CallTrouble, HitsOnlyTheChosenCallsAndTellsOfThemOnce) {
   with_callers([](Callers& callers) -> Task<void> {
     const std::string choice = R"(,"calls":["patch configmaps"],"skip":2,"times":2)";

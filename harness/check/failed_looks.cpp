@@ -35,7 +35,7 @@ ConductResult check_looks_succeed(const history::RunRecord& record) {
     const auto result = sample.labels.find("result");
     failures[sample.target + " (" + sample.metric + ")"][sample.time] += result != sample.labels.end() && result->second == "error" ? sample.value : 0;
   }
-  const std::vector<Disturbance> hindered = both(both(hindrances(record), spoiled_packets(record)), times_without_api(record));
+  const std::vector<Disturbance> hindered = both(both(hindrances(record), spoiled_packets(record)), both(times_without_api(record), overtaken_looks(record)));
   const Duration span = failed_looks_beats * record.header.timers.healer_poll_interval;
   ConductResult result;
   for (const auto& [instance, by_time] : failures) {

@@ -212,13 +212,14 @@ bool is_held_up(const Component* component, const Step& step, const Upgrade& upg
   return waits_for_lost_nodes(*component, *target, step) || std::any_of(all.begin(), all.end(), [](const Instance& instance) { return instance.held; });
 }
 
-/// The one that the deadline is about: that of the step, unless this is held up while the release has been tried in another and serves nowhere there.
+/// The component that the deadline applies to: the step's own or, if that is held up, one whose new instances all fail to serve.
+/// A node in work does not serve until its turn goes on, whatever its release.
 const Component* on_trial(const Observation& seen, const Step& step, const Upgrade& upgrade) {
   const Component* const of_step = component_of(seen, step);
   if (upgrade.back || !is_held_up(of_step, step, upgrade)) return of_step;
   const auto failing = std::ranges::find_if(seen.components, [&](const Component& component) {
     const auto target = target_of(component, upgrade);
-    return target && count_serving(component, *target) == 0 && std::ranges::any_of(component.instances, [&](const Instance& instance) { return instance.is(*target) && !instance.lost; });
+    return target && component.kind != "Node" && count_serving(component, *target) == 0 && std::ranges::any_of(component.instances, [&](const Instance& instance) { return instance.is(*target) && !instance.lost; });
   });
   return failing == seen.components.end() ? of_step : &*failing;
 }

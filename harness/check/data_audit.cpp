@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
@@ -174,8 +175,8 @@ ConductResult check_old_data_kept(const history::RunRecord& record) {
 
 ConductResult check_restores_finish(const history::RunRecord& record) {
   std::map<std::string, std::string> last;
-  std::set<std::string> overtaken;  ///< by another, while they waited for their cluster to be whole
-  std::map<std::string, std::string> cluster_of;
+  std::string last_run;             ///< "EtcdRestore/NAME"
+  std::set<std::string> overtaken;  ///< those that ran before it
   std::set<std::string> store_faults;
   const std::vector<Disturbance> members_hit = times_of(record, [](const history::FaultInterval& fault) {
     return fault.effects.has(history::Effect::member_hit) && !fault.effects.has_any({history::Effect::restore_asked, history::Effect::backups_troubled});
@@ -199,19 +200,17 @@ ConductResult check_restores_finish(const history::RunRecord& record) {
       stopped.reset();
     }
     if (silent && is_unread && !stopped && !overlaps(members_hit, event.time - time_to_look(record), event.time)) stopped = event.time;
+    if (const std::string asked_by = text_at(event.fields, {"requestedBy"}); event.kind == etcd_recovery_event && !asked_by.empty() && asked_by != last_run) {
+      if (overtaken.contains(asked_by)) result.evidence.push_back("at " + describe(event.time) + ": " + asked_by + " was run again, after a later one");
+      overtaken.insert(std::exchange(last_run, asked_by));
+    }
     if (event.kind != etcd_restore_event) continue;
     const std::string& phase = last[event.subject] = text_at(event.fields, {"phase"});
-    const std::string& cluster = cluster_of[event.subject] = text_at(event.fields, {"cluster"});
-    const bool stops_members = phase == "Started" || phase == "Shutdown";
-    if (stops_members && overtaken.erase(event.subject) > 0) result.evidence.push_back("at " + describe(event.time) + ": EtcdRestore " + event.subject + " was run again, after a later one");
-    for (const auto& [other, its_phase] : last) {
-      if (stops_members && its_phase == "Restart" && cluster_of.at(other) == cluster) overtaken.insert(other);
-    }
     const std::string in_vain = phase == "Finished" ? claimed_in_vain(record, event) : "";
     if (!in_vain.empty()) result.evidence.push_back("at " + describe(event.time) + ": EtcdRestore " + event.subject + " was said to have finished, " + in_vain);
   }
   for (const auto& [name, phase] : last) {
-    if (phase != "Finished" && !(phase == "Failed" && overtaken.contains(name))) result.evidence.push_back("EtcdRestore " + name + " ended as " + (phase.empty() ? "not begun" : phase));
+    if (phase != "Finished" && !(phase == "Failed" && overtaken.contains("EtcdRestore/" + name))) result.evidence.push_back("EtcdRestore " + name + " ended as " + (phase.empty() ? "not begun" : phase));
   }
   result.verdict = last.empty() ? Verdict::not_applicable : result.evidence.empty() ? Verdict::pass : Verdict::fail;
   result.reason = last.empty() ? "no restore was asked for" : result.evidence.empty() ? counted(last.size(), "restore") + " finished" : result.evidence.front();

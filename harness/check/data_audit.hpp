@@ -37,7 +37,8 @@ ConductResult check_revisions_rise(const history::RunRecord& record);
 /// not_applicable: no cluster with data was begun again.
 ConductResult check_old_data_kept(const history::RunRecord& record);
 
-/// K9, K10: every restore that was asked for has finished at the end, and no member was stopped for it while no backup could be read. not_applicable: none was.
+/// K9, K10: every restore that was asked for has finished at the end, and no member was stopped for it while no backup could be read. One that a later
+/// restore has overtaken may have failed, and has not run again. not_applicable: none was.
 ConductResult check_restores_finish(const history::RunRecord& record);
 
 namespace guarantee {

@@ -27,11 +27,13 @@ bool may_have_been_silenced(const history::RunRecord& record, const std::string&
   return overlaps(times_of(record, silences), now - record.header.timers.healer_unhealthy_after, now);
 }
 
-/// A healer that is deleting the machine of a silent worker has heard of its return after half a minute, unless more is hit than its calls to the provider.
+/// A healer has heard of a worker's return after half a minute, if nothing but the provider's troubles or one failing call has held it up.
 bool must_know_of_return(const history::RunRecord& record, const std::string& node, Duration returned, Duration now) {
-  const auto leaves_its_sight = [](const history::FaultInterval& fault) { return hits_provider(fault) || (fault.kind == std::string(mishap_prefix) + "failing" && fault.process == "node_healer"); };
-  const auto hits_it = [&node](const history::FaultInterval& fault) { return fault.is_on(node); };
-  return now - returned > std::chrono::seconds(30) && !overlaps(hindrances(record, leaves_its_sight), Duration::zero(), now) && !overlaps(times_of(record, hits_it), returned + heard_late_max, now);
+  const auto fails_a_call = [](const history::FaultInterval& fault) { return fault.kind == std::string(mishap_prefix) + "failing" && fault.process == "node_healer"; };
+  const auto leaves_its_sight = [&](const history::FaultInterval& fault) { return hits_provider(fault) || fails_a_call(fault); };
+  const auto hits_it_again = [&](const history::FaultInterval& fault) { return fault.is_on(node) && fault.injected <= now && fault.healed.value_or(now) > returned; };
+  if (now - returned <= std::chrono::seconds(30) || times_of(record, fails_a_call).size() > 1) return false;
+  return !overlaps(hindrances(record, leaves_its_sight), Duration::zero(), now) && times_of(record, hits_it_again).empty();
 }
 
 /// For how long between `from` and `to` the node was paused, or healers were kept down and nobody took over.

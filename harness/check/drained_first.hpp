@@ -8,7 +8,7 @@
 namespace skidpad::check {
 
 /// fail: such a worker fell silent, or lost its Node, with pods of the workload that were not evicted, within half of `healer_unhealthy_after`.
-/// not_applicable: no worker was replaced that was Ready, and that no fault can have silenced.
+/// not_applicable: no worker was replaced that was Ready, and that no fault can have silenced, and none that had been back for 30 s.
 ConductResult check_drained_first(const history::RunRecord& record);
 
 namespace guarantee {

@@ -492,14 +492,16 @@ TEST(RevisionsAndRestores, TellGoodFromBad) {
 }
 
 TEST(Restores, MayBeOvertakenAndAreNotRunAgain) {
-  const auto judged = [](std::initializer_list<std::pair<const char*, const char*>> phases) {
+  const auto judged = [](std::initializer_list<const char*> run_in_turn) {
     MembershipStory story;
-    for (const auto& [name, phase] : phases) story.event("etcd_restore", name, {{"phase", phase}});
+    for (const char* name : run_in_turn) story.event("etcd_recovery", "data", {{"requestedBy", std::string("EtcdRestore/") + name}});
+    story.event("etcd_restore", "a", {{"phase", "Failed"}});
     return check_restores_finish(story.record).verdict;
   };
-  EXPECT_EQ(judged({{"a", "Restart"}, {"b", "Started"}, {"a", "Failed"}, {"b", "Finished"}}), Verdict::pass);
-  EXPECT_EQ(judged({{"a", "Shutdown"}, {"b", "Started"}, {"a", "Failed"}, {"b", "Finished"}}), Verdict::fail);
-  EXPECT_EQ(judged({{"a", "Restart"}, {"b", "Started"}, {"a", "Failed"}, {"b", "Finished"}, {"a", "Started"}, {"a", "Finished"}}), Verdict::fail);
+  EXPECT_EQ(judged({"a", "b"}), Verdict::pass);
+  EXPECT_EQ(judged({"b"}), Verdict::fail);
+  EXPECT_EQ(judged({"b", "a"}), Verdict::fail);
+  EXPECT_EQ(judged({"a", "b", "a"}), Verdict::fail);
 }
 
 TEST(OldData, StaysWhereNoFaultTookIt) {

@@ -238,20 +238,23 @@ ConductResult check_old_cluster_ended(const history::RunRecord& record) {
   ConductResult result;
   std::set<std::string> known, old;  ///< pods by UID: at the last look, and at the last before the recovery
   bool recovering = false, looked = false, ever = false;
+  bool is_said_to_have_ended = false;  ///< before that, a step from before the recovery may still bring a pod
   for (const Event& event : record.events) {
     if (history::is_cleanup(event)) break;
     if (event.kind == etcd_status_event) {
       if (!recovering) old = known;
       recovering = text_at(event.fields, {"phase"}) == "Recovering";
       looked &= recovering;
+      is_said_to_have_ended &= recovering;
       ever |= recovering;
     }
+    is_said_to_have_ended |= recovering && text_at(event.fields, {"reason"}) == "RecoveryStep" && text_at(event.fields, {"message"}).ends_with(": Restore");
     if (event.kind != etcd_pods_event) continue;
     std::string begun, ending;
     std::set<std::string> now;
     for (const Json& pod : list_at(event.fields, {"pods"})) {
       now.insert(text_at(pod, {"uid"}));
-      if (bool_at(pod, {"deleting"}) || old.contains(text_at(pod, {"uid"}))) ending = text_at(pod, {"name"});
+      if (bool_at(pod, {"deleting"}) || (is_said_to_have_ended && old.contains(text_at(pod, {"uid"})))) ending = text_at(pod, {"name"});
       else if (!known.contains(text_at(pod, {"uid"}))) begun = text_at(pod, {"name"});
     }
     // The first look may be from before the recovery.

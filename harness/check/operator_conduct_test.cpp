@@ -39,6 +39,7 @@ class OperatorStory : public testing::Story {
     record.events.back().subject = std::string("Node/node-") + member;
   }
   void recovers() { event("etcd_status", {{"available", false}, {"phase", "Recovering"}}); }
+  void restores() { event(history::event_kind::kubernetes_event, {{"reason", "RecoveryStep"}, {"message", "Recovery r1: Restore"}}); }
   void fault() { event(history::event_kind::fault_injected, {{"fault_kind", "kill_process"}, {"targets", {"worker-1"}}}); }
   void slow_disk() { event(history::event_kind::fault_injected, {{"fault_kind", "slow_disk"}, {"effects", {"member_slowed"}}, {"targets", {"worker-1"}}}); }
   void owner_changes_it() { event(history::event_kind::fault_injected, {{"fault_kind", "change_etcd"}, {"effects", {"etcd_changed"}}, {"targets", {"worker-1"}}}); }
@@ -183,7 +184,8 @@ TEST(OldClusterEnded, BeforeANewOneIsBegun) {
       {"never begun again", Verdict::not_applicable, [](OperatorStory& s) { s.pods("abc"); s.pods("abCd"); }},
       {"ended before", Verdict::pass, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("ABC"); s.pods("C"); s.pods("d"); s.pods("D"); s.pods("e"); }},
       {"one had not ended", Verdict::fail, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("ABC"); s.pods("Cd"); }},
-      {"none was told to end", Verdict::fail, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("abc"); s.pods("abcd"); }},
+      {"none was told to end", Verdict::fail, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("abc"); s.restores(); s.pods("abcd"); }},
+      {"a step before it, which we hear of at the second look", Verdict::pass, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("abc"); s.pods("abcd"); }},
       {"a step before it, which we hear of later", Verdict::pass, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("abCd"); s.pods("ABCD"); }},
   });
 }

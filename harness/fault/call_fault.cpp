@@ -115,6 +115,7 @@ std::optional<Objection> object_to_calls(const Circumstances& it) {
   if (hits_all_alike(how) && !picking.empty()) return Objection{picking, how + " hits all calls alike; expected `how` to be conflict, throttled, failing, timed_out or answer_lost"};
   if (auto objection = has_chance_and_each_once(it)) return objection;
   if (it.settings.flag("reads_again") && !it.settings.flag("each_once")) return Objection{"reads_again", "says when `each_once` begins anew; expected each_once: true"};
+  if (it.settings.flag("reads_again") && (how == "conflict" || how == "answer_lost")) return Objection{"reads_again", how + " hits no reads; expected `how` to be throttled, failing or timed_out"};
   return needs_a_caller(it);
 }
 

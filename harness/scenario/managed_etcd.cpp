@@ -309,6 +309,7 @@ Task<bool> ManagedEtcd::look_at_objects() {
     const Json& done = runtime::find(object.value(), {"status", "lastRecovery"});
     if (done.is_object() && done != told_recovery_) {
       told_recovery_ = done;
+      recovered_for_.insert(runtime::text_at(done, {"requestedBy"}));
       recorder_.event(now(), check::etcd_recovery_event, cluster_name, told_recovery_);
       co_await look_at_old_data(told_recovery_);
     }
@@ -381,8 +382,7 @@ Task<bool> ManagedEtcd::look_at_restores() {
   restoring_ = false;
   for (const client::ObjectPointer& restore : listed.value().items) {
     const std::string name = client::name_of(*restore), phase = runtime::text_at(*restore, {"status", "phase"});
-    if (phase == "Restart") restores_done_.insert(name);
-    restoring_ |= phase != "Finished" && !(phase == "Failed" && restores_done_.contains(name));
+    restoring_ |= phase != "Finished" && !(phase == "Failed" && recovered_for_.contains("EtcdRestore/" + name));
     const auto known = restore_phases_.find(name);
     if (known != restore_phases_.end() && known->second == phase) continue;
     restore_phases_[name] = phase;

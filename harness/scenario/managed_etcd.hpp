@@ -88,7 +88,7 @@ class ManagedEtcd {
   std::set<client::MemberId> unlearned_;  ///< voters from their first moment on
   bool restoring_ = false;              ///< a restore that was asked for has not finished
   std::map<std::string, std::string> restore_phases_;
-  std::set<std::string> restores_done_;  ///< but for the wait until their cluster is whole: if one fails then, it is not tried again
+  std::set<std::string> recovered_for_;  ///< who asked for the recoveries so far; a restore that fails after its own is not retried
   Json told_members_;
   Json members_before_;                 ///< as they were last listed before nobody served
   Json told_recovery_;

@@ -1,4 +1,4 @@
-# Replacements of a worker join and are lost again, until the healer gives up. An hour after the last has joined these failures count no more, and it
+# Replacements of a worker join and are lost again, until the healer gives up. An hour after the last one joined, these failures no longer count, and it
 # tries again.
 #
 # yaml-language-server: $schema=../schema.json

@@ -1,5 +1,5 @@
-# An etcd cluster loses its quorum for good. During the grace period an operator takes over whose clock is an hour ahead: its owner still gets the whole
-# period.
+# An etcd cluster loses its quorum for good. During the grace period an operator whose clock is an hour ahead takes over; the cluster's owner still gets
+# the whole period.
 #
 # yaml-language-server: $schema=../schema.json
 name: managed-etcd-grace-after-wrong-clock

@@ -1,5 +1,5 @@
 # A restored cluster cannot grow back to its size, since a host is away, and its owner asks for a second restore. The first one is not run again: that
-# would take back what the second has brought.
+# would undo the second.
 #
 # yaml-language-server: $schema=../schema.json
 name: managed-etcd-restore-overtaken

@@ -1,4 +1,4 @@
-# A backup is restored while each of the operator's reads fails once at each step. A list of pods that fails is no empty one: the new cluster begins
+# A backup is restored while each of the operator's reads fails once at each step. A failed list of pods is not an empty list: the new cluster begins
 # only when the old members have ended.
 #
 # yaml-language-server: $schema=../schema.json

@@ -1,4 +1,4 @@
-# Two workers fall silent together. The first in order is back just before its time is up, and the healer's watches do not tell: it reads the nodes
+# Two workers fall silent together. The first in order is back just before its time is up, and the healer's watches do not report it: it reads the nodes
 # again, and replaces the other one.
 #
 # yaml-language-server: $schema=../schema.json

@@ -1,5 +1,5 @@
-# After two upgrades, the second to the next minor version, the owner wants the release back that ran before it. That is allowed, though an older one
-# has run too.
+# After two upgrades, the second to the next minor version, the owner wants to go back to the previous release. That is allowed, though an older one has
+# run too.
 #
 # yaml-language-server: $schema=../schema.json
 name: upgrade-twice-and-one-back

@@ -1,5 +1,5 @@
-# Around the time at which a lost worker is to be replaced, some of the calls fail by which the healer sees whether the API is there. That is
-# no outage, and the worker is replaced without delay.
+# Around the time at which a lost worker is to be replaced, some of the healer's probes of the API fail. That is not an outage, and the worker is
+# replaced without delay.
 #
 # yaml-language-server: $schema=../schema.json
 name: worker-lost-while-calls-fail

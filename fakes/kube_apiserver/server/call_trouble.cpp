@@ -95,7 +95,7 @@ struct CallTrouble::Rule {
   bool spares_leases = false;
   bool is_each_once = false;
   bool hits_reads_again = false;
-  std::string missed_read;     ///< it was hit last: until it is repeated, its caller goes on without the answer
+  std::string missed_read;     ///< the read that was hit last; until it is repeated, its caller goes on without the answer
   runtime::CallDice dice;
   runtime::CallDice steps, reads;  ///< writes that have gone through, and reads since the last different one
   CallChoice choice;
@@ -113,25 +113,21 @@ struct CallTrouble::Rule {
     if (is_trial(request)) return true;
     const std::string call = info.verb + " " + info.resource + "/" + info.subresource;
     const std::string named = info.subresource.empty() ? call.substr(0, call.size() - 1) : call;
-    if (!choice.is_about(named)) return false;
-    if (!is_each_once) return dice.hits(call, share) && choice.takes(named);
-    if (hits_reads_again && call == missed_read) {
-      missed_read.clear();
-      spared_until = now;
-    }
-    runtime::CallDice& known = hits_reads_again && !is_write(info) ? reads : dice;
+    if (!is_each_once) return choice.is_about(named) && dice.hits(call, share) && choice.takes(named);
+    const std::string content = what_sets_apart(request, info);
+    const std::string read = hits_reads_again && !is_write(info) ? call + info.name + content : "";
+    if (!read.empty() && read == missed_read) spared_until = now;
+    runtime::CallDice& known = read.empty() ? dice : reads;
     // Who passes over an error goes on at once. Another error would make him try all of it again, and hide that.
-    if (now < spared_until || !known.hits_once(call, what_sets_apart(request, info), kind == Kind::hold_after || kind == Kind::answer_lost)) {
-      if (hits_reads_again && is_write(info) && steps.hits_once(call, what_sets_apart(request, info), true)) reads = runtime::CallDice();
-      return false;
+    const bool is_due = choice.is_about(named) && now >= spared_until && known.hits_once(call, content, kind == Kind::hold_after || kind == Kind::answer_lost);
+    if (is_due && choice.takes(named)) {
+      missed_read = read;
+      spared_until = now + (read.empty() ? Duration(std::chrono::milliseconds(50)) : std::chrono::seconds(30));
+      return true;
     }
-    if (!choice.takes(named)) {
-      known.spare_last(call);
-      return false;
-    }
-    missed_read = hits_reads_again && !is_write(info) ? call : "";
-    spared_until = now + (missed_read.empty() ? Duration(std::chrono::milliseconds(50)) : std::chrono::seconds(30));
-    return true;
+    if (is_due) known.spare_last(call);
+    if (hits_reads_again && is_write(info) && steps.hits_once(call, content, true)) reads = runtime::CallDice();
+    return false;
   }
   /// Whether it is this write.
   bool counts_down_to(const HttpRequest& request, const RequestInfo& info, runtime::Instant now) {

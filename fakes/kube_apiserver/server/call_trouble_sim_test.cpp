@@ -205,20 +205,27 @@ TEST(CallTrouble, FailsEachDifferentCallOnce) {
   });
 }
 
+/// @param expected  g and o: reads of two objects; w: a write; capitals fail
+Task<void> expect_reads_again(Callers& callers, std::string choice, std::string expected) {
+  (void)co_await callers.order("failing", R"(,"each_once":true,"reads_again":true)" + choice);
+  std::string seen;
+  for (const char letter : expected) {
+    const auto call = static_cast<char>(std::tolower(letter));
+    auto calling = call == 'w' ? change(callers.troubled, "a") : callers.troubled.get(client::types::config_maps, "default", call == 'g' ? "a" : "other");
+    const auto answer = co_await std::move(calling);
+    seen += !answer && answer.error().http_status == 500 ? static_cast<char>(std::toupper(call)) : call;
+    co_await callers.other.runtime().sleep_for(500ms);
+  }
+  EXPECT_EQ(seen, expected);
+}
+
 TEST(CallTrouble, FailsEachReadAgainAfterADifferentWrite) {
-  with_callers([](Callers& callers) -> Task<void> {
-    (void)co_await callers.order("failing", R"(,"each_once":true,"reads_again":true)");
-    // g: a read, w: a write; capitals fail. Between a read and its repetition nothing is hit.
-    std::string seen;
-    for (const char call : std::string("gwggwwg")) {
-      bool is_served = false;
-      if (call == 'g') is_served = (co_await callers.troubled.get(client::types::config_maps, "default", "a")).has_value();
-      else is_served = (co_await change(callers.troubled, "a")).has_value();
-      seen += is_served ? call : static_cast<char>(std::toupper(call));
-      co_await callers.other.runtime().sleep_for(500ms);
-    }
-    EXPECT_EQ(seen, "GwGgWwg");
-  });
+  with_callers([](Callers& callers) { return expect_reads_again(callers, "", "GgWwGgwg"); });
+  with_callers([](Callers& callers) { return expect_reads_again(callers, R"(,"calls":["get configmaps"])", "GgwGgwg"); });
+}
+
+TEST(CallTrouble, HitsNothingUntilAFailedReadIsRepeated) {
+  with_callers([](Callers& callers) { return expect_reads_again(callers, "", "GowGgWw"); });
 }
 
 TEST(CallTrouble, HitsOnlyTheChosenCallsAndTellsOfThemOnce) {

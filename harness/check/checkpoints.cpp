@@ -145,7 +145,7 @@ class Stories {
     judge_anew(fault.time);
   }
   void thaw(const history::Event& healed) {
-    if (off_.erase(healed.subject) > 0) powered_on_before_ = std::exchange(powered_on_, healed.time);
+    if (off_.erase(healed.subject) > 0) has_booted_twice_ = std::exchange(powered_on_, healed.time).has_value();
     if (frozen_.erase(healed.subject) > 0) judge_anew(healed.time);
     if (lossy_.erase(healed.subject) > 0) packets_lost_ = healed.time;
   }
@@ -158,7 +158,7 @@ class Stories {
     if (none_ready_until_ > Duration::zero() && event.time - none_ready_until_ <= heard_late_max) return;
     if (powered_on_ && event.time - *powered_on_ <= heard_late_max) return;
     // What was told in two boots comes together when our watch has backed off.
-    if (powered_on_before_ && event.time - *powered_on_before_ <= std::chrono::minutes(1)) return;
+    if (powered_on_ && has_booted_twice_ && event.time - *powered_on_ <= std::chrono::minutes(1)) return;
     if (!first && event.time - std::exchange(before->second, event.time) < look_) evidence_.push_back("at " + describe(event.time) + " two checkpointers told " + reason + " of " + event.subject);
   }
 
@@ -403,7 +403,7 @@ class Stories {
   Duration needed_until_{};                       ///< their old copies
   std::set<std::string> lossy_;  ///< faults that lose or delay packets, while they last
   std::optional<Duration> powered_on_;  ///< when a node was last
-  std::optional<Duration> powered_on_before_;
+  bool has_booted_twice_ = false;
   std::optional<Duration> packets_lost_;  ///< when last
   std::set<std::string> wiped_;  ///< nodes whose disk a fault took, and the copies with it
   std::vector<std::string> evidence_;

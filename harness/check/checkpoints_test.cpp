@@ -348,6 +348,7 @@ TEST(CheckpointsFollow, MayHearOfTwoBootsAtOnce) {
     story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", "inactive"}, {"data", "whole"}});
     for (int boot = 0; boot < boots; ++boot) {
       story.event("fault_injected", std::to_string(boot), {{"fault_kind", "power_off"}, {"targets", {"n"}}});
+      story.wait(std::chrono::minutes(1));
       story.event("fault_healed", std::to_string(boot), Json::object());
     }
     story.wait(std::chrono::seconds(20));

@@ -35,14 +35,16 @@ ConductResult check_looks_succeed(const history::RunRecord& record) {
     const auto result = sample.labels.find("result");
     failures[sample.target + " (" + sample.metric + ")"][sample.time] += result != sample.labels.end() && result->second == "error" ? sample.value : 0;
   }
-  const std::vector<Disturbance> hindered = both(both(hindrances(record), spoiled_packets(record)), both(times_without_api(record), overtaken_looks(record)));
+  const std::vector<Disturbance> hindered = both(both(hindrances(record), spoiled_packets(record)), times_without_api(record));
   const Duration span = failed_looks_beats * record.header.timers.healer_poll_interval;
   ConductResult result;
   for (const auto& [instance, by_time] : failures) {
     std::vector<std::pair<Duration, double>> lately;
+    std::vector<Disturbance> overtaken = overtaken_looks(record);  ///< each excuses one
     double count = 0;
     for (auto now = by_time.begin(), before = now; now != by_time.end(); before = now++) {
-      const double more = now->second - before->second;  // less where it began anew
+      double more = now->second - before->second;  // less where it began anew
+      if (more > 0) more -= static_cast<double>(std::erase_if(overtaken, [&](const Disturbance& write) { return before->first - time_to_look(record) <= write.begin && write.begin <= now->first; }));
       if (more <= 0 || overlaps(hindered, before->first - time_to_look(record), now->first)) continue;
       lately.emplace_back(now->first, more);
       count += more;

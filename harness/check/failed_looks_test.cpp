@@ -79,6 +79,9 @@ TEST(LooksSucceed, AllowsForAnOwnerWhoWritesMeanwhile) {
     story.failures({1});
   }
   EXPECT_EQ(story.verdict(), Verdict::pass);
+  story.event("fault_injected", "last", {{"fault_kind", "change_etcd"}, {"effects", {"etcd_changed"}}, {"targets", {"worker-1"}}});
+  story.failures({5});
+  EXPECT_EQ(story.verdict(), Verdict::fail);
 }
 
 TEST(LooksSucceed, AllowsForWhatLingersOfAFaultAndForNoMore) {

@@ -357,6 +357,19 @@ TEST(CheckpointsFollow, MayHearOfTwoBootsAtOnce) {
   }
 }
 
+TEST(CheckpointsFollow, TakesFailingCallsForTroubleOfEveryNode) {
+  for (const auto& [kind, verdict] : {std::pair("mishap_failing", Verdict::pass), std::pair("mishap_frozen", Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", "active"}, {"data", "whole"}, {"running", 2}});
+    story.event("fault_injected", "mishap", {{"fault_kind", kind}, {"process", "checkpointer"}, {"targets", {"other"}}});
+    story.wait(std::chrono::minutes(2));
+    story.event("fault_healed", "mishap", Json::object());
+    story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", "inactive"}, {"data", "whole"}, {"running", 1}});
+    EXPECT_EQ(check_checkpoints_follow(story.record).verdict, verdict) << kind;
+  }
+}
+
 TEST(CheckpointsFollow, FindsTwoCheckpointersThatActOnOneNode) {
   for (const int seconds_apart : {1, 30}) {
     history::RunRecord record;

@@ -143,7 +143,7 @@ std::string claimed_in_vain(const history::RunRecord& record, const Event& finis
   const auto came_just_then = [&](const history::FaultInterval& fault) {
     return fault.effects.has(history::Effect::member_hit) && !fault.effects.has(history::Effect::restore_asked) && fault.injected <= seen_by && fault.injected >= finished.time - time_to_look(record);
   };
-  if (!times_of(record, came_just_then).empty()) return "";
+  if (!times_of(record, came_just_then).empty() || overlaps(times_of(record, makes_answers_doubtful), finished.time, seen_by)) return "";
   std::int64_t healthy = 0;
   for (const Json& member : runtime::list_at(members->fields, {"members"})) healthy += runtime::bool_at(member, {"voter"}) && runtime::bool_at(member, {"healthy"});
   const std::int64_t wanted = runtime::integer_at(members->fields, {"wanted"});

@@ -487,6 +487,7 @@ TEST(RevisionsAndRestores, TellGoodFromBad) {
       {"a troubled store can be read", Verdict::pass, [](MembershipStory& s) { s.fault("backup_store", {"store"}); s.fault("restore_etcd", {"node-a"}); s.silence(); s.recovery(true); s.wait(1min); s.healed("backup_store"); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
       {"finished, and whole", Verdict::pass, [](MembershipStory& s) { s.recovery(); s.members({"a", "b", "c"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
       {"finished before it was whole", Verdict::fail, [](MembershipStory& s) { s.recovery(); s.members({"a"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
+      {"finished, and we lose a member's answer", Verdict::pass, [](MembershipStory& s) { s.fault("packet_loss", {"node-b"}); s.wait(1min); s.recovery(); s.members({"a"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); s.healed("packet_loss"); }},
       {"finished before it had begun", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
   });
 }

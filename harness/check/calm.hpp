@@ -78,6 +78,7 @@ std::vector<Disturbance> spoiled_packets(const history::RunRecord& record);
 /// Of the kinds of fault that happen at one call of a simulated controller.
 inline constexpr std::string_view mishap_prefix = "mishap_";
 inline bool is_mishap(const history::FaultInterval& fault) { return fault.kind.starts_with(mishap_prefix); }
+inline bool is_failing_mishap(const history::FaultInterval& fault) { return is_mishap(fault) && std::string_view(fault.kind).substr(mishap_prefix.size()) == "failing"; }
 
 /// It takes calls for as long as it hangs, also from other nodes.
 inline bool freezes_api_server(const history::FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.effects.has(history::Effect::process_frozen); }

@@ -257,8 +257,7 @@ class Stories {
     std::vector<Disturbance> hindered;
     for (const history::FaultInterval& fault : faults_) {
       if (skips_time(fault)) hindered.push_back(time_of(fault));
-      const bool fails_everywhere = fault.kind == std::string(mishap_prefix) + "failing";  // it names the node of its first call only
-      if (!fault.is_on(node) && !fails_everywhere) continue;
+      if (!fault.is_on(node) && !is_failing_mishap(fault)) continue;  // such a mishap hits every node, and names that of its first call only
       if (fault.effects.has(history::Effect::power_lost)) hindered.push_back({fault.injected, fault.healed.value_or(to) + 2 * look_ + late_});
       else if (hinders(fault)) hindered.push_back({fault.injected, felt_until(fault, node) + (fault.effects.has(history::Effect::node_silent) ? heard_late_max : Duration::zero())});  // a question may still hang
     }

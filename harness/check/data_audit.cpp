@@ -8,6 +8,7 @@
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/etcd_events.hpp"
+#include "harness/check/etcd_looks.hpp"
 #include "harness/check/guarantee_type.hpp"
 
 namespace skidpad::check {
@@ -192,7 +193,7 @@ ConductResult check_restores_finish(const history::RunRecord& record) {
     if (event.kind == history::event_kind::fault_healed) store_faults.erase(event.subject);
     const bool silent = event.kind == etcd_members_event && !bool_at(event.fields, {"serves"});
     if (stopped && store_faults.empty() && event.time - *stopped > time_to_look(record) && !overlaps(operator_absences(record), *stopped, event.time)) result.evidence.push_back("at " + describe(*stopped) + ": the members were stopped for a restore while no backup could be read");
-    const bool is_restored = event.kind == history::event_kind::kubernetes_event && text_at(event.fields, {"reason"}) == "RecoveryStep" && text_at(event.fields, {"message"}).ends_with(": Bump");
+    const bool is_restored = is_recovery_step(event, "Bump");
     const bool may_be_paused = effects.has(history::Effect::etcd_changed) && !effects.has(history::Effect::restore_asked);
     const bool may_have_been_read = effects.has(history::Effect::backups_troubled);  // before this further trouble
     if (store_faults.empty() || event.kind == etcd_recovery_event || is_restored || may_be_paused || may_have_been_read) {
@@ -200,7 +201,7 @@ ConductResult check_restores_finish(const history::RunRecord& record) {
       stopped.reset();
     }
     if (silent && is_unread && !stopped && !overlaps(members_hit, event.time - time_to_look(record), event.time)) stopped = event.time;
-    if (const std::string asked_by = text_at(event.fields, {"requestedBy"}); event.kind == etcd_recovery_event && !asked_by.empty() && asked_by != last_run) {
+    if (const std::string asked_by = event.kind == etcd_recovery_event ? text_at(event.fields, {"requestedBy"}) : ""; !asked_by.empty() && asked_by != last_run) {
       if (overtaken.contains(asked_by)) result.evidence.push_back("at " + describe(event.time) + ": " + asked_by + " was run again, after a later one");
       overtaken.insert(std::exchange(last_run, asked_by));
     }

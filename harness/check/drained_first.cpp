@@ -29,7 +29,7 @@ bool may_have_been_silenced(const history::RunRecord& record, const std::string&
 
 /// A healer has heard of a worker's return after half a minute, if nothing but the provider's troubles or one failing call has held it up.
 bool must_know_of_return(const history::RunRecord& record, const std::string& node, Duration returned, Duration now) {
-  const auto fails_a_call = [](const history::FaultInterval& fault) { return fault.kind == std::string(mishap_prefix) + "failing" && fault.process == "node_healer"; };
+  const auto fails_a_call = [](const history::FaultInterval& fault) { return is_failing_mishap(fault) && fault.process == "node_healer"; };
   const auto leaves_its_sight = [&](const history::FaultInterval& fault) { return hits_provider(fault) || fails_a_call(fault); };
   const auto hits_it_again = [&](const history::FaultInterval& fault) { return fault.is_on(node) && fault.injected <= now && fault.healed.value_or(now) > returned; };
   if (now - returned <= std::chrono::seconds(30) || times_of(record, fails_a_call).size() > 1) return false;

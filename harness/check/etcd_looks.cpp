@@ -21,6 +21,10 @@ std::size_t voter_count(const SeenMembers& members) {
   return static_cast<std::size_t>(std::count_if(members.begin(), members.end(), [](const auto& member) { return member.second.voter; }));
 }
 
+bool is_recovery_step(const Event& event, const std::string& step) {
+  return event.kind == history::event_kind::kubernetes_event && text_at(event.fields, {"reason"}) == "RecoveryStep" && text_at(event.fields, {"message"}).ends_with(": " + step);
+}
+
 bool was_held_up(const Event& look, const std::vector<history::FaultInterval>& faults, history::Effects by, Duration within) {
   return std::any_of(faults.begin(), faults.end(), [&](const history::FaultInterval& fault) { return fault.effects.has_any(by) && fault.injected <= look.time && look.time - fault.injected <= within; });
 }

@@ -25,6 +25,9 @@ SeenMembers members_of(const history::Event& look);
 std::size_t voter_count(const SeenMembers& members);
 inline std::size_t quorum_of(std::size_t voters) { return voters / 2 + 1; }
 
+/// Whether the operator tells that a recovery has come to this step, such as "Restore".
+bool is_recovery_step(const history::Event& event, const std::string& step);
+
 /// A look waits for whoever has just fallen silent, and then tells of several steps at once.
 bool was_held_up(const history::Event& look, const std::vector<history::FaultInterval>& faults, history::Effects by, Duration within);
 

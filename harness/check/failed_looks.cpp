@@ -36,11 +36,12 @@ ConductResult check_looks_succeed(const history::RunRecord& record) {
     failures[sample.target + " (" + sample.metric + ")"][sample.time] += result != sample.labels.end() && result->second == "error" ? sample.value : 0;
   }
   const std::vector<Disturbance> hindered = both(both(hindrances(record), spoiled_packets(record)), times_without_api(record));
+  const std::vector<Disturbance> writes_of_others = overtaken_looks(record);
   const Duration span = failed_looks_beats * record.header.timers.healer_poll_interval;
   ConductResult result;
   for (const auto& [instance, by_time] : failures) {
     std::vector<std::pair<Duration, double>> lately;
-    std::vector<Disturbance> overtaken = overtaken_looks(record);  ///< each excuses one
+    std::vector<Disturbance> overtaken = writes_of_others;  ///< each excuses one
     double count = 0;
     for (auto now = by_time.begin(), before = now; now != by_time.end(); before = now++) {
       double more = now->second - before->second;  // less where it began anew

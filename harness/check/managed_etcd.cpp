@@ -7,6 +7,7 @@
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/etcd_events.hpp"
+#include "harness/check/etcd_looks.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/linearizability.hpp"
 
@@ -190,7 +191,7 @@ ConductResult check_only_writes_since_snapshot_lost(const history::RunRecord& re
       was_silent = !serves;
     }
     // Where the old members are stopped with pauses, they may serve once more between two of our looks.
-    const bool have_all_ended = event.kind == kind::kubernetes_event && text_at(event.fields, {"reason"}) == "RecoveryStep" && text_at(event.fields, {"message"}).ends_with("Restore");
+    const bool have_all_ended = is_recovery_step(event, "Restore");
     if (have_all_ended && was_silent && event.time - *silent_since <= time_to_look(record)) silent_since = event.time;
     if (event.kind == etcd_restored_event) {
       if (bool_at(event.fields, {"same_cluster"})) return failed("the restored etcd took the lost one's cluster ID", "a member of the lost cluster that comes back would mix in");

@@ -8,6 +8,7 @@
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/etcd_events.hpp"
+#include "harness/check/etcd_looks.hpp"
 #include "harness/check/guarantee_type.hpp"
 
 namespace skidpad::check {
@@ -248,7 +249,7 @@ ConductResult check_old_cluster_ended(const history::RunRecord& record) {
       is_said_to_have_ended &= recovering;
       ever |= recovering;
     }
-    is_said_to_have_ended |= recovering && text_at(event.fields, {"reason"}) == "RecoveryStep" && text_at(event.fields, {"message"}).ends_with(": Restore");
+    is_said_to_have_ended |= recovering && is_recovery_step(event, "Restore");
     if (event.kind != etcd_pods_event) continue;
     std::string begun, ending;
     std::set<std::string> now;

@@ -51,7 +51,7 @@ End end_of(const RunRecord& record) {
   for (const Event& event : record.events) {
     if (event.kind == machines_event) end["worker machines"] = std::to_string(runtime::list_at(event.fields, {"machines"}).size());
     if (event.kind == machines_event) end[unlabelled_workers] = std::to_string(runtime::list_at(event.fields, {"unlabelled"}).size());
-    if (const std::string etcd = text_at(event.fields, {"etcd", "version"}); event.kind == cluster_version_event && !etcd.empty()) end["release of the cluster's etcd"] = etcd;
+    if (const std::string etcd = event.kind == cluster_version_event ? text_at(event.fields, {"etcd", "version"}) : ""; !etcd.empty()) end["release of the cluster's etcd"] = etcd;
     if (event.kind != inventory_event || event.subject != "after") continue;
     for (const auto& [name, uid] : runtime::list_at(event.fields, {"objects"}).items()) end["object " + name] = "there";
   }

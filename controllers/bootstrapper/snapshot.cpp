@@ -104,8 +104,15 @@ class Restore {
   /// A quorum of the lost cluster needs no recovery; one of the recovered cluster is what this machine is to join.
   Task<Result<void>> lost_cluster_is_silent(const std::string& snapshot) {
     client::EtcdClient etcd(runtime_, etcd_options_);
-    auto answer = co_await etcd.range(client::RangeRequest::one(revision_key));
-    if (!answer) co_return co_await nobody_turns_us_away(etcd);
+    constexpr int reads_max = 5;
+    for (int reads = 1;; ++reads) {
+      auto answer = co_await etcd.range(client::RangeRequest::one(revision_key));
+      if (answer) break;
+      // With a leader it may only have missed this one read.
+      CO_TRY(const bool has_leader, co_await knows_a_leader(etcd));
+      if (!has_leader || reads == reads_max) co_return success();
+      co_await runtime_.sleep_for(std::chrono::seconds(1));
+    }
     auto members = co_await etcd.member_list();
     if (!members) co_return runtime::wrap(members.error(), "an etcd answers, but not who it is");
     for (const client::Member& member : members.value().members) {
@@ -116,10 +123,12 @@ class Restore {
     co_return success();
   }
 
-  /// Silence is a member that cannot be reached, or that has no quorum; one that does not talk to us may well have one.
-  Task<Result<void>> nobody_turns_us_away(client::EtcdClient& etcd) {
+  /// Silence is a member that cannot be reached, or that has no quorum; one that does not talk to us may well have one, and is an error.
+  Task<Result<bool>> knows_a_leader(client::EtcdClient& etcd) {
+    bool has_leader = false;
     for (const runtime::Endpoint& member : etcd_options_.endpoints) {
       const auto status = co_await etcd.status(member);
+      has_leader = has_leader || (status && status.value().leader != client::MemberId{});
       if (status || status.error().code == ErrorCode::timeout || status.error().code == ErrorCode::unavailable) continue;
       runtime::ConnectOptions plainly;
       plainly.to = member;
@@ -128,7 +137,7 @@ class Restore {
       Error stranger(ErrorCode::invalid, runtime::to_text(member) + " answers, but not to us: " + status.error().message + "; see whether the CA and the certificate are etcd's (--force restores anyway)");
       co_return stranger;
     }
-    co_return success();
+    co_return has_leader;
   }
 
   /// In a directory of its own until it is whole.

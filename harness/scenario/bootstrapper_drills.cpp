@@ -2,6 +2,7 @@
 
 #include "harness/check/bootstrapper_drills.hpp"
 #include "harness/runtime/authority.hpp"
+#include "harness/scenario/one_failing_call.hpp"
 #include "harness/scenario/snapshot_store.hpp"
 
 namespace skidpad::scenario {
@@ -73,9 +74,9 @@ Json definition_of(const std::string& singular) {
 class Drills {
  public:
   Drills(client::KubernetesClient& api, client::EtcdClient& etcd, client::machines::MachineProviderClient& machines, const cluster::ClusterAssets& assets,
-         std::string image, std::string etcdctl, history::Recorder& recorder, runtime::Instant start)
+         std::string image, std::string etcdctl, runtime::sim::World* world, history::Recorder& recorder, runtime::Instant start)
       : api_(api), runtime_(api.runtime()), etcd_(etcd), machines_(machines), node_(*assets.plan.control_plane_nodes().front()),
-        image_(std::move(image)), etcdctl_(std::move(etcdctl)), recorder_(recorder), start_(start) {
+        image_(std::move(image)), etcdctl_(std::move(etcdctl)), world_(world), recorder_(recorder), start_(start) {
     for (const cluster::NodePlan* member : assets.plan.etcd_nodes()) etcd_servers_ += (etcd_servers_.empty() ? "" : ",") + ("https://" + member->address + ":2379");
   }
 
@@ -236,6 +237,8 @@ class Drills {
     const Ended needless = co_await run("recover-needlessly", recovering("needless", from_etcd("--force=false")));
     Words written = co_await files_in(room + "/needless");
     tell("recover-needlessly", "refused", needless, {"alive", node_.address}, std::move(written));
+    Words in_doubt = recovering("needless", from_etcd("--force=false"));
+    co_await refuse_whichever_call_fails("recover-needlessly", std::move(in_doubt), room + "/needless");
     const Ended incomplete = co_await run("recover-from-nothing", recovering("nothing", from_etcd("--etcd-prefix=/nothing")));
     written = co_await files_in(room + "/nothing");
     Words names;
@@ -409,6 +412,7 @@ class Drills {
     for (std::string& word : of_stranger) replace(word, assets_there + "/tls/ca.crt", room + "/stranger.crt");
     unrecorded.push_back("--snapshot-sha256=" + std::string(64, '0'));
     co_await refuse("restore-needlessly", plain, "still answers", here);
+    co_await refuse_whichever_call_fails("restore-needlessly", plain, here);
     co_await refuse("restore-when-turned-away", turned_away, "not to us", here);
     co_await refuse("restore-another-cluster", of_stranger, "another cluster", here);
     co_await refuse("restore-another-snapshot", unrecorded, "another snapshot", here);
@@ -481,6 +485,16 @@ class Drills {
     tell(name, "refused", ended, {reason}, wrong);
   }
 
+  /// An error must not pass for the sign that nothing is in the way.
+  Task<void> refuse_whichever_call_fails(std::string name, Words command, std::string directory) {
+    constexpr std::size_t calls_max = 8;
+    for (std::size_t skip = 0; world_ != nullptr && skip < calls_max; ++skip) {
+      const OneFailingCall failing(*world_, command.front(), skip);
+      co_await refuse(name + "-if-call-" + std::to_string(skip + 1) + "-fails", command, "", directory);
+      if (!failing.has_failed()) break;
+    }
+  }
+
   void tell(const std::string& name, const char* wanted, const Ended& ended, const Words& names, const Words& wrong) {
     Json fields = {{"wanted", wanted}, {"exit_code", ended.exit_code}, {"said", ended.said}, {"names", names}, {"wrong", wrong}};
     recorder_.event(runtime_.now() - start_, check::bootstrapper_drill_event, name, std::move(fields));
@@ -515,6 +529,7 @@ class Drills {
   std::string etcd_servers_;
   std::string image_;
   std::string etcdctl_;
+  runtime::sim::World* world_;
   history::Recorder& recorder_;
   runtime::Instant start_;
 };
@@ -522,8 +537,8 @@ class Drills {
 }  // namespace
 
 Task<void> drill_bootstrapper(client::KubernetesClient& api, client::EtcdClient& etcd, client::machines::MachineProviderClient& machines, const cluster::ClusterAssets& assets,
-                              std::string image, std::string etcdctl, history::Recorder& recorder, runtime::Instant start) {
-  Drills drills(api, etcd, machines, assets, std::move(image), std::move(etcdctl), recorder, start);
+                              std::string image, std::string etcdctl, runtime::sim::World* world, history::Recorder& recorder, runtime::Instant start) {
+  Drills drills(api, etcd, machines, assets, std::move(image), std::move(etcdctl), world, recorder, start);
   co_await drills.run();
 }
 

@@ -10,11 +10,16 @@
 #include "harness/cluster/cluster_assets.hpp"
 #include "harness/history/recorder.hpp"
 
+namespace skidpad::runtime::sim {
+class World;
+}
+
 namespace skidpad::scenario {
 
 /// @param image  of skidpad-bootstrap
 /// @param etcdctl  "" for the host's
+/// @param world  if the cluster is simulated: there a needless recovery is also tried with each of its calls failing
 runtime::Task<void> drill_bootstrapper(client::KubernetesClient& api, client::EtcdClient& etcd, client::machines::MachineProviderClient& machines,
-                                       const cluster::ClusterAssets& assets, std::string image, std::string etcdctl, history::Recorder& recorder, runtime::Instant start);
+                                       const cluster::ClusterAssets& assets, std::string image, std::string etcdctl, runtime::sim::World* world, history::Recorder& recorder, runtime::Instant start);
 
 }  // namespace skidpad::scenario

@@ -95,7 +95,7 @@ Task<void> GuaranteeWatches::audit() {
   co_await await_even_workload();
   co_await take_inventory("after");
   if (run_.asks_for(check::guarantee::bootstrapper_exact)) {
-    co_await drill_bootstrapper(*run_.admin, run_.view->etcd_client(), run_.driver.machines(), run_.assets, cluster::image_of(run_.plan.cluster, "skidpad-bootstrap"), run_.plan.cluster.etcdctl, run_.recorder, run_.start);
+    co_await drill_bootstrapper(*run_.admin, run_.view->etcd_client(), run_.driver.machines(), run_.assets, cluster::image_of(run_.plan.cluster, "skidpad-bootstrap"), run_.plan.cluster.etcdctl, run_.driver.simulated_world(), run_.recorder, run_.start);
   }
   if (run_.asks_for(check::guarantee::no_unknown_pod_runs)) {
     const Duration patience = 2 * run_.plan.timers.termination_grace_period + run_.plan.timers.node_monitor_grace_period;

@@ -73,8 +73,8 @@ class EtcdChangeFault final : public LastingFault {
 
 class EtcdRestoreFault final : public LastingFault {
  public:
-  EtcdRestoreFault(Scene scene, EtcdOperatorObjects objects, std::string id, std::string into)
-      : scene_(scene), objects_(std::move(objects)), into_(std::move(into)) {
+  EtcdRestoreFault(Scene scene, EtcdOperatorObjects objects, std::string id, std::string into, bool replaces)
+      : scene_(scene), objects_(std::move(objects)), into_(std::move(into)), replaces_(replaces) {
     for (const char letter : id) name_ += letter == '_' ? '-' : letter;
   }
 
@@ -83,6 +83,11 @@ class EtcdRestoreFault final : public LastingFault {
     object["apiVersion"] = restores.api_version();
     object["kind"] = restores.kind;
     object["spec"] = {{"etcdCluster", {{"name", into_}}}, {"backupName", objects_.backup}};
+    if (replaces_) {
+      client::DeleteOptions plainly;
+      auto removed = co_await scene_.admin.remove(restores, objects_.namespace_name, name_, std::move(plainly));
+      if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return runtime::wrap(removed.error(), "deleting EtcdRestore " + name_);
+    }
     const std::string wanted = name_;
     for (int number = 2;; ++number) {
       object["metadata"] = {{"name", name_}, {"namespace", objects_.namespace_name}};
@@ -108,6 +113,7 @@ class EtcdRestoreFault final : public LastingFault {
   Scene scene_;
   EtcdOperatorObjects objects_;
   std::string into_;
+  bool replaces_;
   std::string name_;
 };
 
@@ -285,8 +291,8 @@ std::unique_ptr<Fault> make_etcd_change(Scene scene, EtcdOperatorObjects objects
   return std::make_unique<EtcdChangeFault>(scene, std::move(objects), std::move(change));
 }
 
-std::unique_ptr<Fault> make_etcd_restore(Scene scene, EtcdOperatorObjects objects, std::string id, std::string into) {
-  return std::make_unique<EtcdRestoreFault>(scene, std::move(objects), std::move(id), std::move(into));
+std::unique_ptr<Fault> make_etcd_restore(Scene scene, EtcdOperatorObjects objects, std::string id, std::string into, bool replaces) {
+  return std::make_unique<EtcdRestoreFault>(scene, std::move(objects), std::move(id), std::move(into), replaces);
 }
 
 std::unique_ptr<Fault> make_backup_store_fault(Scene scene, StoreTrouble trouble, Duration slow) {
@@ -382,13 +388,14 @@ FaultType change_etcd() {
 FaultType restore_etcd() {
   return {.word = "restore_etcd",
           .about = "an owner's action, not a fault: the newest backup is restored, to the same cluster or to a new one",
-          .keys = {Key{"into", Need::optional, "the name of a new cluster; the cluster itself when absent. Traffic whose member is away may turn to the new one by mistake", language::name_rule()}},
+          .keys = {Key{"into", Need::optional, "the name of a new cluster; the cluster itself when absent. Traffic whose member is away may turn to the new one by mistake", language::name_rule()},
+                   Key{"replace", Need::optional, "true: an earlier EtcdRestore of the same name is deleted first, as by `kubectl replace --force`; otherwise this one gets another name", language::FlagRule{}}},
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::member_hit, history::Effect::restore_asked},
           .object = needs_backups,
           .make = [](Order order) {
             const std::string into = order.settings.text("into");
-            return make_etcd_restore(order.scene, objects, order.name.value_or("restore"), into.empty() ? objects.cluster : into);
+            return make_etcd_restore(order.scene, objects, order.name.value_or("restore"), into.empty() ? objects.cluster : into, order.settings.flag("replace"));
           }};
 }
 

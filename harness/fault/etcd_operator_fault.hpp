@@ -41,7 +41,7 @@ struct EtcdChange {
 std::unique_ptr<Fault> make_etcd_change(Scene scene, EtcdOperatorObjects objects, EtcdChange change);
 
 /// From the newest backup; into the cluster itself, or, with another name, into a new one. `id` names the EtcdRestore.
-std::unique_ptr<Fault> make_etcd_restore(Scene scene, EtcdOperatorObjects objects, std::string id, std::string into);
+std::unique_ptr<Fault> make_etcd_restore(Scene scene, EtcdOperatorObjects objects, std::string id, std::string into, bool replaces);
 
 /// slow: answers after `slow`. lying: what is read is not what was written. damaging: what is kept is not, for good. losing:
 /// acknowledges and keeps nothing. full and refusing: says so. silent: takes requests and never answers. hiccuping: fails in spells.

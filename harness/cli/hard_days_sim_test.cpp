@@ -53,6 +53,11 @@ TEST(HardDays, KeysThatContradictEachOtherAreRefused) {
     faults[0].settings.set("reads_again", true);
   };
   EXPECT_NE(refusal(reads_without_each_once).find("faults[0].reads_again: says when"), std::string::npos);
+  const auto reads_with_conflicts = [](auto& faults) {
+    faults[0].settings.set("how", std::string("conflict"));
+    faults[0].settings.set("reads_again", true);
+  };
+  EXPECT_NE(refusal(reads_with_conflicts).find("faults[0].reads_again: conflict hits no reads"), std::string::npos);
   EXPECT_NE(refusal([](auto& faults) { faults[1].until_recovered = true; }).find("faults[1].until_recovered"), std::string::npos);
 }
 

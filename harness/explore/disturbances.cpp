@@ -219,6 +219,11 @@ std::vector<std::string> controllers_of(const Scenario& scenario) {
   return all;
 }
 
+std::optional<language::TimeSpan> progress_deadline_of(const Scenario& scenario, const std::string& controller) {
+  const auto settings = scenario.controllers.settings.find(controller);
+  return settings == scenario.controllers.settings.end() ? std::nullopt : settings->second.span("progress_deadline");
+}
+
 bool strands_worker(const Scenario& scenario) {
   const std::vector<Fault>& faults = scenario.faults;
   const auto forbids = [](const Fault& fault) { return fault.settings.text("mark") == "leave_alone" || fault.settings.text("mark") == "pause"; };

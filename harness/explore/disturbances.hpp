@@ -28,6 +28,8 @@ bool may_lose_control_plane_node(const scenario::Scenario& scenario);
 bool has_provider_trouble(const scenario::Scenario& scenario);
 /// Those on trial that elect a leader, as a fault's `process` names them.
 std::vector<std::string> controllers_of(const scenario::Scenario& scenario);
+/// After which the controller may give up, if its owner has set one.
+std::optional<language::TimeSpan> progress_deadline_of(const scenario::Scenario& scenario, const std::string& controller);
 
 /// A worker is lost, or its Node deleted and never registered again, and its owner may forbid to replace it: such a cluster is right never to recover.
 bool strands_worker(const scenario::Scenario& scenario);

@@ -131,8 +131,7 @@ bool is_fair(const scenario::Mishap& mishap, bool is_after_faults, const Scenari
     if (has_wrong_clock || !base.controllers.runs(mishap.process) || !bears_wrong_clock(base, mishap.process)) return false;
   }
   // An operator that sees no progress for longer than its owner allows is right to turn back.
-  const auto settings = base.controllers.settings.find(mishap.process);
-  const auto deadline = settings == base.controllers.settings.end() ? std::nullopt : settings->second.span("progress_deadline");
+  const auto deadline = progress_deadline_of(base, mishap.process);
   if (deadline && spoils_calls(mishap.how) && mishap.duration) return false;
   if (deadline && mishap.how == scenario::MishapKind::frozen && deadline->fixed < std::chrono::seconds(40)) return false;  // its own pod does not serve meanwhile
   return is_after_faults || retirement_in(base.faults) == base.faults.end();

@@ -59,7 +59,7 @@ std::vector<Fault> second_tries(const Scenario& scenario, Random& random) {
   for (const std::string& controller : controllers_of(scenario)) {
     faults.push_back(trouble_with_calls(controller, draw_error(random), std::nullopt));
     // What is read at every look has failed once long before it matters. But so many failures at each step would use up a short deadline.
-    if (!scenario.controllers.settings.at(controller).span("progress_deadline")) faults.back().settings.set("reads_again", true);
+    if (!progress_deadline_of(scenario, controller)) faults.back().settings.set("reads_again", true);
     else faults.push_back(trouble_with_calls(controller, "failing", Ratio{1, 25}));
   }
   if (scenario.topology.hosting == scenario::Hosting::self_hosted) faults.push_back(trouble_with_calls("checkpointer", draw_error(random), std::nullopt));

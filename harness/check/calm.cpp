@@ -155,16 +155,17 @@ std::vector<Disturbance> overtaken_looks(const history::RunRecord& record) {
   return moments;
 }
 
-std::vector<Disturbance> operator_absences(const history::RunRecord& record) {
+std::vector<Disturbance> operator_absences(const history::RunRecord& record, const FaultFilter& is_harmless) {
+  const auto hits_operator = [&](const FaultInterval& fault) { return fault.process == "etcd_operator" && !(is_harmless && is_harmless(fault)); };
   const std::set<std::string> workers = workers_of(record);
   const auto hinders = [&](const FaultInterval& fault) {
     using enum history::Effect;
     const bool hits_api = (fault.effects.has_any({member_hit, member_slowed}) && !fault.effects.has(backups_troubled)) || fault.process == "kube_apiserver";
-    return fault.process == "etcd_operator" || skips_time(fault) || (hits_api && !workers.empty() && !is_on(workers, fault));
+    return hits_operator(fault) || skips_time(fault) || (hits_api && !workers.empty() && !is_on(workers, fault));
   };
   std::vector<Disturbance> restarts;
   for (const FaultInterval& fault : history::fault_intervals(record.events)) {
-    if (fault.process == "etcd_operator") restarts.push_back({fault.injected, time_of(fault).end + back_off_after(fault, record.header.timers)});
+    if (hits_operator(fault)) restarts.push_back({fault.injected, time_of(fault).end + back_off_after(fault, record.header.timers)});
   }
   return both(until_led_again(record, hinders, Duration::zero()), restarts);
 }

@@ -101,8 +101,8 @@ inline bool makes_answers_doubtful(const history::FaultInterval& fault) { return
 /// Moments at which somebody else wrote to the EtcdCluster: the operator cannot save a look that was under way then, and needs another.
 std::vector<Disturbance> overtaken_looks(const history::RunRecord& record);
 
-/// Times in which nobody could act for the etcd operator: it was hit, or the control plane was.
-std::vector<Disturbance> operator_absences(const history::RunRecord& record);
+/// Times in which nobody could act for the etcd operator: it was hit, or the control plane was. Hits on it that `is_harmless` names do not count.
+std::vector<Disturbance> operator_absences(const history::RunRecord& record, const FaultFilter& is_harmless = nullptr);
 
 /// The longest stretch between `from` and `to` without any.
 Duration longest_calm(const std::vector<Disturbance>& disturbances, Duration from, Duration to);

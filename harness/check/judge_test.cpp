@@ -171,6 +171,19 @@ TEST(Judge, SeesEachPlantedFlaw) {
 }
 
 // The first API server that is back after all were away calls every node silent, until it has reported again.
+TEST(Judge, LetsANewLeaderCountAReplacementAgain) {
+  RunRecord record = good_record();
+  for (auto& sample : record.metrics) sample.value *= sample.metric == "controller_node_healer_remediations_total" ? 2 : 1;
+  const auto end = std::find_if(record.events.begin(), record.events.end(), [](const Event& e) { return is(e, kind::remediation) && e.fields["state"] == "finished"; });
+  const auto later = std::find_if(end, record.events.end(), [end](const Event& e) { return e.time > end->time; });
+  Event election = *later;
+  election.kind = kind::object;
+  election.subject = "Lease/kube-system/node-healer";
+  election.fields = {{"change", "modified"}, {"layer", "controllers"}};
+  record.events.insert(later, election);
+  EXPECT_EQ(named(judge(record), "nodes_replaced_exactly").verdict, Verdict::pass);
+}
+
 TEST(Judge, KnowsThatNobodyHearsKubeletsWhileTheApiIsAway) {
   const struct {
     bool api_away, node_back;

@@ -112,7 +112,7 @@ bool tells_of_unanswered_removal(const Event& event) {
 /// Events which say that a new member has had its time to start, and come long before that is over.
 std::vector<std::string> joiners_given_up_early(const history::RunRecord& record) {
   constexpr std::string_view said = "did not start within ";
-  const std::vector<Disturbance> unheard = operator_absences(record);
+  const std::vector<Disturbance> unheard = operator_absences(record, moves_clock);
   std::map<std::string, Duration> added;  ///< by "Member data-3"
   std::vector<std::string> evidence;
   for (const Event& event : record.events) {

@@ -83,6 +83,7 @@ TEST(ChangesTold, WantAnEventForEach) {
       {"a joiner has had its time", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.tell("NewMemberAdded", "Member b added"); s.wait(50s); s.tell("MemberRemoved", "Member b removed (E10: it did not start within 50s)"); }},
       {"its pod was made again meanwhile", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.tell("NewMemberAdded", "Member b added"); s.wait(50s); s.tell("NewMemberAdded", "Member b added"); s.tell("MemberRemoved", "Member b removed (E10: it did not start within 50s)"); }},
       {"a joiner has not", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.tell("NewMemberAdded", "Member b added"); s.wait(5s); s.tell("MemberRemoved", "Member b removed (E10: it did not start within 50s)"); }},
+      {"nor by a wrong clock", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.clock_jumps("etcd_operator"); s.tell("NewMemberAdded", "Member b added"); s.wait(5s); s.tell("MemberRemoved", "Member b removed (E10: it did not start within 50s)"); }},
       {"a lost quorum", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.members({}); s.tell("QuorumLost", ""); s.wait(1min); }},
       {"a lost quorum, and nobody said so", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.members({}); s.wait(1min); }},
   });

@@ -43,8 +43,11 @@ bool keeps_member_down(const FaultInterval& fault) {
   return fault.targets.size() == 1 && (keeps_process_down || fault.effects.has_any({Effect::power_lost, Effect::machine_gone}));
 }
 
+/// Such a member may still answer the operator, but it has no leader.
+bool keeps_member_from_voting(const FaultInterval& fault) { return keeps_member_down(fault) || (fault.targets.size() == 1 && fault.kind == "partition"); }
+
 /// The node whose member a fault kept down all the time between the two, while all others served; "" if there is none.
-std::string only_member_down(const history::RunRecord& record, Duration from, Duration to) {
+std::string only_member_down(const history::RunRecord& record, Duration from, Duration to, const FaultFilter& keeps_down = keeps_member_down) {
   bool lacks_one = false;
   for (const Event& event : record.events) {
     if (event.time > to) break;
@@ -54,7 +57,7 @@ std::string only_member_down(const history::RunRecord& record, Duration from, Du
   }
   std::set<std::string> nodes;
   for (const FaultInterval& fault : faults_beyond_workers(record)) {
-    if (keeps_member_down(fault) && fault.injected <= from && fault.healed.value_or(Duration::max()) >= to) nodes.insert(fault.targets.front());
+    if (keeps_down(fault) && fault.injected <= from && fault.healed.value_or(Duration::max()) >= to) nodes.insert(fault.targets.front());
   }
   return lacks_one && nodes.size() == 1 ? *nodes.begin() : "";
 }
@@ -68,7 +71,7 @@ class Exchanges {
     for (const Exchange& exchange : all_) {
       // One that was frozen acts on what it saw before.
       if (exchange.asked >= until || overlaps(absences, exchange.asked - look_, exchange.asked)) continue;
-      const std::string down = only_member_down(record_, exchange.asked - look_, exchange.asked);
+      const std::string down = only_member_down(record_, exchange.asked - look_, exchange.asked, keeps_member_from_voting);
       if (!down.empty() && down != exchange.node) blame(exchange.asked, "the member of etcd on " + exchange.node + " was exchanged while that on " + down + " was down");
     }
   }

@@ -15,8 +15,9 @@ using namespace std::chrono_literals;
 class ExchangeStory : public testing::Story {
  public:
   ExchangeStory() { record.header.timers = history::kubernetes(); }
-  ExchangeStory& ends(const char* node) {
-    event("fault_injected", "end", {{"fault_kind", "kill_process"}, {"process", "etcd"}, {"targets", {node}}});
+  ExchangeStory& ends(const char* node) { return loses(node, "kill_process", "etcd"); }
+  ExchangeStory& loses(const char* node, const char* kind, const char* process = "") {
+    event("fault_injected", "end", {{"fault_kind", kind}, {"process", process}, {"targets", {node}}});
     event("level", "etcd", {{"healthy", 2}, {"wanted", 3}});
     return *this;
   }
@@ -46,6 +47,7 @@ class ExchangeStory : public testing::Story {
 
 TEST(OwnEtcdExchanges, TakeNoSoundMemberWhileAnotherIsDown) {
   EXPECT_EQ(ExchangeStory().ends("c").later(1min).gives("a", "3.5.33").mistakes(), 1U);
+  EXPECT_EQ(ExchangeStory().loses("c", "partition").later(1min).gives("a", "3.5.33").mistakes(), 1U);
   EXPECT_EQ(ExchangeStory().ends("c").later(1s).gives("a", "3.5.33").mistakes(), 0U);
   EXPECT_EQ(ExchangeStory().ends("c").later(1min).gives("c", "3.5.33").mistakes(), 0U);
 }

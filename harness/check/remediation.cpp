@@ -8,6 +8,7 @@
 
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
+#include "harness/check/gauges.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/check/machine_requests.hpp"
 #include "harness/check/metrics.hpp"
@@ -313,7 +314,10 @@ ConductResult check_nodes_replaced(const history::RunRecord& record, const std::
   }
   const auto moved = static_cast<std::int64_t>(std::llround(*counted_by_healer));
   evidence.push_back(metric + " rose by " + std::to_string(moved));
-  if (moved != wanted)
+  // A leader may count a replacement and lose the lead before it has written that down. The next one cannot know, and counts it again.
+  const std::vector<Duration> elections = handovers(record, "node-healer");
+  const auto follows_an_end = [&](Duration election) { return std::ranges::any_of(remediations, [&](const Remediation& one) { return one.finished && one.ended < election; }); };
+  if (moved < wanted || moved > wanted + std::ranges::count_if(elections, follows_an_end))
     return {Verdict::fail, metric + " rose by " + std::to_string(moved) + ", expected " + std::to_string(wanted), std::move(evidence)};
   return {Verdict::pass, std::to_string(wanted) + " replaced, by events and by the healer's counter", std::move(evidence)};
 }

@@ -60,9 +60,10 @@ class Waits {
   }
 
   void follow_trial(const Event& before, const Event& now) {
-    if (!before.fields.contains("on_trial_ms")) trial_began_ = now.time;
+    const bool has_other_target = text_at(now.fields, {"going_to"}) != text_at(before.fields, {"going_to"});
+    if (!before.fields.contains("on_trial_ms") || has_other_target) trial_began_ = now.time;
     if (!before.fields.contains("on_trial_ms") || now.fields.contains("on_trial_ms")) return;
-    const bool is_given_up = bool_at(now.fields, {"back"}) || text_at(now.fields, {"going_to"}) != text_at(before.fields, {"going_to"}) || !text_at(now.fields, {"failure"}).empty();
+    const bool is_given_up = bool_at(now.fields, {"back"}) || has_other_target || !text_at(now.fields, {"failure"}).empty();
     if (is_given_up) return;
     ++count;
     if (bool_at(before.fields, {"paused"}) && bool_at(now.fields, {"paused"})) blame(now, "the second step began during a pause");

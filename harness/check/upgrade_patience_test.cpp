@@ -32,6 +32,7 @@ TEST(UpgradePatience, AsksForTheWholeProvingTime) {
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000})", "{}"}), Verdict::fail);
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":60000,"paused":true})", R"({"paused":true})"}), Verdict::fail);
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000,"going_to":"a"})", R"({"going_to":"b"})"}), Verdict::not_applicable);
+  EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000,"going_to":"a"})", R"({"on_trial_ms":90000,"going_to":"b"})", R"({"going_to":"b"})"}), Verdict::fail) << "each release has its own";
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000})", "{}"}, "reinstall_machine"), Verdict::not_applicable) << "it may come from a snapshot";
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":90000})", "{}"}, "partition"), Verdict::pass) << "its beginning may have been heard late";
   EXPECT_EQ(of_statuses({R"({"on_trial_ms":900000})", R"({"on_trial_ms":0})", "{}"}), Verdict::pass) << "its owner cut it short";

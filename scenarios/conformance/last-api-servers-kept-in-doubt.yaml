@@ -1,5 +1,5 @@
-# The only API server is a checkpoint whose pod is gone, and many of the checkpointer's calls to it fail. A list that failed says nothing about other
-# API servers: the checkpoint stays.
+# The only API server is a checkpoint whose pod is gone and whose grace is over, and the checkpointer cannot list the pods of other nodes. A list that
+# failed says nothing about other API servers: the checkpoint stays.
 #
 # yaml-language-server: $schema=../schema.json
 name: last-api-servers-kept-in-doubt
@@ -21,22 +21,24 @@ steady_state:
   api_servers_ready: all
 
 faults:
-  - at: "1s"
-    kind: disturb_calls
-    process: checkpointer
-    target: all_control_planes
-    how: failing
-    chance: "30%"
-    duration: "6x node_monitor_grace_period"
   - at: "2s"
     kind: stop_process
     process: kube_controller_manager
     target: all_control_planes
-    duration: "6x node_monitor_grace_period"
+    duration: "2m30s"
   - after: "1s"
     kind: delete_pods
     process: kube_apiserver
     target: all_control_planes
+  - after: "75s"
+    kind: disturb_calls
+    process: checkpointer
+    target: all_control_planes
+    how: failing
+    calls: "list pods"
+    skip: 1
+    times: 1
+    duration: "30s"
 
 blast_radius:
   nodes: 1
@@ -46,4 +48,4 @@ blast_radius:
 expect:
   guarantees: [checkpoints_follow, checkpoints_settled, nothing_left_behind]
 
-deadline: "20x node_monitor_grace_period"
+deadline: "15x node_monitor_grace_period + 3m"

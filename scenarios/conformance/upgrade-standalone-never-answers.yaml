@@ -1,0 +1,52 @@
+# The only API server is exchanged for one that never gets ready, and the checkpointer's questions about that get no answer. Silence is no sign of
+# health: the old server's checkpoint keeps serving, and the release is rolled back.
+#
+# yaml-language-server: $schema=../schema.json
+name: upgrade-standalone-never-answers
+behaviours: [U9, U10]
+drivers: [sim]
+
+topology:
+  type: standalone
+  etcd: 1
+  control_plane: 1
+  workers: 0
+  hosting: self_hosted
+
+releases:
+  - version: next_patch
+    flaw: never_ready
+
+controllers:
+  version_operator: {}
+
+steady_state:
+  hold: "5s"
+  within: "4m"
+  nodes_ready: all
+  api_servers_ready: all
+
+faults:
+  - at: "2s"
+    kind: upgrade_cluster
+    target: all_nodes
+    to: never_ready
+
+mishaps:
+  - process: checkpointer
+    call: "GET /readyz"
+    skip: 64
+    how: timed_out
+    duration: "2m"
+
+blast_radius:
+  nodes: 1
+  roles: [control_plane, etcd, worker]
+
+stop_when:
+  api_down: "1m"
+
+expect:
+  guarantees: [release_status_truthful, upgrades_whole, nothing_left_behind]
+
+deadline: "30m"

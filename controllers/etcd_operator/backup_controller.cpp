@@ -182,6 +182,12 @@ Task<Result<std::vector<std::string>>> BackupController::outdated(Json backup, T
   if (!place) co_return place.error();
   auto objects = co_await place.value().store->list(place.value().prefix);
   if (!objects) co_return objects.error();
+  // Those of a former cluster with this name would hold their places for good, by their higher revisions.
+  const std::string created = client::amz_date(client::created_at(backup).value_or(WallTime()));
+  std::erase_if(objects.value(), [&](const StoredObject& object) {
+    BackupName name;
+    return BackupName::parse(object.name, place.value().prefix, name) && name.revision > taken.revision && name.time < created;
+  });
   std::vector<std::string> old = to_prune(objects.value(), place.value().prefix, keep, taken.object);
   if (old.empty()) co_return old;
   // Backups go on while one is restored into another cluster, and that may take long.

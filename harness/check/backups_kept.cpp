@@ -137,6 +137,8 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
     const auto newer = ever.upper_bound(restored);
     if (restored > 0 && newer != ever.end() && newer->first <= newest_possible)
       result.evidence.push_back("at " + describe(event.time) + ": the backup of revision " + std::to_string(restored) + " was restored, and " + newer->second + " is newer");
+    if (const std::int64_t held_up_to = integer_at(event.fields, {"restoredRevision"}); held_up_to > 0 && held_up_to < restored)
+      result.evidence.push_back("at " + describe(event.time) + ": what was restored as the backup of revision " + std::to_string(restored) + " ends at revision " + std::to_string(held_up_to));
     if (event.kind != etcd_backups_event) continue;
     watched = true;
     if (!store_faults.empty() || !bool_at(event.fields, {"answers"})) {

@@ -383,6 +383,7 @@ TEST(BackupsKept, TellsGoodFromBad) {
       {"one is asked for, and a newer one taken meanwhile", Verdict::pass,
        [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.fault("restore_etcd", {}); s.backups({"2", "3"}, {"2"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 2}}); }},
       {"one is taken before we hear of the restore", Verdict::pass, [](MembershipStory& s) { s.backups({"1", "5"}, {"1"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}, {"raisedTo", 5}}); }},
+      {"it holds less than its name says", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 2}, {"restoredRevision", 1}}); }},
       {"the newest one is restored", Verdict::pass, [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 2}}); }},
       {"newer ones are pruned before older ones", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2", "3"}, {"1"}); s.backups({"1", "3", "4"}, {"1"}); }},
       {"the last one is pruned", Verdict::fail, [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.backups({}, {}); }},

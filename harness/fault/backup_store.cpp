@@ -1,5 +1,7 @@
 #include "harness/fault/backup_store.hpp"
 
+#include <algorithm>
+
 #include "harness/cluster/managed_etcd.hpp"
 
 namespace skidpad::fault {
@@ -22,6 +24,14 @@ Task<Result<std::unique_ptr<client::ObjectStore>>> open_backup_store(runtime::Ru
   s3.credentials.secret_access_key = cluster::object_store_secret;
   s3.timeout = timeout;
   co_return co_await client::open_s3(runtime, std::move(s3));
+}
+
+Task<Result<std::vector<client::StoredObject>>> own_backups_in(client::ObjectStore& store) {
+  CO_TRY(std::vector<client::StoredObject> objects, co_await store.list(""));
+  std::erase_if(objects, [](const client::StoredObject& object) { return !object.name.ends_with(".db") || object.name.ends_with(former_backup_ending) || object.size_bytes == 0; });
+  // Names end with the time: "kube-system.data_v12_20260101T000016Z.db".
+  std::ranges::stable_sort(objects, {}, [](const client::StoredObject& object) { return object.name.substr(object.name.rfind('_') + 1); });
+  co_return objects;
 }
 
 }  // namespace skidpad::fault

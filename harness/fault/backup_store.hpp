@@ -10,4 +10,10 @@ namespace skidpad::fault {
 Task<Result<runtime::Endpoint>> find_backup_store(client::KubernetesClient& admin);
 Task<Result<std::unique_ptr<client::ObjectStore>>> open_backup_store(runtime::Runtime& runtime, runtime::Endpoint at, Duration timeout);
 
+/// Of the backup that the fault `former_backup` leaves, which is not the cluster's own.
+inline constexpr std::string_view former_backup_ending = "_v999999999_20200101T000000Z.db";
+
+/// The oldest first.
+Task<Result<std::vector<client::StoredObject>>> own_backups_in(client::ObjectStore& store);
+
 }  // namespace skidpad::fault

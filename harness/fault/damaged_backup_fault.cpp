@@ -1,8 +1,6 @@
 /// The newest backup of the etcd operator's cluster has rotted since it was verified.
 /// Promise: one bit of that one object is flipped, and is right again when the fault ends, unless the object has been deleted.
 /// Witness: the object, read again.
-#include <algorithm>
-
 #include "harness/fault/backup_store.hpp"
 #include "harness/fault/etcd_operator_fault.hpp"
 
@@ -11,9 +9,6 @@ namespace {
 
 constexpr Duration store_time_max = std::chrono::seconds(10);
 
-/// Names end with the time: "kube-system.data_v12_20260101T000016Z.db".
-bool is_older(const client::StoredObject& a, const client::StoredObject& b) { return a.name.substr(a.name.rfind('_') + 1) < b.name.substr(b.name.rfind('_') + 1); }
-
 class DamagedBackup final : public Fault {
  public:
   explicit DamagedBackup(Scene scene) : scene_(scene) {}
@@ -21,10 +16,9 @@ class DamagedBackup final : public Fault {
   Task<Result<void>> inject() override {
     CO_TRY(const runtime::Endpoint at, co_await find_backup_store(scene_.admin));
     CO_TRY(store_, co_await open_backup_store(scene_.driver.runtime(), at, store_time_max));
-    CO_TRY(std::vector<client::StoredObject> objects, co_await store_->list(""));
-    std::erase_if(objects, [](const client::StoredObject& object) { return !object.name.ends_with(".db") || object.size_bytes == 0; });
+    CO_TRY(const std::vector<client::StoredObject> objects, co_await own_backups_in(*store_));
     if (objects.size() < 2) co_return runtime::Error(runtime::ErrorCode::not_found, "there is no older backup to fall back on yet");
-    name_ = std::max_element(objects.begin(), objects.end(), is_older)->name;
+    name_ = objects.back().name;
     CO_TRY(whole_, co_await store_->get(name_));
     std::string damaged = whole_;
     damaged[damaged.size() / 2] ^= 1;

@@ -36,6 +36,7 @@ namespace skidpad::fault {
   type(change_etcd_release)       \
   type(backup_store)              \
   type(damage_backup)             \
+  type(former_backup)             \
   type(corrupt_data)              \
   type(corrupt_alarm)             \
   type(fragment_etcd)             \

@@ -156,7 +156,8 @@ template <class Visitor>
 void describe(Visitor& visit, Mishap& it) {
   visit.field(Field{"process", Need::required, "whose call it is"}, it.process, controller_rule());
   visit.field(Field{"call", Need::required, "method and path, or what is done to which file; * stands for any text"}, it.call, call_pattern_rule());
-  visit.field(Field{"skip", Need::optional, "number of such calls that go through first, counted over all instances from the start of the run"}, it.skip, CountRule{0, 100'000'000});
+  visit.field(Field{"at", Need::optional, "time since the fault phase began; earlier calls go through and are not counted"}, it.at, SpanRule{.zero_allowed = true});
+  visit.field(Field{"skip", Need::optional, "number of such calls that go through first, counted over all instances from the start of the run, or from `at`"}, it.skip, CountRule{0, 100'000'000});
   visit.field(Field{"how", Need::required, "what happens"}, it.how, Plain{});
   visit.field(Field{"duration", Need::optional, "how long it lasts; where calls are spoiled, a single one when absent"}, it.duration, SpanRule{});
 }

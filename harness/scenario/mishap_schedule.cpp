@@ -100,6 +100,7 @@ CallFate MishapSchedule::decide(SimProcess& process, const ControllerCall& call,
   Planned* due = nullptr;
   for (Planned& planned : planned_) {
     if (planned.mishap.process != call.process || !is_call_meant(planned.mishap.call, call)) continue;
+    if (planned.mishap.at && (!run_.faults_began || process.now() < *run_.faults_began + run_.plan.resolved(*planned.mishap.at))) continue;
     const bool lasts = spoils_calls(planned.mishap.how) && planned.until && process.now() < *planned.until;
     if (planned.calls_seen++ == planned.mishap.skip || (lasts && due == nullptr)) due = &planned;
   }

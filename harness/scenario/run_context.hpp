@@ -52,6 +52,7 @@ struct RunContext {
   runtime::StopState background;
   runtime::TaskGroup tasks;
   std::unique_ptr<RunningWorkload> workload;
+  std::optional<Instant> faults_began;
   Instant mishaps_felt_until{};  ///< no recovery counts sooner
   client::machines::MachineProviderClientOptions provider;  ///< as controllers reach it; no address where the cluster was there before
 };

@@ -44,6 +44,7 @@ class Runner::Run {
     co_await stop_watch_.begin(std::move(end_early));
     phase("faults");
     began_ = true;
+    run_.faults_began = run_.runtime.now();
     co_await faults_.make_all();
     phase("recovery");
     co_await await_recovery();

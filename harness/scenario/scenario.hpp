@@ -184,9 +184,10 @@ inline bool can_hit_files(MishapKind how) { return how == MishapKind::failing ||
 struct Mishap {
   std::string process;
   std::string call;                  ///< "PATCH /api/v1/nodes/*"
-  std::uint32_t skip = 0;            ///< of such calls, since the run began
+  std::uint32_t skip = 0;            ///< of such calls, since the run began, or since `at`
   MishapKind how = MishapKind::failing;
   std::optional<TimeSpan> duration;
+  std::optional<TimeSpan> at;        ///< since the fault phase began; earlier calls do not count
   friend bool operator==(const Mishap&, const Mishap&) = default;
 };
 

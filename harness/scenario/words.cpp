@@ -78,7 +78,7 @@ std::span<const Word<Creation>> words(Creation) { return creation_words; }
 std::span<const Word<ProbeKind>> words(ProbeKind) { return probe_words; }
 
 std::string in_words(const Mishap& mishap) {
-  return std::string(to_word(mishap.how)) + " at call " + std::to_string(mishap.skip + 1) + " of " + mishap.process + " to " + mishap.call + (mishap.duration ? ", for " + to_text(*mishap.duration) : "");
+  return std::string(to_word(mishap.how)) + " at call " + std::to_string(mishap.skip + 1) + " of " + mishap.process + " to " + mishap.call + (mishap.at ? " after " + to_text(*mishap.at) : "") + (mishap.duration ? ", for " + to_text(*mishap.duration) : "");
 }
 
 FaultKind fault_kind(std::string_view word) {

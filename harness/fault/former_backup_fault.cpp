@@ -1,0 +1,54 @@
+/// The store holds a backup that a former cluster of the same name has left: old, whole, and at a higher revision than any of this one.
+/// Promise: one object is added, with the bytes of the oldest backup, and nothing else is touched.
+/// Witness: the object, read again.
+#include "harness/fault/backup_store.hpp"
+#include "harness/fault/etcd_operator_fault.hpp"
+
+namespace skidpad::fault {
+namespace {
+
+constexpr Duration store_time_max = std::chrono::seconds(10);
+
+class FormerBackup final : public LastingFault {
+ public:
+  explicit FormerBackup(Scene scene) : scene_(scene) {}
+
+  Task<Result<void>> inject() override {
+    CO_TRY(const runtime::Endpoint at, co_await find_backup_store(scene_.admin));
+    CO_TRY(store_, co_await open_backup_store(scene_.driver.runtime(), at, store_time_max));
+    CO_TRY(const std::vector<client::StoredObject> backups, co_await own_backups_in(*store_));
+    if (backups.empty()) co_return runtime::Error(runtime::ErrorCode::not_found, "there is no backup yet whose name could be copied");
+    const std::string& oldest = backups.front().name;
+    name_ = oldest.substr(0, oldest.rfind("_v")).append(former_backup_ending);
+    CO_TRY(bytes_, co_await store_->get(oldest));
+    co_return co_await store_->put(name_, bytes_);
+  }
+
+  Task<Sighting> witness() override {
+    const auto read = co_await store_->get(name_);
+    Sighting sighting{.witness = "S3 API", .independent = true, .confirmed = read && read.value() == bytes_};
+    sighting.evidence = read ? name_ + (sighting.confirmed ? " is stored" : " is altered") : read.error().message;
+    co_return sighting;
+  }
+
+ private:
+  Scene scene_;
+  std::unique_ptr<client::ObjectStore> store_;
+  std::string name_, bytes_;
+};
+
+}  // namespace
+
+namespace types {
+
+FaultType former_backup() {
+  return {.word = "former_backup",
+          .about = "the backups' store gets an old one at a much higher revision, as a former cluster of the same name would have left it; needs a backup to copy",
+          .needs_in_cluster = "the etcd operator",
+          .object = needs_backups,
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<FormerBackup>(order.scene); }};
+}
+
+}  // namespace types
+
+}  // namespace skidpad::fault

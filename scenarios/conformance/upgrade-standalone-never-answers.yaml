@@ -35,7 +35,7 @@ faults:
 mishaps:
   - process: checkpointer
     call: "GET /readyz"
-    skip: 64
+    at: "25s"
     how: timed_out
     duration: "2m"
 

@@ -175,7 +175,7 @@ ConductResult check_old_data_kept(const history::RunRecord& record) {
 }
 
 ConductResult check_restores_finish(const history::RunRecord& record) {
-  std::map<std::string, std::string> last;
+  std::map<std::string, std::string> last, uids;  ///< by name
   std::string last_run;             ///< "EtcdRestore/NAME"
   std::set<std::string> overtaken;  ///< those that ran before it
   std::set<std::string> store_faults;
@@ -206,6 +206,8 @@ ConductResult check_restores_finish(const history::RunRecord& record) {
       overtaken.insert(std::exchange(last_run, asked_by));
     }
     if (event.kind != etcd_restore_event) continue;
+    const std::string uid = text_at(event.fields, {"uid"});
+    if (std::exchange(uids[event.subject], uid) != uid) overtaken.erase("EtcdRestore/" + event.subject);  // another one has its name now
     const std::string& phase = last[event.subject] = text_at(event.fields, {"phase"});
     const std::string in_vain = phase == "Finished" ? claimed_in_vain(record, event) : "";
     if (!in_vain.empty()) result.evidence.push_back("at " + describe(event.time) + ": EtcdRestore " + event.subject + " was said to have finished, " + in_vain);

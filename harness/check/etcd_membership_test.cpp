@@ -506,6 +506,16 @@ TEST(Restores, MayBeOvertakenAndAreNotRunAgain) {
   EXPECT_EQ(judged({"a", "b", "a"}), Verdict::fail);
 }
 
+TEST(Restores, MayTakeTheNameOfAnEarlierOne) {
+  MembershipStory story;
+  int uid = 0;
+  for (const char* name : {"a", "b", "a"}) {
+    story.event("etcd_restore", name, {{"uid", std::to_string(++uid)}, {"phase", "Finished"}});
+    story.event("etcd_recovery", "data", {{"requestedBy", std::string("EtcdRestore/") + name}});
+  }
+  EXPECT_EQ(check_restores_finish(story.record).verdict, Verdict::pass);
+}
+
 TEST(OldData, StaysWhereNoFaultTookIt) {
   const auto old_data = [](MembershipStory& s, bool kept) { s.event("etcd_old_data", "data", {{"recovery", "r1"}, {"members", Json::array({{{"name", "a"}, {"node", "node-a"}, {"kept", kept}}})}}); };
   const auto verdict = [&](bool kept, bool emptied) {

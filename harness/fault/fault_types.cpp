@@ -40,6 +40,7 @@ namespace skidpad::fault {
   type(corrupt_data)              \
   type(corrupt_alarm)             \
   type(fragment_etcd)             \
+  type(rush_etcd)                 \
   type(etcd_times_out)            \
   type(disk_full)                 \
   type(config_disk_full)          \

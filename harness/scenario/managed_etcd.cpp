@@ -331,7 +331,8 @@ Task<bool> ManagedEtcd::look_at_objects() {
 }
 
 Task<void> ManagedEtcd::look_at_old_data(const Json& recovery) {
-  Json told = {{"recovery", runtime::text_at(recovery, {"id"})}, {"members", Json::array()}};
+  const std::string id = runtime::text_at(recovery, {"id"});
+  Json told = {{"recovery", id}, {"members", Json::array()}};
   for (const Json& member : members_before_) {
     const std::string name = runtime::text_at(member, {"name"}), node = runtime::text_at(member, {"node"});
     if (name.empty()) continue;  // it has never run
@@ -342,7 +343,13 @@ Task<void> ManagedEtcd::look_at_old_data(const Json& recovery) {
     const bool goes_on = name == runtime::text_at(recovery, {"member"});
     if (goes_on && runtime::bool_at(recovery, {"fromBackup"})) continue;  // a new one, which fell silent before we heard of the recovery
     const std::string kept_in = data + "/" + name + (goes_on ? ".before-" : "/member/");
-    const bool kept = std::any_of(files.value().begin(), files.value().end(), [&](const auto& file) { return file.first.starts_with(kept_in); });
+    bool kept = false;
+    for (const auto& [path, mode] : files.value()) {
+      if (!path.starts_with(kept_in)) continue;
+      const std::string copy = path.substr(0, path.find('/', kept_in.size()));
+      const bool is_of_this_recovery = copy_made_for_.try_emplace(node + copy, id).first->second == id || copy.ends_with(id);
+      kept = kept || !goes_on || is_of_this_recovery;
+    }
     told["members"].push_back({{"name", name}, {"node", node}, {"kept", kept}});
   }
   recorder_.event(now(), check::etcd_old_data_event, cluster_name, std::move(told));
@@ -383,10 +390,11 @@ Task<bool> ManagedEtcd::look_at_restores() {
   for (const client::ObjectPointer& restore : listed.value().items) {
     const std::string name = client::name_of(*restore), phase = runtime::text_at(*restore, {"status", "phase"});
     restoring_ |= phase != "Finished" && !(phase == "Failed" && recovered_for_.contains("EtcdRestore/" + name));
-    const auto known = restore_phases_.find(name);
+    const std::string uid = client::uid_of(*restore);
+    const auto known = restore_phases_.find(uid);
     if (known != restore_phases_.end() && known->second == phase) continue;
-    restore_phases_[name] = phase;
-    const Json fields = {{"phase", phase}, {"cluster", runtime::text_at(*restore, {"spec", "etcdCluster", "name"})}, {"reason", runtime::text_at(*restore, {"status", "reason"})}, {"revision", runtime::integer_at(*restore, {"status", "snapshotRevision"})}};
+    restore_phases_[uid] = phase;
+    const Json fields = {{"uid", uid}, {"phase", phase}, {"cluster", runtime::text_at(*restore, {"spec", "etcdCluster", "name"})}, {"reason", runtime::text_at(*restore, {"status", "reason"})}, {"revision", runtime::integer_at(*restore, {"status", "snapshotRevision"})}};
     recorder_.event(now(), check::etcd_restore_event, name, fields);
   }
   co_return true;

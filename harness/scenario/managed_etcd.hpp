@@ -87,9 +87,10 @@ class ManagedEtcd {
   Instant listed_at_{};
   std::set<client::MemberId> unlearned_;  ///< voters from their first moment on
   bool restoring_ = false;              ///< a restore that was asked for has not finished
-  std::map<std::string, std::string> restore_phases_;
+  std::map<std::string, std::string> restore_phases_;  ///< by UID
   std::set<std::string> recovered_for_;  ///< who asked for the recoveries so far; a restore that fails after its own is not retried
   Json told_members_;
+  std::map<std::string, std::string> copy_made_for_;  ///< the recovery after which a member's copy was first seen, by node and folder
   Json members_before_;                 ///< as they were last listed before nobody served
   Json told_recovery_;
   Json told_status_;

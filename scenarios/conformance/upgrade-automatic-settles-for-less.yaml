@@ -1,5 +1,5 @@
-# Automatic upgrades choose the newest release, which fails and is taken back, and then the one before it. The operator still remembers the failure
-# afterwards.
+# Automatic upgrades choose the two newest releases, which fail and are taken back, and then the one before them. The operator still remembers both
+# failures afterwards.
 #
 # yaml-language-server: $schema=../schema.json
 name: upgrade-automatic-settles-for-less
@@ -16,6 +16,8 @@ topology:
 releases:
   - version: v1.32.12
   - version: v1.32.13
+    flaw: never_ready
+  - version: v1.32.14
     flaw: never_ready
 
 controllers:

@@ -22,7 +22,7 @@ releases:
 
 controllers:
   version_operator:
-    progress_deadline: "40s"
+    progress_deadline: "2m"
 
 steady_state:
   hold: "5s"

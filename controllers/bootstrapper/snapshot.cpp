@@ -110,7 +110,8 @@ class Restore {
       if (answer) break;
       // With a leader it may only have missed this one read.
       CO_TRY(const bool has_leader, co_await knows_a_leader(etcd));
-      if (!has_leader || reads == reads_max) co_return success();
+      if (!has_leader) co_return success();
+      if (reads == reads_max) co_return runtime::wrap(answer.error(), "an etcd has a leader, but answers no read (--force restores anyway)");
       co_await runtime_.sleep_for(std::chrono::seconds(1));
     }
     auto members = co_await etcd.member_list();

@@ -116,7 +116,7 @@ Task<Result<void>> RestoreController::begin(Json restore, Json& status) {
     if (!cluster) co_return runtime::wrap(cluster.error(), "creating EtcdCluster " + cluster_name);
   }
   ClusterStatus of_cluster = cluster_status_of(cluster.value());
-  if (of_cluster.recovery && of_cluster.recovery->requested_by != "EtcdRestore/" + name_) co_return Error(ErrorCode::conflict, "recovery " + of_cluster.recovery->id + " of EtcdCluster " + cluster_name + " is under way");
+  if (of_cluster.recovery && text_at(of_cluster.recovery->source, {"restoreUID"}) != client::uid_of(restore)) co_return Error(ErrorCode::conflict, "recovery " + of_cluster.recovery->id + " of EtcdCluster " + cluster_name + " is under way");
   if (!of_cluster.recovery) {
     Recovery recovery;
     recovery.id = "r" + std::to_string(++of_cluster.recovery_count);
@@ -152,7 +152,7 @@ Task<Result<void>> RestoreController::follow(Json restore, Json& status) {
     static const std::map<Recovery::Phase, std::string> names{{Recovery::Phase::started, "Started"}, {Recovery::Phase::shutdown, "Shutdown"},
                                                               {Recovery::Phase::restore, "Restore"}, {Recovery::Phase::bump, "Cleanup"},
                                                               {Recovery::Phase::restart, "Restart"}};
-    if (of_cluster.recovery->requested_by == "EtcdRestore/" + name_) status["phase"] = names.at(of_cluster.recovery->phase);
+    if (text_at(of_cluster.recovery->source, {"restoreUID"}) == client::uid_of(restore)) status["phase"] = names.at(of_cluster.recovery->phase);
     co_return success();
   }
   if (of_cluster.finished_restore != client::uid_of(restore)) {

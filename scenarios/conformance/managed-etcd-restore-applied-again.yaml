@@ -1,4 +1,5 @@
-# After a restore its owner deletes the EtcdRestore and applies the same file again. The name is the same, but this is another restore, and it runs.
+# After a restore its owner deletes the EtcdRestore and applies the same file again. The name is the same, but this is another restore, and it runs. So
+# does a third, which replaces the second in the middle of its steps.
 #
 # yaml-language-server: $schema=../schema.json
 name: managed-etcd-restore-applied-again
@@ -28,6 +29,10 @@ faults:
     target: all_workers
   - when: recovered
     at: "5x healer_poll_interval"
+    kind: restore_etcd
+    target: all_workers
+    replace: true
+  - when: etcd_operator:recovery_step
     kind: restore_etcd
     target: all_workers
     replace: true

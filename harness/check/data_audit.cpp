@@ -135,6 +135,8 @@ std::string claimed_in_vain(const history::RunRecord& record, const Event& finis
   bool begun_again = false;
   for (const Event& event : record.events) {
     if (event.time > seen_by) break;
+    const bool is_of_earlier_namesake = event.kind == etcd_restore_event && event.subject == finished.subject && text_at(event.fields, {"uid"}) != text_at(finished.fields, {"uid"});
+    if (is_of_earlier_namesake && text_at(event.fields, {"phase"}) == "Finished") begun_again = false;
     if (event.subject != cluster) continue;
     begun_again |= event.kind == etcd_recovery_event;
     if (event.kind == etcd_members_event) members = &event;

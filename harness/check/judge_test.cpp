@@ -170,7 +170,6 @@ TEST(Judge, SeesEachPlantedFlaw) {
   }
 }
 
-// The first API server that is back after all were away calls every node silent, until it has reported again.
 TEST(Judge, LetsANewLeaderCountAReplacementAgain) {
   RunRecord record = good_record();
   for (auto& sample : record.metrics) sample.value *= sample.metric == "controller_node_healer_remediations_total" ? 2 : 1;
@@ -180,10 +179,21 @@ TEST(Judge, LetsANewLeaderCountAReplacementAgain) {
   election.kind = kind::object;
   election.subject = "Lease/kube-system/node-healer";
   election.fields = {{"change", "modified"}, {"layer", "controllers"}};
+  Event trouble = *end;
+  trouble.kind = kind::fault_injected;
+  trouble.subject = "conflicts";
+  trouble.fields = {{"fault_kind", "disturb_calls"}, {"process", "node_healer"}, {"targets", {"control-plane-1"}}};
+  Event healed = election;
+  healed.kind = kind::fault_healed;
+  healed.subject = trouble.subject;
+  const auto ended_at = end - record.events.begin();
   record.events.insert(later, election);
+  EXPECT_EQ(named(judge(record), "nodes_replaced_exactly").verdict, Verdict::fail) << "its predecessor could write";
+  record.events.insert(record.events.begin() + ended_at, {trouble, healed});
   EXPECT_EQ(named(judge(record), "nodes_replaced_exactly").verdict, Verdict::pass);
 }
 
+// The first API server that is back after all were away calls every node silent, until it has reported again.
 TEST(Judge, KnowsThatNobodyHearsKubeletsWhileTheApiIsAway) {
   const struct {
     bool api_away, node_back;

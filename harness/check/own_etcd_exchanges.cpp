@@ -43,8 +43,14 @@ bool keeps_member_down(const FaultInterval& fault) {
   return fault.targets.size() == 1 && (keeps_process_down || fault.effects.has_any({Effect::power_lost, Effect::machine_gone}));
 }
 
-/// Such a member may still answer the operator, but it has no leader.
-bool keeps_member_from_voting(const FaultInterval& fault) { return keeps_member_down(fault) || (fault.targets.size() == 1 && fault.kind == "partition"); }
+/// Such a member may still answer the operator, but it has no leader. Not every partition separates members: one that does costs etcd a member at once.
+bool cuts_member_off(const history::RunRecord& record, const FaultInterval& fault) {
+  const auto follows_it = [&fault](const Event& event) {
+    const bool is_soon_after = event.time >= fault.injected && event.time <= fault.injected + 2 * heard_late_max;
+    return is_soon_after && event.kind == history::event_kind::level && event.subject == "etcd" && integer_at(event.fields, {"healthy"}) < integer_at(event.fields, {"wanted"});
+  };
+  return fault.targets.size() == 1 && fault.kind == "partition" && std::ranges::any_of(record.events, follows_it);
+}
 
 /// The node whose member a fault kept down all the time between the two, while all others served; "" if there is none.
 std::string only_member_down(const history::RunRecord& record, Duration from, Duration to, const FaultFilter& keeps_down = keeps_member_down) {
@@ -68,10 +74,11 @@ class Exchanges {
 
   void judge_margins(Duration until) {
     const std::vector<Disturbance> absences = controller_absences(record_);
+    const auto keeps_from_voting = [this](const FaultInterval& fault) { return keeps_member_down(fault) || cuts_member_off(record_, fault); };
     for (const Exchange& exchange : all_) {
       // One that was frozen acts on what it saw before.
       if (exchange.asked >= until || overlaps(absences, exchange.asked - look_, exchange.asked)) continue;
-      const std::string down = only_member_down(record_, exchange.asked - look_, exchange.asked, keeps_member_from_voting);
+      const std::string down = only_member_down(record_, exchange.asked - look_, exchange.asked, keeps_from_voting);
       if (!down.empty() && down != exchange.node) blame(exchange.asked, "the member of etcd on " + exchange.node + " was exchanged while that on " + down + " was down");
     }
   }

@@ -316,8 +316,12 @@ ConductResult check_nodes_replaced(const history::RunRecord& record, const std::
   evidence.push_back(metric + " rose by " + std::to_string(moved));
   // A leader may count a replacement and lose the lead before it has written that down. The next one cannot know, and counts it again.
   const std::vector<Duration> elections = handovers(record, "node-healer");
-  const auto follows_an_end = [&](Duration election) { return std::ranges::any_of(remediations, [&](const Remediation& one) { return one.finished && one.ended < election; }); };
-  if (moved < wanted || moved > wanted + std::ranges::count_if(elections, follows_an_end))
+  const std::vector<Disturbance> troubles = both(controller_absences(record), times_of(record, [](const history::FaultInterval& fault) { return fault.process == "node_healer"; }));
+  const auto may_count_twice = [&](const Remediation& one) {
+    const Duration end = one.ended.value_or(Duration::max());
+    return one.finished && !elections.empty() && elections.back() > end && overlaps(troubles, end, end + heard_late_max);
+  };
+  if (moved < wanted || moved > wanted + std::ranges::count_if(remediations, may_count_twice))
     return {Verdict::fail, metric + " rose by " + std::to_string(moved) + ", expected " + std::to_string(wanted), std::move(evidence)};
   return {Verdict::pass, std::to_string(wanted) + " replaced, by events and by the healer's counter", std::move(evidence)};
 }

@@ -47,7 +47,7 @@ ConductResult check_remediations_at_once(const std::vector<Remediation>& remedia
 /// Fails when one started with more than max(1, unhealthy_nodes_max) nodes unhealthy (behaviour N2).
 ConductResult check_fuse(const std::vector<Remediation>& remediations, std::int64_t unhealthy_nodes_max);
 
-/// Exactly the expected number of nodes was replaced, and the healer's own counter moved by as much.
+/// Exactly the expected number of nodes was replaced, and the healer's own counter moved by as much, or by one more for a replacement that ended while its leader was in trouble.
 ConductResult check_nodes_replaced(const history::RunRecord& record, const std::vector<Remediation>& remediations);
 
 /// "worker-1" of "worker-1-r2".

@@ -26,6 +26,12 @@ Task<Result<std::unique_ptr<client::ObjectStore>>> open_backup_store(runtime::Ru
   co_return co_await client::open_s3(runtime, std::move(s3));
 }
 
+Task<Result<std::unique_ptr<client::ObjectStore>>> reach_backup_store(Scene scene) {
+  constexpr Duration store_time_max = std::chrono::seconds(10);
+  CO_TRY(const runtime::Endpoint at, co_await find_backup_store(scene.admin));
+  co_return co_await open_backup_store(scene.driver.runtime(), at, store_time_max);
+}
+
 Task<Result<std::vector<client::StoredObject>>> own_backups_in(client::ObjectStore& store) {
   CO_TRY(std::vector<client::StoredObject> objects, co_await store.list(""));
   std::erase_if(objects, [](const client::StoredObject& object) { return !object.name.ends_with(".db") || object.name.ends_with(former_backup_ending) || object.size_bytes == 0; });

@@ -9,8 +9,10 @@ namespace skidpad::fault {
 
 Task<Result<runtime::Endpoint>> find_backup_store(client::KubernetesClient& admin);
 Task<Result<std::unique_ptr<client::ObjectStore>>> open_backup_store(runtime::Runtime& runtime, runtime::Endpoint at, Duration timeout);
+/// Both in one, for a fault that changes its objects.
+Task<Result<std::unique_ptr<client::ObjectStore>>> reach_backup_store(Scene scene);
 
-/// Of the backup that the fault `former_backup` leaves, which is not the cluster's own.
+/// How the name of the backup ends that `former_backup` leaves.
 inline constexpr std::string_view former_backup_ending = "_v999999999_20200101T000000Z.db";
 
 /// The oldest first.

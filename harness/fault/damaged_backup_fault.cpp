@@ -7,15 +7,12 @@
 namespace skidpad::fault {
 namespace {
 
-constexpr Duration store_time_max = std::chrono::seconds(10);
-
 class DamagedBackup final : public Fault {
  public:
   explicit DamagedBackup(Scene scene) : scene_(scene) {}
 
   Task<Result<void>> inject() override {
-    CO_TRY(const runtime::Endpoint at, co_await find_backup_store(scene_.admin));
-    CO_TRY(store_, co_await open_backup_store(scene_.driver.runtime(), at, store_time_max));
+    CO_TRY(store_, co_await reach_backup_store(scene_));
     CO_TRY(const std::vector<client::StoredObject> objects, co_await own_backups_in(*store_));
     if (objects.size() < 2) co_return runtime::Error(runtime::ErrorCode::not_found, "there is no older backup to fall back on yet");
     name_ = objects.back().name;

@@ -1,9 +1,8 @@
 /// Somebody writes to the etcd operator's cluster in a hurry, so that its revision rises much faster than before.
 /// Promise: only one key of its own is written. The fault is made when the last write is answered.
 /// Witness: the revision that a member tells afterwards.
-#include <algorithm>
-
 #include "harness/fault/etcd_operator_fault.hpp"
+#include "harness/fault/managed_etcd_fault.hpp"
 #include "harness/fault/member_certificates.hpp"
 
 namespace skidpad::fault {
@@ -18,9 +17,7 @@ class EtcdRush final : public LastingFault {
 
   Task<Result<void>> inject() override {
     runtime::Runtime& runtime = scene_.driver.runtime();
-    std::vector<std::string> addresses(targets_.size());
-    std::ranges::transform(targets_, addresses.begin(), &TargetMachine::address);
-    etcd_ = std::make_unique<client::EtcdClient>(runtime, co_await member_client_options(scene_.admin, std::move(addresses)));
+    etcd_ = co_await client_of_members(scene_.admin, targets_);
     const runtime::Instant end = runtime.now() + length_;
     for (runtime::Instant round = runtime.now(); runtime.now() < end; round += Duration(std::chrono::seconds(1)) / rounds_a_second) {
       co_await runtime.sleep_until(round);
@@ -60,8 +57,9 @@ namespace types {
 FaultType rush_etcd() {
   return {.word = "rush_etcd",
           .about = "somebody writes to the etcd operator's cluster in a hurry; the next fault waits until that is over",
-          .keys = {Key{"per_second", Need::required, "writes, if the members keep up", language::CountRule{rounds_a_second, 10'000}}, Key{"for", Need::required, "how long it goes on", language::SpanRule{}}},
+          .keys = {Key{"per_second", Need::required, "writes, rounded down to tens; fewer if the members cannot keep up", language::CountRule{rounds_a_second, 10'000}}, Key{"for", Need::required, "how long it goes on", language::SpanRule{}}},
           .needs_in_cluster = "the etcd operator",
+          .effects = {history::Effect::member_slowed},
           .object = needs_operator,
           .make = [](Order order) -> std::unique_ptr<Fault> {
             return std::make_unique<EtcdRush>(order.scene, std::move(order.targets), order.settings.count("per_second").value(), order.resolved(order.settings.span("for").value()));

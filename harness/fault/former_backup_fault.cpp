@@ -7,15 +7,12 @@
 namespace skidpad::fault {
 namespace {
 
-constexpr Duration store_time_max = std::chrono::seconds(10);
-
 class FormerBackup final : public LastingFault {
  public:
   explicit FormerBackup(Scene scene) : scene_(scene) {}
 
   Task<Result<void>> inject() override {
-    CO_TRY(const runtime::Endpoint at, co_await find_backup_store(scene_.admin));
-    CO_TRY(store_, co_await open_backup_store(scene_.driver.runtime(), at, store_time_max));
+    CO_TRY(store_, co_await reach_backup_store(scene_));
     CO_TRY(const std::vector<client::StoredObject> backups, co_await own_backups_in(*store_));
     if (backups.empty()) co_return runtime::Error(runtime::ErrorCode::not_found, "there is no backup yet whose name could be copied");
     const std::string& oldest = backups.front().name;

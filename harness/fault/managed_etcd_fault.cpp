@@ -16,18 +16,12 @@ using runtime::success;
 
 runtime::Endpoint endpoint_of(const TargetMachine& target) { return {target.address, member_client_port}; }
 
-Task<std::unique_ptr<client::EtcdClient>> client_of(client::KubernetesClient& admin, std::vector<TargetMachine> targets) {
-  std::vector<std::string> addresses;
-  for (const TargetMachine& target : targets) addresses.push_back(target.address);
-  co_return std::make_unique<client::EtcdClient>(admin.runtime(), co_await member_client_options(admin, std::move(addresses)));
-}
-
 class CorruptAlarm final : public Fault {
  public:
   CorruptAlarm(Scene scene, std::vector<TargetMachine> targets) : runtime_(scene.driver.runtime()), admin_(scene.admin), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
-    etcd_ = co_await client_of(admin_, targets_);
+    etcd_ = co_await client_of_members(admin_, targets_);
     for (const TargetMachine& target : targets_) {
       auto status = co_await etcd_->status(endpoint_of(target));
       if (!status) co_return runtime::wrap(status.error(), "asking the member on " + target.name);
@@ -102,7 +96,7 @@ class Fragmentation final : public LastingFault {
       : runtime_(scene.driver.runtime()), admin_(scene.admin), bytes_(bytes), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
-    etcd_ = co_await client_of(admin_, targets_);
+    etcd_ = co_await client_of_members(admin_, targets_);
     for (std::size_t written = 0; written < bytes_; written += value_bytes) {
       client::PutRequest request(key, std::string(value_bytes, 'x'));
       auto put = co_await etcd_->put(std::move(request));
@@ -151,6 +145,12 @@ class Fragmentation final : public LastingFault {
 };
 
 }  // namespace
+
+Task<std::unique_ptr<client::EtcdClient>> client_of_members(client::KubernetesClient& admin, std::vector<TargetMachine> targets) {
+  std::vector<std::string> addresses;
+  for (const TargetMachine& target : targets) addresses.push_back(target.address);
+  co_return std::make_unique<client::EtcdClient>(admin.runtime(), co_await member_client_options(admin, std::move(addresses)));
+}
 
 std::unique_ptr<Fault> make_corrupt_alarm(Scene scene, std::vector<TargetMachine> targets) { return std::make_unique<CorruptAlarm>(scene, std::move(targets)); }
 

@@ -8,6 +8,8 @@
 
 namespace skidpad::fault {
 
+Task<std::unique_ptr<client::EtcdClient>> client_of_members(client::KubernetesClient& admin, std::vector<TargetMachine> targets);
+
 /// Nobody can write while it lasts. The members' data is in truth the same.
 std::unique_ptr<Fault> make_corrupt_alarm(Scene scene, std::vector<TargetMachine> targets);
 

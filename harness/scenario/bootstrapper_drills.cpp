@@ -485,14 +485,17 @@ class Drills {
     tell(name, "refused", ended, {reason}, wrong);
   }
 
-  /// An error must not pass for the sign that nothing is in the way.
+  /// An error must not pass for the sign that nothing is in the way. Its first calls fail in turn, until a run makes no further one.
   Task<void> refuse_whichever_call_fails(std::string name, Words command, std::string directory) {
     constexpr std::size_t calls_max = 8;
-    for (std::size_t skip = 0; world_ != nullptr && skip < calls_max; ++skip) {
+    if (world_ == nullptr) co_return;
+    std::size_t skip = 0;
+    for (; skip < calls_max; ++skip) {
       const OneFailingCall failing(*world_, command.front(), skip);
       co_await refuse(name + "-if-call-" + std::to_string(skip + 1) + "-fails", command, "", directory);
       if (!failing.has_failed()) break;
     }
+    if (skip == 0) tell(name, "refused", {.exit_code = 1}, {}, {"it asked nobody"});
   }
 
   void tell(const std::string& name, const char* wanted, const Ended& ended, const Words& names, const Words& wrong) {

@@ -389,8 +389,9 @@ Task<bool> ManagedEtcd::look_at_restores() {
   restoring_ = false;
   for (const client::ObjectPointer& restore : listed.value().items) {
     const std::string name = client::name_of(*restore), phase = runtime::text_at(*restore, {"status", "phase"});
+    const std::string uid = client::uid_of(*restore), uid_before = std::exchange(restore_uids_[name], uid);
+    if (!uid_before.empty() && uid_before != uid) recovered_for_.erase("EtcdRestore/" + name);
     restoring_ |= phase != "Finished" && !(phase == "Failed" && recovered_for_.contains("EtcdRestore/" + name));
-    const std::string uid = client::uid_of(*restore);
     const auto known = restore_phases_.find(uid);
     if (known != restore_phases_.end() && known->second == phase) continue;
     restore_phases_[uid] = phase;

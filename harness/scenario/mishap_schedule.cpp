@@ -72,7 +72,7 @@ void MishapSchedule::end() {
   if (!std::exchange(*is_open_, false) || world_ == nullptr) return;
   for (const Planned& planned : planned_) {
     if (planned.until) continue;
-    const std::string reason = planned.mishap.process + " made " + check::counted(planned.calls_seen, "call") + " like " + planned.mishap.call + ", and " + std::to_string(planned.mishap.skip) + " were to be skipped";
+    const std::string reason = planned.mishap.process + " made " + check::counted(planned.calls_seen, "call") + " like " + planned.mishap.call + (planned.mishap.at ? " after " + to_text(*planned.mishap.at) : "") + ", and " + std::to_string(planned.mishap.skip) + " were to be skipped";
     run_.recorder.event(run_.now(), history::event_kind::fault_not_made, planned.id, {{"reason", reason}});
     run_.observer.note(planned.id + " did not happen: " + reason);
   }

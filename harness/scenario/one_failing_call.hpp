@@ -1,5 +1,5 @@
 /// @file one_failing_call.hpp
-/// Lets one request of a simulated program fail, by its number, for as long as this object lives.
+/// Lets one request of a simulated program fail, by its number, for as long as this object lives. Meanwhile no mishap can happen.
 #pragma once
 
 #include "harness/runtime/http/call_interceptor.hpp"

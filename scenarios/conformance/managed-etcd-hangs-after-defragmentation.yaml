@@ -1,4 +1,5 @@
-# The members have been defragmented, the leader last. Later the member that came last hangs. Its silence is no longer excused, and it is replaced.
+# The members have been defragmented, the leader last. Later the member that came last hangs. Its silence is no longer excused, and it is replaced. The
+# first fault only serves to name the leader.
 #
 # yaml-language-server: $schema=../schema.json
 name: managed-etcd-hangs-after-defragmentation

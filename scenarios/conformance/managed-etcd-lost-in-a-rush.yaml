@@ -1,5 +1,5 @@
-# After twenty quiet minutes somebody writes to etcd in a hurry, and in the middle of that its only member loses its disk. The restored cluster goes on
-# above every revision that was seen, also those since the operator's last look.
+# After twenty quiet minutes somebody writes to etcd in a hurry, and right afterwards its only member loses its disk. The restored cluster goes on above
+# every revision that was seen, also those since the operator's last look.
 #
 # yaml-language-server: $schema=../schema.json
 name: managed-etcd-lost-in-a-rush

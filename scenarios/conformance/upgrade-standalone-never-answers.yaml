@@ -1,5 +1,5 @@
-# The only API server is exchanged for one that never gets ready, and the checkpointer's questions about that get no answer. Silence is no sign of
-# health: the old server's checkpoint keeps serving, and the release is rolled back.
+# The only API server is exchanged for one that never gets ready, and the checkpointer's readiness checks get no answer. Silence is no sign of health:
+# the old server's checkpoint keeps serving, and the release is rolled back.
 #
 # yaml-language-server: $schema=../schema.json
 name: upgrade-standalone-never-answers

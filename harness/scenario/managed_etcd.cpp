@@ -389,13 +389,14 @@ Task<bool> ManagedEtcd::look_at_restores() {
   restoring_ = false;
   for (const client::ObjectPointer& restore : listed.value().items) {
     const std::string name = client::name_of(*restore), phase = runtime::text_at(*restore, {"status", "phase"});
-    const std::string uid = client::uid_of(*restore), uid_before = std::exchange(restore_uids_[name], uid);
-    if (!uid_before.empty() && uid_before != uid) recovered_for_.erase("EtcdRestore/" + name);
-    restoring_ |= phase != "Finished" && !(phase == "Failed" && recovered_for_.contains("EtcdRestore/" + name));
+    const std::string uid = client::uid_of(*restore);
+    const std::int64_t revision = runtime::integer_at(*restore, {"status", "snapshotRevision"});
+    const bool has_run = revision > 0 && recovered_for_.contains("EtcdRestore/" + name);  // without a backup it has not begun, and that recovery was a namesake's
+    restoring_ |= phase != "Finished" && !(phase == "Failed" && has_run);
     const auto known = restore_phases_.find(uid);
     if (known != restore_phases_.end() && known->second == phase) continue;
     restore_phases_[uid] = phase;
-    const Json fields = {{"uid", uid}, {"phase", phase}, {"cluster", runtime::text_at(*restore, {"spec", "etcdCluster", "name"})}, {"reason", runtime::text_at(*restore, {"status", "reason"})}, {"revision", runtime::integer_at(*restore, {"status", "snapshotRevision"})}};
+    const Json fields = {{"uid", uid}, {"phase", phase}, {"cluster", runtime::text_at(*restore, {"spec", "etcdCluster", "name"})}, {"reason", runtime::text_at(*restore, {"status", "reason"})}, {"revision", revision}};
     recorder_.event(now(), check::etcd_restore_event, name, fields);
   }
   co_return true;

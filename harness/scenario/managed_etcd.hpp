@@ -88,7 +88,6 @@ class ManagedEtcd {
   std::set<client::MemberId> unlearned_;  ///< voters from their first moment on
   bool restoring_ = false;              ///< a restore that was asked for has not finished
   std::map<std::string, std::string> restore_phases_;  ///< by UID
-  std::map<std::string, std::string> restore_uids_;    ///< by name
   std::set<std::string> recovered_for_;  ///< who asked for the recoveries so far; a restore that fails after its own is not retried
   Json told_members_;
   std::map<std::string, std::string> copy_made_for_;  ///< the recovery after which a member's copy was first seen, by node and folder

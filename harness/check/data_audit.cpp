@@ -89,6 +89,20 @@ std::vector<RestoreAudit> audit_restores(const history::RunRecord& record) {
   return audits;
 }
 
+namespace {
+
+/// If a new member answers its probes at the same address, a watch on a wiped machine hangs until TCP gives up.
+bool is_told_when_connection_ends(const history::RunRecord& record, Duration recovery) {
+  constexpr Duration keep_alive_time = std::chrono::seconds(30);
+  std::vector<Disturbance> hanging = times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::disk_lost); });
+  for (Disturbance& loss : hanging) loss.end = loss.begin + keep_alive_time + heard_late_max;
+  return std::ranges::any_of(record.events, [&](const Event& event) {
+    return event.kind == etcd_relist_event && event.time > recovery && std::ranges::any_of(hanging, [&](const Disturbance& one) { return one.begin < recovery && event.time < one.end; });
+  });
+}
+
+}  // namespace
+
 ConductResult check_revisions_rise(const history::RunRecord& record) {
   constexpr Duration told_by = std::chrono::seconds(15);  // it may hang on a machine that is no more, and then try others that are away
   ConductResult result;
@@ -99,7 +113,7 @@ ConductResult check_revisions_rise(const history::RunRecord& record) {
   const std::vector<Disturbance> disturbed = disturbances(record);
   for (const Event& event : record.events) {
     if (untold_since && longest_calm(disturbed, *untold_since, event.time) > told_by) {
-      result.evidence.push_back("at " + describe(*untold_since) + ": the cluster was begun again, and who watched it was not told to list again");
+      if (!is_told_when_connection_ends(record, *untold_since)) result.evidence.push_back("at " + describe(*untold_since) + ": the cluster was begun again, and who watched it was not told to list again");
       untold_since.reset();
     }
     if (history::is_cleanup(event)) break;

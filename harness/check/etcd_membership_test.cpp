@@ -474,6 +474,8 @@ TEST(RevisionsAndRestores, TellGoodFromBad) {
       {"watchers are told", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.recovery(); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.members({"a"}); }},
       {"watchers are told long before the status is", Verdict::pass, [](MembershipStory& s) { s.silence(); s.members({"a"}); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.recovery(); s.wait(1min); s.members({"a"}); }},
       {"watchers were told of the outage before", Verdict::fail, [](MembershipStory& s) { s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.silence(); s.members({"a"}); s.recovery(); s.wait(1min); s.members({"a"}); }},
+      {"a watcher hangs on a wiped machine", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"node-a"}); s.recovery(); s.wait(25s); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.members({"a"}); }},
+      {"for longer than TCP allows", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"node-a"}); s.recovery(); s.wait(1min); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.members({"a"}); }},
       {"watchers are not told", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.recovery(); s.wait(1min); s.members({"a"}); }},
   });
   expect(check_restores_finish, {

@@ -25,8 +25,14 @@ bool takes_pods(const history::FaultInterval& fault) {
 bool was_drained_in_vain(const history::RunRecord& record, const std::string& node, Duration now) {
   const auto spares_them = [](const history::FaultInterval& fault) { return fault.process != "kube_scheduler" && fault.process != "kube_controller_manager"; };
   const auto takes_others = [&](const history::FaultInterval& fault) { return takes_pods(fault) && !fault.is_on(node); };
-  const std::vector<Disturbance> hindered = both(hindrances(record, spares_them), times_of(record, takes_others));
-  return std::ranges::any_of(remediations(record.events), [&](const Remediation& one) {
+  std::vector<Disturbance> hindered = both(hindrances(record, spares_them), times_of(record, takes_others));
+  const std::vector<Remediation> replacements = remediations(record.events);
+  // The pods of a worker that never comes back are away until it is replaced.
+  for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
+    const auto replaced = std::ranges::find_if(replacements, [&fault](const Remediation& one) { return fault.is_on(one.node) && one.started > fault.injected; });
+    if (takes_others(fault) && !fault.healed && replaced != replacements.end()) hindered.push_back({fault.injected, replaced->started});
+  }
+  return std::ranges::any_of(replacements, [&](const Remediation& one) {
     const bool has_waited = now - one.started >= record.header.timers.healer_unhealthy_after - heard_late_max && one.ended.value_or(now) >= now - heard_late_max;
     return one.node == node && has_waited && overlaps(hindered, one.started, now);
   });

@@ -85,6 +85,24 @@ TEST(DisruptionBudget, IsNotKeptForEverWhilePodsElsewhereAreAway) {
   }
 }
 
+TEST(DisruptionBudget, IsNotKeptForEverWhileAWorkerLostBeforeAwaitsItsReplacement) {
+  using namespace std::chrono_literals;
+  for (const bool is_replaced_first : {false, true}) {
+    BudgetStory story;
+    story.record.header.timers = history::kubernetes();
+    story.fault("power_off", "node-a");
+    story.failed("a");
+    if (is_replaced_first) story.event(history::event_kind::remediation, "node-a", {{"state", "started"}});
+    story.wait(10s);
+    story.event(history::event_kind::remediation, "node-b", {{"state", "started"}});
+    story.wait(300s);
+    story.taken("b");
+    if (!is_replaced_first) story.event(history::event_kind::remediation, "node-a", {{"state", "started"}});
+    story.end();
+    EXPECT_EQ(check_disruption_budget(story.record).verdict, is_replaced_first ? Verdict::fail : Verdict::pass);
+  }
+}
+
 TEST(DisruptionBudget, OfACutRecordIsUnknownUnlessItWasBrokenBefore) {
   BudgetStory story;
   story.taken("a");

@@ -298,8 +298,14 @@ Task<Result<void>> Healer::label_late_ones() {
 }
 
 Task<Result<void>> Healer::hand_on_labels(std::string replacement, std::map<std::string, std::string> labels) {
-  const client::ObjectPointer node = nodes_.store().find(replacement);
-  if (node == nullptr) co_return runtime::success();
+  client::ObjectPointer node = nodes_.store().find(replacement);
+  if (node == nullptr) {
+    // A list may have told of it before the watch has.
+    auto read = co_await client_.get(client::types::nodes, "", replacement);
+    if (!read && read.error().code == ErrorCode::not_found) co_return runtime::success();
+    if (!read) co_return read.error();
+    node = std::make_shared<const Json>(std::move(read.value()));
+  }
   const Json& there = client::labels_of(*node);
   Json patch = Json::object();
   for (const auto& [key, value] : labels) {

@@ -149,6 +149,7 @@ class Stories {
     if (frozen_.erase(healed.subject) > 0) judge_anew(healed.time);
     if (lossy_.erase(healed.subject) > 0) packets_lost_ = healed.time;
   }
+  void see_member(const history::Event& member) { etcd_nodes_.insert(text_at(member.fields, {"node"})); }
   /// What a checkpointer says of a step in an event about the parent.
   void hear(const history::Event& event) {
     const std::string reason = text_at(event.fields, {"reason"});
@@ -270,10 +271,11 @@ class Stories {
     const auto hinders = [](const history::FaultInterval& fault) { return hits_checkpointer(fault) || fault.effects.has(history::Effect::node_silent); };
     const auto relieved = relieved_.upper_bound({node, from});
     if (relieved != relieved_.end() && relieved->first == node && relieved->second < to) return std::max(informed(node, from, relieved->second), informed(node, relieved->second, to));
-    // When another node falls silent it may be asking there, or etcd may have to elect a leader.
+    // When another node falls silent it may be asking there, or etcd may have to elect a leader. Without its only member nobody answers at all.
     Duration longest{};
     for (const history::FaultInterval& fault : faults_) {
-      const bool hangs = freezes_api_server(fault);
+      const bool cuts_etcd_off = fault.effects.has(history::Effect::node_silent) && fault.effects.has(history::Effect::member_hit) && etcd_nodes_.size() == 1 && fault.is_on(*etcd_nodes_.begin());
+      const bool hangs = freezes_api_server(fault) || cuts_etcd_off;
       const Duration over = (hangs ? fault.healed.value_or(to) : fault.injected) + heard_late_max;
       if (!(hangs || fault.effects.has(history::Effect::node_silent)) || over < from || fault.injected > to) continue;
       longest = std::max(longest, longest_without(hinders, node, from, fault.injected));
@@ -394,6 +396,7 @@ class Stories {
   Duration begins_within_, look_, grace_, refresh_, late_;
   std::map<std::string, Duration> heard_;  ///< when last, by parent and reason
   std::map<std::string, ParentStory> stories_;
+  std::set<std::string> etcd_nodes_;
   std::set<std::pair<std::string, Duration>> relieved_;  ///< nodes, and when a checkpointer made way for the next, whose graces begin anew
   std::map<std::string, Duration> last_ones_removed_;  ///< checkpoints of API servers that nobody had relieved
   std::vector<Departure> left_first_;  ///< checkpointers that left other copies to nobody
@@ -427,6 +430,7 @@ ConductResult check_checkpoints_follow(const history::RunRecord& record) {
     if (effects.has(history::Effect::process_frozen)) stories.freeze(event);
     if (spoils_packets(text_at(event.fields, {"fault_kind"}))) stories.lose_packets(event);
     if (event.kind == history::event_kind::fault_healed) stories.thaw(event);
+    if (event.kind == history::event_kind::object && event.subject.starts_with("EtcdMember/")) stories.see_member(event);
     if (event.kind == checkpoint_event) stories.follow(event);
     if (event.kind == history::event_kind::kubernetes_event) stories.hear(event);
   }

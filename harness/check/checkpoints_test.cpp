@@ -175,6 +175,23 @@ TEST(CheckpointsFollow, LetsACopyComeAndGoOnANodeThatIsCutOff) {
   }
 }
 
+TEST(CheckpointsFollow, LetsACopyStayWhileTheOnlyMemberOfEtcdIsCutOff) {
+  for (const auto& [etcd_node, verdict] : {std::pair("other", Verdict::pass), std::pair("third", Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers = history::kubernetes();
+    const auto look = [&story](const char* parent, const char* copy) { story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", copy == std::string_view("none") ? "none" : "whole"}}); };
+    story.event("object", "EtcdMember/1", {{"node", etcd_node}});
+    look("ready", "inactive");
+    look("gone", "inactive");
+    story.event("fault_injected", "cut", {{"fault_kind", "partition"}, {"targets", {"other"}}});
+    story.wait(std::chrono::minutes(10));
+    story.event("fault_healed", "cut", Json::object());
+    look("gone", "none");
+    story.end();
+    EXPECT_EQ(check_checkpoints_follow(story.record).verdict, verdict) << etcd_node;
+  }
+}
+
 TEST(CheckpointsFollow, DoesNotTakeOurLostQuestionsForAnOutage) {
   for (const auto& [fault, verdict] : {std::pair("packet_loss", Verdict::pass), std::pair("slow_disk", Verdict::fail)}) {
     testing::Story story;

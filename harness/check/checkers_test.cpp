@@ -342,6 +342,18 @@ TEST(Cleared, AllowsForAHealerThatIsFrozenButNotForTheTimeAfterIt) {
   }
 }
 
+TEST(Cleared, AllowsForAPodThatASchedulerBindsLateAfterAnOutageOfTheApi) {
+  for (const auto& [made, verdict] : {std::pair(11s, Verdict::pass), std::pair(9s, Verdict::fail)}) {
+    const history::RunRecord record = told([made](history::Recorder& recorder) {
+      recorder.event(5s, history::event_kind::fault_injected, "end", {{"fault_kind", "kill_process"}, {"effects", {"process_ended"}}, {"layer", "api"}, {"targets", {"control-plane-1"}}});
+      recorder.object(made, "Pod/default/p", "added", "workload", false, {{"node", "a"}});
+      recorder.object(12s, "Node/a", "deleted", "nodes", false, {{"unschedulable", true}});
+      recorder.object(72s, "Pod/default/p", "deleted", "workload", false, {{"node", "a"}});
+    });
+    EXPECT_EQ(check_cleared(record, {remediation("a", 10s, 90s)}).verdict, verdict);
+  }
+}
+
 TEST(Cleared, AllowsForTheRestOfAHealerWhoseCallsFailed) {
   for (const auto& [left, verdict] : {std::pair(90s, Verdict::pass), std::pair(110s, Verdict::fail)}) {
     history::RunRecord record = told([left](history::Recorder& recorder) {

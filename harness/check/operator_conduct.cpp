@@ -227,7 +227,11 @@ ConductResult check_recovery_grace(const history::RunRecord& record) {
     if (!began || asked_for || !runtime::parse_go_duration(text_at(event.fields, {"grace"}), grace)) continue;
     ++recoveries;
     if (!bool_at(event.fields, {"may_recover"})) result.evidence.push_back("at " + describe(event.time) + ": it was begun again, and its owner had not allowed that");
-    const Duration waited = silent_since == Duration::max() ? Duration::zero() : event.time - silent_since;
+    Duration waited = silent_since == Duration::max() ? Duration::zero() : event.time - silent_since;
+    // To an operator whose calls to the members fail, the quorum has been lost since they began to.
+    for (const Disturbance& blind : times_of(record, [](const history::FaultInterval& fault) { return is_mishap(fault) && fault.effects.has(history::Effect::steps_unsure); })) {
+      if (blind.begin < silent_since && silent_since < blind.end) waited = std::max(waited, event.time - blind.begin);
+    }
     if (waited + heard_late_max < grace) result.evidence.push_back("at " + describe(event.time) + ": it was begun again " + describe(waited) + " after its loss, and its owner allows that after " + describe(grace));
   }
   result.verdict = recoveries == 0 ? Verdict::not_applicable : result.evidence.empty() ? Verdict::pass : Verdict::fail;

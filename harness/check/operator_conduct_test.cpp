@@ -52,8 +52,9 @@ class OperatorStory : public testing::Story {
     event(history::event_kind::fault_healed, Json::object());
   }
 
- private:
   using Story::event;
+
+ private:
   void event(std::string_view kind, Json fields) { event(kind, "data", std::move(fields)); }
 };
 
@@ -148,11 +149,14 @@ TEST(StatusTruthful, WantsItSaidWhereNothingIsLeft) {
 }
 
 TEST(RecoveryGrace, IsTheOwners) {
-  const auto recovery_after = [](runtime::Duration wait, bool allowed) {
+  const auto recovery_after = [](runtime::Duration wait, bool allowed, runtime::Duration blind_before = 0s) {
     OperatorStory story;
     story.says(true, 3);
+    if (blind_before > 0s) story.event(history::event_kind::fault_injected, "blind", {{"fault_kind", "mishap_failing"}, {"effects", {"steps_unsure"}}});
+    story.wait(blind_before);
     story.seen("");
     story.wait(wait);
+    if (blind_before > 0s) story.event(history::event_kind::fault_healed, "blind", Json::object());
     story.says(false, 0);
     story.record.events.back().fields["phase"] = "Recovering";
     story.record.events.back().fields["grace"] = "30s";
@@ -161,6 +165,8 @@ TEST(RecoveryGrace, IsTheOwners) {
   };
   EXPECT_EQ(recovery_after(31s, true), Verdict::pass);
   EXPECT_EQ(recovery_after(10s, true), Verdict::fail);
+  EXPECT_EQ(recovery_after(10s, true, 25s), Verdict::pass) << "its own calls had failed since";
+  EXPECT_EQ(recovery_after(10s, true, 5s), Verdict::fail);
   EXPECT_EQ(recovery_after(31s, false), Verdict::fail);
   EXPECT_EQ(check_recovery_grace({}).verdict, Verdict::not_applicable);
 }

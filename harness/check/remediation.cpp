@@ -179,8 +179,13 @@ ConductResult check_cleared(const history::RunRecord& record, const std::vector<
     if (by_healer && saw_its_end && !runtime::bool_at(deletion->fields, {"unschedulable"}))
       result.evidence.push_back("at " + describe(deletion->time) + ": " + one.node + " was deleted without having been cordoned");
     const Duration gone = std::max(deletion->time, one.started);
+    // A scheduler whose watch is broken as well may still bind pods to it.
+    const auto came_too_late = [&](const std::string& pod) {
+      const auto first = std::ranges::find_if(record.events, [&pod](const history::Event& event) { return event.subject == pod; });
+      return !saw_its_end && first != record.events.end() && first->time > one.started;
+    };
     for (const auto& [pod, left] : pods_left(record, one.node, gone))
-      if (longest_calm(hindered, gone, left) > stay_max) result.evidence.push_back(pod + " stayed on " + one.node + " for " + describe(left - gone) + " after that was gone");
+      if (!came_too_late(pod) && longest_calm(hindered, gone, left) > stay_max) result.evidence.push_back(pod + " stayed on " + one.node + " for " + describe(left - gone) + " after that was gone");
   }
   result.verdict = result.evidence.empty() ? Verdict::pass : Verdict::fail;
   result.reason = result.evidence.empty() ? counted(removed, "node") + " removed, each cordoned and emptied" : result.evidence.front();

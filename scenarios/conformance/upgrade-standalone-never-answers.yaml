@@ -31,11 +31,16 @@ faults:
     kind: upgrade_cluster
     target: all_nodes
     to: never_ready
+  - after: "1s"  # new connections go to the newest server on a port: clients have to reach the checkpoint first
+    kind: stop_process
+    target: all_nodes
+    process: kube_scheduler
+    duration: "9s"
 
 mishaps:
   - process: checkpointer
     call: "GET /readyz"
-    at: "25s"
+    at: "35s"
     how: timed_out
     duration: "2m"
 

@@ -19,10 +19,13 @@ constexpr std::int64_t tries_max = 15;
 /// How the restore that was carried out last has ended. Older releases wrote only lastRecovery.
 const Json& last_restore(const ClusterStatus& status) { return find(status.rest, {status.rest.contains("lastRestore") ? "lastRestore" : "lastRecovery"}); }
 
+/// By UID: an earlier EtcdRestore may have had the same name.
+bool is_for(const Recovery& recovery, const Json& restore) { return text_at(recovery.source, {"restoreUID"}) == client::uid_of(restore); }
+
 /// The backup that this restore has handed to the cluster already; null if none.
 Json handed_over(const Json& cluster, const Json& restore) {
   const ClusterStatus status = cluster_status_of(cluster);
-  if (status.recovery && text_at(status.recovery->source, {"restoreUID"}) == client::uid_of(restore)) return status.recovery->source;
+  if (status.recovery && is_for(*status.recovery, restore)) return status.recovery->source;
   return !status.finished_restore.empty() && status.finished_restore == client::uid_of(restore) ? last_restore(status) : Json();
 }
 
@@ -116,7 +119,7 @@ Task<Result<void>> RestoreController::begin(Json restore, Json& status) {
     if (!cluster) co_return runtime::wrap(cluster.error(), "creating EtcdCluster " + cluster_name);
   }
   ClusterStatus of_cluster = cluster_status_of(cluster.value());
-  if (of_cluster.recovery && text_at(of_cluster.recovery->source, {"restoreUID"}) != client::uid_of(restore)) co_return Error(ErrorCode::conflict, "recovery " + of_cluster.recovery->id + " of EtcdCluster " + cluster_name + " is under way");
+  if (of_cluster.recovery && !is_for(*of_cluster.recovery, restore)) co_return Error(ErrorCode::conflict, "recovery " + of_cluster.recovery->id + " of EtcdCluster " + cluster_name + " is under way");
   if (!of_cluster.recovery) {
     Recovery recovery;
     recovery.id = "r" + std::to_string(++of_cluster.recovery_count);
@@ -152,7 +155,7 @@ Task<Result<void>> RestoreController::follow(Json restore, Json& status) {
     static const std::map<Recovery::Phase, std::string> names{{Recovery::Phase::started, "Started"}, {Recovery::Phase::shutdown, "Shutdown"},
                                                               {Recovery::Phase::restore, "Restore"}, {Recovery::Phase::bump, "Cleanup"},
                                                               {Recovery::Phase::restart, "Restart"}};
-    if (text_at(of_cluster.recovery->source, {"restoreUID"}) == client::uid_of(restore)) status["phase"] = names.at(of_cluster.recovery->phase);
+    if (is_for(*of_cluster.recovery, restore)) status["phase"] = names.at(of_cluster.recovery->phase);
     co_return success();
   }
   if (of_cluster.finished_restore != client::uid_of(restore)) {

@@ -185,7 +185,7 @@ ConductResult check_cleared(const history::RunRecord& record, const std::vector<
       return !saw_its_end && first != record.events.end() && first->time > one.started;
     };
     for (const auto& [pod, left] : pods_left(record, one.node, gone))
-      if (!came_too_late(pod) && longest_calm(hindered, gone, left) > stay_max) result.evidence.push_back(pod + " stayed on " + one.node + " for " + describe(left - gone) + " after that was gone");
+      if (longest_calm(hindered, gone, left) > stay_max && !came_too_late(pod)) result.evidence.push_back(pod + " stayed on " + one.node + " for " + describe(left - gone) + " after that was gone");
   }
   result.verdict = result.evidence.empty() ? Verdict::pass : Verdict::fail;
   result.reason = result.evidence.empty() ? counted(removed, "node") + " removed, each cordoned and emptied" : result.evidence.front();
@@ -292,6 +292,20 @@ ConductResult check_fuse(const std::vector<Remediation>& remediations, std::int6
   return result;
 }
 
+namespace {
+
+/// A leader may count a replacement and lose the lead before it has written that down. The next one cannot know, and counts it again.
+std::int64_t perhaps_counted_twice(const history::RunRecord& record, const std::vector<Remediation>& remediations) {
+  const std::vector<Duration> elections = handovers(record, "node-healer");
+  const std::vector<Disturbance> troubles = both(controller_absences(record), times_of(record, [](const history::FaultInterval& fault) { return fault.process == "node_healer"; }));
+  return std::ranges::count_if(remediations, [&](const Remediation& one) {
+    const Duration end = one.ended.value_or(Duration::max());
+    return one.finished && !elections.empty() && elections.back() > end && overlaps(troubles, end, end + heard_late_max);
+  });
+}
+
+}  // namespace
+
 ConductResult check_nodes_replaced(const history::RunRecord& record, const std::vector<Remediation>& remediations) {
   const history::Expectations& expectations = record.header.expectations;
   if (!expectations.nodes_replaced) return {Verdict::not_applicable, "no number asked for"};
@@ -319,14 +333,7 @@ ConductResult check_nodes_replaced(const history::RunRecord& record, const std::
   }
   const auto moved = static_cast<std::int64_t>(std::llround(*counted_by_healer));
   evidence.push_back(metric + " rose by " + std::to_string(moved));
-  // A leader may count a replacement and lose the lead before it has written that down. The next one cannot know, and counts it again.
-  const std::vector<Duration> elections = handovers(record, "node-healer");
-  const std::vector<Disturbance> troubles = both(controller_absences(record), times_of(record, [](const history::FaultInterval& fault) { return fault.process == "node_healer"; }));
-  const auto may_count_twice = [&](const Remediation& one) {
-    const Duration end = one.ended.value_or(Duration::max());
-    return one.finished && !elections.empty() && elections.back() > end && overlaps(troubles, end, end + heard_late_max);
-  };
-  if (moved < wanted || moved > wanted + std::ranges::count_if(remediations, may_count_twice))
+  if (moved < wanted || (moved > wanted && moved > wanted + perhaps_counted_twice(record, remediations)))
     return {Verdict::fail, metric + " rose by " + std::to_string(moved) + ", expected " + std::to_string(wanted), std::move(evidence)};
   return {Verdict::pass, std::to_string(wanted) + " replaced, by events and by the healer's counter", std::move(evidence)};
 }

@@ -347,8 +347,7 @@ Task<void> ManagedEtcd::look_at_old_data(const Json& recovery) {
     for (const auto& [path, mode] : files.value()) {
       if (!path.starts_with(kept_in)) continue;
       const std::string copy = path.substr(0, path.find('/', kept_in.size()));
-      const bool is_of_this_recovery = copy_made_for_.try_emplace(node + copy, id).first->second == id || copy.ends_with(id);
-      kept = kept || !goes_on || is_of_this_recovery;
+      kept |= !goes_on || copy_made_for_.try_emplace(node + copy, id).first->second == id || copy.ends_with(id);
     }
     told["members"].push_back({{"name", name}, {"node", node}, {"kept", kept}});
   }

@@ -63,9 +63,20 @@ std::vector<std::string> overtaken_backups(const history::RunRecord& record) {
   return evidence;
 }
 
-}  // namespace
-
-namespace {
+/// Its owner may still need it.
+std::vector<std::string> deleted_former_backups(const history::RunRecord& record) {
+  const std::vector<Disturbance> troubles = times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(Effect::backups_troubled); });
+  const Event* seen = nullptr;
+  for (const Event& event : record.events) {
+    if (history::is_cleanup(event)) break;
+    if (event.kind != etcd_backups_event) continue;
+    const bool is_there = event.fields.contains("of_former_cluster");
+    if (seen != nullptr && !is_there && bool_at(event.fields, {"answers"}) && !overlaps(troubles, seen->time, event.time))
+      return {"at " + describe(event.time) + ": " + text_at(seen->fields, {"of_former_cluster"}) + " is gone, which was a former cluster's backup"};
+    seen = is_there ? &event : nullptr;
+  }
+  return {};
+}
 
 /// One that is hit between storing an object and reading it back, or deleting it, does not count it, and leaves it to be pruned.
 std::set<std::string> stored_by_hindered_operator(const history::RunRecord& record) {
@@ -196,6 +207,7 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
     return result;
   }
   if (result.evidence.empty()) result.evidence = overtaken_backups(record);
+  if (result.evidence.empty()) result.evidence = deleted_former_backups(record);
   result.verdict = result.evidence.empty() ? Verdict::pass : Verdict::fail;
   result.reason = !result.evidence.empty() ? result.evidence.front() : held ? "the newest whole backup was " + newest
                                                                             : "no backup was ever whole";

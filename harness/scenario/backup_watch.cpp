@@ -65,7 +65,10 @@ Task<void> BackupWatch::look_at(const Json& backup, client::ObjectStore* store) 
     told["answers"] = listed.has_value();
     if (!listed) listed = std::vector<client::StoredObject>();
     for (const client::StoredObject& object : listed.value()) {
-      if (object.name.ends_with(fault::former_backup_ending)) continue;
+      if (object.name.ends_with(fault::former_backup_ending)) {
+        told["of_former_cluster"] = object.name;
+        continue;
+      }
       Json& known = whole_backups_[object.name];
       if (known.is_null()) {
         auto bytes = co_await store->get(object.name);

@@ -84,7 +84,7 @@ Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<
   std::optional<Instant> since;
   std::optional<bool> told;
   for (;;) {
-    const std::vector<Condition> conditions = look();
+    std::vector<Condition> conditions = look();
     run_.observer.status(status());
     const bool holds = all_hold(conditions);
     watch_for_outage();
@@ -97,7 +97,10 @@ Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<
       co_return true;
     }
     if (run_.runtime.now() >= (holds ? due : std::min(due, given_up))) {
-      if (!holds) tell(stage, conditions);  // what is missing now, which need not be what was at first
+      // Without an API, nodes and pods are only as they were last heard of.
+      const bool is_stale = holds && api_servers_ == 0;
+      if (is_stale) require(conditions, "api_servers_ready", Amount(1U), run_.view->api_servers());
+      if (!holds || is_stale) tell(stage, conditions);  // what is missing now, which need not be what was at first
       co_return false;
     }
     co_await run_.runtime.sleep_for(between);

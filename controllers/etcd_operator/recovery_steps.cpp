@@ -25,6 +25,17 @@ constexpr std::size_t writes_at_once = 64;
 constexpr Revision writes_per_step_max = 20000;
 constexpr Duration shutdown_counted_max = std::chrono::minutes(15);  ///< each revision has to be written, and the clock may be wrong
 
+/// The last restore may not have been able to write down that it has run, and would run again after the next.
+void note_as_overtaken(ClusterStatus& status) {
+  constexpr std::size_t overtaken_max = 16;
+  if (status.finished_restore.empty()) return;
+  const Json last = runtime::find(status.rest, {"lastRestore"});
+  Json& overtaken = status.rest["overtakenRestores"];
+  if (!overtaken.is_array()) overtaken = Json::array();
+  overtaken.push_back({{"uid", status.finished_restore}, {"object", text_at(last, {"object"})}, {"snapshotRevision", integer_at(last, {"snapshotRevision"})}});
+  if (overtaken.size() > overtaken_max) overtaken.erase(0);
+}
+
 /// Two revisions.
 Task<void> write_and_remove(EtcdClient& etcd, std::size_t number, std::size_t& failures) {
   const std::string key = std::string(revision_key) + "-" + std::to_string(number);
@@ -295,6 +306,7 @@ void RecoverySteps::finish(const MemberAnswer& answer) {
   done["finishedAt"] = runtime::format_rfc3339(tools_.around.client.runtime().wall_now());
   // Its EtcdRestore may not look before another recovery has ended.
   if (const std::string restore = text_at(recovery.source, {"restoreUID"}); !restore.empty()) {
+    note_as_overtaken(status);
     status.finished_restore = restore;
     status.rest["lastRestore"] = done;
   } else if (!status.rest.contains("lastRestore")) {

@@ -26,6 +26,9 @@ bool is_for(const Recovery& recovery, const Json& restore) { return text_at(reco
 Json handed_over(const Json& cluster, const Json& restore) {
   const ClusterStatus status = cluster_status_of(cluster);
   if (status.recovery && is_for(*status.recovery, restore)) return status.recovery->source;
+  for (const Json& earlier : list_at(status.rest, {"overtakenRestores"})) {
+    if (text_at(earlier, {"uid"}) == client::uid_of(restore)) return earlier;
+  }
   return !status.finished_restore.empty() && status.finished_restore == client::uid_of(restore) ? last_restore(status) : Json();
 }
 

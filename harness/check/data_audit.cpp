@@ -147,10 +147,12 @@ std::string claimed_in_vain(const history::RunRecord& record, const Event& finis
   const std::string cluster = text_at(finished.fields, {"cluster"});
   const Event* members = nullptr;
   bool begun_again = false;
+  Duration first_seen = finished.time;
   for (const Event& event : record.events) {
     if (event.time > seen_by) break;
     const bool is_of_earlier_namesake = event.kind == etcd_restore_event && event.subject == finished.subject && text_at(event.fields, {"uid"}) != text_at(finished.fields, {"uid"});
     if (is_of_earlier_namesake && text_at(event.fields, {"phase"}) == "Finished") begun_again = false;
+    if (event.kind == etcd_restore_event && event.subject == finished.subject && !is_of_earlier_namesake) first_seen = std::min(first_seen, event.time);
     if (event.subject != cluster) continue;
     begun_again |= event.kind == etcd_recovery_event;
     if (event.kind == etcd_members_event) members = &event;
@@ -158,13 +160,28 @@ std::string claimed_in_vain(const history::RunRecord& record, const Event& finis
   if (members == nullptr) return "";
   if (!begun_again) return "and nothing had been restored";
   const auto came_just_then = [&](const history::FaultInterval& fault) {
-    return fault.effects.has(history::Effect::member_hit) && !fault.effects.has(history::Effect::restore_asked) && fault.injected <= seen_by && fault.injected >= finished.time - time_to_look(record);
+    const bool may_be_this_restore = fault.effects.has(history::Effect::restore_asked) && fault.injected <= first_seen;
+    return fault.effects.has(history::Effect::member_hit) && !may_be_this_restore && fault.injected <= seen_by && fault.injected >= finished.time - time_to_look(record);
   };
   if (!times_of(record, came_just_then).empty() || overlaps(times_of(record, makes_answers_doubtful), finished.time, seen_by)) return "";
   std::int64_t healthy = 0;
   for (const Json& member : runtime::list_at(members->fields, {"members"})) healthy += runtime::bool_at(member, {"voter"}) && runtime::bool_at(member, {"healthy"});
   const std::int64_t wanted = runtime::integer_at(members->fields, {"wanted"});
   return healthy >= wanted ? "" : "and " + std::to_string(healthy) + " of " + std::to_string(wanted) + " voters were healthy";
+}
+
+/// Of a cluster that is not watched no recovery is recorded: there it shows by a later restore that has finished.
+bool is_overtaken_in_a_copy(const history::RunRecord& record, const std::string& name) {
+  std::set<std::string> earlier;
+  std::string cluster;
+  for (const Event& event : record.events) {
+    if (event.kind != etcd_restore_event) continue;
+    if (event.subject == name) cluster = text_at(event.fields, {"cluster"});
+    if (cluster.empty() || event.subject == name) earlier.insert(event.subject);
+    if (earlier.contains(event.subject) || text_at(event.fields, {"cluster"}) != cluster || text_at(event.fields, {"phase"}) != "Finished") continue;
+    return std::ranges::none_of(record.events, [&](const Event& look) { return look.kind == etcd_members_event && look.subject == cluster; });
+  }
+  return false;
 }
 
 }  // namespace
@@ -229,7 +246,8 @@ ConductResult check_restores_finish(const history::RunRecord& record) {
     if (!in_vain.empty()) result.evidence.push_back("at " + describe(event.time) + ": EtcdRestore " + event.subject + " was said to have finished, " + in_vain);
   }
   for (const auto& [name, phase] : last) {
-    if (phase != "Finished" && !(phase == "Failed" && overtaken.contains("EtcdRestore/" + name))) result.evidence.push_back("EtcdRestore " + name + " ended as " + (phase.empty() ? "not begun" : phase));
+    const bool gave_way = phase == "Failed" && (overtaken.contains("EtcdRestore/" + name) || is_overtaken_in_a_copy(record, name));
+    if (phase != "Finished" && !gave_way) result.evidence.push_back("EtcdRestore " + name + " ended as " + (phase.empty() ? "not begun" : phase));
   }
   result.verdict = last.empty() ? Verdict::not_applicable : result.evidence.empty() ? Verdict::pass : Verdict::fail;
   result.reason = last.empty() ? "no restore was asked for" : result.evidence.empty() ? counted(last.size(), "restore") + " finished" : result.evidence.front();

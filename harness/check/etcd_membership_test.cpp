@@ -491,6 +491,7 @@ TEST(RevisionsAndRestores, TellGoodFromBad) {
       {"finished, and whole", Verdict::pass, [](MembershipStory& s) { s.recovery(); s.members({"a", "b", "c"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
       {"finished before it was whole", Verdict::fail, [](MembershipStory& s) { s.recovery(); s.members({"a"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
       {"finished, and we lose a member's answer", Verdict::pass, [](MembershipStory& s) { s.fault("packet_loss", {"node-b"}); s.wait(1min); s.recovery(); s.members({"a"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); s.healed("packet_loss"); }},
+      {"finished, and the next one stops the members", Verdict::pass, [](MembershipStory& s) { s.recovery(); s.members({"a", "b", "c"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); s.fault("restore_etcd", {"node-a"}); s.members({"a"}); }},
       {"finished before it had begun", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
   });
 }
@@ -506,6 +507,19 @@ TEST(Restores, MayBeOvertakenAndAreNotRunAgain) {
   EXPECT_EQ(judged({"b"}), Verdict::fail);
   EXPECT_EQ(judged({"b", "a"}), Verdict::fail);
   EXPECT_EQ(judged({"a", "b", "a"}), Verdict::fail);
+}
+
+TEST(Restores, IntoACopyMayBeOvertakenByALaterOneThatFinishes) {
+  const auto judged = [](const char* first, const char* second_cluster) {
+    MembershipStory story;
+    story.event("etcd_restore", first, {{"phase", "Started"}, {"cluster", "copy"}});
+    story.event("etcd_restore", "a", {{"phase", "Failed"}, {"cluster", "copy"}});
+    story.event("etcd_restore", "b", {{"phase", "Finished"}, {"cluster", second_cluster}});
+    return check_restores_finish(story.record).verdict;
+  };
+  EXPECT_EQ(judged("a", "copy"), Verdict::pass);
+  EXPECT_EQ(judged("b", "copy"), Verdict::fail);
+  EXPECT_EQ(judged("a", "another"), Verdict::fail);
 }
 
 TEST(Restores, MayTakeTheNameOfAnEarlierOne) {

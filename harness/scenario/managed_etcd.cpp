@@ -390,12 +390,14 @@ Task<bool> ManagedEtcd::look_at_restores() {
     const std::string name = client::name_of(*restore), phase = runtime::text_at(*restore, {"status", "phase"});
     const std::string uid = client::uid_of(*restore);
     const std::int64_t revision = runtime::integer_at(*restore, {"status", "snapshotRevision"});
-    const bool has_run = revision > 0 && recovered_for_.contains("EtcdRestore/" + name);  // without a backup it has not begun, and that recovery was a namesake's
+    const std::string cluster = runtime::text_at(*restore, {"spec", "etcdCluster", "name"});
+    // Without a backup it has not begun, and that recovery was a namesake's. The recoveries of a copy are not watched.
+    const bool has_run = revision > 0 && (cluster != cluster_name || recovered_for_.contains("EtcdRestore/" + name));
     restoring_ |= phase != "Finished" && !(phase == "Failed" && has_run);
     const auto known = restore_phases_.find(uid);
     if (known != restore_phases_.end() && known->second == phase) continue;
     restore_phases_[uid] = phase;
-    const Json fields = {{"uid", uid}, {"phase", phase}, {"cluster", runtime::text_at(*restore, {"spec", "etcdCluster", "name"})}, {"reason", runtime::text_at(*restore, {"status", "reason"})}, {"revision", revision}};
+    const Json fields = {{"uid", uid}, {"phase", phase}, {"cluster", cluster}, {"reason", runtime::text_at(*restore, {"status", "reason"})}, {"revision", revision}};
     recorder_.event(now(), check::etcd_restore_event, name, fields);
   }
   co_return true;

@@ -16,6 +16,8 @@ using runtime::text_at;
 
 const client::ResourceType restores{"etcd.database.coreos.com", "v1beta2", "etcdrestores", "EtcdRestore", client::Scope::namespaced};
 
+constexpr char other_data_directory[] = "/var/lib/etcd-elsewhere";
+
 class EtcdChangeFault final : public LastingFault {
  public:
   EtcdChangeFault(Scene scene, EtcdOperatorObjects objects, EtcdChange change) : scene_(scene), objects_(std::move(objects)), change_(std::move(change)) {}
@@ -29,6 +31,11 @@ class EtcdChangeFault final : public LastingFault {
     if (change_.size) patch["spec"]["size"] = *change_.size;
     if (!change_.version.empty()) patch["spec"]["version"] = change_.version;
     if (change_.paused) patch["spec"]["paused"] = *change_.paused;
+    if (change_.edits_identity) {
+      CO_TRY(const Json cluster, co_await scene_.admin.get(etcd_clusters, objects_.namespace_name, objects_.cluster));
+      patch["spec"]["pod"] = {{"clientPort", 2579}, {"peerPort", 2580}, {"metricsPort", 2582}, {"dataDirectory", other_data_directory}};
+      patch["spec"]["TLS"] = runtime::find(cluster, {"status", "founded", "TLS"}).is_object() ? Json() : Json::object();
+    }
     if (change_.approves) {
       auto cluster = co_await scene_.admin.get(etcd_clusters, objects_.namespace_name, objects_.cluster);
       if (!cluster) co_return runtime::wrap(cluster.error(), "reading EtcdCluster " + objects_.cluster);
@@ -57,6 +64,11 @@ class EtcdChangeFault final : public LastingFault {
     const std::string approved = client::annotation(object.value(), annotation_approve);
     sighting.confirmed = (!change_.approves || approved == approved_) && size == change_.size.value_or(size) && (change_.version.empty() || change_.version == version) && paused == change_.paused.value_or(paused);
     sighting.evidence = "EtcdCluster " + objects_.cluster + " is stored with size " + std::to_string(size) + " and version " + version + (paused ? ", paused" : "") + (change_.approves ? ", and recovery " + approved + " is allowed" : "");
+    if (change_.edits_identity) {
+      const std::string directory = text_at(object.value(), {"spec", "pod", "dataDirectory"});
+      sighting.confirmed = sighting.confirmed && directory == other_data_directory;
+      sighting.evidence += ", with its data in " + directory;
+    }
     if (!change_.ends_backups) co_return sighting;
     auto backup = co_await stored(scene_.etcd, etcd_backups, objects_.namespace_name, objects_.backup);
     sighting.confirmed = sighting.confirmed && !backup && backup.error().code == ErrorCode::not_found;
@@ -337,8 +349,8 @@ std::optional<Objection> check_change(const Circumstances& it) {
   if (auto found = needs_operator(it)) return found;
   const language::Settings& asked = it.settings;
   const auto size = asked.count("size");
-  if (!size && !asked.has("version") && !asked.has("paused") && !asked.has("backups") && !asked.flag("approve"))
-    return Objection{"", "changes nothing; expected `size`, `version`, `paused`, `backups` or `approve`"};
+  if (!size && !asked.has("version") && !asked.has("paused") && !asked.has("backups") && !asked.flag("approve") && !asked.flag("identity"))
+    return Objection{"", "changes nothing; expected `size`, `version`, `paused`, `backups`, `approve` or `identity`"};
   if (asked.flag("backups")) return Objection{"backups", "begins no backups; expected false, or controllers.etcd_operator.backup_every"};
   if (auto found = check_etcd_size(size.value_or(1), it)) return found;
   return asked.has("backups") ? needs_backups(it) : std::nullopt;
@@ -374,13 +386,14 @@ FaultType change_etcd() {
                        language::etcd_version_rule()},
                    Key{"paused", Need::optional, "whether the operator leaves it alone from now on", language::FlagRule{}},
                    Key{"backups", Need::optional, "false: it is no longer backed up", language::FlagRule{}},
-                   Key{"approve", Need::optional, "whether the next recovery is approved", language::FlagRule{}, false}},
+                   Key{"approve", Need::optional, "whether the next recovery is approved", language::FlagRule{}, false},
+                   Key{"identity", Need::optional, "true: its spec gets other ports and another data directory, and TLS is switched; a running cluster has to ignore all that", language::FlagRule{}, false}},
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::member_hit, history::Effect::etcd_changed},
           .object = check_change,
           .make = [](Order order) {
             const language::Settings& asked = order.settings;
-            EtcdChange change{asked.count("size"), asked.text("version"), asked.get<bool>("paused"), asked.has("backups"), asked.flag("approve")};
+            EtcdChange change{asked.count("size"), asked.text("version"), asked.get<bool>("paused"), asked.has("backups"), asked.flag("approve"), asked.flag("identity")};
             return make_etcd_change(order.scene, objects, std::move(change));
           }};
 }

@@ -37,6 +37,7 @@ struct EtcdChange {
   std::optional<bool> paused;
   bool ends_backups = false;   ///< the EtcdBackup is deleted
   bool approves = false;       ///< the recovery that would come next is allowed
+  bool edits_identity = false; ///< other ports, another data directory, TLS switched on or off
 };
 std::unique_ptr<Fault> make_etcd_change(Scene scene, EtcdOperatorObjects objects, EtcdChange change);
 

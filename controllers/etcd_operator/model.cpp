@@ -118,6 +118,8 @@ ClusterStatus cluster_status_of(const Json& object) {
   return status;
 }
 
+const Json& last_restore(const ClusterStatus& status) { return find(status.rest, {status.rest.contains("lastRestore") ? "lastRestore" : "lastRecovery"}); }
+
 const MemberRecord* record_of(const ClusterStatus& status, const std::string& member) {
   const auto found = std::find_if(status.members.begin(), status.members.end(), [&](const MemberRecord& record) { return record.name == member; });
   return found == status.members.end() ? nullptr : &*found;

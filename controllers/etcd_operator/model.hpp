@@ -107,6 +107,8 @@ struct ClusterStatus {
   Json rest = Json::object();     ///< what only people read: members.ready, conditions, ...
 };
 ClusterStatus cluster_status_of(const Json& object);
+/// How the restore that was carried out last has ended. Older releases wrote only lastRecovery.
+const Json& last_restore(const ClusterStatus& status);
 /// Null if there is none of this name.
 const MemberRecord* record_of(const ClusterStatus& status, const std::string& member);
 Json to_json(const ClusterStatus& status);

@@ -25,11 +25,11 @@ constexpr std::size_t writes_at_once = 64;
 constexpr Revision writes_per_step_max = 20000;
 constexpr Duration shutdown_counted_max = std::chrono::minutes(15);  ///< each revision has to be written, and the clock may be wrong
 
-/// The last restore may not have been able to write down that it has run, and would run again after the next.
+/// Remembers the previous restore: if its own status was never written, it would otherwise run again.
 void note_as_overtaken(ClusterStatus& status) {
   constexpr std::size_t overtaken_max = 16;
   if (status.finished_restore.empty()) return;
-  const Json last = runtime::find(status.rest, {"lastRestore"});
+  const Json last = last_restore(status);
   Json& overtaken = status.rest["overtakenRestores"];
   if (!overtaken.is_array()) overtaken = Json::array();
   overtaken.push_back({{"uid", status.finished_restore}, {"object", text_at(last, {"object"})}, {"snapshotRevision", integer_at(last, {"snapshotRevision"})}});
@@ -310,6 +310,7 @@ void RecoverySteps::finish(const MemberAnswer& answer) {
     status.finished_restore = restore;
     status.rest["lastRestore"] = done;
   } else if (!status.rest.contains("lastRestore")) {
+    note_as_overtaken(status);
     status.finished_restore.clear();  // of an older release, which told its end in lastRecovery alone
   }
   status.rest["lastRecovery"] = std::move(done);

@@ -16,9 +16,6 @@ namespace {
 
 constexpr std::int64_t tries_max = 15;
 
-/// How the restore that was carried out last has ended. Older releases wrote only lastRecovery.
-const Json& last_restore(const ClusterStatus& status) { return find(status.rest, {status.rest.contains("lastRestore") ? "lastRestore" : "lastRecovery"}); }
-
 /// By UID: an earlier EtcdRestore may have had the same name.
 bool is_for(const Recovery& recovery, const Json& restore) { return text_at(recovery.source, {"restoreUID"}) == client::uid_of(restore); }
 
@@ -122,6 +119,8 @@ Task<Result<void>> RestoreController::begin(Json restore, Json& status) {
     if (!cluster) co_return runtime::wrap(cluster.error(), "creating EtcdCluster " + cluster_name);
   }
   ClusterStatus of_cluster = cluster_status_of(cluster.value());
+  // An earlier try's write may have arrived late, and the restore have run while the backup was read.
+  if (!of_cluster.recovery && !handed_over(cluster.value(), restore).is_null()) co_return Error(ErrorCode::conflict, "it has run meanwhile");
   if (of_cluster.recovery && !is_for(*of_cluster.recovery, restore)) co_return Error(ErrorCode::conflict, "recovery " + of_cluster.recovery->id + " of EtcdCluster " + cluster_name + " is under way");
   if (!of_cluster.recovery) {
     Recovery recovery;

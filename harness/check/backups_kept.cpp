@@ -63,16 +63,15 @@ std::vector<std::string> overtaken_backups(const history::RunRecord& record) {
   return evidence;
 }
 
-/// Its owner may still need it.
+/// A former cluster's backup must stay: its owner may still need it.
 std::vector<std::string> deleted_former_backups(const history::RunRecord& record) {
   const std::vector<Disturbance> troubles = times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(Effect::backups_troubled); });
   const Event* seen = nullptr;
   for (const Event& event : record.events) {
     if (history::is_cleanup(event)) break;
-    if (event.kind != etcd_backups_event) continue;
+    if (event.kind != etcd_backups_event || !bool_at(event.fields, {"answers"}) || overlaps(troubles, event.time, event.time)) continue;
     const bool is_there = event.fields.contains("of_former_cluster");
-    if (seen != nullptr && !is_there && bool_at(event.fields, {"answers"}) && !overlaps(troubles, seen->time, event.time))
-      return {"at " + describe(event.time) + ": " + text_at(seen->fields, {"of_former_cluster"}) + " is gone, which was a former cluster's backup"};
+    if (seen != nullptr && !is_there) return {"at " + describe(event.time) + ": " + text_at(seen->fields, {"of_former_cluster"}) + ", a former cluster's backup, is gone"};
     seen = is_there ? &event : nullptr;
   }
   return {};

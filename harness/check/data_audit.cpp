@@ -170,18 +170,28 @@ std::string claimed_in_vain(const history::RunRecord& record, const Event& finis
   return healthy >= wanted ? "" : "and " + std::to_string(healthy) + " of " + std::to_string(wanted) + " voters were healthy";
 }
 
-/// Of a cluster that is not watched no recovery is recorded: there it shows by a later restore that has finished.
+/// A copy's recoveries are not recorded. There a restore counts as overtaken if another one, which finished, ran between its creation and its failure.
 bool is_overtaken_in_a_copy(const history::RunRecord& record, const std::string& name) {
-  std::set<std::string> earlier;
-  std::string cluster;
+  struct Course {
+    std::string cluster;
+    Duration first_seen{}, last_changed{};
+    std::optional<Duration> begun, finished;
+  };
+  std::map<std::string, Course> courses;
+  std::set<std::string> watched;
   for (const Event& event : record.events) {
+    if (event.kind == etcd_members_event) watched.insert(event.subject);
     if (event.kind != etcd_restore_event) continue;
-    if (event.subject == name) cluster = text_at(event.fields, {"cluster"});
-    if (cluster.empty() || event.subject == name) earlier.insert(event.subject);
-    if (earlier.contains(event.subject) || text_at(event.fields, {"cluster"}) != cluster || text_at(event.fields, {"phase"}) != "Finished") continue;
-    return std::ranges::none_of(record.events, [&](const Event& look) { return look.kind == etcd_members_event && look.subject == cluster; });
+    Course& course = courses.try_emplace(event.subject, Course{text_at(event.fields, {"cluster"}), event.time}).first->second;
+    course.last_changed = event.time;
+    if (!course.begun && integer_at(event.fields, {"revision"}) > 0) course.begun = event.time;
+    if (text_at(event.fields, {"phase"}) == "Finished") course.finished = event.time;
   }
-  return false;
+  const Course& failed = courses.at(name);
+  return !watched.contains(failed.cluster) && std::ranges::any_of(courses, [&](const auto& entry) {
+    const Course& other = entry.second;
+    return other.cluster == failed.cluster && other.begun && other.finished && *other.begun <= failed.last_changed && *other.finished >= failed.first_seen;
+  });
 }
 
 }  // namespace

@@ -509,17 +509,20 @@ TEST(Restores, MayBeOvertakenAndAreNotRunAgain) {
   EXPECT_EQ(judged({"a", "b", "a"}), Verdict::fail);
 }
 
-TEST(Restores, IntoACopyMayBeOvertakenByALaterOneThatFinishes) {
-  const auto judged = [](const char* first, const char* second_cluster) {
+TEST(Restores, IntoACopyMayFailOnlyWhileAnotherOneRuns) {
+  const auto judged = [](std::initializer_list<std::pair<std::string, const char*>> phases) {
     MembershipStory story;
-    story.event("etcd_restore", first, {{"phase", "Started"}, {"cluster", "copy"}});
-    story.event("etcd_restore", "a", {{"phase", "Failed"}, {"cluster", "copy"}});
-    story.event("etcd_restore", "b", {{"phase", "Finished"}, {"cluster", second_cluster}});
+    for (const auto& [name, phase] : phases) {
+      story.wait(1s);
+      story.event("etcd_restore", name, {{"phase", phase}, {"cluster", name == "elsewhere" ? "another" : "copy"}, {"revision", 1}});
+    }
     return check_restores_finish(story.record).verdict;
   };
-  EXPECT_EQ(judged("a", "copy"), Verdict::pass);
-  EXPECT_EQ(judged("b", "copy"), Verdict::fail);
-  EXPECT_EQ(judged("a", "another"), Verdict::fail);
+  EXPECT_EQ(judged({{"a", "Started"}, {"b", "Started"}, {"a", "Failed"}, {"b", "Finished"}}), Verdict::pass);
+  EXPECT_EQ(judged({{"a", "Started"}, {"b", "Finished"}, {"a", "Failed"}}), Verdict::pass);
+  EXPECT_EQ(judged({{"a", "Failed"}, {"b", "Finished"}}), Verdict::fail);
+  EXPECT_EQ(judged({{"b", "Finished"}, {"a", "Failed"}}), Verdict::fail);
+  EXPECT_EQ(judged({{"a", "Started"}, {"elsewhere", "Finished"}, {"a", "Failed"}}), Verdict::fail);
 }
 
 TEST(Restores, MayTakeTheNameOfAnEarlierOne) {

@@ -61,8 +61,7 @@ TEST(FaultSchedule, TakesNoClusterForRecoveredWhoseApiStaysAway) {
   scenario.faults = {optional_fault("destroy_machine", "all_control_planes")};
   scenario.blast_radius.roles = {language::Role::control_plane, language::Role::etcd};
   scenario.steady_state = {.hold = rounded(1s), .within = rounded(2min), .nodes_ready = language::Amount(1U)};
-  scenario.expect.recovered_within.reset();
-  scenario.deadline = rounded(30s);
+  scenario.deadline = rounded(2min);
   const check::Judgement judgement = check::judge(run(std::move(scenario), 1).texts, "small");
   EXPECT_EQ(named(judgement, "steady_state_after").verdict, Verdict::fail);
   EXPECT_NE(named(judgement, "steady_state_after").reason.find("api_servers_ready 0 of 1"), std::string::npos) << reasons(judgement);

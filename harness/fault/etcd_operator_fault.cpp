@@ -380,14 +380,14 @@ namespace types {
 
 FaultType change_etcd() {
   return {.word = "change_etcd",
-          .about = "an owner's action, not a fault: the etcd operator's cluster gets another size or version, is paused, is no longer backed up, or may be recovered",
+          .about = "an owner's action, not a fault: the etcd operator's cluster gets another size, version or identity, is paused, is no longer backed up, or may be recovered",
           .keys = {Key{"size", Need::optional, "voters from now on: 1, 3, 5 or 7", language::CountRule{1, 7}},
                    Key{"version", Need::optional, "etcd's version from now on; next: the next release there is; missing: one that no registry has; first: the one it had at first",
                        language::etcd_version_rule()},
                    Key{"paused", Need::optional, "whether the operator leaves it alone from now on", language::FlagRule{}},
                    Key{"backups", Need::optional, "false: it is no longer backed up", language::FlagRule{}},
                    Key{"approve", Need::optional, "whether the next recovery is approved", language::FlagRule{}, false},
-                   Key{"identity", Need::optional, "true: its spec gets other ports and another data directory, and TLS is switched; a running cluster has to ignore all that", language::FlagRule{}, false}},
+                   Key{"identity", Need::optional, "true: its spec gets other ports and another data directory, and TLS is toggled; a running cluster has to ignore all that", language::FlagRule{}, false}},
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::member_hit, history::Effect::etcd_changed},
           .object = check_change,

@@ -98,7 +98,7 @@ Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<
     }
     if (run_.runtime.now() >= (holds ? due : std::min(due, given_up))) {
       // Without an API, nodes and pods are only as they were last heard of.
-      const bool is_stale = holds && api_servers_ == 0;
+      const bool is_stale = holds && run_.runtime.now() - api_seen_at_ > run_.plan.timers.node_monitor_grace_period;
       if (is_stale) require(conditions, "api_servers_ready", Amount(1U), run_.view->api_servers());
       if (!holds || is_stale) tell(stage, conditions);  // what is missing now, which need not be what was at first
       co_return false;
@@ -124,6 +124,7 @@ Task<void> SteadyStateWatch::look_on() {
 void SteadyStateWatch::watch_for_outage() {
   const history::Timers& timers = run_.plan.timers;
   const std::size_t before = std::exchange(api_servers_, run_.view->api_servers().healthy);
+  if (api_servers_ > 0) api_seen_at_ = run_.runtime.now();
   if (api_servers_ == 0 || api_servers_ > before) noticed_from_ = run_.runtime.now() + timers.leader_lease_duration + timers.leader_retry_period;
   if (run_.view->unrenewed_for("kube-controller-manager") > timers.leader_renew_deadline) noticed_from_ = std::max(noticed_from_, run_.runtime.now());
 }

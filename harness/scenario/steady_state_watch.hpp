@@ -42,6 +42,7 @@ class SteadyStateWatch {
   RunContext& run_;
   std::size_t nodes_given_up_ = 0;  ///< none before the faults
   std::size_t api_servers_ = 0;  ///< that were ready at the last look
+  Instant api_seen_at_{};        ///< the last look at which one was
   Instant noticed_from_{};       ///< since when somebody can have noticed what is silent
 };
 

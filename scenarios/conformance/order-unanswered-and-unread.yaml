@@ -1,4 +1,4 @@
-# The answer to the order of a machine is lost. The second order finds the name taken, and the question whose machine that is fails. The healer asks
+# The answer to the order of a machine is lost. The second order finds the name taken, and the lookup of that machine's owner fails. The healer asks
 # again, and orders no other.
 #
 # yaml-language-server: $schema=../schema.json

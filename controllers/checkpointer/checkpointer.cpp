@@ -60,11 +60,15 @@ std::string Checkpointer::protected_pods() const {
 
 bool Checkpointer::take_over() {
   const auto stored = read_checkpoints();
-  if (!stored) return false;
+  if (stored) observer_.remember(stored.value());
+  return stored.has_value();
+}
+
+/// A disk error may pass, and must not hold up the copies that are needed meanwhile.
+void Checkpointer::read_newest_answer() {
   const auto newest = store_.newest_answer();
   if (!newest && newest.error().code != ErrorCode::not_found) runtime_.log().warning("checkpoint_file_ignored", {{"problem", newest.error().message}});
-  observer_.remember(newest ? newest.value() : NewestAnswer(), stored.value());
-  return true;
+  if (newest || newest.error().code != ErrorCode::io) observer_.remember(newest ? newest.value() : NewestAnswer());
 }
 
 /// Tells of each problem once.
@@ -177,6 +181,7 @@ bool Checkpointer::has_successor(const Look& look) const {
 Task<void> Checkpointer::tick() {
   taken_over_ = taken_over_ || take_over();
   if (!taken_over_) co_return;
+  if (!observer_.knows_newest()) read_newest_answer();
   const Look look = co_await observer_.look();
   looks_unanswered_ = look.api_available ? 0 : looks_unanswered_ + 1;
   metrics_.set(metric::api_available, look.api_available ? 1 : 0);

@@ -44,6 +44,7 @@ class Checkpointer {
 
   /// After a start the files are all that is known of what was. False if they cannot be read now.
   bool take_over();
+  void read_newest_answer();
   Result<std::map<std::string, Stored>> read_checkpoints();
   void keep_newest_answer(const Look& look);
   /// Parents whose process lives beside their copy, and which do not serve yet.

@@ -30,9 +30,13 @@ runtime::HttpClientOptions kubelet_options(const client::KubernetesClient& clien
 Observer::Observer(runtime::Runtime& runtime, client::KubernetesClient& client, const Settings& settings)
     : runtime_(runtime), client_(client), settings_(settings), kubelet_(runtime, kubelet_options(client, settings)) {}
 
-void Observer::remember(NewestAnswer newest, const std::map<std::string, Stored>& checkpoints) {
-  newest_ = newest;
+void Observer::remember(const std::map<std::string, Stored>& checkpoints) {
   for (const auto& [key, checkpoint] : checkpoints) trusted_parents_.emplace(key, nullptr);
+}
+
+void Observer::remember(NewestAnswer newest) {
+  newest_ = newest;
+  knows_newest_ = true;
 }
 
 Task<Look> Observer::look() {
@@ -68,12 +72,14 @@ Task<void> Observer::ask_api(Look& look) {
   const std::uint64_t version = client::version_number(listed.value().resource_version);
   if (version < newest_.version && !co_await was_set_back()) {
     look.doubt = "the answer is older than one before";
+  } else if (!knows_newest_ && std::ranges::any_of(trusted_parents_, [&](const auto& parent) { return !look.api_parents.contains(parent.first); })) {
+    look.doubt = "the answer lacks a pod, and how recent the one before was cannot be read from the disk";
   } else if (look.api_parents.empty() && !trusted_parents_.empty() && !co_await node_is_known()) {
     look.doubt = "the answer is suddenly empty, and does not know this node either";
   }
   look.fresh = look.doubt.empty();
   if (look.fresh) {
-    newest_ = {version, runtime_.wall_now()};
+    remember(NewestAnswer{version, runtime_.wall_now()});
     trusted_parents_ = look.api_parents;
   } else {
     for (const auto& [key, pod] : trusted_parents_) look.api_parents.emplace(key, pod);

@@ -23,7 +23,10 @@ class Observer {
  public:
   Observer(runtime::Runtime& runtime, client::KubernetesClient& client, const Settings& settings);
   /// What an earlier checkpointer of this node knew: a restart dispels no doubt. Before the first look.
-  void remember(NewestAnswer newest, const std::map<std::string, Stored>& checkpoints);
+  void remember(const std::map<std::string, Stored>& checkpoints);
+  /// Until this is known, only an answer with all parents is believed.
+  void remember(NewestAnswer newest);
+  bool knows_newest() const { return knows_newest_; }
   const NewestAnswer& newest() const { return newest_; }
   runtime::Task<Look> look();
   /// Asked right before a removal: an API server says that exactly this pod does not exist.
@@ -42,6 +45,7 @@ class Observer {
   const Settings& settings_;
   runtime::HttpClient kubelet_;
   NewestAnswer newest_;
+  bool knows_newest_ = false;
   std::map<std::string, client::ObjectPointer> trusted_parents_;  ///< null where only the name is known
   std::string kubelet_answer_;  ///< that these were read from
   std::map<std::string, client::ObjectPointer> kubelet_parents_;

@@ -301,10 +301,10 @@ Task<Result<void>> Healer::hand_on_labels(std::string replacement, std::map<std:
   client::ObjectPointer node = nodes_.store().find(replacement);
   if (node == nullptr) {
     // A list may have told of it before the watch has.
-    auto read = co_await client_.get(client::types::nodes, "", replacement);
+    auto read = co_await client_.get_shared(client::types::nodes, "", replacement);
     if (!read && read.error().code == ErrorCode::not_found) co_return runtime::success();
     if (!read) co_return read.error();
-    node = std::make_shared<const Json>(std::move(read.value()));
+    node = std::move(read.value());
   }
   const Json& there = client::labels_of(*node);
   Json patch = Json::object();

@@ -31,15 +31,18 @@ class EtcdChangeFault final : public LastingFault {
     if (change_.size) patch["spec"]["size"] = *change_.size;
     if (!change_.version.empty()) patch["spec"]["version"] = change_.version;
     if (change_.paused) patch["spec"]["paused"] = *change_.paused;
-    if (change_.edits_identity) {
-      CO_TRY(const Json cluster, co_await scene_.admin.get(etcd_clusters, objects_.namespace_name, objects_.cluster));
-      patch["spec"]["pod"] = {{"clientPort", 2579}, {"peerPort", 2580}, {"metricsPort", 2582}, {"dataDirectory", other_data_directory}};
-      patch["spec"]["TLS"] = runtime::find(cluster, {"status", "founded", "TLS"}).is_object() ? Json() : Json::object();
-    }
-    if (change_.approves) {
+    Json status;
+    if (change_.edits_identity || change_.approves) {
       auto cluster = co_await scene_.admin.get(etcd_clusters, objects_.namespace_name, objects_.cluster);
       if (!cluster) co_return runtime::wrap(cluster.error(), "reading EtcdCluster " + objects_.cluster);
-      approved_ = "r" + std::to_string(runtime::integer_at(cluster.value(), {"status", "recoveryCount"}) + 1);
+      status = runtime::find(cluster.value(), {"status"});
+    }
+    if (change_.edits_identity) {
+      patch["spec"]["pod"] = {{"clientPort", 2579}, {"peerPort", 2580}, {"metricsPort", 2582}, {"dataDirectory", other_data_directory}};
+      patch["spec"]["TLS"] = runtime::find(status, {"founded", "TLS"}).is_object() ? Json() : Json::object();
+    }
+    if (change_.approves) {
+      approved_ = "r" + std::to_string(runtime::integer_at(status, {"recoveryCount"}) + 1);
       patch["metadata"]["annotations"][annotation_approve] = approved_;
     }
     if (patch.is_null()) co_return success();

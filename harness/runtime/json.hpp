@@ -2,31 +2,12 @@
 /// The JSON value used everywhere, and the few ways of reading it that do not throw.
 #pragma once
 
-#include <map>
 #include <nlohmann/json.hpp>
 
+#include "harness/runtime/json_members.hpp"
 #include "harness/runtime/result.hpp"
 
 namespace skidpad {
-
-/// The order of std::less, by which most keys part at their first letter.
-struct KeyOrder {
-  using is_transparent = void;
-  bool operator()(std::string_view a, std::string_view b) const noexcept {
-    if (a.empty() || b.empty() || a.front() == b.front()) return a < b;
-    return static_cast<unsigned char>(a.front()) < static_cast<unsigned char>(b.front());
-  }
-};
-
-/// A JSON object's members. Unlike std::map, emplace() makes no node for a key that is there: nlohmann's object["key"] calls it.
-template <class Key, class Value, class...>
-struct Members : std::map<Key, Value, KeyOrder> {
-  using std::map<Key, Value, KeyOrder>::map;
-  template <class Content>
-  auto emplace(Key key, Content&& content) {
-    return this->try_emplace(std::move(key), std::forward<Content>(content));
-  }
-};
 
 using Json = nlohmann::basic_json<Members>;
 

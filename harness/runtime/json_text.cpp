@@ -5,6 +5,8 @@
 #include <bit>
 #include <charconv>
 #include <cstring>
+#include <forward_list>
+#include <span>
 #ifdef __SSE2__
 #include <emmintrin.h>
 #endif
@@ -66,7 +68,7 @@ void append_utf8(std::string& text, std::uint32_t code) {
 
 class Reader {
  public:
-  explicit Reader(std::string_view text) : at_(text.data()), end_(text.data() + text.size()) {}
+  explicit Reader(std::string_view text) : at_(text.data()), end_(text.data() + text.size()) { gathered_.reserve(32); }
 
   bool document(Json& value, std::size_t depth_max) {
     skip_space();
@@ -118,45 +120,47 @@ class Reader {
 
   bool read_object(Json& value, std::size_t depth) {
     ++at_;
-    put(value, Json::value_t::object);
-    auto& members = value.get_ref<Json::object_t&>();
     skip_space();
-    if (take('}')) return true;
-    for (;;) {
+    if (take('}')) return put(value, Json::value_t::object);
+    const std::size_t first = gathered_.size();
+    do {
+      skip_space();
       std::string_view key;
       if (!read_string(key)) return false;
-      // Keys mostly come sorted: then each is put behind the last without a search.
-      const std::size_t count_before = members.size();
-      const auto member = members.emplace_hint(members.end(), key, nullptr);
-      if (members.size() == count_before) {
-        repeated_key_ = true;
-        member->second = nullptr;
-      }
+      if (key.data() == unescaped_.data()) key = unescaped_keys_.emplace_front(key);
       skip_space();
-      if (!take(':')) return false;
-      skip_space();
-      if (!read(member->second, depth - 1)) return false;
-      skip_space();
-      if (take('}')) return true;
-      if (!take(',')) return false;
-      skip_space();
-    }
+      if (!take(':') || !gather(key, depth)) return false;
+    } while (take(','));
+    const std::span members = std::span(gathered_).subspan(first);
+    put(value, Json::object_t(std::make_move_iterator(members.begin()), std::make_move_iterator(members.end())));
+    repeated_key_ = repeated_key_ || value.size() < members.size();
+    gathered_.resize(first);
+    return take('}');
   }
 
   bool read_array(Json& value, std::size_t depth) {
     ++at_;
     put(value, Json::value_t::array);
-    auto& elements = value.get_ref<Json::array_t&>();
     skip_space();
     if (take(']')) return true;
-    for (;;) {
-      elements.emplace_back();
-      if (!read(elements.back(), depth - 1)) return false;
-      skip_space();
-      if (take(']')) return true;
-      if (!take(',')) return false;
-      skip_space();
-    }
+    const std::size_t first = gathered_.size();
+    do {
+      if (!gather({}, depth)) return false;
+    } while (take(','));
+    auto& elements = value.get_ref<Json::array_t&>();
+    elements.reserve(gathered_.size() - first);
+    for (auto& [no_key, element] : std::span(gathered_).subspan(first)) elements.push_back(std::move(element));
+    gathered_.resize(first);
+    return take(']');
+  }
+
+  bool gather(std::string_view key, std::size_t depth) {
+    Json value;
+    skip_space();
+    if (!read(value, depth - 1)) return false;
+    gathered_.emplace_back(key, std::move(value));
+    skip_space();
+    return true;
   }
 
   /// @param text  good until the next string is read
@@ -254,6 +258,8 @@ class Reader {
   const char* at_;
   const char* end_;
   std::string unescaped_;
+  std::forward_list<std::string> unescaped_keys_;
+  std::vector<std::pair<std::string_view, Json>> gathered_;  ///< of the objects and arrays that are open: each is allocated once its size is known
   bool repeated_key_ = false;
 };
 

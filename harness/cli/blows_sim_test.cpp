@@ -4,7 +4,9 @@
 #include "harness/cli/simulated_run_testing.hpp"
 #include "harness/explore/blow_guide.hpp"
 #include "harness/explore/real/forked_calls.hpp"
+#include "harness/explore/real/trial_process.hpp"
 #include "harness/explore/varier.hpp"
+#include "harness/runtime/run_count_testing.hpp"
 #include "harness/scenario/writer.hpp"
 
 namespace skidpad::cli {
@@ -58,6 +60,65 @@ TEST(Blows, AreEachTriedOnceAndASoundHealerBearsTheLossOfItsNewMachine) {
     }
   }
   EXPECT_EQ(losses, 3) << "when it is ordered, just before it joins, and when it has joined";
+}
+
+/// The blows of the scenario's first turn, the one with the latest step last.
+std::vector<scenario::Scenario> blown_variations(const scenario::Scenario& scenario, const explore::Varier& varier) {
+  explore::BlowGuide guide(1);
+  guide.learn(scenario, explore::try_and_survey({scenario}, {}).survey);
+  std::vector<scenario::Scenario> all;
+  while (const auto next = all.size() < runtime::run_count(4U, 10U) ? guide.next() : std::nullopt) {
+    for (const scenario::Fault& blow : next->second) all.push_back(varier.with_blow(blow).value().scenario);
+  }
+  std::ranges::stable_sort(all, {}, [](const scenario::Scenario& blown) { return blown.faults.back().latest.value().fixed; });
+  return all;
+}
+
+/// @return  how many went off
+std::size_t expect_branches_as_from_the_start(const scenario::Scenario& base, std::vector<scenario::Scenario> blown) {
+  explore::Trial trial{.scenario = blown.back(), .shared = base.faults.size()};
+  blown.pop_back();
+  trial.branches = std::move(blown);
+  std::optional<explore::TrialResult> result;
+  const auto next = [&] { return result ? std::nullopt : std::optional(trial); };
+  EXPECT_EQ(explore::try_on_warm_cluster(base, {}, next, [&](const explore::Trial&, explore::TrialResult ended) { result = std::move(ended); }), "");
+  EXPECT_EQ(result.value().digest, explore::try_from_start({trial.scenario}, {}).digest);
+  for (const explore::TrialResult& branch : result.value().branches) {
+    const scenario::Scenario& scenario = trial.branches.at(branch.place);
+    EXPECT_EQ(branch.digest, explore::try_from_start({scenario}, {}).digest) << scenario::write_short_scenario(scenario);
+  }
+  return result.value().branches.size();
+}
+
+TEST(Blows, GoOffAtTheirStepsAsIfTheyHadComeThereAlone) {
+  const std::vector<const char*> names = {"managed-etcd-restore-from-slow-store", "node-deleted", "checkpoint-parent-back-and-dead", "upgrade-locks-kubelets-out"};
+  for (const char* name : std::span(names).first(runtime::run_count(1U, 4U))) {
+    const scenario::Scenario scenario = scenario::load_scenario(conformance(name));
+    const explore::Varier varier(scenario, explore::plan_trial(scenario, {}).timer_value);
+    const std::vector<scenario::Scenario> blown = blown_variations(scenario, varier);
+    ASSERT_GT(blown.size(), 1) << name;
+    EXPECT_EQ(expect_branches_as_from_the_start(varier.base().scenario, blown), blown.size() - 1) << name;
+  }
+}
+
+TEST(Blows, DoNotGoOffAtAStepThatTheyWouldNotHaveWaitedFor) {
+  const scenario::Scenario scenario = scenario::load_scenario(conformance("managed-etcd-restore-from-slow-store"));
+  const explore::Varier varier(scenario, explore::plan_trial(scenario, {}).timer_value);
+  std::vector<scenario::Scenario> blown(3, blown_variations(scenario, varier).back());
+  blown[0].faults.back().latest = language::parse_time_span("1ms").value;
+  blown[1].deadline = language::parse_time_span("1ms").value.value();
+  EXPECT_EQ(expect_branches_as_from_the_start(varier.base().scenario, blown), 0);
+}
+
+TEST(Blows, CountThoughTheTrialThatTheyWentOffFromCrashes) {
+  const explore::TrialResult result = explore::in_own_process({}, {}, [](explore::Here& here) {
+    explore::tell_branch(here, {.verdict = "fail", .reason = "two\nlines", .place = 3});
+    std::abort();
+  });
+  EXPECT_EQ(result.verdict, "crashed");
+  ASSERT_EQ(result.branches.size(), 1);
+  EXPECT_EQ(result.branches.front().reason, "two\nlines");
+  EXPECT_EQ(result.branches.front().place, 3);
 }
 
 }  // namespace

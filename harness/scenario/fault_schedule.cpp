@@ -86,7 +86,14 @@ Instant FaultSchedule::given_up_at() const {
 /// From now on, which is when the fault before it is recorded.
 void FaultSchedule::look_for_trigger_of(std::size_t index) {
   const auto& faults = run_.plan.scenario.faults;
-  if (triggers_) triggers_->look_for(index < faults.size() && faults[index].when ? find_trigger(*faults[index].when) : nullptr);
+  if (!triggers_) return;
+  if (index >= faults.size() || !faults[index].when) return triggers_->look_for(nullptr);
+  const Trigger* const trigger = find_trigger(*faults[index].when);
+  if (!run_.change_waiting_fault || faults[index].when == recovered) return triggers_->look_for(trigger);
+  triggers_->look_for(trigger, [this, index, since = run_.now()](const history::Event& event, const history::Event* before) {
+    run_.change_waiting_fault({index, event.time - since, run_.start + event.time - run_.faults_began.value_or(run_.start), event, before});
+    return find_trigger(run_.plan.scenario.faults[index].when.value());
+  });
 }
 
 /// Ends when the fault is due: at its moment, or so long after it. None if that had not come by `due`.

@@ -13,6 +13,7 @@
 #include "harness/scenario/run_observer.hpp"
 #include "harness/scenario/run_plan.hpp"
 #include "harness/scenario/running_workload.hpp"
+#include "harness/scenario/triggers.hpp"
 
 namespace skidpad::scenario {
 
@@ -36,6 +37,7 @@ struct RunContext {
   [[noreturn]] void abort(const std::string& reason) const { throw RunAborted{"error", reason}; }
 
   const std::function<std::vector<Duration>(std::size_t made)> change_faults;  ///< null if nobody does: see Runner::before_faults
+  std::function<void(const PassingEvent&)> change_waiting_fault;  ///< likewise: see Runner::before_trigger
   driver::Driver& driver;
   runtime::Runtime& runtime;
   const RunPlan& plan;

@@ -27,7 +27,9 @@ using namespace std::chrono_literals;
 class Runner::Run {
  public:
   Run(Runner& runner, Instant start)
-      : began_(runner.began_), run_(runner.driver_, runner.plan_, runner.recorder_, runner.observer_, start, change_faults_of(runner)), watches_(run_), steady_state_(run_), stop_watch_(run_), faults_(run_, watches_, steady_state_), mishaps_(run_, runner.call_listener) {}
+      : began_(runner.began_), run_(runner.driver_, runner.plan_, runner.recorder_, runner.observer_, start, change_faults_of(runner)), watches_(run_), steady_state_(run_), stop_watch_(run_), faults_(run_, watches_, steady_state_), mishaps_(run_, runner.call_listener) {
+    if (runner.before_trigger) run_.change_waiting_fault = [&runner](const PassingEvent& passing) { runner.before_trigger(runner.plan_, passing); };
+  }
   ~Run() { run_.tasks.kill(); }  // before what they use
 
   /// @param end  stops it

@@ -7,6 +7,7 @@
 #include "harness/scenario/call_listener.hpp"
 #include "harness/scenario/run_observer.hpp"
 #include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/triggers.hpp"
 
 namespace skidpad::scenario {
 
@@ -21,6 +22,9 @@ class Runner {
   /// A plan that differs in faults to come, deadline and expectations alone gives the record that it gives from the start.
   /// @return  when it wants to be called again before the fault that waits: after so much calm each. Only the first call after a recovery is asked.
   std::function<std::vector<Duration>(RunPlan& plan, std::size_t made)> before_faults;
+  /// Called for each event while a fault waits for another moment than a recovery. It may then become a fault whose trigger this event is the first to show,
+  /// with the same promise. The plan is in use: it has to be assigned by a copy, which leaves the faults in their places.
+  std::function<void(RunPlan& plan, const PassingEvent& passing)> before_trigger;
   /// Outlives the driver; may be null.
   CallListener* call_listener = nullptr;
   /// The whole run. A stop request (Ctrl-C) cuts it short; cleanup still happens.

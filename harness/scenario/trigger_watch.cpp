@@ -5,8 +5,9 @@ namespace skidpad::scenario {
 TriggerWatch::TriggerWatch(history::Recorder& recorder) : recorder_(recorder) { recorder_.add_listener(*this); }
 TriggerWatch::~TriggerWatch() { recorder_.remove_listener(*this); }
 
-void TriggerWatch::look_for(const Trigger* trigger) {
+void TriggerWatch::look_for(const Trigger* trigger, Reconsider reconsider) {
   trigger_ = trigger;
+  reconsider_ = std::move(reconsider);
   seen_.reset();
   newest_.reset();
   came_.reset();
@@ -14,8 +15,10 @@ void TriggerWatch::look_for(const Trigger* trigger) {
 
 void TriggerWatch::recorded(const history::Event& event) {
   const bool is_object = event.kind == history::event_kind::object;
-  const auto before = is_object ? last_.find(event.subject) : last_.end();
-  if (trigger_ != nullptr && trigger_->is_in(event, before == last_.end() ? nullptr : &before->second)) {
+  const auto last = is_object ? last_.find(event.subject) : last_.end();
+  const history::Event* const before = last == last_.end() ? nullptr : &last->second;
+  if (reconsider_ && !seen_) trigger_ = reconsider_(event, before);
+  if (trigger_ != nullptr && trigger_->is_in(event, before)) {
     if (!seen_) seen_ = event;
     newest_ = event;
     came_.set();

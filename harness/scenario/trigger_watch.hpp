@@ -16,8 +16,11 @@ class TriggerWatch final : history::EventListener {
   TriggerWatch(const TriggerWatch&) = delete;
   ~TriggerWatch();
 
+  /// Asked before each event, until the moment has come, which one is looked for.
+  using Reconsider = std::function<const Trigger*(const history::Event& event, const history::Event* before)>;
+
   /// From the next event on, for the first one that shows this moment; null: for none.
-  void look_for(const Trigger* trigger);
+  void look_for(const Trigger* trigger, Reconsider reconsider = nullptr);
   /// That event; none if there was none by `due`.
   runtime::Task<std::optional<history::Event>> wait_until(runtime::Clock& clock, runtime::Instant due);
   /// The newest one of that moment; none if there was none.
@@ -28,6 +31,7 @@ class TriggerWatch final : history::EventListener {
 
   history::Recorder& recorder_;
   const Trigger* trigger_ = nullptr;
+  Reconsider reconsider_;
   std::optional<history::Event> seen_;  ///< the first one
   std::optional<history::Event> newest_;
   runtime::Event came_;

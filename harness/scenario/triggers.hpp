@@ -26,6 +26,17 @@ inline constexpr std::string_view recovered = history::when_recovered;
 /// Null if there is none.
 const Trigger* find_trigger(std::string_view word);
 
+/// An event of the run, while a fault waits for its trigger.
+struct PassingEvent {
+  std::size_t fault = 0;     ///< its index
+  runtime::Duration waited;  ///< since the fault before it was recorded
+  runtime::Duration since_faults_began;
+  const history::Event& event;
+  const history::Event* before = nullptr;
+
+  bool shows(std::string_view trigger) const { return find_trigger(trigger)->is_in(event, before); }
+};
+
 /// What an event shows, for people: "Node/worker-2: Replacing it by worker-2-r1".
 std::string sight_of(const history::Event& event);
 

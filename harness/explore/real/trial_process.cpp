@@ -74,9 +74,7 @@ void become_trial(const TrialOptions& options, pid_t parent) {
   ::setrlimit(RLIMIT_CORE, &no_core);
 }
 
-TrialResult result_from(const std::string& answer, const std::string& said, int status) {
-  const auto json = runtime::parse_json(answer);
-  if (json) return trial_result_from(json.value());
+TrialResult result_without_answer(const std::string& said, int status) {
   TrialResult result;
   const bool too_long = WIFSIGNALED(status) && (WTERMSIG(status) == SIGXCPU || WTERMSIG(status) == SIGKILL);
   result.verdict = too_long ? "too_long" : "crashed";
@@ -86,7 +84,24 @@ TrialResult result_from(const std::string& answer, const std::string& said, int 
   return result;
 }
 
+/// @param answer  a line for each branch, then the trial's own result unless it has ended badly
+TrialResult result_from(std::string_view answer, const std::string& said, int status) {
+  std::vector<TrialResult> branches;
+  for (std::size_t end = 0; (end = answer.find('\n')) != std::string_view::npos; answer.remove_prefix(end + 1)) {
+    branches.push_back(trial_result_from(runtime::parse_json(answer.substr(0, end)).value()));
+  }
+  const auto own = runtime::parse_json(answer);
+  TrialResult result = own ? trial_result_from(own.value()) : result_without_answer(said, status);
+  result.branches = std::move(branches);
+  return result;
+}
+
 }  // namespace
+
+void tell_branch(Here& here, TrialResult result) {
+  write_all(here.answer, to_json(result).dump(-1, ' ', false, Json::error_handler_t::replace) + "\n");
+  here.branches.push_back(std::move(result));
+}
 
 std::string runnable_file(const Scenario& scenario, const std::string& keep_in) {
   const std::string name = scenario.name + ".yaml";
@@ -164,7 +179,6 @@ void SimulatedRun::end(Here& here, std::optional<Survey> survey) {
   }
   result.work = work() - work_before_;
   result.simulated_seconds = runtime::seconds(now() - forked_at_);
-  result.branches = std::move(here.branches);
   write_all(here.answer, to_json(result).dump());
   ::_exit(0);  // what is left of the world is not worth taking apart
 }

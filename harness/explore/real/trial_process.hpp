@@ -17,6 +17,8 @@ struct Here {
 
 /// A new process goes on with the run: there, true is returned. The old one waits for its end and is told the result.
 bool fork_trial(const TrialOptions& options, Here& here, const std::function<void(TrialResult)>& ended);
+/// At once, so that it counts however its trial ends.
+void tell_branch(Here& here, TrialResult result);
 /// @param run  in the new process; it ends with SimulatedRun::end()
 TrialResult in_own_process(const Trial& trial, const TrialOptions& options, const std::function<void(Here&)>& run);
 [[noreturn]] void end_trial_by(const std::exception& error);

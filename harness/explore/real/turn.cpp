@@ -116,6 +116,9 @@ class Batch {
     for (const scenario::Fault& blow : blows) {
       if (std::optional<Variation> variation = varier.with_blow(blow)) planned_.push_back(std::move(*variation));
     }
+    const scenario::RunPlan plan = plan_trial(scenario_, trial_);
+    std::ranges::stable_sort(planned_, {}, [&plan](const Variation& blown) { return plan.resolved(blown.scenario.faults.back().latest.value()); });
+    has_blows_ = true;
     work_ = blows_work_max;
     ends_with_planned_ = true;
     tries_base_ = false;
@@ -175,7 +178,7 @@ class Batch {
     if (!planned_.empty()) {
       current_ = std::move(planned_.back());
       planned_.pop_back();
-      return Trial{current_.scenario, finds_.as_found()};
+      return has_blows_ ? with_earlier_blows() : Trial{current_.scenario, finds_.as_found()};
     }
     const bool goes_on = ends_at_once(options_) || !has_own_etcd_on_trial(scenario_);  // a new storm is worth more than the last one again
     const Variation& from = interesting_[goes_on && random_.chance({1, 2}) ? random_.below(interesting_.size()) : 0];
@@ -205,6 +208,14 @@ class Batch {
     return trial;
   }
 
+  /// Up to their steps they are the same run.
+  Trial with_earlier_blows() {
+    branches_ = std::exchange(planned_, {});
+    Trial trial{.scenario = current_.scenario, .keep_in = finds_.as_found(), .shared = current_.scenario.faults.size() - 1, .branches_work_max = 2 * work_ - spent_};
+    for (const Variation& branch : branches_) trial.branches.push_back(branch.scenario);
+    return trial;
+  }
+
   /// In the simulator everything is.
   bool is_possible(const Scenario& scenario) const {
     return trial_.driver == scenario::DriverName::sim || scenario == varier_->base().scenario || plan_trial(scenario, trial_).not_applicable.empty();
@@ -231,7 +242,12 @@ class Batch {
       tell_({{"finding", to_json(finding_)}});
       return;
     }
-    for (std::size_t index = 0; index < result.branches.size(); ++index) branch_ended(branches_[index], std::move(result.branches[index]));
+    for (std::size_t place = 0; place < branches_.size(); ++place) {
+      const auto branch = std::ranges::find(result.branches, place, &TrialResult::place);
+      if (branch != result.branches.end()) branch_ended(branches_[place], *branch);
+      else if (has_blows_) planned_.push_back(branches_[place]);
+    }
+    branches_.clear();
     tell_run(result, current_);
     if (shrinker_) {
       const bool fails_alike = result.breaks(finding_.failed.front());
@@ -323,6 +339,7 @@ class Batch {
   Work work_, spent_ = 0, shrinking_work_left_ = 0, work_of_base_ = 0;
   std::vector<Variation> planned_;  ///< hard days or blows that are still to come
   bool ends_with_planned_ = false;
+  bool has_blows_ = false;
   bool tries_base_;
   bool is_base_untried_ = false;  ///< the cluster or the timers may be what a variation fails of
   bool doubts_cluster_ = false;   ///< the last run may have been in vain for it

@@ -36,14 +36,40 @@ Work work_of(const std::vector<TrialResult>& results) {
   return work;
 }
 
+/// True in the new process, whose trial is that branch.
+bool fork_branch(std::size_t place, const TrialOptions& options, Here& here) {
+  const auto ended = [&](TrialResult result) {
+    result.place = place;
+    tell_branch(here, std::move(result));
+  };
+  if (!fork_trial(options, here, ended)) return false;
+  here.trial = Trial{std::move(here.trial.branches[place])};
+  here.branches.clear();
+  return true;
+}
+
+bool goes_off_at(const scenario::PassingEvent& passing, std::size_t place, const Here& here, const scenario::RunPlan& plan) {
+  const Scenario& branch = here.trial.branches[place];
+  const scenario::Fault& fault = branch.faults[here.trial.shared];
+  const bool is_in_time = passing.waited < plan.resolved(fault.latest.value()) && passing.since_faults_began < plan.resolved(branch.deadline);
+  const bool is_gone = std::ranges::find(here.branches, place, &TrialResult::place) != here.branches.end();
+  return !is_gone && is_in_time && passing.shows(fault.when.value()) && work_of(here.branches) < here.trial.branches_work_max;
+}
+
 /// False if the cluster never became whole.
 bool fork_trials(scenario::RunPlan plan, const TrialOptions& options, const NextTrial& next, const TrialEnded& ended) {
   SimulatedRun run(std::move(plan), options);
   Here here;
   bool became_whole = false;
   const auto become = [&](scenario::RunPlan& changing) {
-    changing = plan_trial(here.trial.scenario, options, here.trial.keep_in);
+    const scenario::RunPlan own = plan_trial(here.trial.scenario, options, here.trial.keep_in);
+    changing = own;
     run.become(changing);
+  };
+  run.runner().before_trigger = [&](scenario::RunPlan& changing, const scenario::PassingEvent& passing) {
+    for (std::size_t place = 0; place < here.trial.branches.size() && passing.fault == here.trial.shared; ++place) {
+      if (goes_off_at(passing, place, here, changing) && fork_branch(place, options, here)) return become(changing);
+    }
   };
   std::vector<Duration> no_more;
   run.runner().before_faults = [&](scenario::RunPlan& changing, std::size_t made) {
@@ -51,12 +77,7 @@ bool fork_trials(scenario::RunPlan plan, const TrialOptions& options, const Next
       if (made != here.trial.shared || here.branches.size() == here.trial.branches.size()) return no_more;
       if (!here.branches.empty() && (was_in_vain(here.branches.back()) || work_of(here.branches) >= here.trial.branches_work_max)) return no_more;
       if (!std::exchange(here.is_whole, true)) return calms_of(here.trial, changing);
-      scenario::Scenario& branch = here.trial.branches[here.branches.size()];
-      if (fork_trial(options, here, [&](TrialResult result) { here.branches.push_back(std::move(result)); })) {
-        here.trial = Trial{std::move(branch)};
-        here.branches.clear();
-        become(changing);
-      }
+      if (fork_branch(here.branches.size(), options, here)) become(changing);
       return no_more;
     }
     became_whole = true;
@@ -81,9 +102,7 @@ bool fork_trials(scenario::RunPlan plan, const TrialOptions& options, const Next
 }  // namespace
 
 Json to_json(const TrialResult& result) {
-  Json branches = Json::array();
-  for (const TrialResult& branch : result.branches) branches.push_back(to_json(branch));
-  return {{"branches", std::move(branches)}, {"survey", to_json(result.survey)}, {"processor", result.processor_seconds}, {"work", result.work}, {"verdict", result.verdict}, {"failed", result.failed}, {"reason", result.reason}, {"moments", result.moments}, {"triggers", result.triggers}, {"last_steps", result.last_steps}, {"calls_hit", result.calls_hit}, {"digest", result.digest}, {"directory", result.directory}, {"simulated", result.simulated_seconds}};
+  return {{"place", result.place}, {"survey", to_json(result.survey)}, {"processor", result.processor_seconds}, {"work", result.work}, {"verdict", result.verdict}, {"failed", result.failed}, {"reason", result.reason}, {"moments", result.moments}, {"triggers", result.triggers}, {"last_steps", result.last_steps}, {"calls_hit", result.calls_hit}, {"digest", result.digest}, {"directory", result.directory}, {"simulated", result.simulated_seconds}};
 }
 
 TrialResult trial_result_from(const Json& json) {
@@ -101,7 +120,7 @@ TrialResult trial_result_from(const Json& json) {
   result.simulated_seconds = json.at("simulated").get<double>();
   result.processor_seconds = json.at("processor").get<double>();
   result.work = json.at("work").get<Work>();
-  for (const Json& branch : json.at("branches")) result.branches.push_back(trial_result_from(branch));
+  result.place = json.at("place").get<std::size_t>();
   return result;
 }
 

@@ -1,6 +1,6 @@
 /// @file warm_cluster.hpp
 /// One simulated cluster, made once and then forked: each trial goes on from there in a process of its own, so that it costs only what it breaks.
-/// A recovered cluster is forked again, for trials that differ in their ends alone.
+/// A recovered cluster, or one at a step of its repair, is forked again, for trials that differ in their ends alone.
 /// Promise: a trial records the bytes that `skidpad run` records for its scenario and the same seed. A trial that ends badly, or not at all, ends alone,
 /// and none outlives this process.
 #pragma once
@@ -47,7 +47,8 @@ struct TrialResult {
   double simulated_seconds = 0;  ///< without what had passed when it was forked
   double processor_seconds = 0;
   Work work = 0;                     ///< like the processor's time, without that of its branches
-  std::vector<TrialResult> branches;  ///< of the trial's branches, as far as it came to them, and to the first that was in vain
+  std::vector<TrialResult> branches;  ///< of the trial's branches, as far as it came to them; in a calm, to the first that was in vain
+  std::size_t place = 0;              ///< of a branch, among those of its trial
 
   bool is_finding() const { return verdict == "fail" || verdict == "crashed"; }
   bool breaks(const std::string& guarantee) const { return is_finding() && std::find(failed.begin(), failed.end(), guarantee) != failed.end(); }
@@ -57,7 +58,7 @@ struct Trial {
   scenario::Scenario scenario;
   std::string keep_in;               ///< the run directory if it fails; "": it is not kept
   /// Scenarios that begin with the same faults and wait for the same recovery, then for no longer than this one; the shortest wait first. There they go on
-  /// from this trial, which costs only their ends.
+  /// from this trial, which costs only their ends. Or each has one fault more, with `when` and `latest`, and goes off at its trigger unless that of this one comes first.
   std::vector<scenario::Scenario> branches;
   std::size_t shared = 0;            ///< number of these faults
   Work branches_work_max = std::numeric_limits<Work>::max();  ///< when they have cost so much, no further one is begun
@@ -66,7 +67,7 @@ struct Trial {
 
 /// None when there were enough.
 using NextTrial = std::function<std::optional<Trial>()>;
-/// How a result goes from one process to another.
+/// How a result goes from one process to another, without its branches.
 Json to_json(const TrialResult& result);
 TrialResult trial_result_from(const Json& json);
 

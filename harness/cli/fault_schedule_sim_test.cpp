@@ -56,15 +56,18 @@ TEST(FaultSchedule, GivesUpOnlyOnAClusterThatIsBroken) {
   EXPECT_EQ(unharmed.verdict, Verdict::pass) << reasons(unharmed);
 }
 
-TEST(FaultSchedule, TakesNoClusterForRecoveredWhoseApiStaysAway) {
-  scenario::Scenario scenario = scenario::load_scenario(SKIDPAD_SOURCE_DIR "/harness/cli/testdata/small.yaml");
-  scenario.faults = {optional_fault("destroy_machine", "all_control_planes")};
-  scenario.blast_radius.roles = {language::Role::control_plane, language::Role::etcd};
-  scenario.steady_state = {.hold = rounded(1s), .within = rounded(2min), .nodes_ready = language::Amount(1U)};
-  scenario.deadline = rounded(2min);
-  const check::Judgement judgement = check::judge(run(std::move(scenario), 1).texts, "small");
-  EXPECT_EQ(named(judgement, "steady_state_after").verdict, Verdict::fail);
-  EXPECT_NE(named(judgement, "steady_state_after").reason.find("api_servers_ready 0 of 1"), std::string::npos) << reasons(judgement);
+TEST(FaultSchedule, TakesNoClusterForRecoveredWhoseApiOrControllerManagerStaysAway) {
+  for (const auto& [fault, missing] : {std::pair(optional_fault("destroy_machine", "all_control_planes"), "api_servers_ready 0 of 1"),
+                                       std::pair(lasting(optional_fault("stop_process", "all_control_planes", "kube_controller_manager"), 119s), "controller_managers_leading 0 of 1")}) {
+    scenario::Scenario scenario = scenario::load_scenario(SKIDPAD_SOURCE_DIR "/harness/cli/testdata/small.yaml");
+    scenario.faults = {fault};
+    scenario.blast_radius.roles = {language::Role::control_plane, language::Role::etcd};
+    scenario.steady_state = {.hold = rounded(1s), .within = rounded(2min), .nodes_ready = language::Amount(1U)};
+    scenario.deadline = rounded(2min);
+    const check::Judgement judgement = check::judge(run(std::move(scenario), 1).texts, "small");
+    EXPECT_EQ(named(judgement, "steady_state_after").verdict, Verdict::fail) << missing;
+    EXPECT_NE(named(judgement, "steady_state_after").reason.find(missing), std::string::npos) << reasons(judgement);
+  }
 }
 
 TEST(FaultSchedule, GoesOnWithoutAFaultThatCannotBeMadeOnlyIfItIsOptional) {

@@ -4,6 +4,12 @@ namespace skidpad::scenario {
 
 using namespace std::chrono_literals;
 
+namespace {
+
+constexpr char controller_manager[] = "kube-controller-manager";
+
+}  // namespace
+
 void SteadyStateWatch::require(std::vector<Condition>& conditions, const char* name, const std::optional<Amount>& wanted, Health health, std::size_t given_up) {
   if (!wanted) return;
   std::size_t least = resolve(*wanted, health.wanted);
@@ -78,6 +84,19 @@ void SteadyStateWatch::tell(const char* stage, const std::vector<Condition>& con
   run_.recorder.steady_state(run_.now(), stage, all_hold(conditions), std::move(told));
 }
 
+/// Without an API, nodes and pods are only as they were last heard of; and without a controller-manager a dead node stays Ready.
+Task<void> SteadyStateWatch::require_fresh_view(std::vector<Condition>& conditions) {
+  const history::Timers& timers = run_.plan.timers;
+  if (run_.runtime.now() - api_seen_at_ > timers.node_monitor_grace_period) co_return require(conditions, "api_servers_ready", Amount(1U), run_.view->api_servers());
+  const Duration patience = timers.node_monitor_grace_period + timers.leader_lease_duration;
+  if (std::min(run_.view->unrenewed_for(controller_manager), run_.runtime.now() - api_back_at_) <= patience) co_return;
+  // It may be our watch that hears nothing; and one that elects no leader may have left its Lease long before the run.
+  const auto lease = co_await run_.admin->get(client::types::leases, "kube-system", controller_manager);
+  const auto renewed = lease ? client::time_at(lease.value(), {"spec", "renewTime"}) : std::nullopt;
+  const Duration age = renewed ? run_.runtime.wall_now() - *renewed : Duration::zero();
+  if (age > patience && age < run_.now()) require(conditions, "controller_managers_leading", Amount(1U), {.healthy = 0, .wanted = 1});
+}
+
 Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<bool()> enough, Instant given_up) {
   const Duration hold = run_.plan.resolved(run_.plan.scenario.steady_state.hold);
   const Duration between = std::max<Duration>(run_.plan.timers.node_monitor_period / 5, 50ms);
@@ -97,10 +116,8 @@ Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<
       co_return true;
     }
     if (run_.runtime.now() >= (holds ? due : std::min(due, given_up))) {
-      // Without an API, nodes and pods are only as they were last heard of.
-      const bool is_stale = holds && run_.runtime.now() - api_seen_at_ > run_.plan.timers.node_monitor_grace_period;
-      if (is_stale) require(conditions, "api_servers_ready", Amount(1U), run_.view->api_servers());
-      if (!holds || is_stale) tell(stage, conditions);  // what is missing now, which need not be what was at first
+      if (holds) co_await require_fresh_view(conditions);
+      if (!all_hold(conditions)) tell(stage, conditions);  // what is missing now, which need not be what was at first
       co_return false;
     }
     co_await run_.runtime.sleep_for(between);
@@ -125,8 +142,9 @@ void SteadyStateWatch::watch_for_outage() {
   const history::Timers& timers = run_.plan.timers;
   const std::size_t before = std::exchange(api_servers_, run_.view->api_servers().healthy);
   if (api_servers_ > 0) api_seen_at_ = run_.runtime.now();
+  if (api_servers_ == 0 || before == 0) api_back_at_ = run_.runtime.now();
   if (api_servers_ == 0 || api_servers_ > before) noticed_from_ = run_.runtime.now() + timers.leader_lease_duration + timers.leader_retry_period;
-  if (run_.view->unrenewed_for("kube-controller-manager") > timers.leader_renew_deadline) noticed_from_ = std::max(noticed_from_, run_.runtime.now());
+  if (run_.view->unrenewed_for(controller_manager) > timers.leader_renew_deadline) noticed_from_ = std::max(noticed_from_, run_.runtime.now());
 }
 
 /// The longest that a node's silence can stay unnoticed.

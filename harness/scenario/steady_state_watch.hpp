@@ -33,6 +33,7 @@ class SteadyStateWatch {
   std::vector<Condition> look() const;
   Condition look_at_probes(Ratio least) const;
   Condition look_at_release() const;
+  Task<void> require_fresh_view(std::vector<Condition>& conditions);
   Json status() const;
   void tell(const char* stage, const std::vector<Condition>& conditions);
   Task<bool> hold(const char* stage, Instant due, std::function<bool()> enough, Instant given_up = Instant::max());
@@ -43,6 +44,7 @@ class SteadyStateWatch {
   std::size_t nodes_given_up_ = 0;  ///< none before the faults
   std::size_t api_servers_ = 0;  ///< that were ready at the last look
   Instant api_seen_at_{};        ///< the last look at which one was
+  Instant api_back_at_{};        ///< since when one has been
   Instant noticed_from_{};       ///< since when somebody can have noticed what is silent
 };
 

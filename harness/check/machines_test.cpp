@@ -85,5 +85,27 @@ TEST(MachinesMatchNodes, WantsTheLabelsOfADeletedReplacementThatHadThem) {
   }
 }
 
+TEST(MachinesMatchNodes, WantsThePoolThatTheOwnerAskedForLast) {
+  const auto verdict = [](const char* node, const char* asked, const char* found, const Json& later_fault = {}) {
+    testing::Story story;
+    story.event(history::event_kind::object, "Node/worker-1", {{"worker", true}});
+    story.event(history::event_kind::fault_injected, "change", {{"fault_kind", "change_pool"}, {"effects", {"pool_changed"}}, {"targets", {"worker-1"}}});
+    story.event(history::event_kind::fault_witness, "change", {{"witness", "etcd"}, {"confirmed", true}});
+    if (!later_fault.is_null()) story.event(history::event_kind::fault_injected, "later", later_fault);
+    story.event(machines_event, "after", {{"machines", {node}}, {"nodes", {node}}, {"pools_asked", {{"change", asked}}}, {"pools", {{node, found}}}, {"wanted", 1}});
+    return check_machines_match_nodes(story.record).verdict;
+  };
+  const Json kill = {{"fault_kind", "kill_process"}, {"process", "node_healer"}}, deletion = {{"fault_kind", "delete_node"}, {"targets", {"worker-1"}}};
+  for (const char* node : {"worker-1", "worker-1-r1"}) {
+    EXPECT_EQ(verdict(node, "second", "second"), Verdict::pass);
+    EXPECT_EQ(verdict(node, "second", "first"), Verdict::fail);
+    EXPECT_EQ(verdict(node, "none", "first"), Verdict::fail);
+    EXPECT_EQ(verdict(node, "none", "first", kill), Verdict::pass);
+    EXPECT_EQ(verdict(node, "second", "none", deletion), Verdict::pass);
+  }
+  EXPECT_EQ(verdict("worker-1", "second", "first", kill), Verdict::fail);
+  EXPECT_EQ(verdict("worker-2", "second", "first"), Verdict::pass);
+}
+
 }  // namespace
 }  // namespace skidpad::check

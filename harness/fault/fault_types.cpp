@@ -10,6 +10,7 @@ namespace skidpad::fault {
   type(reinstall_machine)         \
   type(delete_node)               \
   type(mark_node)                 \
+  type(change_pool)               \
   type(bind_pod)                  \
   type(mislead_checkpointer)      \
   type(stray_files)               \

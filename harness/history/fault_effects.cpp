@@ -32,6 +32,7 @@ constexpr std::array effect_words{
     std::pair{Effect::worker_added, std::string_view("worker_added")},
     std::pair{Effect::backup_damaged, std::string_view("backup_damaged")},
     std::pair{Effect::time_skipped, std::string_view("time_skipped")},
+    std::pair{Effect::pool_changed, std::string_view("pool_changed")},
 };
 
 struct KindEffects {

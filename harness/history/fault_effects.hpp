@@ -38,6 +38,7 @@ enum class Effect : std::uint8_t {
   worker_added,      ///< the cluster is to have one worker more
   backup_damaged,    ///< the newest backup is no longer whole
   time_skipped,      ///< until it was witnessed, clocks leapt over times in which no program ran
+  pool_changed,      ///< their owner changed the label that says which pool the nodes are in
 };
 
 /// The word of each effect in recorded files.

@@ -319,6 +319,12 @@ std::vector<std::string> ClusterView::unlabelled_workers() const {
 
 std::vector<std::string> ClusterView::workers_in_no_pool() const { return replacements_without(cluster::pool_label); }
 
+std::map<std::string, std::string> ClusterView::pools() const {
+  std::map<std::string, std::string> pools;
+  for (const std::string& name : worker_names()) pools[name] = text_at(client::labels_of(*node_informer_.store().find(name)), {cluster::pool_label}, "none");
+  return pools;
+}
+
 std::vector<std::string> ClusterView::nodes_with_workload() const {
   std::set<std::string> names;
   for (const ObjectPointer& pod : pod_informer_.store().in_namespace(options_.workload_namespace)) {

@@ -56,6 +56,8 @@ class ClusterView {
   std::vector<std::string> unlabelled_workers() const;
   /// Likewise, without cluster::pool_label.
   std::vector<std::string> workers_in_no_pool() const;
+  /// The value of that label by worker; "none" without it.
+  std::map<std::string, std::string> pools() const;
   std::vector<std::string> nodes_with_workload() const;
   /// Whether no worker that takes pods has two of a workload more than another.
   bool is_workload_even() const;

@@ -180,6 +180,11 @@ Task<void> GuaranteeWatches::look_at_machines() {
     // To hand on the labels of a lost worker is what ours promises.
     if (run_.plan.scenario.controllers.node_healer()) fields["unlabelled"] = run_.view->unlabelled_workers();
     if (run_.plan.scenario.controllers.node_healer() && run_.driver.existing() == nullptr) fields["in_no_pool"] = run_.view->workers_in_no_pool();
+    const std::vector<Fault>& faults = run_.plan.scenario.faults;
+    for (std::size_t index = 0; index < faults.size(); ++index) {
+      if (faults[index].effects().has(history::Effect::pool_changed)) fields["pools_asked"][faults[index].id(index)] = faults[index].settings.text("pool");
+    }
+    if (fields.contains("pools_asked") && run_.plan.scenario.controllers.node_healer()) fields["pools"] = run_.view->pools();
   } else {
     fields["error"] = listed.error().message;
   }

@@ -1,0 +1,81 @@
+// No fault, but its owner's wish: a worker's label skidpad.dev/pool gets another value, or is taken off. Witness: etcd.
+#include "harness/cluster/cluster_plan.hpp"
+#include "harness/fault/fault_type.hpp"
+#include "harness/fault/stored_metadata.hpp"
+
+namespace skidpad::fault {
+namespace {
+
+class NodePoolFault final : public Fault {
+ public:
+  NodePoolFault(Scene scene, std::string pool, std::vector<TargetMachine> targets) : scene_(scene), pool_(std::move(pool)), targets_(std::move(targets)) {}
+
+  /// A JSON patch, which refuses to take off a label that is not there: the healer may yet have to hand it on.
+  Task<Result<void>> inject() override {
+    Json step = {{"op", pool_.empty() ? "remove" : "add"}, {"path", (Json::json_pointer("/metadata/labels") / cluster::pool_label).to_string()}};
+    if (!pool_.empty()) step["value"] = pool_;
+    const Json patch = Json::array({step});
+    for (const TargetMachine& target : targets_) {
+      auto changed = co_await scene_.admin.patch(client::types::nodes, "", target.name, client::PatchType::json, patch);
+      if (!changed && pool_.empty() && changed.error().code == runtime::ErrorCode::invalid) co_return runtime::Error(runtime::ErrorCode::invalid, "node " + target.name + " is in no pool that it could leave");
+      if (!changed) co_return runtime::wrap(changed.error(), "changing the pool of node " + target.name);
+      revisions_[target.name] = std::strtoll(runtime::text_at(changed.value(), {"metadata", "resourceVersion"}).c_str(), nullptr, 10);
+    }
+    co_return runtime::success();
+  }
+  bool can_heal() const override { return false; }
+  Task<Result<void>> heal() override { co_return runtime::success(); }
+
+  /// As it was written, since a controller may undo it at once.
+  Task<Sighting> witness() override {
+    Sighting sighting;
+    sighting.witness = "etcd";
+    sighting.independent = sighting.confirmed = true;
+    for (const auto& [name, revision] : revisions_) {
+      client::RangeRequest then = client::RangeRequest::one("/registry/minions/" + name);
+      then.revision = revision;
+      const auto stored = co_await scene_.etcd.range(then);
+      const bool is_so = stored && !stored.value().kvs.empty() && is_in_pool(stored.value().kvs.front().value);
+      sighting.confirmed = sighting.confirmed && is_so;
+      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + then.key + (is_so ? " is in " : " was not seen in ") + (pool_.empty() ? "no pool" : "pool " + pool_);
+    }
+    co_return sighting;
+  }
+
+ private:
+  bool is_in_pool(std::string_view stored) const {
+    constexpr std::string_view label = cluster::pool_label;
+    constexpr std::size_t bytes_between_max = 3;  // a label's name and its value, in JSON and in Protobuf
+    if (!stored_metadata(stored).labels.contains(cluster::pool_label)) return pool_.empty();
+    return !pool_.empty() && stored.substr(stored.find(label) + label.size(), bytes_between_max + pool_.size()).find(pool_) != std::string_view::npos;
+  }
+
+  Scene scene_;
+  std::string pool_;
+  std::vector<TargetMachine> targets_;
+  std::map<std::string, client::Revision> revisions_;  ///< of the changes, by node
+};
+
+const std::array pools{
+    language::Word<std::string_view>{"first", "first", "the one that all workers are in at first"},
+    language::Word<std::string_view>{"second", "second", "another one"},
+    language::Word<std::string_view>{"", "none", "the label is taken off"},
+};
+
+}  // namespace
+
+namespace types {
+
+FaultType change_pool() {
+  return {.word = "change_pool",
+          .about = "an owner's action, not a fault: the Node's label `skidpad.dev/pool` is changed, and its replacements are to have the new one",
+          .keys = {Key{"pool", Need::required, "where its owner wants it", language::one_of(pools)}},
+          .touches = "Node",
+          .touches_how = "labels a Node",
+          .effects = {history::Effect::pool_changed},
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<NodePoolFault>(order.scene, std::string(language::meaning(pools, order.settings.text("pool"))), std::move(order.targets)); }};
+}
+
+}  // namespace types
+
+}  // namespace skidpad::fault

@@ -7,7 +7,9 @@ set(optimised
   harness/machines/machine_provider
   harness/driver/sim/sim_backend
   harness/driver/sim/sim_driver
+  harness/workload/etcd_registers
   harness/workload/metrics_text
+  harness/workload/register_traffic
   harness/workload/scraper
   harness/scenario/backup_watch
   harness/scenario/checkpoint_files
@@ -24,6 +26,8 @@ set(optimised
   harness/explore/call_survey
   harness/explore/mishap_guide
   harness/explore/moments
+  harness/explore/real/own_memory
+  harness/explore/real/trial_process
   harness/gate/evidence
   harness/gate/judged_before
   harness/trend/change
@@ -44,6 +48,7 @@ set(optimised
   fakes/kube_apiserver/api/strategy
   fakes/kube_apiserver/api/utf8
   fakes/kube_apiserver/api/validation
+  fakes/kube_apiserver/cel/text_patterns
   fakes/kube_apiserver/server/admission
   fakes/kube_apiserver/server/aggregation
   fakes/kube_apiserver/server/answers
@@ -62,18 +67,32 @@ set(optimised
   fakes/kube_apiserver/server/request_body
   fakes/kube_apiserver/server/request_info
   fakes/kube_apiserver/server/selection
+  fakes/kube_apiserver/server/subresources
   fakes/kube_apiserver/server/wrong_answers
   fakes/kube_controller_manager/garbage_collector
+  fakes/kube_controller_manager/node_lifecycle
   fakes/kube_proxy/forwarder
   fakes/kubelet/container_logs
   fakes/kubelet/kubelet
   fakes/kubelet/kubelet_server
+  fakes/kubelet/node_agent
   fakes/kubelet/pod
   fakes/kubelet/pod_containers
   fakes/kubelet/prober
+  fakes/kubelet/status_manager
+  fakes/kubelet/volumes
+  fakes/object_store/object_store
   controllers/checkpointer/checkpoint_store
   controllers/checkpointer/checkpointer
-  controllers/checkpointer/observer)
+  controllers/checkpointer/observer
+  controllers/etcd_operator/cluster_controller
+  controllers/etcd_operator/member_contacts
+  controllers/etcd_operator/model
+  controllers/etcd_operator/observation
+  controllers/etcd_operator/observer
+  controllers/version_operator/component_pod
+  controllers/version_operator/operator
+  controllers/version_operator/workload_exchange)
 
 # skidpad_split_optimised(SOURCE...): those to optimise in `quick`, the others in `slow`. A path that ends with / is a folder.
 function(skidpad_split_optimised)

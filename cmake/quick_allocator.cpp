@@ -40,6 +40,7 @@ void* operator new(std::size_t bytes) {
   Freed& blocks = freed[steps_of(bytes)];
   Block* const block = blocks.last;
   blocks.last = block->next;
+  __builtin_prefetch(blocks.last, 1);
   --blocks.count;
   return block;
 }

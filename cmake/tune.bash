@@ -2,7 +2,8 @@
 
 readonly tune_build=$build/tune tune_profile=cmake/tuned.profdata.tar.xz
 readonly tune_scenarios=(node-loss healer-frozen zone-dies-slowly drained-worker-refilled etcd-member-loss managed-etcd-restore managed-etcd-upgrade
-  managed-etcd-tls upgrade-cancelled upgrade-with-etcd checkpointer-withdrawn-twice rescue-pod-on-hanging-node)
+  managed-etcd-tls upgrade-cancelled upgrade-with-etcd checkpointer-withdrawn-twice rescue-pod-on-hanging-node managed-etcd-slow-restore replacements-lost
+  upgrade-locks-kubelets-out-self-hosted power-cut-outlasts-authorities)
 # What ran less often is left out. It would be taken for cold, and may be hot in real processes or on long histories.
 readonly tune_count_min=10000
 
@@ -21,7 +22,8 @@ tune() {
   local name code=0
   local -a files=()
   for name in "${tune_scenarios[@]}"; do files+=("$(scenario_file "$name")"); done
-  LLVM_PROFILE_FILE=$PWD/$tune_build/all%c.profraw "$tune_build/bin/skidpad" explore "${files[@]}" --runs 120 --shrink-runs 0 --out "$tune_build/found" || code=$?
+  # One job: two would fight over the counters.
+  LLVM_PROFILE_FILE=$PWD/$tune_build/all%c.profraw "$tune_build/bin/skidpad" explore "${files[@]}" --runs 200 --jobs 1 --shrink-runs 0 --out "$tune_build/found" || code=$?
   ((code < 64)) || exit "$code"
   llvm-profdata-19 merge --sparse --text -o - "$tune_build/all.profraw" | hot_functions >"$tune_build/hot.proftext"
   llvm-profdata-19 merge -o "$tune_build/tuned.profdata" "$tune_build/hot.proftext"

@@ -16,6 +16,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION
     set(skidpad_tuning -fprofile-instr-use=${CMAKE_BINARY_DIR}/${hash}.profdata -Wno-profile-instr-unprofiled -Wno-profile-instr-out-of-date)
   endif()
   list(APPEND skidpad_tuning -mllvm -system-headers-coverage -ffunction-sections -fno-plt)  # half of the time goes into templates of libraries
+  list(APPEND skidpad_tuning -mllvm -pgso=false)  # a coroutine that is started once would count as cold, and be made small instead of quick
   # A private function is known by the file that it is compiled in, and which unit that is may change.
   list(APPEND skidpad_tuning -Xclang -main-file-name -Xclang skidpad)
   list(JOIN skidpad_tuning " " options)

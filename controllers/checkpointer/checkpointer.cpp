@@ -1,6 +1,7 @@
 #include "controllers/checkpointer/checkpointer.hpp"
 
 #include "controllers/checkpointer/shared_port.hpp"
+#include "harness/runtime/json_text.hpp"
 
 namespace skidpad::controllers::checkpointer {
 
@@ -19,7 +20,7 @@ const Json* parent_in(const std::map<std::string, client::ObjectPointer>& pods, 
 
 /// What of a parent decides its copy; status and bookkeeping change all the time.
 std::string source_of(const Json& parent) {
-  return runtime::find(parent, {"spec"}).dump() + client::labels_of(parent).dump();
+  return runtime::json_text(runtime::find(parent, {"spec"})) + runtime::json_text(client::labels_of(parent));
 }
 
 }  // namespace

@@ -13,6 +13,11 @@ std::string from_hex(std::string_view text) {
   return bytes;
 }
 
+TEST(Hmac, GivesThePublishedDigestAndForgetsTheLastKey) {
+  EXPECT_EQ(to_hex(hmac_sha256("Jefe", "what do ya want for nothing?")), "5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");  // RFC 4231, case 2
+  EXPECT_EQ(to_hex(hmac_sha256({}, {})), "b613679a0814d9ec772f95d778c35fc5ff1697c493715653c6c712144292c5ad");
+}
+
 TEST(Cipher, GivesThePublishedVectors) {
   const std::string key = from_hex("2b7e151628aed2a6abf7158809cf4f3c"), vector = from_hex("000102030405060708090a0b0c0d0e0f");
   const std::string text = from_hex("6bc1bee22e409f96e93d7e117393172a");

@@ -21,7 +21,9 @@ struct Link {
   Link() = default;
   Link(const Link&) = delete;
   Link& operator=(const Link&) = delete;
-  ~Link() { unlink(); }
+  ~Link() {
+    if (linked()) unlink();
+  }
   bool linked() const { return next != nullptr; }
   void unlink();
   void insert_before(Link& position);

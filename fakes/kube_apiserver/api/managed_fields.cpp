@@ -197,16 +197,18 @@ void compare(const Json& old, const Json& now, const Field* field, const Type& t
     return;
   }
   for (const auto& [name, member] : now.items()) {
+    const auto before = old.find(name);
+    if (before != old.end() && *before == member) continue;
     const Field* inner = nullptr;
     const Type* inner_type = member_type(type, name, inner);
     if (inner_type == nullptr) continue;
-    const auto before = old.find(name);
     visit("f:" + name, before == old.end() ? nullptr : &*before, &member, inner, *inner_type);
   }
   for (const auto& [name, member] : old.items()) {
+    if (now.contains(name)) continue;
     const Field* inner = nullptr;
     const Type* inner_type = member_type(type, name, inner);
-    if (inner_type != nullptr && !now.contains(name)) visit("f:" + name, &member, nullptr, inner, *inner_type);
+    if (inner_type != nullptr) visit("f:" + name, &member, nullptr, inner, *inner_type);
   }
 }
 

@@ -53,11 +53,7 @@ const Type& make(TypeTree& tree, const Json& schema) {
   return type;
 }
 
-}  // namespace
-
-std::shared_ptr<const Type> type_for(const Resource& resource) {
-  if (!resource.custom) return std::shared_ptr<const Type>(std::shared_ptr<void>(), resource.type);
-  Json schema = resource.custom->schema.is_object() ? resource.custom->schema : Json::object();
+std::shared_ptr<const Type> type_by_schema(Json schema) {
   auto tree = std::make_shared<TypeTree>();
   schema["type"] = "object";
   for (const char* key : {"kind", "apiVersion"}) schema["properties"][key] = {{"type", "string"}};
@@ -65,6 +61,16 @@ std::shared_ptr<const Type> type_for(const Resource& resource) {
   Type& root = const_cast<Type&>(make(*tree, schema));  // made here a line ago
   root.fields[root.field_by_name.at("metadata")].type = Schema::instance().find("meta.v1.ObjectMeta");
   return std::shared_ptr<const Type>(tree, &root);
+}
+
+}  // namespace
+
+std::shared_ptr<const Type> type_for(const Resource& resource) {
+  if (!resource.custom) return std::shared_ptr<const Type>(std::shared_ptr<void>(), resource.type);
+  thread_local std::map<std::weak_ptr<const CustomDefinition>, std::shared_ptr<const Type>, std::owner_less<>> known;
+  if (const auto found = known.find(resource.custom); found != known.end()) return found->second;
+  std::erase_if(known, [](const auto& entry) { return entry.first.expired(); });
+  return known[resource.custom] = type_by_schema(resource.custom->schema.is_object() ? resource.custom->schema : Json::object());
 }
 
 }  // namespace skidpad::fakes::kube_apiserver

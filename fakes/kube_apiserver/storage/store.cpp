@@ -123,7 +123,9 @@ Task<void> Store::load() {
 }
 
 void Store::replace_all(std::map<std::string, ObjectPtr> objects, Revision revision) {
+  object_by_key_.clear();
   objects_ = std::move(objects);
+  for (auto& [key, object] : objects_) object_by_key_[key] = &object;
   counts_.clear();
   for (const auto& [key, object] : objects_) ++counts_[prefix_of_key(key)];
   loaded_at_ = revision;
@@ -162,10 +164,9 @@ bool Store::apply(const client::EtcdWatchEvent& event) {
   const std::string& key = event.kv.key;
   const std::string prefix = prefix_of_key(key);
   if (prefix.empty()) return true;
-  const auto found = objects_.find(key);
   StoreEvent made;
   made.revision = event.kv.mod_revision;
-  made.previous = found == objects_.end() ? nullptr : found->second;
+  made.previous = cached(key);
   if (event.type == client::EtcdWatchEvent::Type::put) {
     const auto own = written_.find(made.revision);
     if (own != written_.end() && own->second->key() == key) {
@@ -179,17 +180,19 @@ bool Store::apply(const client::EtcdWatchEvent& event) {
     if (!made.object) return true;
     made.type = made.previous ? EventType::modified : EventType::added;
     made.size_bytes = event.kv.value.size();
-    if (found == objects_.end()) {
-      objects_.emplace(key, made.object);
-      ++counts_[prefix];
+    if (made.previous) {
+      *object_by_key_.at(key) = made.object;
     } else {
-      found->second = made.object;
+      auto& [kept_key, object] = *objects_.emplace(key, made.object).first;
+      object_by_key_[kept_key] = &object;
+      ++counts_[prefix];
     }
   } else {
     if (!made.previous) return true;
     made.type = EventType::deleted;
     made.object = made.previous->at_revision(made.revision);
-    objects_.erase(found);
+    object_by_key_.erase(key);
+    objects_.erase(key);
     --counts_[prefix];
   }
   append(prefix, std::move(made));
@@ -222,8 +225,8 @@ EventStream& Store::stream(std::string_view prefix) {
 // --- reading ----------------------------------------------------------------------------------------------------------
 
 ObjectPtr Store::cached(const std::string& key) const {
-  const auto found = objects_.find(key);
-  return found == objects_.end() ? nullptr : found->second;
+  const auto found = object_by_key_.find(key);
+  return found == object_by_key_.end() ? nullptr : *found->second;
 }
 
 std::vector<ObjectPtr> Store::cached_list(const std::string& prefix) const {

@@ -170,6 +170,7 @@ class Store {
   client::EtcdClient& etcd_;
   std::optional<client::StorageEncryption> encryption_;
   std::map<std::string, ObjectPtr> objects_;
+  std::unordered_map<std::string_view, ObjectPtr*> object_by_key_;  ///< the same: keys begin alike, and are slow to compare
   std::map<std::string, EventStream> streams_;
   std::unordered_map<std::string_view, EventStream*> stream_by_prefix_;  ///< every request asks for several
   std::map<std::string, std::size_t> counts_;

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "harness/explore/agenda.hpp"
+#include "harness/explore/real/own_memory.hpp"
 #include "harness/explore/real/turn.hpp"
 
 namespace skidpad::explore {
@@ -200,6 +201,7 @@ class Explorer {
 
 Exploration explore(const ExploreOptions& options, const std::function<void(const Exploration& so_far, const Finding* found)>& progress) {
   std::filesystem::create_directories(options.folder);
+  if (ends_at_once(options)) put_code_on_large_pages();
   return Explorer(options, progress).run();
 }
 

@@ -172,11 +172,11 @@ Result<std::vector<std::string>> SimDisk::list(const std::string& directory) {
   if (!found->second.is_directory) return bad_kind(directory, "not a directory");
   const std::string prefix = directory == "/" ? "/" : directory + "/";
   std::vector<std::string> names;
-  for (auto node = nodes_.upper_bound(prefix); node != nodes_.end() && node->first.starts_with(prefix); ++node) {
-    const std::string_view rest = std::string_view(node->first).substr(prefix.size());
-    if (rest.find('/') == std::string::npos) names.emplace_back(rest);
+  for (auto node = nodes_.upper_bound(prefix); node != nodes_.end() && node->first.starts_with(prefix);) {
+    const std::size_t slash = node->first.find('/', prefix.size());
+    if (slash == std::string::npos) names.push_back(node++->first.substr(prefix.size()));
+    else node = nodes_.lower_bound(node->first.substr(0, slash) + char{'/' + 1});  // behind all that lies in that directory
   }
-  std::sort(names.begin(), names.end());
   return names;
 }
 

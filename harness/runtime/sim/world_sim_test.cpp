@@ -216,6 +216,13 @@ TEST_F(SimWorld, KillsWithoutRunningCodeAndTellsPeers) {
   EXPECT_TRUE(world->machine("a")->processes().empty());
 }
 
+TEST_F(SimWorld, ADirectoryListsWhatLiesBesideItsSubdirectoriesButNotInThem) {
+  SimDisk& disk = world->machine("a")->disk();
+  ASSERT_TRUE(disk.make_directories("/tmp/a/b", 0755).has_value());
+  for (const char* path : {"/tmp/a.json", "/tmp/a/b/c", "/tmp/a/z", "/tmp/a0", "/tmp/b"}) ASSERT_TRUE(disk.write(path, "", 0644).has_value());
+  EXPECT_EQ(disk.list("/tmp").value(), (std::vector<std::string>{"a", "a.json", "a0", "b"}));
+}
+
 TEST_F(SimWorld, AnAtomicWriteOnAFullDiskLeavesNothingHalfWritten) {
   SimDisk& disk = world->machine("a")->disk();
   ASSERT_TRUE(disk.write_atomically("/tmp/old", "old", 0644).has_value());

@@ -28,6 +28,14 @@ bool was_being_replaced(const history::RunRecord& record, const std::string& pla
   return last != all.rend() && !(last->finished && last->ended < now);
 }
 
+/// Faults with that effect on the node, or on those in its place before it.
+std::vector<history::FaultInterval> faults_in_place_of(const history::RunRecord& record, const std::string& node, history::Effect effect) {
+  std::vector<history::FaultInterval> faults = history::fault_intervals(record.events);
+  const auto is_in_place = [&node](const std::string& other) { return place_of(other) == place_of(node); };
+  std::erase_if(faults, [&](const history::FaultInterval& fault) { return !fault.effects.has(effect) || std::ranges::none_of(fault.targets, is_in_place); });
+  return faults;
+}
+
 bool has_healer_seen_all(const history::RunRecord& record) { return hindrances(record, hits_provider).empty() && handovers(record, "node-healer").size() <= 1; }
 
 /// What labels a deleted Node had is known only to a healer that saw it, and a replacement may be deleted before it has any. "worker-1-r2" is in the place
@@ -35,9 +43,9 @@ bool has_healer_seen_all(const history::RunRecord& record) { return hindrances(r
 bool follows_node_deleted_unseen(const history::RunRecord& record, const std::string& node) {
   const bool saw_all = has_healer_seen_all(record);
   const std::string place = place_of(node);
-  return std::ranges::any_of(history::fault_intervals(record.events), [&](const history::FaultInterval& fault) {
+  return std::ranges::any_of(faults_in_place_of(record, node, history::Effect::node_deleted), [&](const history::FaultInterval& fault) {
     const auto hides_labels = [&](const std::string& other) { return place_of(other) == place && (!saw_all || (other != place && was_being_replaced(record, place, fault.injected))); };
-    return fault.effects.has(history::Effect::node_deleted) && std::ranges::any_of(fault.targets, hides_labels);
+    return std::ranges::any_of(fault.targets, hides_labels);
   });
 }
 
@@ -49,14 +57,6 @@ bool may_have_lost_zone(const history::RunRecord& record, const std::string& nod
     const auto deletions = times_of(record, [&one](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_deleted) && fault.is_on(one.node); });
     return place_of(one.node) == place_of(node) && !deletions.empty() && deletions.front().begin < one.started && overlaps(controller_absences(record), deletions.front().begin, one.started);
   });
-}
-
-/// Faults with that effect on the node, or on those in its place before it.
-std::vector<history::FaultInterval> faults_in_place_of(const history::RunRecord& record, const std::string& node, history::Effect effect) {
-  std::vector<history::FaultInterval> faults = history::fault_intervals(record.events);
-  const auto is_in_place = [&node](const std::string& other) { return place_of(other) == place_of(node); };
-  std::erase_if(faults, [&](const history::FaultInterval& fault) { return !fault.effects.has(effect) || std::ranges::none_of(fault.targets, is_in_place); });
-  return faults;
 }
 
 /// The healer takes a Node without labels for a plain worker, but not one to which its owner has given any.

@@ -19,7 +19,7 @@ class NodePoolFault final : public Fault {
       auto changed = co_await scene_.admin.patch(client::types::nodes, "", target.name, client::PatchType::json, patch);
       if (!changed && pool_.empty() && changed.error().code == runtime::ErrorCode::invalid) co_return runtime::Error(runtime::ErrorCode::invalid, "node " + target.name + " is in no pool that it could leave");
       if (!changed) co_return runtime::wrap(changed.error(), "changing the pool of node " + target.name);
-      revisions_[target.name] = std::strtoll(runtime::text_at(changed.value(), {"metadata", "resourceVersion"}).c_str(), nullptr, 10);
+      revisions_[target.name] = std::strtoll(client::resource_version_of(changed.value()).c_str(), nullptr, 10);
     }
     co_return runtime::success();
   }

@@ -41,7 +41,7 @@ std::uintptr_t rounded_up(std::uintptr_t address) { return (address + large_page
 void* at(std::uintptr_t address) { return reinterpret_cast<void*>(address); }  // NOLINT(performance-no-int-to-ptr): the kernel tells addresses as numbers
 
 /// An equal copy takes the place of the whole large pages in it at one stroke, so it may hold the code that is running.
-void replace_by_copy(std::uintptr_t begin, std::uintptr_t end, int protection) {
+void replace_code_by_copy(std::uintptr_t begin, std::uintptr_t end) {
   begin = rounded_up(begin);
   if (begin + large_page_bytes > end) return;
   const std::size_t bytes = (end - begin) / large_page_bytes * large_page_bytes;
@@ -50,7 +50,7 @@ void replace_by_copy(std::uintptr_t begin, std::uintptr_t end, int protection) {
   void* const copy = at(rounded_up(reinterpret_cast<std::uintptr_t>(room)));
   if (::madvise(copy, bytes, MADV_HUGEPAGE) == 0) {
     std::memcpy(copy, at(begin), bytes);
-    if (::mprotect(copy, bytes, protection) == 0) ::mremap(copy, bytes, bytes, MREMAP_MAYMOVE | MREMAP_FIXED, at(begin));
+    if (::mprotect(copy, bytes, PROT_READ | PROT_EXEC) == 0) ::mremap(copy, bytes, bytes, MREMAP_MAYMOVE | MREMAP_FIXED, at(begin));
   }
   ::munmap(room, bytes + large_page_bytes);
 }
@@ -62,7 +62,7 @@ void put_code_on_large_pages() {
   const auto move_code = [](dl_phdr_info* program, std::size_t, void*) {
     for (const auto& segment : std::span(program->dlpi_phdr, program->dlpi_phnum)) {
       const std::uintptr_t begin = program->dlpi_addr + segment.p_vaddr;
-      if (segment.p_type == PT_LOAD && segment.p_flags == (PF_R | PF_X)) replace_by_copy(begin, begin + segment.p_memsz, PROT_READ | PROT_EXEC);
+      if (segment.p_type == PT_LOAD && segment.p_flags == (PF_R | PF_X)) replace_code_by_copy(begin, begin + segment.p_memsz);
     }
     return 1;  // the libraries come after it, and are small
   };

@@ -63,7 +63,7 @@ bool fork_trials(scenario::RunPlan plan, const TrialOptions& options, const Next
   bool became_whole = false;
   const auto become = [&](scenario::RunPlan& changing) {
     const scenario::RunPlan own = plan_trial(here.trial.scenario, options, here.trial.keep_in);
-    changing = own;
+    changing = own;  // not moved: the schedule holds references to its faults
     run.become(changing);
   };
   run.runner().before_trigger = [&](scenario::RunPlan& changing, const scenario::PassingEvent& passing) {

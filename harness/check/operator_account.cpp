@@ -104,6 +104,15 @@ bool may_hide_a_step(const history::FaultInterval& fault) {
   return makes_answers_doubtful(fault) || fault.effects.has(history::Effect::steps_unsure) || (fault.process == "etcd_operator" && fault.healed);
 }
 
+/// When an instance may have lost what it had yet to tell. Its successor may be long in coming.
+std::vector<Duration> ends_of_terms(const history::RunRecord& record) {
+  std::vector<Duration> times = handovers(record, "etcd-operator");
+  for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
+    if (fault.process == "etcd_operator" && fault.effects.has(history::Effect::process_ended)) times.push_back(fault.injected);
+  }
+  return times;
+}
+
 /// etcd's answer to a removal may get lost in an election. The operator then finds a pod without a member, and tells of that instead.
 bool tells_of_unanswered_removal(const Event& event) {
   return event.kind == kind::kubernetes_event && text_at(event.fields, {"reason"}) == "PodDeleted" && text_at(event.fields, {"message"}).find("no member of the cluster") != std::string::npos;
@@ -161,14 +170,14 @@ ConductResult check_changes_told(const history::RunRecord& record) {
     if (text_at(event.fields, {"requestedBy"}).empty()) wanted.push_back({event.time, "RecoveryStarted", id, "recovery " + id + " was made"});
   }
   constexpr Duration told_late_max = std::chrono::seconds(12);  // what an API server did not take is sent again after 10 s
-  const std::vector<Duration> elections = handovers(record, "etcd-operator");
+  const std::vector<Duration> ends = ends_of_terms(record);
   const std::vector<Disturbance> doubtful = times_of(record, may_hide_a_step);
   ConductResult result;
   result.evidence = joiners_given_up_early(record);
   for (const Wanted& one : wanted) {
     const auto [first, last] = told.equal_range(one.reason);
     const bool is_told = std::any_of(first, last, [&](const auto& event) { return names(event.second, one.word); });
-    const bool cut_short = std::any_of(elections.begin(), elections.end(), [&](Duration time) { return one.time - heard_late_max <= time && time <= one.time + look + record.header.timers.leader_lease_duration; });
+    const bool cut_short = std::any_of(ends.begin(), ends.end(), [&](Duration time) { return one.time - heard_late_max <= time && time <= one.time + look + record.header.timers.leader_lease_duration; });
     const bool may_be_unheard = overlaps(doubtful, one.time - look, one.time);
     if (!is_told && !cut_short && !may_be_unheard && one.time + told_late_max < ended) result.evidence.push_back("at " + describe(one.time) + ": " + one.what + ", and no event " + one.reason + " says so");
   }

@@ -37,6 +37,7 @@ class AccountStory : public testing::Story {
     record.events.back().fields["claimed"] = Json::array({name});
   }
   void clock_jumps(const char* process) { event(history::event_kind::fault_injected, "clock", {{"fault_kind", "process_clock_jump"}, {"process", process}}); }
+  void operator_killed() { event(history::event_kind::fault_injected, "kill", {{"fault_kind", "kill_process"}, {"process", "etcd_operator"}, {"effects", {"process_ended"}}}); }
   void handover() { event(history::event_kind::object, "Lease/kube-system/etcd-operator", Json::object()); }
   void scrape(const std::string& metric, double value, const std::map<std::string, std::string>& labels = {}) {
     now_ += 1s;
@@ -77,6 +78,8 @@ TEST(ChangesTold, WantAnEventForEach) {
       {"nobody said that it votes", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.members({"a", "b?"}); s.members({"a", "b"}); s.tell("NewMemberAdded", "Member b added"); s.wait(1min); }},
       {"another was named", Verdict::fail, [](AccountStory& s) { s.members({"a", "b"}); s.members({"a"}); s.tell("MemberRemoved", "Member b1 removed"); s.wait(1min); }},
       {"a removal untold, as another instance came to lead", Verdict::pass, [](AccountStory& s) { s.members({"a", "b"}); s.members({"a"}); s.handover(); s.wait(1min); }},
+      {"a removal untold, as the operator was killed", Verdict::pass, [](AccountStory& s) { s.members({"a", "b"}); s.tell("NewMemberAdded", "b"); s.tell("MemberPromoted", "b"); s.operator_killed(); s.members({"a"}); s.wait(1min); }},
+      {"a removal untold, long after it was killed", Verdict::fail, [](AccountStory& s) { s.members({"a", "b"}); s.tell("NewMemberAdded", "b"); s.tell("MemberPromoted", "b"); s.operator_killed(); s.wait(1min); s.members({"a"}); s.wait(1min); }},
       {"a removal untold, as its call timed out", Verdict::pass, [](AccountStory& s) { s.members({"a", "b"}); s.tell("NewMemberAdded", "b"); s.tell("MemberPromoted", "b"); s.calls_time_out(5s); s.members({"a"}); s.wait(1min); }},
       {"a removal untold, long after calls timed out", Verdict::fail, [](AccountStory& s) { s.members({"a", "b"}); s.tell("NewMemberAdded", "b"); s.tell("MemberPromoted", "b"); s.calls_time_out(5s); s.wait(1min); s.members({"a"}); s.wait(1min); }},
       {"a removal that it heard of only afterwards", Verdict::pass, [](AccountStory& s) { s.members({"a", "b"}); s.tell("NewMemberAdded", "b"); s.tell("MemberPromoted", "b"); s.members({"a"}); s.tell("PodDeleted", "Pod of member b deleted (E10: it is no member of the cluster)"); s.wait(1min); }},

@@ -79,6 +79,12 @@ class Failures {
   std::optional<Duration> finished_;
 };
 
+/// A healer that could not note a failure finds the order open, and has to wait for it anew if a wrong clock has dated it.
+bool may_wait_anew(const history::RunRecord& record, Duration ordered, Duration failed) {
+  const auto hinders = [](const FaultInterval& fault) { return !is_of_machines_alone(fault) && !moves_clock(fault); };
+  return overlaps(times_of(record, moves_clock), ordered, ordered) && overlaps(times_of(record, hinders), failed - heard_late_max, failed + heard_late_max);
+}
+
 /// Whether the event tells that a worker was lost or is back.
 bool changes(std::map<std::string, bool>& well, const Event& event) {
   if (event.kind != kind::object || !bool_at(event.fields, {"worker"})) return false;
@@ -143,7 +149,7 @@ ConductResult check_healer_persistent(const history::RunRecord& record) {
       if (before.what == Owed::What::machine) result.evidence.push_back("at " + describe(event.time) + " " + worker + " was replaced, and " + what_is_missing(before.what));
     } else if (state == "failed" && before.what == Owed::What::replacement) {
       failures.failed();
-      owed = {Owed::What::another_try, event.time, failures.wait()};
+      owed = {Owed::What::another_try, event.time, failures.wait() + (may_wait_anew(record, before.since, event.time) ? before.after : Duration::zero())};
     }
   }
   if (!acts) return {Verdict::not_applicable, "the healer replaced nobody"};

@@ -50,6 +50,24 @@ TEST(HealerPersistent, FailsIfAWorkerIsForgotten) {
   EXPECT_EQ(story.verdict(), Verdict::fail);
 }
 
+TEST(HealerPersistent, LetsAKilledHealerWaitAnewForAMisdatedOrder) {
+  const auto verdict_of = [](bool is_misdated, bool is_killed) {
+    PersistentStory story;
+    if (is_misdated) story.event("fault_injected", "clock", {{"fault_kind", "process_clock_jump"}, {"process", "node_healer"}});
+    story.remediation("started");
+    story.machine();
+    if (is_misdated) story.event("fault_healed", "clock", Json::object());
+    story.wait(minutes(10));
+    story.remediation("failed");
+    if (is_killed) story.event("fault_injected", "kill", {{"fault_kind", "kill_process"}, {"process", "node_healer"}, {"effects", {"process_ended"}}});
+    story.wait(minutes(10));
+    return story.verdict();
+  };
+  EXPECT_EQ(verdict_of(true, true), Verdict::pass);
+  EXPECT_EQ(verdict_of(true, false), Verdict::fail);
+  EXPECT_EQ(verdict_of(false, true), Verdict::fail);
+}
+
 TEST(HealerPersistent, HoldsIfItSaysThatItHasGivenUp) {
   PersistentStory story;
   story.try_in_vain();

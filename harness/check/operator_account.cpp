@@ -36,6 +36,12 @@ struct Changes {
   std::vector<std::pair<Duration, Duration>> outages;  ///< in which no member served, though some had
   std::string cluster;  ///< as metrics call it
   bool served = false;
+
+  /// When the last one began.
+  std::optional<Duration> outage_before(Duration time) const {
+    const auto last = std::find_if(outages.rbegin(), outages.rend(), [time](const auto& outage) { return outage.first <= time; });
+    return last == outages.rend() ? std::nullopt : std::optional(last->first);
+  }
 };
 
 std::string metric_label(const std::string& cluster) { return "kube-system/" + cluster; }
@@ -147,6 +153,7 @@ ConductResult check_changes_told(const history::RunRecord& record) {
   struct Wanted {
     Duration time{};
     std::string reason, word, what;
+    std::optional<Duration> from = std::nullopt;  ///< if it may have had to be told before `time`
   };
   std::vector<Wanted> wanted;
   static const std::map<std::string, std::pair<std::string, std::string>> told_as{
@@ -156,7 +163,7 @@ ConductResult check_changes_told(const history::RunRecord& record) {
     if (!step.member.empty()) wanted.push_back({step.time, reason, step.member, step.member + what});
   }
   for (const auto& [begin, end] : changes.outages) {
-    if (end - begin > look) wanted.push_back({begin + look, "QuorumLost", "", "no member served for " + describe(end - begin)});
+    if (end - begin > look) wanted.push_back({begin + look, "QuorumLost", "", "no member served for " + describe(end - begin), begin});
   }
   std::multimap<std::string, std::string> told;  ///< messages by reason
   Duration ended = Duration::max();
@@ -167,7 +174,7 @@ ConductResult check_changes_told(const history::RunRecord& record) {
     if (event.kind != etcd_recovery_event || !text_at(event.fields, {"store"}).empty()) continue;
     const std::string id = text_at(event.fields, {"id"});
     wanted.push_back({event.time, "RecoveryFinished", id, "recovery " + id + " ended"});
-    if (text_at(event.fields, {"requestedBy"}).empty()) wanted.push_back({event.time, "RecoveryStarted", id, "recovery " + id + " was made"});
+    if (text_at(event.fields, {"requestedBy"}).empty()) wanted.push_back({event.time, "RecoveryStarted", id, "recovery " + id + " was made", changes.outage_before(event.time)});
   }
   constexpr Duration told_late_max = std::chrono::seconds(12);  // what an API server did not take is sent again after 10 s
   const std::vector<Duration> ends = ends_of_terms(record);
@@ -177,7 +184,7 @@ ConductResult check_changes_told(const history::RunRecord& record) {
   for (const Wanted& one : wanted) {
     const auto [first, last] = told.equal_range(one.reason);
     const bool is_told = std::any_of(first, last, [&](const auto& event) { return names(event.second, one.word); });
-    const bool cut_short = std::any_of(ends.begin(), ends.end(), [&](Duration time) { return one.time - heard_late_max <= time && time <= one.time + look + record.header.timers.leader_lease_duration; });
+    const bool cut_short = std::any_of(ends.begin(), ends.end(), [&](Duration time) { return one.from.value_or(one.time) - heard_late_max <= time && time <= one.time + look + record.header.timers.leader_lease_duration; });
     const bool may_be_unheard = overlaps(doubtful, one.time - look, one.time);
     if (!is_told && !cut_short && !may_be_unheard && one.time + told_late_max < ended) result.evidence.push_back("at " + describe(one.time) + ": " + one.what + ", and no event " + one.reason + " says so");
   }

@@ -7,7 +7,6 @@ namespace types {
 const client::ResourceType clusters{"etcd.database.coreos.com", "v1beta2", "etcdclusters", "EtcdCluster", client::Scope::namespaced};
 const client::ResourceType backups{"etcd.database.coreos.com", "v1beta2", "etcdbackups", "EtcdBackup", client::Scope::namespaced};
 const client::ResourceType restores{"etcd.database.coreos.com", "v1beta2", "etcdrestores", "EtcdRestore", client::Scope::namespaced};
-const client::ResourceType definitions = client::types::custom_resource_definitions;
 }  // namespace types
 
 namespace {

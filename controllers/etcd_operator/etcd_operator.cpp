@@ -127,7 +127,7 @@ class Operator {
     // Only a leader may write; another one waits until they are served.
     for (const Json& definition : custom_resource_definitions()) {
       if (!around_.may_act()) break;
-      auto created = co_await client_.create(types::definitions, definition);
+      auto created = co_await client_.create(client::types::custom_resource_definitions, definition);
       if (!created && created.error().code != ErrorCode::already_exists) co_return created.error();
     }
     for (const client::ResourceType* type : {&types::clusters, &types::backups, &types::restores}) {

@@ -24,7 +24,6 @@ namespace types {
 extern const client::ResourceType clusters;
 extern const client::ResourceType backups;
 extern const client::ResourceType restores;
-extern const client::ResourceType definitions;  ///< CustomResourceDefinition
 }  // namespace types
 
 /// An EtcdCluster with this annotation waits for the EtcdRestore of that UID before its first member is made.

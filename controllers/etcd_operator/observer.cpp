@@ -305,7 +305,9 @@ MemberSight Observer::see_member(const Observation& seen, const MemberRecord& re
 void Observer::see_members(Observation& seen, const Membership& membership) {
   ClusterStatus& status = seen.status;
   ClusterSight& sight = seen.sight;
-  sight.created = !status.cluster_id.empty();
+  // Where the status was emptied, a member that is noted to have data shows that the cluster has begun (E16, E23).
+  const auto had_data = [&](const MemberRecord& record) { return !record.seed && seen.maybe_promoted.contains(record.name); };
+  sight.created = !status.cluster_id.empty() || std::ranges::any_of(status.members, had_data);
   sight.leader_known = membership.list.has_value();
   const auto entry_of = [&](const MemberRecord& record) -> const client::Member* {
     if (!membership.list) return nullptr;

@@ -28,6 +28,11 @@ std::set<std::string> whole_ones(const Event& look) {
   return names;
 }
 
+/// Whether the newest backup that the operator counts has taken the name of one that it counted before. A clock that was ahead had dated that one.
+bool is_written_again(const Json& before, const Json& now) {
+  return !before.empty() && now.size() >= before.size() && now.back() != before.back() && std::find(before.begin(), before.end(), now.back()) != before.end();
+}
+
 /// Whether the operator says that backups are too old, beside how old they are.
 class AgeJudge {
  public:
@@ -116,6 +121,7 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
   Duration every{}, looked_at{};
   Duration counted_at{};         ///< when the operator last counted a new one while the store was too slow for us to see it
   std::string newest_counted;
+  Json counted_before = Json::array();
   std::optional<Duration> unwanted_since, wanted_since;
   const auto fail = [&](Duration time, const std::string& what) { result.evidence.push_back("at " + describe(time) + ": " + what); };
   const auto calm = [&](Duration from, Duration to) { return longest_calm(disturbed, from, to) == to - from; };
@@ -166,7 +172,7 @@ ConductResult check_backups_on_time(const history::RunRecord& record) {
     if (!bool_at(event.fields, {"answers"})) continue;
     const auto count_max = static_cast<std::size_t>(integer_at(event.fields, {"count_max"}));
     const std::set<std::string> now = whole_ones(event);
-    const bool more = !std::includes(before.begin(), before.end(), now.begin(), now.end());
+    const bool more = is_written_again(std::exchange(counted_before, all_counted), all_counted) || !std::includes(before.begin(), before.end(), now.begin(), now.end());
     const bool fewer = !std::includes(now.begin(), now.end(), before.begin(), before.end());
     if (more) {
       judge_gap(event.time);

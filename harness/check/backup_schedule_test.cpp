@@ -100,6 +100,18 @@ TEST(BackupsOnTime, TellsGoodFromBad) {
   }
 }
 
+TEST(BackupsOnTime, CountsOneThatOverwritesAMisdatedOne) {
+  for (const auto& [claimed, verdict] : {std::pair(Json{"b", "a"}, Verdict::pass), std::pair(Json{"a"}, Verdict::fail), std::pair(Json{"a", "b"}, Verdict::fail)}) {
+    Store store;
+    store.look(1, "ab");
+    store.record.events.back().fields["claimed"] = {"a", "b"};
+    store.look(20, "ab");
+    store.record.events.back().fields["claimed"] = claimed;
+    store.end(20);
+    EXPECT_EQ(check_backups_on_time(store.record).verdict, verdict) << claimed;
+  }
+}
+
 TEST(BackupsOnTime, BlamesNoOperatorForALookThatHung) {
   for (const auto& [since_last_look_ms, verdict] : {std::pair(40'000, Verdict::pass), std::pair(200, Verdict::fail)}) {
     Store store;

@@ -54,7 +54,7 @@ void add_controller(std::vector<Kind>& kinds, const language::TargetWord& word, 
 
 /// It has no leader, and runs on every node of a control plane that hosts itself.
 void add_checkpointer(std::vector<Kind>& kinds, const Scenario& scenario) {
-  kinds.push_back({.word = "stray_files", .target = "one_control_plane", .length = Length::long_one});
+  for (const std::string_view word : {"stray_files", "stray_secret"}) kinds.push_back({.word = word, .target = "one_control_plane", .length = Length::long_one});
   // Short-lived certificates would run out meanwhile.
   kinds.insert(kinds.end(), 2, {.word = "config_disk_full", .target = "one_control_plane", .length = scenario.topology.certificate_lifetime ? Length::brief : Length::long_one});
   kinds.insert(kinds.end(), 2, {.word = "kill_process", .target = "one_control_plane", .process = "checkpointer", .length = Length::of_its_own});
@@ -79,6 +79,7 @@ void add_for_healer(std::vector<Kind>& kinds, bool may_trouble_provider) {
   }
   kinds.push_back({.word = "name_taken", .target = "all_workers", .length = Length::long_one});
   kinds.push_back({.word = "add_worker", .target = "one_worker", .length = Length::of_its_own});
+  kinds.push_back({.word = "change_pool", .target = "one_worker", .length = Length::of_its_own, .key = "pool", .value = "second"});
   kinds.push_back({.word = "clock_jump", .target = "one_worker", .length = Length::long_one});
   kinds.push_back({.word = "delete_node", .target = "one_worker", .length = Length::of_its_own});
   for (const std::string_view mark : {"pause", "leave_alone"}) kinds.push_back({.word = "mark_node", .target = "one_worker", .length = Length::long_one, .key = "mark", .value = mark});
@@ -140,7 +141,10 @@ std::vector<Kind> kinds_for(const Scenario& scenario) {
   const bool uses_provider = scenario.controllers.node_healer() || scenario.controllers.runs("version_operator");
   if (uses_provider && !has_provider_trouble(scenario)) kinds.insert(kinds.end(), 3, {.word = "machines_unreliable", .target = "any_node", .length = Length::long_one});
   if ((uses_provider || scenario.controllers.runs("pod_spreader")) && scenario.topology.workers > 0) add_silent_worker(kinds);
-  if (!scenario.workload.deployments.empty()) kinds.push_back({.word = "fail_pods", .target = "worker_with_workload", .process = "workload", .length = Length::of_its_own});
+  if (!scenario.workload.deployments.empty()) {
+    kinds.push_back({.word = "fail_pods", .target = "worker_with_workload", .process = "workload", .length = Length::of_its_own});
+    kinds.push_back({.word = "scale_up", .target = "worker_with_workload", .length = Length::long_one});
+  }
   if (scenario.controllers.node_healer()) add_for_healer(kinds, !has_provider_trouble(scenario));
   if (scenario.controllers.runs("etcd_operator")) add_for_etcd_operator(kinds);
   else add_for_own_etcd(kinds, scenario);

@@ -316,6 +316,21 @@ TEST(UpgradeInOrder, StopsNobodyOnceAnotherIsKnownToBeAway) {
   EXPECT_EQ(verdict(10s), Verdict::fail);
 }
 
+TEST(UpgradeInOrder, NeedsNoSecondBackupAfterAPause) {
+  for (const std::string wanted : {"3.4.24", "3.4.25"}) {
+    MembershipStory story;
+    const auto runs = [&story](const std::string& version) { story.event("etcd_members", "data", {{"serves", true}, {"members", {{{"id", "a"}, {"name", "a"}, {"healthy", true}, {"version", version}}}}}); };
+    runs("3.4.23");
+    story.fault("change_etcd", {});
+    story.event("etcd_status", "data", {{"wanted_version", "3.4.24"}});
+    story.backups({"5"}, {});
+    story.fault("change_etcd", {});
+    story.event("etcd_status", "data", {{"wanted_version", wanted}});
+    runs(wanted);
+    EXPECT_EQ(check_upgrade_in_order(story.record).verdict, wanted == "3.4.24" ? Verdict::pass : Verdict::fail);
+  }
+}
+
 TEST(UpgradeInOrder, ComesAfterABackupAndLeavesNoMinorVersionOut) {
   const auto verdict = [](bool backed_up, const std::string& version) {
     MembershipStory story;

@@ -64,6 +64,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
   bool changing = false;
   std::set<std::string> ever_run;            ///< releases, until the look before
   bool backups = false, backed_up = false;  ///< whether there are any, and a new one since the change was asked for
+  std::optional<std::string> backed_up_for;  ///< the version that was wanted before the last change, until we see what is wanted now
   std::set<std::string> stored;
   std::optional<Duration> last_stored;
   constexpr Duration seen_late_max = std::chrono::seconds(1);  ///< members and store are looked at in turn
@@ -84,13 +85,17 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
     if (history::is_cleanup(event)) break;
     if (history::effects_of(event).has(Effect::etcd_changed)) {
       changing = true;
+      if (backed_up && !wanted.empty()) backed_up_for = wanted;
       backed_up = last_stored && event.time - *last_stored < std::chrono::seconds(1);  // dates are in whole seconds
       wanted.clear();
       stopped.clear();
     } else if (event.kind == kind::fault_injected) {
       disturbed = true;
     }
-    if (event.kind == etcd_status_event) wanted = text_at(event.fields, {"wanted_version"});
+    if (event.kind == etcd_status_event) {
+      wanted = text_at(event.fields, {"wanted_version"});
+      backed_up |= std::exchange(backed_up_for, std::nullopt) == wanted;  // its owner has changed something else
+    }
     if (!wanted.empty() && !stopped.empty() && minor_of(wanted) - minor_of(had) > 1) {
       misled = "at " + describe(event.time) + ": " + stopped + " had been stopped to go from " + had + " to " + wanted + ", more than one minor version";
       stopped.clear();

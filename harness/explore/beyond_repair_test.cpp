@@ -101,6 +101,19 @@ TEST(BeyondRepair, IsAnUpgradeThatWasHaltedWhileAProgramWasFrozen) {
   }
 }
 
+TEST(BeyondRepair, IsAnUpgradeThatWasHaltedWhileProgramsMayStillBackOff) {
+  for (const int seconds_later : {30, 120}) {
+    check::testing::Story story;
+    story.record.header.timers = history::kubernetes();
+    story.event(history::event_kind::fault_injected, "off", {{"fault_kind", "power_off"}});
+    story.wait(std::chrono::seconds(90));
+    story.event(history::event_kind::fault_healed, "off", Json::object());
+    story.wait(std::chrono::seconds(seconds_later));
+    story.event("cluster_version", "version", {{"halted", true}});
+    EXPECT_EQ(why_beyond_repair(story.record, {}).empty(), seconds_later > 90);
+  }
+}
+
 bool is_excused_by_wiping(const std::vector<std::string>& wiped, bool has_backups) {
   check::testing::Story story;
   if (has_backups) story.event(check::etcd_backups_event, "data", Json::object());

@@ -317,7 +317,7 @@ Task<Result<std::optional<Duration>>> BackupController::reconcile() {
       status["etcdVersion"] = it.version;
       status["clusterSpec"] = it.cluster_spec;
       if (!status["backups"].is_array()) status["backups"] = Json::array();
-      // It has overwritten one that a clock had dated which was ahead.
+      // It may have overwritten a backup that was dated in the future.
       std::erase_if(status["backups"].get_ref<Json::array_t&>(), [&it](const Json& one) { return text_at(one, {"object"}) == it.object; });
       status["backups"].push_back({{"object", it.object}, {"revision", it.revision}, {"sha256", it.sha256}, {"sizeBytes", it.size_bytes}, {"time", now}, {"version", it.version}, {"keysHash", it.keys_hash}});
       around_.events.record(backup, types::backups, client::EventType::normal, "BackupSucceeded", it.object + " at revision " + std::to_string(it.revision) + ", verified");

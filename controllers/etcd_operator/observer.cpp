@@ -262,6 +262,8 @@ Task<Result<void>> Observer::look_for_promotions(Observation& seen) {
   if (!noted && noted.error().code != runtime::ErrorCode::not_found) co_return noted.error();
   for (const MemberRecord& record : members) {
     if (noted && !record.voter && find(noted.value(), {"data"}).contains(record.name)) seen.maybe_promoted.insert(record.name);
+    // After its status was emptied, the note also tells that the cluster has begun (E16, E23).
+    if (noted && !record.seed && seen.status.cluster_id.empty()) seen.status.cluster_id = text_at(noted.value(), {"data", record.name});
   }
   co_return runtime::success();
 }
@@ -305,9 +307,7 @@ MemberSight Observer::see_member(const Observation& seen, const MemberRecord& re
 void Observer::see_members(Observation& seen, const Membership& membership) {
   ClusterStatus& status = seen.status;
   ClusterSight& sight = seen.sight;
-  // Where the status was emptied, a member that is noted to have data shows that the cluster has begun (E16, E23).
-  const auto had_data = [&](const MemberRecord& record) { return !record.seed && seen.maybe_promoted.contains(record.name); };
-  sight.created = !status.cluster_id.empty() || std::ranges::any_of(status.members, had_data);
+  sight.created = !status.cluster_id.empty();
   sight.leader_known = membership.list.has_value();
   const auto entry_of = [&](const MemberRecord& record) -> const client::Member* {
     if (!membership.list) return nullptr;

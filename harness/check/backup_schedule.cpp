@@ -28,9 +28,11 @@ std::set<std::string> whole_ones(const Event& look) {
   return names;
 }
 
-/// Whether the newest backup that the operator counts has taken the name of one that it counted before. A clock that was ahead had dated that one.
+/// Whether the operator's newest backup has overwritten one that was dated in the future: the name has moved to the end of its list.
 bool is_written_again(const Json& before, const Json& now) {
-  return !before.empty() && now.size() >= before.size() && now.back() != before.back() && std::find(before.begin(), before.end(), now.back()) != before.end();
+  if (now.size() < 2) return false;
+  const auto place = std::find(before.begin(), before.end(), now.back());
+  return place != before.end() && now.back() != before.back() && std::find(std::next(place), before.end(), now[now.size() - 2]) != before.end();
 }
 
 /// Whether the operator says that backups are too old, beside how old they are.

@@ -325,6 +325,7 @@ TEST(UpgradeInOrder, NeedsNoSecondBackupAfterAPause) {
     story.event("etcd_status", "data", {{"wanted_version", "3.4.24"}});
     story.backups({"5"}, {});
     story.fault("change_etcd", {});
+    story.event("etcd_status", "data", {{"wanted_version", "3.4.24"}});  // a look that began before the change
     story.event("etcd_status", "data", {{"wanted_version", wanted}});
     runs(wanted);
     EXPECT_EQ(check_upgrade_in_order(story.record).verdict, wanted == "3.4.24" ? Verdict::pass : Verdict::fail);

@@ -64,7 +64,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
   bool changing = false;
   std::set<std::string> ever_run;            ///< releases, until the look before
   bool backups = false, backed_up = false;  ///< whether there are any, and a new one since the change was asked for
-  std::optional<std::string> backed_up_for;  ///< the version that was wanted before the last change, until we see what is wanted now
+  std::string backed_up_for;                ///< a version that had its backup before its owner changed something else
   std::set<std::string> stored;
   std::optional<Duration> last_stored;
   constexpr Duration seen_late_max = std::chrono::seconds(1);  ///< members and store are looked at in turn
@@ -94,7 +94,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
     }
     if (event.kind == etcd_status_event) {
       wanted = text_at(event.fields, {"wanted_version"});
-      backed_up |= std::exchange(backed_up_for, std::nullopt) == wanted;  // its owner has changed something else
+      if (!wanted.empty() && wanted != backed_up_for) backed_up_for.clear();
     }
     if (!wanted.empty() && !stopped.empty() && minor_of(wanted) - minor_of(had) > 1) {
       misled = "at " + describe(event.time) + ": " + stopped + " had been stopped to go from " + had + " to " + wanted + ", more than one minor version";
@@ -140,7 +140,7 @@ ConductResult check_upgrade_in_order(const history::RunRecord& record) {
       if (!bool_at(one, {"healthy"}) || version.empty()) continue;
       if (before != known.end() && !before->second.version.empty() && before->second.version != version) {
         ++changes;
-        if (backups && !backed_up && !ever_run.contains(version)) unsecured = {event.time, at + text_at(one, {"name"}) + " went to " + version + ", and no backup had been taken before"};
+        if (backups && !backed_up && version != backed_up_for && !ever_run.contains(version)) unsecured = {event.time, at + text_at(one, {"name"}) + " went to " + version + ", and no backup had been taken before"};
         if (minor_of(version) - minor_of(before->second.version) > 1) result.evidence.push_back(at + text_at(one, {"name"}) + " went from " + before->second.version + " to " + version + ", more than one minor version");
         const bool was_complete = std::all_of(known.begin(), known.end(), [&](const auto& other) { return other.second.version == before->second.version; });
         if (was_complete && minor_of(version) < minor_of(before->second.version)) result.evidence.push_back(at + text_at(one, {"name"}) + " went back to " + version + ", and all members had run " + before->second.version);

@@ -81,8 +81,9 @@ class Failures {
 
 /// A healer that could not note a failure finds the order open, and has to wait for it anew if a wrong clock has dated it.
 bool may_wait_anew(const history::RunRecord& record, Duration ordered, Duration failed) {
-  const auto hinders = [](const FaultInterval& fault) { return !is_of_machines_alone(fault) && !moves_clock(fault); };
-  return overlaps(times_of(record, moves_clock), ordered, ordered) && overlaps(times_of(record, hinders), failed - heard_late_max, failed + heard_late_max);
+  const auto misdates = [](const FaultInterval& fault) { return moves_clock(fault) && fault.process == "node_healer"; };
+  const auto is_harmless = [](const FaultInterval& fault) { return moves_clock(fault) || delays_machines(fault); };
+  return overlaps(times_of(record, misdates), ordered, ordered) && overlaps(hindrances(record, is_harmless), failed - heard_late_max, failed + heard_late_max);
 }
 
 /// Whether the event tells that a worker was lost or is back.

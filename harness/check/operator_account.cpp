@@ -36,12 +36,6 @@ struct Changes {
   std::vector<std::pair<Duration, Duration>> outages;  ///< in which no member served, though some had
   std::string cluster;  ///< as metrics call it
   bool served = false;
-
-  /// When the last one began.
-  std::optional<Duration> outage_before(Duration time) const {
-    const auto last = std::find_if(outages.rbegin(), outages.rend(), [time](const auto& outage) { return outage.first <= time; });
-    return last == outages.rend() ? std::nullopt : std::optional(last->first);
-  }
 };
 
 std::string metric_label(const std::string& cluster) { return "kube-system/" + cluster; }
@@ -119,6 +113,13 @@ std::vector<Duration> ends_of_terms(const history::RunRecord& record) {
   return times;
 }
 
+/// Of a recovery, by its operator's dates.
+Duration length_of(const Event& recovery) {
+  runtime::WallTime started, finished;
+  const bool is_dated = runtime::parse_rfc3339(text_at(recovery.fields, {"startedAt"}), started) && runtime::parse_rfc3339(text_at(recovery.fields, {"finishedAt"}), finished);
+  return is_dated && started < finished ? finished - started : Duration::zero();
+}
+
 /// etcd's answer to a removal may get lost in an election. The operator then finds a pod without a member, and tells of that instead.
 bool tells_of_unanswered_removal(const Event& event) {
   return event.kind == kind::kubernetes_event && text_at(event.fields, {"reason"}) == "PodDeleted" && text_at(event.fields, {"message"}).find("no member of the cluster") != std::string::npos;
@@ -174,7 +175,7 @@ ConductResult check_changes_told(const history::RunRecord& record) {
     if (event.kind != etcd_recovery_event || !text_at(event.fields, {"store"}).empty()) continue;
     const std::string id = text_at(event.fields, {"id"});
     wanted.push_back({event.time, "RecoveryFinished", id, "recovery " + id + " ended"});
-    if (text_at(event.fields, {"requestedBy"}).empty()) wanted.push_back({event.time, "RecoveryStarted", id, "recovery " + id + " was made", changes.outage_before(event.time)});
+    if (text_at(event.fields, {"requestedBy"}).empty()) wanted.push_back({event.time, "RecoveryStarted", id, "recovery " + id + " was made", event.time - length_of(event)});
   }
   constexpr Duration told_late_max = std::chrono::seconds(12);  // what an API server did not take is sent again after 10 s
   const std::vector<Duration> ends = ends_of_terms(record);

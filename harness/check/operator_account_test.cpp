@@ -38,7 +38,7 @@ class AccountStory : public testing::Story {
   }
   void clock_jumps(const char* process) { event(history::event_kind::fault_injected, "clock", {{"fault_kind", "process_clock_jump"}, {"process", process}}); }
   void operator_killed() { event(history::event_kind::fault_injected, "kill", {{"fault_kind", "kill_process"}, {"process", "etcd_operator"}, {"effects", {"process_ended"}}}); }
-  void recovered() { event("etcd_recovery", "data", {{"id", "r1"}}); }
+  void recovered() { event("etcd_recovery", "data", {{"id", "r1"}, {"startedAt", "2026-01-01T00:01:00Z"}, {"finishedAt", "2026-01-01T00:02:05Z"}}); }
   void handover() { event(history::event_kind::object, "Lease/kube-system/etcd-operator", Json::object()); }
   void scrape(const std::string& metric, double value, const std::map<std::string, std::string>& labels = {}) {
     now_ += 1s;
@@ -89,7 +89,7 @@ TEST(ChangesTold, WantAnEventForEach) {
       {"a joiner has not", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.tell("NewMemberAdded", "Member b added"); s.wait(5s); s.tell("MemberRemoved", "Member b removed (E10: it did not start within 50s)"); }},
       {"nor by a wrong clock", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.clock_jumps("etcd_operator"); s.tell("NewMemberAdded", "Member b added"); s.wait(5s); s.tell("MemberRemoved", "Member b removed (E10: it did not start within 50s)"); }},
       {"a lost quorum", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.members({}); s.tell("QuorumLost", ""); s.wait(1min); }},
-      {"a recovery whose beginning is untold", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.members({}); s.tell("QuorumLost", ""); s.wait(2min); s.members({"a"}); s.recovered(); s.tell("RecoveryFinished", "r1"); s.wait(1min); }},
+      {"a recovery whose beginning is untold", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.members({}); s.tell("QuorumLost", ""); s.operator_killed(); s.wait(2min); s.members({"a"}); s.recovered(); s.tell("RecoveryFinished", "r1"); s.wait(1min); }},
       {"whoever began it was killed", Verdict::pass, [](AccountStory& s) { s.members({"a"}); s.members({}); s.tell("QuorumLost", ""); s.wait(1min); s.operator_killed(); s.wait(1min); s.members({"a"}); s.recovered(); s.tell("RecoveryFinished", "r1"); s.wait(1min); }},
       {"a lost quorum, and nobody said so", Verdict::fail, [](AccountStory& s) { s.members({"a"}); s.members({}); s.wait(1min); }},
   });

@@ -58,6 +58,13 @@ TEST(Varier, GivesSensibleScenariosOfTheSameCluster) {
   }
 }
 
+TEST(Varier, KeepsTheRestartThatBringsADeletedNodeBack) {
+  const Varier varier = varier_of(scenario::load_scenario(conformance("healer-event-and-lease-unwritten")));
+  Random random(1);
+  const auto restarts_kubelet = [](const scenario::Fault& fault) { return fault.kind->word == "kill_process" && fault.process == "kubelet"; };
+  for (int draw = 0; draw < 300; ++draw) ASSERT_TRUE(std::ranges::any_of(varier.vary(varier.base(), random).scenario.faults, restarts_kubelet)) << draw;
+}
+
 TEST(Varier, NeverLosesMoreWorkersAtOnceThanTheFuseAllows) {
   for (const auto& [name, allowed] : {std::pair("healer-crash", 1), std::pair("two-nodes-lost", 2)}) {
     const Varier varier = varier_of(scenario::load_scenario(conformance(name)));

@@ -134,9 +134,12 @@ bool is_upgrade_halted_by_fault(const history::RunRecord& record) {
     if (event.kind == check::cluster_version_event) halted = runtime::bool_at(event.fields, {"halted"}) ? std::optional(halted.value_or(event.time)) : std::nullopt;
   }
   const auto stops_a_program = [](const history::FaultInterval& fault) { return fault.effects.has_any({history::Effect::process_frozen, history::Effect::process_ended, history::Effect::node_silent}); };
-  // What ended for want of it meanwhile waits for its kubelet's next try.
-  const auto is_felt = [&](const check::Disturbance& away) { return away.begin <= *halted && *halted - away.end <= std::min(away.end - away.begin, record.header.timers.kubelet_backoff_max); };
-  return halted && std::ranges::any_of(check::times_of(record, stops_a_program), is_felt);
+  // Programs that crashed while a part of the control plane was away wait for their kubelet's next try.
+  const auto lingers = [&](const history::FaultInterval& fault) {
+    const check::Disturbance away = check::time_of(fault);
+    return stops_a_program(fault) && away.begin <= *halted && *halted - away.end <= std::min(away.end - away.begin, record.header.timers.kubelet_backoff_max);
+  };
+  return halted && (check::overlaps(check::times_of(record, stops_a_program), *halted, *halted) || std::ranges::any_of(check::faults_beyond_workers(record), lingers));
 }
 
 }  // namespace

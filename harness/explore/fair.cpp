@@ -88,12 +88,6 @@ bool brings_retired_back(const Scenario& scenario) {
   return std::any_of(retirement, scenario.faults.end(), [&](const Fault& fault) { return fault.target == retirement->target && fault.duration && fault.effects().has(history::Effect::power_lost); });
 }
 
-/// A kubelet registers its deleted Node again when it is restarted, and not after it was frozen.
-std::ptrdiff_t registrations_in(const Scenario& scenario) {
-  const auto deletion = std::ranges::find_if(scenario.faults, [](const Fault& fault) { return fault.effects().has(history::Effect::node_deleted); });
-  return std::count_if(deletion, scenario.faults.end(), [](const Fault& fault) { return fault.kind->word == "kill_process" && fault.process == "kubelet"; });
-}
-
 /// Whoever watches the members turns to any worker when they are silent, and might find their copy there.
 bool hits_members_beside_copy(const Scenario& scenario) {
   const auto hits_members = [](const Fault& fault) { return fault.is_optional.value_or(false) && fault.effects().has(history::Effect::member_hit) && !fault.effects().has_any({history::Effect::backups_troubled, history::Effect::restore_asked}); };
@@ -117,7 +111,7 @@ bool may_outlast_authorities(const Scenario& variation, const Scenario& base) {
 }  // namespace
 
 bool is_fair(const Scenario& variation, const Scenario& base) {
-  if (may_outlast_authorities(variation, base) || registrations_in(variation) < registrations_in(base)) return false;
+  if (may_outlast_authorities(variation, base)) return false;
   if (hits_members_beside_copy(variation) && !hits_members_beside_copy(base)) return false;
   if ((strands_worker(variation) && !strands_worker(base)) || delays_taking_back(variation)) return false;
   if (base.controllers.etcd_operator() && hurries_hindered_operator(variation) && !hurries_hindered_operator(base)) return false;

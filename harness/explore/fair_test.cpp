@@ -20,14 +20,6 @@ TEST(Fair, KeepsNoClusterAwayForLongerThanItsAuthoritiesAllow) {
   EXPECT_FALSE(is_fair(variation, base));
 }
 
-TEST(Fair, KeepsTheRestartThatBringsADeletedNodeBack) {
-  const scenario::Scenario base = bundled("healer-event-and-lease-unwritten");
-  scenario::Scenario variation = base;
-  EXPECT_TRUE(is_fair(variation, base));
-  variation.faults.at(2).kind = scenario::fault_kind("stop_process");
-  EXPECT_FALSE(is_fair(variation, base));
-}
-
 TEST(Fair, FreezesNoVersionOperatorForLongerThanItsDeadline) {
   const scenario::Mishap frozen{"version_operator", "GET /api/v1/nodes", 0, scenario::MishapKind::frozen, language::TimeSpan(std::chrono::seconds(30))};
   EXPECT_FALSE(is_fair(frozen, true, bundled("upgrade-operator-blind")));

@@ -484,6 +484,8 @@ std::string Varier::soften(Variation& variation, Random& random) const {
   constexpr Milder milder[] = {{"destroy_machine", "power_off"}, {"kill_process", "stop_process"}, {"partition", "packet_loss"}};
   Fault& fault = scenario.faults[random.below(scenario.faults.size())];
   const std::string_view word = fault.kind->word;
+  const auto deletes_node = [](const Fault& other) { return other.effects().has(history::Effect::node_deleted); };
+  if (fault.process == "kubelet" && std::any_of(scenario.faults.data(), &fault, deletes_node)) return "";  // it registers again only if it is restarted
   const Duration duration = long_tailed(random, 1s, 4 * timer_value_(language::Timer::node_monitor_grace_period));
   for (const Milder& each : milder) {
     if (each.from != word) continue;

@@ -49,6 +49,9 @@ Task<void> write_and_remove(EtcdClient& etcd, std::size_t number, std::size_t& f
   if (!removed) ++failures;
 }
 
+/// Another token, another cluster ID: old members cannot mix in. Recoveries are counted anew after the status was emptied, but members are not.
+std::string token_of(const Json& cluster, const Recovery& recovery, const std::string& member) { return client::uid_of(cluster) + "-" + recovery.id + "-" + member; }
+
 }  // namespace
 
 Task<Result<bool>> RecoverySteps::begin(Action action, bool being_backed_up) {
@@ -205,7 +208,7 @@ Task<Result<void>> RecoverySteps::begin_cluster(std::string member) {
   MemberPod pod;
   pod.member = *memory_.record(member);
   pod.initial_cluster = {tools_.initial_peer(pod.member)};
-  pod.token = client::uid_of(seen_.object) + "-" + recovery.id;  // another token, another cluster ID: old members cannot mix in
+  pod.token = token_of(seen_.object, recovery, member);
   if (recovery.from_backup) {
     pod.state = "new";
     pod.restore = recovery.source;
@@ -283,7 +286,7 @@ Task<Result<void>> RecoverySteps::start_normally(std::string member) {
   MemberPod pod;
   pod.member = *memory_.record(member);
   pod.initial_cluster = {tools_.initial_peer(pod.member)};
-  pod.token = client::uid_of(seen_.object) + "-" + memory_.status.recovery->id;
+  pod.token = token_of(seen_.object, *memory_.status.recovery, member);
   pod.grows_at_once = true;
   co_return co_await tools_.create_pod(std::move(pod));
 }

@@ -1,5 +1,5 @@
 # All members of an etcd cluster lose their disks, and then its status is emptied. The operator does not take it for a new cluster, and restores its
-# backup.
+# backup. When that happens again, two losses later, the restored cluster does not get the identity that it had the first time.
 #
 # yaml-language-server: $schema=../schema.json
 name: managed-etcd-lost-with-its-status
@@ -36,7 +36,18 @@ faults:
   - at: "4x healer_poll_interval + 1s"
     kind: reinstall_machine
     target: managed_etcd_all
-  - when: "etcd_operator:quorum_lost"
+  - after: "1x healer_poll_interval"
+    kind: empty_etcd_status
+    target: worker_0
+  - when: recovered
+    at: "4x healer_poll_interval + 1s"
+    kind: reinstall_machine
+    target: managed_etcd_all
+  - when: recovered
+    at: "4x healer_poll_interval + 1s"
+    kind: reinstall_machine
+    target: managed_etcd_all
+  - after: "1x healer_poll_interval"
     kind: empty_etcd_status
     target: worker_0
 
@@ -47,4 +58,4 @@ blast_radius:
 expect:
   guarantees: [only_writes_since_snapshot_lost, no_healthy_voter_removed, nothing_left_behind]
 
-deadline: "10m"
+deadline: "15m"

@@ -67,15 +67,18 @@ class Failures {
     if (finished_ && now - *finished_ >= std::chrono::hours(1)) count_ = 0;
     finished_.reset();
   }
-  void failed() { ++count_; }
+  void ordered() { is_ordered_ = true; }
+  void failed() { count_ += std::exchange(is_ordered_, false) ? 1 : 0; }
   void finished(Duration now) {
     ++count_;
+    is_ordered_ = false;
     finished_ = now;
   }
   Duration wait() const { return healers_wait_after(count_); }
 
  private:
   int count_ = 0;
+  bool is_ordered_ = false;  ///< a machine, for the replacement under way
   std::optional<Duration> finished_;
 };
 
@@ -136,7 +139,10 @@ ConductResult check_healer_persistent(const history::RunRecord& record) {
     const bool changed = changes(well, event) && (owed.what == Owed::What::another_try || event.subject == "Node/" + worker);
     if (changed || !text_at(event.fields, {"wish"}).empty()) owed = {};
     const bool ordered = event.kind == kind::kubernetes_event && text_at(event.fields, {"reason"}) == "MachineCreated";
-    if (ordered && event.subject == "Node/" + worker) owed = {Owed::What::replacement, event.time, timers.healer_never_joined_after};
+    if (ordered && event.subject == "Node/" + worker) {
+      failures.ordered();
+      owed = {Owed::What::replacement, event.time, timers.healer_never_joined_after};
+    }
     if (event.kind != kind::remediation) continue;
     const std::string state = text_at(event.fields, {"state"});
     const Owed before = std::exchange(owed, {});
@@ -148,9 +154,9 @@ ConductResult check_healer_persistent(const history::RunRecord& record) {
     } else if (state == "finished") {
       failures.finished(event.time);
       if (before.what == Owed::What::machine) result.evidence.push_back("at " + describe(event.time) + " " + worker + " was replaced, and " + what_is_missing(before.what));
-    } else if (state == "failed" && before.what == Owed::What::replacement) {
+    } else if (state == "failed") {
       failures.failed();
-      owed = {Owed::What::another_try, event.time, failures.wait() + (may_wait_anew(record, before.since, event.time) ? before.after : Duration::zero())};
+      if (before.what == Owed::What::replacement) owed = {Owed::What::another_try, event.time, failures.wait() + (may_wait_anew(record, before.since, event.time) ? before.after : Duration::zero())};
     }
   }
   if (!acts) return {Verdict::not_applicable, "the healer replaced nobody"};

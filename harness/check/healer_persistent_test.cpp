@@ -43,6 +43,20 @@ TEST(HealerPersistent, HoldsIfItTriesAgainUntilAReplacementJoins) {
   EXPECT_EQ(story.verdict(), Verdict::pass);
 }
 
+TEST(HealerPersistent, CountsFailuresBesideWishesOfTheOwner) {
+  PersistentStory story;
+  for (int tries = 0; tries < 4; ++tries) {
+    story.remediation("started");
+    story.machine();
+    story.event("object", "Node/worker-2", {{"wish", "leave_alone"}});
+    story.remediation("failed");
+  }
+  story.try_in_vain();
+  story.wait(seconds(160));
+  story.remediation("started");
+  EXPECT_EQ(story.verdict(), Verdict::pass);
+}
+
 TEST(HealerPersistent, FailsIfAWorkerIsForgotten) {
   PersistentStory story;
   story.try_in_vain();

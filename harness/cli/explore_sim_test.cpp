@@ -394,7 +394,8 @@ TEST(WarmCluster, GivesTheRecordOfARunFromTheStart) {
   const Varier varier = varier_of(scenario::load_scenario(conformance("healer-frozen")));
   Random random(11);
   Scenario disturbed = varier.base().scenario;
-  while (disturbed.faults.back().kind->word != "kill_process" || disturbed.faults.size() != varier.base().scenario.faults.size() + 1) disturbed = varier.vary(varier.base(), random).scenario;
+  const auto kills_kubelet = [](const scenario::Fault& fault) { return fault.kind->word == "kill_process" && fault.process == "kubelet"; };
+  while (!kills_kubelet(disturbed.faults.back()) || disturbed.faults.size() != varier.base().scenario.faults.size() + 1) disturbed = varier.vary(varier.base(), random).scenario;
   const std::vector<Scenario> trials{varier.base().scenario, disturbed};
   std::vector<TrialResult> results;
   TrialOptions options;

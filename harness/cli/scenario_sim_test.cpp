@@ -364,6 +364,8 @@ runtime::Task<void> forget_what_failed(runtime::Runtime& runtime, std::string ku
     co_await runtime.sleep_for(std::chrono::seconds(1));
     auto cluster = co_await api.get(clusters, "kube-system", "data");
     if (!cluster || runtime::text_at(cluster.value(), {"status", "phase"}) != "Failed") continue;
+    const Json no_notes = {{"data", nullptr}};
+    (void)co_await api.patch(client::types::config_maps, "kube-system", "data-identity", client::PatchType::merge, no_notes);
     cluster.value()["status"] = Json::object();
     (void)co_await api.update_status(clusters, std::move(cluster.value()));
   }

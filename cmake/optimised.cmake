@@ -15,6 +15,7 @@ set(optimised
   harness/scenario/checkpoint_files
   harness/scenario/checkpoint_watch
   harness/scenario/cluster_view
+  harness/scenario/control_plane_watch
   harness/scenario/controller_call
   harness/scenario/managed_etcd
   harness/scenario/mishap_schedule
@@ -36,10 +37,14 @@ set(optimised
   fakes/kube_apiserver/access/authenticator
   fakes/kube_apiserver/access/authorizer
   fakes/kube_apiserver/access/bootstrap_policy
+  fakes/kube_apiserver/access/node_authorizer
   fakes/kube_apiserver/api/base64
+  fakes/kube_apiserver/api/conversion
   fakes/kube_apiserver/api/defaults
+  fakes/kube_apiserver/api/gated_fields
   fakes/kube_apiserver/api/managed_fields
   fakes/kube_apiserver/api/names
+  fakes/kube_apiserver/api/patch
   fakes/kube_apiserver/api/pod_references
   fakes/kube_apiserver/api/quantity
   fakes/kube_apiserver/api/resource_table
@@ -49,49 +54,71 @@ set(optimised
   fakes/kube_apiserver/api/utf8
   fakes/kube_apiserver/api/validation
   fakes/kube_apiserver/cel/text_patterns
+  fakes/kube_apiserver/crd/structural_schema
   fakes/kube_apiserver/server/admission
   fakes/kube_apiserver/server/aggregation
   fakes/kube_apiserver/server/answers
   fakes/kube_apiserver/server/api_server
   fakes/kube_apiserver/server/call_trouble
+  fakes/kube_apiserver/server/deletion
+  fakes/kube_apiserver/server/deprecated_apis
+  fakes/kube_apiserver/server/discovery
   fakes/kube_apiserver/server/field_owners
   fakes/kube_apiserver/server/flow_control
+  fakes/kube_apiserver/server/identity
   fakes/kube_apiserver/server/impersonation
+  fakes/kube_apiserver/server/kubernetes_service
   fakes/kube_apiserver/server/list_options
   fakes/kube_apiserver/server/lists
   fakes/kube_apiserver/server/metrics
+  fakes/kube_apiserver/server/node_restriction
   fakes/kube_apiserver/server/object_requests
   fakes/kube_apiserver/server/object_writer
   fakes/kube_apiserver/server/paths
   fakes/kube_apiserver/server/permission
+  fakes/kube_apiserver/server/request
   fakes/kube_apiserver/server/request_body
   fakes/kube_apiserver/server/request_info
   fakes/kube_apiserver/server/selection
   fakes/kube_apiserver/server/subresources
+  fakes/kube_apiserver/server/system_objects
   fakes/kube_apiserver/server/wrong_answers
+  fakes/kube_controller_manager/daemon_set
+  fakes/kube_controller_manager/deployment
   fakes/kube_controller_manager/garbage_collector
+  fakes/kube_controller_manager/node_health
   fakes/kube_controller_manager/node_lifecycle
+  fakes/kube_controller_manager/replica_set
+  fakes/kube_proxy/endpoint_chooser
   fakes/kube_proxy/forwarder
   fakes/kubelet/container_logs
   fakes/kubelet/kubelet
   fakes/kubelet/kubelet_server
+  fakes/kubelet/mirror_pods
   fakes/kubelet/node_agent
   fakes/kubelet/pod
   fakes/kubelet/pod_containers
+  fakes/kubelet/pod_status
   fakes/kubelet/prober
+  fakes/kubelet/referenced_objects
   fakes/kubelet/status_manager
   fakes/kubelet/volumes
   fakes/object_store/object_store
   controllers/checkpointer/checkpoint_store
   controllers/checkpointer/checkpointer
+  controllers/checkpointer/node_runtime
   controllers/checkpointer/observer
+  controllers/etcd_operator/backup_controller
   controllers/etcd_operator/cluster_controller
+  controllers/etcd_operator/cluster_memory
   controllers/etcd_operator/member_contacts
   controllers/etcd_operator/model
   controllers/etcd_operator/observation
   controllers/etcd_operator/observer
+  controllers/version_operator/cluster_version
   controllers/version_operator/component_pod
   controllers/version_operator/operator
+  controllers/version_operator/version
   controllers/version_operator/workload_exchange)
 
 # skidpad_split_optimised(SOURCE...): those to optimise in `quick`, the others in `slow`. A path that ends with / is a folder.

@@ -9,8 +9,9 @@ function(skidpad_compile_header_once target)
   target_compile_options(${target} PRIVATE -fpch-codegen -Wno-unused-command-line-argument)
   set(header ${CMAKE_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx.pch)
   set(object ${CMAKE_BINARY_DIR}/${target}.functions.o)
+  # Constructors and destructors would be aliases, which are never inlined.
   add_custom_command(OUTPUT ${object} DEPENDS ${header} VERBATIM COMMENT "Building CXX object ${target}.functions.o"
-    COMMAND ${CMAKE_CXX_COMPILER} -O2 -fno-strict-aliasing -ffunction-sections ${skidpad_tuning} -c ${header} -o ${object})
+    COMMAND ${CMAKE_CXX_COMPILER} -O2 -Xclang -mno-constructor-aliases -fno-strict-aliasing -ffunction-sections ${skidpad_tuning} -c ${header} -o ${object})
   add_library(${target}_functions STATIC ${object} ${CMAKE_SOURCE_DIR}/cmake/pch.cpp)
   set_source_files_properties(${object} PROPERTIES EXTERNAL_OBJECT TRUE GENERATED TRUE)
   add_dependencies(${target}_functions ${target})
@@ -52,12 +53,12 @@ endif()
 find_library(SKIDPAD_ALLOCATOR mimalloc)
 find_path(SKIDPAD_ALLOCATOR_HEADERS mimalloc.h)
 if(SKIDPAD_ALLOCATOR AND SKIDPAD_ALLOCATOR_HEADERS AND NOT SKIDPAD_SANITIZE)
-  add_library(skidpad_allocator OBJECT ${CMAKE_SOURCE_DIR}/cmake/quick_allocator.cpp)  # optimised, also where its program is not
+  add_library(skidpad_allocator OBJECT ${CMAKE_SOURCE_DIR}/cmake/quick_allocator.cpp ${CMAKE_SOURCE_DIR}/cmake/quick_copy.cpp)  # optimised, also where its program is not
 endif()
 function(skidpad_quick_allocator target)
   if(TARGET skidpad_allocator)
     target_sources(${target} PRIVATE $<TARGET_OBJECTS:skidpad_allocator>)
-    target_link_libraries(${target} PRIVATE -Wl,--push-state,--no-as-needed,${SKIDPAD_ALLOCATOR},--pop-state)
+    target_link_libraries(${target} PRIVATE -Wl,--push-state,--no-as-needed,${SKIDPAD_ALLOCATOR},--pop-state -Wl,--wrap=memcpy)
   endif()
 endfunction()
 

@@ -156,6 +156,21 @@ class Line {
     begin(key);
     append_text(text);
   }
+  void add_value(std::string_view key, const Json& value) {
+    begin(key);
+    text_ += dump(value);
+  }
+  void add(std::string_view key, const std::map<std::string, std::string>& texts) {
+    begin(key);
+    text_ += '{';
+    for (const auto& [name, text] : texts) {
+      if (text_.back() != '{') text_ += ',';
+      append_text(name);
+      text_ += ':';
+      append_text(text);
+    }
+    text_ += '}';
+  }
   void add_false(std::string_view key) {
     begin(key);
     text_ += "false";
@@ -212,14 +227,14 @@ std::string encode(const Event& event) {
 }
 
 std::string encode(const MetricSample& sample) {
-  OrderedJson line;
-  line["time"] = sample.time.count();
-  line["target"] = sample.target;
-  line["metric"] = sample.metric;
-  if (!sample.labels.empty()) line["labels"] = sample.labels;
-  if (std::isfinite(sample.value)) line["value"] = sample.value;
-  else line["value"] = std::isnan(sample.value) ? "NaN" : sample.value > 0 ? "+Inf" : "-Inf";  // as Prometheus writes them
-  return dump(line) + "\n";
+  Line line;
+  line.add("time", sample.time.count());
+  line.add("target", sample.target);
+  line.add("metric", sample.metric);
+  if (!sample.labels.empty()) line.add("labels", sample.labels);
+  if (std::isfinite(sample.value)) line.add_value("value", sample.value);
+  else line.add("value", std::isnan(sample.value) ? "NaN" : sample.value > 0 ? "+Inf" : "-Inf");  // as Prometheus writes them
+  return std::move(line).finish();
 }
 
 namespace {

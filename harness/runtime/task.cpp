@@ -1,22 +1,6 @@
 #include "harness/runtime/task.hpp"
 
 namespace skidpad::runtime {
-
-void Link::unlink() {
-  if (next == nullptr) return;
-  previous->next = next;
-  next->previous = previous;
-  previous = next = nullptr;
-}
-
-void Link::insert_before(Link& position) {
-  ASSERT(!linked());
-  previous = position.previous;
-  next = &position;
-  previous->next = this;
-  position.previous = this;
-}
-
 namespace {
 
 /// A list head that links to itself when empty.

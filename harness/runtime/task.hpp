@@ -25,8 +25,19 @@ struct Link {
     if (linked()) unlink();
   }
   bool linked() const { return next != nullptr; }
-  void unlink();
-  void insert_before(Link& position);
+  void unlink() {
+    if (next == nullptr) return;
+    previous->next = next;
+    next->previous = previous;
+    previous = next = nullptr;
+  }
+  void insert_before(Link& position) {
+    ASSERT(!linked());
+    previous = position.previous;
+    next = &position;
+    previous->next = this;
+    position.previous = this;
+  }
   Link* previous = nullptr;
   Link* next = nullptr;
 };

@@ -6,10 +6,6 @@
 
 namespace skidpad::runtime {
 
-TimerNode::~TimerNode() {
-  if (queue_ != nullptr) queue_->disarm(*this);
-}
-
 void TimerQueue::place(std::size_t position, Entry entry) {
   heap_[position] = entry;
   entry.node->position_ = position;

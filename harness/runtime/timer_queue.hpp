@@ -59,4 +59,8 @@ class TimerQueue {
   Duration skipped_{};
 };
 
+inline TimerNode::~TimerNode() {
+  if (queue_ != nullptr) queue_->disarm(*this);
+}
+
 }  // namespace skidpad::runtime

@@ -23,10 +23,10 @@ void SimDisk::format() {
 Result<std::string> SimDisk::read(const std::string& path, std::uint64_t bytes_max) { return read_from(path, 0, bytes_max); }
 
 Result<std::string> SimDisk::read_from(const std::string& path, std::uint64_t offset, std::uint64_t bytes_max) {
-  const auto found = nodes_.find(path);
-  if (found == nodes_.end()) return not_found(path);
-  if (found->second.is_directory) return bad_kind(path, "is a directory");
-  const std::string& content = found->second.content;
+  const Node* const found = find(path);
+  if (found == nullptr) return not_found(path);
+  if (found->is_directory) return bad_kind(path, "is a directory");
+  const std::string& content = found->content;
   if (offset >= content.size()) return std::string();
   return content.substr(offset, bytes_max);
 }
@@ -167,9 +167,9 @@ Result<void> SimDisk::make_directories(const std::string& path, unsigned mode) {
 }
 
 Result<std::vector<std::string>> SimDisk::list(const std::string& directory) {
-  const auto found = nodes_.find(directory);
-  if (found == nodes_.end()) return not_found(directory);
-  if (!found->second.is_directory) return bad_kind(directory, "not a directory");
+  const Node* const found = find(directory);
+  if (found == nullptr) return not_found(directory);
+  if (!found->is_directory) return bad_kind(directory, "not a directory");
   const std::string prefix = directory == "/" ? "/" : directory + "/";
   std::vector<std::string> names;
   for (auto node = nodes_.upper_bound(prefix); node != nodes_.end() && node->first.starts_with(prefix);) {

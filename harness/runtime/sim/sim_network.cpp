@@ -156,11 +156,17 @@ void Pipe::send(Kind kind, std::string bytes) {
   }
 }
 
+const Machine* Pipe::find_destination() {
+  const bool may_be_gone = std::exchange(machines_removed_, world_.machines_removed()) != world_.machines_removed();
+  if (destination_ == nullptr || may_be_gone) destination_ = world_.machine(flow_.ends[1 - side_].machine);
+  return destination_;
+}
+
 void Pipe::fire() {
   const auto keep = std::move(keep_);
   const std::string& from = flow_.ends[side_].machine;
   const std::string& to = flow_.ends[1 - side_].machine;
-  Machine* destination = world_.machine(to);
+  const Machine* destination = find_destination();
   const LinkState state = world_.link(from, to);
   const bool blocked = destination == nullptr || !destination->powered() || state.cut;
   const bool lost = !blocked && state.loss.numerator > 0 && world_.link_random().chance(state.loss);

@@ -31,6 +31,8 @@ class Pipe final : public Link, private TimerNode {
     std::string bytes;
   };
   void fire() override;
+  /// Null if there is none.
+  const Machine* find_destination();
   void deliver(Segment segment, const Machine& destination);
   World& world_;
   Flow& flow_;
@@ -40,6 +42,8 @@ class Pipe final : public Link, private TimerNode {
   Duration retry_ = 200ms;
   Instant stalled_since_{};
   bool stalled_ = false;
+  const Machine* destination_ = nullptr;
+  std::uint64_t machines_removed_ = 0;  ///< when the destination was looked up
   LinkCounters* counters_ = nullptr;  ///< of this direction, once something was delivered
 };
 

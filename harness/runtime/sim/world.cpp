@@ -56,6 +56,7 @@ void World::remove_machine(const std::string& name) {
     found->second->power_off();
   }
   machines_.erase(found);
+  ++machines_removed_;
 }
 
 void World::change_address(Machine& machine, const std::string& address, const std::string& pod_cidr) {

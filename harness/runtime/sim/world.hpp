@@ -144,6 +144,8 @@ class World final : public Clock {
   void change_address(Machine& machine, const std::string& address, const std::string& pod_cidr);
   Machine* machine(const std::string& name);
   std::vector<Machine*> machines();
+  /// While it stays the same, a name leads to the same machine.
+  std::uint64_t machines_removed() const { return machines_removed_; }
   /// The machine that an address leads to, seen from another; null if none.
   Machine* route(Machine& from, const std::string& address);
 
@@ -198,6 +200,7 @@ class World final : public Clock {
   std::map<std::string, SimProgram> programs_;
   std::map<std::string, std::unique_ptr<Machine>> machines_;
   std::map<std::string, Machine*> by_address_;
+  std::uint64_t machines_removed_ = 0;
   bool frees_nothing_ = false;
   std::vector<std::unique_ptr<Machine>> stopped_;  ///< machines that were removed since
   std::map<std::pair<std::string, std::string>, LinkState> links_;

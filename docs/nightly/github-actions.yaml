@@ -100,7 +100,7 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v4
-      - run: ./dev build skidpad
+      - run: ./dev build layout
       - run: build/bin/skidpad explore --for 2h --seed "$GITHUB_RUN_NUMBER" --out findings
       - uses: actions/upload-artifact@v4
         if: ${{ failure() }}

@@ -40,7 +40,7 @@ void* operator new(std::size_t bytes) {
   Freed& blocks = freed[steps_of(bytes)];
   Block* const block = blocks.last;
   blocks.last = block->next;
-  __builtin_prefetch(blocks.last, 1);
+  __builtin_prefetch(blocks.last == nullptr ? block : blocks.last, 1);  // null is never translated, and would be looked up each time
   --blocks.count;
   return block;
 }

@@ -53,12 +53,12 @@ endif()
 find_library(SKIDPAD_ALLOCATOR mimalloc)
 find_path(SKIDPAD_ALLOCATOR_HEADERS mimalloc.h)
 if(SKIDPAD_ALLOCATOR AND SKIDPAD_ALLOCATOR_HEADERS AND NOT SKIDPAD_SANITIZE)
-  add_library(skidpad_allocator OBJECT ${CMAKE_SOURCE_DIR}/cmake/quick_allocator.cpp ${CMAKE_SOURCE_DIR}/cmake/quick_copy.cpp)  # optimised, also where its program is not
+  add_library(skidpad_allocator OBJECT ${CMAKE_SOURCE_DIR}/cmake/quick_allocator.cpp)  # optimised, also where its program is not
 endif()
 function(skidpad_quick_allocator target)
   if(TARGET skidpad_allocator)
     target_sources(${target} PRIVATE $<TARGET_OBJECTS:skidpad_allocator>)
-    target_link_libraries(${target} PRIVATE -Wl,--push-state,--no-as-needed,${SKIDPAD_ALLOCATOR},--pop-state -Wl,--wrap=memcpy)
+    target_link_libraries(${target} PRIVATE -Wl,--push-state,--no-as-needed,${SKIDPAD_ALLOCATOR},--pop-state)
   endif()
 endfunction()
 

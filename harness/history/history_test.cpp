@@ -90,6 +90,9 @@ TEST(Codec, ReadsBackWhatItWrote) {
     sample.value = value;
     EXPECT_EQ(decode_metrics(encode(sample), "metrics.jsonl").items[0].value, value);
   }
+  sample.labels["a\"{"] = "{";
+  sample.value = 1;
+  EXPECT_EQ(encode(sample), R"({"time":0,"target":"10.0.0.1:2381","metric":"etcd_server_has_leader","labels":{"a\"{":"{","job":"etcd"},"value":1.0})" + std::string("\n"));
   sample.value = std::nan("");
   EXPECT_TRUE(std::isnan(decode_metrics(encode(sample), "metrics.jsonl").items[0].value));
 }

@@ -261,6 +261,16 @@ TEST_F(SimWorld, AMachineWhoseMemoryIsNotFreedIsGoneAllTheSame) {
   EXPECT_EQ(world->route(*world->machine("b"), machine.spec().address), nullptr);
 }
 
+TEST_F(SimWorld, AnOldConnectionIsResetByAnotherMachineOfTheSameName) {
+  start("a", program("server"));
+  start("b", program("client", {"2"}));
+  run_for(500ms);
+  world->remove_machine("a");
+  world->add_machine(spec("a", "10.0.0.1"));
+  run_for(10s);
+  EXPECT_EQ(answers, (std::vector<std::string>{"200 PUT /item/0 value", "connection_lost"}));
+}
+
 TEST_F(SimWorld, PausedProcessesDoNothingUntilResumed) {
   SimProcess* sleeper = start("a", program("sleeper"));
   run_for(5500ms);

@@ -259,7 +259,7 @@ plant_mistakes() {
     list) for id in "${chosen[@]}"; do printf '%-45s %s\n' "$id" "${mistake_does[$id]}"; done; return ;;
   esac
 
-  build skidpad
+  build layout  # as after any other build: results are kept by the hash of the program
   build_commands=$(ninja -C "$build" -t commands bin/skidpad)
   program_hash=$(sha256sum "$build/bin/skidpad")
   program_hash=${program_hash:0:16}

@@ -40,7 +40,7 @@ void* operator new(std::size_t bytes) {
   Freed& blocks = freed[steps_of(bytes)];
   Block* const block = blocks.last;
   blocks.last = block->next;
-  __builtin_prefetch(blocks.last == nullptr ? block : blocks.last, 1);  // null is never translated, and would be looked up each time
+  __builtin_prefetch(blocks.last == nullptr ? block : blocks.last, 1);  // prefetching null would walk the page tables each time
   --blocks.count;
   return block;
 }

@@ -43,7 +43,6 @@ hot_branches() {
 
 tune_layout() {
   local bolt=/usr/lib/llvm-19/bin/llvm-bolt folder=$PWD/$tune_build
-  [[ -x $bolt ]] || die "the layout is recorded on x86-64 only"
   mkdir -p "$folder"
   rm -f "$build/bin/skidpad"  # it may be laid out already
   [[ ! -f $build/build.ninja ]] || configure "$build" ON -DSKIDPAD_COMPILED_ALONE=  # the same units as in a new clone
@@ -61,8 +60,8 @@ tune_layout() {
 
 tune() {
   [[ ${1:-layout} == layout ]] || die "./dev tune takes nothing, or: layout"
-  [[ -z $(edited) ]] || die "commit your sources first: edited ones are compiled alone, to other code"
+  [[ -z $(edited) ]] || die "commit your sources first: edited ones are compiled alone, which gives different code"
   setup llvm-19
   (($#)) || tune_compiler
-  tune_layout
+  if [[ $HOSTTYPE == x86_64 ]]; then tune_layout; else say "the layout is recorded on x86-64 only"; fi
 }

@@ -275,10 +275,10 @@ Task<Result<Checkpointer::Fetched>> Checkpointer::fetch_data(const Json& parent,
     const client::ResourceType& type = reference.kind == Reference::Kind::secret ? client::types::secrets : client::types::config_maps;
     Result<Json> object = Error(ErrorCode::unavailable, "no API server answers");
     if (api_available) object = co_await client_.get(type, namespace_name, reference.name);
-    // An API server that denies the pod, too, is not believed.
+    // Only an API server that shows the pod is believed when it says that the object is gone.
     if (!object && object.error().code == ErrorCode::not_found && before.contains(reference)) {
-      const bool denies_pod = co_await observer_.confirmed_absent(client::key_of(parent));
-      if (denies_pod) object = Error(ErrorCode::unavailable, "the API server does not know the pod either");
+      const bool knows_pod = co_await observer_.confirmed_present(client::key_of(parent));
+      if (!knows_pod) object = Error(ErrorCode::unavailable, "the API server does not show the pod either");
     }
     // One that the pod can do without may come later.
     if (!object && !needs(parent, reference) && (object.error().code == ErrorCode::not_found || (manifest != nullptr && !before.contains(reference)))) continue;

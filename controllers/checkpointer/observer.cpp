@@ -113,6 +113,12 @@ Task<bool> Observer::confirmed_absent(std::string key) {
   co_return pod.error().code == ErrorCode::not_found && pod.error().http_status == 404;
 }
 
+Task<bool> Observer::confirmed_present(std::string key) {
+  const client::NamespacedName name = client::split_key(key);
+  const auto pod = co_await client_.get(client::types::pods, name.namespace_name, name.name);
+  co_return pod.has_value();
+}
+
 Task<bool> Observer::is_served_elsewhere(std::string namespace_name, std::uint16_t port) {
   client::ListOptions elsewhere;
   elsewhere.namespace_name = std::move(namespace_name);

@@ -31,6 +31,8 @@ class Observer {
   runtime::Task<Look> look();
   /// Asked right before a removal: an API server says that exactly this pod does not exist.
   runtime::Task<bool> confirmed_absent(std::string key);
+  /// An API server shows this pod. A question that fails confirms neither.
+  runtime::Task<bool> confirmed_present(std::string key);
   /// An API server says that a parent on another node, which shares this port with its copy, is Ready and stays.
   runtime::Task<bool> is_served_elsewhere(std::string namespace_name, std::uint16_t port);
 

@@ -112,7 +112,7 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
   const std::map<std::int64_t, Duration> restored_at = restored_revisions(record);
   const auto is_still_needed = [&](std::int64_t revision, Duration now) { return restored_at.contains(revision) && now <= restored_at.at(revision) + time_to_look(record); };
   std::string newest;
-  std::int64_t newest_revision = 0;
+  std::int64_t newest_revision = 0, newest_claimed = 0;
   std::map<std::string, std::int64_t> revisions;  ///< of the whole objects that were there at the last look
   std::map<std::int64_t, std::string> ever;       ///< every whole object that was there, by revision
   std::int64_t newest_asked = 0;                  ///< the newest revision when a restore was asked for
@@ -137,7 +137,9 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
     if (event.kind == history::event_kind::fault_healed) store_faults.erase(event.subject);
     if (effects.has(Effect::restore_asked)) {
       asked = true;
-      newest_asked = overlaps(absences, event.time - time_to_look(record), event.time) ? 0 : newest_revision;  // an operator that died may not have noted its newest
+      // An operator that died may not have noted its newest, and then never does.
+      newest_asked = overlaps(absences, event.time - time_to_look(record), event.time) ? 0 : overlaps(absences, Duration::zero(), event.time) ? newest_claimed
+                                                                                                                                              : newest_revision;
     }
     const std::int64_t restored = restored_revision(event);
     if (text_at(event.fields, {"reason"}) == "RecoveryStarted") may_appear_too_late = overlaps(absences, event.time - upload_time_max, event.time) || overlaps(damages, event.time, event.time);
@@ -188,9 +190,11 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
       const auto known = before.find(name);
       now[name] = known == before.end() ? event.time : known->second;
     };
+    newest_claimed = 0;
     for (const Json& claim : list_at(event.fields, {"claimed"})) {
       const std::string name = claim.is_string() ? claim.get<std::string>() : "";
-      if (!name.empty() && !whole.contains(name)) note(missing, missing_since, name);
+      if (whole.contains(name)) newest_claimed = std::max(newest_claimed, revisions.at(name));
+      else if (!name.empty()) note(missing, missing_since, name);
     }
     for (const Json& object : list_at(event.fields, {"objects"})) {
       const std::string name = text_at(object, {"name"});

@@ -22,6 +22,8 @@ struct ParentStory {
   Duration perhaps_gone_since{};                ///< from then until it was gone it was being deleted, or nobody answered us
   std::optional<Duration> surely_gone_since;    ///< without an outage of the API since, in which no grace passes
   std::optional<Duration> denied_since;         ///< by an API server after a long silence in which its copy was begun
+  std::optional<Duration> missed_before;        ///< before a return that its checkpointer need not have noticed
+  Duration back_since{};
   bool ran_in_grace = false;                    ///< its copy did, since it was gone
   std::size_t stopped_in_vain = 0;  ///< how often its copy ended since it was Ready
   std::ptrdiff_t faults_before = 0;
@@ -97,8 +99,14 @@ class Stories {
     for (const Json& flaw : runtime::list_at(event.fields, {"flaws"})) evidence_.push_back("at " + describe(event.time) + " the checkpoint of " + event.subject + " " + flaw.get<std::string>());
     story.ever_seen = story.ever_seen || (parent != "unknown" && parent != "unseen");
     is_any_known_ = is_any_known_ || parent != "unseen" || runtime::integer_at(event.fields, {"running"}, -1) >= 0;
-    if (parent == "ready" || parent == "there" || parent == "bound") story.gone_since.reset();
-    else if (parent != "unseen" && !story.gone_since) {
+    if (parent == "ready" || parent == "there" || parent == "bound") {
+      if (story.gone_since) {
+        if (story.copied) story.missed_before = first_missed(story, *story.gone_since);
+        story.back_since = event.time;
+      }
+      story.gone_since.reset();
+    } else if (parent != "unseen" && !story.gone_since) {
+      if (story.missed_before && answered(story.node, story.back_since, event.time) > look_ + late_) story.missed_before.reset();
       story.gone_since = event.time;
       story.perhaps_gone_since = std::min(story.unseen_since.value_or(event.time), story.leaving_since.value_or(event.time));
     }
@@ -124,6 +132,7 @@ class Stories {
     made_ += copied && !was_copied;
     if (is_checkpointer(event.subject) && active && !was_copied) relieved_.emplace(story.node, event.time);  // it has made its own copy
     if (was_copied && !copied) judge_removal(event.subject, story, was_active, event.time);
+    if (!copied) story.missed_before.reset();
   }
   void wipe(const std::string& node) { wiped_.insert(node); }
   /// Whose questions are lost on the way may need much longer.
@@ -150,6 +159,10 @@ class Stories {
     if (lossy_.erase(healed.subject) > 0) packets_lost_ = healed.time;
   }
   void see_member(const history::Event& member) { etcd_nodes_.insert(text_at(member.fields, {"node"})); }
+  void count_api_servers(const history::Event& level) {
+    const std::int64_t healthy = runtime::integer_at(level.fields, {"healthy"});
+    if (healthy > std::exchange(api_servers_, healthy)) api_server_back_ = level.time;
+  }
   /// What a checkpointer says of a step in an event about the parent.
   void hear(const history::Event& event) {
     const std::string reason = text_at(event.fields, {"reason"});
@@ -360,13 +373,14 @@ class Stories {
     for (const history::FaultInterval& fault : faults_) {
       if (misleads_checkpointer(fault) && fault.is_on(story.node) && overlaps({time_of(fault)}, gone - look_, gone)) first = std::min(first, fault.injected);
     }
-    return first;
+    return std::min(first, story.missed_before.value_or(first));
   }
 
   void judge_removal(const std::string& pod, const ParentStory& story, bool was_active, Duration now) {
     ++removed_;
     if (story.unseen_since && now - *story.unseen_since > 2 * look_) {
       if (were_packets_lost_since(*story.unseen_since) || was_another_cut_off(story.node, *story.unseen_since, now)) return;  // ours were, and perhaps not the checkpointer's
+      if (api_server_back_ > *story.unseen_since && now - api_server_back_ <= heard_late_max) return;  // our question from before may still hang
       evidence_.push_back("the checkpoint of " + pod + " was removed by " + describe(now) + ", and no API server had answered since " + describe(*story.unseen_since));
       return;
     }
@@ -394,6 +408,8 @@ class Stories {
 
   std::vector<history::FaultInterval> faults_;
   Duration begins_within_, look_, grace_, refresh_, late_;
+  std::int64_t api_servers_ = 0;  ///< that are ready
+  Duration api_server_back_{};
   std::map<std::string, Duration> heard_;  ///< when last, by parent and reason
   std::map<std::string, ParentStory> stories_;
   std::set<std::string> etcd_nodes_;
@@ -431,6 +447,7 @@ ConductResult check_checkpoints_follow(const history::RunRecord& record) {
     if (spoils_packets(text_at(event.fields, {"fault_kind"}))) stories.lose_packets(event);
     if (event.kind == history::event_kind::fault_healed) stories.thaw(event);
     if (event.kind == history::event_kind::object && event.subject.starts_with("EtcdMember/")) stories.see_member(event);
+    if (event.kind == history::event_kind::level && event.subject == "api") stories.count_api_servers(event);
     if (event.kind == checkpoint_event) stories.follow(event);
     if (event.kind == history::event_kind::kubernetes_event) stories.hear(event);
   }

@@ -36,6 +36,8 @@ TEST(CheckpointsFollow, TellsGoodFromBad) {
       {"a new checkpointer begins the grace anew", Verdict::pass, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {50, "ready", "active", nullptr, checkpointer}, {115, "gone", "none"}}},
       {"the same one does not", Verdict::fail, {{0, "ready", "active", nullptr, checkpointer}, {0, "ready", "inactive"}, {10, "gone", "inactive"}, {115, "gone", "none"}}},
       {"removed too early", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {40, "gone", "none"}}},
+      {"its parent was back between two looks", Verdict::pass, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {60, "ready", "inactive"}, {63, "gone", "inactive"}, {75, "gone", "none"}}},
+      {"its parent was back for longer", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}, {50, "ready", "inactive"}, {63, "gone", "inactive"}, {75, "gone", "none"}}},
       {"removed under a living parent", Verdict::fail, {{0, "ready", "inactive"}, {10, "ready", "none"}, {12, "ready", "inactive"}}},
       {"never removed", Verdict::fail, {{0, "ready", "inactive"}, {10, "gone", "inactive"}}},
       {"the last API server's stays until another is Ready", Verdict::pass,
@@ -124,6 +126,21 @@ TEST(CheckpointsFollow, BeginsTheGraceAnewForACheckpointerThatWasMisled) {
     story.wait(std::chrono::seconds(60));
     look("gone", "none", "none");
     EXPECT_EQ(check_checkpoints_follow(story.record).verdict, verdict) << misled_node;
+  }
+}
+
+TEST(CheckpointsFollow, KnowsThatAnApiServerMayBeBackWhileItsQuestionHangs) {
+  for (const auto& [api_servers, verdict] : {std::pair(1, Verdict::pass), std::pair(0, Verdict::fail)}) {
+    testing::Story story;
+    story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    const auto look = [&](const char* parent, const char* copy, const char* data) { story.event(checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", data}}); };
+    look("ready", "inactive", "whole");
+    look("gone", "inactive", "whole");
+    look("unseen", "active", "whole");
+    story.wait(std::chrono::seconds(70));
+    story.event("level", "api", {{"healthy", api_servers}, {"wanted", 1}});
+    look("unseen", "none", "none");
+    EXPECT_EQ(check_checkpoints_follow(story.record).verdict, verdict) << api_servers;
   }
 }
 

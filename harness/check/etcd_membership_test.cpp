@@ -39,6 +39,11 @@ class MembershipStory : public testing::Story {
     for (const std::string& one : objects) list.push_back({{"name", one.substr(0, 1)}, {"revision", std::atoi(one.c_str())}, {"whole", !one.ends_with('!')}});
     event("etcd_backups", "data", {{"answers", true}, {"objects", list}, {"claimed", claimed}});
   }
+  /// And is back for long.
+  void operator_dies() {
+    event("fault_injected", "killed", {{"fault_kind", "kill_process"}, {"process", "etcd_operator"}, {"targets", {"control"}}});
+    wait(std::chrono::minutes(10));
+  }
   void scrape(const std::string& instance, double acts) {
     for (const auto& [metric, value] : {std::pair("controller_etcd_operator_is_leader", 1.0), std::pair("controller_etcd_operator_actions_total", acts)}) {
       history::MetricSample sample;
@@ -396,6 +401,10 @@ TEST(BackupsKept, TellsGoodFromBad) {
       {"an old one is restored", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
       {"one is asked for, and an old one restored", Verdict::fail,
        [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.fault("restore_etcd", {}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
+      {"the newer one was stored by an operator that died", Verdict::pass,
+       [](MembershipStory& s) { s.operator_dies(); s.backups({"1", "2"}, {"1"}); s.fault("restore_etcd", {}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
+      {"and noted before", Verdict::fail,
+       [](MembershipStory& s) { s.operator_dies(); s.backups({"1", "2"}, {"1", "2"}); s.fault("restore_etcd", {}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
       {"one is asked for, and a newer one taken meanwhile", Verdict::pass,
        [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.fault("restore_etcd", {}); s.backups({"2", "3"}, {"2"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 2}}); }},
       {"one is taken before we hear of the restore", Verdict::pass, [](MembershipStory& s) { s.backups({"1", "5"}, {"1"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}, {"raisedTo", 5}}); }},

@@ -82,6 +82,7 @@ ConductResult check_rescues(const history::RunRecord& record) {
   ConductResult result;
   std::size_t rescues = 0;
   bool api_away = false;
+  Duration away_since{}, unheard_until{};  ///< after an outage our watch of pods may back off for as long again, unless it has told of one
   const bool has_rescuer = std::any_of(record.events.begin(), record.events.end(), [](const history::Event& event) { return event.subject.find("/pod-checkpointer-") != std::string::npos; });
   for (const history::Event& event : record.events) {
     const bool is_news = history::is_cleanup(event) || (event.subject.starts_with("Pod/kube-system/") && bool_at(event.fields, {"healthy"}));
@@ -95,13 +96,16 @@ ConductResult check_rescues(const history::RunRecord& record) {
     if (event.kind == history::event_kind::level && event.subject == "api") {
       const bool is_away = runtime::integer_at(event.fields, {"healthy"}) == 0;
       if (is_away || api_away) heard_since = event.time + 2 * patience;
+      if (is_away && !api_away) away_since = event.time;
+      if (api_away && !is_away) unheard_until = event.time + std::min<Duration>(event.time - away_since, std::chrono::minutes(1));
       api_away = is_away;
     }
+    if (event.kind == history::event_kind::object && event.subject.starts_with("Pod/") && event.time < unheard_until) unheard_until = std::min(unheard_until, event.time + patience);
     if (event.kind == history::event_kind::object && event.subject.starts_with("Pod/kube-system/") && !event.subject.ends_with(ending)) {
       const bool ready = text_at(event.fields, {"change"}) != "deleted" && bool_at(event.fields, {"healthy"});
       deployments[deployment_of(event.subject)].follow(event.subject, ready, event.time, history::rescue_patience(record.header.timers) / 6);
     }
-    if (event.kind != history::event_kind::kubernetes_event || api_away || event.time < heard_since) continue;
+    if (event.kind != history::event_kind::kubernetes_event || api_away || event.time < std::max(heard_since, unheard_until)) continue;
     const std::string reason = text_at(event.fields, {"reason"});
     const bool is_made = reason == "Rescued" && event.subject.starts_with("Deployment/");
     const bool is_taken = reason == "Killing" && event.subject.ends_with(ending) && text_at(event.fields, {"message"}).starts_with("Stopping") && !(disturbed && event.time - *disturbed < patience);

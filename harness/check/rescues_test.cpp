@@ -40,6 +40,21 @@ TEST(Rescues, MustNotComeWhenThePodMayStillComeBack) { EXPECT_EQ(RescueStory().t
 
 TEST(Rescues, MustNotLeaveAPodThatHasJustComeBack) { EXPECT_EQ(RescueStory().told(100, 30), Verdict::fail); }
 
+TEST(Rescues, MayBeHeardOfBeforeTheLossAfterAnOutage) {
+  for (const auto& [has_heard, verdict] : {std::pair(false, Verdict::not_applicable), std::pair(true, Verdict::fail)}) {
+    RescueStory story;
+    story.record.header.timers = history::fast();
+    story.scheduler(true);
+    story.event("level", "api", {{"healthy", 0}});
+    story.wait(std::chrono::minutes(2));
+    story.event("level", "api", {{"healthy", 1}});
+    if (has_heard) story.scheduler(true);
+    story.wait(std::chrono::seconds(50));
+    story.make_rescue();
+    EXPECT_EQ(check_rescues(story.record).verdict, verdict) << has_heard;
+  }
+}
+
 TEST(Rescues, MustNotStayAway) {
   const auto lost_for = [](int percent, const char* frozen) {
     RescueStory story;

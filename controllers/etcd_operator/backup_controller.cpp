@@ -77,15 +77,14 @@ Task<Result<BackupPlace>> open_place(client::KubernetesClient& client, Json back
 std::optional<Duration> due_in(const Json& backup, WallTime now) {
   const auto attempt = wall_time_at(backup, {"status", "lastAttemptDate"});
   const bool succeeded = runtime::bool_at(backup, {"status", "succeeded"});
+  if (succeeded && !is_periodic(backup)) return std::nullopt;
+  // A clock that was set back must not put the next backup off for ever.
+  if (!attempt || *attempt > now) return Duration::zero();
   if (!is_periodic(backup)) {
-    if (succeeded) return std::nullopt;
-    if (!attempt) return Duration::zero();
     // A one-shot that failed is tried again, ever more seldom.
     const auto failures = std::clamp<std::int64_t>(integer_at(backup, {"status", "consecutiveFailures"}), 1, 6);
     return std::max<Duration>(Duration::zero(), *attempt + seconds(5) * (std::int64_t{1} << (failures - 1)) - now);
   }
-  // A clock that was set back must not put the next backup off for ever.
-  if (!attempt || *attempt > now) return Duration::zero();
   // Counted from the object's creation: however long a backup takes, those after it keep to the schedule (K3).
   const Duration interval = interval_of(backup), before = *attempt - client::created_at(backup).value_or(*attempt);
   Duration wait = interval - std::max<Duration>(Duration::zero(), before) % interval;

@@ -55,6 +55,7 @@
 #include "harness/check/secret_files.hpp"
 #include "harness/check/settling.hpp"
 #include "harness/check/same_end.hpp"
+#include "harness/check/single_backup.hpp"
 #include "harness/check/stale_backups.hpp"
 #include "harness/check/steady_state.hpp"
 #include "harness/check/stop_conditions.hpp"
@@ -136,6 +137,7 @@ std::span<const GuaranteeType* const> guarantee_types() {
       &etcd_whole_in_time,
       &etcd_prompt,
       &added_etcd_serves,
+      &single_backup_taken,
       &etcd_defragmented,
       &etcd_old_data_kept,
       &etcd_members_cleared,

@@ -242,6 +242,12 @@ std::vector<Duration> backups_seen(const history::RunRecord& record) {
   return times;
 }
 
+/// Only the run's own EtcdBackup is watched, which is named after its cluster.
+bool is_of_watched_backup(const history::MetricSample& gauge) {
+  const auto backup = gauge.labels.find("backup");
+  return backup == gauge.labels.end() || backup->second.ends_with("-backup");
+}
+
 class GaugeJudge {
  public:
   explicit GaugeJudge(const history::RunRecord& record) : look_(time_to_look(record)), end_(begin_of_cleanup(record)), faults_(history::fault_intervals(record.events)), disturbed_(disturbances(record)), absences_(operator_absences(record)), wrong_clocks_(wrong_operator_clocks(record)), truths_(truths_of(record)), backups_(backups_seen(record)) {}
@@ -250,7 +256,7 @@ class GaugeJudge {
   std::string mistake(const history::MetricSample& gauge) const {
     const Duration begin = gauge.time - look_;
     const bool calm = longest_calm(disturbed_, begin, gauge.time) == look_;
-    if (gauge.metric == "etcd_operator_backup_age_seconds") return calm ? mistaken_age(gauge) : "";
+    if (gauge.metric == "etcd_operator_backup_age_seconds") return calm && is_of_watched_backup(gauge) ? mistaken_age(gauge) : "";
     const auto cluster = gauge.labels.find("cluster");
     const auto truths = cluster == gauge.labels.end() ? truths_.end() : truths_.find(gauge.metric + " " + cluster->second);
     if (truths == truths_.end()) return "";

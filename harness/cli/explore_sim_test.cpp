@@ -161,6 +161,16 @@ bool same_but_for_target(scenario::Fault one, const scenario::Fault& other) {
   return one == other;
 }
 
+TEST(OtherCluster, LetsNoWrongClockSignCertificates) {
+  Random random(5);
+  for (const auto& [name, may_get_tls] : {std::pair("managed-etcd-single-backup", true), std::pair("managed-etcd-single-backup-misdated", false)}) {
+    const Scenario scenario = scenario::load_scenario(conformance(name));
+    bool got_tls = false;
+    for (int turn = 0; turn < 40; ++turn) got_tls = got_tls || explore::draw_other_cluster(scenario, true, random).scenario.controllers.etcd_operator()->tls;
+    EXPECT_EQ(got_tls, may_get_tls) << name;
+  }
+}
+
 TEST(OtherCluster, HasTheSameFaultsAndIsAScenarioThatCanBeWrittenDown) {
   std::set<std::string> told;
   Random random(5);

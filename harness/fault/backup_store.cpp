@@ -34,7 +34,7 @@ Task<Result<std::unique_ptr<client::ObjectStore>>> reach_backup_store(Scene scen
 
 Task<Result<std::vector<client::StoredObject>>> own_backups_in(client::ObjectStore& store) {
   CO_TRY(std::vector<client::StoredObject> objects, co_await store.list(""));
-  std::erase_if(objects, [](const client::StoredObject& object) { return !object.name.ends_with(".db") || object.name.ends_with(former_backup_ending) || object.size_bytes == 0; });
+  std::erase_if(objects, [](const client::StoredObject& object) { return !object.name.ends_with(".db") || object.name.ends_with(former_backup_ending) || object.name.starts_with(single_backups_folder) || object.size_bytes == 0; });
   // Names end with the time: "kube-system.data_v12_20260101T000016Z.db".
   std::ranges::stable_sort(objects, {}, [](const client::StoredObject& object) { return object.name.substr(object.name.rfind('_') + 1); });
   co_return objects;

@@ -15,7 +15,10 @@ Task<Result<std::unique_ptr<client::ObjectStore>>> reach_backup_store(Scene scen
 /// How the name of the backup ends that `former_backup` leaves.
 inline constexpr std::string_view former_backup_ending = "_v999999999_20200101T000000Z.db";
 
-/// The oldest first.
+/// Where the backups of `back_up_etcd` go.
+inline constexpr std::string_view single_backups_folder = "single/";
+
+/// Those that were taken by the schedule, the oldest first.
 Task<Result<std::vector<client::StoredObject>>> own_backups_in(client::ObjectStore& store);
 
 }  // namespace skidpad::fault

@@ -38,6 +38,7 @@ namespace skidpad::fault {
   type(backup_store)              \
   type(damage_backup)             \
   type(former_backup)             \
+  type(back_up_etcd)              \
   type(corrupt_data)              \
   type(corrupt_alarm)             \
   type(fragment_etcd)             \

@@ -65,6 +65,7 @@ Task<void> BackupWatch::look_at(const Json& backup, client::ObjectStore* store) 
     told["answers"] = listed.has_value();
     if (!listed) listed = std::vector<client::StoredObject>();
     for (const client::StoredObject& object : listed.value()) {
+      if (object.name.starts_with(fault::single_backups_folder)) continue;
       if (object.name.ends_with(fault::former_backup_ending)) {
         told["of_former_cluster"] = object.name;
         continue;

@@ -60,7 +60,8 @@ class SingleBackup final : public Fault {
   Task<bool> is_stored_whole(Json backup) {
     const auto store = co_await reach_backup_store(scene_);
     if (!store) co_return false;
-    const auto bytes = co_await store.value()->get(runtime::text_at(backup, {"object"}));
+    const std::string object = runtime::text_at(backup, {"object"});
+    const auto bytes = co_await store.value()->get(object);
     co_return bytes&& client::check_snapshot(bytes.value(), runtime::text_at(backup, {"sha256"}));
   }
 

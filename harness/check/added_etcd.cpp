@@ -54,7 +54,6 @@ ConductResult check_added_etcd_serves(const history::RunRecord& record) {
     const std::vector<Disturbance> asked = times_of(record, is_it), others = times_of(record, hinders);
     if (asked.empty() || asked.front().begin > from || overlaps(others, from, event.time) || std::min(hosts_at(record, from), hosts_at(record, event.time)) < size) continue;
     const std::string phase = text_at(event.fields, {"phase"});
-    const auto may_take_data = [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent) || fault.effects.has_any(history::data_lost); };
     if (phase != "Creating" && !phase.empty() && serving == 0 && overlaps(times_of(record, may_take_data), asked.front().begin, event.time)) continue;
     result.evidence.push_back("at " + describe(event.time) + ": " + std::to_string(serving) + " of " + std::to_string(size) + " members of the cluster served that was asked for at " + describe(asked.front().begin) + " (" + phase + ": " + text_at(event.fields, {"reason"}) + ")");
   }

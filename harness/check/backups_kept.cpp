@@ -138,8 +138,8 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
     if (effects.has(Effect::restore_asked)) {
       asked = true;
       // An operator that died may not have noted its newest, and then never does.
-      newest_asked = overlaps(absences, event.time - time_to_look(record), event.time) ? 0 : overlaps(absences, Duration::zero(), event.time) ? newest_claimed
-                                                                                                                                              : newest_revision;
+      if (overlaps(absences, event.time - time_to_look(record), event.time)) newest_asked = 0;
+      else newest_asked = overlaps(absences, Duration::zero(), event.time) ? newest_claimed : newest_revision;
     }
     const std::int64_t restored = restored_revision(event);
     if (text_at(event.fields, {"reason"}) == "RecoveryStarted") may_appear_too_late = overlaps(absences, event.time - upload_time_max, event.time) || overlaps(damages, event.time, event.time);

@@ -38,26 +38,6 @@ std::vector<Disturbance> until_led_again(const history::RunRecord& record, const
   return times;
 }
 
-std::vector<Disturbance> disturbances_but(const history::RunRecord& record, const std::set<std::string>& unimportant_nodes) {
-  std::vector<Disturbance> found;
-  std::optional<Duration> silent_since;
-  for (const history::Event& event : record.events) {
-    if (event.kind != etcd_members_event) continue;
-    if (!runtime::bool_at(event.fields, {"serves"})) {
-      silent_since = silent_since.value_or(event.time);
-    } else if (silent_since) {
-      found.push_back({*silent_since, event.time});
-      silent_since.reset();
-    }
-  }
-  if (silent_since) found.push_back({*silent_since, Duration::max()});
-  const auto is_important = [&](const FaultInterval& fault) {
-    const bool stops_members = fault.effects.has(history::Effect::power_lost) || !fault.process.empty();
-    return !stops_members || !is_on(unimportant_nodes, fault);
-  };
-  return both(std::move(found), until_led_again(record, is_important, Duration::zero()));
-}
-
 }  // namespace
 
 Duration back_off_after(const FaultInterval& fault, const history::Timers& timers) {
@@ -107,7 +87,22 @@ bool overlaps(const std::vector<Disturbance>& disturbances, Duration from, Durat
 
 Duration time_to_look(const history::RunRecord& record) { return 2 * record.header.timers.healer_poll_interval + std::chrono::seconds(5); }
 
-std::vector<Disturbance> disturbances(const history::RunRecord& record) { return disturbances_but(record, {}); }
+std::vector<Disturbance> disturbances(const history::RunRecord& record, const FaultFilter& is_harmless) {
+  std::vector<Disturbance> found;
+  std::optional<Duration> silent_since;
+  for (const history::Event& event : record.events) {
+    if (event.kind != etcd_members_event) continue;
+    if (!runtime::bool_at(event.fields, {"serves"})) {
+      silent_since = silent_since.value_or(event.time);
+    } else if (silent_since) {
+      found.push_back({*silent_since, event.time});
+      silent_since.reset();
+    }
+  }
+  if (silent_since) found.push_back({*silent_since, Duration::max()});
+  const auto counts = [&](const FaultInterval& fault) { return !is_harmless || !is_harmless(fault); };
+  return both(std::move(found), until_led_again(record, counts, Duration::zero()));
+}
 
 std::vector<Disturbance> backup_disturbances(const history::RunRecord& record) {
   std::set<std::string> member_nodes;
@@ -115,7 +110,7 @@ std::vector<Disturbance> backup_disturbances(const history::RunRecord& record) {
     if (event.kind != etcd_members_event) continue;
     for (const Json& member : runtime::list_at(event.fields, {"members"})) member_nodes.insert(runtime::text_at(member, {"node"}));
   }
-  return disturbances_but(record, member_nodes);
+  return disturbances(record, [&](const FaultInterval& fault) { return (fault.effects.has(history::Effect::power_lost) || !fault.process.empty()) && is_on(member_nodes, fault); });
 }
 
 std::vector<FaultInterval> faults_beyond_workers(const history::RunRecord& record) {

@@ -56,8 +56,8 @@ std::vector<Disturbance> times_of(const history::RunRecord& record, const FaultF
 std::vector<Disturbance> both(std::vector<Disturbance> some, const std::vector<Disturbance>& others);
 bool overlaps(const std::vector<Disturbance>& disturbances, Duration from, Duration to);
 
-/// Faults, the ones that are never taken back for a moment only, and the times in which no member served. In order of their beginning.
-std::vector<Disturbance> disturbances(const history::RunRecord& record);
+/// Faults, the ones that are never taken back for a moment only, and the times in which no member served. In order of their beginning. Faults that `is_harmless` names do not count.
+std::vector<Disturbance> disturbances(const history::RunRecord& record, const FaultFilter& is_harmless = {});
 
 /// The same for backups: a member that is away excuses none while others serve.
 std::vector<Disturbance> backup_disturbances(const history::RunRecord& record);
@@ -84,6 +84,7 @@ inline bool is_failing_mishap(const history::FaultInterval& fault) { return is_m
 inline bool freezes_api_server(const history::FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.effects.has(history::Effect::process_frozen); }
 inline bool misleads_checkpointer(const history::FaultInterval& fault) { return fault.kind == "mislead_checkpointer"; }
 inline bool hits_checkpointer(const history::FaultInterval& fault) { return misleads_checkpointer(fault) || fault.process == "checkpointer" || fault.effects.has(history::Effect::files_unwritable); }
+inline bool may_take_data(const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent) || fault.effects.has_any(history::data_lost); }
 inline bool hits_provider(const history::FaultInterval& fault) { return fault.kind.starts_with("machines_"); }
 inline bool fragments_etcd(const history::FaultInterval& fault) { return fault.kind == "fragment_etcd"; }
 inline bool skips_time(const history::FaultInterval& fault) { return fault.effects.has(history::Effect::time_skipped); }

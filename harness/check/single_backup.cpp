@@ -13,10 +13,8 @@ namespace {
 constexpr Duration single_try_time_max = std::chrono::seconds(60);
 
 /// The end of the last disturbance but the request itself; the request's beginning if there was none since.
-Duration calm_since(const history::RunRecord& record, Duration asked, Duration looked) {
-  std::vector<Disturbance> others = both(disturbances(record), operator_absences(record));
-  const auto own = std::ranges::find_if(others, [&](const Disturbance& one) { return one.begin == asked && one.end >= looked; });
-  if (own != others.end()) others.erase(own);
+Duration calm_since(const history::RunRecord& record, const FaultFilter& is_request, Duration asked, Duration looked) {
+  const std::vector<Disturbance> others = both(disturbances(record, is_request), operator_absences(record));
   Duration since = asked;
   for (const Disturbance& one : others) {
     if (one.begin <= looked) since = std::max(since, std::min(one.end, looked));
@@ -35,13 +33,13 @@ Duration time_to_back_up(const history::RunRecord& record, Duration hindered_for
 std::string mistake_in_single_backup(const history::RunRecord& record, const history::Event& outcome) {
   const std::int64_t claimed = runtime::integer_at(outcome.fields, {"claimed"});
   if (claimed > 1) return std::to_string(claimed) + " backups were taken where one was asked for";
-  const std::vector<Disturbance> requests = times_of(record, [&outcome](const history::FaultInterval& fault) { return fault.id == outcome.subject; });
+  const auto is_request = [&outcome](const history::FaultInterval& fault) { return fault.id == outcome.subject; };
+  const std::vector<Disturbance> requests = times_of(record, is_request);
   if (requests.empty()) return "";
-  const Duration asked = requests.front().begin, since = calm_since(record, asked, outcome.time);
+  const Duration asked = requests.front().begin, since = calm_since(record, is_request, asked, outcome.time);
   if (outcome.time - since < time_to_back_up(record, since - asked)) return "";
   if (claimed == 0) return "the backup that was asked for at " + describe(asked) + " had not been taken (" + runtime::text_at(outcome.fields, {"reason"}) + ")";
-  const auto may_take_store = [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent) || fault.effects.has_any(history::data_lost); };
-  if (runtime::integer_at(outcome.fields, {"whole"}) == 1 || overlaps(times_of(record, may_take_store), asked, outcome.time)) return "";
+  if (runtime::integer_at(outcome.fields, {"whole"}) == 1 || overlaps(times_of(record, may_take_data), asked, outcome.time)) return "";
   return "the store did not hold the backup that the operator called verified";
 }
 

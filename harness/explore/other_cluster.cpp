@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/explore/disturbances.hpp"
+#include "harness/explore/wrong_clocks.hpp"
 
 namespace skidpad::explore {
 
@@ -99,9 +100,7 @@ std::string always_the_same_worker(Scenario& scenario, Random&) {
 
 std::string managed_etcd_by_tls(Scenario& scenario, Random&) {
   const auto settings = scenario.controllers.etcd_operator();
-  // Certificates that were signed by a wrong clock are not valid yet.
-  const auto misleads_operator = [](const scenario::Fault& fault) { return fault.settings.has("offset") && fault.process.value_or("etcd_operator") == "etcd_operator"; };
-  if (!settings || settings->tls || std::ranges::any_of(scenario.faults, misleads_operator)) return "";
+  if (!settings || settings->tls || has_wrong_operator_clock(scenario)) return "";
   scenario.controllers.settings.at("etcd_operator").set("tls", true);
   return "with TLS between the operator's members";
 }

@@ -1,5 +1,7 @@
 #include "harness/explore/wrong_clocks.hpp"
 
+#include <algorithm>
+
 #include "harness/explore/disturbances.hpp"
 
 namespace skidpad::explore {
@@ -7,6 +9,10 @@ namespace skidpad::explore {
 bool bears_wrong_clock(const scenario::Scenario& scenario, std::string_view controller) {
   const auto managed_etcd = scenario.controllers.etcd_operator();
   return controller != "etcd_operator" || !managed_etcd || !managed_etcd->tls;
+}
+
+bool has_wrong_operator_clock(const scenario::Scenario& scenario) {
+  return std::ranges::any_of(scenario.faults, [](const scenario::Fault& fault) { return fault.settings.has("offset") && fault.process.value_or("etcd_operator") == "etcd_operator"; });
 }
 
 void mislead_controllers_alone(scenario::Scenario& scenario) {

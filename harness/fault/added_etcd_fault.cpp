@@ -1,7 +1,7 @@
 /// The owner asks the etcd operator for a second cluster, on other ports of the same workers, and later deletes it.
 /// Promise: each such fault uses the same name, so that a later one meets whatever an earlier one has left. Before the deletion each member is asked for a linearizable read.
-/// Witness: what the API server's own store holds.
 #include "harness/cluster/managed_etcd.hpp"
+#include "harness/fault/asked_object_fault.hpp"
 #include "harness/fault/etcd_operator_fault.hpp"
 
 namespace skidpad::fault {
@@ -10,48 +10,22 @@ namespace {
 constexpr char name[] = "added";
 constexpr std::uint16_t client_port = 2479;
 
-class AddedEtcd final : public Fault {
+class AddedEtcd final : public AskedObjectFault {
  public:
-  AddedEtcd(Scene scene, std::uint32_t size) : scene_(scene), size_(size) {}
+  AddedEtcd(Scene scene, std::uint32_t size) : AskedObjectFault(scene, etcd_clusters, cluster::managed_etcd_cluster, name), size_(size) {}
 
-  Task<Result<void>> inject() override {
-    CO_TRY(Json first, co_await scene_.admin.get(etcd_clusters, cluster::managed_etcd_namespace, cluster::managed_etcd_cluster));
-    Json object = {{"apiVersion", etcd_clusters.api_version()}, {"kind", etcd_clusters.kind}, {"spec", first["spec"]}};
-    object["metadata"] = {{"name", name}, {"namespace", cluster::managed_etcd_namespace}};
-    Json& spec = object["spec"];
+ private:
+  void adapt(Json& spec) const override {
     for (const char* of_the_first : {"TLS", "paused"}) spec.erase(of_the_first);
     spec["size"] = size_;
     spec["pod"].update(Json{{"clientPort", client_port}, {"peerPort", client_port + 1}, {"metricsPort", client_port + 3}});
-    CO_TRY(co_await scene_.admin.create(etcd_clusters, std::move(object)));
-    is_made_ = true;
-    co_return runtime::success();
   }
 
-  bool can_heal() const override { return is_made_; }
-  Task<Result<void>> heal() override {
-    if (outcome_.is_null()) {
-      CO_TRY(outcome_, co_await look());
-    }
-    const auto removed = co_await scene_.admin.remove(etcd_clusters, cluster::managed_etcd_namespace, name);
-    if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return removed.error();
-    co_return runtime::success();
-  }
-  Json outcome() const override { return outcome_; }
-
-  Task<Sighting> witness() override {
-    const auto object = co_await stored(scene_.etcd, etcd_clusters, cluster::managed_etcd_namespace, name);
-    Sighting sighting{.witness = "etcd", .independent = true, .confirmed = object.has_value()};
-    sighting.evidence = object ? "EtcdCluster " + std::string(name) + " is stored" : object.error().message;
-    co_return sighting;
-  }
-
- private:
-  Task<Result<Json>> look() {
-    CO_TRY(const Json object, co_await scene_.admin.get(etcd_clusters, cluster::managed_etcd_namespace, name));
+  Task<Result<Json>> outcome_of(Json object) override {
     client::ListOptions members;
     members.namespace_name = cluster::managed_etcd_namespace;
     members.label_selector = std::string("etcd_cluster=") + name;
-    CO_TRY(const client::ObjectList pods, co_await scene_.admin.list_all(client::types::pods, std::move(members)));
+    CO_TRY(const client::ObjectList pods, co_await scene().admin.list_all(client::types::pods, std::move(members)));
     std::size_t serving = 0;
     for (const client::ObjectPointer& pod : pods.items) {
       std::string address = runtime::text_at(*pod, {"status", "hostIP"});
@@ -66,15 +40,12 @@ class AddedEtcd final : public Fault {
     if (address.empty()) co_return false;
     client::EtcdClientOptions options;
     options.endpoints.push_back({std::move(address), client_port});
-    client::EtcdClient member(scene_.driver.runtime(), std::move(options));
+    client::EtcdClient member(scene().driver.runtime(), std::move(options));
     const auto read = co_await member.get("health");
     co_return read.has_value();
   }
 
-  Scene scene_;
   std::uint32_t size_;
-  bool is_made_ = false;
-  Json outcome_;
 };
 
 std::optional<Objection> needs_hosts(const Circumstances& it) {

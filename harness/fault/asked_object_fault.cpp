@@ -1,0 +1,37 @@
+#include "harness/fault/asked_object_fault.hpp"
+
+#include "harness/cluster/managed_etcd.hpp"
+#include "harness/fault/etcd_operator_fault.hpp"
+
+namespace skidpad::fault {
+
+AskedObjectFault::AskedObjectFault(Scene scene, client::ResourceType type, std::string model, std::string name) : scene_(scene), type_(std::move(type)), model_(std::move(model)), name_(std::move(name)) {}
+
+Task<Result<void>> AskedObjectFault::inject() {
+  CO_TRY(Json model, co_await scene_.admin.get(type_, cluster::managed_etcd_namespace, model_));
+  Json object = {{"apiVersion", type_.api_version()}, {"kind", type_.kind}, {"spec", model["spec"]}};
+  object["metadata"] = {{"name", name_}, {"namespace", cluster::managed_etcd_namespace}};
+  adapt(object["spec"]);
+  CO_TRY(co_await scene_.admin.create(type_, std::move(object)));
+  is_made_ = true;
+  co_return runtime::success();
+}
+
+Task<Result<void>> AskedObjectFault::heal() {
+  if (outcome_.is_null()) {
+    CO_TRY(Json object, co_await scene_.admin.get(type_, cluster::managed_etcd_namespace, name_));
+    CO_TRY(outcome_, co_await outcome_of(std::move(object)));
+  }
+  const auto removed = co_await scene_.admin.remove(type_, cluster::managed_etcd_namespace, name_);
+  if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return removed.error();
+  co_return runtime::success();
+}
+
+Task<Sighting> AskedObjectFault::witness() {
+  const auto object = co_await stored(scene_.etcd, type_, cluster::managed_etcd_namespace, name_);
+  Sighting sighting{.witness = "etcd", .independent = true, .confirmed = object.has_value()};
+  sighting.evidence = object ? type_.kind + " " + name_ + " is stored" : object.error().message;
+  co_return sighting;
+}
+
+}  // namespace skidpad::fault

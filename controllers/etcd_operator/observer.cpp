@@ -103,6 +103,14 @@ void recall_from_list(Observation& seen, const client::MemberList& list, const c
   }
 }
 
+/// Whether the first member of a recovery listens on the port that clients do not know. In the last phase only a restored one is asked there.
+bool is_hidden_from_clients(const Observation& seen) {
+  const auto& recovery = seen.status.recovery;
+  if (!recovery || recovery->phase < Recovery::Phase::restore) return false;
+  const auto pod = seen.pods.find(recovery->member);
+  return recovery->phase != Recovery::Phase::restart || (pod != seen.pods.end() && pod->second.start == "restored");
+}
+
 }  // namespace
 
 std::optional<WallTime> upgrade_asked(const ClusterStatus& status) {
@@ -118,9 +126,6 @@ Task<Result<Observation>> Observer::look(Json cluster) {
   seen.spec = cluster_spec_of(cluster);
   seen.status = cluster_status_of(cluster);
   seen.object = std::move(cluster);
-  const auto& recovery = seen.status.recovery;
-  const bool alone = recovery && (recovery->phase == Recovery::Phase::restore || recovery->phase == Recovery::Phase::bump);
-  seen.client_port = alone ? seen.spec.recovery_port() : seen.spec.client_port;
   client::ListOptions options;
   options.namespace_name = client::namespace_of(seen.object);
   options.label_selector = "app=etcd,etcd_cluster=" + client::name_of(seen.object);
@@ -130,6 +135,7 @@ Task<Result<Observation>> Observer::look(Json cluster) {
     CO_TRY(co_await read_certificates(seen));
   }
   for (const client::ObjectPointer& pod : listed.value().items) seen.pods[client::name_of(*pod)] = sight_of(*pod, around_.nodes);
+  seen.client_port = is_hidden_from_clients(seen) ? seen.spec.recovery_port() : seen.spec.client_port;
   recall_from_pods(seen);
   co_await ask_members(seen);
   const Membership membership = co_await read_membership(seen);

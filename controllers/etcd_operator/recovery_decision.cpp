@@ -70,11 +70,13 @@ RecoveryStep start_again(const Observation& seen) {
   const auto pod = seen.pods.find(name);
   if (pod == seen.pods.end()) return RecoveryStep(Step::start_normally, name);
   if (pod->second.state == PodState::terminating) return RecoveryStep(Step::wait, name);
-  if (pod->second.start != "normal" || pod->second.state == PodState::failed) return RecoveryStep(Step::delete_pod, name);
-  // On a wiped disk the backup is restored once more, without the revision that was raised.
+  // On a wiped disk the backup is restored once more, without the revision that was raised: the member has to show that before it is opened to clients.
   const Recovery& recovery = *seen.status.recovery;
-  const bool fell_back = recovery.from_backup && serves(seen, name) && seen.answer(name)->status.header.revision < runtime::integer_at(recovery.source, {"raiseTo"});
-  if (fell_back) return RecoveryStep(Step::forget_survivor, name);
+  if (recovery.from_backup && pod->second.state != PodState::failed) {
+    if (!serves(seen, name)) return RecoveryStep(Step::wait, name);
+    if (seen.answer(name)->status.header.revision < runtime::integer_at(recovery.source, {"raiseTo"})) return RecoveryStep(Step::forget_survivor, name);
+  }
+  if (pod->second.start != "normal" || pod->second.state == PodState::failed) return RecoveryStep(Step::delete_pod, name);
   return RecoveryStep(serves(seen, name) ? Step::finish : Step::wait, name);
 }
 

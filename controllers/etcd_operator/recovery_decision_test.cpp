@@ -93,6 +93,8 @@ TEST(EtcdRecovery, TakesOneStepAfterTheOther) {
       {"its host is gone", Phase::restart, [](Scene& s) { s.lose_host("a"); }, Step::forget_survivor, "a"},
       {"its disk is gone", Phase::restart, [](Scene& s) { s.member("a").data_lost = true; }, Step::forget_survivor, "a"},
       {"it serves the backup as it was", Phase::restart, [](Scene& s) { s.pod("a").start = "normal"; s.answer("a", true); s.seen.status.recovery->from_backup = true; s.seen.status.recovery->source["raiseTo"] = 1000; }, Step::forget_survivor, "a"},
+      {"it has restored the backup once more", Phase::restart, [](Scene& s) { s.pod("a").start = "restored"; s.answer("a", true); s.seen.status.recovery->from_backup = true; s.seen.status.recovery->source["raiseTo"] = 1000; }, Step::forget_survivor, "a"},
+      {"it may be restoring the backup once more", Phase::restart, [](Scene& s) { s.pod("a").start = "restored"; s.seen.status.recovery->from_backup = true; }, Step::wait, "a"},
       {"nobody is remembered", Phase::restart, [](Scene& s) { s.forget("a"); }, Step::fail},
   };
   for (const StepCase& each : cases) {

@@ -278,6 +278,7 @@ Task<Result<void>> RecoverySteps::raise_revision(std::string member) {
   if (reached < aim) co_return success();
   auto compacted = co_await etcd.compact(aim, false);
   if (!compacted && compacted.error().code != ErrorCode::gone) co_return runtime::wrap(compacted.error(), "compacting after the recovery");
+  memory_.status.revision_seen = std::max(memory_.status.revision_seen, reached);  // saved with the phase: clients may be served before another look is
   memory_.status.recovery->phase = Phase::restart;
   co_return success();
 }

@@ -54,7 +54,7 @@ class Progress {
   void show(const explore::Exploration& so_far) {
     if (quiet_ || (!terminal_ && so_far.seconds < next_)) return;
     next_ = so_far.seconds + 15;
-    std::cerr << (terminal_ ? "\r\x1b[K" : "") << clock_of(so_far.seconds) << "  " << so_far.runs << " runs, " << tenths(static_cast<double>(so_far.runs) / std::max(so_far.seconds, 0.1)) << " a second, "
+    std::cerr << (terminal_ ? "\r\x1b[K" : "") << clock_of(so_far.seconds) << "  " << so_far.runs << " runs, " << pace_of(so_far) << ", "
               << check::counted(so_far.findings.size(), "finding") << ", " << so_far.moments.size() << " different moments seen" << (terminal_ ? "" : "\n") << std::flush;
   }
   void clear() const {
@@ -65,6 +65,11 @@ class Progress {
   static std::string tenths(double value) {
     const auto all = static_cast<std::int64_t>(value * 10);
     return std::to_string(all / 10) + "." + std::to_string(all % 10);
+  }
+  /// Real processes make about one run a minute.
+  static std::string pace_of(const explore::Exploration& so_far) {
+    const double each_second = static_cast<double>(so_far.runs) / std::max(so_far.seconds, 0.1);
+    return each_second < 1 ? tenths(60 * each_second) + " a minute" : tenths(each_second) + " a second";
   }
   bool terminal_, quiet_;
   double next_ = 15;

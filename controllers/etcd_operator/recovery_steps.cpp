@@ -127,7 +127,8 @@ Task<Result<void>> RecoverySteps::take(RecoveryStep step) {
       memory_.tell(EventType::warning, "RecoveryRestarted", "Recovery " + recovery->id + ": the host or the disk of " + step.member + " is gone");
       memory_.drop_member(step.member);
       co_await tools_.drop_certificates(step.member);
-      // It may have served clients already, so the revision is noted anew.
+      // It may have served clients already, and been backed up: the revision is noted anew, and the backup chosen anew.
+      if (recovery->phase == Phase::restart && recovery->from_backup && recovery->requested_by.empty()) recovery->source["mayBeOutdated"] = true;
       recovery->phase = Phase::started;
       recovery->member.clear();
       if (recovery->from_backup) recovery->source.erase("raiseTo");
@@ -195,7 +196,19 @@ Task<void> RecoverySteps::forget_members() {
   memory_.status.members = std::move(kept);
 }
 
+Task<Result<void>> RecoverySteps::look_for_newer_backup() {
+  auto backup = co_await best_backup(tools_.around.client, client::namespace_of(seen_.object), client::name_of(seen_.object));
+  if (!backup && backup.error().code != ErrorCode::not_found) co_return backup.error();
+  Json& source = memory_.status.recovery->source;
+  source.erase("mayBeOutdated");
+  if (backup && text_at(backup.value(), {"object"}) != text_at(source, {"object"})) source = std::move(backup.value());
+  co_return success();
+}
+
 Task<Result<void>> RecoverySteps::choose_host(HostSight host) {
+  if (runtime::bool_at(memory_.status.recovery->source, {"mayBeOutdated"})) {
+    CO_TRY(co_await look_for_newer_backup());
+  }
   const MemberRecord seed = memory_.add_member(host, true);
   memory_.status.members.back().voter = true;
   memory_.status.recovery->member = seed.name;

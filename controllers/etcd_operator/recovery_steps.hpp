@@ -24,6 +24,7 @@ class RecoverySteps {
   Revision revisions_since_start() const;
   Task<Result<void>> stop_members();
   Task<void> forget_members();
+  Task<Result<void>> look_for_newer_backup();
   Task<Result<void>> choose_host(HostSight host);
   Task<Result<void>> begin_cluster(std::string member);
   Task<Result<void>> remove_others(client::EtcdClient& etcd, MemberId survivor);

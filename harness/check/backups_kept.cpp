@@ -4,6 +4,7 @@
 #include <limits>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
@@ -109,8 +110,11 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
       if (now - since >= told_by && !unverified.contains(name)) result.evidence.push_back("since " + describe(since) + " there is " + name + " in the store, which is damaged");
     }
   };
-  const std::map<std::int64_t, Duration> restored_at = restored_revisions(record);
-  const auto is_still_needed = [&](std::int64_t revision, Duration now) { return restored_at.contains(revision) && now <= restored_at.at(revision) + time_to_look(record); };
+  std::map<std::int64_t, Duration> restored_at = restored_revisions(record);
+  std::set<std::int64_t> begun_with;  ///< by the recovery under way, which may start over and end with another
+  const auto is_still_needed = [&](std::int64_t revision, Duration now) {
+    return begun_with.contains(revision) || (restored_at.contains(revision) && now <= restored_at.at(revision) + time_to_look(record));
+  };
   std::string newest;
   std::int64_t newest_revision = 0, newest_claimed = 0;
   std::map<std::string, std::int64_t> revisions;  ///< of the whole objects that were there at the last look
@@ -142,8 +146,13 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
       else newest_asked = overlaps(absences, Duration::zero(), event.time) ? newest_claimed : newest_revision;
     }
     const std::int64_t restored = restored_revision(event);
-    if (text_at(event.fields, {"reason"}) == "RecoveryStarted") may_appear_too_late = overlaps(absences, event.time - upload_time_max, event.time) || overlaps(damages, event.time, event.time);
-    if (event.kind == etcd_recovery_event) may_appear_too_late = false;
+    const std::string reason = text_at(event.fields, {"reason"});
+    if (reason == "RecoveryStarted" || reason == "RecoveryRestarted") begun_with.insert(newest_revision);
+    if (reason == "RecoveryStarted") may_appear_too_late = overlaps(absences, event.time - upload_time_max, event.time) || overlaps(damages, event.time, event.time);
+    if (event.kind == etcd_recovery_event) {
+      may_appear_too_late = false;
+      for (const std::int64_t revision : std::exchange(begun_with, {})) restored_at[revision] = std::max(restored_at[revision], event.time);
+    }
     // We may hear of the recovery late: those from the revision that it was raised to were taken since.
     const std::int64_t newest_possible = asked ? newest_asked : integer_at(event.fields, {"raisedTo"}, std::numeric_limits<std::int64_t>::max()) - 1;
     const auto newer = ever.upper_bound(restored);

@@ -83,7 +83,7 @@ std::string shrinking_of(const explore::Finding& finding) {
   const std::string faults = check::counted(finding.faults, "fault"), command = "skidpad shrink " + finding.directory;
   if (finding.is_one_of_many) return "not sought, as others are like it; " + faults + ", for: " + command;
   const std::string left = faults + " of " + std::to_string(finding.faults_at_first) + calls_left(finding.calls, finding.calls_at_first);
-  if (!finding.is_smallest) return left + "; the time was over before it was made smaller";
+  if (!finding.is_smallest && finding.failed_again == 0) return left + "; the time was over before it was made smaller";
   const std::string result = left + ", after " + check::counted(finding.tries, "run") + rate_of(finding.failed_again, finding.repeated);
   return finding.may_have_fewer ? "so far " + result + "; to go on: " + command : result;
 }

@@ -587,6 +587,37 @@ TEST(Explorer, FindsWhatOnlyTheScenariosOwnExpectationsShow) {
   std::filesystem::remove_all(options.folder);
 }
 
+TEST(Explorer, NamesAFileThatIsThereWhenTheSmallestWasNotRunOftenEnough) {
+  explore::ExploreOptions options;
+  options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
+  options.trial.driver = scenario::DriverName::process;
+  options.workers = 1;
+  options.tries_each = 3;
+  options.shrinking_runs_max = 0;
+  options.runs_max = 100;
+  options.folder = std::filesystem::temp_directory_path() / ("explore-cut-" + std::to_string(::getpid()));
+  options.try_trials = [](const Scenario&, const TrialOptions&, const explore::NextTrial& next, const explore::TrialEnded& ended) {
+    while (const auto trial = next()) {
+      const bool is_smallest = trial->scenario.name != "node-loss", fails = trial->scenario.faults.size() > 1;
+      explore::TrialResult result;
+      result.verdict = fails ? "fail" : "pass";
+      if (fails) result.failed = {"steady_state_after"};
+      if (is_smallest) {
+        std::filesystem::remove_all(trial->keep_in);
+        std::filesystem::create_directory(trial->keep_in);
+      }
+      ended(*trial, std::move(result));
+      if (is_smallest) break;
+    }
+    return std::string();
+  };
+  const explore::Exploration all = explore::explore(options, [](const explore::Exploration&, const explore::Finding*) {});
+  ASSERT_EQ(all.findings.size(), 1);
+  EXPECT_TRUE(std::filesystem::exists(all.findings.front().file)) << all.findings.front().file;
+  EXPECT_EQ(all.findings.front().failed_again, 1);
+  std::filesystem::remove_all(options.folder);
+}
+
 TEST(Explorer, EndsWhenNoScenarioCanBeTried) {
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("node-loss"))};

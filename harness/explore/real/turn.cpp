@@ -228,20 +228,22 @@ class Batch {
     return finds_.smallest(finding_, *shrinker_);
   }
 
-  void ended(const Trial& trial, TrialResult result) {
-    if (is_last_) {
-      if (result.is_finding()) {
-        ++finding_.failed_again;
-        finding_.reason = result.reason;
-      }
-      if (++finding_.repeated < options_.tries_each) return;
-      is_last_ = false;
-      shrinker_.reset();
-      if (finding_.failed_again == 0) return;  // the one that it was found with stays
-      Finds::keep_smallest(finding_, trial);
-      tell_({{"finding", to_json(finding_)}});
-      return;
+  /// The first run that fails takes the place of the one that it was found with. That is told at once: the time may be over before the others end.
+  void smallest_ended(const Trial& trial, const TrialResult& result) {
+    if (result.is_finding()) {
+      ++finding_.failed_again;
+      finding_.reason = result.reason;
     }
+    is_last_ = ++finding_.repeated < options_.tries_each;
+    if (!is_last_) shrinker_.reset();
+    if (finding_.failed_again == 0) return;
+    Finds::keep_smallest(finding_, trial);
+    finding_.is_smallest = !is_last_;
+    tell_({{"finding", to_json(finding_)}});
+  }
+
+  void ended(const Trial& trial, TrialResult result) {
+    if (is_last_) return smallest_ended(trial, result);
     for (std::size_t place = 0; place < branches_.size(); ++place) {
       const auto branch = std::ranges::find(result.branches, place, &TrialResult::place);
       if (branch != result.branches.end()) branch_ended(branches_[place], *branch);

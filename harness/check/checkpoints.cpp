@@ -306,6 +306,12 @@ class Stories {
     return std::min(answered(node, from, to), longest_without(is_strewn, node, from, to));
   }
 
+  /// A look that asks a frozen API server ends only with its timeout.
+  Duration hang_of_look(Duration from, Duration to) const {
+    const auto holds_it_up = [&](const history::FaultInterval& fault) { return freezes_api_server(fault) && fault.injected < to && fault.healed.value_or(to) > from; };
+    return std::ranges::any_of(faults_, holds_it_up) ? heard_late_max : Duration::zero();
+  }
+
   /// Our questions may have gone to another node just when that lost its power, and the checkpointer's not.
   bool were_we_blinded(const std::string& node, Duration since) const {
     return std::any_of(faults_.begin(), faults_.end(), [&](const history::FaultInterval& fault) {
@@ -342,7 +348,7 @@ class Stories {
   void judge_wrongs(const std::string& pod, ParentStory& story, const std::set<std::string>& wrongs, Duration now) {
     std::erase_if(story.wrong_since, [&](const auto& wrong) {
       if (wrongs.contains(wrong.first)) return false;
-      const Duration longest = 2 * look_ + late_ + (wrong.first == stale ? refresh_ : wrong.first == doubled ? begins_within_ : Duration::zero());
+      const Duration longest = 2 * look_ + late_ + (wrong.first == stale ? refresh_ : wrong.first == doubled ? begins_within_ + hang_of_look(wrong.second, now) : Duration::zero());
       const bool needs_true_answers = wrong.first == idle || wrong.first == doubled || (wrong.first == missing && !story.ever_copied);
       const bool is_litter = wrong.first == surplus || wrong.first == orphaned;
       const auto time_to_mend = needs_true_answers ? &Stories::unhindered : is_litter ? &Stories::could_tidy : &Stories::answered;

@@ -212,6 +212,16 @@ TEST(NeedlessRecovery, IsToldFromANeededOne) {
       {"all data is gone, and a backup is restored", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"node-a"}); s.silence(); s.members({"b"}, "2"); s.recovery(true); }},
       {"one may come back with its data, and a backup is restored", Verdict::fail,
        [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"node-a", "node-b"}); s.fault("power_off", {"node-c"}); s.silence(); s.members({"d"}, "2"); s.recovery(true); }},
+      {"a restore serves, loses its disk and starts over", Verdict::pass,
+       [](MembershipStory& s) {
+         s.members({"a"});
+         s.fault("reinstall_machine", {"node-a"});
+         s.members({"b"}, "2");
+         s.fault("reinstall_machine", {"node-b"});
+         s.event("kubernetes_event", "EtcdCluster/data", {{"reason", "RecoveryRestarted"}});
+         s.recovery(true);
+         s.members({"c"}, "3");
+       }},
       {"all data is gone, and it is begun empty", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"node-a"}); s.silence(); s.members({"b"}, "2"); }},
       {"lost one by one, each replaced", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"node-a"}); s.members({"b", "c", "d"}); s.fault("reinstall_machine", {"node-b"}); s.silence(); s.members({"c"}); }},
   });

@@ -53,6 +53,7 @@ ConductResult check_no_needless_recovery(const history::RunRecord& record) {
       }
     } else if (event.kind == kind::kubernetes_event) {
       has_unseen_voter |= text_at(event.fields, {"reason"}) == "MemberPromoted";
+      if (text_at(event.fields, {"reason"}) == "RecoveryRestarted") seen = false;  // the cluster that we saw was given up, and no status will tell of it
     } else if (event.kind == kind::remediation && text_at(event.fields, {"state"}) == "started") {
       for (auto& [id, member] : members) {
         if (member.node == event.subject) member.lost = event.time;  // the node healer deletes its machine

@@ -326,6 +326,23 @@ TEST(CheckpointsFollow, WantsNoCopyBesideAFrozenProgram) {
   }
 }
 
+TEST(CheckpointsFollow, LetsACopyEndALittleLaterWhileAnApiServerIsFrozen) {
+  for (const auto& [process, ended_at, verdict] : {std::tuple("kube_apiserver", 24, Verdict::pass), std::tuple("kube_scheduler", 24, Verdict::fail), std::tuple("kube_apiserver", 30, Verdict::fail)}) {
+    history::RunRecord record;
+    record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
+    const auto add = events_of(record);
+    const auto look = [&](int at, const char* parent, const char* copy) { add(at, checkpoint_event, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", "whole"}}); };
+    look(0, "there", "active");
+    add(9, history::event_kind::fault_injected, "freeze", {{"fault_kind", "stop_process"}, {"process", process}, {"targets", {"n"}}, {"effects", {"process_frozen"}}});
+    look(10, "ready", "active");
+    look(ended_at, "ready", "inactive");
+    add(40, history::event_kind::fault_healed, "freeze", Json::object());
+    add(200, history::event_kind::phase, "cleanup", Json::object());
+    const ConductResult result = check_checkpoints_follow(record);
+    EXPECT_EQ(result.verdict, verdict) << process << " " << ended_at << ": " << result.reason;
+  }
+}
+
 TEST(CheckpointsFollow, WantsNoCopyWhileTheCheckpointersCallsFail) {
   for (const auto& [process, verdict] : {std::pair("checkpointer", Verdict::pass), std::pair("kube_scheduler", Verdict::fail)}) {
     history::RunRecord record;

@@ -24,11 +24,28 @@ using runtime::text_at;
 /// Of the backup that this event tells to have been restored; 0 for any other event.
 std::int64_t restored_revision(const Event& event) { return event.kind == etcd_recovery_event && bool_at(event.fields, {"fromBackup"}) ? integer_at(event.fields, {"snapshotRevision"}) : 0; }
 
-/// When the last restore of each ended. One that was asked for does so when its cluster is whole.
-std::map<std::int64_t, Duration> restored_revisions(const history::RunRecord& record) {
+std::int64_t newest_whole_revision(const Event& backups) {
+  std::int64_t newest = 0;
+  for (const Json& object : list_at(backups.fields, {"objects"})) {
+    if (bool_at(object, {"whole"})) newest = std::max(newest, integer_at(object, {"revision"}));
+  }
+  return newest;
+}
+
+/// Until when a recovery needed the backup of each revision. One that was asked for ends when its cluster is whole.
+/// One that starts over may end with another backup than it began with, so whatever is the newest meanwhile counts, too.
+std::map<std::int64_t, Duration> needed_until(const history::RunRecord& record) {
   std::map<std::int64_t, Duration> revisions;
   std::map<std::string, std::int64_t> asked_by;
+  std::set<std::int64_t> in_use;
+  std::int64_t newest = 0;
+  bool is_recovering = false;
   for (const Event& event : record.events) {
+    for (const std::int64_t revision : in_use) revisions[revision] = event.time;
+    if (event.kind == etcd_backups_event && bool_at(event.fields, {"answers"})) newest = newest_whole_revision(event);
+    if (event.kind == etcd_status_event) is_recovering = text_at(event.fields, {"phase"}) == "Recovering";
+    if (is_recovering) in_use.insert(newest);
+    else in_use.clear();
     if (const std::int64_t revision = restored_revision(event); revision > 0) {
       revisions[revision] = event.time;
       asked_by[text_at(event.fields, {"requestedBy"})] = revision;
@@ -110,11 +127,8 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
       if (now - since >= told_by && !unverified.contains(name)) result.evidence.push_back("since " + describe(since) + " there is " + name + " in the store, which is damaged");
     }
   };
-  std::map<std::int64_t, Duration> restored_at = restored_revisions(record);
-  std::set<std::int64_t> begun_with;  ///< by the recovery under way, which may start over and end with another
-  const auto is_still_needed = [&](std::int64_t revision, Duration now) {
-    return begun_with.contains(revision) || (restored_at.contains(revision) && now <= restored_at.at(revision) + time_to_look(record));
-  };
+  const std::map<std::int64_t, Duration> needed = needed_until(record);
+  const auto is_still_needed = [&](std::int64_t revision, Duration now) { return needed.contains(revision) && now <= needed.at(revision) + time_to_look(record); };
   std::string newest;
   std::int64_t newest_revision = 0, newest_claimed = 0;
   std::map<std::string, std::int64_t> revisions;  ///< of the whole objects that were there at the last look
@@ -146,13 +160,8 @@ ConductResult check_backups_kept(const history::RunRecord& record) {
       else newest_asked = overlaps(absences, Duration::zero(), event.time) ? newest_claimed : newest_revision;
     }
     const std::int64_t restored = restored_revision(event);
-    const std::string reason = text_at(event.fields, {"reason"});
-    if (reason == "RecoveryStarted" || reason == "RecoveryRestarted") begun_with.insert(newest_revision);
-    if (reason == "RecoveryStarted") may_appear_too_late = overlaps(absences, event.time - upload_time_max, event.time) || overlaps(damages, event.time, event.time);
-    if (event.kind == etcd_recovery_event) {
-      may_appear_too_late = false;
-      for (const std::int64_t revision : std::exchange(begun_with, {})) restored_at[revision] = std::max(restored_at[revision], event.time);
-    }
+    if (text_at(event.fields, {"reason"}) == "RecoveryStarted") may_appear_too_late = overlaps(absences, event.time - upload_time_max, event.time) || overlaps(damages, event.time, event.time);
+    if (event.kind == etcd_recovery_event) may_appear_too_late = false;
     // We may hear of the recovery late: those from the revision that it was raised to were taken since.
     const std::int64_t newest_possible = asked ? newest_asked : integer_at(event.fields, {"raisedTo"}, std::numeric_limits<std::int64_t>::max()) - 1;
     const auto newer = ever.upper_bound(restored);

@@ -306,7 +306,7 @@ class Stories {
     return std::min(answered(node, from, to), longest_without(is_strewn, node, from, to));
   }
 
-  /// A look that asks a frozen API server ends only with its timeout.
+  /// A look that asks a frozen API server ends only with its timeout. That costs one look, where a grace (see `informed`) needs all of them.
   Duration hang_of_look(Duration from, Duration to) const {
     const auto holds_it_up = [&](const history::FaultInterval& fault) { return freezes_api_server(fault) && fault.injected < to && fault.healed.value_or(to) > from; };
     return std::ranges::any_of(faults_, holds_it_up) ? heard_late_max : Duration::zero();

@@ -32,6 +32,7 @@ class MembershipStory : public testing::Story {
   void silence() { event("etcd_members", "data", {{"serves", false}, {"wanted", 3}}); }
   void fault(const std::string& kind, const std::vector<std::string>& nodes) { event(history::event_kind::fault_injected, kind, {{"fault_kind", kind}, {"targets", nodes}}); }
   void healed(const std::string& id) { event(history::event_kind::fault_healed, id, Json::object()); }
+  void phase(const std::string& phase) { event("etcd_status", "data", {{"phase", phase}}); }
   void recovery(bool from_backup = false) { event("etcd_recovery", "data", {{"id", "r1"}, {"fromBackup", from_backup}, {"restoredRevision", 10}, {"raisedTo", 1010}}); }
   /// "5", or "5!" for a broken one; named and dated by its revision.
   void backups(const std::vector<std::string>& objects, const std::vector<std::string>& claimed) {
@@ -218,8 +219,8 @@ TEST(NeedlessRecovery, IsToldFromANeededOne) {
          s.fault("reinstall_machine", {"node-a"});
          s.members({"b"}, "2");
          s.fault("reinstall_machine", {"node-b"});
-         s.event("kubernetes_event", "EtcdCluster/data", {{"reason", "RecoveryRestarted"}});
          s.recovery(true);
+         s.record.events.back().fields["member"] = "c";
          s.members({"c"}, "3");
        }},
       {"all data is gone, and it is begun empty", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"node-a"}); s.silence(); s.members({"b"}, "2"); }},
@@ -422,9 +423,9 @@ TEST(BackupsKept, TellsGoodFromBad) {
       {"the newest one is restored", Verdict::pass, [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 2}}); }},
       {"newer ones are pruned before older ones", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2", "3"}, {"1"}); s.backups({"1", "3", "4"}, {"1"}); }},
       {"but for the one that a recovery began with", Verdict::pass,
-       [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.event("kubernetes_event", "EtcdCluster/data", {{"reason", "RecoveryStarted"}}); s.backups({"1", "2", "3"}, {"1"}); s.backups({"1", "3", "4"}, {"1"}); }},
-      {"until that is long over", Verdict::fail,
-       [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.event("kubernetes_event", "EtcdCluster/data", {{"reason", "RecoveryStarted"}}); s.recovery(); s.wait(60s); s.backups({"1", "2", "3"}, {"1"}); s.backups({"1", "3", "4"}, {"1"}); }},
+       [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.phase("Recovering"); s.wait(60s); s.backups({"1", "2", "3"}, {"1"}); s.backups({"1", "3", "4"}, {"1"}); }},
+      {"until that is long over, or given up", Verdict::fail,
+       [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.phase("Recovering"); s.phase("QuorumLost"); s.wait(60s); s.backups({"1", "2", "3"}, {"1"}); s.backups({"1", "3", "4"}, {"1"}); }},
       {"the last one is pruned", Verdict::fail, [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.backups({}, {}); }},
       {"the newest one is pruned", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2"}, {"1", "2"}); s.backups({"1"}, {"1"}); }},
       {"one that is not there is counted", Verdict::fail, [](MembershipStory& s) { s.backups({"1"}, {"1", "2"}); s.wait(5s); s.backups({"1"}, {"1", "2", "3"}); }},

@@ -26,6 +26,7 @@ ConductResult check_no_needless_recovery(const history::RunRecord& record) {
   std::string cluster_id;
   bool watched = false, served = false, silent = false, asked = false;
   bool told = false, seen = false;   ///< the recovery under way: by the operator's status, by the members
+  SeenMembers begun_with;            ///< at the look that showed it
   std::size_t recoveries = 0;
   bool has_unseen_voter = false;     ///< one got its vote since our last look
   bool data_left = false;            ///< when it was begun again, unasked, some voter still had its data
@@ -53,12 +54,14 @@ ConductResult check_no_needless_recovery(const history::RunRecord& record) {
       }
     } else if (event.kind == kind::kubernetes_event) {
       has_unseen_voter |= text_at(event.fields, {"reason"}) == "MemberPromoted";
-      if (text_at(event.fields, {"reason"}) == "RecoveryRestarted") seen = false;  // the cluster that we saw was given up, and no status will tell of it
     } else if (event.kind == kind::remediation && text_at(event.fields, {"state"}) == "started") {
       for (auto& [id, member] : members) {
         if (member.node == event.subject) member.lost = event.time;  // the node healer deletes its machine
       }
     } else if (event.kind == etcd_recovery_event) {
+      // A recovery that starts over ends with another member, and no status tells of the cluster that was given up.
+      const std::string founder = text_at(event.fields, {"member"});
+      if (!founder.empty() && std::ranges::none_of(begun_with, [&](const auto& one) { return one.second.name == founder; })) seen = false;
       if (!seen) begun_again(event, "the operator began the cluster again");
       told = !seen;
       seen = false;
@@ -81,6 +84,7 @@ ConductResult check_no_needless_recovery(const history::RunRecord& record) {
       const bool shrunk = silent && (before > 2 || has_lost_one) && kept < quorum_of(before);
       if (another || shrunk) {
         if (!told) begun_again(event, another ? "the cluster ID changed" : "one voter is left of " + std::to_string(before));
+        begun_with = now;
         seen = !told;
         told = false;
       }

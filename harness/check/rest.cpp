@@ -83,7 +83,7 @@ ConductResult check_controllers_rest(const history::RunRecord& record) {
     result.evidence.push_back(instance.second + " counted " + std::to_string(std::int64_t(spins ? calm : without_need)) + " looks in " + describe(record.header.timers.healer_poll_interval) +
                               (spins ? " even when it was calm (" : " when nothing had happened (") + instance.first + ")");
   }
-  if (result.verdict == Verdict::pass) result.reason = "at most " + std::to_string(std::int64_t(calmest)) + " looks in " + describe(record.header.timers.healer_poll_interval) + " when it was calm";
+  if (result.verdict == Verdict::pass) result.reason = "at most " + counted(static_cast<std::size_t>(calmest), "look") + " in " + describe(record.header.timers.healer_poll_interval) + " when it was calm";
   if (result.verdict == Verdict::fail) result.reason = result.evidence.front();
   return result;
 }

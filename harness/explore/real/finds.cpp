@@ -80,7 +80,6 @@ Trial Finds::smallest(Finding& finding, const Shrinker& shrinker) const {
 void Finds::keep_smallest(Finding& finding, const Trial& trial) {
   std::filesystem::remove(finding.file);
   finding.file = file_of(trial, finding.directory);
-  finding.is_smallest = true;
 }
 
 }  // namespace skidpad::explore

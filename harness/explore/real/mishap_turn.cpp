@@ -73,6 +73,7 @@ class MishapTurn {
     finding.reason = result.reason;
     finding.calls = count_of(result.calls_hit);
     Finds::keep_smallest(finding, smallest);
+    finding.is_smallest = true;
     tell_({{"finding", to_json(finding)}});
   }
 

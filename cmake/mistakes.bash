@@ -85,10 +85,11 @@ scenario_file() {
   die "there is no scenario $1"
 }
 
-# build_spoiled ID FOLDER: the simulator with this mistake, as FOLDER/skidpad.
+# build_spoiled ID: the simulator with this mistake, as skidpad in a new folder of the mistake. Fails if that does not compile.
 build_spoiled() {
-  local id=$1 folder=$PWD/$2 source unit='' compile link
+  local id=$1 folder=$PWD/$mistakes_folder/$1 source unit='' compile link
   source=${mistake_source[$id]}
+  rm -rf "$folder"
   mkdir -p "$folder"
   spoiled "$id" >"$folder/${source##*/}"
   compile=$(grep -F -- " -c $PWD/$source" <<<"$build_commands") || {
@@ -114,7 +115,7 @@ build_spoiled() {
   [[ $compile != *' -O0 '* ]] || before=' -o '
   link=${link/"$before"/ -Wl,--allow-multiple-definition \"$folder/spoiled.o\"$before}
   (cd "$build" && eval "$compile -c '$unit' -o '$folder/spoiled.o'" && eval "$link") >"$folder/build.log" 2>&1 ||
-    { cat "$folder/build.log" >&2; die "$id cannot be compiled"; }
+    { cat "$folder/build.log" >&2; return 1; }
 }
 
 # run_scenario PROGRAM SCENARIO FOLDER: prints the guarantees that fail, if any.
@@ -144,8 +145,6 @@ fails_anyway() {
 # try_mistake ID: prints "SCENARIO|GUARANTEES|SECONDS", with nothing in the first two if it is not found.
 try_mistake() {
   local id=$1 folder=$mistakes_folder/$1 scenario failing began seconds=0
-  rm -rf "$folder"
-  build_spoiled "$id" "$folder"
   for scenario in ${mistake_scenarios[$id]}; do
     began=${EPOCHREALTIME/[.,]/}
     failing=$(run_scenario "$folder/skidpad" "$scenario" "$folder/$scenario")
@@ -160,8 +159,6 @@ try_mistake() {
 explore_mistake() {
   local id=$1 folder=$mistakes_folder/$1 scenario
   local -a files=()
-  rm -rf "$folder"
-  build_spoiled "$id" "$folder"
   for scenario in ${mistake_scenarios[$id]}; do files+=("$(scenario_file "$scenario")"); done
   "$folder/skidpad" explore "${files[@]}" --for "$2" --until-found --quiet --out "$folder/found" >"$folder/explore.log" 2>&1 || true
   if grep -q '^FOUND' "$folder/explore.log"; then
@@ -228,7 +225,7 @@ write_page() {
 # plant_mistakes [--list | --check | --again | --explore TIME | --shard N/COUNT | NAME]...
 plant_mistakes() {
   local id name shard=0 shards=1 again='' time='' what=plant result scenario failing seconds found=0 tried=0 i=0
-  local -a names=() chosen=() lost=()
+  local -a names=() chosen=() lost=() broken=()
   while (($#)); do
     case $1 in
       --list | --check) what=${1#--} ;;
@@ -266,19 +263,23 @@ plant_mistakes() {
   mkdir -p "$mistakes_folder/results"
   for id in "${chosen[@]}"; do
     ((i++ % shards == shard)) || continue
+    ((++tried))
+    result=$(result_of "$id")
+    if [[ -n $time || -n $again || ! -f $result ]] && ! build_spoiled "$id"; then
+      printf 'BROKEN     %-42s no longer compiles\n' "$id"
+      broken+=("$id")
+      continue
+    fi
     if [[ -n $time ]]; then
-      ((++tried))
       if explore_mistake "$id" "$time"; then ((++found)); fi
       continue
     fi
-    result=$(result_of "$id")
     if [[ -n $again || ! -f $result ]]; then
       try_mistake "$id" >"$result.new"
       mv "$result.new" "$result"
       ((${#names[@]})) || rm -rf "${mistakes_folder:?}/$id"
     fi
     IFS='|' read -r scenario failing seconds <"$result"
-    ((++tried))
     if [[ -n $scenario ]]; then
       ((++found))
       printf 'found      %-42s %6s s  %s: %s\n' "$id" "$seconds" "$scenario" "$failing"
@@ -294,5 +295,6 @@ plant_mistakes() {
     say "found $found of $tried mistakes; $mistakes_page says which"
     ((${#lost[@]} == 0)) || say "found before, and no longer: ${lost[*]}"
   fi
+  ((${#broken[@]} == 0)) || say "could not be planted: ${broken[*]}"
   ((found == tried))
 }

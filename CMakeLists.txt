@@ -97,6 +97,11 @@ foreach(folder ${controller_folders})
   endif()
 endforeach()
 
+# The core only declares what suites add to it, so whatever runs any of it is linked with them.
+set(all_suites $<LINK_LIBRARY:WHOLE_ARCHIVE,skidpad_suites>)
+foreach(library cluster driver fault workload check scenario gate reports night explore)
+  set(SKIDPAD_TEST_USES_${library} ${all_suites})
+endforeach()
 file(GLOB addons CONFIGURE_DEPENDS controllers/*/addon.cpp)
 skidpad_library(cluster   harness/cluster   USES skidpad_language skidpad_history skidpad_client ${controller_libraries} WITH ${addons})
 skidpad_library(driver    harness/driver    USES skidpad_runtime skidpad_history skidpad_client skidpad_machines skidpad_cluster ${fake_libraries} cpprestsdk::cpprest)
@@ -114,7 +119,8 @@ skidpad_library(bundle    harness/bundle    USES skidpad_history)
 skidpad_library(reports   reports           USES skidpad_history skidpad_check skidpad_trend)
 skidpad_library(night     harness/night     USES skidpad_scenario skidpad_reports)
 skidpad_library(explore   harness/explore   USES skidpad_scenario)
-skidpad_library(cli       harness/cli       USES skidpad_scenario skidpad_explore skidpad_gate skidpad_night skidpad_bundle skidpad_reports skidpad_catalog)
+skidpad_library(suites    harness/suites    USES skidpad_explore)
+skidpad_library(cli       harness/cli       USES ${all_suites} skidpad_scenario skidpad_explore skidpad_gate skidpad_night skidpad_bundle skidpad_reports skidpad_catalog)
 
 # --- programs: every folder with a main.cpp is one; the name is its own real-world name ---
 skidpad_programs()

@@ -23,6 +23,11 @@ set(optimised
   harness/scenario/steady_state_watch
   harness/scenario/triggers
   harness/check/
+  harness/suites/core/judges/
+  harness/suites/node_healing/judges/
+  harness/suites/etcd_operator/judges/
+  harness/suites/upgrades/judges/
+  harness/suites/self_hosting/judges/
   harness/explore/blow_guide
   harness/explore/call_survey
   harness/explore/mishap_guide

@@ -2,6 +2,8 @@
 
 #include <cmath>
 
+#include "harness/check/observed.hpp"
+
 namespace skidpad::reports {
 namespace {
 
@@ -9,8 +11,10 @@ constexpr double fold_width = 60;
 
 }  // namespace
 
-FoldedTime::FoldedTime(const std::vector<check::Disturbance>& skipped) {
-  for (const check::Disturbance& time : skipped) {
+FoldedTime::FoldedTime(const history::RunRecord& record) : FoldedTime(check::Observed(record, history::fault_intervals(record.events)).leaps()) {}
+
+FoldedTime::FoldedTime(const std::vector<check::Interval>& skipped) {
+  for (const check::Interval& time : skipped) {
     if (const double length = runtime::seconds(time.end - time.begin); length > fold_width) folds_.push_back({runtime::seconds(time.begin), length});
   }
 }

@@ -2,13 +2,15 @@
 /// A time axis on which each skipped time takes a minute at most: beside a week, no recovery could be seen. All in seconds.
 #pragma once
 
-#include "harness/check/calm.hpp"
+#include "harness/check/interval.hpp"
+#include "harness/history/record.hpp"
 
 namespace skidpad::reports {
 
 class FoldedTime {
  public:
-  explicit FoldedTime(const std::vector<check::Disturbance>& skipped);
+  explicit FoldedTime(const std::vector<check::Interval>& skipped);
+  explicit FoldedTime(const history::RunRecord& record);
   /// Where a time of the run lies on the axis.
   double place_of(double time) const;
   /// The multiples of `step` from `begin` to `end` that lie in no fold, and far enough apart for their labels.

@@ -4,6 +4,7 @@
 #include "harness/check/describe.hpp"
 #include "reports/escape.hpp"
 #include "reports/html_parts.hpp"
+#include "reports/waived.hpp"
 
 namespace skidpad::reports {
 namespace {
@@ -51,6 +52,11 @@ std::string top(const history::RunRecord& record, const check::Judgement& judgem
   const history::Header& header = record.header;
   std::string html = "<header class=\"top " + std::string(name(judgement.verdict)) + "\"><div class=\"verdict-row\"><span class=\"verdict\">" + icon(judgement.verdict) + word(judgement.verdict) + "</span><h1>" + escape(header.scenario) + "</h1></div><p class=\"summary\">" +
                      escape(judgement.summary) + "</p>";
+  if (!judgement.causes.empty()) {
+    html += "<ul class=\"causes\">";
+    for (const std::string& cause : judgement.causes) html += "<li>" + escape(cause) + "</li>";
+    html += "</ul>";
+  }
   if (!header.hypothesis.empty()) html += "<p class=\"hypothesis\">Hypothesis: " + escape(header.hypothesis) + "</p>";
   html += "<dl class=\"figures\">";
   if (judgement.recovery.injected) {
@@ -59,7 +65,7 @@ std::string top(const history::RunRecord& record, const check::Judgement& judgem
     if (took && judgement.floor && judgement.floor->shortest > Duration::zero())
       note = decimal(runtime::seconds(*took) / runtime::seconds(judgement.floor->shortest), 2) + " × the floor of " + describe(judgement.floor->shortest);
     else if (judgement.floor) note = "floor " + describe(judgement.floor->shortest);
-    html += figure("Recovery", took ? describe(*took) : "not seen", note);
+    html += figure("Recovery", took ? describe(*took) : judgement.recovery.is_disturbed ? "not seen" : "nothing disturbed", note);
     if (judgement.recovery_limit) {
       const bool is_deadline = judgement.recovery_limit == header.expectations.deadline;
       html += figure("Limit", describe(*judgement.recovery_limit), is_deadline ? "the scenario's deadline" : "from the timers in force");
@@ -98,13 +104,19 @@ std::string guarantee_rows(const std::vector<check::Guarantee>& guarantees, bool
       for (const std::string& line : guarantee->evidence) rows += "<li>" + escape(line) + "</li>";
       rows += "</ul></details>";
     }
-    rows += "</td></tr>";
+    if (!guarantee->waived.empty()) {
+      constexpr std::size_t shown_max = 20;
+      rows += "<details open><summary>" + check::counted(guarantee->waived.size(), "waived violation") + "</summary><ul>";
+      for (std::size_t i = 0; i < guarantee->waived.size() && i < shown_max; ++i) rows += "<li>" + escape(in_words(guarantee->waived[i])) + "</li>";
+      rows += "</ul></details>";
+    }
+    rows += "</td><td>" + judged_share(*guarantee) + "</td></tr>";
   }
   return rows;
 }
 
 std::string guarantees(const check::Judgement& judgement) {
-  const std::string head = "<table class=\"guarantees\"><thead><tr><th scope=\"col\">Verdict</th><th scope=\"col\">Guarantee</th><th scope=\"col\">Why</th></tr></thead><tbody>";
+  const std::string head = "<table class=\"guarantees\"><thead><tr><th scope=\"col\">Verdict</th><th scope=\"col\">Guarantee</th><th scope=\"col\">Why</th><th scope=\"col\" title=\"The share of the run for which there is evidence, and in which no waiver was in force\">Judged</th></tr></thead><tbody>";
   std::string html = "<div>" + head + guarantee_rows(judgement.guarantees, true) + "</tbody></table></div>";
   const std::string rest = guarantee_rows(judgement.guarantees, false);
   if (!rest.empty()) html += "<details class=\"rest\"><summary>Not judged in this run</summary>" + head + rest + "</tbody></table></details>";

@@ -161,7 +161,7 @@ std::string metric_charts(const history::RunRecord& record, const check::Judgeme
     end = std::max(end, runtime::seconds(sample.time));
   }
   if (end <= begin) end = begin + 1;
-  const FoldedTime axis(check::skipped_times(record));
+  const FoldedTime axis(record);
   std::string charts;
   for (const Chart& chart : charts_of(record)) charts += draw(chart, begin, end, axis, judgement);
   return charts.empty() ? "" : "<div class=\"charts\">" + charts + "</div>";

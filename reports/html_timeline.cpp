@@ -27,7 +27,7 @@ std::string colour_of(check::Phase phase) { return std::string("var(") + phase_c
 /// One drawing under construction: lanes are added from the top.
 class Timeline {
  public:
-  Timeline(const RunRecord& record, const check::Judgement& judgement) : record_(record), judgement_(judgement), axis_(check::skipped_times(record)) {
+  Timeline(const RunRecord& record, const check::Judgement& judgement) : record_(record), judgement_(judgement), axis_(record) {
     end_ = std::max(runtime::seconds(judgement.run_duration), 0.001);
     // Creating the cluster is not what the report is about: begin a little before the steady state or the first fault.
     begin_ = 0;
@@ -97,7 +97,7 @@ class Timeline {
     y_ += height + 5;
   }
 
-  void skipped_lane(const check::Disturbance& time, double height) {
+  void skipped_lane(const check::Interval& time, double height) {
     label(describe(time.end - time.begin) + " skipped", height, " class=\"soft\"");
     lane(height);
     bar(time.begin, time.end, y_, height, "style=\"fill:var(--faint)\" rx=\"3\"", "not to scale: " + describe(time.begin) + " to " + describe(time.end));
@@ -107,8 +107,8 @@ class Timeline {
   void faults() {
     for (const history::FaultInterval& fault : judgement_.faults) {
       const double height = 20;
-      if (check::skips_time(fault)) {
-        skipped_lane(check::time_of(fault), height);
+      if (fault.effects.has(history::Effect::time_skipped)) {
+        skipped_lane({fault.injected, fault.over()}, height);
         continue;
       }
       label("Fault", height, " style=\"fill:var(--fail)\" class=\"strong\"");

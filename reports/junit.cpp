@@ -1,5 +1,6 @@
 #include "reports/escape.hpp"
 #include "reports/reports.hpp"
+#include "reports/waived.hpp"
 
 namespace skidpad::reports {
 
@@ -29,6 +30,11 @@ std::string junit_xml(const history::RunRecord& record, const check::Judgement& 
   for (const check::Guarantee& guarantee : judgement.guarantees) {
     std::string details;
     for (const std::string& line : guarantee.evidence) details += escape(line) + "\n";
+    for (const check::Waived& waived : guarantee.waived) details += "waived by " + escape(in_words(waived)) + "\n";
+    if (guarantee.judged_share) details += "judged over " + judged_share(guarantee) + " of the run\n";
+    if (guarantee.verdict == check::Verdict::fail) {
+      for (const std::string& cause : judgement.causes) details += "stuck: " + escape(cause) + "\n";
+    }
     const std::string message = " message=\"" + escape(guarantee.reason) + "\"";
     xml += "    <testcase classname=\"" + escape(suite) + "\" name=\"" + escape(guarantee.name) + "\" time=\"0\">";
     switch (guarantee.verdict) {

@@ -23,6 +23,7 @@ struct Presentation {
   std::optional<runtime::Duration> wall_time;   ///< of the run; unknown when judged again from files alone
   std::string directory;                        ///< where the run lies, for people; may be empty
   std::vector<ProgramLog> own_logs{};            ///< of each instance of an own controller, the last to start at the end
+  bool verbose = false;                         ///< the terminal lists every guarantee and every waived violation
 };
 
 /// result.json; docs/run-directory.md has its fields. Absent values are null, so readers need no guessing.
@@ -34,7 +35,7 @@ std::optional<runtime::Duration> wall_time_of(const std::string& result_json_tex
 std::string junit_xml(const history::RunRecord& record, const check::Judgement& judgement, const Presentation& presentation);
 
 enum class Colour { none, ansi };
-/// The verdict, what each guarantee says, and how to repeat the run. Ends with a newline.
+/// The verdict and its causes, the guarantees that failed or are unknown, what was waived, and how to repeat the run. Ends with a newline.
 std::string terminal_table(const history::RunRecord& record, const check::Judgement& judgement, const Presentation& presentation, Colour colour,
                            std::size_t width = 100);
 

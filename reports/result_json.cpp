@@ -1,6 +1,7 @@
 #include "harness/history/codec.hpp"
 #include "harness/history/run_directory.hpp"
 #include "reports/reports.hpp"
+#include "reports/waived.hpp"
 
 namespace skidpad::reports {
 namespace {
@@ -132,6 +133,16 @@ OrderedJson restores_json(const std::vector<check::RestoreAudit>& restores) {
   return list;
 }
 
+OrderedJson violation_json(const check::Violation& violation) {
+  OrderedJson json;
+  json["rule"] = violation.charge.rule;
+  json["subject"] = violation.charge.subject;
+  json["begin_seconds"] = runtime::seconds(violation.time().begin);
+  json["end_seconds"] = runtime::seconds(violation.time().end);
+  json["evidence"] = violation.evidence;
+  return json;
+}
+
 OrderedJson guarantees_json(const std::vector<check::Guarantee>& guarantees) {
   OrderedJson list = OrderedJson::array();
   for (const check::Guarantee& guarantee : guarantees) {
@@ -141,6 +152,16 @@ OrderedJson guarantees_json(const std::vector<check::Guarantee>& guarantees) {
     json["claim"] = guarantee.claim;
     json["reason"] = guarantee.reason;
     json["evidence"] = guarantee.evidence;
+    json["judged_share"] = guarantee.judged_share ? OrderedJson(*guarantee.judged_share) : OrderedJson(nullptr);
+    json["violations"] = OrderedJson::array();
+    for (const check::Violation& violation : guarantee.violations) json["violations"].push_back(violation_json(violation));
+    json["waived"] = OrderedJson::array();
+    for (const check::Waived& waived : guarantee.waived) {
+      OrderedJson one = violation_json(waived.violation);
+      one["waivers"] = waived.waivers;
+      one["causes"] = waived.causes;
+      json["waived"].push_back(std::move(one));
+    }
     list.push_back(std::move(json));
   }
   return list;
@@ -155,11 +176,13 @@ std::string result_json(const history::RunRecord& record, const check::Judgement
   json["format_version"] = history::format_version;
   json["verdict"] = name(judgement.verdict);
   json["summary"] = judgement.summary;
+  json["causes"] = judgement.causes;
   json["scenario"] = header.scenario;
   json["scenario_file"] = header.scenario_file;
   json["driver"] = header.driver;
   json["seed"] = header.seed;
   json["repeat_command"] = header.repeat_command;
+  json["disturbed"] = judgement.recovery.is_disturbed;
   json["recovery_seconds"] = seconds_or_null(judgement.recovery.recovery_time);
   json["recovery_phases_seconds"] = phases_json(judgement.recovery.milestones, judgement.recovery);
   json["recovery_limit_seconds"] = seconds_or_null(judgement.recovery_limit);

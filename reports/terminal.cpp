@@ -1,6 +1,7 @@
 #include "harness/check/describe.hpp"
 #include "reports/escape.hpp"
 #include "reports/reports.hpp"
+#include "reports/waived.hpp"
 
 namespace skidpad::reports {
 namespace {
@@ -54,32 +55,55 @@ std::vector<std::string> wrapped(const std::string& text, std::size_t width) {
   return lines;
 }
 
+/// The text behind its head, and further lines of it below its beginning.
+/// @param head_width  in columns, if the head has colours
+std::string hanging(const std::string& head, const std::string& text, std::size_t width, std::optional<std::size_t> head_width = std::nullopt) {
+  const std::size_t indent = head_width.value_or(columns(head));
+  std::string lines;
+  for (const std::string& line : wrapped(text, width > indent + 20 ? width - indent : 60)) lines += (lines.empty() ? head : std::string(indent, ' ')) + line + "\n";
+  return lines;
+}
+
+/// "26 held, judged over 64 % to 100 % of the run"
+std::string count_of_held(const std::vector<const check::Guarantee*>& held) {
+  const check::Guarantee *least = nullptr, *most = nullptr;
+  for (const check::Guarantee* guarantee : held) {
+    if (guarantee->judged_share && (least == nullptr || guarantee->judged_share < least->judged_share)) least = guarantee;
+    if (guarantee->judged_share && (most == nullptr || guarantee->judged_share > most->judged_share)) most = guarantee;
+  }
+  std::string text = std::to_string(held.size()) + " held";
+  if (least == nullptr) return text;
+  return text + ", judged over " + (judged_share(*least) == judged_share(*most) ? "" : judged_share(*least) + " (" + least->name + ") to ") + judged_share(*most) + " of the run";
+}
+
+std::string guarantee_rows(const check::Judgement& judgement, bool is_verbose, Colour colour, std::size_t width) {
+  const auto has_row = [is_verbose](const check::Guarantee& guarantee) { return is_verbose || guarantee.verdict == Verdict::fail || guarantee.verdict == Verdict::unknown; };
+  std::size_t name_width = 0, unjudged = 0;
+  for (const check::Guarantee& guarantee : judgement.guarantees) name_width = has_row(guarantee) || !guarantee.waived.empty() ? std::max(name_width, columns(guarantee.name) + 2) : name_width;
+  const std::size_t indent = 9 + name_width;
+  std::string text;
+  std::vector<const check::Guarantee*> held;
+  for (const check::Guarantee& guarantee : judgement.guarantees) {
+    const std::string name = padded(printable(guarantee.name), name_width), share = is_verbose ? judged_share(guarantee) : "";
+    if (has_row(guarantee)) text += hanging(painted(padded(verdict_word(guarantee.verdict), 9), guarantee.verdict, colour) + name, printable(guarantee.reason) + (share.empty() ? "" : " (judged over " + share + " of the run)"), width, indent);
+    else if (guarantee.verdict == Verdict::pass) held.push_back(&guarantee);
+    else ++unjudged;
+    for (std::size_t i = 1; guarantee.verdict == Verdict::fail && i < guarantee.evidence.size() && i < 5; ++i) text += dimmed(hanging(std::string(indent, ' ') + "- ", printable(guarantee.evidence[i]), width), colour);
+    const std::size_t shown = is_verbose ? guarantee.waived.size() : std::min<std::size_t>(guarantee.waived.size(), 1), more = guarantee.waived.size() - shown;
+    for (std::size_t i = 0; i < shown; ++i) text += hanging("waived   " + name, printable(in_words(guarantee.waived[i])) + (more > 0 ? " (and " + std::to_string(more) + " more)" : ""), width);
+  }
+  if (!held.empty()) text += hanging(painted(padded("PASS", 9), Verdict::pass, colour), count_of_held(held), width, 9);
+  if (unjudged > 0) text += dimmed(padded("n/a", 9) + std::to_string(unjudged) + " were not asked for or had nothing to judge; --verbose lists all", colour) + "\n";
+  return text;
+}
+
 }  // namespace
 
 std::string terminal_table(const history::RunRecord& record, const check::Judgement& judgement, const Presentation& presentation, Colour colour, std::size_t width) {
   const history::Header& header = record.header;
   std::string text = painted(verdict_word(judgement.verdict), judgement.verdict, colour) + "  " + printable(header.scenario) + dimmed("  driver " + printable(header.driver) + ", seed " + std::to_string(header.seed) + ", timers " + printable(header.timers.profile), colour) + "\n";
-  for (const std::string& line : wrapped(printable(judgement.summary), width)) text += line + "\n";
-  text += "\n";
-  std::size_t name_width = 0;
-  for (const check::Guarantee& guarantee : judgement.guarantees) name_width = std::max(name_width, columns(guarantee.name));
-  const std::size_t reason_column = 9 + name_width + 2;
-  const std::size_t reason_width = width > reason_column + 20 ? width - reason_column : 60;
-  const auto& asked = header.expectations.guarantees;
-  std::size_t beside_the_point = 0;
-  for (const check::Guarantee& guarantee : judgement.guarantees) {
-    if (guarantee.verdict == Verdict::not_applicable && std::find(asked.begin(), asked.end(), guarantee.name) == asked.end()) {
-      ++beside_the_point;
-      continue;
-    }
-    const auto lines = wrapped(printable(guarantee.reason), reason_width);
-    text += painted(padded(verdict_word(guarantee.verdict), 9), guarantee.verdict, colour) + padded(printable(guarantee.name), name_width + 2) + lines.front() + "\n";
-    for (std::size_t i = 1; i < lines.size(); ++i) text += std::string(reason_column, ' ') + lines[i] + "\n";
-    if (guarantee.verdict != Verdict::fail) continue;
-    for (std::size_t i = 0; i < guarantee.evidence.size() && i < 5; ++i)
-      for (const std::string& line : wrapped("- " + printable(guarantee.evidence[i]), reason_width)) text += std::string(reason_column, ' ') + dimmed(line, colour) + "\n";
-  }
-  if (beside_the_point > 0) text += dimmed(padded("n/a", 9) + std::to_string(beside_the_point) + " more were not asked for or had nothing to judge; result.json names them", colour) + "\n";
+  for (const std::string& cause : judgement.causes) text += hanging("stuck    ", printable(cause), width);
+  text += hanging("", printable(judgement.summary), width) + "\n" + guarantee_rows(judgement, presentation.verbose, colour, width);
   if (judgement.recovery.injected && !judgement.recovery.milestones.empty()) {
     text += "\nfrom the fault: ";
     std::string separator;

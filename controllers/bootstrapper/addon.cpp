@@ -1,6 +1,7 @@
 #include "controllers/bootstrapper/addon.hpp"
 
 #include "controllers/bootstrapper/bootstrapper.hpp"
+#include "harness/suites/self_hosting/suite.hpp"
 
 namespace skidpad::controllers::bootstrapper {
 
@@ -9,6 +10,7 @@ const cluster::Addon& addon() {
       .program = "skidpad-bootstrap",
       .main = bootstrapper_main,
       .image = "skidpad/bootstrap:1",
+      .suite = suites::self_hosting::suite,
   };
   return described;
 }

@@ -1,6 +1,7 @@
 #include "controllers/checkpointer/addon.hpp"
 
 #include "controllers/checkpointer/checkpointer.hpp"
+#include "harness/suites/self_hosting/suite.hpp"
 
 namespace skidpad::controllers::checkpointer {
 
@@ -17,6 +18,7 @@ const cluster::Addon& addon() {
                 {"CertificateRenewed", "a certificate was renewed"},
                 {"Rescued", "a pod was made where no scheduler or controller-manager was left"}},
       .tells_as = "pod-checkpointer",
+      .suite = suites::self_hosting::suite,
   };
   return described;
 }

@@ -6,6 +6,7 @@
 #include "harness/cluster/addon_objects.hpp"
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/history/etcd_patience.hpp"
+#include "harness/suites/etcd_operator/suite.hpp"
 
 namespace skidpad::controllers::etcd_operator {
 namespace {
@@ -100,6 +101,7 @@ const cluster::Addon& addon() {
                 {"RestoreFinished", "the restored cluster is whole"},
                 {"RestoreFailed", "a restore was given up"}},
       .objects = render,
+      .suite = suites::etcd_operator::suite,
   };
   return described;
 }

@@ -2,6 +2,7 @@
 
 #include "controllers/node_healer/node_healer.hpp"
 #include "harness/cluster/addon_objects.hpp"
+#include "harness/suites/node_healing/suite.hpp"
 
 namespace skidpad::controllers::node_healer {
 namespace {
@@ -73,6 +74,7 @@ const cluster::Addon& addon() {
                 {"RemediationFailed", "a replacement failed"},
                 {"RemediationRestricted", "it leaves nodes alone, since too many are unhealthy"}},
       .objects = render,
+      .suite = suites::node_healing::suite,
   };
   return described;
 }

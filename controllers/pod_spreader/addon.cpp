@@ -3,6 +3,7 @@
 #include "controllers/pod_spreader/pod_spreader.hpp"
 #include "harness/cluster/addon_objects.hpp"
 #include "harness/history/spread_patience.hpp"
+#include "harness/suites/node_healing/suite.hpp"
 
 namespace skidpad::controllers::pod_spreader {
 namespace {
@@ -42,6 +43,7 @@ const cluster::Addon& addon() {
       .about = "moves pods to nodes that came back or are new",
       .steps = {{"PodSpread", "a pod was evicted, so that it starts on another node"}},
       .objects = render,
+      .suite = suites::node_healing::suite,
   };
   return described;
 }

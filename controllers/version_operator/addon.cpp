@@ -7,6 +7,7 @@
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/cluster/manifests.hpp"
 #include "harness/history/proving_time.hpp"
+#include "harness/suites/upgrades/suite.hpp"
 
 namespace skidpad::controllers::version_operator {
 namespace {
@@ -105,6 +106,7 @@ const cluster::Addon& addon() {
                 {"RollbackCompleted", "everything runs the version before again"}},
       .work_marks = {"skidpad.dev/upgrading-kubelet", "skidpad.dev/update-strategy-before"},
       .objects = render,
+      .suite = suites::upgrades::suite,
   };
   return described;
 }

@@ -12,24 +12,16 @@ std::set<double> true_between(const Truths& truths, Duration begin, Duration end
   return values;
 }
 
-std::map<std::pair<std::string, Duration>, Duration> leading_since(const history::RunRecord& record, const std::string& controller) {
+std::map<std::pair<std::string, Duration>, Duration> leading_since(std::span<const history::MetricSample> metrics, const std::string& controller) {
   const std::string metric = "controller_" + controller + "_is_leader";
   std::map<std::pair<std::string, Duration>, Duration> leading;
   std::map<std::string, Duration> since;
-  for (const history::MetricSample& sample : record.metrics) {
+  for (const history::MetricSample& sample : metrics) {
     if (sample.metric != metric) continue;
     if (sample.value < 1) since.erase(sample.target);
     else leading[{sample.target, sample.time}] = since.try_emplace(sample.target, sample.time).first->second;
   }
   return leading;
-}
-
-std::vector<Duration> handovers(const history::RunRecord& record, const std::string& controller) {
-  std::vector<Duration> times;
-  for (const history::Event& event : record.events) {
-    if (event.kind == history::event_kind::object && event.subject == "Lease/kube-system/" + controller) times.push_back(event.time);
-  }
-  return times;
 }
 
 }  // namespace skidpad::check

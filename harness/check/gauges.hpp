@@ -4,6 +4,7 @@
 
 #include <map>
 #include <set>
+#include <span>
 
 #include "harness/history/record.hpp"
 
@@ -22,11 +23,7 @@ using Truths = std::vector<Truth>;
 std::set<double> true_between(const Truths& truths, Duration begin, Duration end);
 
 /// Since when an instance had been leading, by its name and the time of the scrape.
-/// @param controller  as metrics call it: "etcd_operator".
-std::map<std::pair<std::string, Duration>, Duration> leading_since(const history::RunRecord& record, const std::string& controller);
-
-/// Times at which an instance began to lead, the first seen included.
-/// @param controller  as its Lease is called: "etcd-operator".
-std::vector<Duration> handovers(const history::RunRecord& record, const std::string& controller);
+/// @param controller  as metrics call it, with underscores.
+std::map<std::pair<std::string, Duration>, Duration> leading_since(std::span<const history::MetricSample> metrics, const std::string& controller);
 
 }  // namespace skidpad::check

@@ -3,29 +3,16 @@
 /// Promise: the judge, the scenario language and its reference know guarantees by guarantee_types() alone.
 #pragma once
 
-#include <optional>
 #include <span>
 #include <string_view>
-#include <vector>
 
-#include "harness/check/floor.hpp"
-#include "harness/check/probes.hpp"
-#include "harness/check/recovery.hpp"
-#include "harness/check/remediation.hpp"
-#include "harness/check/verdict.hpp"
-#include "harness/history/record.hpp"
+#include "harness/check/describe.hpp"
+#include "harness/check/findings.hpp"
+#include "harness/check/observed.hpp"
 
 namespace skidpad::check {
 
-/// The record of a run, and what is worked out of it once for all who judge.
-struct JudgedRun {
-  const history::RunRecord& record;
-  const std::vector<history::FaultInterval>& faults;
-  const Recovery& recovery;
-  const std::optional<Floor>& floor;
-  const std::vector<ProbeSummary>& probes;
-  const std::vector<Remediation>& remediations;
-};
+class JudgedRun;
 
 enum class Judged {
   always,
@@ -42,25 +29,28 @@ enum class Requirement {
   disruption_budget
 };
 
+enum class Extent {
+  throughout,  ///< the report says how much of the run was judged
+  outcome      ///< of the run as a whole, or of its end
+};
+
 struct GuaranteeType {
   std::string_view name;          ///< snake_case; stands in reports, recorded files and scenarios
   std::string_view claim;         ///< what held, for reports
   std::string_view meaning = "";  ///< the same for the reference of the scenario language; "" where no scenario can ask for it
   Judged judged = Judged::always;
   Requirement needs = Requirement::nothing;
-  ConductResult (*judge)(const JudgedRun& run) = nullptr;
+  Extent extent = Extent::throughout;
+  Findings (*judge)(const Observed& run) = nullptr;
+  /// Instead, for a guarantee about the faults themselves or the recovery from them.
+  Findings (*judge_faults)(const JudgedRun& run) = nullptr;
+  /// Why the faults did not put it to the test; "" if they did. Can only turn a pass into unknown.
+  std::string (*untested)(const JudgedRun& run) = nullptr;
 };
 
-/// All of them, in the order of a report, which is that of a run's story.
+/// Those of all suites, in the order of a report. Defined in harness/suites/registry.cpp.
 std::span<const GuaranteeType* const> guarantee_types();
-
-/// For a check that needs the record alone.
-template <ConductResult (*check)(const history::RunRecord&)>
-ConductResult of_record(const JudgedRun& run) {
-  return check(run.record);
-}
-
-/// The report does not even name the guarantee: not_applicable without a reason.
-inline ConductResult left_out() { return {Verdict::not_applicable}; }
+/// Null if there is none of that name.
+const GuaranteeType* find_guarantee_type(std::string_view name);
 
 }  // namespace skidpad::check

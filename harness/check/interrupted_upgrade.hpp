@@ -1,7 +1,7 @@
 /// @file interrupted_upgrade.hpp
 /// What became of an upgrade of Kubernetes that something interrupted at one of its steps, read from the record of a run.
 /// Promise: pure. Says how the cluster ended, not whether all was well on the way: that is for the guarantees.
-/// Limits: the interruption is the first fault that waited for a step of the version operator; what other faults do is not told apart.
+/// Limits: the interruption is the first fault that waited for a step of the upgrade; what other faults do is not told apart.
 #pragma once
 
 #include <optional>
@@ -19,13 +19,16 @@ enum class Aftermath {
   stuck,        ///< neither: a person has to act
   unknown,      ///< the run did not come to its end
 };
-std::string_view name(Aftermath aftermath);
+inline std::string_view name(Aftermath aftermath) {
+  constexpr std::string_view names[] = {"went_on", "taken_back", "restored", "no_way_back", "stuck", "unknown"};
+  return names[static_cast<std::size_t>(aftermath)];
+}
 
 struct InterruptedUpgrade {
   std::string from;
   std::string to;
   std::string flaw;            ///< of that release, on purpose; "" for none
-  std::string step;            ///< at which it was interrupted, as scenarios word it: "version_operator:api_server_replaced"
+  std::string step;            ///< at which it was interrupted, as scenarios word it: "CONTROLLER:api_server_replaced"
   std::string interruption;    ///< the fault's id
   runtime::Duration begun{};   ///< from the wish for another release to the interruption
   std::optional<runtime::Duration> took;  ///< from there until the cluster ran one release for good
@@ -33,7 +36,7 @@ struct InterruptedUpgrade {
   std::string why;             ///< what the ClusterVersion said last of its troubles, or what ended the run; "" where nothing
 };
 
-/// None if the run had no such upgrade, or nothing interrupted it.
+/// None if the run had no such upgrade, or nothing interrupted it. Defined in harness/suites/registry.cpp.
 std::optional<InterruptedUpgrade> interrupted_upgrade(const history::RunRecord& record);
 
 }  // namespace skidpad::check

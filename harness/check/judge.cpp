@@ -1,24 +1,9 @@
 #include "harness/check/judge.hpp"
 
-#include <algorithm>
-
-#include "harness/check/describe.hpp"
-#include "harness/check/guarantee_type.hpp"
-#include "harness/check/recovery_limits.hpp"
-#include "harness/check/run_end.hpp"
+#include "harness/check/causes.hpp"
 
 namespace skidpad::check {
 namespace {
-
-using history::RunRecord;
-
-/// The reason with which a driver declined the scenario, if it did.
-std::optional<std::string> not_applicable_reason(const RunRecord& record) {
-  for (const history::Event& event : record.events)
-    if (event.kind == history::event_kind::run_ended && runtime::text_at(event.fields, {"outcome"}) == "not_applicable")
-      return runtime::text_at(event.fields, {"reason"}, "the driver cannot do what the scenario needs");
-  return std::nullopt;
-}
 
 std::vector<std::string> bounded(std::vector<std::string> evidence) {
   constexpr std::size_t evidence_count_max = 20;
@@ -29,56 +14,83 @@ std::vector<std::string> bounded(std::vector<std::string> evidence) {
   return evidence;
 }
 
-/// None where the report leaves it out.
-std::optional<Guarantee> judged(const GuaranteeType& type, const JudgedRun& run) {
-  const auto& asked = run.record.header.expectations.guarantees;
-  const bool is_asked = std::find(asked.begin(), asked.end(), type.name) != asked.end();
-  ConductResult result{Verdict::not_applicable, "not asked for"};
-  if (type.judged == Judged::always || is_asked) result = type.judge(run);
-  if (result.verdict == Verdict::not_applicable && result.reason.empty()) return std::nullopt;
-  Guarantee guarantee;
-  guarantee.name = type.name;
-  guarantee.claim = type.claim;
-  guarantee.verdict = result.verdict;
-  guarantee.reason = std::move(result.reason);
-  guarantee.by_absence = result.by_absence;
-  guarantee.evidence = bounded(std::move(result.evidence));
-  return guarantee;
+double judged_share(const GuaranteeType& type, const Findings& findings, const JudgedRun& run, std::span<const Waiver> table) {
+  const Interval period = run.period();
+  std::vector<Interval> holes = waived_times(type, run, table);
+  if (findings.seen) std::ranges::copy(without(period, *findings.seen), std::back_inserter(holes));
+  return period.length() <= Duration::zero() ? 0 : runtime::seconds(total_of(without(period, holes))) / runtime::seconds(period.length());
 }
 
-/// Guarantees a scenario asks for that no checker here judges: never silently green.
-void add_unjudged(const RunRecord& record, std::vector<Guarantee>& guarantees) {
-  for (const std::string& asked : record.header.expectations.guarantees) {
-    const auto found = std::find_if(guarantees.begin(), guarantees.end(), [&asked](const Guarantee& guarantee) { return guarantee.name == asked; });
+/// What is wrong when the run ends was never seen to be put right.
+bool is_still_open(const Violation& violation, const JudgedRun& run) { return violation.measure == Measure::longest && violation.time().end >= run.end; }
+
+bool is_cut_off(const JudgedRun& run) { return !run.has_ended || (run.closing<history::RunEnded>() && !run.is_whole()); }
+
+Guarantee weigh(const GuaranteeType& type, Findings findings, const JudgedRun& run, std::span<const Waiver> table) {
+  Guarantee result{.verdict = findings.verdict, .reason = findings.reason};
+  std::vector<std::string> doubts;
+  for (Violation& violation : findings.violations) {
+    if (std::optional<Excuse> found = excuse(violation, type, run, table)) {
+      if (found->leaves_doubt) doubts.push_back(violation.evidence + "; " + listed(found->waived.causes) + " may or may not explain that");
+      else if (is_still_open(violation, run)) doubts.push_back(violation.evidence + "; the run ended too soon after " + listed(found->waived.causes) + " to judge that");
+      result.waived.push_back(std::move(found->waived));
+    } else if (violation.by_absence && is_cut_off(run)) {
+      doubts.push_back(violation.evidence + "; but the record is not whole");
+    } else {
+      result.evidence.push_back(violation.evidence);
+      result.violations.push_back(std::move(violation));
+    }
+  }
+  if (result.verdict == Verdict::not_applicable && !result.waived.empty()) result = {.verdict = Verdict::pass, .reason = "no violation", .evidence = result.evidence, .violations = result.violations, .waived = result.waived};
+  if (result.verdict == Verdict::pass && type.untested != nullptr) {
+    if (std::string why = type.untested(run); !why.empty()) doubts.push_back(std::move(why));
+  }
+
+  if (!result.violations.empty()) {
+    result.verdict = Verdict::fail;
+    result.reason = result.evidence.front() + (result.violations.size() > 1 ? " (and " + std::to_string(result.violations.size() - 1) + " more)" : "");
+  } else if (!doubts.empty()) {
+    result.verdict = Verdict::unknown;
+    result.reason = doubts.front();
+    result.evidence = std::move(doubts);
+  } else if (!result.waived.empty()) {
+    result.reason += ", except for " + counted(result.waived.size(), "waived violation");
+  }
+  std::ranges::move(findings.notes, std::back_inserter(result.evidence));
+  result.evidence = bounded(std::move(result.evidence));
+  if (result.verdict != Verdict::not_applicable && type.extent == Extent::throughout) result.judged_share = judged_share(type, findings, run, table);
+  return result;
+}
+
+/// What a scenario asks for by name is never left out, and never not applicable.
+void insist(const history::Expectations& expected, std::vector<Guarantee>& guarantees) {
+  for (const std::string& asked : expected.guarantees) {
+    const auto found = std::ranges::find(guarantees, asked, &Guarantee::name);
     if (found == guarantees.end()) {
-      Guarantee missing;
-      missing.name = asked;
-      missing.claim = "Asked for by the scenario";
-      missing.verdict = Verdict::unknown;
-      missing.reason = "this version has no checker for it";
-      guarantees.push_back(std::move(missing));
+      guarantees.push_back({.name = asked, .claim = "Asked for by the scenario", .reason = "this version has no checker for it"});
     } else if (found->verdict == Verdict::not_applicable) {
-      // Asked for by name, yet nothing was recorded to judge it by.
       found->verdict = Verdict::unknown;
-      found->reason = "asked for, but " + found->reason;
+      found->reason = "asked for, but " + (found->reason.empty() ? "the run recorded nothing to judge it by" : found->reason);
     }
   }
 }
 
 std::string summary_of(const Judgement& judgement) {
   std::vector<std::string> failed, unknown;
-  std::size_t held = 0;
+  std::size_t held = 0, waived = 0;
   for (const Guarantee& guarantee : judgement.guarantees) {
     if (guarantee.verdict == Verdict::fail) failed.push_back(guarantee.name + " (" + guarantee.reason + ")");
     if (guarantee.verdict == Verdict::unknown) unknown.push_back(guarantee.name + " (" + guarantee.reason + ")");
     if (guarantee.verdict == Verdict::pass) ++held;
+    waived += guarantee.waived.size();
   }
   if (!failed.empty()) return "Broken: " + listed(failed, 2) + ".";
   if (!unknown.empty()) return "Cannot tell: " + listed(unknown, 2) + ".";
-  std::string text = "All " + counted(held, "guarantee") + " held";
+  std::string text = "All " + counted(held, "guarantee") + " held" + (waived > 0 ? ", with " + counted(waived, "violation") + " waived" : "");
+  if (judgement.recovery.injected && !judgement.recovery.is_disturbed) text += "; the faults disturbed nothing that the run watches";
   if (judgement.recovery.recovery_time) {
     text += "; recovered in " + describe(*judgement.recovery.recovery_time);
-    if (judgement.floor) text += " where the timers allow " + describe(judgement.floor->shortest) + " at best";
+    if (judgement.floor && judgement.floor->shortest <= *judgement.recovery.recovery_time) text += " where the timers allow " + describe(judgement.floor->shortest) + " at best";
   }
   std::vector<std::string> served;
   for (const ProbeSummary& probe : judgement.probes) {
@@ -89,45 +101,66 @@ std::string summary_of(const Judgement& judgement) {
   return text + ".";
 }
 
+/// A driver declined the scenario. It must still have left nothing behind.
+void judge_declined(const JudgedRun& run, const std::string& why, Judgement& judgement) {
+  const Guarantee left = judge(*find_guarantee_type("nothing_left_behind"), run, {});
+  judgement.verdict = left.verdict == Verdict::fail ? Verdict::fail : Verdict::not_applicable;
+  judgement.summary = left.verdict == Verdict::fail ? "Not applicable, yet not clean: " + left.reason + "." : "Not applicable: " + (why.empty() ? "the driver cannot do what the scenario needs" : why) + ".";
+  judgement.guarantees.push_back(left);
+}
+
+void judge_all(const JudgedRun& run, std::span<const Waiver> table, Judgement& judgement) {
+  judgement.recovery = run.recovery;
+  judgement.floor = run.floor;
+  judgement.recovery_limit = recovery_limit(run.expected, run.floor);
+  judgement.probes = run.probes;
+  judgement.remediations = remediations(run);
+  judgement.restores = audit_restores(run);
+  if (const auto ended = run.closing<history::RunEnded>(); ended && ended->outcome == "not_applicable") return judge_declined(run, ended->reason, judgement);
+
+  for (const GuaranteeType* type : guarantee_types()) {
+    const bool is_judged = type->judged == Judged::always || std::ranges::count(run.expected.guarantees, type->name) > 0;
+    judgement.guarantees.push_back(is_judged ? judge(*type, run, table) : Guarantee{std::string(type->name), std::string(type->claim), Verdict::not_applicable, "not asked for"});
+  }
+  insist(run.expected, judgement.guarantees);
+  std::erase_if(judgement.guarantees, [](const Guarantee& guarantee) { return guarantee.verdict == Verdict::not_applicable && guarantee.reason.empty(); });
+  judgement.verdict = Verdict::not_applicable;
+  for (const Guarantee& guarantee : judgement.guarantees) judgement.verdict = combine(judgement.verdict, guarantee.verdict);
+  judgement.summary = summary_of(judgement);
+  if (judgement.verdict != Verdict::pass) judgement.causes = causes_of(run);
+}
+
 }  // namespace
 
-Judgement judge(const RunRecord& record) {
+const GuaranteeType* find_guarantee_type(std::string_view name) {
+  const auto found = std::ranges::find(guarantee_types(), name, &GuaranteeType::name);
+  return found == guarantee_types().end() ? nullptr : *found;
+}
+
+Guarantee judge(const GuaranteeType& type, const JudgedRun& run, std::span<const Waiver> table) {
+  Guarantee result;
+  try {
+    result = weigh(type, type.judge != nullptr ? type.judge(run) : type.judge_faults(run), run, table);
+  } catch (const std::exception& error) {
+    result = {.verdict = Verdict::unknown, .reason = std::string("the judge could not read the record: ") + error.what()};
+  }
+  result.name = type.name;
+  result.claim = type.claim;
+  return result;
+}
+
+Judgement judge(const history::RunRecord& record, std::span<const Waiver> table) {
   Judgement judgement;
   judgement.run_duration = history::end_time(record);
   judgement.faults = history::fault_intervals(record.events);
-  judgement.recovery = recovery_of(record);
-  judgement.floor = floor_of(record);
-  judgement.recovery_limit = recovery_limit(record, judgement.recovery, judgement.floor);
-  judgement.probes = summarise_probes(record.operations, skipped_times(record));
-  judgement.remediations = remediations(record.events);
-  judgement.restores = audit_restores(record);
-
-  const JudgedRun run{record, judgement.faults, judgement.recovery, judgement.floor, judgement.probes, judgement.remediations};
-
-  if (const auto declined = not_applicable_reason(record)) {
-    const Guarantee left = *judged(guarantee::nothing_left_behind, run);
-    judgement.verdict = left.verdict == Verdict::fail ? Verdict::fail : Verdict::not_applicable;
-    judgement.summary = left.verdict == Verdict::fail ? "Not applicable, yet not clean: " + left.reason + "." : "Not applicable: " + *declined + ".";
-    judgement.guarantees.push_back(left);
-    return judgement;
+  try {
+    judge_all(JudgedRun(record), table, judgement);
+  } catch (const history::BadEvent& error) {
+    const GuaranteeType& whole = *find_guarantee_type("record_complete");
+    judgement.guarantees = {{std::string(whole.name), std::string(whole.claim), Verdict::unknown, error.what()}};
+    judgement.verdict = Verdict::unknown;
+    judgement.summary = summary_of(judgement);
   }
-
-  std::vector<Guarantee>& guarantees = judgement.guarantees;
-  for (const GuaranteeType* type : guarantee_types()) {
-    if (auto guarantee = judged(*type, run)) guarantees.push_back(std::move(*guarantee));
-  }
-  add_unjudged(record, guarantees);
-  if (guarantees.front().verdict != Verdict::pass)  // record_complete: what did not happen may have happened unrecorded
-    for (Guarantee& guarantee : guarantees) {
-      if (!guarantee.by_absence) continue;
-      guarantee.verdict = Verdict::unknown;
-      guarantee.by_absence = false;
-      guarantee.reason += "; but the record is not whole";
-    }
-
-  judgement.verdict = Verdict::not_applicable;
-  for (const Guarantee& guarantee : guarantees) judgement.verdict = combine(judgement.verdict, guarantee.verdict);
-  judgement.summary = summary_of(judgement);
   return judgement;
 }
 

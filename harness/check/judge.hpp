@@ -7,13 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "harness/check/data_audit.hpp"
-#include "harness/check/floor.hpp"
-#include "harness/check/probes.hpp"
-#include "harness/check/recovery.hpp"
-#include "harness/check/remediation.hpp"
-#include "harness/check/verdict.hpp"
-#include "harness/history/record.hpp"
+#include "harness/check/remediations.hpp"
+#include "harness/check/restore_audit.hpp"
+#include "harness/check/waiver.hpp"
 #include "harness/history/run_directory.hpp"
 
 namespace skidpad::check {
@@ -21,6 +17,7 @@ namespace skidpad::check {
 struct Judgement {
   Verdict verdict = Verdict::unknown;
   std::string summary;                        ///< one sentence for a busy reader
+  std::vector<std::string> causes;            ///< what was stuck and why; empty for a pass
   std::vector<Guarantee> guarantees;          ///< in the order of the run's story
   Recovery recovery;
   std::optional<Floor> floor;
@@ -32,9 +29,13 @@ struct Judgement {
   Duration run_duration{};                    ///< run time; simulated time on the simulated driver
 };
 
-Judgement judge(const history::RunRecord& record);
+/// Fail if a violation is left after the waivers; unknown if there was too little evidence, or if a judge threw; otherwise pass.
+Judgement judge(const history::RunRecord& record, std::span<const Waiver> table = waivers());
 
 /// From the texts of the recorded files. Throws UsageError when they are not such files.
 Judgement judge(const history::RunTexts& texts, const std::string& directory);
+
+/// One guarantee, whether the scenario asks for it or not. A reason of "" means that reports leave it out.
+Guarantee judge(const GuaranteeType& type, const JudgedRun& run, std::span<const Waiver> table = waivers());
 
 }  // namespace skidpad::check

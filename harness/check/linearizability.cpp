@@ -7,7 +7,6 @@
 #include <unordered_set>
 
 #include "harness/check/describe.hpp"
-#include "harness/check/guarantee_type.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -389,24 +388,5 @@ LinearizabilityResult check_map(std::span<const Operation> operations, const Lin
     total.reason = std::to_string(total.operations_judged) + " operations on " + std::to_string(by_key.size()) + " keys have a legal order";
   return total;
 }
-
-namespace {
-
-ConductResult judge_linearizable(const JudgedRun& run) {
-  const auto operations = key_value_operations(run.record.operations);
-  if (operations.empty()) return {Verdict::not_applicable, "no key-value traffic recorded"};
-  LinearizabilityResult checked = check_map(operations);
-  return {checked.verdict, std::move(checked.reason), std::move(checked.evidence)};
-}
-
-}  // namespace
-
-const GuaranteeType guarantee::linearizable{
-    .name = "linearizable",
-    .claim = "Each key behaved like one register: every answer fits one order of the operations",
-    .meaning = "each key behaves like one register",
-    .judged = Judged::when_asked,
-    .needs = Requirement::recorded_writes,
-    .judge = judge_linearizable};
 
 }  // namespace skidpad::check

@@ -45,8 +45,4 @@ LinearizabilityResult check_register(std::span<const history::Operation> operati
 /// A map: keys are independent, so each is judged as a register of its own, in key order.
 LinearizabilityResult check_map(std::span<const history::Operation> operations, const LinearizabilityOptions& options = {});
 
-namespace guarantee {
-extern const GuaranteeType linearizable;
-}
-
 }  // namespace skidpad::check

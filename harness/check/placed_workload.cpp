@@ -1,28 +1,26 @@
 #include "harness/check/placed_workload.hpp"
 
-#include <algorithm>
-
 #include "harness/check/describe.hpp"
-#include "harness/check/workload_spread.hpp"
 
 namespace skidpad::check {
 
-using runtime::bool_at;
-using runtime::text_at;
+std::string deployment_of(std::string_view pod_subject) {
+  pod_subject.remove_prefix(std::string_view("Pod/").size());
+  for (int part = 0; part < 2; ++part) pod_subject = pod_subject.substr(0, pod_subject.rfind('-'));
+  return std::string(pod_subject);
+}
 
-void PlacedWorkload::follow(const history::Event& event) {
-  if (event.kind != history::event_kind::object) return;
-  const bool gone = text_at(event.fields, {"change"}) == "deleted", is_well = !gone && bool_at(event.fields, {"healthy"});
-  if (event.subject.starts_with("Node/") && bool_at(event.fields, {"worker"})) {
-    const std::string node = event.subject.substr(std::string_view("Node/").size());
-    if (is_well && !bool_at(event.fields, {"unschedulable"})) workers.try_emplace(node, event.time);
-    else workers.erase(node);
+void PlacedWorkload::follow(const Seen& event) {
+  if (const ObjectSeen* const worker = event.worker()) {
+    if (worker->is_healthy() && !worker->unschedulable) workers.try_emplace(worker->name(), event.time);
+    else workers.erase(worker->name());
   }
-  if (!event.subject.starts_with("Pod/") || text_at(event.fields, {"layer"}) != "workload") return;
-  if (is_well) node_of[event.subject] = text_at(event.fields, {"node"});
-  else node_of.erase(event.subject);
-  if (is_well || gone) unready.erase(event.subject);
-  else unready.insert(event.subject);
+  const ObjectSeen* const pod = event.workload_pod();
+  if (pod == nullptr) return;
+  if (pod->is_healthy()) node_of[pod->subject] = pod->node;
+  else node_of.erase(pod->subject);
+  if (pod->is_healthy() || pod->is_deleted()) unready.erase(pod->subject);
+  else unready.insert(pod->subject);
 }
 
 std::map<std::string, std::string> PlacedWorkload::uneven() const {

@@ -1,20 +1,20 @@
 /// @file placed_workload.hpp
-/// Where the workload's pods may go, and where they are, as `object` events tell it.
+/// Where the workload's pods may go, and where they are. Takes a Deployment from its pods' names.
 #pragma once
 
-#include <map>
-#include <set>
-
-#include "harness/history/record.hpp"
+#include "harness/check/observed.hpp"
 
 namespace skidpad::check {
 
-struct PlacedWorkload {
-  std::map<std::string, runtime::Duration> workers;  ///< since when they take pods
-  std::map<std::string, std::string> node_of;        ///< by pod that is Ready
-  std::set<std::string> unready;                     ///< the other pods
+/// "Pod/default/web-5d4f9c-x7k2p" -> "default/web"
+std::string deployment_of(std::string_view pod_subject);
 
-  void follow(const history::Event& event);
+struct PlacedWorkload {
+  std::map<std::string, Duration> workers;     ///< since when they take pods
+  std::map<std::string, std::string> node_of;  ///< by pod that is Ready
+  std::set<std::string> unready;               ///< the other pods
+
+  void follow(const Seen& event);
   /// For each Deployment of which one worker has two pods more than another: where, for people.
   std::map<std::string, std::string> uneven() const;
 };

@@ -1,11 +1,6 @@
 #include "harness/check/probes.hpp"
 
-#include <algorithm>
-#include <set>
-
-#include "harness/check/api_server_start.hpp"
 #include "harness/check/describe.hpp"
-#include "harness/check/guarantee_type.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -19,47 +14,34 @@ Duration percentile(const std::vector<Duration>& sorted, std::size_t percent) {
   return sorted[std::max<std::size_t>(rank, 1) - 1];
 }
 
-ProbeSummary summarise(std::string probe, std::vector<const Operation*> calls, const std::vector<Disturbance>& skipped) {
-  const auto was_called_before = [](const Operation* a, const Operation* b) { return a->call < b->call; };
-  if (!std::is_sorted(calls.begin(), calls.end(), was_called_before)) std::stable_sort(calls.begin(), calls.end(), was_called_before);  // most are
-  ProbeSummary summary;
-  summary.probe = std::move(probe);
-  summary.asks_api = calls.front()->target.starts_with("Namespace/");
+ProbeSummary summarise(const Observed& run, const std::string& probe, std::vector<const Operation*> calls) {
+  if (!std::ranges::is_sorted(calls, {}, &Operation::call)) std::ranges::stable_sort(calls, {}, &Operation::call);  // most are
+  ProbeSummary summary{.probe = probe, .asks_api = calls.front()->target.starts_with("Namespace/"), .sent = calls.size(), .probed = {calls.front()->call, calls.front()->call}};
+  const Duration slow = slow_answer(run.expected, probe);
+  std::vector<Gap>& gaps = summary.gaps;
   std::vector<Duration> latencies;
-  Duration last_call = calls.front()->call;
-  Duration record_end{};
   for (const Operation* operation : calls) {
-    record_end = std::max(record_end, operation->returned.value_or(operation->call));
-    if (const Duration silence = longest_calm(skipped, last_call, operation->call); silence > summary.silence_longest) {
-      summary.silence_longest = silence;
-      summary.silence_begin = last_call;
+    const Interval time{operation->call, operation->returned.value_or(operation->call)};
+    const bool is_answered = operation->outcome == history::Outcome::ok, is_down = !gaps.empty() && !gaps.back().ended;
+    const Interval pause{summary.probed.end, time.begin};
+    if (!is_down && pause.length() > summary.silence_longest) {
+      if (const Duration silence = total_of(without(pause, run.leaps())); silence > summary.silence_longest) summary.silence_longest = silence, summary.silence_begin = pause.begin;
     }
-    last_call = operation->call;
-    ++summary.sent;
-    if (operation->outcome == history::Outcome::ok) {
-      ++summary.answered;
-      if (!overlaps(skipped, operation->call, *operation->returned)) latencies.push_back(*operation->returned - operation->call);
-      if (!summary.gaps.empty() && !summary.gaps.back().ended) {
-        summary.gaps.back().end = *operation->returned;
-        summary.gaps.back().ended = true;
-      }
-      continue;
-    }
-    if (summary.gaps.empty() || summary.gaps.back().ended) {
-      Gap gap;
-      // Several clients: a failed probe may have been called before the last gap ended.
-      gap.begin = summary.gaps.empty() ? operation->call : std::max(operation->call, summary.gaps.back().end);
-      gap.first_error = operation->error;
-      summary.gaps.push_back(std::move(gap));
-    }
-    ++summary.gaps.back().probes_failed;
+    summary.probed.end = std::max(summary.probed.end, time.end);
+    const bool is_timed = is_answered && !touches_any(run.leaps(), time);
+    if (is_timed) latencies.push_back(time.length());
+    // With several clients, a probe may have been called before the last gap ended.
+    const Duration begin = gaps.empty() ? time.begin : std::max(time.begin, gaps.back().end);
+    if (!is_down && !is_answered) gaps.push_back({.begin = begin, .first_error = operation->error});
+    if (!is_down && is_timed && time.length() > slow && begin < time.end) gaps.push_back({.begin = begin, .first_error = "answered after " + describe(time.length())});
+    summary.answered += is_answered;
+    if (!is_answered) ++gaps.back().probes_failed;
+    else if (!gaps.empty() && !gaps.back().ended) gaps.back().end = time.end, gaps.back().ended = true;
   }
-  if (!summary.gaps.empty() && !summary.gaps.back().ended) summary.gaps.back().end = std::max(record_end, summary.gaps.back().begin);
-  for (const Gap& gap : summary.gaps) {
-    summary.downtime += gap.end - gap.begin;
-    summary.gap_longest = std::max(summary.gap_longest, gap.end - gap.begin);
-  }
-  std::sort(latencies.begin(), latencies.end());
+  if (!gaps.empty() && !gaps.back().ended) gaps.back().end = std::max(summary.probed.end, gaps.back().begin);
+  summary.downtime = total_of(summary.gap_times());
+  summary.gap_longest = longest_of(summary.gap_times());
+  std::ranges::sort(latencies);
   summary.latency_p50 = percentile(latencies, 50);
   summary.latency_p99 = percentile(latencies, 99);
   summary.latency_max = latencies.empty() ? Duration::zero() : latencies.back();
@@ -68,59 +50,27 @@ ProbeSummary summarise(std::string probe, std::vector<const Operation*> calls, c
 
 }  // namespace
 
-std::vector<ProbeSummary> summarise_probes(std::span<const Operation> operations, const std::vector<Disturbance>& skipped) {
+std::vector<Interval> ProbeSummary::gap_times() const {
+  std::vector<Interval> times;
+  for (const Gap& gap : gaps) times.push_back({gap.begin, gap.end});
+  return times;
+}
+
+Duration slow_answer(const history::Expectations& expected, const std::string& probe) {
+  Duration slow = std::chrono::seconds(1);
+  for (const auto* const limits : {&expected.downtime_max, &expected.gap_max}) {
+    if (const auto limit = limits->find(probe); limit != limits->end()) slow = std::min(slow, limit->second);
+  }
+  return std::max<Duration>(slow, std::chrono::milliseconds(250));
+}
+
+std::vector<ProbeSummary> summarise_probes(const Observed& run) {
   std::map<std::string, std::vector<const Operation*>> by_probe;
-  for (const Operation& operation : operations)
+  for (const Operation& operation : run.operations)
     if (operation.operation == "probe") by_probe[operation.workload].push_back(&operation);
   std::vector<ProbeSummary> summaries;
-  for (auto& [probe, calls] : by_probe) summaries.push_back(summarise(probe, std::move(calls), skipped));
+  for (auto& [probe, calls] : by_probe) summaries.push_back(summarise(run, probe, std::move(calls)));
   return summaries;
 }
-
-ConductResult check_downtime(const history::RunRecord& record, const std::vector<ProbeSummary>& probes, Duration api_excused) {
-  const history::Expectations& expectations = record.header.expectations;
-  const auto limit_of = [](const std::map<std::string, Duration>& limits, const std::string& probe) -> std::optional<Duration> {
-    const auto found = limits.find(probe);
-    return found == limits.end() ? std::nullopt : std::optional<Duration>(found->second);
-  };
-  std::set<std::string> limited;
-  for (const auto& [probe, limit] : expectations.downtime_max) limited.insert(probe);
-  for (const auto& [probe, limit] : expectations.gap_max) limited.insert(probe);
-  if (limited.empty()) return {Verdict::not_applicable, "no downtime limit asked for"};
-  std::vector<std::string> evidence, exceeded, unseen;
-  for (const std::string& wanted : limited) {
-    const auto found = std::find_if(probes.begin(), probes.end(), [&wanted](const ProbeSummary& summary) { return summary.probe == wanted; });
-    if (found == probes.end() || found->answered == 0) {
-      // Never answered at all: the whole run was downtime, if it was asked.
-      if (found != probes.end()) exceeded.push_back(wanted + " never answered");
-      else unseen.push_back(wanted + " was never sent");
-      continue;
-    }
-    const ProbeSummary& probe = *found;
-    const std::string downtime = describe(probe.downtime) + " down in " + counted(probe.gaps.size(), "gap") + ", longest " + describe(probe.gap_longest);
-    evidence.push_back(wanted + ": " + std::to_string(probe.answered) + " of " + std::to_string(probe.sent) + " answered, " + downtime);
-    for (const Gap& gap : probe.gaps)
-      evidence.push_back(wanted + ": gap " + describe(gap.begin) + " to " + describe(gap.end) + (gap.ended ? "" : " (still down)") + ", " + counted(gap.probes_failed, "probe") + " failed" +
-                         (gap.first_error.empty() ? "" : ": " + gap.first_error));
-    const Duration excused = probe.asks_api ? api_excused : Duration::zero();
-    if (const auto limit = limit_of(expectations.downtime_max, wanted); limit && probe.downtime > *limit + excused)
-      exceeded.push_back(wanted + " down " + describe(probe.downtime) + ", allowed " + describe(*limit + excused));
-    if (const auto limit = limit_of(expectations.gap_max, wanted); limit && probe.gap_longest > *limit + excused)
-      exceeded.push_back(wanted + " gap of " + describe(probe.gap_longest) + ", allowed " + describe(*limit + excused));
-    if (const auto interval = limit_of(expectations.probe_interval, wanted); interval && probe.silence_longest > 10 * *interval)
-      unseen.push_back(wanted + " was not sent for " + describe(probe.silence_longest) + " from " + describe(probe.silence_begin));
-  }
-  if (!exceeded.empty()) return {Verdict::fail, listed(exceeded), std::move(evidence)};
-  if (!unseen.empty()) return {Verdict::unknown, listed(unseen), std::move(evidence)};
-  std::string reason;
-  for (const ProbeSummary& probe : probes)
-    if (limited.contains(probe.probe)) reason += (reason.empty() ? "" : "; ") + probe.probe + " down " + describe(probe.downtime);
-  return {Verdict::pass, std::move(reason), std::move(evidence)};
-}
-
-const GuaranteeType guarantee::downtime_within_limit{
-    .name = "downtime_within_limit",
-    .claim = "Users of the workload were served, but for the downtime the scenario allows",
-    .judge = [](const JudgedRun& run) { return check_downtime(run.record, run.probes, api_absence_excused(run.record, run.recovery)); }};
 
 }  // namespace skidpad::check

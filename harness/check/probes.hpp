@@ -1,22 +1,11 @@
 /// @file probes.hpp
 /// What a user of the workload noticed: gaps, downtime, latency, from recorded probes.
-/// A gap runs from the call of the first failed probe to the return of the first good one after it, so it never hides a
-/// slow answer. Silence is time in which nobody probed: then nobody knows, and a verdict on it is unknown.
+/// A gap is time in which a user waited: from the call of a probe that failed or was slow to the return of the next good one.
 #pragma once
 
-#include <map>
-#include <optional>
-#include <span>
-#include <string>
-#include <vector>
-
-#include "harness/check/calm.hpp"
-#include "harness/check/verdict.hpp"
-#include "harness/history/record.hpp"
+#include "harness/check/observed.hpp"
 
 namespace skidpad::check {
-
-using runtime::Duration;
 
 struct Gap {
   Duration begin{};
@@ -34,22 +23,20 @@ struct ProbeSummary {
   std::vector<Gap> gaps;
   Duration downtime{};           ///< the sum of the gaps
   Duration gap_longest{};
-  Duration silence_longest{};    ///< between one call and the next
+  Interval probed;               ///< from its first call to its last return
+  Duration silence_longest{};    ///< in which no probe was under way, outside the gaps: an outage so long may have gone unseen
   Duration silence_begin{};
   Duration latency_p50{};        ///< of answered probes; zero when there are none
   Duration latency_p99{};
   Duration latency_max{};
+
+  std::vector<Interval> gap_times() const;
 };
 
+/// An answer that takes longer counts as downtime: one second, or the probe's limit if that is less, but never less than 250 ms.
+Duration slow_answer(const history::Expectations& expected, const std::string& probe);
+
 /// Each probe's summary, by name. Only operations named "probe" count; a probe may have several clients.
-/// @param skipped  times that are neither silence nor latency
-std::vector<ProbeSummary> summarise_probes(std::span<const history::Operation> operations, const std::vector<Disturbance>& skipped = {});
-
-/// Probes' downtime and longest gaps, against the limits per probe, which are `api_excused` longer for those of the API. Silence makes it unknown.
-ConductResult check_downtime(const history::RunRecord& record, const std::vector<ProbeSummary>& probes, Duration api_excused = Duration::zero());
-
-namespace guarantee {
-extern const GuaranteeType downtime_within_limit;
-}
+std::vector<ProbeSummary> summarise_probes(const Observed& run);
 
 }  // namespace skidpad::check

@@ -2,13 +2,11 @@
 
 #include <algorithm>
 
-#include "harness/check/floor.hpp"
+#include "harness/check/judged_run.hpp"
+#include "harness/check/remediations.hpp"
 
 namespace skidpad::check {
 namespace {
-
-using history::Event;
-namespace kind = history::event_kind;
 
 /// What well-known Kubernetes events tell about a recovery. The reasons are those of the real components and of our controllers.
 struct KnownReason {
@@ -28,14 +26,11 @@ class LayerTracker {
  public:
   explicit LayerTracker(std::string layer) { recovery_.layer = std::move(layer); }
 
-  void object(const Event& event, bool after_fault) {
-    const bool deleted = runtime::text_at(event.fields, {"change"}) == "deleted";
-    const bool added = runtime::text_at(event.fields, {"change"}) == "added";
-    const bool judged = event.fields.contains("healthy");
-    const bool healthy = judged && !deleted && runtime::bool_at(event.fields, {"healthy"});
+  void object(const ObjectSeen& event, bool after_fault) {
+    const bool deleted = event.is_deleted(), added = event.change == "added", judged = event.healthy.has_value(), healthy = event.is_healthy();
     const bool was_healthy = healthy_.contains(event.subject);
     // A Lease that changes hands is a controller that took over.
-    const std::string holder = runtime::text_at(event.fields, {"holder"});
+    const std::string& holder = event.holder;
     if (!holder.empty()) {
       std::string& known = holders_[event.subject];
       if (after_fault && !known.empty() && known != holder) {
@@ -48,16 +43,15 @@ class LayerTracker {
     else healthy_.erase(event.subject);
     if (after_fault) {
       if (was_healthy && !healthy) note(Phase::detected, event.time, event.subject + (deleted ? " deleted" : " no longer healthy"));
-      if (runtime::bool_at(event.fields, {"deleting"})) note_if_detected(Phase::decided, event.time, event.subject + " is being deleted");
+      if (event.deleting) note_if_detected(Phase::decided, event.time, event.subject + " is being deleted");
       if (added) note_if_detected(Phase::acted, event.time, event.subject + " created");
     }
     if (judged || deleted || was_healthy) set_level(event.time, static_cast<std::int64_t>(healthy_.size()), after_fault, event.subject);
   }
 
-  void level(const Event& event, bool after_fault) {
-    const std::int64_t wanted = runtime::integer_at(event.fields, {"wanted"});
-    if (!after_fault) stated_wanted_ = wanted;
-    set_level(event.time, runtime::integer_at(event.fields, {"healthy"}), after_fault, event.subject);
+  void level(const Level& event, bool after_fault) {
+    if (!after_fault) stated_wanted_ = event.wanted;
+    set_level(event.time, event.healthy, after_fault, event.subject);
   }
 
   void fault_begins() {
@@ -111,32 +105,76 @@ class LayerTracker {
   std::map<Phase, Milestone> stated_;
 };
 
-bool begins_skip(const Event& event) { return history::effects_of(event).has(history::Effect::time_skipped); }
+/// Collects what was disturbed from the first fault on, and when the last of it came back.
+class Return {
+ public:
+  /// What begins after the runner's last look at the steady state belongs to the run's own audit.
+  Return(const JudgedRun& run, Recovery& recovery) : run_(run), recovery_(recovery), last_look_(run.phase("steady_state_after").value_or(run.end)) {}
 
-/// What the steady state did from the first fault on.
-void follow_steady_state(const std::vector<Event>& events, Recovery& recovery) {
-  std::optional<Duration> since;
-  const Event* skip = nullptr;  ///< until its witness
-  bool was_left = true;
-  recovery.always_left = true;
-  for (const Event& event : events) {
-    if (event.time < *recovery.injected) continue;
-    if (event.kind == kind::fault_injected) {
-      const bool waited = runtime::text_at(event.fields, {"trigger", "when"}) == history::when_recovered;
-      if (waited && since) recovery.pauses.push_back({*since, event.time});
-      if (waited) recovery.always_left = recovery.always_left && was_left;
-      if (begins_skip(event)) skip = &event;
-      else if (waited || event.time == *recovery.injected) was_left = false;
-      since.reset();  // while that one waited for its moment, the cluster was looked at, too
+  void follow_steady_state() {
+    std::optional<Duration> since;
+    const history::SteadyStateLook* broken = nullptr;
+    for (const Seen& event : run_.events) {
+      if (const FaultInterval* const fault = run_.fault_at(event)) {
+        if (begins_round(*fault) && since) recovery_.pauses.push_back({std::max(*since, last_back_before(event.time)), event.time});
+        since.reset();  // while that one waited for its moment, the cluster was looked at, too
+      }
+      const auto* const look = event.as<history::SteadyStateLook>();
+      if (look == nullptr || look->subject != "after" || event.time < *recovery_.injected) continue;
+      if (look->ok && broken != nullptr) disturbed_.push_back({broken->time, event.time});
+      broken = look->ok ? nullptr : look;
+      since = look->ok ? since.value_or(event.time) : std::optional<Duration>();
     }
-    if (event.kind == kind::fault_witness && skip != nullptr && event.subject == skip->subject) recovery.pauses.push_back({std::exchange(skip, nullptr)->time, event.time});
-    if (event.kind != kind::steady_state || event.subject != "after") continue;
-    if (!runtime::bool_at(event.fields, {"ok"})) since.reset(), was_left = true;
-    else if (!since) since = event.time;
+    recovery_.steady_again = since;
+    if (broken != nullptr) recovery_.missing.emplace_back("the steady state");
   }
-  recovery.always_left = recovery.always_left && was_left;
-  recovery.steady_again = since;
-}
+
+  void follow(LayerRecovery& layer) {
+    const auto& named = run_.expected.layers_restored;
+    const auto wanted = layer.wanted - static_cast<std::int64_t>(layer.layer == "nodes" ? count_retired_workers(run_) : 0);
+    Periods lacking;
+    for (const auto& [time, level] : layer.levels) lacking.set(std::max(time, *recovery_.injected), level < wanted);
+    layer.lacking = lacking.until(run_.end);
+    std::erase_if(layer.lacking, [this](Interval time) { return time.end == *recovery_.injected && time.end < run_.end; });
+    layer.is_whole = !lacking.is_open();
+    layer.is_judged = !layer.levels.empty() && (named.empty() || std::ranges::count(named, layer.layer) > 0);
+    if (!layer.is_judged) return;
+    std::ranges::copy(layer.lacking, std::back_inserter(disturbed_));
+    if (!layer.is_whole) recovery_.missing.push_back(layer.layer + " " + std::to_string(layer.last) + "/" + std::to_string(layer.wanted));
+    // Another instance took a Lease over, though no pod was seen to fail.
+    if (const auto led = layer.milestones.find(Phase::converged); led != layer.milestones.end()) disturbed_.push_back({led->second.time, led->second.time});
+  }
+
+  void follow(const ProbeSummary& probe) {
+    for (const Gap& gap : probe.gaps) {
+      if (gap.end >= *recovery_.injected) disturbed_.push_back({gap.begin, gap.end});
+      if (!gap.ended) recovery_.missing.push_back("probe " + probe.probe);
+    }
+  }
+
+  void conclude() {
+    const Duration back = last_back_before(last_look_);
+    recovery_.is_disturbed = back >= *recovery_.injected || !recovery_.missing.empty();
+    if (!recovery_.is_disturbed || !recovery_.missing.empty()) return;
+    recovery_.recovered = back;
+    recovery_.recovery_time = recovery_.since_fault(back);
+  }
+
+ private:
+  /// The latest end of what had begun by then.
+  Duration last_back_before(Duration time) const {
+    Duration back = Duration::min();
+    for (const Interval one : disturbed_) {
+      if (one.begin < time || (one.begin == time && time == last_look_)) back = std::max(back, one.end);
+    }
+    return back;
+  }
+
+  const JudgedRun& run_;
+  Recovery& recovery_;
+  Duration last_look_;
+  std::vector<Interval> disturbed_;
+};
 
 void summarise(Recovery& recovery) {
   if (const LayerRecovery* primary = find_layer(recovery, recovery.primary_layer); primary && primary->disturbed)
@@ -167,44 +205,45 @@ const LayerRecovery* find_layer(const Recovery& recovery, std::string_view layer
 
 Duration Recovery::since_fault(Duration time) const {
   ASSERT(injected);
-  Duration took = time - *injected;
-  for (const Pause& pause : pauses)
-    if (pause.begin < time) took -= std::min(time, pause.end) - pause.begin;
-  return took;
+  return time < *injected ? time - *injected : total_of(without({*injected, time}, pauses));
 }
 
-Recovery recovery_of(const history::RunRecord& record) {
+std::optional<Duration> recovery_limit(const history::Expectations& expectations, const std::optional<Floor>& floor) {
+  std::optional<Duration> limit = expectations.deadline;
+  if (expectations.recovery_floor_factor && floor) {
+    const auto scaled = runtime::from_seconds(runtime::seconds(floor->shortest) * *expectations.recovery_floor_factor) + expectations.recovery_slack;
+    limit = std::min(limit.value_or(Duration::max()), std::max(scaled, floor->longest));
+  }
+  return limit;
+}
+
+Recovery recovery_of(const JudgedRun& run) {
   std::map<std::string, LayerTracker> trackers;
   const auto tracker = [&trackers](const std::string& layer) -> LayerTracker& { return trackers.try_emplace(layer, layer).first->second; };
   for (const std::string_view layer : history::layers) tracker(std::string(layer));
 
   Recovery recovery;
   bool was_hit = false;
-  for (const Event& event : record.events) {
+  for (const Seen& event : run.events) {
     const bool after_fault = recovery.injected.has_value();
-    if (event.kind == kind::fault_injected && !begins_skip(event) && !std::exchange(was_hit, true)) recovery.primary_layer = primary_layer(history::effects_of(event), history::layer_of(event));
-    if (event.kind == kind::fault_injected && !after_fault) {
-      recovery.injected = event.time;
-      for (auto& [layer, of_layer] : trackers) of_layer.fault_begins();
-    } else if (event.kind == kind::fault_injected) {
-      for (auto& [layer, of_layer] : trackers) of_layer.another_fault_begins();
-    } else if (event.kind == kind::object) {
-      const std::string layer = runtime::text_at(event.fields, {"layer"});
-      if (!layer.empty()) tracker(layer).object(event, after_fault);
-    } else if (event.kind == kind::level) {
-      tracker(event.subject).level(event, after_fault);
+    if (const FaultInterval* const fault = run.fault_at(event)) {
+      if (!fault->effects.has(Effect::time_skipped) && !std::exchange(was_hit, true)) recovery.primary_layer = primary_layer(fault->effects, fault->layer);
+      if (!after_fault) recovery.injected = event.time;
+      for (auto& [layer, of_layer] : trackers) after_fault ? of_layer.another_fault_begins() : of_layer.fault_begins();
+    } else if (const auto* const object = event.as<ObjectSeen>()) {
+      if (!object->layer.empty()) tracker(object->layer).object(*object, after_fault);
+    } else if (const auto* const level = event.as<Level>()) {
+      tracker(level->subject).level(*level, after_fault);
     } else if (!after_fault) {
       continue;
-    } else if (event.kind == kind::kubernetes_event) {
-      const std::string reason = runtime::text_at(event.fields, {"reason"});
+    } else if (const auto* const told = event.as<KubernetesEvent>()) {
       for (const KnownReason& known : known_reasons)
-        if (reason == known.reason) tracker(std::string(known.layer)).note(known.phase, event.time, reason + " on " + event.subject);
-    } else if (event.kind == kind::remediation && runtime::text_at(event.fields, {"state"}) == "started") {
-      tracker("nodes").note(Phase::decided, event.time, "remediation of " + event.subject + " started");
-    } else if (event.kind == kind::milestone) {
+        if (told->reason == known.reason) tracker(std::string(known.layer)).note(known.phase, event.time, told->reason + " on " + told->subject);
+    } else if (const RemediationStep* const step = event.remediation("started")) {
+      tracker("nodes").note(Phase::decided, event.time, "remediation of " + step->subject + " started");
+    } else if (const auto* const milestone = event.as<history::MilestoneSeen>()) {
       for (const Phase phase : phases)
-        if (runtime::text_at(event.fields, {"phase"}) == name(phase))
-          tracker(event.subject).state(phase, event.time, runtime::text_at(event.fields, {"evidence"}));
+        if (milestone->phase == name(phase)) tracker(milestone->subject).state(phase, event.time, milestone->evidence);
     }
   }
   for (const std::string_view layer : history::layers) recovery.layers.push_back(tracker(std::string(layer)).finish());
@@ -212,10 +251,12 @@ Recovery recovery_of(const history::RunRecord& record) {
     if (!find_layer(recovery, layer)) recovery.layers.push_back(of_layer.finish());
   if (!recovery.injected) return recovery;
   summarise(recovery);
-  follow_steady_state(record.events, recovery);
-  const auto whole = recovery.milestones.find(Phase::redundancy_back);
-  if (recovery.steady_again) recovery.recovery_time = recovery.since_fault(*recovery.steady_again);
-  else if (whole != recovery.milestones.end()) recovery.recovery_time = recovery.since_fault(whole->second.time);
+  recovery.pauses = run.leaps();
+  Return back(run, recovery);
+  for (LayerRecovery& layer : recovery.layers) back.follow(layer);
+  for (const ProbeSummary& probe : run.probes) back.follow(probe);
+  back.follow_steady_state();
+  back.conclude();
   return recovery;
 }
 

@@ -10,11 +10,12 @@
 #include <string>
 #include <vector>
 
-#include "harness/history/record.hpp"
+#include "harness/check/floor.hpp"
+#include "harness/check/interval.hpp"
 
 namespace skidpad::check {
 
-using runtime::Duration;
+class JudgedRun;
 
 enum class Phase { detected, decided, acted, converged, redundancy_back };
 inline constexpr Phase phases[] = {Phase::detected, Phase::decided, Phase::acted, Phase::converged, Phase::redundancy_back};
@@ -33,12 +34,9 @@ struct LayerRecovery {
   std::int64_t last = 0;
   std::map<Phase, Milestone> milestones;
   std::vector<std::pair<Duration, std::int64_t>> levels;  ///< every change, from the start of the run
-};
-
-/// The cluster had recovered, and the next fault waited for that: nobody was recovering then.
-struct Pause {
-  Duration begin{};
-  Duration end{};
+  bool is_judged = false;    ///< it was watched, and the scenario wants it whole again
+  std::vector<Interval> lacking;  ///< from the first fault on: when it had less than wanted
+  bool is_whole = true;      ///< at the end
 };
 
 struct Recovery {
@@ -47,15 +45,22 @@ struct Recovery {
   std::vector<LayerRecovery> layers;             ///< in the order of history::layers, then others by name
   std::map<Phase, Milestone> milestones;         ///< of the run: first three from the primary layer, last two the latest of all
   std::optional<Duration> steady_again;          ///< begin of the unbroken steady state with which the run ended
-  std::vector<Pause> pauses;                     ///< in order
-  bool always_left = false;                      ///< after each fault that met a steady state, this was left
-  std::optional<Duration> recovery_time;         ///< injection to steady state regained, without pauses; of redundancy, where that was not evaluated
+  std::vector<Interval> pauses;                  ///< the cluster had recovered and the next fault waited, or the clocks leapt
+  bool is_disturbed = false;                     ///< the steady state was left, a layer lacked something, or a user waited
+  std::vector<std::string> missing;              ///< what had not come back at the end, for people
+  std::optional<Duration> recovered;             ///< when the last of these came back; none if one did not, or if nothing was disturbed
+  std::optional<Duration> recovery_time;         ///< from the first fault to then, without pauses
 
   /// From the first fault to a run time, without pauses. Only if there was a fault.
   Duration since_fault(Duration time) const;
 };
 
-Recovery recovery_of(const history::RunRecord& record);
+/// Reads the run's events, faults and probes.
+Recovery recovery_of(const JudgedRun& run);
+
+/// The judged limit of the recovery time: the least of the deadline and factor * shortest floor + slack, the latter never below
+/// what the timers alone may take, since that verdict would depend on luck. None when neither is set.
+std::optional<Duration> recovery_limit(const history::Expectations& expectations, const std::optional<Floor>& floor);
 
 /// The layer by name, or nullptr.
 const LayerRecovery* find_layer(const Recovery& recovery, std::string_view layer);

@@ -41,15 +41,4 @@ int exit_code(Verdict verdict) {
   return 1;
 }
 
-ConductResult by_absence(ConductResult result) {
-  result.by_absence = result.verdict == Verdict::fail;
-  return result;
-}
-
-ConductResult concluded(std::vector<std::string> evidence, bool ended, std::string pass) {
-  if (!evidence.empty()) return {Verdict::fail, evidence.front(), std::move(evidence)};
-  if (!ended) return {Verdict::unknown, "the record ends before the run did"};
-  return {Verdict::pass, std::move(pass)};
-}
-
 }  // namespace skidpad::check

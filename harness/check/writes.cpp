@@ -4,10 +4,7 @@
 #include <map>
 #include <optional>
 
-#include "harness/check/data_audit.hpp"
 #include "harness/check/describe.hpp"
-#include "harness/check/guarantee_type.hpp"
-#include "harness/check/linearizability.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -122,33 +119,5 @@ WritesResult check_acknowledged_writes(std::span<const Operation> operations) {
   }
   return result;
 }
-
-namespace {
-
-ConductResult judge_acknowledged_writes(const JudgedRun& run) {
-  const auto operations = key_value_operations(run.record.operations);
-  if (operations.empty()) return {Verdict::not_applicable, "no key-value traffic recorded"};
-  WritesResult writes = check_acknowledged_writes(operations);
-  std::vector<std::string> evidence = std::move(writes.lost);
-  // What was overwritten later is not missed at the end; the revision at which a cluster was begun again tells of it.
-  for (const RestoreAudit& audit : audit_restores(run.record)) {
-    if (audit.lost.empty()) continue;
-    writes.verdict = Verdict::fail;
-    writes.reason = counted(audit.lost.size(), "acknowledged write") + " lost by recovery " + audit.recovery;
-    evidence.insert(evidence.end(), audit.lost.begin(), audit.lost.end());
-  }
-  evidence.insert(evidence.end(), writes.invented.begin(), writes.invented.end());
-  return {writes.verdict, std::move(writes.reason), std::move(evidence)};
-}
-
-}  // namespace
-
-const GuaranteeType guarantee::no_acknowledged_write_lost{
-    .name = "no_acknowledged_write_lost",
-    .claim = "Every write that was answered ok is still there, and nothing nobody wrote",
-    .meaning = "what was acknowledged is still there",
-    .judged = Judged::when_asked,
-    .needs = Requirement::recorded_writes,
-    .judge = judge_acknowledged_writes};
 
 }  // namespace skidpad::check

@@ -28,8 +28,4 @@ struct WritesResult {
 /// Operations other than get, put, append, delete and cas are ignored. Keys never read at the end make the verdict unknown.
 WritesResult check_acknowledged_writes(std::span<const history::Operation> operations);
 
-namespace guarantee {
-extern const GuaranteeType no_acknowledged_write_lost;
-}
-
 }  // namespace skidpad::check

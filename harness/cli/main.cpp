@@ -29,6 +29,7 @@
 #include "harness/cli/trend_command.hpp"
 #include "harness/cli/up_command.hpp"
 #include "harness/cli/upgrade_command.hpp"
+#include "harness/cli/waiver_list.hpp"
 #include "harness/driver/process/node_init.hpp"
 #include "harness/driver/process/supervisor.hpp"
 #include "harness/language/values.hpp"
@@ -126,6 +127,7 @@ void add_run(CLI::App& app, Verbs& verbs, const cli::Installation& installation,
   run->add_option("--sign-with", command.sign_with, "private key; signs the recorded files when the run has ended");
   run->add_flag("--dry-run", command.dry_run, "print the plan and its blast radius, and change nothing");
   run->add_flag("--quiet", command.quiet, "no live output");
+  run->add_flag("--verbose", command.verbose, "list every guarantee, and every violation that was waived");
   run->callback([&] {
     if (!profile.empty()) command.profile = profile_names().at(profile);
     verbs.chosen = [&] { return command.interrupt_each_step ? cli::interrupt_each_step(installation, command) : cli::run_scenarios(installation, command); };
@@ -203,14 +205,15 @@ void add_explore(CLI::App& app, Verbs& verbs, const cli::Installation& installat
 }
 
 void add_files(CLI::App& app, Verbs& verbs, const cli::Installation& installation, std::vector<std::string>& files, std::string& assets) {
-  CLI::App* list = app.add_subcommand("list", "list scenarios, behaviours, faults or releases");
-  list->add_option("what", files, "scenarios (default); behaviours; faults: which driver supports which, and why not; releases: those in --assets, and which upgrades are allowed")
-      ->check(CLI::IsMember({"scenarios", "behaviours", "faults", "releases"}));
+  CLI::App* list = app.add_subcommand("list", "list scenarios, behaviours, faults, waivers or releases");
+  list->add_option("what", files, "scenarios (default); behaviours; faults: which driver supports which, and why not; waivers: what can excuse a violation, and for how long; releases: those in --assets, and which upgrades are allowed")
+      ->check(CLI::IsMember({"scenarios", "behaviours", "faults", "waivers", "releases"}));
   list->add_option("--assets", assets, "for releases: DIR with DIR/<version>/kube-apiserver and the like");
   list->callback([&] {
     verbs.chosen = [&] {
       if (!files.empty() && files.front() == "releases") return cli::list_releases(assets);
       if (!files.empty() && files.front() == "faults") return cli::list_faults(std::cout);
+      if (!files.empty() && files.front() == "waivers") return std::cout << cli::waiver_table() << std::flush ? 0 : 1;
       const auto found = scenario::find_scenarios(installation.scenario_folder);
       const bool behaviours = !files.empty() && files.front() == "behaviours";
       const scenario::Columns columns = ::isatty(STDOUT_FILENO) != 0 ? cli::columns_of_terminal(STDOUT_FILENO) : 0;
@@ -224,9 +227,10 @@ void add_files(CLI::App& app, Verbs& verbs, const cli::Installation& installatio
   check->add_option("path", files, "run directories, or history files: history.jsonl, or a register or map history from Jepsen or Porcupine (log, EDN or JSON)")->required();
   CLI::Option* failed_cas = check->add_option_function<std::string>("--failed-cas", [](const std::string&) {}, "what :fail says of a cas in a log: no_effect (default, as Jepsen means it), or mismatch: its comparison did not match")
                                 ->check(CLI::IsMember({"no_effect", "mismatch"}));
-  check->callback([&verbs, &files, failed_cas] {
+  CLI::Option* verbose = check->add_flag("--verbose", "list every guarantee, and every violation that was waived");
+  check->callback([&verbs, &files, failed_cas, verbose] {
     const bool mismatch = failed_cas->count() > 0 && failed_cas->as<std::string>() == "mismatch";
-    verbs.chosen = [&files, mismatch] { return cli::check_recorded(files, mismatch ? check::FailedCas::mismatch : check::FailedCas::no_effect); };
+    verbs.chosen = [&files, mismatch, verbose] { return cli::check_recorded(files, mismatch ? check::FailedCas::mismatch : check::FailedCas::no_effect, verbose->count() > 0); };
   });
   CLI::App* doctor = app.add_subcommand("doctor", "show what this machine supports, what is missing, and how to fix it");
   doctor->add_option("--assets", assets, "list the real binaries below DIR, with their versions");

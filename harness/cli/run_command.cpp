@@ -152,11 +152,12 @@ reports::Colour colour_of_output() {
   return ::isatty(STDOUT_FILENO) && !plain ? reports::Colour::ansi : reports::Colour::none;
 }
 
-int judge_and_report(const std::string& directory, std::optional<runtime::Duration> wall_time) {
+int judge_and_report(const std::string& directory, std::optional<runtime::Duration> wall_time, bool verbose) {
   const history::RunRecord record = history::read_run_directory(directory);
   const check::Judgement judgement = check::judge(record);
   reports::Presentation presentation;
   presentation.wall_time = wall_time;
+  presentation.verbose = verbose;
   presentation.directory = directory;
   presentation.own_logs = own_controller_logs(directory);
   try {
@@ -399,7 +400,7 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
   }
   catch_stop_signals();  // the driver listens no longer
   const auto wall = std::chrono::duration_cast<runtime::Duration>(std::chrono::steady_clock::now() - begun);
-  const int code = judge_and_report(directory, wall);
+  const int code = judge_and_report(directory, wall, command.verbose);
   if (binaries.proof.key) seal_run(directory, scenario, code, *binaries.proof.key);
   // Nothing was broken and nothing judged, but what was to be tried cannot be run: that is no open question.
   return {tell_failure(*driver) ? 1 : code, stop_signal_caught() || driver->runtime().stop().stop_requested(), !began && code == exit_code_of(check::Verdict::unknown)};
@@ -563,7 +564,7 @@ int run_scenarios(const Installation& installation, const RunCommand& command) {
   return worst;
 }
 
-int check_recorded(const std::vector<std::string>& paths, check::FailedCas failed_cas) {
+int check_recorded(const std::vector<std::string>& paths, check::FailedCas failed_cas, bool verbose) {
   int worst = 3;
   for (const std::string& directory : paths) {
     if (fs::is_regular_file(directory)) {
@@ -573,7 +574,7 @@ int check_recorded(const std::vector<std::string>& paths, check::FailedCas faile
     std::optional<runtime::Duration> wall_time;
     const std::string result = directory + "/" + history::file_name::result;
     if (fs::exists(result)) wall_time = reports::wall_time_of(history::read_file(result));
-    worst = worse(worst, judge_and_report(directory, wall_time));
+    worst = worse(worst, judge_and_report(directory, wall_time, verbose));
   }
   return worst;
 }

@@ -30,11 +30,12 @@ struct RunCommand {
   std::string sign_with;                ///< private key for what was recorded; "" = not signed
   bool dry_run = false;
   bool quiet = false;
+  bool verbose = false;                 ///< the verdict lists every guarantee
 };
 
 /// Exit code: the worst verdict of all runs.
 int run_scenarios(const Installation& installation, const RunCommand& command);
 /// Judges recorded runs again from their files alone and rewrites their reports. Of a single history file: whether it is linearizable.
-int check_recorded(const std::vector<std::string>& paths, check::FailedCas failed_cas);
+int check_recorded(const std::vector<std::string>& paths, check::FailedCas failed_cas, bool verbose = false);
 
 }  // namespace skidpad::cli

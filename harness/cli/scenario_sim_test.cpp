@@ -9,7 +9,7 @@
 #include "controllers/etcd_operator/etcd_operator.hpp"
 #include "controllers/node_healer/healer_state.hpp"
 #include "controllers/node_healer/node_healer.hpp"
-#include "harness/check/same_end.hpp"
+#include "harness/check/end_facts.hpp"
 #include "harness/cli/installation.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
 #include "harness/history/run_directory.hpp"
@@ -301,7 +301,7 @@ runtime::Task<int> forgetful_healer(runtime::Runtime& runtime, std::vector<std::
 }
 
 /// How a run in which healers die ends, compared with the same one without their deaths.
-check::ConductResult end_after_deaths(const Recorded& with_deaths, const Programs& instead) {
+check::Guarantee end_after_deaths(const Recorded& with_deaths, const Programs& instead) {
   scenario::Scenario calm = scenario::load_scenario(conformance("healers-die-in-turn"));
   calm.faults.resize(1);
   const Recorded without = run(std::move(calm), 1, instead);
@@ -316,13 +316,13 @@ TEST(PlantedBug, AHealerThatForgetsWhatItBeganIsFoundWhenLeadersDieInTurn) {
   const check::Judgement judgement = check::judge(recorded.texts, "planted");
   EXPECT_EQ(named(judgement, "faults_made").verdict, check::Verdict::pass) << reasons(judgement);
   EXPECT_EQ(named(judgement, "nodes_replaced_exactly").verdict, check::Verdict::fail) << reasons(judgement);
-  const check::ConductResult end = end_after_deaths(recorded, instead);
+  const check::Guarantee end = end_after_deaths(recorded, instead);
   EXPECT_EQ(end.verdict, check::Verdict::fail) << end.reason;
 }
 
 TEST(SameEnd, HoldsForAHealerWhoseLeadersDieInTurn) {
   if (sanitized || runtime::run_count(true, false)) GTEST_SKIP() << "run by ./dev test --all";
-  const check::ConductResult end = end_after_deaths(run(scenario::load_scenario(conformance("healers-die-in-turn")), 1), {});
+  const check::Guarantee end = end_after_deaths(run(scenario::load_scenario(conformance("healers-die-in-turn")), 1), {});
   EXPECT_EQ(end.verdict, check::Verdict::pass) << end.reason;
 }
 

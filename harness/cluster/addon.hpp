@@ -10,6 +10,10 @@
 #include "harness/cluster/cluster_plan.hpp"
 #include "harness/runtime/runtime.hpp"
 
+namespace skidpad::suites {
+struct Suite;
+}
+
 namespace skidpad::cluster {
 
 /// The cluster that a controller is rendered for.
@@ -66,6 +70,9 @@ struct Addon {
 
   /// What it needs in the API, in the order of creation. Null: the bootstrapper renders it, or nobody.
   std::vector<Json> (*objects)(const AddonSite& site) = nullptr;
+
+  /// What puts it on trial: a folder of harness/suites. Several controllers may name the same. Null: only the core does.
+  const suites::Suite& (*suite)() = nullptr;
 };
 
 /// Of the controller `catalog`: where its catalog is.

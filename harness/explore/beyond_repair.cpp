@@ -1,39 +1,59 @@
 #include "harness/explore/beyond_repair.hpp"
 
+#include "harness/check/patience.hpp"
+#include "harness/check/remediations.hpp"
+#include "harness/history/etcd_events.hpp"
+#include "harness/suites/etcd_operator/events.hpp"
+#include "harness/suites/upgrades/events.hpp"
+
 #include <algorithm>
 #include <map>
 #include <set>
-
-#include "harness/check/calm.hpp"
-#include "harness/check/etcd_events.hpp"
-#include "harness/check/healer_prompt.hpp"
-#include "harness/check/release_events.hpp"
-#include "harness/check/remediation.hpp"
 
 namespace skidpad::explore {
 
 namespace {
 
+using check::Interval;
+
+std::vector<Interval> times_of(const history::RunRecord& record, const std::function<bool(const history::FaultInterval&)>& counts) {
+  std::vector<Interval> times;
+  for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
+    if (counts(fault)) times.push_back({fault.injected, fault.over()});
+  }
+  return times;
+}
+
+bool overlaps(const std::vector<Interval>& times, runtime::Duration from, runtime::Duration to) { return check::touches_any(times, {from, to}); }
+
+/// Those that may hinder controllers.
+std::vector<history::FaultInterval> faults_beyond_workers(const history::RunRecord& record) {
+  const check::JudgedRun run(record);
+  std::vector<history::FaultInterval> faults = run.faults;
+  std::erase_if(faults, [&run](const history::FaultInterval& fault) { return !run.hits_control_plane(fault) && !fault.effects.has_any({history::Effect::provider_failing, history::Effect::machines_delayed}); });
+  return faults;
+}
+
 bool is_quorum_destroyed(const history::RunRecord& record) {
   const auto last_of = [&](std::string_view kind) { return std::find_if(record.events.rbegin(), record.events.rend(), [kind](const history::Event& event) { return event.kind == kind; }); };
-  const auto status = last_of(check::etcd_status_event), members = last_of(check::etcd_members_event);
+  const auto status = last_of(suites::etcd_operator::ClusterStatus::kind), members = last_of(history::EtcdMembers::kind);
   if (status == record.events.rend() || members == record.events.rend() || runtime::bool_at(members->fields, {"serves"}) || runtime::bool_at(status->fields, {"may_recover"})) return false;
   // Of two voters both are needed.
   if (runtime::integer_at(status->fields, {"voters"}) > 2) return false;
   std::set<std::string> hosts;
   for (const history::Event& event : record.events) {
-    if (event.kind != check::etcd_members_event) continue;
+    if (event.kind != history::EtcdMembers::kind) continue;
     for (const Json& member : runtime::list_at(event.fields, {"members"})) {
       if (runtime::bool_at(member, {"voter"}) && !runtime::bool_at(member, {"healthy"})) hosts.insert(runtime::text_at(member, {"node"}));
     }
   }
   const auto had_silent_voter = [&hosts](const std::string& node) { return hosts.contains(node); };
-  const runtime::Duration look = check::time_to_look(record);
+  const runtime::Duration look = check::time_to_look(record.header.timers);
   const std::vector<history::FaultInterval> faults = history::fault_intervals(record.events);
   return std::any_of(faults.begin(), faults.end(), [&](const history::FaultInterval& loss) {
     if (!loss.effects.has_any(history::data_lost) || std::chrono::abs(members->time - loss.injected) > look) return false;
     const auto hits_another = [&](const history::FaultInterval& other) { return other.effects.has(history::Effect::member_hit) && other.targets != loss.targets && std::any_of(other.targets.begin(), other.targets.end(), had_silent_voter) && !other.effects.has(history::Effect::etcd_changed); };
-    return check::overlaps(check::times_of(record, hits_another), loss.injected - look, loss.injected);
+    return overlaps(times_of(record, hits_another), loss.injected - look, loss.injected);
   });
 }
 
@@ -43,15 +63,15 @@ bool is_all_data_destroyed(const history::RunRecord& record) {
   std::set<std::string> replaced;
   for (const history::Event& event : record.events) {
     if (event.kind == history::event_kind::remediation && runtime::text_at(event.fields, {"state"}) == "started") replaced.insert(event.subject);
-    if (event.kind == check::etcd_backups_event) return false;
-    if (event.kind == check::etcd_members_event && runtime::bool_at(event.fields, {"serves"})) served = &event;
+    if (event.kind == suites::etcd_operator::Backups::kind) return false;
+    if (event.kind == history::EtcdMembers::kind && runtime::bool_at(event.fields, {"serves"})) served = &event;
   }
   if (served == nullptr) return false;
   const Json& members = runtime::list_at(served->fields, {"members"});
   return std::all_of(members.begin(), members.end(), [&](const Json& member) {
     const std::string node = runtime::text_at(member, {"node"});
     const auto takes_its_data = [&](const history::FaultInterval& fault) { return fault.is_on(node) && (fault.effects.has_any(history::data_lost) || (fault.effects.has(history::Effect::node_silent) && replaced.contains(node))); };
-    return !runtime::bool_at(member, {"voter"}) || check::overlaps(check::times_of(record, takes_its_data), served->time - check::heard_late_max, runtime::Duration::max());
+    return !runtime::bool_at(member, {"voter"}) || overlaps(times_of(record, takes_its_data), served->time - check::heard_late_max, runtime::Duration::max());
   });
 }
 
@@ -69,7 +89,7 @@ bool is_fuse_blown(const history::RunRecord& record) {
     if (state != "finished") is_restricted = state == "restricted";
   }
   const auto allowed = record.header.expectations.unhealthy_nodes_max;
-  return is_restricted && allowed && std::ssize(lost) > std::max<std::int64_t>(1, *allowed) && !check::faults_beyond_workers(record).empty();
+  return is_restricted && allowed && std::ssize(lost) > std::max<std::int64_t>(1, *allowed) && !faults_beyond_workers(record).empty();
 }
 
 /// The healer takes that for a room or a switch, which comes back. False where any other worker is away, too.
@@ -88,7 +108,7 @@ bool is_zone_lost_at_once(const history::RunRecord& record) {
     for (const auto& [node, since] : nodes) {
       if (!since) continue;
       const auto silences_it = [name = node.substr(std::string_view("Node/").size())](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::node_silent) && fault.is_on(name); };
-      if (check::times_of(record, silences_it).empty()) return false;
+      if (times_of(record, silences_it).empty()) return false;
       times.insert(*since);
     }
     if (times.empty()) continue;
@@ -102,7 +122,7 @@ bool is_zone_lost_at_once(const history::RunRecord& record) {
 /// It tries a worker's place five times, and then leaves it alone for an hour.
 bool has_healer_given_up(const history::RunRecord& record) {
   constexpr int tries_max = 5;
-  const std::vector<check::Disturbance> shortages = check::times_of(record, check::delays_machines);
+  const std::vector<check::Interval> shortages = times_of(record, [](const history::FaultInterval& fault) { return fault.effects.has(history::Effect::machines_delayed); });
   int in_vain = 0;
   std::ptrdiff_t short_lived = 0;  // replacements that were destroyed count as well
   const auto is_replacement = [](const Json& node) { return node != check::place_of(node.get<std::string>()); };
@@ -110,7 +130,7 @@ bool has_healer_given_up(const history::RunRecord& record) {
     if (history::effects_of(event).has(history::Effect::machine_gone)) short_lived += std::ranges::count_if(runtime::list_at(event.fields, {"targets"}), is_replacement);
     if (event.kind != history::event_kind::remediation || runtime::text_at(event.fields, {"state"}) != "failed") continue;
     if (in_vain > 0 && in_vain + short_lived >= tries_max && runtime::text_at(event.fields, {"reason"}).starts_with("Given up")) return true;
-    in_vain += check::overlaps(shortages, event.time, event.time);
+    in_vain += overlaps(shortages, event.time, event.time);
   }
   return false;
 }
@@ -124,22 +144,22 @@ bool is_replacement_held_for_good(const history::RunRecord& record) {
     if (event.kind == history::event_kind::remediation) replaced = runtime::text_at(event.fields, {"state"}) == "started" ? "Node/" + event.subject : "";
     if (event.kind == history::event_kind::object) wishes[event.subject] = runtime::text_at(event.fields, {"change"}) == "deleted" ? "" : runtime::text_at(event.fields, {"wish"});
   }
-  return wishes[replaced] == "leave_alone" && !check::faults_beyond_workers(record).empty();
+  return wishes[replaced] == "leave_alone" && !faults_beyond_workers(record).empty();
 }
 
 /// It has no way back, and waits for a person.
 bool is_upgrade_halted_by_fault(const history::RunRecord& record) {
   std::optional<runtime::Duration> halted;
   for (const history::Event& event : record.events) {
-    if (event.kind == check::cluster_version_event) halted = runtime::bool_at(event.fields, {"halted"}) ? std::optional(halted.value_or(event.time)) : std::nullopt;
+    if (event.kind == suites::upgrades::ClusterVersion::kind) halted = runtime::bool_at(event.fields, {"halted"}) ? std::optional(halted.value_or(event.time)) : std::nullopt;
   }
   const auto stops_a_program = [](const history::FaultInterval& fault) { return fault.effects.has_any({history::Effect::process_frozen, history::Effect::process_ended, history::Effect::node_silent}); };
   // Programs that crashed while a part of the control plane was away wait for their kubelet's next try.
   const auto lingers = [&](const history::FaultInterval& fault) {
-    const check::Disturbance away = check::time_of(fault);
+    const Interval away{fault.injected, fault.over()};
     return stops_a_program(fault) && away.begin <= *halted && *halted - away.end <= std::min(away.end - away.begin, record.header.timers.kubelet_backoff_max);
   };
-  return halted && (check::overlaps(check::times_of(record, stops_a_program), *halted, *halted) || std::ranges::any_of(check::faults_beyond_workers(record), lingers));
+  return halted && (overlaps(times_of(record, stops_a_program), *halted, *halted) || std::ranges::any_of(faults_beyond_workers(record), lingers));
 }
 
 }  // namespace

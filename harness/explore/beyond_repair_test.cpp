@@ -2,8 +2,9 @@
 
 #include <gtest/gtest.h>
 
-#include "harness/check/etcd_events.hpp"
 #include "harness/check/testing/story.hpp"
+#include "harness/history/etcd_events.hpp"
+#include "harness/suites/etcd_operator/events.hpp"
 
 namespace skidpad::explore {
 namespace {
@@ -18,10 +19,10 @@ struct Outage {
 bool is_excused(const Outage& outage) {
   check::testing::Story story;
   story.event(history::event_kind::fault_injected, "away", {{"fault_kind", "power_off"}, {"targets", {outage.away}}});
-  story.event(check::etcd_members_event, "data", {{"serves", true}, {"members", Json::array({{{"node", "b"}, {"voter", true}, {"healthy", false}}})}});
+  story.event(history::EtcdMembers::kind, "data", {{"serves", true}, {"members", Json::array({{{"node", "b"}, {"voter", true}, {"healthy", false}}})}});
   story.event(history::event_kind::fault_injected, "loss", {{"fault_kind", "reinstall_machine"}, {"targets", {"a"}}});
-  story.event(check::etcd_members_event, "data", {{"serves", false}});
-  story.event(check::etcd_status_event, "data", {{"voters", outage.voters}, {"may_recover", outage.may_recover}});
+  story.event(history::EtcdMembers::kind, "data", {{"serves", false}});
+  story.event(suites::etcd_operator::ClusterStatus::kind, "data", {{"voters", outage.voters}, {"may_recover", outage.may_recover}});
   check::Judgement judgement;
   judgement.guarantees.emplace_back().name = outage.broken;
   judgement.guarantees.back().verdict = check::Verdict::fail;
@@ -116,9 +117,9 @@ TEST(BeyondRepair, IsAnUpgradeThatWasHaltedWhileProgramsMayStillBackOff) {
 
 bool is_excused_by_wiping(const std::vector<std::string>& wiped, bool has_backups) {
   check::testing::Story story;
-  if (has_backups) story.event(check::etcd_backups_event, "data", Json::object());
+  if (has_backups) story.event(suites::etcd_operator::Backups::kind, "data", Json::object());
   const Json members = Json::array({{{"node", "a"}, {"voter", true}}, {{"node", "b"}, {"voter", true}}, {{"node", "c"}, {"voter", false}}});
-  story.event(check::etcd_members_event, "data", {{"serves", true}, {"members", members}});
+  story.event(history::EtcdMembers::kind, "data", {{"serves", true}, {"members", members}});
   for (const std::string& node : wiped) story.event(history::event_kind::fault_injected, node, {{"fault_kind", "reinstall_machine"}, {"targets", {node}}});
   return !why_beyond_repair(story.record, {}).empty();
 }
@@ -131,7 +132,7 @@ TEST(BeyondRepair, IsTheLossOfEveryVotersDataWithoutABackup) {
 
 TEST(BeyondRepair, IsTheLastHostOfTheDataThatIsAwayUntilItIsReplaced) {
   check::testing::Story story;
-  story.event(check::etcd_members_event, "data", {{"serves", true}, {"members", Json::array({{{"node", "a"}, {"voter", true}}})}});
+  story.event(history::EtcdMembers::kind, "data", {{"serves", true}, {"members", Json::array({{{"node", "a"}, {"voter", true}}})}});
   story.event(history::event_kind::fault_injected, "away", {{"fault_kind", "power_off"}, {"targets", {"a"}}});
   EXPECT_EQ(why_beyond_repair(story.record, {}), "");
   story.event(history::event_kind::remediation, "a", {{"state", "started"}});

@@ -1,6 +1,5 @@
 #include "harness/explore/call_survey.hpp"
 
-#include "harness/check/calm.hpp"
 #include "harness/fault/processes.hpp"
 
 namespace skidpad::explore {
@@ -33,7 +32,7 @@ void CallSurvey::recorded(const history::Event& event) {
     is_creating_ = event.subject == "create";
   } else if (event.kind == kind::fault_injected) {
     const std::string fault_kind = runtime::text_at(event.fields, {"fault_kind"});
-    if (fault_kind.starts_with(check::mishap_prefix)) return;
+    if (fault_kind.starts_with(history::FaultInterval::mishap_prefix)) return;
     has_faults_ = !is_creating_;
     fault_changed(faults_[event.subject] = fault_kind);
   } else if (event.kind == kind::fault_healed && faults_.contains(event.subject)) {

@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "harness/check/end_facts.hpp"
 #include "harness/explore/moments.hpp"
 #include "harness/explore/work.hpp"
 #include "harness/history/recorder.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "harness/check/guarantee_type.hpp"
-#include "harness/check/run_end.hpp"
+#include "harness/suites/core/judges.hpp"
 
 namespace skidpad::explore {
 
@@ -19,7 +19,7 @@ bool is_about_the_end(std::string_view guarantee) {
 
 void expect_no(scenario::Scenario& scenario, bool (*is_unfit)(std::string_view)) {
   std::erase_if(scenario.expect.guarantees, is_unfit);
-  if (scenario.expect.guarantees.empty()) scenario.expect.guarantees.emplace_back(check::guarantee::nothing_left_behind.name);  // a scenario has to expect something
+  if (scenario.expect.guarantees.empty()) scenario.expect.guarantees.emplace_back(suites::core::guarantee::nothing_left_behind.name);  // a scenario has to expect something
 }
 
 }  // namespace skidpad::explore

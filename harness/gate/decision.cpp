@@ -4,9 +4,9 @@
 #include <map>
 
 #include "harness/check/describe.hpp"
-#include "harness/check/faults_made.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/gate/night_log.hpp"
+#include "harness/suites/core/judges.hpp"
 
 namespace skidpad::gate {
 namespace {
@@ -184,7 +184,7 @@ class Judging {
     Verdict verdict = Verdict::pass;
     bool is_excused = false;
     for (const RunVerdict::Broken& broken : broken_by(run)) {
-      if (broken.guarantee == check::guarantee::faults_recorded.name) {
+      if (broken.guarantee == suites::core::guarantee::faults_recorded.name) {
         add(Kind::refused, "missing_faults", broken.reason, run.directory);
         verdict = check::combine(verdict, Verdict::unknown);
         continue;

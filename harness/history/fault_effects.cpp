@@ -33,6 +33,20 @@ constexpr std::array effect_words{
     std::pair{Effect::backup_damaged, std::string_view("backup_damaged")},
     std::pair{Effect::time_skipped, std::string_view("time_skipped")},
     std::pair{Effect::pool_changed, std::string_view("pool_changed")},
+    std::pair{Effect::calls_failing, std::string_view("calls_failing")},
+    std::pair{Effect::packets_spoiled, std::string_view("packets_spoiled")},
+    std::pair{Effect::clock_wrong, std::string_view("clock_wrong")},
+    std::pair{Effect::pods_deleted, std::string_view("pods_deleted")},
+    std::pair{Effect::provider_failing, std::string_view("provider_failing")},
+    std::pair{Effect::machines_sold_out, std::string_view("machines_sold_out")},
+    std::pair{Effect::machines_delayed, std::string_view("machines_delayed")},
+    std::pair{Effect::node_drained, std::string_view("node_drained")},
+    std::pair{Effect::workload_changed, std::string_view("workload_changed")},
+    std::pair{Effect::upgrade_asked, std::string_view("upgrade_asked")},
+    std::pair{Effect::scheduler_unwanted, std::string_view("scheduler_unwanted")},
+    std::pair{Effect::object_asked, std::string_view("object_asked")},
+    std::pair{Effect::services_hit, std::string_view("services_hit")},
+    std::pair{Effect::etcd_fragmented, std::string_view("etcd_fragmented")},
 };
 
 struct KindEffects {
@@ -52,20 +66,47 @@ std::span<const KindEffects> kinds_without_recorded_effects() {
       KindEffects{"kill_process", {process_ended}},
       KindEffects{"stop_process", {process_frozen}},
       KindEffects{"partition", {node_silent, member_hit}},
-      KindEffects{"packet_loss", {member_hit}},
-      KindEffects{"packet_delay", {member_hit, member_slowed}},
-      KindEffects{"packet_duplication", {member_hit}},
-      KindEffects{"packet_reordering", {member_hit}},
+      KindEffects{"packet_loss", {member_hit, packets_spoiled}},
+      KindEffects{"packet_delay", {member_hit, member_slowed, packets_spoiled}},
+      KindEffects{"packet_duplication", {member_hit, packets_spoiled}},
+      KindEffects{"packet_reordering", {member_hit, packets_spoiled}},
       KindEffects{"change_etcd", {member_hit, etcd_changed}},
       KindEffects{"restore_etcd", {member_hit, restore_asked}},
       KindEffects{"backup_store", {member_hit, backups_troubled}},
       KindEffects{"corrupt_data", {member_hit, member_damaged}},
       KindEffects{"corrupt_alarm", {member_hit, member_accused}},
-      KindEffects{"fragment_etcd", {member_hit}},
+      KindEffects{"fragment_etcd", {member_hit, etcd_fragmented}},
       KindEffects{"disk_full", {member_hit}},
       KindEffects{"slow_disk", {member_hit, member_slowed}},
-      KindEffects{"clock_jump", {member_slowed}},
-      KindEffects{"machines_locked", {machines_locked}},
+      KindEffects{"clock_jump", {member_slowed, clock_wrong}},
+      KindEffects{"machines_locked", {machines_locked, provider_failing}},
+      KindEffects{"bandwidth", {packets_spoiled}},
+      KindEffects{"process_clock_jump", {clock_wrong}},
+      KindEffects{"mishap_clock_jump", {clock_wrong}},
+      KindEffects{"disturb_calls", {calls_failing}},
+      KindEffects{"mislead_checkpointer", {calls_failing}},
+      KindEffects{"mishap_failing", {calls_failing}},
+      KindEffects{"mishap_timed_out", {calls_failing}},
+      KindEffects{"mishap_answer_lost", {calls_failing}},
+      KindEffects{"delete_pods", {pods_deleted}},
+      KindEffects{"machines_unlisted", {provider_failing}},
+      KindEffects{"machines_unreliable", {provider_failing}},
+      KindEffects{"name_taken", {provider_failing}},
+      KindEffects{"machines_sold_out", {provider_failing, machines_sold_out}},
+      KindEffects{"no_new_machines", {machines_delayed}},
+      KindEffects{"machines_late", {machines_delayed}},
+      KindEffects{"drain_node", {node_drained}},
+      KindEffects{"scale_up", {workload_changed}},
+      KindEffects{"avoid_node", {workload_changed}},
+      KindEffects{"upgrade_cluster", {upgrade_asked}},
+      KindEffects{"owner_upgrade", {upgrade_asked}},
+      KindEffects{"set_flag", {upgrade_asked}},
+      KindEffects{"change_etcd_release", {upgrade_asked}},
+      KindEffects{"no_scheduler", {scheduler_unwanted}},
+      KindEffects{"dns_failure", {services_hit}},
+      KindEffects{"registry_away", {services_hit}},
+      KindEffects{"add_etcd", {object_asked}},
+      KindEffects{"back_up_etcd", {object_asked}},
   };
   return kinds;
 }
@@ -115,12 +156,14 @@ std::string layer_of(const Event& event) {
 Effects effects_of(const Event& event) {
   if (event.kind != event_kind::fault_injected) return {};
   const Json& recorded = runtime::find(event.fields, {"effects"});
-  if (!recorded.is_array()) return effects_of_kind(runtime::text_at(event.fields, {"fault_kind"}), runtime::text_at(event.fields, {"process"}));
+  Effects effects = effects_of_kind(runtime::text_at(event.fields, {"fault_kind"}), runtime::text_at(event.fields, {"process"}));
+  if (!recorded.is_array()) return effects;
   std::vector<std::string> words;
   for (const Json& word : recorded) {
     if (word.is_string()) words.push_back(word.get<std::string>());
   }
-  return Effects::of_words(words);
+  effects.add(Effects::of_words(words));
+  return effects;
 }
 
 }  // namespace skidpad::history

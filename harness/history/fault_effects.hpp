@@ -1,6 +1,6 @@
 /// @file fault_effects.hpp
-/// What a fault does to the cluster, so that judges need not know the kinds of faults there are.
-/// Promise: a run that was recorded before effects were written has those of its faults' kinds as they were then.
+/// What a fault does to the cluster, so that nobody need know the kinds of faults there are.
+/// Promise: a run that was recorded before an effect had a word has that effect all the same, by the kinds of its faults.
 /// Limits: an effect holds for every target of the fault. A word that this release does not know is skipped.
 #pragma once
 
@@ -39,6 +39,20 @@ enum class Effect : std::uint8_t {
   backup_damaged,    ///< the newest backup is no longer whole
   time_skipped,      ///< until it was witnessed, clocks leapt over times in which no program ran
   pool_changed,      ///< their owner changed the label that says which pool the nodes are in
+  calls_failing,     ///< calls of the process named by the fault fail, hang or get wrong answers
+  packets_spoiled,   ///< packets of the nodes are lost, late or out of order
+  clock_wrong,       ///< the wall clock of the nodes, or of the process named by the fault
+  pods_deleted,      ///< pods on the nodes, or those of the process named by the fault
+  provider_failing,  ///< calls to the machine provider fail
+  machines_sold_out, ///< the machine provider deletes machines, but creates none
+  machines_delayed,  ///< new machines come up late or never
+  node_drained,      ///< the administrator cordoned and drained the nodes
+  workload_changed,  ///< the administrator changed how many pods there are, or where they may run
+  upgrade_asked,     ///< the administrator asked for another release or other flags of a component
+  scheduler_unwanted, ///< the administrator scaled the scheduler to zero
+  object_asked,      ///< the administrator created an object that a controller is to act on
+  services_hit,      ///< names are not resolved, or images cannot be pulled
+  etcd_fragmented,   ///< the databases of etcd members on the nodes are mostly free pages
 };
 
 /// The word of each effect in recorded files.
@@ -53,6 +67,11 @@ class Effects {
   bool has(Effect effect) const { return (bits_ & bit(effect)) != 0; }
   bool has_any(Effects others) const { return (bits_ & others.bits_) != 0; }
   void add(Effect effect) { bits_ |= bit(effect); }
+  void add(Effects others) { bits_ |= others.bits_; }
+  Effects only(Effects others) const {
+    others.bits_ &= bits_;
+    return others;
+  }
   friend bool operator==(Effects, Effects) = default;
 
   /// In the order of the enumeration.
@@ -60,14 +79,14 @@ class Effects {
   static Effects of_words(std::span<const std::string> words);
 
  private:
-  static constexpr std::uint32_t bit(Effect effect) { return std::uint32_t{1} << static_cast<unsigned>(effect); }
-  std::uint32_t bits_ = 0;
+  static constexpr std::uint64_t bit(Effect effect) { return std::uint64_t{1} << static_cast<unsigned>(effect); }
+  std::uint64_t bits_ = 0;
 };
 
 /// After these an etcd member's data on the node does not come back.
 inline const Effects data_lost{Effect::disk_lost, Effect::node_deleted, Effect::member_damaged};
 
-/// What faults of these kinds did when runs did not record effects yet; a kind made since then has none here.
+/// What faults of these kinds did, as far as runs of earlier releases did not record it; a kind made since then has none here.
 Effects effects_of_kind(std::string_view fault_kind, std::string_view process);
 
 /// Of a fault_injected event; none for other events.

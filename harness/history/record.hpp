@@ -103,7 +103,7 @@ struct Expectations {
   std::vector<std::string> layers_restored;        ///< layers that must be back to full redundancy; empty: every disturbed one
   std::map<std::string, Duration> downtime_max;    ///< by probe
   std::map<std::string, Duration> gap_max;         ///< by probe: the longest single outage
-  std::map<std::string, Duration> probe_interval;  ///< by probe; ten intervals without a probe: nobody was looking
+  std::map<std::string, Duration> probe_interval;  ///< by probe: its interval and timeout together, for people
   std::optional<std::int64_t> nodes_replaced;      ///< exactly so many, by events and by the controller's own counter
   std::int64_t remediations_at_once_max = 1;
   std::optional<std::int64_t> unhealthy_nodes_max; ///< the fuse: above it no remediation starts; one is always allowed
@@ -195,6 +195,11 @@ struct FaultInterval {
   std::vector<Witness> witnesses;
 
   bool is_on(std::string_view node) const { return std::find(targets.begin(), targets.end(), node) != targets.end(); }
+  /// When nothing of it is felt any more; for one that is never taken back, when it was seen to be made.
+  Duration over() const { return healed.value_or(witnesses.empty() ? injected : witnesses.front().time) + lingers; }
+  /// Whether it happened at one call of a simulated controller.
+  bool is_mishap() const { return kind.starts_with(mishap_prefix); }
+  static constexpr std::string_view mishap_prefix = "mishap_";
 };
 
 /// Faults of a trace in order of injection. Witnesses and healings of faults never injected are ignored.

@@ -11,6 +11,7 @@
 
 #include "harness/history/record.hpp"
 #include "harness/history/sink.hpp"
+#include "harness/history/typed_event.hpp"
 
 namespace skidpad::history {
 
@@ -36,6 +37,11 @@ class Recorder {
 
   /// Times must not go back; the recorder numbers events.
   void event(Duration time, std::string_view kind, std::string_view subject, Json fields = Json::object());
+
+  template <std::derived_from<TypedEvent> T>
+  void event(Duration time, std::string_view subject, T typed) {
+    event(time, T::kind, subject, EventFields::write(std::move(typed)));
+  }
 
   // The vocabulary of the judge, typed: what each call means is in docs/run-directory.md.
   void run_started(Duration time);

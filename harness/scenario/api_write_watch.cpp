@@ -1,6 +1,6 @@
 #include "harness/scenario/api_write_watch.hpp"
 
-#include "harness/check/api_writes.hpp"
+#include "harness/suites/core/events.hpp"
 
 namespace skidpad::scenario {
 
@@ -10,7 +10,7 @@ Task<void> watch_api_writes(runtime::Runtime& runtime, const ClusterView& view, 
       history::MetricSample sample;
       sample.time = runtime.now() - start;
       sample.target = "api";
-      sample.metric = check::api_revision_metric;
+      sample.metric = suites::core::api_revision_metric;
       sample.value = static_cast<double>(revision);
       recorder.sample(sample);
     }

@@ -4,10 +4,11 @@
 #pragma once
 
 #include "harness/scenario/cluster_view.hpp"
+#include "harness/suites/core/events.hpp"
 
 namespace skidpad::scenario {
 
-/// A sample of check::api_revision_metric every `interval`, until stopped.
+/// A sample of suites::core::api_revision_metric every `interval`, until stopped.
 Task<void> watch_api_writes(runtime::Runtime& runtime, const ClusterView& view, history::Recorder& recorder, Instant start, Duration interval);
 
 }  // namespace skidpad::scenario

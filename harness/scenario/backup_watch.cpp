@@ -1,12 +1,11 @@
 #include "harness/scenario/backup_watch.hpp"
 
-#include "harness/check/calm.hpp"
-#include "harness/check/etcd_events.hpp"
 #include "harness/client/etcd/snapshot_check.hpp"
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/fault/backup_store.hpp"
 #include "harness/fault/etcd_operator_fault.hpp"
 #include "harness/scenario/api_news.hpp"
+#include "harness/suites/etcd_operator/events.hpp"
 
 namespace skidpad::scenario {
 
@@ -85,8 +84,8 @@ Task<void> BackupWatch::look_at(const Json& backup, client::ObjectStore* store) 
   }
   if (told == told_) co_return;
   told_ = told;
-  told[check::since_last_look] = (now() - last_look) / 1ms;
-  recorder_.event(now(), check::etcd_backups_event, cluster::managed_etcd_cluster, std::move(told));
+  told["since_last_look_ms"] = (now() - last_look) / 1ms;
+  recorder_.event(now(), suites::etcd_operator::Backups::kind, cluster::managed_etcd_cluster, std::move(told));
 }
 
 }  // namespace skidpad::scenario

@@ -1,9 +1,9 @@
 #include "harness/scenario/bootstrapper_drills.hpp"
 
-#include "harness/check/bootstrapper_drills.hpp"
 #include "harness/runtime/authority.hpp"
 #include "harness/scenario/one_failing_call.hpp"
 #include "harness/scenario/snapshot_store.hpp"
+#include "harness/suites/self_hosting/events.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -500,7 +500,7 @@ class Drills {
 
   void tell(const std::string& name, const char* wanted, const Ended& ended, const Words& names, const Words& wrong) {
     Json fields = {{"wanted", wanted}, {"exit_code", ended.exit_code}, {"said", ended.said}, {"names", names}, {"wrong", wrong}};
-    recorder_.event(runtime_.now() - start_, check::bootstrapper_drill_event, name, std::move(fields));
+    recorder_.event(runtime_.now() - start_, suites::self_hosting::BootstrapperDrill::kind, name, std::move(fields));
   }
 
   Task<Contents> read(std::string directory) {

@@ -1,8 +1,8 @@
 #include "harness/scenario/certificate_watch.hpp"
 
-#include "harness/check/certificates.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/runtime/shown_certificate.hpp"
+#include "harness/suites/self_hosting/events.hpp"
 
 namespace skidpad::scenario {
 
@@ -56,7 +56,7 @@ runtime::Task<void> watch_certificates(runtime::Runtime& runtime, const cluster:
       Json seen = co_await shake_hands(runtime, options, run_began);
       if (const auto before = told.find(server); before != told.end() && before->second == seen) continue;
       told[server] = seen;
-      recorder.event(runtime.now() - start, check::certificate_event, server, std::move(seen));
+      recorder.event(runtime.now() - start, suites::self_hosting::CertificateShown::kind, server, std::move(seen));
     }
     co_await runtime.sleep_until(std::max(next, runtime.now()));
   }

@@ -1,9 +1,8 @@
 #include "harness/scenario/checkpoint_watch.hpp"
 
-#include "harness/check/checkpoints.hpp"
-#include "harness/check/control_plane.hpp"
 #include "harness/scenario/api_news.hpp"
 #include "harness/scenario/checkpoint_files.hpp"
+#include "harness/suites/self_hosting/events.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -29,7 +28,7 @@ std::map<std::string, Parent> parents_in(const client::ObjectList& pods) {
     if (client::is_pod_finished(*pod)) continue;  // it is as good as gone
     const std::string node = runtime::text_at(*pod, {"spec", "nodeName"});
     const bool ready = client::is_pod_ready(*pod);
-    if (ready && check::is_checkpointer(client::key_of(*pod))) guarded.insert(node);
+    if (ready && suites::self_hosting::is_checkpointer(client::key_of(*pod))) guarded.insert(node);
     // A kubelet says when it took notice of a pod.
     const bool begun = !runtime::text_at(*pod, {"status", "startTime"}).empty();
     const std::string program = runtime::text_at(client::labels_of(*pod), {"component"});
@@ -56,7 +55,7 @@ std::int64_t count_running(const std::string& program, const runtime::Result<std
   const auto count = [&](std::string_view name) {
     return std::count_if(processes.value().begin(), processes.value().end(), [&](const MachineProcess& process) {
       if (process.argv.empty() || process.state != "running" || runtime::file_name(process.argv.front()) != name) return false;
-      return std::find(process.argv.begin(), process.argv.end(), "--secure-port=" + std::string(check::temporary_port)) == process.argv.end();
+      return std::find(process.argv.begin(), process.argv.end(), "--secure-port=" + std::string(suites::self_hosting::temporary_port)) == process.argv.end();
     });
   };
   return !processes || program.empty() || count("checkpointer") == 0 ? -1 : count(program);
@@ -141,7 +140,7 @@ runtime::Task<void> watch_checkpoints(runtime::Runtime& runtime, client::Kubecon
         Json fields = {{"node", parent.node}, {"parent", parent.state}, {"copy", copy}, {"data", found.data}, {"flaws", found.flaws}, {"running", count_running(parent.program, processes)}};
         if (parent.is_ready_unguarded && parent.state == "there") fields["ready"] = true;
         if (parent.leaves && parent.state == "ready") fields["leaves"] = true;
-        if (std::exchange(told[pod], fields) != fields) recorder.event(runtime.now() - start, check::checkpoint_event, pod, std::move(fields));
+        if (std::exchange(told[pod], fields) != fields) recorder.event(runtime.now() - start, suites::self_hosting::Checkpoint::kind, pod, std::move(fields));
       }
     }
     known = std::move(now);

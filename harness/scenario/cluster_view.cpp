@@ -1,7 +1,9 @@
 #include "harness/scenario/cluster_view.hpp"
 
 #include "harness/cluster/own_controller.hpp"
+#include "harness/history/events.hpp"
 #include "harness/scenario/client_pod.hpp"
+#include "harness/scenario/etcd_health.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -35,6 +37,13 @@ std::string_view layer_of(const Json& pod, const std::string& workload_namespace
   if (component == "kube-scheduler" || component == "kube-controller-manager") return "controllers";
   const cluster::Addon* controller = cluster::find_addon(text_at(labels, {"app"}));
   return controller == nullptr ? "" : controller->layer;
+}
+
+/// /readyz lists all its checks, one a line, and marks those that failed with "[-]". Any other error is told as it is.
+std::string failed_checks_of(const std::string& error) {
+  std::string failed;
+  for (std::size_t at = error.find("[-]"); at != std::string::npos; at = error.find("[-]", at + 1)) failed += (failed.empty() ? "not ready: " : ", ") + error.substr(at + 3, error.find_first_of(":\n\\", at) - at - 3);
+  return failed.empty() ? error.substr(0, 200) : failed;
 }
 
 /// What its owner wants of a worker, as the node healer is told; "" for nothing.
@@ -169,7 +178,7 @@ void ClusterView::watch_events() {
     const std::string message = text_at(*event, {"message"});
     std::string source = text_at(*event, {"source", "component"});
     if (source.empty()) source = text_at(*event, {"reportingComponent"});
-    recorder_.kubernetes_event(now(), kind + "/" + name, reason, message, source);
+    recorder_.event(now(), kind + "/" + name, history::KubernetesEvent{.reason = reason, .message = message, .source = source, .warning = text_at(*event, {"type"}) == "Warning"});
     if (source != "node-healer") return;
     // The healer's own account of what it does, by node.
     if (reason == "RemediationStarted" || reason == "RemediationFinished" || reason == "RemediationFailed") is_replacing_ = reason == "RemediationStarted";
@@ -195,27 +204,28 @@ Task<void> ClusterView::run() {
 Task<void> ClusterView::wait_until_synced() { return informers_.wait_until_synced(); }
 
 Task<void> ClusterView::poll_etcd() {
-  std::optional<std::size_t> told;
+  std::vector<std::pair<std::string, std::unique_ptr<client::EtcdClient>>> members;
+  for (const cluster::NodePlan* node : assets_.plan.etcd_nodes()) {
+    client::EtcdClientOptions options = etcd_client_.options();
+    options.endpoints = {runtime::Endpoint{node->address, etcd_port}};
+    members.emplace_back(node->name, std::make_unique<client::EtcdClient>(runtime_, std::move(options)));
+  }
+  std::optional<std::map<std::string, std::string>> told;
   std::set<std::string> placed;
   for (;;) {
-    std::size_t healthy = 0;
+    history::Level level{.wanted = static_cast<std::int64_t>(etcd_.wanted)};
     std::optional<std::string> leader;
-    for (const cluster::NodePlan* node : assets_.plan.etcd_nodes()) {
-      runtime::Endpoint endpoint{node->address, etcd_port};
-      auto status = co_await etcd_client_.status(std::move(endpoint));
-      if (!status || status.value().leader == client::MemberId{}) continue;
-      ++healthy;
+    for (const auto& [node, member] : members) {
+      const MemberHealth health = co_await ask_health(*member);
+      if (health.trouble.empty()) ++level.healthy;
+      else level.unhealthy[node] = health.trouble;
       // Which node holds which member decides later whether a fault explains a lost quorum; pods need not tell.
-      if (placed.insert(node->name).second) {
-        recorder_.event(now(), history::event_kind::object, "EtcdMember/" + client::to_text(status.value().header.member_id),
-                        {{"change", "added"}, {"layer", "etcd"}, {"node", node->name}});
-      }
-      if (status.value().leader == status.value().header.member_id) leader = node->name;
+      if (health.id && placed.insert(node).second) recorder_.event(now(), "EtcdMember/" + client::to_text(*health.id), history::ObjectSeen{.change = "added", .layer = "etcd", .node = node});
+      if (health.leads) leader = node;
     }
-    etcd_.healthy = healthy;
+    etcd_.healthy = static_cast<std::size_t>(level.healthy);
     etcd_leader_ = leader;
-    if (told != healthy) recorder_.level(now(), "etcd", static_cast<std::int64_t>(healthy), static_cast<std::int64_t>(etcd_.wanted));
-    told = healthy;
+    if (std::exchange(told, level.unhealthy) != level.unhealthy) recorder_.event(now(), "etcd", std::move(level));
     co_await runtime_.sleep_for(options_.poll_interval);
   }
 }
@@ -234,15 +244,18 @@ Task<void> ClusterView::poll_api_servers() {
   std::set<const client::KubernetesClient*> silent;
   for (;;) {
     std::size_t healthy = 0;
-    for (const auto& server : servers) {
+    std::map<std::string, std::string> unhealthy;
+    for (std::size_t index = 0; index < servers.size(); ++index) {
+      const auto& server = servers[index];
       auto answer = co_await server->raw("GET", "/readyz");
       if (answer) ++healthy;
+      else unhealthy[assets_.admin.servers[index]] = failed_checks_of(answer.error().message);
       // Watches to a machine without power would wait in silence until the kernel gives their connection up.
       if (answer) silent.erase(server.get());
       else if (answer.error().code == runtime::ErrorCode::timeout && silent.insert(server.get()).second) admin_.reconnect();
     }
     api_servers_.healthy = healthy;
-    if (told != healthy) recorder_.level(now(), "api", static_cast<std::int64_t>(healthy), static_cast<std::int64_t>(api_servers_.wanted));
+    if (told != healthy) recorder_.event(now(), "api", history::Level{.healthy = static_cast<std::int64_t>(healthy), .wanted = static_cast<std::int64_t>(api_servers_.wanted), .unhealthy = std::move(unhealthy)});
     told = healthy;
     co_await runtime_.sleep_for(options_.poll_interval);
   }
@@ -396,6 +409,7 @@ std::vector<workload::ScrapeTarget> ClusterView::scrape_targets() const {
     if (controller == nullptr || controller->metrics_port == 0 || !client::is_pod_ready(*pod)) continue;
     workload::ScrapeTarget target;
     target.job = controller->program;
+    target.pod = client::name_of(*pod);
     target.at = runtime::Endpoint{text_at(*pod, {"status", "podIP"}), controller->metrics_port};
     targets.push_back(std::move(target));
   }

@@ -449,8 +449,9 @@ Found check_floor(const Scenario& it) {
   constexpr std::string_view why = "counts in the floor, but no timer bounds the recovery from these faults; expected a duration or other timers";
   for (const auto& [name, span] : spans)
     if (*span && (*span)->uses(Timer::floor)) return problem("expect." + std::string(name), std::string(why));
-  for (const auto& [probe, span] : it.expect.downtime_max)
-    if (span.uses(Timer::floor)) return problem("expect.downtime_max." + probe, std::string(why));
+  for (const auto& [key, limits] : it.expect.probe_limits())
+    for (const auto& [probe, span] : *limits)
+      if (span.uses(Timer::floor)) return problem("expect." + key + "." + probe, std::string(why));
   if (it.deadline.uses(Timer::floor)) return problem("deadline", std::string(why));
   return std::nullopt;
 }
@@ -476,16 +477,18 @@ Found check_expect(const Scenario& it, const Longer& longer) {
   if (it.expect.recovered_within && longer(*it.expect.recovered_within, it.deadline))
     return problem("expect.recovered_within", "lies beyond the deadline; expected at most " + to_text(it.deadline));
   if (auto found = check_floor(it)) return found;
-  for (const auto& [probe, span] : it.expect.downtime_max) {
-    const std::string path = "expect.downtime_max." + probe;
-    std::vector<std::string_view> known;
-    for (const Probe& candidate : it.probes) known.push_back(candidate.name);
-    if (std::find(known.begin(), known.end(), probe) == known.end()) {
-      const auto near = nearest(probe, known);
-      return problem(path, "is no probe" + (near.empty() ? std::string() : ", did you mean " + in_quotes(near) + "?") +
-                               "; expected the `name` of one of the probes");
+  for (const auto& [key, limits] : it.expect.probe_limits()) {
+    for (const auto& [probe, span] : *limits) {
+      const std::string path = "expect." + key + "." + probe;
+      std::vector<std::string_view> known;
+      for (const Probe& candidate : it.probes) known.push_back(candidate.name);
+      if (std::find(known.begin(), known.end(), probe) == known.end()) {
+        const auto near = nearest(probe, known);
+        return problem(path, "is no probe" + (near.empty() ? std::string() : ", did you mean " + in_quotes(near) + "?") +
+                                 "; expected the `name` of one of the probes");
+      }
+      if (longer(span, it.deadline)) return problem(path, "lies beyond the deadline; expected at most " + to_text(it.deadline));
     }
-    if (longer(span, it.deadline)) return problem(path, "lies beyond the deadline; expected at most " + to_text(it.deadline));
   }
   const auto healer = it.controllers.node_healer();
   if (it.expect.nodes_replaced.value_or(0) > 0 && !(healer && healer->acts) && !it.controllers.runs(cluster::own_controller_word))

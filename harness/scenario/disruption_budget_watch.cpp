@@ -1,8 +1,8 @@
 #include "harness/scenario/disruption_budget_watch.hpp"
 
-#include "harness/check/disruption_budget.hpp"
 #include "harness/client/kubernetes/informer.hpp"
 #include "harness/client/kubernetes/selector.hpp"
+#include "harness/suites/core/events.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -90,7 +90,7 @@ class BudgetWatch {
     }
     const bool tells = fields.size() > facts || now.demanded != before.demanded;
     before = std::move(now);
-    if (tells) recorder_.event(runtime_.now() - start_, check::disruption_budget_event, key, std::move(fields));
+    if (tells) recorder_.event(runtime_.now() - start_, suites::core::BudgetSeen::kind, key, std::move(fields));
   }
 
   runtime::Runtime& runtime_;

@@ -2,8 +2,8 @@
 
 #include <set>
 
-#include "harness/check/lost_nodes.hpp"
 #include "harness/client/kubernetes/informer.hpp"
+#include "harness/suites/core/events.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -35,7 +35,7 @@ runtime::Task<void> watch_endpoints(client::KubernetesClient& api, history::Reco
     for (const auto& [name, of_slice] : services[service]) all.insert(of_slice.begin(), of_slice.end());
     if (told.contains(service) && told[service] == all) return;
     told[service] = all;
-    recorder.event(api.runtime().now() - start, check::endpoints_event, "Service/" + namespace_name + "/" + service, {{"nodes", all}});
+    recorder.event(api.runtime().now() - start, suites::core::EndpointsSeen::kind, "Service/" + namespace_name + "/" + service, {{"nodes", all}});
   };
   client::InformerHandler handler;
   handler.added = [tell](const client::ObjectPointer& slice) { tell(slice, ready_nodes(*slice)); };

@@ -1,8 +1,8 @@
 #include "harness/scenario/etcd_data_look.hpp"
 
-#include <algorithm>
+#include "harness/suites/core/events.hpp"
 
-#include "harness/check/etcd_data.hpp"
+#include <algorithm>
 
 namespace skidpad::scenario {
 namespace {
@@ -96,7 +96,7 @@ Task<void> look_at_etcd_data(runtime::Runtime& runtime, client::EtcdClientOption
     if (all_agree(told)) break;
     co_await runtime.sleep_for(between_data_looks);
   }
-  recorder.event(runtime.now() - start, check::etcd_data_event, std::move(subject), std::move(told));
+  recorder.event(runtime.now() - start, suites::core::EtcdData::kind, std::move(subject), std::move(told));
 }
 
 }  // namespace skidpad::scenario

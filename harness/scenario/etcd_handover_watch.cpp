@@ -1,7 +1,7 @@
 #include "harness/scenario/etcd_handover_watch.hpp"
 
-#include "harness/check/etcd_handover.hpp"
 #include "harness/cluster/self_hosted.hpp"
+#include "harness/suites/self_hosting/events.hpp"
 #include "harness/workload/etcd_registers.hpp"
 
 namespace skidpad::scenario {
@@ -27,7 +27,7 @@ client::EtcdClientOptions all_members(const cluster::ClusterAssets& assets) {
 
 workload::RegisterTrafficOptions one_writer() {
   workload::RegisterTrafficOptions options;
-  options.workload = check::etcd_handover_workload;
+  options.workload = suites::self_hosting::EtcdHandover::workload;
   options.keys = 4;
   options.every = look_interval;
   return options;
@@ -66,7 +66,7 @@ runtime::Task<void> EtcdHandoverWatch::watch_members() {
       const client::MemberId before = std::exchange(first, client::MemberId{});
       for (const client::Member& member : list.value().members) {
         members.push_back({{"name", member.name}, {"voter", !member.is_learner}, {"started", !member.name.empty()}});
-        if (member.name == check::first_etcd_member) first = member.id;
+        if (member.name == suites::self_hosting::EtcdHandover::first_member) first = member.id;
       }
       Json fields = {{"members", members}};
       if (before != client::MemberId{} && first != before) {
@@ -74,7 +74,7 @@ runtime::Task<void> EtcdHandoverWatch::watch_members() {
         const auto status = co_await client_.status(std::move(successor));
         fields["led_by_first"] = status && status.value().leader == before;
       }
-      if (members != told) recorder_.event(runtime_.now() - start_, check::etcd_handover_event, "etcd", std::move(fields));
+      if (members != told) recorder_.event(runtime_.now() - start_, suites::self_hosting::EtcdHandover::kind, "etcd", std::move(fields));
       told = std::move(members);
     }
     co_await runtime_.sleep_for(look_interval);

@@ -1,9 +1,8 @@
 #include "harness/scenario/etcd_member_lists_look.hpp"
 
-#include <algorithm>
+#include "harness/suites/core/events.hpp"
 
-#include "harness/check/etcd_data.hpp"
-#include "harness/check/etcd_member_lists.hpp"
+#include <algorithm>
 
 namespace skidpad::scenario {
 namespace {
@@ -53,7 +52,7 @@ Task<void> look_at_etcd_member_lists(runtime::Runtime& runtime, client::EtcdClie
     if (right) break;
     co_await runtime.sleep_for(between_looks);
   }
-  recorder.event(runtime.now() - start, check::etcd_member_lists_event, std::string(check::own_etcd_subject), {{"members", wanted}, {"lists", std::move(lists)}});
+  recorder.event(runtime.now() - start, suites::core::EtcdMemberLists::kind, std::string(suites::core::own_etcd_subject), {{"members", wanted}, {"lists", std::move(lists)}});
 }
 
 }  // namespace skidpad::scenario

@@ -2,16 +2,17 @@
 
 #include <list>
 
-#include "harness/check/calm.hpp"
-#include "harness/check/control_plane.hpp"
+#include "harness/check/patience.hpp"
 #include "harness/cluster/self_hosted.hpp"
+#include "harness/history/etcd_events.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/control_plane_watch.hpp"
 #include "harness/scenario/prepare_fault.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/fault/asking_again.hpp"
-#include "harness/check/added_etcd.hpp"
-#include "harness/check/bystanders.hpp"
+#include "harness/suites/core/events.hpp"
+#include "harness/suites/etcd_operator/events.hpp"
+#include "harness/suites/self_hosting/events.hpp"
 
 namespace skidpad::scenario {
 
@@ -194,7 +195,7 @@ Task<void> FaultSchedule::look_at_restored_etcd() {
   auto now_there = co_await run_.view->etcd_client().range(client::RangeRequest::one(then.key));
   auto there_then = co_await run_.view->etcd_client().range(std::move(then));
   if (!now_there || (!there_then && there_then.error().code != runtime::ErrorCode::gone)) co_return;
-  run_.recorder.event(run_.now(), check::etcd_restored_event, "cluster", {{"same_cluster", now_there.value().header.cluster_id == lost_etcd_->cluster_id}, {"compacted", !there_then}});
+  run_.recorder.event(run_.now(), history::EtcdRestored::kind, "cluster", {{"same_cluster", now_there.value().header.cluster_id == lost_etcd_->cluster_id}, {"compacted", !there_then}});
 }
 
 /// Whether the creation has come so far, by the API servers that run.
@@ -208,7 +209,7 @@ Task<bool> FaultSchedule::has_reached(Creation step) {
   for (const cluster::NodePlan* node : run_.assets.plan.control_plane_nodes()) {
     const Json seen = co_await api_server_ports(run_.driver.machines(), node->name);
     const Json& ports = seen["ports"];
-    temporary = temporary || ports.contains(std::string(check::temporary_port));
+    temporary = temporary || ports.contains(std::string(suites::self_hosting::temporary_port));
     own = own || ports.contains(std::to_string(run_.assets.plan.apiserver_port));
   }
   co_return temporary && (own || step == Creation::bootstrap);
@@ -287,7 +288,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   interval.process = wanted.process.value_or("");
   interval.layer = wanted.layer();
   interval.effects = wanted.effects();
-  if (check::skips_time(interval)) targets.value().clear();  // it excuses nothing that happens to a node
+  if (wanted.skips_time()) targets.value().clear();  // it excuses nothing that happens to a node
   for (const fault::TargetMachine& target : targets.value()) {
     interval.targets.push_back(target.name);
     earlier_[id].push_back(target.name);
@@ -402,7 +403,7 @@ Task<StoredSnapshot> FaultSchedule::store_snapshot(std::string id) {
 Task<void> FaultSchedule::hand_out(const StoredSnapshot& snapshot) {
   const std::int64_t lost = std::max(snapshot.revision, run_.workload->revision_max());
   lost_etcd_ = {snapshot.cluster_id, lost};
-  run_.recorder.event(run_.now(), check::etcd_recovery_event, "cluster", {{"id", "snapshot"}, {"store", "api"}, {"fromBackup", true}, {"restoredRevision", snapshot.revision}, {"raisedTo", lost}});
+  run_.recorder.event(run_.now(), history::EtcdRecovery::kind, "cluster", {{"id", "snapshot"}, {"store", "api"}, {"fromBackup", true}, {"restoredRevision", snapshot.revision}, {"raisedTo", lost}});
   for (const cluster::MachineSpec& machine : run_.assets.snapshot_machines) {
     client::machines::MachineFile file{cluster::snapshot_path, snapshot.bytes, 0600};
     auto laid = co_await run_.driver.machines().write_file(machine.name, std::move(file));
@@ -442,9 +443,9 @@ void FaultSchedule::record_healing(const std::string& id, const fault::Fault& fa
   if (const auto harms = fault.harm_to_bystanders(); harms && healed) {
     Json harmed = Json::array();
     for (const fault::Harm& harm : *harms) harmed.push_back({{"machine", harm.machine}, {"what", harm.what}});
-    run_.recorder.event(run_.now(), check::bystanders_event, id, {{"harmed", std::move(harmed)}});
+    run_.recorder.event(run_.now(), suites::core::Bystanders::kind, id, {{"harmed", std::move(harmed)}});
   }
-  if (Json outcome = fault.outcome(); healed && !outcome.is_null()) run_.recorder.event(run_.now(), check::outcome_event, id, std::move(outcome));
+  if (Json outcome = fault.outcome(); healed && !outcome.is_null()) run_.recorder.event(run_.now(), suites::etcd_operator::Outcome::kind, id, std::move(outcome));
   if (const std::string why = fault.nothing_to_heal(); healed && !why.empty()) {
     run_.recorder.event(run_.now(), history::event_kind::note, id, {{"text", why}});
     run_.observer.note("fault " + id + ": " + why);

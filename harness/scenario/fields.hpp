@@ -199,9 +199,10 @@ void describe(Visitor& visit, Expect& it) {
   visit.field(Field{"acted_within", Need::optional, "it has begun to do it"}, it.acted_within, with_floor);
   visit.field(Field{"converged_within", Need::optional, "the workload is whole again"}, it.converged_within, with_floor);
   visit.field(Field{"redundancy_within", Need::optional, "the cluster can lose as much as before"}, it.redundancy_within, with_floor);
-  visit.field(Field{"recovered_within", Need::optional, "the steady state is regained"}, it.recovered_within, with_floor);
-  visit.field(Field{"downtime_max", Need::optional, "for each probe, the longest time without a good answer"}, it.downtime_max,
+  visit.field(Field{"recovered_within", Need::optional, "the steady state, every layer and every probe are back"}, it.recovered_within, with_floor);
+  visit.field(Field{"downtime_max", Need::optional, "for each probe, all its gaps added up: the times in which it failed, or waited more than a second for its answer"}, it.downtime_max,
               MapRule<SpanRule>{name_rule(), SpanRule{.floor_allowed = true, .zero_allowed = true}});
+  visit.field(Field{"gap_max", Need::optional, "for each probe, the longest single gap"}, it.gap_max, MapRule<SpanRule>{name_rule(), SpanRule{.floor_allowed = true, .zero_allowed = true}});
   visit.field(Field{"nodes_replaced", Need::optional, "exact number of nodes that are replaced by new machines"}, it.nodes_replaced, CountRule{0, 500});
   visit.field(Field{"end", Need::optional, "facts that hold at the end; exploration takes them from the run without a mishap"}, it.end, ListRule<TextRule>{fact_rule(), 0, 1000, true});
   visit.field(Field{"guarantees", Need::optional, "that must hold throughout"}, it.guarantees, ListRule<ChoiceRule>{guarantee_rule(), 0, 50, true});

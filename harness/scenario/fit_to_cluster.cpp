@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "harness/check/guarantee_type.hpp"
-#include "harness/check/run_end.hpp"
 #include "harness/cluster/own_controller.hpp"
 #include "harness/fault/processes.hpp"
 #include "harness/runtime/joined.hpp"
@@ -11,6 +10,7 @@
 #include "harness/scenario/lost_workers.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/workload_objects.hpp"
+#include "harness/suites/core/judges.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -94,7 +94,7 @@ bool spare_lone_worker(Scenario& scenario, Fit& fit) {
   if (!loses_node || std::find(roles.begin(), roles.end(), Role::worker) == roles.end()) return false;
   const std::size_t before = fit.left_out.size();
   for (const Probe& probe : scenario.probes) {
-    if (probe.service && scenario.expect.downtime_max.erase(probe.name) > 0) fit.left_out.push_back("how long " + probe.name + " is away: the cluster has no other worker for its pods");
+    if (probe.service && scenario.expect.downtime_max.erase(probe.name) + scenario.expect.gap_max.erase(probe.name) > 0) fit.left_out.push_back("how long " + probe.name + " is away: the cluster has no other worker for its pods");
   }
   return fit.left_out.size() > before;
 }
@@ -102,7 +102,7 @@ bool spare_lone_worker(Scenario& scenario, Fit& fit) {
 /// But for what every run ends with.
 bool asks_for_nothing(const Scenario& scenario) {
   Expect rest = scenario.expect;
-  std::erase(rest.guarantees, check::guarantee::nothing_left_behind.name);
+  std::erase(rest.guarantees, suites::core::guarantee::nothing_left_behind.name);
   return rest == Expect{};
 }
 

@@ -1,20 +1,5 @@
 #include "harness/scenario/guarantee_watches.hpp"
 
-#include "harness/check/bootstrapper_drills.hpp"
-#include "harness/check/certificates.hpp"
-#include "harness/check/checkpoints.hpp"
-#include "harness/check/control_plane.hpp"
-#include "harness/check/disruption_budget.hpp"
-#include "harness/check/etcd_data.hpp"
-#include "harness/check/etcd_handover.hpp"
-#include "harness/check/etcd_member_lists.hpp"
-#include "harness/check/inventory.hpp"
-#include "harness/check/lost_nodes.hpp"
-#include "harness/check/machines.hpp"
-#include "harness/check/release_events.hpp"
-#include "harness/check/secret_files.hpp"
-#include "harness/check/unknown_pods.hpp"
-#include "harness/check/workload_spread.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/cluster/manifests.hpp"
@@ -30,6 +15,13 @@
 #include "harness/scenario/machine_requests_look.hpp"
 #include "harness/scenario/node_pods_look.hpp"
 #include "harness/scenario/pivot_watch.hpp"
+#include "harness/suites/core/events.hpp"
+#include "harness/suites/core/judges.hpp"
+#include "harness/suites/node_healing/events.hpp"
+#include "harness/suites/node_healing/judges.hpp"
+#include "harness/suites/self_hosting/events.hpp"
+#include "harness/suites/self_hosting/judges.hpp"
+#include "harness/suites/upgrades/events.hpp"
 
 namespace skidpad::scenario {
 
@@ -41,23 +33,23 @@ void GuaranteeWatches::begin_before_creation() {
   const auto watch = [&](std::string_view event, NodeLook look) {
     run_.tasks.spawn(std::string(event), watch_control_plane(run_.runtime, machines, run_.assets.plan, run_.recorder, run_.start, look_every, event, look));
   };
-  if (run_.plan.cluster.self_hosted) watch(check::open_secrets_event, open_secrets);
+  if (run_.plan.cluster.self_hosted) watch(suites::self_hosting::OpenSecrets::kind, open_secrets);
   if (run_.plan.cluster.self_hosted) run_.tasks.spawn("pivot_watch", watch_pivot(run_.runtime, machines, run_.assets, run_.recorder, run_.start, 500ms));
-  if (run_.asks_for(check::guarantee::no_double_control_plane)) watch(check::api_servers_event, api_server_ports);
-  if (run_.asks_for(check::guarantee::etcd_handed_over)) {
+  if (run_.asks_for(suites::self_hosting::guarantee::no_double_control_plane)) watch(suites::self_hosting::ApiServers::kind, api_server_ports);
+  if (run_.asks_for(suites::self_hosting::guarantee::etcd_handed_over)) {
     etcd_handover_ = std::make_unique<EtcdHandoverWatch>(run_.runtime, run_.assets, run_.recorder, run_.start, run_.random.split("etcd_handover"), run_.background);
     etcd_handover_->begin();
   }
 }
 
 void GuaranteeWatches::begin_in_steady_state() {
-  if (run_.asks_for(check::guarantee::checkpoints_follow)) {
+  if (run_.asks_for(suites::self_hosting::guarantee::checkpoints_follow)) {
     const Duration look_every = std::max<Duration>(history::checkpoint_poll(run_.plan.timers) / 5, 200ms);
     run_.tasks.spawn("checkpoint_watch", watch_checkpoints(run_.runtime, run_.assets.admin, *run_.view, run_.driver.machines(), run_.assets.plan, run_.recorder, run_.start, look_every));
   }
-  if (run_.asks_for(check::guarantee::disruption_budget_kept)) run_.tasks.spawn("disruption_budget_watch", watch_disruption_budgets(*run_.admin, run_.recorder, run_.start, run_.plan.workload_namespace));
-  if (run_.asks_for(check::guarantee::lost_nodes_serve_nothing)) run_.tasks.spawn("endpoint_watch", watch_endpoints(*run_.admin, run_.recorder, run_.start, run_.plan.workload_namespace));
-  if (run_.asks_for(check::guarantee::certificates_renewed)) run_.tasks.spawn("certificate_watch", watch_certificates(run_.runtime, run_.assets, run_.recorder, run_.start));
+  if (run_.asks_for(suites::core::guarantee::disruption_budget_kept)) run_.tasks.spawn("disruption_budget_watch", watch_disruption_budgets(*run_.admin, run_.recorder, run_.start, run_.plan.workload_namespace));
+  if (run_.asks_for(suites::core::guarantee::lost_nodes_serve_nothing)) run_.tasks.spawn("endpoint_watch", watch_endpoints(*run_.admin, run_.recorder, run_.start, run_.plan.workload_namespace));
+  if (run_.asks_for(suites::self_hosting::guarantee::certificates_renewed)) run_.tasks.spawn("certificate_watch", watch_certificates(run_.runtime, run_.assets, run_.recorder, run_.start));
 }
 
 Task<void> GuaranteeWatches::take_inventory(std::string when) {
@@ -77,7 +69,7 @@ Task<void> GuaranteeWatches::take_inventory(std::string when) {
     auto copies = co_await running_copies(*run_.admin, run_.driver.machines(), checkpointed_);
     if (inventory && copies) {
       inventory.value()["copies"] = std::move(copies.value());
-      run_.recorder.event(run_.now(), check::inventory_event, when, std::move(inventory.value()));
+      run_.recorder.event(run_.now(), suites::core::Inventory::kind, when, std::move(inventory.value()));
       co_return;
     }
     co_await run_.runtime.sleep_for(500ms);
@@ -94,10 +86,10 @@ Task<void> GuaranteeWatches::audit() {
   co_await await_end_of_copies();
   co_await await_even_workload();
   co_await take_inventory("after");
-  if (run_.asks_for(check::guarantee::bootstrapper_exact)) {
+  if (run_.asks_for(suites::self_hosting::guarantee::bootstrapper_exact)) {
     co_await drill_bootstrapper(*run_.admin, run_.view->etcd_client(), run_.driver.machines(), run_.assets, cluster::image_of(run_.plan.cluster, "skidpad-bootstrap"), run_.plan.cluster.etcdctl, run_.driver.simulated_world(), run_.recorder, run_.start);
   }
-  if (run_.asks_for(check::guarantee::no_unknown_pod_runs)) {
+  if (run_.asks_for(suites::core::guarantee::no_unknown_pod_runs)) {
     const Duration patience = 2 * run_.plan.timers.termination_grace_period + run_.plan.timers.node_monitor_grace_period;
     co_await look_at_node_pods(*run_.admin, run_.driver.machines(), run_.recorder, run_.start, run_.runtime.now() + patience);
   }
@@ -126,7 +118,7 @@ Task<void> GuaranteeWatches::await_end_of_copies() {
 
 /// Where the scheduler put a pod back, whoever spreads them has to wait before the next try.
 Task<void> GuaranteeWatches::await_even_workload() {
-  if (!run_.asks_for(check::guarantee::workload_spread)) co_return;
+  if (!run_.asks_for(suites::node_healing::guarantee::workload_spread)) co_return;
   const Duration look_every = run_.plan.timers.healer_poll_interval;
   const Instant due = run_.runtime.now() + history::spread_retry(run_.plan.timers) + 10 * look_every;
   while (!run_.view->is_workload_even() && run_.runtime.now() < due) co_await run_.runtime.sleep_for(look_every);
@@ -135,7 +127,7 @@ Task<void> GuaranteeWatches::await_even_workload() {
 Task<void> GuaranteeWatches::compare_etcd_data() {
   std::vector<EtcdMemberPlace> own, managed;
   for (const cluster::NodePlan* node : run_.assets.plan.etcd_nodes()) own.push_back({node->name, {node->address, 2379}});
-  if (!own.empty() && run_.asks_for(check::guarantee::etcd_members_listed)) {
+  if (!own.empty() && run_.asks_for(suites::core::guarantee::etcd_members_listed)) {
     std::map<std::string, std::string> moved;
     for (const EtcdMemberPlace& member : own) {
       const auto machine = co_await run_.driver.machines().get(member.node);
@@ -143,7 +135,7 @@ Task<void> GuaranteeWatches::compare_etcd_data() {
     }
     co_await look_at_etcd_member_lists(run_.runtime, run_.view->etcd_client().options(), own, std::move(moved), run_.recorder, run_.start);
   }
-  if (!own.empty()) co_await look_at_etcd_data(run_.runtime, run_.view->etcd_client().options(), std::move(own), run_.recorder, run_.start, std::string(check::own_etcd_subject));
+  if (!own.empty()) co_await look_at_etcd_data(run_.runtime, run_.view->etcd_client().options(), std::move(own), run_.recorder, run_.start, std::string(suites::core::own_etcd_subject));
   if (!run_.managed_etcd) co_return;
   for (const std::string& node : run_.managed_etcd->nodes()) {
     if (std::string address = run_.view->node_address(node); !address.empty()) managed.push_back({node, {std::move(address), 2379}});
@@ -164,7 +156,7 @@ Task<void> GuaranteeWatches::look_at_upgrade_backups() {
     const auto status = co_await run_.view->etcd_client().status(std::move(member));
     if (status) fields["etcd"][node->name] = status.value().version;
   }
-  run_.recorder.event(run_.now(), check::upgrade_backups_event, "after", std::move(fields));
+  run_.recorder.event(run_.now(), suites::upgrades::UpgradeBackups::kind, "after", std::move(fields));
 }
 
 Task<void> GuaranteeWatches::look_at_machines() {
@@ -188,7 +180,7 @@ Task<void> GuaranteeWatches::look_at_machines() {
   } else {
     fields["error"] = listed.error().message;
   }
-  run_.recorder.event(run_.now(), check::machines_event, "after", std::move(fields));
+  run_.recorder.event(run_.now(), suites::node_healing::Machines::kind, "after", std::move(fields));
 }
 
 }  // namespace skidpad::scenario

@@ -3,11 +3,12 @@
 /// Promise: each only reads the cluster, but for the writes of the etcd handover and the bootstrapper's drills after everything else.
 #pragma once
 
-#include "harness/check/inventory.hpp"
 #include "harness/scenario/etcd_handover_watch.hpp"
 #include "harness/scenario/object_inventory.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/scenario/traces_look.hpp"
+#include "harness/suites/core/judges.hpp"
+#include "harness/suites/self_hosting/judges.hpp"
 
 namespace skidpad::scenario {
 
@@ -26,7 +27,7 @@ class GuaranteeWatches {
   Task<void> audit();
 
  private:
-  bool asks_for_inventory() const { return run_.asks_for(check::guarantee::objects_preserved) || run_.asks_for(check::guarantee::checkpoints_settled); }
+  bool asks_for_inventory() const { return run_.asks_for(suites::core::guarantee::objects_preserved) || run_.asks_for(suites::self_hosting::guarantee::checkpoints_settled); }
   Task<void> await_end_of_copies();
   Task<void> await_even_workload();
   Task<void> look_at_upgrade_backups();

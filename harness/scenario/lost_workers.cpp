@@ -29,7 +29,7 @@ std::string do_without_lost_workers(Scenario& scenario, Fit& fit) {
   }
   lost = std::min(lost, scenario.blast_radius.nodes);
   if (lost == 0) return "";
-  const bool asks_about_users = !scenario.workload.deployments.empty() && !scenario.expect.downtime_max.empty();
+  const bool asks_about_users = !scenario.workload.deployments.empty() && (!scenario.expect.downtime_max.empty() || !scenario.expect.gap_max.empty());
   if (!hits_workers_alone(scenario) || !asks_about_users) return "the scenario's node stays without power, and nothing in this cluster is known to replace it";
   if (lost >= scenario.topology.workers) return "the scenario is about the pods of lost workers, and the cluster has no other worker for them";
   fit.nodes_given_up = lost;

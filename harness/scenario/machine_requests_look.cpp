@@ -1,7 +1,7 @@
 #include "harness/scenario/machine_requests_look.hpp"
 
-#include "harness/check/machine_requests.hpp"
 #include "harness/fault/provider_fault.hpp"
+#include "harness/suites/core/events.hpp"
 
 namespace skidpad::scenario {
 
@@ -37,7 +37,7 @@ runtime::Task<void> look_at_machine_requests(runtime::Runtime& runtime, client::
     }
     fields["exchanges"].push_back(std::move(exchange));
   }
-  recorder.event(runtime.now() - start, check::machine_requests_event, "after", std::move(fields));
+  recorder.event(runtime.now() - start, suites::core::MachineRequests::kind, "after", std::move(fields));
 }
 
 }  // namespace skidpad::scenario

@@ -3,8 +3,10 @@
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/fault/etcd_operator_fault.hpp"
 #include "harness/fault/member_certificates.hpp"
+#include "harness/history/etcd_events.hpp"
 #include "harness/history/etcd_patience.hpp"
 #include "harness/scenario/api_news.hpp"
+#include "harness/suites/etcd_operator/events.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -209,7 +211,7 @@ Task<bool> ManagedEtcd::look() {
 
 void ManagedEtcd::tell_members(Json told) {
   if (!runtime::bool_at(told, {"serves"}) && runtime::bool_at(told_members_, {"serves"})) members_before_ = told_members_["members"];
-  if (told != told_members_) recorder_.event(now(), check::etcd_members_event, cluster_name, told);
+  if (told != told_members_) recorder_.event(now(), history::EtcdMembers::kind, cluster_name, told);
   told_members_ = std::move(told);
 }
 
@@ -239,7 +241,7 @@ void ManagedEtcd::note_joined(const client::MemberList& list) {
 void ManagedEtcd::note_revision(client::Revision newest_before, client::Revision seen) {
   if (seen < newest_before) {
     const Json fields = {{"from", newest_before}, {"to", seen}};
-    recorder_.event(now(), check::etcd_revision_back_event, cluster_name, fields);
+    recorder_.event(now(), history::EtcdRevisionBack::kind, cluster_name, fields);
     revision_newest_ = seen;
     return;
   }
@@ -263,7 +265,7 @@ Task<void> ManagedEtcd::watch() {
       if (batch) continue;
       if (batch.error().code == runtime::ErrorCode::gone) {
         const Json fields = {{"newest", watch.next_revision() - 1}, {"compacted", watch.compact_revision()}};
-        recorder_.event(now(), check::etcd_relist_event, cluster_name, fields);
+        recorder_.event(now(), history::EtcdRelist::kind, cluster_name, fields);
         next = watch.compact_revision();
       }
       break;
@@ -310,7 +312,7 @@ Task<bool> ManagedEtcd::look_at_objects() {
     if (done.is_object() && done != told_recovery_) {
       told_recovery_ = done;
       recovered_for_.insert(runtime::text_at(done, {"requestedBy"}));
-      recorder_.event(now(), check::etcd_recovery_event, cluster_name, told_recovery_);
+      recorder_.event(now(), history::EtcdRecovery::kind, cluster_name, told_recovery_);
       co_await look_at_old_data(told_recovery_);
     }
   }
@@ -319,11 +321,11 @@ Task<bool> ManagedEtcd::look_at_objects() {
     silent["available"] = false;
     silent["ready"] = 0;
     if (silent["phase"] == "Running") silent["phase"] = "";
-    if (silent != told_status_) recorder_.event(now(), check::etcd_status_event, cluster_name, silent);
+    if (silent != told_status_) recorder_.event(now(), suites::etcd_operator::ClusterStatus::kind, cluster_name, silent);
     told_status_ = std::move(silent);
   }
   if (!objects.is_null() && objects != told_objects_) {
-    recorder_.event(now(), check::etcd_pods_event, cluster_name, objects);
+    recorder_.event(now(), suites::etcd_operator::MemberPods::kind, cluster_name, objects);
     told_objects_ = objects;
   }
   const bool has_restores = co_await look_at_restores();
@@ -351,7 +353,7 @@ Task<void> ManagedEtcd::look_at_old_data(const Json& recovery) {
     }
     told["members"].push_back({{"name", name}, {"node", node}, {"kept", kept}});
   }
-  recorder_.event(now(), check::etcd_old_data_event, cluster_name, std::move(told));
+  recorder_.event(now(), suites::etcd_operator::OldData::kind, cluster_name, std::move(told));
 }
 
 /// What the operator says of it, which people and other controllers go by.
@@ -376,7 +378,7 @@ void ManagedEtcd::tell_status(const Json& object) {
                {"ready_members", runtime::list_at(object, {"status", "members", "ready"})}};
   if (runtime::find(object, {"status", "defragmentation"}).contains("silentUntil")) told["defragments"] = true;
   if (const auto failures = runtime::integer_at(object, {"status", "defragmentation", "failures"}); failures > 0) told["defragment_failures"] = failures;
-  if (told != told_status_) recorder_.event(now(), check::etcd_status_event, cluster_name, told);
+  if (told != told_status_) recorder_.event(now(), suites::etcd_operator::ClusterStatus::kind, cluster_name, told);
   told_status_ = std::move(told);
 }
 
@@ -398,7 +400,7 @@ Task<bool> ManagedEtcd::look_at_restores() {
     if (known != restore_phases_.end() && known->second == phase) continue;
     restore_phases_[uid] = phase;
     const Json fields = {{"uid", uid}, {"phase", phase}, {"cluster", cluster}, {"reason", runtime::text_at(*restore, {"status", "reason"})}, {"revision", revision}};
-    recorder_.event(now(), check::etcd_restore_event, name, fields);
+    recorder_.event(now(), suites::etcd_operator::RestoreStatus::kind, name, fields);
   }
   co_return true;
 }

@@ -3,7 +3,6 @@
 /// recorded, so that the judge need not believe the operator.
 #pragma once
 
-#include "harness/check/etcd_events.hpp"
 #include "harness/client/etcd/etcd_client.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/cluster/cluster_assets.hpp"

@@ -1,7 +1,7 @@
 #include "harness/scenario/mishap_schedule.hpp"
 
-#include "harness/check/calm.hpp"
 #include "harness/check/describe.hpp"
+#include "harness/check/patience.hpp"
 #include "harness/scenario/fault_schedule.hpp"
 #include "harness/scenario/words.hpp"
 
@@ -130,7 +130,7 @@ void MishapSchedule::begin(Planned& planned, SimProcess& process, const Controll
   planned.until = until;
   history::FaultInterval fault;
   fault.id = planned.id;
-  fault.kind = std::string(check::mishap_prefix) + std::string(to_word(how));
+  fault.kind = std::string(history::FaultInterval::mishap_prefix) + std::string(to_word(how));
   fault.process = call.process;
   fault.layer = fault::find_process(call.process)->layer;
   fault.effects = effects_of_mishap(how, call.callee);

@@ -1,9 +1,9 @@
 #include "harness/scenario/node_pods_look.hpp"
 
+#include "harness/suites/core/events.hpp"
+
 #include <algorithm>
 #include <set>
-
-#include "harness/check/unknown_pods.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -81,7 +81,7 @@ Task<void> look_at_node_pods(client::KubernetesClient& api, client::machines::Ma
       const Json& known = told.value()["known"];
       const bool all_known = std::all_of(told.value()["running"].begin(), told.value()["running"].end(), [&known](const Json& pod) { return std::find(known.begin(), known.end(), pod["uid"]) != known.end(); });
       if (all_known || last) {
-        recorder.event(runtime.now() - start, check::node_pods_event, "after", std::move(told.value()));
+        recorder.event(runtime.now() - start, suites::core::NodePods::kind, "after", std::move(told.value()));
         co_return;
       }
     }

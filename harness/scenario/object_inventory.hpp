@@ -5,6 +5,7 @@
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/client/machines/machine_provider_client.hpp"
+#include "harness/suites/core/events.hpp"
 
 namespace skidpad::scenario {
 
@@ -21,7 +22,7 @@ bool is_unsettled(const Json& pod, bool has_checkpoints);
 /// @return an array of "namespace/name", of a file "node:path"
 runtime::Task<runtime::Result<Json>> running_copies(client::KubernetesClient& api, client::machines::MachineProviderClient& machines, const CheckpointParents& before);
 
-/// @return {"objects": {"Kind/namespace/name": uid}}: fields of check::inventory_event, which also has "copies".
+/// @return {"objects": {"Kind/namespace/name": uid}}: fields of suites::core::Inventory::kind, which also has "copies".
 runtime::Task<runtime::Result<Json>> take_inventory(client::KubernetesClient& api);
 
 }  // namespace skidpad::scenario

@@ -6,10 +6,10 @@
 #include <sstream>
 
 #include "harness/check/guarantee_type.hpp"
-#include "harness/check/one_leader.hpp"
 #include "harness/cluster/own_controller.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
+#include "harness/suites/core/judges.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -89,7 +89,7 @@ void put_own_controller(Scenario& scenario, const Settings& own_controller) {
   controllers.emplace(cluster::own_controller_word, own_controller);
   aim_at_own(scenario);
   (void)drop_unjudgeable(scenario);
-  std::erase(scenario.expect.guarantees, check::guarantee::one_leader_acts.name);  // by metrics that only ours have
+  std::erase(scenario.expect.guarantees, suites::core::guarantee::one_leader_acts.name);  // by metrics that only ours have
 }
 
 }  // namespace skidpad::scenario

@@ -1,8 +1,7 @@
 #include "harness/scenario/pivot_watch.hpp"
 
-#include "harness/check/calm.hpp"
-#include "harness/check/pivot.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
+#include "harness/suites/self_hosting/events.hpp"
 
 namespace skidpad::scenario {
 
@@ -88,8 +87,8 @@ runtime::Task<void> watch_pivot(runtime::Runtime& runtime, client::machines::Mac
         const bool leaves = count == 0 && runtime::integer_at(told[node], {"temporary"}) > 0;
         if (leaves != leaving || told[node] == fields) continue;
         told[node] = fields;
-        if (leaves) fields[check::since_last_look] = (runtime.now() - last_look) / 1ms;
-        recorder.event(runtime.now() - start, check::pivot_event, node, std::move(fields));
+        if (leaves) fields["since_last_look_ms"] = (runtime.now() - last_look) / 1ms;
+        recorder.event(runtime.now() - start, suites::self_hosting::Pivot::kind, node, std::move(fields));
       }
     }
     co_await runtime.sleep_for(interval);

@@ -1,8 +1,8 @@
 #include "harness/scenario/placement_watch.hpp"
 
-#include "harness/check/placement.hpp"
 #include "harness/cluster/addon.hpp"
 #include "harness/scenario/client_pod.hpp"
+#include "harness/suites/core/events.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -87,11 +87,11 @@ void PlacementWatch::tell(const ObjectPointer& pod) {
   Json& told = told_[client::key_of(*pod)];
   if (told == fields) return;
   told = fields;
-  recorder_.event(runtime_.now() - start_, check::placement_event, client::key_of(*pod), std::move(fields));
+  recorder_.event(runtime_.now() - start_, suites::core::Placement::kind, client::key_of(*pod), std::move(fields));
 }
 
 void PlacementWatch::tell_gone(const ObjectPointer& pod) {
-  if (told_.erase(client::key_of(*pod)) > 0) recorder_.event(runtime_.now() - start_, check::placement_event, client::key_of(*pod), {{"gone", true}});
+  if (told_.erase(client::key_of(*pod)) > 0) recorder_.event(runtime_.now() - start_, suites::core::Placement::kind, client::key_of(*pod), {{"gone", true}});
 }
 
 }  // namespace skidpad::scenario

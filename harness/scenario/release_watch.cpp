@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "harness/check/release_events.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/history/proving_time.hpp"
+#include "harness/suites/upgrades/events.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -82,7 +82,7 @@ ReleaseWatch::ReleaseWatch(client::KubernetesClient& api, history::Recorder& rec
     if (release.contains("etcd")) fields["etcd"] = release["etcd"];
     const auto offered = std::find_if(spec.releases.begin(), spec.releases.end(), [&](const cluster::KubernetesRelease& each) { return each.version == version; });
     if (offered != spec.releases.end() && offered->flaw) fields["flaw"] = language::to_word(*offered->flaw);
-    tell(check::offered_event, version, std::move(fields));
+    tell(suites::upgrades::ReleaseOffered::kind, version, std::move(fields));
   }
   const auto follow = [this](const client::ResourceType& type, client::InformerOptions options, void (ReleaseWatch::*tell_it)(const ObjectPointer&, bool)) {
     client::InformerHandler handler;
@@ -142,7 +142,7 @@ void ReleaseWatch::tell_pod(const ObjectPointer& pod, bool gone) {
   const std::string component = component_of(*pod), node = text_at(*pod, {"spec", "nodeName"});
   if (component.empty() || node.empty() || client::annotations_of(*pod).contains(checkpoint_annotation)) return;
   const std::string subject = component + "/" + node + "/" + client::name_of(*pod);
-  if (gone) return tell(check::instance_event, subject, {{"gone", true}});
+  if (gone) return tell(suites::upgrades::InstanceSeen::kind, subject, {{"gone", true}});
   const Json& statuses = list_at(*pod, {"status", "containerStatuses"});
   const bool runs = !statuses.empty() && find(statuses[0], {"state"}).contains("running");
   const Json& containers = list_at(*pod, {"spec", "containers"});
@@ -150,25 +150,25 @@ void ReleaseWatch::tell_pod(const ObjectPointer& pod, bool gone) {
   if (client::is_deleting(*pod)) fields["leaves"] = true;
   if (ask_own_api_server_.contains(component + "/" + node)) fields["asks_own"] = true;
   if (std::string emulated = containers.empty() ? "" : emulated_by(containers[0]); !emulated.empty()) fields["emulated"] = std::move(emulated);
-  tell(check::instance_event, subject, std::move(fields));
+  tell(suites::upgrades::InstanceSeen::kind, subject, std::move(fields));
 }
 
 void ReleaseWatch::tell_node(const ObjectPointer& node, bool gone) {
   const std::string subject = "kubelet/" + client::name_of(*node);
   if (gone) newcomers_.erase(client::name_of(*node));
-  if (gone) return tell(check::instance_event, subject, {{"gone", true}});
+  if (gone) return tell(suites::upgrades::InstanceSeen::kind, subject, {{"gone", true}});
   Json fields = {{"version", text_at(*node, {"status", "nodeInfo", "kubeletVersion"})}, {"runs", true}, {"ready", client::is_node_ready(*node)}};
   if (ask_own_api_server_.contains(subject)) fields["asks_own"] = true;
-  const bool is_new = informers_.has_synced() && !told_.contains(std::string(check::instance_event) + " " + subject);
+  const bool is_new = informers_.has_synced() && !told_.contains(std::string(suites::upgrades::InstanceSeen::kind) + " " + subject);
   if (is_new || newcomers_.contains(client::name_of(*node))) newcomers_[client::name_of(*node)] = text_at(fields, {"version"});
-  tell(check::instance_event, subject, std::move(fields));
+  tell(suites::upgrades::InstanceSeen::kind, subject, std::move(fields));
 }
 
 void ReleaseWatch::tell_workload(const ObjectPointer& workload) {
   if (component_of(*workload).empty()) return;
   const Json& containers = list_at(*workload, {"spec", "template", "spec", "containers"});
   if (containers.empty()) return;
-  tell(check::workload_event, text_at(*workload, {"kind"}) + "/" + client::name_of(*workload),
+  tell(suites::upgrades::WorkloadSeen::kind, text_at(*workload, {"kind"}) + "/" + client::name_of(*workload),
        {{"version", version_in(text_at(containers[0], {"image"}))}, {"flags", find(containers[0], {"command"})}});
 }
 
@@ -203,7 +203,7 @@ void ReleaseWatch::tell_cluster_version(const ObjectPointer& object) {
   if (const Json& etcd = runtime::find(status, {"etcd"}); etcd.is_object() && !runtime::bool_at(etcd, {"back"})) {
     fields["etcd"] = {{"version", text_at(etcd, {"version"})}, {"to", text_at(etcd, {"to"})}, {"done", runtime::integer_at(etcd, {"done"})}, {"backup", client::annotation(*object, "skidpad.dev/etcd-backup-taken")}};
   }
-  tell(check::cluster_version_event, client::name_of(*object), std::move(fields));
+  tell(suites::upgrades::ClusterVersion::kind, client::name_of(*object), std::move(fields));
 }
 
 }  // namespace skidpad::scenario

@@ -1,7 +1,7 @@
 #include "harness/scenario/run_length.hpp"
 
-#include "harness/check/api_server_start.hpp"
 #include "harness/check/describe.hpp"
+#include "harness/check/patience.hpp"
 
 namespace skidpad::scenario {
 
@@ -18,7 +18,7 @@ RunLength length_of(const RunPlan& plan) {
   Duration calm = plan.resolved(plan.scenario.steady_state.hold) + around_faults;
   const auto& faults = plan.scenario.faults;
   if (!faults.empty() && faults.front().at) calm += plan.resolved(*faults.front().at);
-  return {calm + plan.faults_last, calm + plan.resolved(plan.scenario.deadline) + 2 * check::real_api_server_start_max};
+  return {calm + plan.faults_last, calm + plan.resolved(plan.scenario.deadline)};
 }
 
 std::string in_minutes(Duration duration) { return check::describe(std::chrono::ceil<std::chrono::minutes>(duration)); }

@@ -97,6 +97,7 @@ history::Expectations expectations_of(const RunPlan& plan) {
   put_phase(expectations, "redundancy_back", expect.redundancy_within, plan);
   expectations.deadline = plan.resolved(scenario.deadline);
   for (const auto& [probe, span] : expect.downtime_max) expectations.downtime_max[probe] = plan.resolved(span);
+  for (const auto& [probe, span] : expect.gap_max) expectations.gap_max[probe] = plan.resolved(span);
   for (const Probe& probe : scenario.probes) expectations.probe_interval[probe.name] = plan.resolved(probe.interval) + plan.resolved(probe.timeout);
   if (expect.recovered_within) put_recovery(expectations, *expect.recovered_within, plan);
   if (expect.nodes_replaced) expectations.nodes_replaced = *expect.nodes_replaced;

@@ -1,8 +1,6 @@
 #include "harness/scenario/runner.hpp"
 
-#include "harness/check/api_server_start.hpp"
-#include "harness/check/calm.hpp"
-#include "harness/check/control_plane.hpp"
+#include "harness/check/patience.hpp"
 #include "harness/client/kubernetes/pod_trouble.hpp"
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/cluster_maker.hpp"
@@ -11,12 +9,15 @@
 #include "harness/cluster/own_etcd.hpp"
 #include "harness/history/rescue_patience.hpp"
 #include "harness/scenario/api_write_watch.hpp"
+#include "harness/scenario/diagnosis.hpp"
 #include "harness/scenario/fault_schedule.hpp"
 #include "harness/scenario/guarantee_watches.hpp"
 #include "harness/scenario/mishap_schedule.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/scenario/steady_state_watch.hpp"
 #include "harness/scenario/stop_watch.hpp"
+#include "harness/suites/core/judges.hpp"
+#include "harness/suites/self_hosting/events.hpp"
 #include "harness/workload/scraper.hpp"
 
 namespace skidpad::scenario {
@@ -57,6 +58,8 @@ class Runner::Run {
   /// Why a stop condition has ended the run; "" if none did.
   const std::string& ended_early() const { return stop_watch_.reason(); }
 
+  Task<void> diagnose() { return record_diagnosis(run_); }
+
   /// Heals what is still broken; never throws but for a stop.
   Task<void> heal_all() {
     mishaps_.end();
@@ -79,7 +82,7 @@ class Runner::Run {
 
   /// Where the control plane hosts itself, its own controllers are to blame; elsewhere, and for a program that cannot run, nobody on trial is.
   [[noreturn]] void give_up_bootstrap(const std::string& reason) const {
-    if (run_.plan.cluster.self_hosted && !run_.driver.component_failure()) run_.recorder.event(run_.now(), check::bootstrap_event, "cluster", {{"error", reason}});
+    if (run_.plan.cluster.self_hosted && !run_.driver.component_failure()) run_.recorder.event(run_.now(), suites::self_hosting::Bootstrapped::kind, "cluster", {{"error", reason}});
     run_.abort(reason);
   }
 
@@ -211,33 +214,33 @@ class Runner::Run {
       const std::string missing = steady_state_.missing();
       give_up_bootstrap("the steady state was not reached before the faults: " + (missing.empty() ? "it did not hold long enough" : missing));
     }
-    if (run_.plan.cluster.self_hosted) run_.recorder.event(run_.now(), check::bootstrap_event, "cluster", {{"error", ""}});
+    if (run_.plan.cluster.self_hosted) run_.recorder.event(run_.now(), suites::self_hosting::Bootstrapped::kind, "cluster", {{"error", ""}});
     watches_.begin_in_steady_state();
   }
 
   Task<void> await_recovery() {
     const std::function<bool()> healed = [this] { return faults_.end_with_recovery(); };
-    Duration patience = run_.plan.resolved(run_.plan.scenario.deadline);
-    const auto api_server = run_.plan.cluster.components.find("kube-apiserver");
-    if (api_server != run_.plan.cluster.components.end() && api_server->second.owner != "skidpad") patience += 2 * check::real_api_server_start_max;
-    const Instant due = run_.runtime.now() + patience;
-    bool recovered = co_await steady_state_.regain(due, healed, faults_.given_up_at());
+    // Later than the deadline, which counts from the first fault: the record then shows by how much that was missed. Only the judge compares the two.
+    const Instant due = run_.runtime.now() + run_.plan.resolved(run_.plan.scenario.deadline);
+    bool recovered = co_await steady_state_.regain_for_good(due, healed, faults_.given_up_at());
     mishaps_.end();
     if (recovered) co_await await_controllers();
     if (recovered) co_await await_replacement();
     // A healer that was held back has only now taken a worker away that its owner wants replaced.
-    if (recovered && !steady_state_.missing().empty()) recovered = co_await steady_state_.regain(due, healed, Instant::max());
+    if (recovered && !steady_state_.missing().empty()) recovered = co_await steady_state_.regain_for_good(std::max(due, run_.runtime.now()), healed, Instant::max());
+    if (recovered) co_await stay_idle();
+    if (!recovered || !run_.view->is_api_sound() || run_.view->is_controller_restarting()) co_await record_diagnosis(run_);
     co_await workload::scrape_once(run_.runtime, run_.recorder, run_.start, scraper_);  // what the controllers have counted since the last time
     was_replacing_ = run_.view->is_replacing();
     phase("steady_state_after");
-    run_.observer.note(recovered ? "steady state regained" : "steady state not regained by the deadline");
+    run_.observer.note(recovered ? "the steady state holds" : steady_state_.missing().empty() ? "the steady state could not be confirmed" : "gave up waiting for the steady state: " + steady_state_.missing());
   }
 
-  /// A steady state need not ask for them. One that lost its Lease in an outage waits for its kubelet's next try, and a lost scheduler for its rescue.
+  /// A steady state need not ask for them, nor for all of etcd and the API servers. One that lost its Lease in an outage waits for its kubelet's next try, and a lost scheduler for its rescue.
   Task<void> await_controllers() {
     const Instant due = run_.runtime.now() + std::max(run_.plan.timers.kubelet_backoff_max, 2 * history::rescue_patience(run_.plan.timers)) + 3 * run_.plan.timers.probe_period;
     Instant caught_up = faults_.controllers_caught_up();
-    while (run_.view->is_controller_restarting() && run_.runtime.now() < due) {
+    while ((run_.view->is_controller_restarting() || !run_.view->is_api_sound()) && run_.runtime.now() < due) {
       co_await run_.runtime.sleep_for(500ms);
       caught_up = std::max(caught_up, run_.runtime.now() + time_to_catch_up(run_.plan.timers));
     }
@@ -249,6 +252,12 @@ class Runner::Run {
     const Duration rest = run_.mishaps_felt_until > Instant() ? check::rest_after_errors_max(run_.plan.timers) : Duration::zero();
     const Instant due = run_.runtime.now() + rest + run_.plan.timers.termination_grace_period + time_to_catch_up(run_.plan.timers);
     while (run_.view->is_replacing() && steady_state_.missing().empty() && run_.runtime.now() < due) co_await run_.runtime.sleep_for(500ms);
+  }
+
+  /// Where the scenario asks whether controllers come to rest, they are watched for long enough to tell.
+  Task<void> stay_idle() {
+    if (!run_.asks_for(suites::core::guarantee::controllers_settle) && !run_.asks_for(suites::core::guarantee::controllers_rest)) co_return;
+    co_await run_.runtime.sleep_for(check::idle_time_min(run_.plan.timers) + run_.plan.timers.healer_poll_interval + 2 * scraper_.interval);
   }
 
   Task<void> audit() {
@@ -301,6 +310,11 @@ Task<void> Runner::run() {
     }
     // The user's stop ends the run, not the cleaning up after it.
     runtime::StopState unstoppable;
+    if (outcome == "error") {
+      auto diagnosis = run.diagnose();
+      diagnosis.use_stop_state(unstoppable);
+      co_await diagnosis;
+    }
     auto healing = run.heal_all();
     healing.use_stop_state(unstoppable);
     co_await healing;

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/check/end_facts.hpp"
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/processes.hpp"
 #include "harness/language/settings.hpp"
@@ -229,11 +230,15 @@ struct Expect {
   std::optional<TimeSpan> converged_within;
   std::optional<TimeSpan> redundancy_within;
   std::optional<TimeSpan> recovered_within;           ///< steady state regained; beside the floor, if it counts in it
-  std::map<std::string, TimeSpan> downtime_max;       ///< by probe
+  std::map<std::string, TimeSpan> downtime_max;       ///< by probe: the sum of its gaps
+  std::map<std::string, TimeSpan> gap_max;            ///< by probe: the longest one
   std::optional<std::uint32_t> nodes_replaced;        ///< exactly
   std::vector<std::string> guarantees;                ///< names of check::guarantee_types()
   std::vector<std::string> end;                       ///< see check::facts_of_end()
   friend bool operator==(const Expect&, const Expect&) = default;
+
+  /// The limits of probes, each with its key.
+  std::vector<std::pair<std::string, const std::map<std::string, TimeSpan>*>> probe_limits() const { return {{"downtime_max", &downtime_max}, {"gap_max", &gap_max}}; }
 };
 
 struct Scenario {

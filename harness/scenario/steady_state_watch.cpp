@@ -1,5 +1,7 @@
 #include "harness/scenario/steady_state_watch.hpp"
 
+#include "harness/check/patience.hpp"
+
 namespace skidpad::scenario {
 
 using namespace std::chrono_literals;
@@ -118,7 +120,7 @@ Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<
     if (run_.runtime.now() >= (holds ? due : std::min(due, given_up))) {
       if (holds) co_await require_fresh_view(conditions);
       if (!all_hold(conditions)) tell(stage, conditions);  // what is missing now, which need not be what was at first
-      co_return false;
+      if (!all_hold(conditions) || run_.runtime.now() >= confirmed_by_) co_return false;
     }
     co_await run_.runtime.sleep_for(between);
   }
@@ -129,6 +131,12 @@ Task<bool> SteadyStateWatch::regain(Instant due, std::function<bool()> healed, I
   nodes_given_up_ = run_.plan.nodes_given_up;
   std::function<bool()> enough = [this, healed = std::move(healed)] { return run_.runtime.now() >= noticed_from_ + felt_within() && healed(); };
   return hold("after", due, std::move(enough), given_up);
+}
+
+Task<bool> SteadyStateWatch::regain_for_good(Instant due, std::function<bool()> healed, Instant given_up) {
+  const history::Timers& timers = run_.plan.timers;
+  confirmed_by_ = due + run_.plan.resolved(run_.plan.scenario.steady_state.hold) + felt_within() + 2 * timers.leader_lease_duration + check::rest_after_errors_max(timers);
+  return regain(due, std::move(healed), given_up);
 }
 
 Task<void> SteadyStateWatch::look_on() {

@@ -15,6 +15,8 @@ class SteadyStateWatch {
   /// The same after the faults, but not before these had time to be felt and `healed` says that none is still to be taken back.
   /// @param given_up  from then on, a look at which it does not hold is the last
   Task<bool> regain(Instant due, std::function<bool()> healed, Instant given_up);
+  /// The same for the last time. `due` is for the steady state to come back; the watch goes on beyond it for as long as it takes to confirm that.
+  Task<bool> regain_for_good(Instant due, std::function<bool()> healed, Instant given_up);
   /// Records how it is after a fault until stopped, while the next one waits.
   Task<void> look_on();
   /// What does not hold now, for people; "" if everything does.
@@ -45,6 +47,7 @@ class SteadyStateWatch {
   std::size_t api_servers_ = 0;  ///< that were ready at the last look
   Instant api_seen_at_{};        ///< the last look at which one was
   Instant api_back_at_{};        ///< since when one has been
+  Instant confirmed_by_{};       ///< until then a steady state that holds is watched beyond its due time
   Instant noticed_from_{};       ///< since when somebody can have noticed what is silent
 };
 

@@ -2,8 +2,8 @@
 
 #include <set>
 
-#include "harness/check/traces.hpp"
 #include "harness/cluster/addon.hpp"
+#include "harness/suites/core/events.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -25,7 +25,7 @@ void note_marks(Json& left, const std::string& kind, const Json& object) {
 
 void note_node(Json& left, const Json& node) {
   const std::string name = "Node/" + client::name_of(node);
-  if (runtime::bool_at(node, {"spec", "unschedulable"})) note(left, name, std::string(check::cordon_trace));
+  if (runtime::bool_at(node, {"spec", "unschedulable"})) note(left, name, std::string(suites::core::Traces::cordon));
   for (const Json& taint : runtime::list_at(node, {"spec", "taints"})) {
     const std::string key = text_at(taint, {"key"});
     if (key == "node.kubernetes.io/not-ready" || key == "node.kubernetes.io/unreachable") note(left, name, "is Ready and has the taint " + key);
@@ -77,7 +77,7 @@ Task<void> look_at_traces(client::KubernetesClient& api, const Strategies& befor
     auto left = co_await traces_now(api, before);
     const bool is_last = runtime.now() >= due;
     if (left && (left.value().empty() || is_last)) {
-      recorder.event(runtime.now() - start, check::traces_event, "after", {{"left", std::move(left.value())}});
+      recorder.event(runtime.now() - start, suites::core::Traces::kind, "after", {{"left", std::move(left.value())}});
       co_return;
     }
     if (is_last) co_return;

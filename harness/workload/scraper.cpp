@@ -30,6 +30,7 @@ Task<void> ask(Runtime& runtime, history::Recorder& recorder, Instant start, con
   sample.target = runtime::to_text(target.at);
   sample.metric = "up";
   sample.labels = {{"job", target.job}};
+  if (!target.pod.empty()) sample.labels["pod"] = target.pod;
   sample.value = metrics ? 1 : 0;
   recorder.sample(sample);
   if (!metrics) co_return;

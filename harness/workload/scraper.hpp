@@ -15,6 +15,7 @@ using runtime::Task;
 struct ScrapeTarget {
   std::string job;                       ///< "node-healer"
   runtime::Endpoint at;
+  std::string pod;                       ///< its name, which its Lease has for a holder; "" if it is no pod
   friend auto operator<=>(const ScrapeTarget&, const ScrapeTarget&) = default;
 };
 

@@ -11,7 +11,7 @@
 #include <cstring>
 #include <filesystem>
 
-#include "harness/check/same_end.hpp"
+#include "harness/check/end_facts.hpp"
 #include "harness/explore/real/own_memory.hpp"
 #include "harness/history/codec.hpp"
 #include "harness/history/run_directory.hpp"

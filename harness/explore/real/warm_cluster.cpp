@@ -1,14 +1,13 @@
 #include "harness/explore/real/warm_cluster.hpp"
 
-#include "harness/check/control_plane.hpp"
-#include "harness/check/faults_made.hpp"
 #include "harness/check/judge.hpp"
-#include "harness/check/run_end.hpp"
 #include "harness/explore/beyond_repair.hpp"
 #include "harness/explore/moments.hpp"
 #include "harness/explore/real/trial_process.hpp"
 #include "harness/runtime/shell_quoted.hpp"
 #include "harness/scenario/run_context.hpp"
+#include "harness/suites/core/judges.hpp"
+#include "harness/suites/self_hosting/judges.hpp"
 
 namespace skidpad::explore {
 
@@ -19,7 +18,7 @@ namespace {
 
 /// Given up, or for a moment that did not come it waited to the end: branches that begin alike mostly do the same.
 bool was_in_vain(const TrialResult& branch) {
-  return branch.verdict == "too_long" || (branch.verdict == "unknown" && branch.failed.front() == check::guarantee::faults_made.name && branch.reason.find("by the deadline") != std::string::npos);
+  return branch.verdict == "too_long" || (branch.verdict == "unknown" && branch.failed.front() == suites::core::guarantee::faults_made.name && branch.reason.find("by the deadline") != std::string::npos);
 }
 
 /// After how much calm each branch goes off.
@@ -130,7 +129,7 @@ TrialResult result_of(const history::RunRecord& record, bool is_variation) {
     return std::any_of(judgement.guarantees.begin(), judgement.guarantees.end(), [&](const check::Guarantee& guarantee) { return guarantee.name == type.name && guarantee.verdict == wanted; });
   };
   // A variation may break off for a fault that no longer fits, and what was under way then proves nothing.
-  const bool broke_off = is_variation && is(check::guarantee::record_complete, check::Verdict::unknown) && !is(check::guarantee::bootstrapped, check::Verdict::fail);
+  const bool broke_off = is_variation && is(suites::core::guarantee::record_complete, check::Verdict::unknown) && !is(suites::self_hosting::guarantee::bootstrapped, check::Verdict::fail);
   const check::Verdict verdict = broke_off ? check::Verdict::unknown : judgement.verdict;
   TrialResult result;
   result.verdict = check::name(verdict);

@@ -1,0 +1,176 @@
+#include "harness/check/impairments.hpp"
+
+namespace skidpad::check {
+namespace {
+
+using enum history::Effect;
+
+const Effects process_stopped{process_ended, process_frozen, pods_deleted};
+
+std::string lease_of(std::string_view process) {
+  std::string name(process);
+  std::ranges::replace(name, '_', '-');
+  return name;
+}
+
+/// A process that was ended again and again waits about as long for its kubelet's next try.
+Duration restart_after(const FaultInterval& fault, const history::Timers& timers) {
+  return fault.healed && fault.effects.has(process_ended) ? std::min(*fault.healed - fault.injected, timers.kubelet_backoff_max) : Duration::zero();
+}
+
+/// Extends each to the last change of a leader that it can explain: one that lost its Lease has ended, and may have to wait for its restart.
+Impairments until_led_again(const JudgedRun& run, Impairments hits, std::string_view process) {
+  const std::vector<Duration> changes = run.handovers(lease_of(process));
+  const Duration explained = run.timers.kubelet_backoff_max + 2 * run.timers.leader_lease_duration;
+  for (Impairment& hit : hits) {
+    const auto next = std::ranges::upper_bound(changes, hit.time.end);
+    const bool was_taken_over = next != changes.begin() && *std::prev(next) > hit.time.begin && next != changes.end() && *next - hit.time.end > 2 * run.timers.leader_lease_duration;
+    if (next != changes.end() && *next <= hit.time.end + explained && !was_taken_over) hit.time.end = *next;
+  }
+  return hits;
+}
+
+Impairments find_api_hit(const JudgedRun& run) {
+  // Clients leave a machine without power when their connections to it time out.
+  const Duration failover = run.timers.leader_lease_duration + run.timers.node_monitor_grace_period + std::chrono::seconds(45);
+  const auto counts = [&run](const FaultInterval& fault) { return hits_api(run, fault); };
+  const Impairments hits = during(run, counts);
+  Impairments found;
+  for (const FaultInterval& fault : run.faults) {
+    if (!counts(fault)) continue;
+    const Interval time{fault.injected, fault.over() + restart_after(fault, run.timers)};
+    const bool is_alone = fault.targets.size() == 1 && std::ranges::count_if(hits, [time](const Impairment& hit) { return hit.time.touches(time); }) == 1;
+    const bool others_take_over = is_alone && fault.effects.has(power_lost) && run.topology("control_plane").value_or(1) > 2 && run.topology("etcd").value_or(1) > 2;
+    if (others_take_over && time.length() > failover) found.insert(found.end(), {{{time.begin, time.begin + failover}, fault.targets, fault.id}, {{time.end, time.end}, fault.targets, fault.id}});
+    else found.push_back({time, fault.targets, fault.id});
+  }
+  return found;
+}
+
+Impairments find_control_plane_impaired(const JudgedRun& run) {
+  const Impairments api = until_led_again(run, run.impairments(impairment::api_impaired), "kube_controller_manager");
+  return api + process_hits(run, "kube_controller_manager") + process_hits(run, "kube_scheduler") + during(run, Effects{scheduler_unwanted});
+}
+
+Impairments find_real_api_server_starting(const JudgedRun& run) {
+  if (!run.has_real_api_server()) return {};
+  Impairments starts;
+  for (const Interval outage : run.outages("api")) starts.push_back({{std::max(outage.begin, outage.end - real_api_server_start_max), outage.end}, {}, "the start of an API server"});
+  for (const ProbeSummary& probe : run.probes) {
+    for (Impairment& start : starts) {
+      if (probe.asks_api) start.nodes.push_back(probe.probe);
+    }
+  }
+  return starts;
+}
+
+}  // namespace
+
+bool is_mild(const FaultInterval& fault) { return fault.effects.has_any({member_slowed, packets_spoiled}) && !fault.effects.has(clock_wrong); }
+
+bool hits_api(const JudgedRun& run, const FaultInterval& fault) {
+  if (!run.hits_control_plane(fault) || fault.effects.has(backups_troubled)) return false;
+  if (fault.process.empty()) return fault.effects.has_any({node_silent, node_deleted, member_hit, member_slowed, pods_deleted});
+  return (fault.process == "etcd" || fault.process == "kube_apiserver" || fault.process == "kubelet") && fault.effects.has_any(process_stopped);
+}
+
+Impairments during(const JudgedRun& run, const FaultFilter& counts) {
+  Impairments found;
+  for (const FaultInterval& fault : run.faults) {
+    if (counts(fault)) found.push_back({{fault.injected, fault.over()}, fault.targets, fault.id});
+  }
+  return found;
+}
+
+Impairments during(const JudgedRun& run, Effects any_of) {
+  return during(run, [any_of](const FaultInterval& fault) { return fault.effects.has_any(any_of); });
+}
+
+Impairments from_then_on(const JudgedRun& run, Effects any_of) {
+  Impairments found = during(run, any_of);
+  for (Impairment& one : found) one.time.end = run.end;
+  return found;
+}
+
+Impairments seen_as(std::string_view cause, const std::vector<Interval>& times) {
+  Impairments found;
+  for (const Interval time : times) found.push_back({time, {}, std::string(cause)});
+  return found;
+}
+
+bool touches_any(const Impairments& impairments, Interval time) {
+  return std::ranges::any_of(impairments, [time](const Impairment& one) { return one.time.touches(time); });
+}
+
+Impairments operator+(Impairments some, const Impairments& others) {
+  some.insert(some.end(), others.begin(), others.end());
+  return some;
+}
+
+Impairments process_hits(const JudgedRun& run, std::string_view process, const FaultFilter& counts) {
+  Impairments stops, others;
+  for (const FaultInterval& fault : run.faults) {
+    if (fault.process != process || (counts && !counts(fault))) continue;
+    if (fault.effects.has_any(process_stopped) || fault.effects.has(calls_failing)) stops.push_back({{fault.injected, fault.over()}, fault.targets, fault.id});
+    else if (fault.effects.has(clock_wrong)) others.push_back({{fault.injected, fault.over()}, fault.targets, fault.id});
+  }
+  return until_led_again(run, std::move(stops), process) + others;
+}
+
+Impairments hindrances_of(const JudgedRun& run, std::string_view process) { return until_led_again(run, run.impairments(impairment::control_plane_impaired), process) + process_hits(run, process); }
+
+Impairments leader_changes(const JudgedRun& run, std::string_view process) {
+  const std::vector<Duration> changes = run.handovers(lease_of(process));
+  Impairments found;
+  for (std::size_t index = 1; index < changes.size(); ++index) found.push_back({{changes[index], changes[index]}, {}, "a new leader of " + lease_of(process)});
+  return found;
+}
+
+namespace impairment {
+
+const ImpairmentKind api_hit{
+    "api_hit",
+    "A fault hits a control plane node, its kubelet, etcd or an API server. If one of three or more nodes loses power, only the failover counts.",
+    find_api_hit};
+
+const ImpairmentKind api_impaired{
+    "api_impaired",
+    "The API is hit, etcd has no quorum, or no API server is ready.",
+    [](const JudgedRun& run) { return run.impairments(api_hit) + seen_as("an outage of the API", run.outages("api")) + seen_as("an outage of etcd", run.outages("etcd")); }};
+
+const ImpairmentKind control_plane_impaired{
+    "control_plane_impaired",
+    "The API is impaired, or a fault hits the controller-manager or the scheduler, until an instance leads again.",
+    find_control_plane_impaired};
+
+const ImpairmentKind node_unreachable{
+    "node_unreachable",
+    "A fault silences a node or spoils its packets.",
+    [](const JudgedRun& run) { return during(run, Effects{node_silent, Effect::packets_spoiled}); }};
+
+const ImpairmentKind node_lost{
+    "node_lost",
+    "A fault silences a node, deletes its Node object or stops its pods. A machine that is destroyed stays lost.",
+    [](const JudgedRun& run) {
+      const auto takes_pods = [](const FaultInterval& fault) { return fault.process == "workload" || fault.effects.has_any({disk_lost, node_silent, node_deleted}); };
+      return during(run, takes_pods) + from_then_on(run, {machine_gone});
+    }};
+
+const ImpairmentKind packets_spoiled{
+    "packets_spoiled",
+    "A fault drops, delays, duplicates or reorders packets.",
+    [](const JudgedRun& run) { return during(run, Effects{Effect::packets_spoiled}); }};
+
+const ImpairmentKind time_skipped{
+    "time_skipped",
+    "The clocks of a simulated cluster leap ahead.",
+    [](const JudgedRun& run) { return during(run, Effects{Effect::time_skipped}); }};
+
+const ImpairmentKind real_api_server_starting{
+    "real_api_server_starting",
+    "The last 30 s of an outage of the API, if the API servers are real ones.",
+    find_real_api_server_starting};
+
+}  // namespace impairment
+
+}  // namespace skidpad::check

@@ -1,0 +1,41 @@
+/// @file impairments.hpp
+/// The impairments that any cluster can have, and the parts from which suites build those of their controllers.
+/// Promise: a fault impairs only what its effects say. One without effects impairs nothing.
+#pragma once
+
+#include <functional>
+
+#include "harness/check/judged_run.hpp"
+
+namespace skidpad::check {
+
+using FaultFilter = std::function<bool(const FaultInterval&)>;
+
+/// Each of these faults from its injection until it was healed; one that nobody heals, until it was witnessed.
+Impairments during(const JudgedRun& run, const FaultFilter& counts);
+Impairments during(const JudgedRun& run, Effects any_of);
+/// The same, each to the end of the run: for what a fault destroys.
+Impairments from_then_on(const JudgedRun& run, Effects any_of);
+/// What the harness saw, of the whole cluster.
+Impairments seen_as(std::string_view cause, const std::vector<Interval>& times);
+/// Whether a fault only slows what it hits, or makes it unreliable: a member or a server goes on, and loses at most an election or some requests.
+bool is_mild(const FaultInterval& fault);
+/// Whether it hits a machine of the control plane, or a process without which the API cannot answer.
+bool hits_api(const JudgedRun& run, const FaultInterval& fault);
+/// For the few who need to know of an impairment to find another.
+bool touches_any(const Impairments& impairments, Interval time);
+Impairments operator+(Impairments some, const Impairments& others);
+
+/// Faults that end or freeze a process, delete its pods, fail its calls or move its clock; each until an instance has taken over, if one did soon.
+/// @param process  as a scenario names it: "kube_scheduler"
+Impairments process_hits(const JudgedRun& run, std::string_view process, const FaultFilter& counts = nullptr);
+/// A controller cannot count on anything while it, or the control plane, is hit.
+Impairments hindrances_of(const JudgedRun& run, std::string_view process);
+/// The moments at which another instance began to lead.
+Impairments leader_changes(const JudgedRun& run, std::string_view process);
+
+namespace impairment {
+extern const ImpairmentKind api_hit, api_impaired, control_plane_impaired, node_unreachable, node_lost, packets_spoiled, time_skipped, real_api_server_starting;
+}
+
+}  // namespace skidpad::check

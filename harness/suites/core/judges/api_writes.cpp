@@ -1,0 +1,50 @@
+// How much is written to the API: a controller that takes its own writes for news, or writes what is there already, never lets the store rest.
+#include "harness/suites/core/judges.hpp"
+
+namespace skidpad::suites::core {
+namespace {
+
+/// What nodes and leaders write to say that they live, twice over.
+double writes_per_second_max(const Observed& run) {
+  std::set<std::string_view> nodes;
+  for (const Seen& event : run.events) {
+    if (const ObjectSeen* const node = event.node()) nodes.insert(node->subject);
+  }
+  const auto rate = [](Duration period) { return period > Duration::zero() ? 1 / runtime::seconds(period) : 0; };
+  constexpr double leaders = 10;
+  return 2 * (double(nodes.size()) * (rate(run.timers.node_lease_renew_interval) + rate(run.timers.node_status_update_frequency)) + leaders * rate(run.timers.leader_retry_period));
+}
+
+Findings judge_api_writes(const Observed& run) {
+  Findings found;
+  constexpr std::size_t samples_min = 6;
+  constexpr double writes_free = 20;    // between two samples
+  std::multimap<Duration, double> own;  ///< revisions that the run's own traffic made; those of another store are told apart by not fitting
+  for (const history::Operation& operation : run.operations) {
+    if (operation.revision && operation.returned && operation.operation != "get") own.emplace(*operation.returned, double(*operation.revision));
+  }
+  const double per_second = writes_per_second_max(run);
+  std::vector<double> shares;  ///< of what is allowed
+  const history::MetricSample* last = nullptr;
+  for (const history::MetricSample& sample : run.metrics) {
+    const history::MetricSample* const before = sample.metric == api_revision_metric ? std::exchange(last, &sample) : nullptr;
+    if (before == nullptr || sample.value < before->value || sample.time <= before->time) continue;  // less where another store took its place
+    const auto written = std::count_if(own.lower_bound(before->time), own.upper_bound(sample.time), [&](const auto& write) { return write.second > before->value && write.second <= sample.value; });
+    shares.push_back((sample.value - before->value - double(written)) / (per_second * runtime::seconds(sample.time - before->time) + writes_free));
+  }
+  if (shares.size() < samples_min) return found.nothing_to_judge("the API's revision was not sampled often enough");
+  std::ranges::sort(shares);
+  const double quiet = shares[shares.size() / 4], allowed = per_second * runtime::seconds(run.timers.healer_poll_interval) + writes_free;
+  std::string count = std::to_string(std::int64_t(std::max(0.0, quiet * allowed))) + " writes in " + describe(run.timers.healer_poll_interval) + " in the quietest quarter of the run, at most " + std::to_string(std::int64_t(allowed)) + " allowed";
+  if (quiet > 1) found.within({"never_rests", "api"}, {Duration::zero(), run.end}, count);
+  return found.held(std::move(count));
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::api_writes_bounded{
+    .name = "api_writes_bounded",
+    .claim = "With nothing to do, nobody kept writing to the API",
+    .judge = judge_api_writes};
+
+}  // namespace skidpad::suites::core

@@ -1,0 +1,33 @@
+// Of each controller that the scenario names, an instance answers its metrics endpoint all along.
+#include "harness/check/metrics.hpp"
+#include "harness/suites/core/judges.hpp"
+
+namespace skidpad::suites::core {
+namespace {
+
+Findings judge_controllers_up(const Observed& run) {
+  Findings found;
+  if (run.expected.controllers_up.empty()) return found.nothing_to_judge("no controller named");
+  const Duration allowed = run.expected.controller_down_max.value_or(2 * run.timers.leader_lease_duration);
+  std::vector<std::string> unseen;
+  for (const std::string& job : run.expected.controllers_up) {
+    const auto availability = job_availability(run.metrics, job);
+    if (!availability) {
+      unseen.push_back(job);
+      continue;
+    }
+    found.notes.push_back(job + ": " + counted(availability->scrapes, "scrape") + ", longest without an answer " + describe(availability->down_longest));
+    for (const JobDown& down : availability->down) found.lasted({"down", job}, {down.begin, down.end}, allowed, "no answer from " + job + " for " + describe(down.end - down.begin) + ", allowed " + describe(allowed));
+  }
+  return unseen.empty() ? found.held(listed(run.expected.controllers_up) + " answered all along") : found.cannot_tell("never scraped: " + listed(unseen));
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::controllers_up{
+    .name = "controllers_up",
+    .claim = "Each controller had an instance that answered its metrics endpoint",
+    .meaning = "of each controller an instance answers throughout",
+    .judge = judge_controllers_up};
+
+}  // namespace skidpad::suites::core

@@ -1,0 +1,31 @@
+// Nobody deletes or evicts a healthy pod that its PodDisruptionBudget cannot spare. A pod that is no longer Ready when it is deleted counts as failed.
+#include "harness/suites/core/judges.hpp"
+
+namespace skidpad::suites::core {
+namespace {
+
+Findings judge_budgets(const Observed& run) {
+  Findings found;
+  const std::vector<const BudgetSeen*> budgets = run.all<BudgetSeen>();
+  if (budgets.empty()) return found.nothing_to_judge("no disruption budget was watched");
+  std::size_t taken = 0;
+  for (const BudgetSeen* const budget : budgets) {
+    taken += budget->taken.size();
+    if (budget->healthy >= budget->demanded) continue;
+    for (const BudgetSeen::Pod& one : budget->taken)
+      found.at({"overdrawn", one.pod, one.node}, budget->time, one.pod + " on " + one.node + " was taken away, which left " + budget->subject + " " + counted(static_cast<std::size_t>(budget->healthy), "healthy pod") + " where it demands " + std::to_string(budget->demanded));
+  }
+  return found.held_if(run.has_ended, counted(taken, "pod") + " taken away, and every budget had its healthy pods left");
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::disruption_budget_kept{
+    .name = "disruption_budget_kept",
+    .claim = "Nobody took a healthy pod away that its disruption budget could not spare",
+    .meaning = "no pod is taken away by choice that its disruption budget cannot spare",
+    .judged = Judged::when_asked,
+    .needs = Requirement::disruption_budget,
+    .judge = judge_budgets};
+
+}  // namespace skidpad::suites::core

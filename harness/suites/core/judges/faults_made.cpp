@@ -1,0 +1,87 @@
+// Whether the faults of a run were made as declared: all of them, at the moment they waited for, seen by others than their makers, and taken back.
+// Otherwise the cluster was not put to the test, and the verdict is unknown.
+#include "harness/suites/core/judges.hpp"
+
+namespace skidpad::suites::core {
+namespace {
+
+Findings judge_recorded(const JudgedRun& run) {
+  Findings found;
+  // Those that are known not to have been made are for faults_made, an early end for record_complete.
+  if (!run.expected.faults || run.last<history::FaultNotMade>() != nullptr || !run.is_whole()) return found.left_out();
+  std::multiset<std::string> missing(run.expected.faults->begin(), run.expected.faults->end());
+  for (const FaultInterval& fault : run.faults) {
+    if (const auto known = missing.find(fault.kind); known != missing.end()) missing.erase(known);
+  }
+  if (missing.empty()) return found.left_out();
+  return found.cannot_tell("the scenario makes " + counted(run.expected.faults->size(), "fault") + ", and the record has no " + listed({missing.begin(), missing.end()}));
+}
+
+Findings judge_made(const JudgedRun& run) {
+  Findings found;
+  for (const auto* const fault : run.all<history::FaultNotMade>()) found.notes.push_back(fault->subject + ": " + fault->reason);
+  if (!found.notes.empty()) return found.cannot_tell(counted(found.notes.size(), "fault") + " not made; " + found.notes.front());
+  for (const FaultInterval& fault : run.faults) {
+    if (fault.trigger) found.notes.push_back(fault.id + ": " + fault.trigger->when + ", " + fault.trigger->seen);
+  }
+  if (!found.notes.empty()) return found.held(counted(found.notes.size(), "fault") + " made at the moment waited for");
+  return std::ranges::count(run.expected.guarantees, "faults_made") > 0 ? found.nothing_to_judge("the run ended before their moment") : found.left_out();
+}
+
+Findings judge_witnessed(const JudgedRun& run) {
+  Findings found;
+  if (run.faults.empty()) return found.nothing_to_judge("no fault in this run");
+  std::vector<std::string> unproven;
+  for (const FaultInterval& fault : run.faults) {
+    const std::string who = fault.id + " (" + fault.kind + " on " + listed(fault.targets) + ")";
+    bool confirmed = false, denied = false;
+    for (const history::Witness& witness : fault.witnesses) {
+      if (!witness.independent && !fault.is_mishap()) continue;  // nobody but the simulator sees a single call
+      (witness.confirmed ? confirmed : denied) = true;
+      found.notes.push_back(who + ": " + witness.name + (witness.confirmed ? " confirms" : " denies") + (witness.evidence.empty() ? "" : ": " + witness.evidence));
+    }
+    if (!confirmed && !denied) found.notes.push_back(who + ": no independent witness");
+    if (!confirmed || denied) unproven.push_back(fault.id);
+  }
+  if (!unproven.empty()) return found.cannot_tell(std::to_string(unproven.size()) + " of " + counted(run.faults.size(), "fault") + " not proven to have happened: " + listed(unproven));
+  for (const auto* const hit : run.all<history::CallsHit>()) {
+    if (std::ranges::all_of(hit->calls, [](const auto& calls) { return calls.second == 0; })) return found.cannot_tell(hit->subject + " hit no call");
+  }
+  return found.held(counted(run.faults.size(), "fault") + " witnessed");
+}
+
+Findings judge_healed(const JudgedRun& run) {
+  Findings found;
+  for (const auto* const fault : run.all<history::FaultNotHealed>()) found.notes.push_back("at " + describe(fault->time) + ": " + fault->subject + ": " + fault->reason);
+  if (!found.notes.empty()) return found.cannot_tell(counted(found.notes.size(), "fault") + " could not be taken back; " + found.notes.front());
+  const auto healed = static_cast<std::size_t>(std::ranges::count_if(run.faults, [](const FaultInterval& fault) { return fault.healed.has_value(); }));
+  return healed == 0 ? found.nothing_to_judge("no fault was to be taken back") : found.held(counted(healed, "fault") + " taken back");
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::faults_recorded{
+    .name = "faults_recorded",
+    .claim = "The record holds every fault of the scenario",
+    .extent = Extent::outcome,
+    .judge_faults = judge_recorded};
+
+const GuaranteeType guarantee::faults_made{
+    .name = "faults_made",
+    .claim = "Every fault that waits for a moment of the cluster was made",
+    .extent = Extent::outcome,
+    .judge_faults = judge_made};
+
+const GuaranteeType guarantee::faults_witnessed{
+    .name = "faults_witnessed",
+    .claim = "Every fault was seen by a witness independent of its maker",
+    .extent = Extent::outcome,
+    .judge_faults = judge_witnessed};
+
+const GuaranteeType guarantee::faults_healed{
+    .name = "faults_healed",
+    .claim = "Every fault that was to end was taken back",
+    .extent = Extent::outcome,
+    .judge_faults = judge_healed};
+
+}  // namespace skidpad::suites::core

@@ -1,0 +1,92 @@
+// What controllers asked of the machine provider: no more machines than anything explains, no request without end, and no lasting error unreported.
+#include "harness/suites/core/judges.hpp"
+
+namespace skidpad::suites::core {
+namespace {
+
+using Request = MachineRequests::Request;
+
+Interval failing(const Request& request) { return {runtime::from_seconds(request.failed_from), runtime::from_seconds(request.failed_until)}; }
+std::string named(const Request& request) { return request.verb + " " + request.machine; }
+
+/// Workers that were not Ready, had no Node, or were to be replaced; and those that were added.
+std::size_t troubled_workers(const Observed& run) {
+  std::set<std::string_view> troubled;
+  for (const Seen& event : run.events) {
+    if (const ObjectSeen* const worker = event.worker(); worker != nullptr && (!worker->is_healthy() || worker->wish == "replace")) troubled.insert(worker->subject);
+  }
+  return troubled.size() + run.premises({Effect::worker_added}).size();
+}
+
+Findings judge_bounded(const Observed& run) {
+  Findings found;
+  constexpr std::int64_t machines_per_worker_max = 7;  // a first one, five tries more, and one that another leader ordered again
+  constexpr std::int64_t tries_at_once_max = 25;       // until a backoff has grown
+  constexpr Duration time_per_try = 30s;
+  const MachineRequests* const asked = run.last<MachineRequests>();
+  if (asked == nullptr || asked->requests.empty()) return found.nothing_to_judge("no controller asked the machine provider for anything");
+  std::int64_t ordered = 0, tries_most = 0;
+  for (const Request& request : asked->requests) {
+    if (request.verb == "create") ordered += request.tries - request.failures;
+    tries_most = std::max(tries_most, request.tries);
+    const bool fails_mostly = 2 * request.failures > request.tries;  // otherwise it was not asked again for its failures
+    const std::int64_t tries_max = tries_at_once_max + failing(request).length() / time_per_try;
+    if (request.failures > tries_max && fails_mostly) found.within({request.failures > 3 * tries_max ? "no_backoff" : "many_tries", request.machine}, failing(request), named(request) + ": tried " + std::to_string(request.tries) + " times, " + std::to_string(request.failures) + " of them in vain");
+  }
+  const std::size_t troubled = troubled_workers(run);
+  if (ordered > machines_per_worker_max * std::int64_t(troubled)) found.at({"too_many", "machines"}, asked->time, counted(std::size_t(ordered), "machine") + " ordered, where " + counted(troubled, "worker") + " had to be replaced");
+  return found.held(counted(std::size_t(ordered), "machine") + " ordered, the same request made at most " + std::to_string(tries_most) + " times");
+}
+
+/// Components of Kubernetes report on the cluster, not on a controller's own trouble.
+bool is_stock(const std::string& source) { return source.empty() || source == "kubelet" || source == "default-scheduler" || source == "kube-proxy" || source.ends_with("-controller"); }
+
+/// Whether any controller wrote an Event, or counted an error, while a request failed.
+bool was_reported(const Observed& run, Interval time, Duration patience) {
+  // What it reported as it began was hope, and what it reports afterwards is the good end.
+  const auto is_report = [&](const KubernetesEvent* event) { return event->time > time.begin + patience / 6 && event->time <= time.end && !is_stock(event->source); };
+  if (std::ranges::any_of(run.all<KubernetesEvent>(), is_report)) return true;
+  std::map<std::pair<std::string, std::map<std::string, std::string>>, double> before;
+  for (const history::MetricSample& sample : run.metrics) {
+    const auto result = sample.labels.find("result");
+    const bool counts_errors = sample.metric.ends_with("_total") && result != sample.labels.end() && (result->second == "error" || result->second == "failed");
+    if (!counts_errors || sample.time > time.end + run.timers.healer_poll_interval) continue;  // a count shows at the next scrape
+    if (sample.value > std::exchange(before[{sample.target + sample.metric, sample.labels}], sample.value) && sample.time > time.begin) return true;
+  }
+  return false;
+}
+
+/// It was ordered once and in vain, nobody ever saw it, and a controller said that it had created it.
+bool is_phantom(const Observed& run, const Request& request) {
+  const auto announces_it = [&](const KubernetesEvent* event) { return event->reason == "MachineCreated" && event->message.find(" " + request.machine + " ") != std::string::npos; };
+  return request.verb == "create" && request.tries == 1 && request.failures == 1 && !run.workers().contains(request.machine) && std::ranges::any_of(run.all<KubernetesEvent>(), announces_it);
+}
+
+Findings judge_reported(const Observed& run) {
+  Findings found;
+  const MachineRequests* const asked = run.last<MachineRequests>();
+  if (asked == nullptr || asked->requests.empty()) return found.nothing_to_judge("no controller asked the machine provider for anything");
+  const Duration patience = 3 * run.timers.healer_poll_interval;
+  std::size_t troubles = 0;
+  for (const Request& request : asked->requests) {
+    if (is_phantom(run, request)) found.within({"phantom", request.machine}, failing(request), named(request) + " failed, and an Event said that it was done");
+    if (failing(request).length() <= patience) continue;
+    ++troubles;
+    if (!was_reported(run, failing(request), patience)) found.lasted({"unreported", request.machine}, failing(request), patience, named(request) + " failed, and no Event or metric reported it");
+  }
+  return found.held(troubles == 0 ? "no request failed for more than " + describe(patience) : counted(troubles, "request") + " failed for more than " + describe(patience) + ", and that was reported");
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::machine_requests_bounded{
+    .name = "machine_requests_bounded",
+    .claim = "No controller ordered machines, or repeated a request, without bound",
+    .judge = judge_bounded};
+
+const GuaranteeType guarantee::trouble_told{
+    .name = "trouble_told",
+    .claim = "Every lasting error of the machine provider was reported in an Event or a metric",
+    .judge = judge_reported};
+
+}  // namespace skidpad::suites::core

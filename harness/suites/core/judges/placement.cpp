@@ -1,0 +1,47 @@
+// Pods run on nodes of their plane, and wait with a reason where it has none. A node that gives up its plane keeps the pods it has.
+#include "harness/suites/core/judges.hpp"
+
+namespace skidpad::suites::core {
+namespace {
+
+/// Whether the deployment type lets one node be of all these planes.
+bool may_share(const Observed& run, const std::vector<std::string>& planes) {
+  const auto type = run.header.topology.find("type");
+  if (type == run.header.topology.end() || planes.size() <= 1) return true;
+  return type->second != "separated-planes" && (type->second != "overlapping-planes" || run.topology("workers") == 0 || std::ranges::count(planes, "worker") == 0);
+}
+
+std::string misplacement(const Observed& run, const Placement& pod) {
+  if (pod.gone) return "";
+  if (pod.node.empty()) return pod.hosts > 0 || !pod.reason.empty() ? "" : pod.subject + " waited for a node of plane " + pod.plane + ", of which there was none, and nobody said why";
+  if (std::ranges::count(pod.node_planes, pod.plane) == 0) return pod.subject + " was on " + pod.node + ", which is not of plane " + pod.plane;
+  return may_share(run, pod.node_planes) ? "" : pod.subject + " was on " + pod.node + ", which is of planes that are to be apart: " + listed(pod.node_planes);
+}
+
+Findings judge_planes(const Observed& run) {
+  Findings found;
+  // A label or the scheduler's word may come after the pod, and a scheduler may have to start first.
+  Spells wrong(found, "misplaced", std::max<Duration>(2 * run.timers.leader_lease_duration, 10s));
+  std::map<std::string, std::string> belongs_to;  ///< by pod: the node that was of its plane when it came there
+  std::set<std::string> waited;
+  for (const Placement* const pod : run.all<Placement>()) {
+    std::string& home = belongs_to[pod->subject];
+    std::string what = !pod->node.empty() && pod->node == home ? "" : misplacement(run, *pod);
+    if (what.empty() && !pod->node.empty()) home = pod->node;
+    if (pod->node.empty() && !pod->reason.empty() && pod->hosts.value_or(0) == 0) waited.insert(pod->subject);
+    wrong.set(pod->subject, pod->time, std::move(what), pod->node);
+  }
+  wrong.end(run.end);
+  if (belongs_to.empty()) return found.nothing_to_judge("nobody looked where pods ran");
+  return found.held(counted(belongs_to.size(), "pod") + " kept to the nodes of their planes" + (waited.empty() ? "" : "; " + std::to_string(waited.size()) + " waited for one, and it was said why"));
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::planes_respected{
+    .name = "planes_respected",
+    .claim = "Pods ran only on nodes of their plane, and waited with a reason where it had none",
+    .meaning = "pods run on nodes of their plane alone, and wait with a reason where it has none",
+    .judge = judge_planes};
+
+}  // namespace skidpad::suites::core

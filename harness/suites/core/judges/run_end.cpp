@@ -1,0 +1,60 @@
+// Whether the record reaches the run's own end, whether a stop condition ended it, and whether the run left anything behind.
+#include "harness/suites/core/judges.hpp"
+
+namespace skidpad::suites::core {
+namespace {
+
+Findings judge_record(const JudgedRun& run) {
+  Findings found;
+  for (const std::string& file : run.record.torn_files) found.notes.push_back(file + ": last line cut off");
+  const auto ended = run.closing<history::RunEnded>();
+  if (!ended) return found.cannot_tell("the recorder stopped before the run ended");
+  if (ended->outcome != "completed") return found.cannot_tell("run ended as " + ended->outcome + (ended->reason.empty() ? "" : ": " + ended->reason));
+  if (!found.notes.empty()) return found.cannot_tell(counted(found.notes.size(), "file") + " cut off");
+  if (!run.has_ended) return found.cannot_tell("the record has no cleanup phase");
+  return found.held(counted(run.record.events.size(), "event") + ", " + counted(run.operations.size(), "operation") + ", " + counted(run.metrics.size(), "metric sample"));
+}
+
+Findings judge_stop_conditions(const Observed& run) {
+  Findings found;
+  for (const Stopped* const stop : run.all<Stopped>()) found.at({"met", stop->condition}, stop->time, stop->reason);
+  const StopConditions* const conditions = run.last<StopConditions>();
+  if (conditions == nullptr || conditions->watched.empty()) return found.left_out();
+  if (const Blind* const blind = run.last<Blind>()) return found.cannot_tell("an alert may have fired unseen: " + blind->reason);
+  return found.held("none was met: " + listed(conditions->watched, 12));
+}
+
+Findings judge_leftovers(const JudgedRun& run) {
+  Findings found;
+  const auto cleanup = run.closing<history::CleanupDone>();
+  if (!cleanup) return found.cannot_tell("the driver never reported its cleanup");
+  if (!cleanup->checked) return found.cannot_tell("the driver cleaned up but did not look afterwards");
+  std::vector<std::string> looked_for;
+  for (const auto& [what, items] : cleanup->left) {
+    looked_for.push_back(what);
+    for (const std::string& item : items) found.at({"leftover", item}, cleanup->time, "left behind: " + what + ": " + item);
+  }
+  return looked_for.empty() ? found.cannot_tell("the driver does not say what it looked for") : found.held("looked for " + listed(looked_for, 12) + "; found none");
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::record_complete{
+    .name = "record_complete",
+    .claim = "The record is whole: the run ended by itself and no file is cut off",
+    .extent = Extent::outcome,
+    .judge_faults = judge_record};
+
+const GuaranteeType guarantee::stayed_within_limits{
+    .name = "stayed_within_limits",
+    .claim = "No stop condition of the scenario or the inventory was met",
+    .judge = judge_stop_conditions};
+
+const GuaranteeType guarantee::nothing_left_behind{
+    .name = "nothing_left_behind",
+    .claim = "No process, namespace, link, mount, rule or file of the run remains",
+    .meaning = "no orphan processes, files, rules or objects",
+    .extent = Extent::outcome,
+    .judge_faults = judge_leftovers};
+
+}  // namespace skidpad::suites::core

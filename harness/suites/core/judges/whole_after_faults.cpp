@@ -1,0 +1,53 @@
+// Whether every layer is whole soon after the faults, and stays so, by the timers alone: no scenario has to say how soon.
+#include "harness/suites/core/judges.hpp"
+
+namespace skidpad::suites::core {
+namespace {
+
+/// Three times what the timers explain, and what work takes.
+Duration whole_again_within(const history::Timers& timers, const Floor& floor) { return 3 * floor.longest + std::max<Duration>(12 * timers.healer_poll_interval, 1min); }
+
+/// What the harness takes back after its last look is its own tidying up.
+Duration end_of_faults(std::span<const FaultInterval> faults, Duration last_look) {
+  Duration end{};
+  for (const FaultInterval& fault : faults) end = std::max(end, fault.healed && *fault.healed <= last_look ? std::min(fault.over(), last_look) : fault.injected);
+  return end;
+}
+
+Findings judge_whole_after_faults(const JudgedRun& run) {
+  Findings found;
+  if (!run.recovery.injected) return found.nothing_to_judge("no fault in this run");
+  const std::vector<std::optional<Floor>> floors = floors_of_rounds(run.record);
+  std::optional<Duration> latest;
+  Duration within{};
+  bool lacks_still = false;
+  std::size_t round = 0;
+  for (auto first = run.faults.begin(); first != run.faults.end(); ++round) {
+    const auto next = std::find_if(first + 1, run.faults.end(), begins_round);
+    const Duration end = next == run.faults.end() ? run.phase("steady_state_after").value_or(run.end) : next->injected;
+    const Duration over = end_of_faults({std::exchange(first, next), next}, end);
+    if (!floors.at(round)) continue;
+    within = whole_again_within(run.timers, *floors[round]);
+    for (const LayerRecovery& layer : run.recovery.layers) {
+      if (!layer.is_judged) continue;
+      Duration until = over;
+      for (const Interval lack : layer.lacking) until = lack.begin < end ? std::max(until, std::min(lack.end, end)) : until;
+      latest = std::max(latest.value_or(Duration::zero()), until - over);
+      found.lasted({"late", layer.layer}, {over, until}, within, layer.layer + " was not whole " + describe(until - over) + " after the last fault" + (next == run.faults.end() ? "" : " of a round") + ", limit " + describe(within));
+      lacks_still = lacks_still || (next == run.faults.end() && !layer.is_whole);
+    }
+  }
+  if (!latest) return found.nothing_to_judge("no timer bounds this recovery");
+  if (lacks_still) return found.nothing_to_judge("the record ends before the limit of " + describe(within));
+  return found.held("whole " + describe(*latest) + " after the last fault, limit " + describe(within));
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::whole_after_faults{
+    .name = "whole_after_faults",
+    .claim = "Soon after the last fault everything was whole, and stayed so",
+    .extent = Extent::outcome,
+    .judge_faults = judge_whole_after_faults};
+
+}  // namespace skidpad::suites::core

@@ -1,0 +1,44 @@
+#include "harness/suites/core/suite.hpp"
+
+#include "harness/check/remediations.hpp"
+#include "harness/suites/core/judges.hpp"
+#include "harness/suites/suite.hpp"
+
+namespace skidpad::suites::core {
+namespace {
+
+void add_end_facts(const JudgedRun& run, EndFacts& facts) {
+  for (const LayerRecovery& layer : run.recovery.layers) {
+    if (!layer.levels.empty()) facts["healthy in layer " + layer.layer] = std::to_string(layer.last);
+  }
+  std::size_t replaced = 0;
+  for (const Remediation& one : remediations(run)) replaced += one.finished && facts.emplace("node " + one.node, "replaced").second;
+  facts["nodes replaced"] = std::to_string(replaced);
+  if (const Inventory* const inventory = run.last<Inventory>(); inventory != nullptr && inventory->subject == "after") {
+    for (const auto& [name, uid] : inventory->objects) facts["object " + name] = "there";
+  }
+}
+
+}  // namespace
+
+const Suite& suite() {
+  using namespace guarantee;
+  static const Suite described{
+      .name = "core",
+      .guarantees = {
+          &record_complete, &steady_state_before, &faults_recorded, &faults_made, &faults_witnessed,
+          &faults_healed, &blast_radius_kept, &stayed_within_limits, &recovery_within_limit, &detected_in_time,
+          &decided_in_time, &acted_in_time, &converged_in_time, &redundancy_back_in_time, &redundancy_restored,
+          &whole_after_faults, &steady_state_after, &no_outage_without_cause, &same_end, &downtime_within_limit,
+          &clients_served_again, &no_acknowledged_write_lost, &only_writes_since_snapshot_lost, &linearizable, &watches_complete,
+          &members_hold_same_data, &etcd_members_listed, &never_below_quorum, &disruption_budget_kept, &lost_nodes_serve_nothing,
+          &planes_respected, &one_leader_acts, &controllers_up, &controllers_settle, &controllers_rest,
+          &looks_succeed, &api_writes_bounded, &machine_requests_bounded, &trouble_told, &objects_preserved,
+          &bystanders_unharmed, &no_traces_left, &no_unknown_pod_runs, &nothing_left_behind},
+      .waivers = waivers(),
+      .add_end_facts = add_end_facts,
+  };
+  return described;
+}
+
+}  // namespace skidpad::suites::core

@@ -1,0 +1,268 @@
+// What excuses a violation in any cluster.
+#include "harness/check/impairments.hpp"
+#include "harness/suites/core/judges.hpp"
+
+namespace skidpad::suites::core {
+namespace {
+
+using enum history::Effect;
+
+/// When at least `count` of the nodes are impaired at once.
+Impairments at_once(const Impairments& hits, std::int64_t count) {
+  Impairments found;
+  for (const Impairment& last : hits) {
+    std::map<std::string, Duration> until;  ///< of those that are impaired when this one begins
+    for (const Impairment& hit : hits) {
+      for (const std::string& node : hit.time.contains(last.time.begin) ? hit.nodes : std::vector<std::string>()) until[node] = std::max(until[node], hit.time.end);
+    }
+    std::vector<Duration> ends;
+    for (const auto& [node, end] : until) ends.push_back(end);
+    std::ranges::sort(ends, std::greater());
+    if (count > 0 && std::ssize(ends) >= count) found.push_back({{last.time.begin, ends[static_cast<std::size_t>(count) - 1]}, {}, last.cause});
+  }
+  return found;
+}
+
+/// Faults of the members of a layer, each until the layer has as many healthy members as before. A process or a machine that is back needs at most
+/// a restart for that; what has lost its disk needs whatever repairs it.
+Impairments member_hits(const JudgedRun& run, std::string_view layer, const FaultFilter& counts) {
+  std::set<std::string> hosts;
+  for (const ObjectSeen* const object : run.all<ObjectSeen>()) {
+    if (object->layer == "etcd" && layer == "etcd") hosts.insert(object->node);
+  }
+  Impairments hits;
+  for (const FaultInterval& fault : run.faults) {
+    if (!counts(fault) || !hits_api(run, fault)) continue;
+    Impairment hit{{fault.injected, fault.effects.has(disk_lost) ? run.end : fault.over() + run.timers.kubelet_backoff_max + run.look}, fault.targets, fault.id};
+    std::erase_if(hit.nodes, [&](const std::string& node) { return !run.is_control_plane(node) || (!hosts.empty() && !hosts.contains(node) && fault.process != "etcd"); });
+    const Duration felt = std::max(fault.over(), fault.injected + heard_late_max);
+    bool is_whole = false;
+    for (const Seen& event : run.events) {
+      if (event.time > felt && is_whole) break;
+      if (event.level(layer) == nullptr) continue;
+      is_whole = event.level(layer)->healthy >= event.level(layer)->wanted;
+      if (is_whole && event.time > felt) hit.time.end = std::min(hit.time.end, event.time);
+    }
+    if (is_whole && std::ranges::none_of(run.events, [&](const Seen& event) { return event.level(layer) != nullptr && event.time > felt && event.time <= hit.time.end && event.level(layer)->healthy >= event.level(layer)->wanted; })) hit.time.end = std::min(hit.time.end, felt);
+    if (!hit.nodes.empty()) hits.push_back(std::move(hit));
+  }
+  return hits;
+}
+
+std::int64_t size_of(const JudgedRun& run, std::string_view layer) {
+  for (const Seen& event : run.events) {
+    if (const Level* const level = event.level(layer)) return level->wanted;
+  }
+  return run.topology(layer == "api" ? "control_plane" : "etcd").value_or(3);
+}
+
+bool hits_member(const FaultInterval& fault) { return fault.effects.has(member_hit) || (fault.process.empty() && fault.effects.has_any({member_slowed, pods_deleted})); }
+bool stops_member(const FaultInterval& fault) { return hits_member(fault) && !is_mild(fault); }
+/// So many must be lost for the rest to be no quorum.
+std::int64_t blocking_members(const JudgedRun& run) { return (size_of(run, "etcd") + 1) / 2; }
+
+const ImpairmentKind etcd_majority_down{
+    "etcd_majority_down",
+    "Faults have stopped or cut off so many members of the cluster's etcd that the others are no quorum, until those members can be back.",
+    [](const JudgedRun& run) { return at_once(member_hits(run, "etcd", stops_member), blocking_members(run)); }};
+
+const ImpairmentKind etcd_majority_slowed{
+    "etcd_majority_slowed",
+    "Faults have stopped or slowed so many members of the cluster's etcd that the others are no quorum.",
+    [](const JudgedRun& run) { return at_once(member_hits(run, "etcd", hits_member), blocking_members(run)); }};
+
+const ImpairmentKind etcd_member_hit{
+    "etcd_member_hit",
+    "A fault stops, cuts off or slows a member of the cluster's etcd, until it can be back.",
+    [](const JudgedRun& run) { return member_hits(run, "etcd", hits_member); }};
+
+const ImpairmentKind api_servers_down{
+    "api_servers_down",
+    "Faults have stopped or cut off every API server, until one can be back; or etcd has no quorum.",
+    [](const JudgedRun& run) {
+      const auto stops_server = [](const FaultInterval& fault) { return fault.process != "etcd" && !is_mild(fault); };
+      return at_once(member_hits(run, "api", stops_server), size_of(run, "api")) + seen_as("an outage of etcd", run.outages("etcd"));
+    }};
+
+const ImpairmentKind api_stopped{
+    "api_stopped",
+    "A fault stops or cuts off a control plane node, etcd or an API server; or no API server is ready.",
+    [](const JudgedRun& run) { return during(run, [&run](const FaultInterval& fault) { return hits_api(run, fault) && !is_mild(fault); }) + seen_as("an outage of the API", run.outages("api")) + seen_as("an outage of etcd", run.outages("etcd")); }};
+
+const ImpairmentKind workload_hit{
+    "workload_hit",
+    "A fault hits nodes, their links, their pods or the cluster's DNS.",
+    [](const JudgedRun& run) { return run.impairments(impairment::node_lost) + during(run, Effects{packets_spoiled, pods_deleted, node_drained, workload_changed, services_hit, member_slowed}); }};
+
+const ImpairmentKind node_held{
+    "node_held",
+    "A fault has drained, marked, silenced or deleted a node, and has not been taken back.",
+    [](const JudgedRun& run) {
+      Impairments held;
+      for (const FaultInterval& fault : run.faults) {
+        if (fault.effects.has_any({node_drained, node_marked, node_silent, node_deleted})) held.push_back({{fault.injected, fault.healed.value_or(run.end)}, fault.targets, fault.id});
+      }
+      return held;
+    }};
+
+const ImpairmentKind disk_wiped{
+    "disk_wiped",
+    "A fault has wiped a node's disk. What was on it stays lost.",
+    [](const JudgedRun& run) { return from_then_on(run, {disk_lost}); }};
+
+const ImpairmentKind controller_hit{
+    "controller_hit",
+    "The control plane is impaired, or a fault hits a controller's process, the machine provider or the object store.",
+    [](const JudgedRun& run) {
+      Impairments hits = run.impairments(impairment::control_plane_impaired) + during(run, Effects{provider_failing, backups_troubled, steps_unsure, packets_spoiled, files_unwritable});
+      std::set<std::string> processes;
+      for (const FaultInterval& fault : run.faults) {
+        if (!fault.process.empty() && run.hits_control_plane(fault) && processes.insert(fault.process).second) hits = hits + process_hits(run, fault.process);
+      }
+      return hits;
+    }};
+
+const ImpairmentKind controller_stopped{
+    "controller_stopped",
+    "A fault ends or freezes the process of a controller.",
+    [](const JudgedRun& run) {
+      Impairments hits;
+      for (const FaultInterval& fault : run.faults) {
+        if (fault.layer == "controllers" && fault.effects.has_any({process_ended, process_frozen, pods_deleted})) hits = hits + process_hits(run, fault.process, [&fault](const FaultInterval& it) { return &it == &fault; });
+      }
+      return hits;
+    }};
+
+const ImpairmentKind all_instances_down{
+    "all_instances_down",
+    "Faults have stopped both instances of a controller, or the only one, or taken their nodes.",
+    [](const JudgedRun& run) {
+      Impairments all;
+      for (const std::string& job : run.expected.controllers_up) {
+        const auto stops_one = [&](const FaultInterval& fault) {
+          std::string program = fault.process;
+          std::ranges::replace(program, '_', '-');
+          return program == job || (run.hits_control_plane(fault) && fault.effects.has(node_silent));
+        };
+        Impairments hits = during(run, stops_one);
+        for (Impairment& hit : hits) hit.time.end += std::min(hit.time.length(), run.timers.kubelet_backoff_max) + run.timers.kubelet_relist_period + run.timers.kubelet_backoff_initial + 2 * run.timers.probe_period;
+        all = all + at_once(hits, run.topology("control_plane") == 1 ? 1 : 2);
+      }
+      return all;
+    }};
+
+const ImpairmentKind manager_hindered{
+    "manager_hindered",
+    "The API is impaired, or another controller-manager has to take over: the moment at which a fault hits one.",
+    [](const JudgedRun& run) {
+      Impairments takeovers = during(run, [](const FaultInterval& fault) { return fault.process == "kube_controller_manager"; });
+      for (Impairment& takeover : takeovers) takeover.time.end = takeover.time.begin;
+      return takeovers + run.impairments(impairment::api_impaired);
+    }};
+
+}  // namespace
+
+std::vector<Waiver> waivers() {
+  using namespace guarantee;
+  using namespace impairment;
+  return {
+      {.name = "clocks_leapt",
+       .because = "No program runs while the clocks leap.",
+       .covers = {},
+       .impairment = &impairment::time_skipped},
+      {.name = "real_api_server_starts",
+       .because = "A real API server needs up to 30 s for its first answer, which no timer names.",
+       .covers = {{&recovery_within_limit, "limit"}},
+       .impairment = &real_api_server_starting,
+       .after = {.fixed = 30s}},
+      {.name = "real_api_server_awaited",
+       .because = "Clients of the API wait while a real API server starts.",
+       .covers = {{&downtime_within_limit, "sum"}, {&downtime_within_limit, "gap"}},
+       .impairment = &real_api_server_starting,
+       .scope = Scope::subject},
+      {.name = "quorum_taken",
+       .because = "The faults themselves took the quorum.",
+       .covers = {{&never_below_quorum, ""}, {&no_outage_without_cause, "etcd"}},
+       .impairment = &etcd_majority_down,
+       .after = {.fixed = 3s, .elections = 2}},
+      {.name = "etcd_election",
+       .because = "When a member goes, comes back or is slow, the others may have to elect a leader.",
+       .covers = {{&never_below_quorum, ""}, {&no_outage_without_cause, "etcd"}},
+       .impairment = &etcd_member_hit,
+       .after = {.fixed = 3s, .elections = 2},
+       .longest = Span{.fixed = 10s, .elections = 10}},
+      {.name = "quorum_slowed",
+       .because = "A quorum that is slow enough answers nobody, and the record does not say how slow it was.",
+       .covers = {{&never_below_quorum, ""}, {&no_outage_without_cause, "etcd"}},
+       .impairment = &etcd_majority_slowed,
+       .after = {.fixed = 3s, .elections = 2},
+       .leaves_doubt = true},
+      {.name = "api_taken",
+       .because = "The faults themselves took the API.",
+       .covers = {{&no_outage_without_cause, "api"}},
+       .impairment = &api_servers_down,
+       .before = {.fixed = 3s},
+       .after = {.fixed = 10s, .graces = 1}},
+      {.name = "api_failover",
+       .because = "Clients of an API server that is hit wait until they turn to another one.",
+       .covers = {{&no_outage_without_cause, "api"}},
+       .impairment = &api_hit,
+       .before = {.fixed = 3s},
+       .after = {.fixed = 10s},
+       .longest = Span{.fixed = 60s}},
+      {.name = "kubelets_unheard",
+       .because = "Kubelets that report to an API server that is away are not heard until they turn to another one.",
+       .covers = {{&blast_radius_kept, "not_ready"}, {&no_outage_without_cause, "node"}, {&no_outage_without_cause, "service"}},
+       .impairment = &api_stopped,
+       .after = {.fixed = 10s, .leases = 1, .graces = 1}},
+      {.name = "kubelets_heard_late",
+       .because = "Heartbeats that go through a slow API server may be late.",
+       .covers = {{&blast_radius_kept, "not_ready"}, {&no_outage_without_cause, "node"}},
+       .impairment = &api_hit,
+       .after = {.graces = 1},
+       .longest = Span{.fixed = 30s, .graces = 1}},
+      {.name = "node_taken",
+       .because = "The fault itself took the node and its pods.",
+       .covers = {{&no_outage_without_cause, "node"}, {&disruption_budget_kept, ""}},
+       .impairment = &node_lost,
+       .scope = Scope::subject,
+       .after = {.fixed = 10s, .leases = 1, .graces = 2}},
+      {.name = "service_hit",
+       .because = "A Service fails while its pods, their nodes or the way to them are hit.",
+       .covers = {{&no_outage_without_cause, "service"}},
+       .impairment = &workload_hit,
+       .before = {.fixed = 3s},
+       .after = {.fixed = 10s, .graces = 2}},
+      {.name = "manager_takes_over",
+       .because = "The controller-manager marks the pods of a lost node only while it can reach the API, and a new one starts over.",
+       .covers = {{&lost_nodes_serve_nothing, ""}},
+       .impairment = &manager_hindered,
+       .after = {.leases = 1}},
+      {.name = "cordon_held",
+       .because = "A node stays cordoned while its administrator wants that, or while a controller cannot finish its work on it.",
+       .covers = {{&no_traces_left, "cordon"}},
+       .impairment = &node_held,
+       .scope = Scope::subject},
+      {.name = "wiped_with_disk",
+       .because = "What was on a disk that a fault wiped is gone.",
+       .covers = {{&bystanders_unharmed, ""}},
+       .impairment = &disk_wiped,
+       .scope = Scope::subject},
+      {.name = "instances_stopped",
+       .because = "The faults themselves stopped every instance of the controller.",
+       .covers = {{&controllers_up, ""}},
+       .impairment = &all_instances_down},
+      {.name = "reconciles_hindered",
+       .because = "A reconcile fails while something that it calls is hit.",
+       .covers = {{&looks_succeed, ""}},
+       .impairment = &controller_hit,
+       .after = {.fixed = 5s, .polls = 2, .leases = 1}},
+      {.name = "nobody_to_report",
+       .because = "A controller that is stopped reports nothing, and its successor starts with a short backoff.",
+       .covers = {{&trouble_told, "unreported"}, {&machine_requests_bounded, "many_tries"}},
+       .impairment = &controller_stopped,
+       .after = {.leases = 1}},
+  };
+}
+
+}  // namespace skidpad::suites::core

@@ -1,0 +1,114 @@
+// How the operator starts a cluster again: only when it may, after the grace period, when the old members have ended, and with their data kept aside.
+// Clients never see the revision go back, and watchers are told to list again.
+#include "harness/suites/etcd_operator/judges.hpp"
+
+namespace skidpad::suites::etcd_operator {
+namespace {
+
+Findings judge_grace(const Observed& run) {
+  Findings found;
+  std::optional<Duration> silent_since;
+  bool is_recovering = false;
+  std::size_t count = 0;
+  for (const Seen& event : run.events) {
+    if (const auto* const look = event.as<EtcdMembers>()) silent_since = look->serves ? std::optional<Duration>() : silent_since.value_or(event.time);
+    const auto* const status = event.as<ClusterStatus>();
+    Duration grace{};
+    if (status == nullptr || std::exchange(is_recovering, status->is_recovering()) || !is_recovering || !runtime::parse_go_duration(status->grace, grace)) continue;
+    ++count;
+    const Interval waited{silent_since.value_or(event.time), event.time};
+    if (!status->may_recover) found.at({"not_allowed", "etcd"}, event.time, "it was started again, and its administrator had not allowed that");
+    else if (waited.length() + heard_late_max < grace) found.within({"too_soon", "etcd"}, waited, "it was started again " + describe(waited.length()) + " after its loss, and its administrator allows that after " + describe(grace));
+  }
+  return count == 0 ? found.nothing_to_judge("no lost cluster was started again") : found.held(counted(count, "recovery") + " after the grace period");
+}
+
+Findings judge_old_cluster(const Observed& run) {
+  Findings found;
+  std::set<std::string> known, old;  ///< pods by UID: at the last look, and at the last before the recovery
+  bool is_recovering = false, has_looked = false, ever = false;
+  bool is_said_to_have_ended = false;  ///< before that, a step from before the recovery may still bring a pod
+  for (const Seen& event : run.events) {
+    if (const auto* const status = event.as<ClusterStatus>()) {
+      if (!std::exchange(is_recovering, status->is_recovering())) old = known;
+      has_looked = has_looked && is_recovering;
+      ever = ever || is_recovering;
+    }
+    is_said_to_have_ended = is_recovering && (is_said_to_have_ended || is_recovery_step(event, "Restore"));
+    const auto* const look = event.as<MemberPods>();
+    if (look == nullptr) continue;
+    std::string begun, ending;
+    std::set<std::string> now;
+    for (const MemberPods::Pod& pod : look->pods) {
+      now.insert(pod.uid);
+      if (pod.deleting || (is_said_to_have_ended && old.contains(pod.uid))) ending = pod.name;
+      else if (!known.contains(pod.uid)) begun = pod.name;
+    }
+    // The first look may be from before the recovery.
+    if (std::exchange(has_looked, is_recovering) && !begun.empty() && !ending.empty()) found.at({"beside_old", begun}, event.time, begun + " was started, and " + ending + " had not ended yet");
+    known = std::move(now);
+  }
+  return ever ? found.held("the old members had ended before") : found.nothing_to_judge("no cluster was started again");
+}
+
+Findings judge_old_data(const Observed& run) {
+  Findings found;
+  std::size_t kept = 0;
+  for (const OldData* const look : run.all<OldData>()) {
+    for (const OldData::Member& member : look->members) {
+      kept += member.kept;
+      if (!member.kept) found.at({"gone", member.name, member.node}, look->time, "the data that " + member.name + " had on " + member.node + " before recovery " + look->recovery + " is gone");
+    }
+  }
+  return kept > 0 ? found.held("the data of " + counted(kept, "member") + " from before is still there") : found.nothing_to_judge("no cluster with data was started again");
+}
+
+Findings judge_revisions(const Observed& run) {
+  Findings found;
+  constexpr Duration told_by = 15s;  // a watch may hang on a machine that is no more, and then try others that are away
+  Spells untold(found, "no_relist", told_by);
+  Duration relisted = -told_by, recovered = -told_by, fell_silent = Duration::max();
+  bool is_untold = false, is_told_ahead = false;  ///< of a recovery that no status has reported yet
+  for (const Seen& event : run.events) {
+    if (event.as<history::EtcdRelist>() != nullptr) {
+      relisted = event.time;
+      is_told_ahead = !std::exchange(is_untold, false) && fell_silent < event.time && event.time - recovered > told_by;
+      untold.set("watch", event.time, "");
+    }
+    if (const auto* const look = event.as<EtcdMembers>(); look != nullptr && !look->serves) fell_silent = event.time;
+    if (const auto* const recovery = event.as<EtcdRecovery>(); recovery != nullptr && recovery->store.empty()) {
+      // The status that reports a recovery may be written long after the cluster serves.
+      is_untold = !std::exchange(is_told_ahead, false) && event.time - relisted > told_by && relisted < fell_silent;
+      if (is_untold) untold.set("watch", event.time, "the cluster had been started again, and who watched it was not told to list again");
+      recovered = event.time;
+    }
+    if (const auto* const back = event.as<history::EtcdRevisionBack>()) found.at({"went_back", "etcd"}, event.time, "revision " + std::to_string(back->to) + " after " + std::to_string(back->from));
+  }
+  untold.end(run.end);
+  return std::ranges::any_of(run.all<EtcdMembers>(), &EtcdMembers::serves) ? found.held("no read returned a revision below one before") : found.nothing_to_judge("no etcd operator's members were watched");
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::recovery_grace_kept{
+    .name = "recovery_grace_kept",
+    .claim = "A cluster that had lost its quorum for good was not started again before its grace period was over",
+    .judge = judge_grace};
+
+const GuaranteeType guarantee::old_cluster_ended{
+    .name = "old_cluster_ended",
+    .claim = "A cluster was started again only when all its old members had ended",
+    .judge = judge_old_cluster};
+
+const GuaranteeType guarantee::etcd_old_data_kept{
+    .name = "etcd_old_data_kept",
+    .claim = "Where the etcd operator started a cluster again, the data from before was kept aside",
+    .extent = Extent::outcome,
+    .judge = judge_old_data};
+
+const GuaranteeType guarantee::etcd_revisions_rise{
+    .name = "etcd_revisions_rise",
+    .claim = "No client of the operator's etcd saw its revision go back",
+    .judge = judge_revisions};
+
+}  // namespace skidpad::suites::etcd_operator

@@ -1,0 +1,179 @@
+// What excuses the etcd operator.
+#include "harness/check/impairments.hpp"
+#include "harness/suites/core/judges.hpp"
+#include "harness/suites/etcd_operator/judges.hpp"
+
+namespace skidpad::suites::etcd_operator {
+namespace {
+
+using enum history::Effect;
+
+/// Requests to the operator and troubles of its store name members as their targets, and do nothing to them.
+bool hits_member(const FaultInterval& fault) {
+  return fault.effects.has_any({member_hit, member_slowed, node_silent, node_deleted, pods_deleted}) && !fault.effects.has_any({etcd_changed, restore_asked, backups_troubled});
+}
+
+const ImpairmentKind operator_hindered{
+    "etcd_operator_hindered",
+    "The control plane is impaired, a fault hits the etcd operator or makes etcd's answers to it unreliable, or another instance begins to lead.",
+    [](const JudgedRun& run) { return hindrances_of(run, "etcd_operator") + during(run, Effects{steps_unsure}) + leader_changes(run, "etcd_operator"); }};
+
+const ImpairmentKind member_hit_kind{
+    "member_hit",
+    "A fault hits a member of the operator's cluster, its node or its links.",
+    [](const JudgedRun& run) { return during(run, hits_member); }};
+
+const ImpairmentKind member_unreliable{
+    "member_unreliable",
+    "A fault slows a member of the operator's cluster or spoils its packets: it answers one who asks, and not another.",
+    [](const JudgedRun& run) { return during(run, [](const FaultInterval& fault) { return fault.effects.has_any({member_slowed, packets_spoiled}); }); }};
+
+const ImpairmentKind member_stopped{
+    "member_stopped",
+    "A fault stops, cuts off or damages a member of the operator's cluster, or etcd accuses it of corrupt data.",
+    [](const JudgedRun& run) { return during(run, [](const FaultInterval& fault) { return hits_member(fault) && !is_mild(fault) && !fault.effects.has(member_accused); }); }};
+
+/// A majority is right, whatever etcd says.
+Impairments find_minority_accused(const JudgedRun& run) {
+  const Impairments alarms = during(run, Effects{member_accused});
+  Impairments found;
+  for (const Impairment& alarm : alarms) {
+    std::set<std::string> accused;
+    for (const Impairment& other : alarms) {
+      if (other.time.contains(alarm.time.begin)) accused.insert(other.nodes.begin(), other.nodes.end());
+    }
+    std::int64_t voters = 0;
+    for (const EtcdMembers* const look : run.all<EtcdMembers>()) voters = look->serves && look->time <= alarm.time.begin ? look->voter_count() : voters;
+    // Where alarms end one by one, a few are accused for a moment.
+    found.push_back({2 * std::ssize(accused) < voters ? alarm.time : Interval{alarm.time.end, alarm.time.end}, alarm.nodes, alarm.cause});
+  }
+  return found;
+}
+const ImpairmentKind minority_accused{"minority_accused", "etcd raises a CORRUPT alarm for fewer than half of the voters.", find_minority_accused};
+
+const ImpairmentKind no_quorum{
+    "no_member_serves",
+    "No member of the operator's cluster answers a linearizable read.",
+    [](const JudgedRun& run) { return seen_as("an outage of the operator's etcd", silences_of(run)); }};
+
+const ImpairmentKind store_troubled{
+    "store_troubled",
+    "A fault hits the object store or damages a backup in it.",
+    [](const JudgedRun& run) { return during(run, Effects{backups_troubled}); }};
+
+/// Each request explains one recovery: its own.
+Impairments find_restore_requested(const JudgedRun& run) {
+  Impairments requests = from_then_on(run, {restore_asked});
+  for (Impairment& request : requests) {
+    std::set<std::string> open;
+    for (const RestoreStatus* const restore : run.all<RestoreStatus>()) {
+      if (restore->time < request.time.begin) continue;
+      if (restore->has_ended()) open.erase(restore->subject);
+      else open.insert(restore->subject);
+      if (open.empty()) request.time.end = std::min(request.time.end, restore->time);
+    }
+  }
+  return requests;
+}
+const ImpairmentKind restore_requested{"restore_requested", "An administrator has asked for a restore, until its EtcdRestore has finished or failed.", find_restore_requested};
+
+const ImpairmentKind data_destroyed{
+    "data_destroyed",
+    "A fault has wiped or damaged a node's data, or deleted its Node object. The data stays lost.",
+    [](const JudgedRun& run) { return from_then_on(run, history::data_lost); }};
+
+const ImpairmentKind spec_changed{
+    "spec_changed",
+    "An administrator writes to the EtcdCluster or starts a restore: a reconcile that is under way fails with a conflict.",
+    [](const JudgedRun& run) { return during(run, Effects{etcd_changed, restore_asked}); }};
+
+Impairments find_defragmenting(const JudgedRun& run) {
+  Periods waiting;
+  for (const ClusterStatus* const status : run.all<ClusterStatus>()) waiting.set(status->time, status->defragments);
+  std::vector<Interval> times = waiting.until(run.end);
+  for (Interval& time : times) time.end = std::min(time.end, time.begin + 1min);
+  return seen_as("a defragmentation", times);
+}
+const ImpairmentKind defragmenting{"defragmenting", "The operator says that it waits for a member's defragmentation, for at most a minute.", find_defragmenting};
+
+}  // namespace
+
+std::vector<Waiver> waivers() {
+  using namespace guarantee;
+  using namespace core::guarantee;
+  return {
+      {.name = "operator_held_up",
+       .because = "The etcd operator cannot act or write its status, and then backs off.",
+       .covers = {{&etcd_changed_one_by_one, "never_removed"}, {&etcd_changed_one_by_one, "alarm_left"}, {&etcd_status_truthful, "overstated"}, {&etcd_status_truthful, "false_hope"}, {&etcd_status_exact, ""}, {&etcd_whole_in_time, ""},
+                  {&etcd_members_cleared, ""}, {&etcd_prompt, ""}, {&added_etcd_serves, "late"}, {&single_backup_taken, "late"}, {&etcd_defragmented, "never"}, {&backups_on_time, "late"}, {&backups_on_time, "stale_unsaid"},
+                  {&backups_on_time, "said_stale"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "quorum_gauge"}, {&etcd_metrics_exact, "backup_age"}, {&restores_finish, "stopped_unread"}},
+       .impairment = &operator_hindered,
+       .after = {.leases = 1, .backoff = true}},
+      {.name = "operator_lost_track",
+       .because = "An operator that is hit in the middle of a step may not report, count or finish it.",
+       .covers = {{&etcd_changes_told, ""}, {&etcd_metrics_exact, "counter"}, {&backups_on_time, "too_often"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "too_many"}, {&backups_on_time, "failures_kept"},
+                  {&backups_on_time, "no_backoff"}, {&backups_current, ""}, {&etcd_defragmented, "failures_kept"}, {&etcd_defragmented, "failed"}, {&backups_kept, "older_restored"}},
+       .impairment = &operator_hindered,
+       .before = {.fixed = 5s, .polls = 2},
+       .after = {.fixed = 5s, .polls = 2}},
+      {.name = "members_held_up",
+       .because = "Members cannot join, leave or be changed while one of them is hit.",
+       .covers = {{&etcd_whole_in_time, ""}, {&etcd_members_cleared, ""}, {&etcd_prompt, ""}, {&added_etcd_serves, "late"}, {&single_backup_taken, "late"}, {&etcd_defragmented, "never"}, {&etcd_defragmented, "failed"},
+                  {&etcd_defragmented, "former_leader_first"}, {&etcd_defragmented, "no_pause"}, {&etcd_metrics_exact, "gauge"}, {&etcd_status_exact, ""}, {&restores_finish, "not_whole"}, {&upgrade_in_order, "leader_stopped"}},
+       .impairment = &member_hit_kind,
+       .before = {.fixed = 3s},
+       .after = {.fixed = 5s, .polls = 2}},
+      {.name = "answers_differ",
+       .because = "The operator and the harness may get different answers from the same members.",
+       .covers = {{&etcd_status_truthful, "overstated"}, {&etcd_changes_told, "unreported"}, {&etcd_metrics_exact, ""}, {&backups_current, ""}, {&backups_on_time, "late"}, {&backups_on_time, "too_often"},
+                  {&etcd_changed_one_by_one, "never_removed"}, {&etcd_changed_one_by_one, "added_beside_unhealthy"}, {&etcd_changed_one_by_one, "given_up_early"}},
+       .impairment = &member_unreliable,
+       .after = {.fixed = 5s, .polls = 2}},
+      {.name = "member_taken",
+       .because = "A fault stopped this member, not the operator.",
+       .covers = {{&no_healthy_voter_removed, ""}, {&etcd_changed_one_by_one, "leader_removed"}, {&etcd_changed_one_by_one, "given_up_early"}, {&upgrade_in_order, "stopped_together"}, {&upgrade_in_order, "stopped_in_vain"},
+                  {&upgrade_in_order, "one_of_two"}, {&left_alone_without_quorum, ""}},
+       .impairment = &member_stopped,
+       .scope = Scope::subject,
+       .after = {.fixed = 5s, .polls = 2}},
+      {.name = "corrupt_member_removed",
+       .because = "A member whose data differs from the majority's is removed though it answers.",
+       .covers = {{&no_healthy_voter_removed, ""}},
+       .impairment = &minority_accused,
+       .scope = Scope::subject,
+       .after = {.fixed = 3s}},
+      {.name = "needs_quorum",
+       .because = "Without a quorum the operator can take no backup and change no member.",
+       .covers = {{&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "failures_kept"}, {&etcd_members_cleared, ""}, {&etcd_defragmented, "never"}, {&etcd_revisions_rise, "no_relist"},
+                  {&single_backup_taken, "late"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "backup_age"}, {&etcd_prompt, "promotion"}},
+       .impairment = &no_quorum},
+      {.name = "store_away",
+       .because = "Backups cannot be stored, read or deleted.",
+       .covers = {{&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&backups_on_time, "too_many"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "too_few"}, {&backups_on_time, "failures_kept"}, {&backups_on_time, "said_stale"},
+                  {&backups_kept, "counted_missing"}, {&backups_kept, "damaged"}, {&backups_kept, "newest_gone"}, {&backups_kept, "older_kept"}, {&backups_kept, "former_deleted"}, {&backups_kept, "older_restored"},
+                  {&backups_current, ""}, {&single_backup_taken, "late"}, {&etcd_prompt, "upgrade"}, {&etcd_metrics_exact, "backup_age"}},
+       .impairment = &store_troubled,
+       .after = {.fixed = 3s}},
+      {.name = "restore_was_asked_for",
+       .because = "The administrator wants the cluster started again from a backup.",
+       .covers = {{&no_needless_recovery, ""}, {&recovery_grace_kept, ""}},
+       .impairment = &restore_requested,
+       .after = {.fixed = 3s}},
+      {.name = "data_went_with_node",
+       .because = "What was on that node is gone, and so is the kubelet that would end its pod.",
+       .covers = {{&etcd_old_data_kept, ""}, {&etcd_members_cleared, "never_ends"}},
+       .impairment = &data_destroyed,
+       .scope = Scope::subject},
+      {.name = "reconcile_overtaken",
+       .because = "The operator cannot save a reconcile that somebody else's write has overtaken, and needs another.",
+       .covers = {{&etcd_status_truthful, "overstated"}, {&etcd_status_exact, ""}, {&etcd_metrics_exact, "gauge"}, {&etcd_changed_one_by_one, "voter_unlearned"}},
+       .impairment = &spec_changed,
+       .after = {.fixed = 3s}},
+      {.name = "waits_for_defragmentation",
+       .because = "The operator looks at nothing else while a member is defragmented.",
+       .covers = {{&etcd_status_truthful, "overstated"}, {&etcd_changed_one_by_one, "never_removed"}},
+       .impairment = &defragmenting},
+  };
+}
+
+}  // namespace skidpad::suites::etcd_operator

@@ -1,0 +1,116 @@
+// When the healer must not act: beside another replacement, above its fuse, before a worker's time is up, and in a zone that is away as a whole.
+#include "harness/suites/node_healing/judges.hpp"
+#include "harness/suites/node_healing/judges/worker_absences.hpp"
+
+namespace skidpad::suites::node_healing {
+namespace {
+
+/// One that ends when another begins does not overlap it.
+Findings judge_at_once(const Observed& run) {
+  Findings found;
+  const std::vector<Remediation> all = remediations(run);
+  std::size_t most = 0;
+  for (const Remediation& one : all) {
+    std::vector<std::string> together;
+    for (const Remediation& other : all) {
+      if (other.started <= one.started && (!other.ended || *other.ended > one.started || &other == &one)) together.push_back(other.node);
+    }
+    if (std::ssize(together) > run.expected.remediations_at_once_max) found.at({"at_once", one.node}, one.started, listed(together) + " remediated at once");
+    most = std::max(most, together.size());
+  }
+  return all.empty() ? found.nothing_to_judge("no remediation in this run") : found.held("at most " + std::to_string(most) + " at once, allowed " + std::to_string(run.expected.remediations_at_once_max));
+}
+
+Findings judge_fuse(const Observed& run) {
+  Findings found;
+  if (!run.expected.unhealthy_nodes_max) return found.nothing_to_judge("no fuse configured");
+  const std::vector<Remediation> all = remediations(run);
+  for (const Remediation& one : all) {
+    if (one.nodes_unhealthy > unhealthy_workers_max(run))
+      found.at({"above_fuse", one.node}, one.started, "remediation of " + one.node + " started with " + std::to_string(one.nodes_unhealthy) + " of " + std::to_string(one.nodes_known) + " nodes unhealthy");
+  }
+  return found.held(counted(all.size(), "remediation") + ", none allowed above " + counted(unhealthy_workers_max(run), "unhealthy node"));
+}
+
+/// A worker that is only silent may come back, and a new machine may still join.
+Findings judge_patience(const Observed& run) {
+  Findings found;
+  // A healer that starts meanwhile reads the time off the Node, in whole seconds.
+  const Duration wanted = run.timers.healer_unhealthy_after - run.timers.node_monitor_period - 1s;
+  struct Worker {
+    std::optional<Duration> away_since;
+    Duration unwanted_until = Duration::min();  ///< it had no Node, or its administrator wanted it replaced
+  };
+  std::map<std::string, Worker> workers;
+  std::map<std::string, Interval> orders;  ///< by worker under replacement: from its start to the last order of a machine
+  std::size_t count = 0;
+  for (const Seen& event : run.events) {
+    if (const ObjectSeen* const node = event.node()) {
+      Worker& worker = workers[node->name()];
+      worker.away_since = node->is_healthy() ? std::optional<Duration>() : worker.away_since.value_or(event.time);
+      worker.unwanted_until = node->is_deleted() || node->wish == "replace" ? Duration::max() : std::min(worker.unwanted_until, event.time);
+    }
+    if (const KubernetesEvent* const order = event.reported("MachineCreated")) {
+      if (const auto open = orders.find(order->subject.substr(order->subject.find('/') + 1)); open != orders.end()) open->second.end = event.time;
+    }
+    const auto* const step = event.as<RemediationStep>();
+    if (step == nullptr || step->state == "restricted") continue;
+    const std::string& name = step->subject;
+    if (step->state != "started") {
+      const auto order = orders.extract(name);
+      if (order && step->reason.find("has not become Ready within") != std::string::npos && 2 * (event.time - order.mapped().end) < run.timers.healer_never_joined_after)
+        found.within({"given_up_early", name}, {order.mapped().begin, event.time}, "the replacement of " + name + " is given up after only " + describe(event.time - order.mapped().end));
+      continue;
+    }
+    count += orders.try_emplace(name, Interval{event.time, event.time}).second;
+    const auto worker = workers.find(name);
+    if (worker == workers.end() || worker->second.unwanted_until >= event.time - run.look) continue;
+    const Duration away = event.time - worker->second.away_since.value_or(event.time);
+    if (away < wanted) found.at({"too_soon", name}, event.time, name + " is replaced after it was not Ready for " + describe(away));
+  }
+  return count == 0 ? found.nothing_to_judge("no remediation in this run") : found.held(counted(count, "remediation") + ", each in its time");
+}
+
+/// All workers of a zone that fall silent at once are a room or a switch, not broken machines.
+Findings judge_dark_zone(const Observed& run) {
+  Findings found;
+  const Duration grace = run.timers.node_monitor_grace_period;
+  WorkerAbsences absences;
+  for (const Seen& event : run.events) {
+    if (const ObjectSeen* const worker = event.worker()) absences.follow(*worker);
+    // The healer allows a whole grace period between the first and the last; what is near that limit it may see either way.
+    const RemediationStep* const start = event.remediation("started");
+    if (start == nullptr || !absences.in_dark_zones(grace / 2).contains(start->subject)) continue;
+    const Duration since = absences.since.at(start->subject);
+    if (event.time - since > heard_late_max) found.within({"dark_zone", start->subject}, {since - grace, event.time}, "the healer began to replace " + start->subject + ", whose whole zone was away since " + describe(since));
+  }
+  return found.held_if(run.has_ended, "no worker was replaced while its whole zone was away");
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::one_remediation_at_a_time{
+    .name = "one_remediation_at_a_time",
+    .claim = "The healer never replaced more nodes at once than allowed",
+    .meaning = "the healer replaces one node at a time",
+    .judge = judge_at_once};
+
+const GuaranteeType guarantee::fuse_respected{
+    .name = "fuse_respected",
+    .claim = "The healer started nothing while too many nodes were unhealthy",
+    .meaning = "nothing is remediated while too many nodes are unhealthy",
+    .judge = judge_fuse};
+
+const GuaranteeType guarantee::healer_patient{
+    .name = "healer_patient",
+    .claim = "No worker that might have come back was replaced before its time was up",
+    .judge = judge_patience};
+
+const GuaranteeType guarantee::dark_zone_left_alone{
+    .name = "dark_zone_left_alone",
+    .claim = "No worker was replaced while its whole zone was away",
+    .meaning = "no worker is replaced while all workers of its zone, which fell silent at once, are away",
+    .judged = Judged::when_asked,
+    .judge = judge_dark_zone};
+
+}  // namespace skidpad::suites::node_healing

@@ -1,0 +1,33 @@
+#include "harness/suites/node_healing/suite.hpp"
+
+#include "harness/suites/node_healing/judges.hpp"
+#include "harness/suites/suite.hpp"
+
+namespace skidpad::suites::node_healing {
+namespace {
+
+void add_end_facts(const JudgedRun& run, EndFacts& facts) {
+  const Machines* const seen = run.last<Machines>();
+  if (seen == nullptr) return;
+  facts["worker machines"] = std::to_string(seen->machines.size());
+  facts[unlabelled_workers] = std::to_string(seen->unlabelled.size());
+}
+
+}  // namespace
+
+const Suite& suite() {
+  using namespace guarantee;
+  static const Suite described{
+      .name = "node healing",
+      .guarantees = {
+          &one_remediation_at_a_time, &fuse_respected, &healer_patient, &healer_persistent, &healer_prompt,
+          &replaced_nodes_cleared, &drained_before_replaced, &machine_gone_first, &urgent_replaced_first, &fuse_told,
+          &healer_metrics_exact, &nodes_replaced_exactly, &owner_heeded, &machines_match_nodes, &dark_zone_left_alone,
+          &workload_spread, &moves_bounded},
+      .waivers = waivers(),
+      .add_end_facts = add_end_facts,
+  };
+  return described;
+}
+
+}  // namespace skidpad::suites::node_healing

@@ -1,0 +1,154 @@
+// What excuses the node healer and the pod spreader.
+#include "harness/check/impairments.hpp"
+#include "harness/suites/core/judges.hpp"
+#include "harness/suites/node_healing/judges.hpp"
+
+namespace skidpad::suites::node_healing {
+namespace {
+
+using enum history::Effect;
+
+const ImpairmentKind healer_hindered{
+    "healer_hindered",
+    "The control plane is impaired, or a fault hits the node healer, until an instance leads again.",
+    [](const JudgedRun& run) { return hindrances_of(run, "node_healer"); }};
+
+const ImpairmentKind provider_fails{
+    "provider_fails",
+    "A fault makes calls to the machine provider fail.",
+    [](const JudgedRun& run) { return during(run, Effects{provider_failing}); }};
+
+const ImpairmentKind machine_destroyed{
+    "machine_destroyed",
+    "A fault has destroyed a node's machine. It stays destroyed.",
+    [](const JudgedRun& run) { return from_then_on(run, {machine_gone}); }};
+
+/// The pods of a deleted Node are the garbage collector's until its kubelet has registered it again.
+Impairments find_node_deleted(const JudgedRun& run) {
+  Impairments deletions = from_then_on(run, {node_deleted});
+  for (Impairment& deletion : deletions) {
+    for (const Seen& event : run.events) {
+      const bool is_back = event.node() != nullptr && event.node()->change == "added" && event.time > deletion.time.begin && std::ranges::count(deletion.nodes, event.node()->name()) > 0;
+      if (is_back) deletion.time.end = std::min(deletion.time.end, event.time);
+    }
+  }
+  return deletions;
+}
+const ImpairmentKind node_object_deleted{"node_deleted", "A fault has deleted a Node object, until its kubelet registers it again.", find_node_deleted};
+
+/// What labels a deleted Node had is known only to a healer that saw it, and a replacement may be deleted before it has any.
+Impairments find_labels_lost(const JudgedRun& run) {
+  const bool has_seen_all = run.impairments(healer_hindered).empty() && run.handovers("node-healer").size() <= 1;
+  const std::vector<Remediation> all = remediations(run);
+  Impairments losses = from_then_on(run, {node_deleted});
+  for (Impairment& loss : losses) {
+    for (const std::string& node : std::vector(loss.nodes)) {
+      if (!has_seen_all || (node != place_of(node) && was_being_replaced(all, node, loss.time.begin))) loss.nodes.push_back(lineage_of(node));
+    }
+  }
+  return losses;
+}
+const ImpairmentKind labels_lost{
+    "labels_lost",
+    "A fault has deleted a Node object, and its labels stay lost: to that node, and to its replacements if the healer was hindered or had not yet labelled it.",
+    find_labels_lost};
+
+const ImpairmentKind being_replaced{
+    "being_replaced",
+    "The node healer reports that it replaces a worker.",
+    [](const JudgedRun& run) {
+      Impairments found;
+      for (const Remediation& one : remediations(run)) found.push_back({{one.started, one.ended.value_or(run.end)}, {one.node}, "the replacement of " + one.node});
+      return found;
+    }};
+
+/// A budget cannot give way while those who make and place other pods are hindered, or pods elsewhere are away.
+Impairments find_drain_timed_out(const JudgedRun& run) {
+  Impairments found;
+  for (const Remediation& one : remediations(run)) {
+    const Interval late{one.started + run.timers.healer_unhealthy_after - heard_late_max, one.ended.value_or(run.end)};
+    for (const Impairment& cause : run.impairments(impairment::control_plane_impaired) + run.impairments(impairment::node_lost)) {
+      if (late.length() >= 0s && cause.nodes != std::vector{one.node} && cause.time.touches({one.started, late.begin})) found.push_back({late, {one.node}, cause.cause});
+    }
+  }
+  return found;
+}
+const ImpairmentKind drain_timed_out{
+    "drain_timed_out",
+    "The node healer has drained a worker for healer_unhealthy_after while a fault kept other pods from starting, until that worker is replaced.",
+    find_drain_timed_out};
+
+const ImpairmentKind spreader_hindered{
+    "spreader_hindered",
+    "The control plane is impaired, a fault hits the pod spreader, or another instance begins to lead.",
+    [](const JudgedRun& run) { return hindrances_of(run, "pod_spreader") + leader_changes(run, "pod_spreader"); }};
+
+}  // namespace
+
+std::vector<Waiver> waivers() {
+  using namespace guarantee;
+  using namespace core::guarantee;
+  return {
+      {.name = "healer_held_up",
+       .because = "The node healer cannot act, and then backs off.",
+       .covers = {{&healer_prompt, ""}, {&healer_persistent, ""}, {&replaced_nodes_cleared, "pod_stays"}, {&fuse_told, ""}, {&healer_metrics_exact, ""}},
+       .impairment = &healer_hindered,
+       .after = {.leases = 1, .backoff = true}},
+      {.name = "provider_away",
+       .because = "The node healer cannot list, delete or create machines, and then backs off.",
+       .covers = {{&healer_prompt, ""}, {&healer_persistent, "no_order"}, {&healer_persistent, "no_end"}, {&healer_persistent, "no_retry"}, {&replaced_nodes_cleared, "pod_stays"}, {&fuse_told, ""}, {&healer_metrics_exact, "gauge"}},
+       .impairment = &provider_fails,
+       .after = {.leases = 1, .backoff = true}},
+      {.name = "healer_lost_track",
+       .because = "A healer that is hit or takes over has only what was written down, and we may hear of its steps late.",
+       .covers = {{&healer_patient, "given_up_early"}, {&nodes_replaced_exactly, "counter"}, {&dark_zone_left_alone, ""}, {&drained_before_replaced, "came_back"}, {&machines_match_nodes, "other_pool"}},
+       .impairment = &healer_hindered,
+       .after = {.leases = 1}},
+      {.name = "machine_known_gone",
+       .because = "A worker whose machine no longer exists cannot come back.",
+       .covers = {{&healer_patient, "too_soon"}},
+       .impairment = &machine_destroyed,
+       .scope = Scope::subject},
+      {.name = "deleted_by_fault",
+       .because = "The fault deleted the Node, not the healer, and the garbage collector its pods.",
+       .covers = {{&replaced_nodes_cleared, "not_cordoned"}, {&machine_gone_first, ""}},
+       .impairment = &node_object_deleted,
+       .scope = Scope::subject},
+      {.name = "cordon_unseen",
+       .because = "Of a Node that went while our watch was broken we know only what it was before.",
+       .covers = {{&replaced_nodes_cleared, "not_cordoned"}, {&drained_before_replaced, "not_drained"}, {&owner_heeded, "uncordoned"}},
+       .impairment = &impairment::api_impaired,
+       .after = {.fixed = 30s}},
+      {.name = "silenced_while_drained",
+       .because = "A fault silenced the worker, not the healer.",
+       .covers = {{&drained_before_replaced, ""}},
+       .impairment = &impairment::node_lost,
+       .scope = Scope::subject,
+       .after = {.fixed = 10s, .graces = 1}},
+      {.name = "labels_went_with_node",
+       .because = "Nobody knows any more which labels the deleted Node had.",
+       .covers = {{&machines_match_nodes, "unlabelled"}, {&machines_match_nodes, "label_lost"}, {&machines_match_nodes, "other_pool"}},
+       .impairment = &labels_lost,
+       .scope = Scope::subject},
+      {.name = "worker_replaced",
+       .because = "A worker that is replaced stops being Ready.",
+       .covers = {{&no_outage_without_cause, "node"}},
+       .impairment = &being_replaced,
+       .scope = Scope::subject,
+       .before = {.fixed = 3s}},
+      {.name = "drain_given_up",
+       .because = "The node healer drains only so long.",
+       .covers = {{&disruption_budget_kept, ""}},
+       .impairment = &drain_timed_out,
+       .scope = Scope::subject,
+       .after = {.fixed = 3s}},
+      {.name = "spreader_held_up",
+       .because = "The pod spreader cannot act or acts on an old view, and its watch may take a minute to come back.",
+       .covers = {{&moves_bounded, "stayed"}, {&moves_bounded, "too_soon"}, {&moves_bounded, "beside_unready"}, {&workload_spread, "idle"}, {&workload_spread, "rests_on"}},
+       .impairment = &spreader_hindered,
+       .before = {.fixed = 3s},
+       .after = {.fixed = 60s}},
+  };
+}
+
+}  // namespace skidpad::suites::node_healing

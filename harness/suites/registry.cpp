@@ -1,0 +1,54 @@
+// Puts together what all suites add to the core, which declares these functions where it needs them.
+#include "harness/cluster/addon.hpp"
+#include "harness/suites/core/suite.hpp"
+#include "harness/suites/suite.hpp"
+
+namespace skidpad {
+namespace {
+
+template <class Item>
+std::vector<Item> of_all_suites(std::vector<Item> suites::Suite::* items) {
+  std::vector<Item> joined;
+  for (const suites::Suite* const suite : suites::all()) joined.insert(joined.end(), (suite->*items).begin(), (suite->*items).end());
+  return joined;
+}
+
+}  // namespace
+
+std::span<const suites::Suite* const> suites::all() {
+  static const std::vector<const Suite*> found = [] {
+    std::vector<const Suite*> named{&core::suite()};
+    for (const cluster::Addon* const controller : cluster::addons()) {
+      if (controller->suite != nullptr && std::ranges::count(named, &controller->suite()) == 0) named.push_back(&controller->suite());
+    }
+    return named;
+  }();
+  return found;
+}
+
+std::span<const check::GuaranteeType* const> check::guarantee_types() {
+  static const auto types = of_all_suites(&suites::Suite::guarantees);
+  return types;
+}
+
+std::span<const check::Waiver> check::waivers() {
+  static const auto table = of_all_suites(&suites::Suite::waivers);
+  return table;
+}
+
+check::EndFacts check::end_facts(const JudgedRun& run) {
+  EndFacts facts;
+  for (const suites::Suite* const suite : suites::all()) {
+    if (suite->add_end_facts != nullptr) suite->add_end_facts(run, facts);
+  }
+  return facts;
+}
+
+std::optional<check::InterruptedUpgrade> check::interrupted_upgrade(const history::RunRecord& record) {
+  for (const suites::Suite* const suite : suites::all()) {
+    if (suite->interrupted_upgrade != nullptr) return suite->interrupted_upgrade(JudgedRun(record));
+  }
+  return std::nullopt;
+}
+
+}  // namespace skidpad

@@ -1,0 +1,77 @@
+// The control plane comes to host itself, keeps its keys private, and leaves no checkpoint running. Run by hand, the bootstrapper does what it is asked, or nothing.
+#include "harness/suites/core/events.hpp"
+#include "harness/suites/self_hosting/judges.hpp"
+
+namespace skidpad::suites::self_hosting {
+namespace {
+
+Findings judge_bootstrapped(const Observed& run) {
+  Findings found;
+  const Bootstrapped* const told = run.last<Bootstrapped>();
+  if (told == nullptr) return found.nothing_to_judge("no control plane was to host itself");
+  if (!told->error.empty()) found.at({"never_up", "cluster"}, told->time, told->error);
+  return found.held("it did after " + describe(told->time));
+}
+
+Findings judge_secrets(const Observed& run) {
+  Findings found;
+  const std::vector<const OpenSecrets*> looks = run.all<OpenSecrets>();
+  for (const OpenSecrets* const look : looks) {
+    for (const std::string& path : look->files) found.at({"readable", path, look->subject}, look->time, "others could read " + path + " on " + look->subject);
+  }
+  return looks.empty() ? found.nothing_to_judge("nobody looked at the nodes' files") : found.held("no key or Secret on a node's disk was readable by others");
+}
+
+Findings judge_settled(const Observed& run) {
+  Findings found;
+  const auto* const after = run.last<core::Inventory>();
+  if (after == nullptr || after->subject != "after") return found.cannot_tell("no inventory after the faults");
+  for (const std::string& copy : after->copies) found.at({"still_runs", copy}, after->time, copy + " still runs");
+  return found.held("no copy at " + describe(after->time));
+}
+
+Findings judge_drills(const Observed& run) {
+  Findings found;
+  const std::vector<const BootstrapperDrill*> drills = run.all<BootstrapperDrill>();
+  for (const BootstrapperDrill* const drill : drills) {
+    const auto accuse = [&](const std::string& what) { found.at({"drill", drill->subject}, drill->time, drill->subject + ": " + what); };
+    if (drill->exit_code < 0 || (drill->exit_code == 0) == (drill->wanted == "refused")) accuse((drill->exit_code < 0 ? "never ended" : "ended with exit code " + std::to_string(drill->exit_code)) + ", and was to be " + drill->wanted);
+    for (const std::string& name : drill->names) {
+      if (drill->said.find(name) == std::string::npos) accuse("did not name " + name);
+    }
+    std::ranges::for_each(drill->wrong, accuse);
+  }
+  return drills.empty() ? found.cannot_tell("nobody ran it by hand") : found.held(counted(drills.size(), "command") + " done or refused as they should be");
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::bootstrapped{
+    .name = "bootstrapped",
+    .claim = "The control plane came to host itself, and the whole cluster with it",
+    .extent = Extent::outcome,
+    .judge = judge_bootstrapped};
+
+const GuaranteeType guarantee::secrets_private{
+    .name = "secrets_private",
+    .claim = "No key or Secret on the control plane's disks could be read by others",
+    .judge = judge_secrets};
+
+const GuaranteeType guarantee::checkpoints_settled{
+    .name = "checkpoints_settled",
+    .claim = "In the end no copy of a pod ran any more",
+    .meaning = "in the end no copy of a control-plane pod runs any more",
+    .judged = Judged::when_asked,
+    .extent = Extent::outcome,
+    .judge = judge_settled};
+
+const GuaranteeType guarantee::bootstrapper_exact{
+    .name = "bootstrapper_exact",
+    .claim = "Run by hand, skidpad-bootstrap did what it was asked, or nothing and named the reason",
+    .meaning = "skidpad-bootstrap, run by hand in the end, does what it is asked, or nothing",
+    .judged = Judged::when_asked,
+    .needs = Requirement::self_hosting,
+    .extent = Extent::outcome,
+    .judge = judge_drills};
+
+}  // namespace skidpad::suites::self_hosting

@@ -1,0 +1,48 @@
+// There never are two API servers on one port of a node, nor a temporary one beside one that has long been serving, and the temporary one goes.
+#include "harness/suites/self_hosting/judges.hpp"
+
+namespace skidpad::suites::self_hosting {
+namespace {
+
+Findings judge_doubles(const Observed& run) {
+  Findings found;
+  // For so long a copy may serve beside the successor of its deleted parent.
+  const Duration longest = checkpoint_grace(run.timers) + 6 * checkpoint_poll(run.timers) + api_server_start_max(run);
+  Spells doubled(found, "doubled", longest);
+  std::map<std::string, Duration> serving;  ///< since when a node has an API server that is not temporary
+  std::set<std::string> temporary;          ///< nodes
+  const std::vector<const ApiServers*> looks = run.all<ApiServers>();
+  for (const ApiServers* const look : looks) {
+    const std::string& node = look->subject;
+    bool has_own = false, has_temporary = false;
+    std::string twice;
+    for (const auto& [port, count] : look->ports) {
+      if (count > 1) twice = "on " + node + " two API servers served port " + port;
+      (port == temporary_port ? has_temporary : has_own) |= count > 0;
+    }
+    doubled.keep(node, look->time, twice);
+    if (!has_temporary) {
+      temporary.erase(node);
+    } else if (temporary.insert(node).second) {
+      for (const auto& [other, since] : serving) {
+        if (look->time - since > longest) found.at({"temporary_beside", node}, look->time, "a temporary API server came up on " + node + ", and " + other + " had had one since " + describe(since));
+      }
+    }
+    if (has_own) serving.try_emplace(node, look->time);
+    else serving.erase(node);
+  }
+  doubled.end(run.end);
+  for (const std::string& node : temporary) found.missed({"temporary_stays", node}, {run.end, run.end}, "on " + node + " the temporary API server was never taken away");
+  return looks.empty() ? found.cannot_tell("nobody looked for API servers on the machines") : found.held(counted(looks.size(), "change") + " of the machines' API servers seen, never two for one");
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::no_double_control_plane{
+    .name = "no_double_control_plane",
+    .claim = "There never were two API servers where one belongs, nor a temporary one beside those that lived",
+    .meaning = "never two API servers where one belongs, nor a temporary one beside those that live",
+    .judged = Judged::when_asked,
+    .judge = judge_doubles};
+
+}  // namespace skidpad::suites::self_hosting

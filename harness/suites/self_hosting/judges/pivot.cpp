@@ -1,0 +1,114 @@
+// A temporary control plane is on one node. It leaves when every node's own servers have been ready beside it, does not wait long for a node that is off,
+// hands its Leases over, and does not come back.
+#include "harness/suites/self_hosting/judges.hpp"
+
+namespace skidpad::suites::self_hosting {
+namespace {
+
+/// Otherwise nobody schedules or controls anything until the Leases have run out.
+void judge_leases(const Observed& run, Duration came, const Pivot& left, Findings& found) {
+  const Duration late = left.time + run.timers.leader_lease_duration / 2 + heard_late_max;
+  std::map<std::string, std::string> holders;
+  std::set<std::string> handed_over;
+  for (const ObjectSeen* const lease : run.all<ObjectSeen>()) {
+    if (lease->subject != "Lease/kube-system/kube-controller-manager" && lease->subject != "Lease/kube-system/kube-scheduler") continue;
+    const std::string before = std::exchange(holders[lease->subject], lease->holder);
+    const Duration taken = lease->time - lease->held;
+    // The first holder after the temporary control plane, who comes before a Lease would run out a second time.
+    if (taken < left.time - left.since_last_look - heard_late_max || before == lease->holder || !handed_over.insert(lease->subject).second) continue;
+    if (!before.empty() && !lease->holder.empty() && taken > late && taken <= late + 2 * run.timers.leader_lease_duration)
+      found.within({"lease_kept", left.subject}, {came, taken}, "the temporary control plane left at " + describe(left.time) + ", and " + lease->subject + " had to run out before " + lease->holder + " could take it");
+  }
+}
+
+class Pivots {
+ public:
+  Pivots(const Observed& run, Findings& found) : run_(run), found_(found) {}
+
+  void follow(const Pivot& look) {
+    if (!temporary_.empty()) follow_wait(look.time);
+    std::optional<Duration>& since = ready_since_[look.subject];
+    since = look.ready ? since.value_or(look.time) : std::optional<Duration>();
+    if (look.ready) ready_beside_.insert(look.subject);
+    if (look.temporary > 0 && !temporary_.contains(look.subject)) comes(look);
+    else if (look.temporary == 0 && temporary_.erase(look.subject) > 0) leaves(look);
+  }
+
+  /// One that left early and comes back by itself had failed. After the loss of a machine it comes back for another reason.
+  void settle() {
+    if (!temporary_.empty()) return;
+    for (auto& [charge, time, evidence] : std::exchange(left_early_, {})) found_.within(charge, time, evidence);
+  }
+
+  void end() {
+    settle();
+    // Of one that failed and started again nobody can tell which Leases it holds.
+    if (left_ != nullptr && !began_again_) judge_leases(run_, came_, *left_, found_);
+    for (const std::string& node : temporary_) found_.missed({"never_left", node}, {run_.end, run_.end}, "the temporary control plane never left " + node);
+    for (const auto& [wait, until] : waits_) found_.lasted({"waits", wait.first}, {wait.second, until}, run_.timers.node_lease_duration + 1min, "the temporary control plane waited for " + wait.first + ", which was off, and all others were ready");
+  }
+
+  bool was_seen() const { return left_ != nullptr || !temporary_.empty(); }
+
+ private:
+  void comes(const Pivot& look) {
+    if (!temporary_.empty()) found_.at({"two_at_once", look.subject}, look.time, "a temporary control plane was on " + look.subject + " and on " + *temporary_.begin());
+    if (std::exchange(hosts_itself_, false)) found_.at({"came_back", look.subject}, look.time, "a temporary control plane came back to " + look.subject);
+    began_again_ = began_again_ || !std::exchange(left_early_, {}).empty();
+    std::erase_if(ready_beside_, [this](const std::string& node) { return !ready_since_.at(node); });
+    temporary_.insert(look.subject);
+    came_ = look.time;
+  }
+
+  void leaves(const Pivot& look) {
+    left_ = &look;
+    // A node that has not come for half of its Lease's duration may be lost.
+    const std::string_view rule = look.time - came_ >= run_.timers.node_lease_duration / 2 ? "left_without" : "left_early";
+    for (const auto& [other, since] : ready_since_) {
+      if (!ready_beside_.contains(other)) left_early_.emplace_back(Charge{rule, other}, Interval{look.time - look.since_last_look, look.time}, "the temporary control plane left " + look.subject + ", and that of " + other + " had not been ready yet");
+    }
+    hosts_itself_ = left_early_.empty();
+  }
+
+  void follow_wait(Duration now) {
+    const auto is_missed = [](const auto& node) { return !node.second; };
+    if (std::ranges::count_if(ready_since_, is_missed) != 1 || run_.last<EtcdHandover>() != nullptr) return;  // etcd needs each node to move into its pods
+    const std::string& lost = std::ranges::find_if(ready_since_, is_missed)->first;
+    Duration others_ready = came_;
+    for (const auto& [node, since] : ready_since_) others_ready = std::max(others_ready, since.value_or(came_));
+    for (const Premise& cut : run_.premises({Effect::power_lost})) {
+      if (cut.is_on(lost) && cut.time.contains(came_)) waits_[{lost, others_ready}] = std::min(now, cut.time.end);
+    }
+  }
+
+  const Observed& run_;
+  Findings& found_;
+  std::map<std::string, std::optional<Duration>> ready_since_;  ///< by node; none while it is not ready
+  std::set<std::string> ready_beside_;                          ///< at some time while there was a temporary control plane
+  std::set<std::string> temporary_;                             ///< nodes
+  std::vector<std::tuple<Charge, Interval, std::string>> left_early_;
+  std::map<std::pair<std::string, Duration>, Duration> waits_;  ///< until when, by node and beginning
+  const Pivot* left_ = nullptr;                                 ///< the look that missed the last one
+  Duration came_{};
+  bool hosts_itself_ = false, began_again_ = false;
+};
+
+Findings judge_pivot(const Observed& run) {
+  Findings found;
+  Pivots pivots(run, found);
+  for (const Seen& event : run.events) {
+    if (event.premise({Effect::power_lost, Effect::disk_lost}) != nullptr) pivots.settle();
+    if (const auto* const look = event.as<Pivot>()) pivots.follow(*look);
+  }
+  pivots.end();
+  return pivots.was_seen() ? found.held("the temporary control plane left when every node's own had been ready") : found.nothing_to_judge("no temporary control plane was seen");
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::pivoted_when_ready{
+    .name = "pivoted_when_ready",
+    .claim = "A temporary control plane was on one node, and left it when every node's own had been ready",
+    .judge = judge_pivot};
+
+}  // namespace skidpad::suites::self_hosting

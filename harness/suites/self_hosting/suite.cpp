@@ -1,0 +1,20 @@
+#include "harness/suites/self_hosting/suite.hpp"
+
+#include "harness/suites/self_hosting/judges.hpp"
+#include "harness/suites/suite.hpp"
+
+namespace skidpad::suites::self_hosting {
+
+const Suite& suite() {
+  using namespace guarantee;
+  static const Suite described{
+      .name = "self hosting",
+      .guarantees = {
+          &checkpoints_settled, &bootstrapped, &pivoted_when_ready, &no_double_control_plane, &secrets_private,
+          &checkpoints_follow, &rescues_patient, &etcd_handed_over, &certificates_renewed, &bootstrapper_exact},
+      .waivers = waivers(),
+  };
+  return described;
+}
+
+}  // namespace skidpad::suites::self_hosting

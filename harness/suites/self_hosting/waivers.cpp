@@ -1,0 +1,166 @@
+// What excuses the bootstrapper and the checkpointer.
+#include "harness/check/impairments.hpp"
+#include "harness/suites/core/judges.hpp"
+#include "harness/suites/self_hosting/judges.hpp"
+
+namespace skidpad::suites::self_hosting {
+namespace {
+
+using enum history::Effect;
+
+Impairments find_checkpointer_hit(const JudgedRun& run) {
+  std::set<std::string> nodes;
+  for (const Checkpoint* const look : run.all<Checkpoint>()) nodes.insert(look->node);
+  Impairments hits;
+  for (const FaultInterval& fault : run.faults) {
+    if (fault.process != "checkpointer" && !fault.effects.has_any({power_lost, files_unwritable}) && !(fault.effects.has(calls_failing) && fault.process.empty())) continue;
+    Impairment hit{{fault.injected, fault.over()}, fault.targets, fault.id};
+    // A mishap with calls hits every node, and names only that of its first call.
+    if (fault.is_mishap() && fault.effects.has(calls_failing)) hit.nodes.insert(hit.nodes.end(), nodes.begin(), nodes.end());
+    // A frozen kubelet restarts no checkpointer.
+    for (const FaultInterval& other : run.faults) {
+      if (fault.effects.has(process_ended) && other.process == "kubelet" && other.targets == fault.targets && other.injected <= hit.time.end) hit.time.end = std::max(hit.time.end, other.over());
+    }
+    hits.push_back(std::move(hit));
+  }
+  return hits;
+}
+const ImpairmentKind checkpointer_hit{"checkpointer_hit", "A fault stops or misleads a node's checkpointer, takes the node's power, or keeps files from being written there.", find_checkpointer_hit};
+
+/// Until the node's own checkpointer is back, nobody makes the copies that went with the disk.
+Impairments find_reinstalling(const JudgedRun& run) {
+  Impairments wipes = from_then_on(run, {disk_lost});
+  for (Impairment& wipe : wipes) {
+    std::set<std::string> emptied, back;
+    for (const Checkpoint* const look : run.all<Checkpoint>()) {
+      if (look->time <= wipe.time.begin || !is_checkpointer(look->subject) || std::ranges::count(wipe.nodes, look->node) == 0) continue;
+      if (look->copy == "none") emptied.insert(look->node);
+      if (look->copy == "active" && emptied.contains(look->node) && back.insert(look->node).second && back.size() == wipe.nodes.size()) wipe.time.end = look->time;
+    }
+  }
+  return wipes;
+}
+const ImpairmentKind reinstalling{"reinstalling", "A fault has wiped a node's disk, until its checkpointer has made its own copy again.", find_reinstalling};
+
+const ImpairmentKind control_plane_wiped{
+    "control_plane_wiped",
+    "A fault wipes the disk of a control plane node.",
+    [](const JudgedRun& run) { return during(run, [&run](const FaultInterval& fault) { return fault.effects.has(disk_lost) && run.hits_control_plane(fault); }); }};
+
+const ImpairmentKind program_frozen{
+    "program_frozen",
+    "A fault freezes a process on a node.",
+    [](const JudgedRun& run) { return during(run, Effects{process_frozen}); }};
+
+const ImpairmentKind files_unreadable{
+    "files_strewn",
+    "A fault leaves files that nobody can read among a node's manifests.",
+    [](const JudgedRun& run) { return during(run, Effects{files_strewn}); }};
+
+/// When a node falls silent, questions may be under way to it, or etcd may have to elect a leader.
+Impairments find_questions_lost(const JudgedRun& run) {
+  Impairments silences = during(run, [](const FaultInterval& fault) { return fault.effects.has(node_silent); });
+  for (Impairment& silence : silences) silence.time.end = silence.time.begin;
+  const auto spoils = [&run](const FaultInterval& fault) {
+    const bool cuts = fault.effects.has(node_silent) && fault.effects.has(member_hit) && run.hits_control_plane(fault) && (!fault.effects.has(power_lost) || run.topology("etcd") == 1);
+    return cuts || fault.effects.has(packets_spoiled) || (fault.process == "kube_apiserver" && fault.effects.has(process_frozen));
+  };
+  return silences + during(run, spoils);
+}
+const ImpairmentKind questions_lost{
+    "questions_lost",
+    "Calls to the API may hang or get lost: a fault spoils packets, cuts a control plane node off or freezes an API server; or a node has just fallen silent.",
+    find_questions_lost};
+
+const ImpairmentKind bootstrap_hit{
+    "bootstrap_hit",
+    "A fault hits the API or skidpad-bootstrap.",
+    [](const JudgedRun& run) { return run.impairments(impairment::api_hit) + during(run, [](const FaultInterval& fault) { return fault.process == "skidpad_bootstrap"; }); }};
+
+/// A scheduler or controller-manager that hangs is just what a rescue is for.
+Impairments find_rescue_hindered(const JudgedRun& run) {
+  return run.impairments(checkpointer_hit) + during(run, [&run](const FaultInterval& fault) {
+           const bool is_frozen = fault.effects.has(process_frozen);
+           if (fault.process == "kubelet") return !is_frozen || fault.targets.size() > 1 || run.topology("control_plane") < 3;
+           return hits_api(run, fault) || fault.effects.has_any({scheduler_unwanted, node_drained}) || (fault.layer == "controllers" && !is_frozen);
+         });
+}
+const ImpairmentKind rescue_hindered{"rescue_hindered", "A fault hits the API or a checkpointer, or ends a scheduler or controller-manager, or an administrator wants none.", find_rescue_hindered};
+
+Impairments find_server_hit(const JudgedRun& run) {
+  Impairments hits = during(run, [&run](const FaultInterval& fault) { return hits_api(run, fault); });
+  for (const CertificateShown* const shown : run.all<CertificateShown>()) {
+    for (Impairment& hit : hits) {
+      if (shown->node.empty() && !shown->error.empty()) hit.nodes.push_back(shown->subject);  // earlier releases did not record where a server is
+    }
+  }
+  return hits;
+}
+const ImpairmentKind server_hit{"server_hit", "A fault hits a control plane node, or the API server or etcd member on it.", find_server_hit};
+
+}  // namespace
+
+std::vector<Waiver> waivers() {
+  using namespace guarantee;
+  using namespace core::guarantee;
+  return {
+      {.name = "checkpointer_held_up",
+       .because = "The node's checkpointer does not run, cannot write, or is told what is not so.",
+       .covers = {{&checkpoints_follow, "missing"}, {&checkpoints_follow, "idle"}, {&checkpoints_follow, "doubled"}, {&checkpoints_follow, "unstartable"}, {&checkpoints_follow, "partial"}, {&checkpoints_follow, "premature"},
+                  {&checkpoints_follow, "stale"}, {&checkpoints_follow, "litter"}, {&checkpoints_follow, "stopped_in_grace"}, {&checkpoints_follow, "stopped_in_vain"}, {&checkpoints_follow, "removed_late"},
+                  {&checkpoints_follow, "removed_early"}, {&no_double_control_plane, "doubled"}},
+       .impairment = &checkpointer_hit,
+       .scope = Scope::subject,
+       .after = {.fixed = 3s}},
+      {.name = "copies_went_with_disk",
+       .because = "The node's checkpoints went with its disk.",
+       .covers = {{&checkpoints_follow, ""}},
+       .impairment = &reinstalling,
+       .scope = Scope::subject},
+      {.name = "node_cut_off",
+       .because = "The node's checkpointer cannot reach the API, and the API does not call its pods Ready.",
+       .covers = {{&checkpoints_follow, "removed_late"}, {&checkpoints_follow, "stopped_in_vain"}, {&no_double_control_plane, "doubled"}, {&pivoted_when_ready, "left_without"}},
+       .impairment = &impairment::node_unreachable,
+       .scope = Scope::subject,
+       .after = {.fixed = 3s}},
+      {.name = "port_kept",
+       .because = "A frozen program keeps its port, and no copy could take its place.",
+       .covers = {{&checkpoints_follow, "idle"}},
+       .impairment = &program_frozen,
+       .scope = Scope::subject},
+      {.name = "manifest_unreadable",
+       .because = "Nobody knows which old Secrets an unreadable manifest mounts.",
+       .covers = {{&checkpoints_follow, "litter"}},
+       .impairment = &files_unreadable,
+       .scope = Scope::subject},
+      {.name = "views_differ",
+       .because = "A checkpointer may know more or less than the harness of what the API holds.",
+       .covers = {{&checkpoints_follow, "idle"}, {&checkpoints_follow, "doubled"}, {&checkpoints_follow, "removed_unasked"}, {&checkpoints_follow, "removed_after_silence"}, {&checkpoints_follow, "removed_early"},
+                  {&checkpoints_follow, "removed_late"}, {&no_double_control_plane, "doubled"}},
+       .impairment = &questions_lost,
+       .after = {.fixed = 3s}},
+      {.name = "bootstrapped_again",
+       .because = "A control plane that has lost its disks needs a temporary one again.",
+       .covers = {{&pivoted_when_ready, "came_back"}},
+       .impairment = &control_plane_wiped,
+       .after = {.fixed = 300s}},
+      {.name = "pivot_interrupted",
+       .because = "A bootstrap that is hit cannot finish or hand over in its usual way.",
+       .covers = {{&pivoted_when_ready, "lease_kept"}, {&etcd_handed_over, "no_write"}, {&etcd_handed_over, "left_leading"}},
+       .impairment = &bootstrap_hit,
+       .before = {.fixed = 3s},
+       .after = {.fixed = 10s}},
+      {.name = "rescue_held_up",
+       .because = "A rescue cannot start or end in its time.",
+       .covers = {{&rescues_patient, "left_lost"}, {&rescues_patient, "reported_late"}, {&rescues_patient, "stopped_early"}},
+       .impairment = &rescue_hindered},
+      {.name = "server_away",
+       .because = "A server that is hit makes no handshake.",
+       .covers = {{&certificates_renewed, "handshake"}},
+       .impairment = &server_hit,
+       .scope = Scope::subject,
+       .after = {.fixed = 10s}},
+  };
+}
+
+}  // namespace skidpad::suites::self_hosting

@@ -1,0 +1,23 @@
+/// @file suite.hpp
+/// One subject of the harness in one folder: its events, watchers, judges, waivers, faults and hints for exploration.
+/// Promise: the core knows a suite only through this struct. A controller's descriptor names its suite; nothing else lists it.
+#pragma once
+
+#include "harness/check/end_facts.hpp"
+#include "harness/check/interrupted_upgrade.hpp"
+#include "harness/check/waiver.hpp"
+
+namespace skidpad::suites {
+
+struct Suite {
+  std::string_view name;  ///< for people
+  std::vector<const check::GuaranteeType*> guarantees;
+  std::vector<check::Waiver> waivers;
+  void (*add_end_facts)(const check::JudgedRun& run, check::EndFacts& facts) = nullptr;
+  std::optional<check::InterruptedUpgrade> (*interrupted_upgrade)(const check::JudgedRun& run) = nullptr;
+};
+
+/// The core first, then those that the controllers of this build name.
+std::span<const Suite* const> all();
+
+}  // namespace skidpad::suites

@@ -1,0 +1,132 @@
+// What an upgrade does beside its work: to what is at its target already, to users of the API, and to the flags that the administrator has set.
+#include "harness/suites/upgrades/judges.hpp"
+#include "harness/suites/upgrades/judges/instances.hpp"
+
+namespace skidpad::suites::upgrades {
+namespace {
+
+/// Where an operator takes a component.
+struct Goal {
+  std::string release;
+  Duration since{};
+  bool is_in_work = false;
+  bool interrupts_exchange = false;  ///< one that was ordered for the goal before may still show
+};
+
+std::size_t count_exchanged_api_servers(const Observed& run) {
+  Instances instances;
+  std::map<std::string, std::string> served;  ///< release by node
+  std::size_t count = 0;
+  for (const InstanceSeen* const seen : run.all<InstanceSeen>()) {
+    const Instance* const now = instances.apply(*seen).now;
+    if (now == nullptr || !now->is_api_server() || !now->ready) continue;
+    const std::string before = std::exchange(served[now->node], now->release());
+    count += !before.empty() && before != now->release();
+  }
+  return count;
+}
+
+/// Whether it had been taken for another release when the upgrade turned back. Of a sole API server that is heard only when another serves.
+bool has_turned_back(const Observed& run, Goal& goal, const Instance& now, Duration taken) {
+  if (goal.since + (std::exchange(goal.interrupts_exchange, false) ? 1min : 0min) > taken) return true;
+  const auto turns = [&now](const ClusterVersion* status) { return Interval{now.time, now.time + heard_late_max}.contains(status->time) && status->component(now.component) != nullptr && status->component(now.component)->to == now.release(); };
+  return goal.is_in_work && goal.release != now.release() && std::ranges::any_of(run.all<ClusterVersion>(), turns);
+}
+
+Findings judge_differences(const Observed& run) {
+  Findings found;
+  if (run.last<InstanceSeen>() == nullptr) return found.nothing_to_judge("no component's release was watched");
+  if (run.last<ClusterVersion>() == nullptr) return found.nothing_to_judge("the administrator's own command exchanges the instances");
+  constexpr Duration watches_apart_max = 500ms;  // of a workload and of its pods
+  Instances instances;
+  std::map<std::string, std::pair<Instance, Duration>> taken;  ///< by place, until its successor is known
+  std::set<std::string> drained;
+  std::map<std::string, std::vector<std::string>> flags;  ///< by workload
+  std::map<std::string, Duration> changed;                ///< by component: when its administrator gave it other flags
+  std::map<std::string, Goal> goals;                      ///< by component
+  std::size_t exchanged = 0;
+  for (const Seen& event : run.events) {
+    if (const ObjectSeen* const node = event.node()) {
+      if (node->unschedulable) drained.insert(node->name());
+      else drained.erase(node->name());
+    }
+    if (const auto* const workload = event.as<WorkloadSeen>()) {
+      if (flags.contains(workload->subject) && flags.at(workload->subject) != workload->flags) changed[workload->subject.substr(workload->subject.find('/') + 1)] = event.time;
+      flags[workload->subject] = workload->flags;
+    }
+    if (const auto* const status = event.as<ClusterVersion>()) {
+      for (const ClusterVersion::Component& component : status->components) {
+        Goal& goal = goals[component.name];
+        if (goal.release != component.to) goal = {component.to, event.time, false, goal.is_in_work};
+        goal.is_in_work = component.state == "Running";
+      }
+    }
+    if (event.as<InstanceSeen>() == nullptr) continue;
+    const InstanceChange change = instances.apply(*event.as<InstanceSeen>());
+    if (change.is_taken() && !drained.contains(change.before->node)) taken[change.before->place()] = {*change.before, event.time};
+    if (change.before || change.now == nullptr || !taken.contains(change.now->place())) continue;
+    ++exchanged;
+    const Instance& now = *change.now;
+    const auto [old, time] = std::move(taken.extract(now.place()).mapped());
+    const bool is_for_flags = changed.contains(now.component) && Interval{old.created, time + watches_apart_max}.contains(changed.at(now.component));
+    if (!has_turned_back(run, goals[now.component], now, time) && old.release() == now.release() && !is_for_flags)
+      found.within({"needless", now.place()}, {old.time, time}, now.label() + " was exchanged for another one of " + now.release());
+  }
+  exchanged = std::max(exchanged, count_exchanged_api_servers(run));  // one may be seen to end before it is seen to be taken
+  return exchanged == 0 ? found.nothing_to_judge("no instance was exchanged") : found.held_if(run.has_ended, counted(exchanged, "instance") + " exchanged, each for another release");
+}
+
+Findings judge_api_served(const Observed& run) {
+  Findings found;
+  const std::size_t exchanged = count_exchanged_api_servers(run);
+  if (exchanged == 0) return found.nothing_to_judge("no API server was exchanged");
+  const Duration allowed = 5s * static_cast<std::int64_t>(exchanged);
+  std::optional<Duration> longest;
+  for (const ProbeSummary& probe : summarise_probes(run)) {
+    if (!probe.asks_api) continue;
+    longest = std::max(longest.value_or(Duration::zero()), probe.downtime);
+    found.added_up({"downtime", probe.probe}, probe.gap_times(), allowed, probe.probe + " was without an answer for " + describe(probe.downtime) + "; allowed are " + describe(allowed) + " for " + counted(exchanged, "exchanged API server"));
+  }
+  if (!longest) return found.nothing_to_judge("nobody probed the API");
+  return found.held_if(run.has_ended, "without an answer for " + describe(*longest) + " while " + counted(exchanged, "API server") + " were exchanged");
+}
+
+Findings judge_settings(const Observed& run) {
+  Findings found;
+  std::map<std::string, const WorkloadSeen*> workloads;
+  std::size_t changes = 0;
+  for (const WorkloadSeen* const now : run.all<WorkloadSeen>()) {
+    const WorkloadSeen* const before = std::exchange(workloads[now->subject], now);
+    if (before == nullptr) continue;
+    ++changes;
+    for (const std::string& flag : before->flags) {
+      // By these an operator may say how a release behaves; they come and go with it.
+      const std::string name = flag.substr(0, flag.find('='));
+      if (std::ranges::count(now->flags, flag) == 0 && name != "--emulated-version" && name != "--feature-gates") found.at({"flag_lost", now->subject}, now->time, now->subject + " lost " + flag);
+    }
+  }
+  if (workloads.empty()) return found.nothing_to_judge("no component's workload was watched");
+  return changes == 0 ? found.nothing_to_judge("no component's workload changed") : found.held_if(run.has_ended, counted(changes, "change") + " of components' workloads, and every flag is still there");
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::only_differences_exchanged{
+    .name = "only_differences_exchanged",
+    .claim = "What ran the release that was wanted was left alone",
+    .meaning = "what runs the wanted release already is not exchanged",
+    .judge = judge_differences};
+
+const GuaranteeType guarantee::api_served_through_upgrades{
+    .name = "api_served_through_upgrades",
+    .claim = "Users of the API waited at most 5 s for each API server that was exchanged",
+    .meaning = "users of the API wait at most 5 s for each API server that is exchanged",
+    .judge = judge_api_served};
+
+const GuaranteeType guarantee::component_settings_kept{
+    .name = "component_settings_kept",
+    .claim = "Flags that the administrator gave to components outlived every upgrade",
+    .meaning = "flags that the administrator gave to components outlive every upgrade",
+    .judge = judge_settings};
+
+}  // namespace skidpad::suites::upgrades

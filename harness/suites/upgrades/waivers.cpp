@@ -1,0 +1,95 @@
+// What excuses the version operator.
+#include "harness/check/impairments.hpp"
+#include "harness/suites/core/judges.hpp"
+#include "harness/suites/upgrades/judges.hpp"
+#include "harness/suites/upgrades/judges/instances.hpp"
+
+namespace skidpad::suites::upgrades {
+namespace {
+
+using enum history::Effect;
+
+Impairments find_instance_hit(const JudgedRun& run) {
+  std::set<std::string> components;
+  for (const InstanceSeen* const seen : run.all<InstanceSeen>()) components.insert(seen->subject.substr(0, seen->subject.find('/')));
+  Impairments hits;
+  for (const FaultInterval& fault : run.faults) {
+    std::string program = fault.process;
+    std::ranges::replace(program, '_', '-');
+    const bool takes_node = fault.effects.has_any({disk_lost, node_silent, node_deleted, node_marked});
+    Impairment hit{{fault.injected, fault.effects.has(machine_gone) ? run.end : fault.over()}, takes_node ? fault.targets : std::vector<std::string>(), fault.id};
+    for (const std::string& node : fault.targets) {
+      for (const std::string& component : components) {
+        if (takes_node || component == program) hit.nodes.push_back(component + "/" + node);
+      }
+    }
+    if (!hit.nodes.empty()) hits.push_back(std::move(hit));
+  }
+  return hits;
+}
+const ImpairmentKind instance_hit{"instance_hit", "A fault hits an instance of a component or its node. A machine that is destroyed stays so.", find_instance_hit};
+
+Impairments find_upgrading(const JudgedRun& run) {
+  Periods under_way;
+  for (const ClusterVersion* const status : run.all<ClusterVersion>()) under_way.set(status->time, status->is("Progressing") || !status->going_to.empty() || !status->of_etcd().to.empty() || !status->etcd_back.empty());
+  return seen_as("an upgrade", under_way.until(run.end)) + during(run, Effects{upgrade_asked});
+}
+const ImpairmentKind upgrading{"upgrading", "The ClusterVersion says that an upgrade or a rollback is under way, or an administrator changes a component.", find_upgrading};
+
+const ImpairmentKind operator_hindered{
+    "version_operator_hindered",
+    "A fault hits the API, the controller-manager, the scheduler or the version operator.",
+    [](const JudgedRun& run) { return run.impairments(impairment::api_hit) + process_hits(run, "kube_controller_manager") + process_hits(run, "kube_scheduler") + process_hits(run, "version_operator"); }};
+
+/// One program that ends once cannot, nor one of several workers whose machine is seen to be off.
+Impairments find_release_discredited(const JudgedRun& run) {
+  const bool has_several_workers = run.workers().size() > 1;
+  bool has_one_ended = false, was_one_off = false;
+  return during(run, [&](const FaultInterval& fault) {
+    if (fault.process == "version_operator" || !fault.effects.has_any({member_hit, member_slowed, node_silent, node_deleted, process_ended, process_frozen, files_unwritable, machines_locked})) return false;
+    const bool ends = fault.effects.has(process_ended) && !fault.healed, is_off = fault.effects.has(power_lost) && has_several_workers && !run.hits_control_plane(fault);
+    return fault.targets.size() != 1 || (!ends && !is_off) || std::exchange(ends ? has_one_ended : was_one_off, true);
+  });
+}
+const ImpairmentKind release_discredited{
+    "release_discredited",
+    "A fault hits nodes or components, other than one process that ends once or one of several workers that loses power.",
+    find_release_discredited};
+
+}  // namespace
+
+std::vector<Waiver> waivers() {
+  using namespace guarantee;
+  using namespace core::guarantee;
+  return {
+      {.name = "instance_taken",
+       .because = "A fault took this instance, not the operator, and what was last heard of it may no longer be true.",
+       .covers = {{&only_differences_exchanged, ""}, {&releases_in_order, "skew"}, {&releases_in_order, "at_once"}, {&release_status_truthful, "claimed_early"}, {&upgrades_careful, "not_drained"}},
+       .impairment = &instance_hit,
+       .scope = Scope::subject},
+      {.name = "being_upgraded",
+       .because = "One instance after the other is away during an upgrade.",
+       .covers = {{&whole_after_faults, ""}, {&no_outage_without_cause, ""}},
+       .impairment = &upgrading,
+       .before = {.fixed = 3s},
+       .after = {.fixed = 10s}},
+      {.name = "api_hit_in_upgrade",
+       .because = "A fault took the API, not the upgrade.",
+       .covers = {{&api_served_through_upgrades, ""}},
+       .impairment = &impairment::api_hit,
+       .before = {.fixed = 3s},
+       .after = {.fixed = 60s}},
+      {.name = "acts_on_old_view",
+       .because = "The version operator may act on what it saw before, or we hear of its steps late.",
+       .covers = {{&upgrades_careful, "sick_cluster"}, {&upgrades_careful, "broken_member_waits"}, {&upgrades_patient, "trial_cut_short"}, {&upgrades_patient, "etcd_given_up"}},
+       .impairment = &operator_hindered,
+       .after = {.fixed = 5s, .polls = 2}},
+      {.name = "release_looked_bad",
+       .because = "The operator cannot tell a fault from a flaw of the release.",
+       .covers = {{&upgrades_whole, "sound_release"}, {&upgrades_whole, "sound_operator"}},
+       .impairment = &release_discredited,
+       .after = {.restarts = 1}},
+  };
+}
+
+}  // namespace skidpad::suites::upgrades

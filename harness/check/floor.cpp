@@ -80,7 +80,7 @@ Floor node_object_deleted(const Timers& timers, NodeReplacement replacement) {
 }
 
 /// It joins, or another machine is made when it has had its time. A healer that suspects nothing lists the machines ten times within that.
-Floor worker_added(const Timers& timers) {
+Floor adds_worker(const Timers& timers) {
   Terms terms;
   terms.add("decided", "healer_never_joined_after " + describe(timers.healer_never_joined_after) + ", if it does not join", Duration::zero(),
             timers.healer_never_joined_after * 11 / 10 + timers.healer_poll_interval);
@@ -133,7 +133,7 @@ std::optional<Floor> floor_of(const FloorFault& fault, const Timers& timers, Nod
     if (fault.healed_after && *fault.healed_after < lasting.shortest) return healed_by_harness(timers, *fault.healed_after);
     return lasting;
   }
-  if (fault.effects.has(Effect::worker_added)) return worker_added(timers);
+  if (fault.effects.has(Effect::worker_added)) return adds_worker(timers);
   if (fault.effects.has(Effect::node_deleted)) return node_object_deleted(timers, replacement);
   if (fault.effects.has(Effect::process_ended)) {
     Floor floor = process_killed(timers, fault.process, fault.layer);

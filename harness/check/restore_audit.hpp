@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/check/remediation.hpp"
+#include "harness/check/remediations.hpp"
 
 namespace skidpad::check {
 

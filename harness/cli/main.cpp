@@ -227,7 +227,7 @@ void add_files(CLI::App& app, Verbs& verbs, const cli::Installation& installatio
   check->add_option("path", files, "run directories, or history files: history.jsonl, or a register or map history from Jepsen or Porcupine (log, EDN or JSON)")->required();
   CLI::Option* failed_cas = check->add_option_function<std::string>("--failed-cas", [](const std::string&) {}, "what :fail says of a cas in a log: no_effect (default, as Jepsen means it), or mismatch: its comparison did not match")
                                 ->check(CLI::IsMember({"no_effect", "mismatch"}));
-  CLI::Option* verbose = check->add_flag("--verbose", "list every guarantee, and every violation that was waived");
+  CLI::Option* verbose = check->add_flag("--verbose")->description("list every guarantee, and every violation that was waived");
   check->callback([&verbs, &files, failed_cas, verbose] {
     const bool mismatch = failed_cas->count() > 0 && failed_cas->as<std::string>() == "mismatch";
     verbs.chosen = [&files, mismatch, verbose] { return cli::check_recorded(files, mismatch ? check::FailedCas::mismatch : check::FailedCas::no_effect, verbose->count() > 0); };

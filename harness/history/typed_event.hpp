@@ -75,7 +75,8 @@ class EventFields {
   static void decode(const char* name, const Json& json, std::string& value);
   template <class T>
   static void decode(const char* name, const Json& json, std::optional<T>& value) {
-    decode(name, json, value.emplace());
+    value = T();
+    decode(name, json, *value);
   }
   template <class T>
   static void decode(const char* name, const Json& json, std::vector<T>& values) {

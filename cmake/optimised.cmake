@@ -11,15 +11,15 @@ set(optimised
   harness/workload/metrics_text
   harness/workload/register_traffic
   harness/workload/scraper
-  harness/scenario/backup_watch
-  harness/scenario/checkpoint_files
-  harness/scenario/checkpoint_watch
+  harness/suites/etcd_operator/watchers/backup_watch
+  harness/suites/self_hosting/watchers/checkpoint_files
+  harness/suites/self_hosting/watchers/checkpoint_watch
   harness/scenario/cluster_view
-  harness/scenario/control_plane_watch
+  harness/suites/self_hosting/watchers/control_plane_watch
   harness/scenario/controller_call
-  harness/scenario/managed_etcd
+  harness/suites/etcd_operator/watchers/managed_etcd
   harness/scenario/mishap_schedule
-  harness/scenario/pivot_watch
+  harness/suites/self_hosting/watchers/pivot_watch
   harness/scenario/steady_state_watch
   harness/scenario/triggers
   harness/check/

@@ -68,6 +68,7 @@ inline constexpr std::string_view fault_witness = "fault_witness";        ///< s
 inline constexpr std::string_view fault_healed = "fault_healed";          ///< subject: fault id
 inline constexpr std::string_view fault_not_healed = "fault_not_healed";  ///< subject: fault id; reason
 inline constexpr std::string_view calls_hit = "calls_hit";                ///< subject: fault id; calls: {"patch nodes": 2}
+inline constexpr std::string_view outcome = "outcome";                    ///< subject: fault id; what had come of the object that it asked for
 inline constexpr std::string_view object = "object";                      ///< subject: Kind/namespace/name; change, layer, healthy, ...
 inline constexpr std::string_view kubernetes_event = "kubernetes_event";  ///< subject: involved object; reason, message, source
 inline constexpr std::string_view level = "level";                        ///< subject: layer; healthy, wanted

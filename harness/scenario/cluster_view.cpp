@@ -77,7 +77,6 @@ ClusterView::ClusterView(runtime::Runtime& runtime, client::KubernetesClient& ad
       deployment_informer_(informers_.informer(client::types::deployments, eagerly_in(options_.workload_namespace))),
       lease_informer_(informers_.informer(client::types::leases, eagerly_in("kube-system"))),
       event_informer_(informers_.informer(client::types::events, eagerly_in(""))),
-      placement_(runtime, node_informer_, pod_informer_, recorder, start),
       etcd_client_(runtime, etcd_options(assets)) {
   etcd_.wanted = assets_.plan.etcd_nodes().size();
   api_servers_.wanted = assets_.admin.servers.size();
@@ -314,54 +313,12 @@ std::vector<std::string> ClusterView::worker_names() const {
   return names;
 }
 
-std::vector<std::string> ClusterView::replacements_without(const char* label, const char* another) const {
-  std::vector<std::string> names = worker_names();
-  std::erase_if(names, [&](const std::string& name) {
-    const bool planned = std::any_of(assets_.plan.nodes.begin(), assets_.plan.nodes.end(), [&name](const cluster::NodePlan& node) { return node.name == name; });
-    if (planned || name.starts_with(cluster::added_worker_prefix)) return true;
-    const Json& labels = client::labels_of(*node_informer_.store().find(name));
-    return labels.contains(label) && (another == nullptr || labels.contains(another));
-  });
-  return names;
-}
-
-std::vector<std::string> ClusterView::unlabelled_workers() const {
-  const bool zoned = std::any_of(assets_.plan.nodes.begin(), assets_.plan.nodes.end(), [](const cluster::NodePlan& node) { return !node.zone.empty(); });
-  return replacements_without("node-role.kubernetes.io/worker", zoned ? "topology.kubernetes.io/zone" : nullptr);
-}
-
-std::vector<std::string> ClusterView::workers_in_no_pool() const { return replacements_without(cluster::pool_label); }
-
-std::map<std::string, std::string> ClusterView::pools() const {
-  std::map<std::string, std::string> pools;
-  for (const std::string& name : worker_names()) pools[name] = text_at(client::labels_of(*node_informer_.store().find(name)), {cluster::pool_label}, "none");
-  return pools;
-}
-
 std::vector<std::string> ClusterView::nodes_with_workload() const {
   std::set<std::string> names;
   for (const ObjectPointer& pod : pod_informer_.store().in_namespace(options_.workload_namespace)) {
     if (client::is_pod_ready(*pod) && !is_client_pod(*pod)) names.insert(text_at(*pod, {"spec", "nodeName"}));
   }
   return std::vector<std::string>(names.begin(), names.end());
-}
-
-bool ClusterView::is_workload_even() const {
-  std::map<std::string, std::map<std::string, std::size_t>> counts;  ///< by owner and worker
-  std::set<std::string> open;
-  for (const auto& [name, node] : node_informer_.store().objects()) {
-    if (is_worker(name) && client::is_node_ready(*node) && !runtime::bool_at(*node, {"spec", "unschedulable"})) open.insert(name);
-  }
-  for (const ObjectPointer& pod : pod_informer_.store().in_namespace(options_.workload_namespace)) {
-    auto& by_node = counts[text_at(client::controller_of(*pod), {"name"})];
-    for (const std::string& node : open) by_node.try_emplace(node);
-    if (const auto node = by_node.find(text_at(*pod, {"spec", "nodeName"})); node != by_node.end() && client::is_pod_ready(*pod)) ++node->second;
-  }
-  return std::all_of(counts.begin(), counts.end(), [](const auto& owner) {
-    const auto fewer = [](const auto& a, const auto& b) { return a.second < b.second; };
-    const auto [least, most] = std::minmax_element(owner.second.begin(), owner.second.end(), fewer);
-    return owner.second.empty() || most->second < least->second + 2;
-  });
 }
 
 std::string ClusterView::leading_node(const std::string& lease) const {

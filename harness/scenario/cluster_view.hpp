@@ -7,7 +7,6 @@
 #include "harness/client/kubernetes/informer.hpp"
 #include "harness/cluster/cluster_assets.hpp"
 #include "harness/history/recorder.hpp"
-#include "harness/scenario/placement_watch.hpp"
 #include "harness/workload/scraper.hpp"
 
 namespace skidpad::scenario {
@@ -38,6 +37,10 @@ class ClusterView {
   Task<void> run();
   Task<void> wait_until_synced();
 
+  /// Of all namespaces. Handlers are added before run().
+  client::Informer& node_informer() const { return node_informer_; }
+  client::Informer& pod_informer() const { return pod_informer_; }
+
   void expect_another_node();
   std::size_t nodes_added() const { return nodes_added_; }
   Health nodes() const;               ///< wanted: as planned, and those added since
@@ -52,15 +55,7 @@ class ClusterView {
   bool is_worker(const std::string& node) const;
   /// Names of the Nodes that are workers alone, each on a machine of its own.
   std::vector<std::string> worker_names() const;
-  /// Of those, the replacements without a worker's role, or without a zone where there are zones: whatever asks for either passes them by.
-  std::vector<std::string> unlabelled_workers() const;
-  /// Likewise, without cluster::pool_label.
-  std::vector<std::string> workers_in_no_pool() const;
-  /// The value of that label by worker; "none" without it.
-  std::map<std::string, std::string> pools() const;
   std::vector<std::string> nodes_with_workload() const;
-  /// Whether no worker that takes pods has two of a workload more than another.
-  bool is_workload_even() const;
   /// The node whose instance holds a Lease of kube-system; holders name their pod or their node. "" if unknown.
   /// An own controller may do without a Lease: then the node that it runs on.
   std::string leading_node(const std::string& lease) const;
@@ -76,8 +71,6 @@ class ClusterView {
   std::vector<workload::ScrapeTarget> scrape_targets() const;
 
  private:
-  /// Those that lack either.
-  std::vector<std::string> replacements_without(const char* label, const char* another = nullptr) const;
   void watch_nodes();
   void watch_pods();
   void watch_leases();
@@ -99,7 +92,6 @@ class ClusterView {
   client::Informer& deployment_informer_;
   client::Informer& lease_informer_;
   client::Informer& event_informer_;
-  PlacementWatch placement_;
   client::EtcdClient etcd_client_;
   Health etcd_;
   Health api_servers_;

@@ -4,15 +4,12 @@
 
 #include "harness/check/patience.hpp"
 #include "harness/cluster/self_hosted.hpp"
+#include "harness/fault/asking_again.hpp"
 #include "harness/history/etcd_events.hpp"
 #include "harness/runtime/joined.hpp"
-#include "harness/scenario/control_plane_watch.hpp"
 #include "harness/scenario/prepare_fault.hpp"
 #include "harness/scenario/words.hpp"
-#include "harness/fault/asking_again.hpp"
 #include "harness/suites/core/events.hpp"
-#include "harness/suites/etcd_operator/events.hpp"
-#include "harness/suites/self_hosting/events.hpp"
 
 namespace skidpad::scenario {
 
@@ -26,7 +23,7 @@ constexpr int heal_tries_max = 30;
 
 }  // namespace
 
-FaultSchedule::FaultSchedule(RunContext& run, GuaranteeWatches& watches, SteadyStateWatch& steady_state) : run_(run), watches_(watches), steady_state_(steady_state) {
+FaultSchedule::FaultSchedule(RunContext& run, SteadyStateWatch& steady_state) : run_(run), steady_state_(steady_state) {
   const auto& faults = run_.plan.scenario.faults;
   if (run_.change_faults || std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.when.has_value(); })) triggers_.emplace(run_.recorder);
 }
@@ -198,21 +195,12 @@ Task<void> FaultSchedule::look_at_restored_etcd() {
   run_.recorder.event(run_.now(), history::EtcdRestored::kind, "cluster", {{"same_cluster", now_there.value().header.cluster_id == lost_etcd_->cluster_id}, {"compacted", !there_then}});
 }
 
-/// Whether the creation has come so far, by the API servers that run.
 Task<bool> FaultSchedule::has_reached(Creation step) {
-  if (step == Creation::etcd_moved) {
-    const auto list = co_await run_.view->etcd_client().member_list();
-    const auto is_first = [](const client::Member& member) { return !member.client_urls.empty() && member.client_urls.front().ends_with(":" + std::to_string(cluster::boot_etcd_client_port)); };
-    co_return list.has_value() && std::none_of(list.value().members.begin(), list.value().members.end(), is_first);
+  for (const auto& watcher : run_.watchers) {
+    const bool has = co_await watcher->has_reached(step);
+    if (has) co_return true;
   }
-  bool temporary = false, own = false;
-  for (const cluster::NodePlan* node : run_.assets.plan.control_plane_nodes()) {
-    const Json seen = co_await api_server_ports(run_.driver.machines(), node->name);
-    const Json& ports = seen["ports"];
-    temporary = temporary || ports.contains(std::string(suites::self_hosting::temporary_port));
-    own = own || ports.contains(std::to_string(run_.assets.plan.apiserver_port));
-  }
-  co_return temporary && (own || step == Creation::bootstrap);
+  co_return false;
 }
 
 Situation FaultSchedule::situation() const {
@@ -391,7 +379,7 @@ Task<bool> FaultSchedule::await_new_worker(std::string id, Instant due) {
 
 /// What is in the inventory is in the snapshot, too, and must be there when everything has come back from it.
 Task<StoredSnapshot> FaultSchedule::store_snapshot(std::string id) {
-  co_await watches_.take_inventory("before");
+  co_await run_.all(&Watcher::look_before_faults);
   const runtime::Endpoint member{run_.assets.plan.etcd_nodes().front()->address, 2379};
   auto snapshot = co_await take_snapshot(run_.runtime, run_.view->etcd_client(), member);
   if (!snapshot) run_.abort("fault " + id + ": a snapshot could not be taken: " + snapshot.error().message);
@@ -441,11 +429,11 @@ void FaultSchedule::record_healing(const std::string& id, const fault::Fault& fa
     run_.observer.note("fault " + id + " hit " + (told.empty() ? "no call" : runtime::joined(told, ", ")));
   }
   if (const auto harms = fault.harm_to_bystanders(); harms && healed) {
-    Json harmed = Json::array();
-    for (const fault::Harm& harm : *harms) harmed.push_back({{"machine", harm.machine}, {"what", harm.what}});
-    run_.recorder.event(run_.now(), suites::core::Bystanders::kind, id, {{"harmed", std::move(harmed)}});
+    suites::core::Bystanders bystanders;
+    for (const fault::Harm& harm : *harms) bystanders.harmed.push_back({harm.machine, harm.what});
+    run_.recorder.event(run_.now(), id, std::move(bystanders));
   }
-  if (Json outcome = fault.outcome(); healed && !outcome.is_null()) run_.recorder.event(run_.now(), suites::etcd_operator::Outcome::kind, id, std::move(outcome));
+  if (Json outcome = fault.outcome(); healed && !outcome.is_null()) run_.recorder.event(run_.now(), history::event_kind::outcome, id, std::move(outcome));
   if (const std::string why = fault.nothing_to_heal(); healed && !why.empty()) {
     run_.recorder.event(run_.now(), history::event_kind::note, id, {{"text", why}});
     run_.observer.note("fault " + id + ": " + why);

@@ -6,7 +6,6 @@
 #pragma once
 
 #include "harness/fault/fault.hpp"
-#include "harness/scenario/guarantee_watches.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/scenario/snapshot_store.hpp"
 #include "harness/scenario/steady_state_watch.hpp"
@@ -21,7 +20,7 @@ inline Duration time_to_catch_up(const history::Timers& timers) { return timers.
 class FaultSchedule {
  public:
   /// All outlive it.
-  FaultSchedule(RunContext& run, GuaranteeWatches& watches, SteadyStateWatch& steady_state);
+  FaultSchedule(RunContext& run, SteadyStateWatch& steady_state);
 
   /// Those with `during`, while the cluster is being made.
   Task<void> make_during_creation();
@@ -64,7 +63,6 @@ class FaultSchedule {
   void record_healing(const std::string& id, const fault::Fault& fault, const runtime::Result<void>& healed);
 
   RunContext& run_;
-  GuaranteeWatches& watches_;
   SteadyStateWatch& steady_state_;
   std::optional<TriggerWatch> triggers_;  ///< only where a fault waits for one
   fault::LinkRules link_rules_;

@@ -8,12 +8,11 @@
 #include "harness/driver/driver.hpp"
 #include "harness/history/recorder.hpp"
 #include "harness/scenario/cluster_view.hpp"
-#include "harness/scenario/managed_etcd.hpp"
-#include "harness/scenario/release_watch.hpp"
 #include "harness/scenario/run_observer.hpp"
 #include "harness/scenario/run_plan.hpp"
 #include "harness/scenario/running_workload.hpp"
 #include "harness/scenario/triggers.hpp"
+#include "harness/scenario/watcher.hpp"
 
 namespace skidpad::scenario {
 
@@ -27,12 +26,20 @@ struct RunContext {
   RunContext(driver::Driver& driver, const RunPlan& plan, history::Recorder& recorder, RunObserver& observer, Instant start, std::function<std::vector<Duration>(std::size_t made)> change_faults)
       : change_faults(std::move(change_faults)), driver(driver), runtime(driver.runtime()), plan(plan), recorder(recorder), observer(observer), start(start), random(runtime::Random(plan.options.seed).split("runner")), tasks(background) {
     background.gate = nullptr;
+    watchers = watchers_for(*this);
   }
 
   Duration now() const { return runtime.now() - start; }
   bool asks_for(const check::GuaranteeType& type) const {
     const auto& asked = plan.scenario.expect.guarantees;
     return std::find(asked.begin(), asked.end(), type.name) != asked.end();
+  }
+  /// One step of every watcher.
+  void all(void (Watcher::*step)()) const {
+    for (const auto& watcher : watchers) (*watcher.*step)();
+  }
+  Task<void> all(Task<void> (Watcher::*step)()) const {
+    for (const auto& watcher : watchers) co_await (*watcher.*step)();
   }
   [[noreturn]] void abort(const std::string& reason) const { throw RunAborted{"error", reason}; }
 
@@ -48,8 +55,9 @@ struct RunContext {
   cluster::ClusterAssets assets;
   std::unique_ptr<client::KubernetesClient> admin;
   std::unique_ptr<ClusterView> view;
-  std::unique_ptr<ManagedEtcd> managed_etcd;  ///< null without an etcd operator
-  std::unique_ptr<ReleaseWatch> releases;     ///< null where nobody upgrades the cluster
+  std::vector<std::unique_ptr<Watcher>> watchers;
+  const KeptEtcd* managed_etcd = nullptr;  ///< of a watcher; null where no controller keeps one
+  std::string managed_etcd_version;
   /// Not a child of the program's own stop: after Ctrl-C healing still works, then these are stopped.
   runtime::StopState background;
   runtime::TaskGroup tasks;
@@ -58,6 +66,9 @@ struct RunContext {
   Instant mishaps_felt_until{};  ///< no recovery counts sooner
   client::machines::MachineProviderClientOptions provider;  ///< as controllers reach it; no address where the cluster was there before
 };
+
+/// Of the controllers' metrics.
+inline Duration scrape_interval(const history::Timers& timers) { return std::max<Duration>(timers.healer_poll_interval, std::chrono::milliseconds(500)); }
 
 inline bool is_worker_machine(const std::map<std::string, std::string>& labels) {
   const auto role = labels.find("role");

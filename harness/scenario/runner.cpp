@@ -8,16 +8,12 @@
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/cluster/own_etcd.hpp"
 #include "harness/history/rescue_patience.hpp"
-#include "harness/scenario/api_write_watch.hpp"
 #include "harness/scenario/diagnosis.hpp"
 #include "harness/scenario/fault_schedule.hpp"
-#include "harness/scenario/guarantee_watches.hpp"
 #include "harness/scenario/mishap_schedule.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/scenario/steady_state_watch.hpp"
 #include "harness/scenario/stop_watch.hpp"
-#include "harness/suites/core/judges.hpp"
-#include "harness/suites/self_hosting/events.hpp"
 #include "harness/workload/scraper.hpp"
 
 namespace skidpad::scenario {
@@ -28,7 +24,7 @@ using namespace std::chrono_literals;
 class Runner::Run {
  public:
   Run(Runner& runner, Instant start)
-      : began_(runner.began_), run_(runner.driver_, runner.plan_, runner.recorder_, runner.observer_, start, change_faults_of(runner)), watches_(run_), steady_state_(run_), stop_watch_(run_), faults_(run_, watches_, steady_state_), mishaps_(run_, runner.call_listener) {
+      : began_(runner.began_), run_(runner.driver_, runner.plan_, runner.recorder_, runner.observer_, start, change_faults_of(runner)), steady_state_(run_), stop_watch_(run_), faults_(run_, steady_state_), mishaps_(run_, runner.call_listener) {
     if (runner.before_trigger) run_.change_waiting_fault = [&runner](const PassingEvent& passing) { runner.before_trigger(runner.plan_, passing); };
   }
   ~Run() { run_.tasks.kill(); }  // before what they use
@@ -41,7 +37,7 @@ class Runner::Run {
     co_await start_workload();
     phase("steady_state_before");
     co_await reach_steady_state();
-    co_await watches_.take_inventory("before");
+    co_await run_.all(&Watcher::look_before_faults);
     if (run_.change_faults) run_.change_faults(faults_.made());
     std::function<void()> end_early = [&end] { end.request_stop(); };
     co_await stop_watch_.begin(std::move(end_early));
@@ -80,9 +76,8 @@ class Runner::Run {
     run_.observer.phase(name);
   }
 
-  /// Where the control plane hosts itself, its own controllers are to blame; elsewhere, and for a program that cannot run, nobody on trial is.
   [[noreturn]] void give_up_bootstrap(const std::string& reason) const {
-    if (run_.plan.cluster.self_hosted && !run_.driver.component_failure()) run_.recorder.event(run_.now(), suites::self_hosting::Bootstrapped::kind, "cluster", {{"error", reason}});
+    for (const auto& watcher : run_.watchers) watcher->gave_up(reason);
     run_.abort(reason);
   }
 
@@ -96,7 +91,6 @@ class Runner::Run {
     object["metadata"] = {{"name", existing.run_namespace}, {"labels", {{cluster::run_label, "true"}}}, {"annotations", {{cluster::run_owner_annotation, existing.run_owner}}}};
     auto created = co_await run_.admin->create(client::types::namespaces, std::move(object));
     if (!created) run_.abort("making the run's namespace: " + created.error().message);
-    watches_.begin_before_creation();
     begin_view();
     run_.tasks.spawn("cluster_view", run_.view->run());
     co_await run_.view->wait_until_synced();
@@ -107,6 +101,7 @@ class Runner::Run {
     view.workload_namespace = run_.plan.workload_namespace;
     view.poll_interval = std::clamp<Duration>(run_.plan.timers.node_monitor_period / 2, 100ms, 1s);
     run_.view = std::make_unique<ClusterView>(run_.runtime, *run_.admin, run_.assets, run_.recorder, run_.start, view);
+    run_.all(&Watcher::begin_before_creation);
   }
 
   Task<void> make_cluster() {
@@ -116,7 +111,7 @@ class Runner::Run {
     run_.provider.server = spec.provider;
     run_.provider.token = spec.provider_token;
     cluster::choose_etcd(spec);
-    managed_etcd_version_ = cluster::managed_etcd_version(spec);
+    run_.managed_etcd_version = cluster::managed_etcd_version(spec);
     runtime::Random random = run_.random.split("cluster");
     auto assets = cluster::render_assets(spec, run_.runtime.pki(), random);
     if (!assets) run_.abort("rendering the cluster: " + assets.error().message);
@@ -128,7 +123,6 @@ class Runner::Run {
       run_.observer.note("cluster: " + std::string(step) + " after " + to_text(rounded(run_.now())));
     };
     options.hopeless = [this] { return run_.driver.component_failure() ? run_.driver.component_failure()->headline : std::string(); };
-    watches_.begin_before_creation();
     begin_view();
     runtime::TaskGroup faults(run_.background);
     faults.spawn("faults during creation", faults_.make_during_creation());
@@ -148,38 +142,17 @@ class Runner::Run {
     run_.workload = std::make_unique<RunningWorkload>(run_.runtime, run_.recorder, run_.start, run_.plan, run_.assets, *run_.admin, run_.random, run_.background);
     auto created = co_await run_.workload->create();
     if (!created) run_.abort("creating the workload: " + created.error().message);
-    scraper_.interval = std::max<Duration>(run_.plan.timers.healer_poll_interval, 500ms);
+    scraper_.interval = scrape_interval(run_.plan.timers);
     scraper_.timeout = 1s;
     scraper_.prefixes = {"leader_election_", "etcd_server_has_leader", "etcd_server_leader_changes_seen_total", "process_resident_memory_bytes"};
     for (const cluster::Addon* controller : cluster::addons()) scraper_.prefixes.emplace_back(controller->metrics_prefix);
     scraper_.targets = [this] { return run_.view->scrape_targets(); };
     run_.tasks.spawn("scraper", workload::scrape(run_.runtime, run_.recorder, run_.start, scraper_));
-    run_.tasks.spawn("api_writes", watch_api_writes(run_.runtime, *run_.view, run_.recorder, run_.start, scraper_.interval));
-    const auto& faults = run_.plan.scenario.faults;
-    const bool by_owner = std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.kind.type->needs == driver::Capability::owner_upgrade; });
-    if (by_owner || run_.plan.scenario.controllers.runs("version_operator")) {
-      run_.releases = std::make_unique<ReleaseWatch>(*run_.admin, run_.recorder, run_.start, run_.plan.cluster, run_.driver.existing());
-      run_.tasks.spawn("releases", run_.releases->run());
-    }
+    run_.all(&Watcher::begin_with_workload);
     co_await wait_for_pods();
-    if (const auto settings = run_.plan.scenario.controllers.etcd_operator()) co_await make_managed_etcd(*settings);
+    co_await run_.all(&Watcher::prepare);
     std::function<client::EtcdClientOptions()> etcd = [this] { return run_.managed_etcd ? run_.managed_etcd->client_options() : run_.view->etcd_client().options(); };
     co_await run_.workload->start(std::move(etcd));
-  }
-
-  Task<void> make_managed_etcd(EtcdOperator settings) {
-    const Instant due = run_.runtime.now() + run_.plan.resolved(run_.plan.scenario.steady_state.within);
-    const Duration grace = settings.grace ? run_.plan.resolved(*settings.grace) : run_.plan.timers.healer_poll_interval * 60;
-    const Duration backup_every = settings.backup_every ? run_.plan.resolved(*settings.backup_every) : Duration::zero();
-    const Duration poll = std::clamp<Duration>(run_.plan.timers.healer_poll_interval / 20, 200ms, 500ms);
-    run_.managed_etcd = std::make_unique<ManagedEtcd>(run_.runtime, *run_.admin, run_.assets, run_.recorder, run_.start, run_.driver.machines(), settings, run_.plan.timers, poll, grace, backup_every, *run_.view);
-    auto created = co_await run_.managed_etcd->create(managed_etcd_version_, due);
-    if (!created) run_.abort(created.error().message);
-    run_.tasks.spawn("managed_etcd", run_.managed_etcd->run());
-    while (run_.managed_etcd->health().healthy < run_.managed_etcd->health().wanted || (backup_every > Duration::zero() && !run_.managed_etcd->has_backup())) {
-      if (run_.runtime.now() > due) run_.abort("the etcd operator's cluster is not whole: " + std::to_string(run_.managed_etcd->health().healthy) + " of " + std::to_string(run_.managed_etcd->health().wanted) + " voters, or it has no backup");
-      co_await run_.runtime.sleep_for(50ms);
-    }
   }
 
   /// "; web-1: 0/3 nodes are available: 3 Insufficient cpu."
@@ -214,8 +187,7 @@ class Runner::Run {
       const std::string missing = steady_state_.missing();
       give_up_bootstrap("the steady state was not reached before the faults: " + (missing.empty() ? "it did not hold long enough" : missing));
     }
-    if (run_.plan.cluster.self_hosted) run_.recorder.event(run_.now(), suites::self_hosting::Bootstrapped::kind, "cluster", {{"error", ""}});
-    watches_.begin_in_steady_state();
+    run_.all(&Watcher::begin_in_steady_state);
   }
 
   Task<void> await_recovery() {
@@ -228,7 +200,7 @@ class Runner::Run {
     if (recovered) co_await await_replacement();
     // A healer that was held back has only now taken a worker away that its owner wants replaced.
     if (recovered && !steady_state_.missing().empty()) recovered = co_await steady_state_.regain_for_good(std::max(due, run_.runtime.now()), healed, Instant::max());
-    if (recovered) co_await stay_idle();
+    if (recovered) co_await run_.all(&Watcher::stay_idle);
     if (!recovered || !run_.view->is_api_sound() || run_.view->is_controller_restarting()) co_await record_diagnosis(run_);
     co_await workload::scrape_once(run_.runtime, run_.recorder, run_.start, scraper_);  // what the controllers have counted since the last time
     was_replacing_ = run_.view->is_replacing();
@@ -254,28 +226,21 @@ class Runner::Run {
     while (run_.view->is_replacing() && steady_state_.missing().empty() && run_.runtime.now() < due) co_await run_.runtime.sleep_for(500ms);
   }
 
-  /// Where the scenario asks whether controllers come to rest, they are watched for long enough to tell.
-  Task<void> stay_idle() {
-    if (!run_.asks_for(suites::core::guarantee::controllers_settle) && !run_.asks_for(suites::core::guarantee::controllers_rest)) co_return;
-    co_await run_.runtime.sleep_for(check::idle_time_min(run_.plan.timers) + run_.plan.timers.healer_poll_interval + 2 * scraper_.interval);
-  }
-
   Task<void> audit() {
     co_await run_.workload->audit(run_.runtime.now() + 30s);
-    co_await watches_.audit_etcd_handover();
+    co_await run_.all(&Watcher::end_traffic);
     co_await faults_.look_at_restored_etcd();
-    co_await watches_.audit();
+    co_await run_.all(&Watcher::settle);
+    co_await run_.all(&Watcher::audit);
     if (was_replacing_) co_await workload::scrape_once(run_.runtime, run_.recorder, run_.start, scraper_);
   }
 
   bool& began_;
   RunContext run_;
-  GuaranteeWatches watches_;
   SteadyStateWatch steady_state_;
   StopWatch stop_watch_;
   FaultSchedule faults_;
   MishapSchedule mishaps_;
-  std::string managed_etcd_version_;
   workload::ScraperOptions scraper_;
   bool was_replacing_ = false;  ///< the healer, when the cluster had recovered: it has more to count
 };

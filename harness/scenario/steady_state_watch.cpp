@@ -24,7 +24,7 @@ void SteadyStateWatch::require(std::vector<Condition>& conditions, const char* n
   conditions.push_back(std::move(condition));
 }
 
-std::vector<SteadyStateWatch::Condition> SteadyStateWatch::look() const {
+std::vector<Condition> SteadyStateWatch::look() const {
   const SteadyState& wanted = run_.plan.scenario.steady_state;
   std::vector<Condition> conditions;
   require(conditions, "nodes_ready", wanted.nodes_ready, run_.view->nodes(), nodes_given_up_);
@@ -32,24 +32,13 @@ std::vector<SteadyStateWatch::Condition> SteadyStateWatch::look() const {
   require(conditions, "etcd_healthy", wanted.etcd_healthy, run_.view->etcd());
   require(conditions, "api_servers_ready", wanted.api_servers_ready, run_.view->api_servers());
   if (run_.managed_etcd) require(conditions, "managed_etcd_healthy", wanted.managed_etcd_healthy, run_.managed_etcd->health());
-  if (run_.releases) conditions.push_back(look_at_release());
+  for (const auto& watcher : run_.watchers) watcher->add_conditions(conditions);
   if (wanted.probe_success) conditions.push_back(look_at_probes(*wanted.probe_success));
   return conditions;
 }
 
-/// An upgrade is no steady state, however well the cluster is meanwhile.
-SteadyStateWatch::Condition SteadyStateWatch::look_at_release() const {
-  Condition condition;
-  condition.name = "release_settled";
-  condition.observed = run_.releases->unsettled(run_.view->etcd().healthy >= run_.view->etcd().wanted);
-  condition.ok = condition.observed.empty();
-  if (condition.ok) condition.observed = "no upgrade is under way";
-  condition.expected = "no upgrade under way";
-  return condition;
-}
-
 /// Of the last two rounds of probes: the holding time asks for more, and must not count twice.
-SteadyStateWatch::Condition SteadyStateWatch::look_at_probes(Ratio least) const {
+Condition SteadyStateWatch::look_at_probes(Ratio least) const {
   Duration interval = 250ms;
   for (const Probe& probe : run_.plan.scenario.probes) interval = std::max(interval, run_.plan.resolved(probe.interval));
   const workload::ProbeTally::Count count = run_.workload->probes().since(run_.now() - 2 * interval);
@@ -79,11 +68,7 @@ std::string SteadyStateWatch::missing() const {
 }
 
 void SteadyStateWatch::tell(const char* stage, const std::vector<Condition>& conditions) {
-  Json told = Json::array();
-  for (const Condition& condition : conditions) {
-    told.push_back({{"name", condition.name}, {"ok", condition.ok}, {"observed", condition.observed}, {"expected", condition.expected}});
-  }
-  run_.recorder.steady_state(run_.now(), stage, all_hold(conditions), std::move(told));
+  run_.recorder.event(run_.now(), stage, history::SteadyStateLook{.ok = all_hold(conditions), .conditions = conditions});
 }
 
 /// Without an API, nodes and pods are only as they were last heard of; and without a controller-manager a dead node stays Ready.

@@ -23,18 +23,10 @@ class SteadyStateWatch {
   std::string missing() const;
 
  private:
-  /// One condition, looked at once.
-  struct Condition {
-    std::string name;
-    bool ok = false;
-    std::string observed;
-    std::string expected;
-  };
   static bool all_hold(const std::vector<Condition>& conditions);
   static void require(std::vector<Condition>& conditions, const char* name, const std::optional<Amount>& wanted, Health health, std::size_t given_up = 0);
   std::vector<Condition> look() const;
   Condition look_at_probes(Ratio least) const;
-  Condition look_at_release() const;
   Task<void> require_fresh_view(std::vector<Condition>& conditions);
   Json status() const;
   void tell(const char* stage, const std::vector<Condition>& conditions);

@@ -74,7 +74,7 @@ Task<void> StopWatch::begin(std::function<void()> end_run) {
     co_await run_.runtime.sleep_for(stop_look_interval);
   }
   if (met) run_.abort("a stop condition (" + met->condition + ") holds before the first fault: " + met->reason);
-  run_.recorder.event(run_.now(), suites::core::StopConditions::kind, "run", {{"watched", texts()}});
+  run_.recorder.event(run_.now(), "run", suites::core::StopConditions{.watched = texts()});
   run_.observer.note("the run ends at once, should there be " + runtime::joined(texts(), ", or "));
   run_.tasks.spawn("stop conditions", look_on());
   if (wanted_.alerts) run_.tasks.spawn("alerts", ask_on());
@@ -98,7 +98,7 @@ Task<void> StopWatch::ask_on() {
       answered = run_.runtime.now();
       if (const auto met = met_by(firing.value())) co_return stop(*met);
     } else if (run_.runtime.now() - answered >= blind_max && !std::exchange(told, true)) {
-      run_.recorder.event(run_.now(), suites::core::Blind::kind, "run", {{"reason", firing.error().message}});
+      run_.recorder.event(run_.now(), "run", suites::core::Blind{.reason = firing.error().message});
       run_.observer.note("nobody can tell whether an alert fires: " + firing.error().message);
     }
   }
@@ -107,7 +107,7 @@ Task<void> StopWatch::ask_on() {
 void StopWatch::stop(const Met& met) {
   if (std::exchange(over_, true)) return;
   reason_ = met.reason;
-  run_.recorder.event(run_.now(), suites::core::Stopped::kind, "run", {{"condition", met.condition}, {"reason", met.reason}});
+  run_.recorder.event(run_.now(), "run", suites::core::Stopped{.condition = met.condition, .reason = met.reason});
   run_.observer.note("the run is ended, and everything taken back: " + met.reason);
   end_run_();
 }

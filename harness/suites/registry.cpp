@@ -1,5 +1,6 @@
 // Puts together what all suites add to the core, which declares these functions where it needs them.
 #include "harness/cluster/addon.hpp"
+#include "harness/scenario/watcher.hpp"
 #include "harness/suites/core/suite.hpp"
 #include "harness/suites/suite.hpp"
 
@@ -34,6 +35,14 @@ std::span<const check::GuaranteeType* const> check::guarantee_types() {
 std::span<const check::Waiver> check::waivers() {
   static const auto table = of_all_suites(&suites::Suite::waivers);
   return table;
+}
+
+std::vector<std::unique_ptr<scenario::Watcher>> scenario::watchers_for(RunContext& run) {
+  std::vector<std::unique_ptr<Watcher>> watchers;
+  for (const suites::Suite* const suite : suites::all()) {
+    if (suite->watcher != nullptr) watchers.push_back(suite->watcher(run));
+  }
+  return watchers;
 }
 
 check::EndFacts check::end_facts(const JudgedRun& run) {

@@ -7,12 +7,18 @@
 #include "harness/check/interrupted_upgrade.hpp"
 #include "harness/check/waiver.hpp"
 
+namespace skidpad::scenario {
+class Watcher;
+struct RunContext;
+}  // namespace skidpad::scenario
+
 namespace skidpad::suites {
 
 struct Suite {
   std::string_view name;  ///< for people
   std::vector<const check::GuaranteeType*> guarantees;
   std::vector<check::Waiver> waivers;
+  std::unique_ptr<scenario::Watcher> (*watcher)(scenario::RunContext& run) = nullptr;
   void (*add_end_facts)(const check::JudgedRun& run, check::EndFacts& facts) = nullptr;
   std::optional<check::InterruptedUpgrade> (*interrupted_upgrade)(const check::JudgedRun& run) = nullptr;
 };

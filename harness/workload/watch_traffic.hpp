@@ -1,5 +1,5 @@
 /// @file watch_traffic.hpp
-/// Watchers beside register traffic: each follows the traffic's keys and records what it is told, for harness/check/watches.hpp.
+/// Watchers beside register traffic: each follows the traffic's keys and records what it is told.
 /// Promise: nothing is filtered or mended on the way; what a server sends twice is recorded twice.
 #pragma once
 

@@ -87,8 +87,8 @@ struct EndpointsSeen : TypedEvent {
 struct Inventory : TypedEvent {
   static constexpr std::string_view kind = "inventory";
   std::map<std::string, std::string> objects;  ///< UIDs by Kind/namespace/name
-  std::vector<std::string> copies;             ///< static copies of pods that run now
-  void fields(EventFields& f) { f.field("objects", objects), f.field("copies", copies); }
+  std::optional<std::vector<std::string>> copies;  ///< where earlier releases recorded the event running_copies
+  void fields(EventFields& f) { f.field("objects", objects), f.sparse("copies", copies); }
 };
 
 /// What became of other people's files and machines that a fault had left about. Subject: its ID.

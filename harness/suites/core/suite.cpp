@@ -1,8 +1,8 @@
 #include "harness/suites/core/suite.hpp"
 
 #include "harness/check/remediations.hpp"
+#include "harness/scenario/watcher.hpp"
 #include "harness/suites/core/judges.hpp"
-#include "harness/suites/suite.hpp"
 
 namespace skidpad::suites::core {
 namespace {
@@ -36,6 +36,7 @@ const Suite& suite() {
           &looks_succeed, &api_writes_bounded, &machine_requests_bounded, &trouble_told, &objects_preserved,
           &bystanders_unharmed, &no_traces_left, &no_unknown_pod_runs, &nothing_left_behind},
       .waivers = waivers(),
+      .watcher = watcher_for,
       .add_end_facts = add_end_facts,
   };
   return described;

@@ -2,12 +2,17 @@
 /// What holds for any cluster.
 #pragma once
 
+#include "harness/suites/suite.hpp"
+
 namespace skidpad::suites {
 
 struct Suite;
 
 namespace core {
 const Suite& suite();
+
+// Its parts.
+std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
 }
 
 }  // namespace skidpad::suites

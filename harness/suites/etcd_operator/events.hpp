@@ -107,7 +107,7 @@ struct OldData : TypedEvent {
 
 /// What had come of an EtcdCluster or EtcdBackup that a fault asked for, when it was deleted again. Subject: the fault's ID.
 struct Outcome : TypedEvent {
-  static constexpr std::string_view kind = "outcome";
+  static constexpr std::string_view kind = history::event_kind::outcome;
   std::optional<std::int64_t> size, serving;   ///< of a cluster; serving: members that answered a linearizable read
   std::optional<std::int64_t> claimed, whole;  ///< of a backup: how many its status names, and how many of them the store holds unharmed
   std::string phase, reason;                   ///< the operator's

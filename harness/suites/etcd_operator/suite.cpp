@@ -1,7 +1,7 @@
 #include "harness/suites/etcd_operator/suite.hpp"
 
+#include "harness/scenario/watcher.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
-#include "harness/suites/suite.hpp"
 
 namespace skidpad::suites::etcd_operator {
 namespace {
@@ -31,6 +31,7 @@ const Suite& suite() {
           &etcd_whole_in_time, &etcd_prompt, &added_etcd_serves, &single_backup_taken, &etcd_defragmented,
           &etcd_old_data_kept, &etcd_members_cleared, &etcd_changes_told, &etcd_metrics_exact},
       .waivers = waivers(),
+      .watcher = watcher_for,
       .add_end_facts = add_end_facts,
   };
   return described;

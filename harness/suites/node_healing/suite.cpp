@@ -1,7 +1,7 @@
 #include "harness/suites/node_healing/suite.hpp"
 
+#include "harness/scenario/watcher.hpp"
 #include "harness/suites/node_healing/judges.hpp"
-#include "harness/suites/suite.hpp"
 
 namespace skidpad::suites::node_healing {
 namespace {
@@ -25,6 +25,7 @@ const Suite& suite() {
           &healer_metrics_exact, &nodes_replaced_exactly, &owner_heeded, &machines_match_nodes, &dark_zone_left_alone,
           &workload_spread, &moves_bounded},
       .waivers = waivers(),
+      .watcher = watcher_for,
       .add_end_facts = add_end_facts,
   };
   return described;

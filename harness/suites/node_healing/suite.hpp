@@ -2,12 +2,17 @@
 /// The node healer and the pod spreader.
 #pragma once
 
+#include "harness/suites/suite.hpp"
+
 namespace skidpad::suites {
 
 struct Suite;
 
 namespace node_healing {
 const Suite& suite();
+
+// Its parts.
+std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
 }
 
 }  // namespace skidpad::suites

@@ -58,6 +58,13 @@ struct Checkpoint : TypedEvent {
 /// Of a parent, "NAMESPACE/POD". Its own copy always runs: nobody else would start it after a power cut.
 inline bool is_checkpointer(std::string_view pod) { return pod.find("/pod-checkpointer") != std::string_view::npos; }
 
+/// Once, after the recovery: static copies of pods, stand-ins and files of a temporary control plane that are still there.
+struct RunningCopies : TypedEvent {
+  static constexpr std::string_view kind = "running_copies";
+  std::vector<std::string> copies;
+  void fields(EventFields& f) { f.required("copies", copies); }
+};
+
 /// The member list while etcd moves from the member that a cluster begins with into pods.
 struct EtcdHandover : TypedEvent {
   static constexpr std::string_view kind = "etcd_handover";

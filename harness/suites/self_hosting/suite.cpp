@@ -1,7 +1,7 @@
 #include "harness/suites/self_hosting/suite.hpp"
 
+#include "harness/scenario/watcher.hpp"
 #include "harness/suites/self_hosting/judges.hpp"
-#include "harness/suites/suite.hpp"
 
 namespace skidpad::suites::self_hosting {
 
@@ -13,6 +13,7 @@ const Suite& suite() {
           &checkpoints_settled, &bootstrapped, &pivoted_when_ready, &no_double_control_plane, &secrets_private,
           &checkpoints_follow, &rescues_patient, &etcd_handed_over, &certificates_renewed, &bootstrapper_exact},
       .waivers = waivers(),
+      .watcher = watcher_for,
   };
   return described;
 }

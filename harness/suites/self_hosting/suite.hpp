@@ -2,12 +2,17 @@
 /// A control plane that hosts itself: bootstrapper and checkpointer.
 #pragma once
 
+#include "harness/suites/suite.hpp"
+
 namespace skidpad::suites {
 
 struct Suite;
 
 namespace self_hosting {
 const Suite& suite();
+
+// Its parts.
+std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
 }
 
 }  // namespace skidpad::suites

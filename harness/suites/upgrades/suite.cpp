@@ -1,7 +1,7 @@
 #include "harness/suites/upgrades/suite.hpp"
 
+#include "harness/scenario/watcher.hpp"
 #include "harness/suites/upgrades/judges.hpp"
-#include "harness/suites/suite.hpp"
 
 namespace skidpad::suites::upgrades {
 namespace {
@@ -24,6 +24,7 @@ const Suite& suite() {
           &releases_in_order, &release_status_truthful, &upgrades_whole, &upgrades_patient, &upgrades_careful,
           &upgrade_completes, &upgrade_taken_back, &only_differences_exchanged, &api_served_through_upgrades, &component_settings_kept},
       .waivers = waivers(),
+      .watcher = watcher_for,
       .add_end_facts = add_end_facts,
       .interrupted_upgrade = interrupted_upgrade_of,
   };

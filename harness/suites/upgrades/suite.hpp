@@ -2,12 +2,17 @@
 /// Upgrades of Kubernetes and of its etcd.
 #pragma once
 
+#include "harness/suites/suite.hpp"
+
 namespace skidpad::suites {
 
 struct Suite;
 
 namespace upgrades {
 const Suite& suite();
+
+// Its parts.
+std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
 }
 
 }  // namespace skidpad::suites

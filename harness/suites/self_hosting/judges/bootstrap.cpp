@@ -24,8 +24,10 @@ Findings judge_secrets(const Observed& run) {
 
 Findings judge_settled(const Observed& run) {
   Findings found;
-  const auto* const after = run.last<core::Inventory>();
-  if (after == nullptr || after->subject != "after") return found.cannot_tell("no inventory after the faults");
+  std::optional<RunningCopies> after;
+  if (const auto* const look = run.last<RunningCopies>()) after = *look;
+  if (const auto* const old = run.last<core::Inventory>(); old != nullptr && old->subject == "after" && old->copies) after = RunningCopies{{old->time}, *old->copies};
+  if (!after) return found.cannot_tell("nobody looked for copies after the faults");
   for (const std::string& copy : after->copies) found.at({"still_runs", copy}, after->time, copy + " still runs");
   return found.held("no copy at " + describe(after->time));
 }

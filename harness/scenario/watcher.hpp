@@ -1,0 +1,67 @@
+/// @file watcher.hpp
+/// How a suite takes part in a run: it records the events that its judges read. The runner calls each step in the order in which they stand
+/// here, for one suite after the other.
+/// Promise: a watcher only reads the cluster, except for the objects and the traffic that its subject needs.
+#pragma once
+
+#include "harness/client/etcd/etcd_client.hpp"
+#include "harness/history/events.hpp"
+#include "harness/scenario/cluster_view.hpp"
+#include "harness/scenario/scenario.hpp"
+
+namespace skidpad::scenario {
+
+struct RunContext;
+
+using Condition = history::SteadyStateLook::Condition;
+
+class Watcher {
+ public:
+  explicit Watcher(RunContext& run) : run_(run) {}
+  virtual ~Watcher() = default;
+
+  /// The run has its view of the cluster, which has not started yet.
+  virtual void begin_before_creation() {}
+  /// For a fault `during` the creation.
+  virtual Task<bool> has_reached(Creation /*step*/) { co_return false; }
+  /// The workload's objects have been created.
+  virtual void begin_with_workload() {}
+  /// Its pods are Ready, and its traffic has not begun.
+  virtual Task<void> prepare() { co_return; }
+  /// To those of the steady state.
+  virtual void add_conditions(std::vector<Condition>& /*conditions*/) const {}
+  /// The cluster was not made, or did not reach its steady state. The run ends.
+  virtual void gave_up(const std::string& /*reason*/) {}
+  virtual void begin_in_steady_state() {}
+  /// May come again, just before a snapshot is taken.
+  virtual Task<void> look_before_faults() { co_return; }
+  /// The cluster has recovered, and the record of that is still open.
+  virtual Task<void> stay_idle() { co_return; }
+  virtual Task<void> end_traffic() { co_return; }
+  /// Waits for what takes longer than the recovery.
+  virtual Task<void> settle() { co_return; }
+  /// The last looks.
+  virtual Task<void> audit() { co_return; }
+
+ protected:
+  RunContext& run_;
+};
+
+/// Those of all suites. Defined in harness/suites/registry.cpp.
+std::vector<std::unique_ptr<Watcher>> watchers_for(RunContext& run);
+
+/// An etcd cluster that a controller keeps on the workers, as its watcher last saw it. The targets managed_etcd_* mean its members.
+class KeptEtcd {
+ public:
+  virtual ~KeptEtcd() = default;
+  virtual Health health() const = 0;
+  virtual std::optional<std::string> leader_node() const = 0;
+  /// Nodes with a member that is listed.
+  virtual std::vector<std::string> nodes() const = 0;
+  /// By the controller's own account.
+  virtual bool is_progressing() const = 0;
+  /// Every worker, as a member may be there one day.
+  virtual client::EtcdClientOptions client_options() const = 0;
+};
+
+}  // namespace skidpad::scenario

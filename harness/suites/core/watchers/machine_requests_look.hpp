@@ -1,0 +1,13 @@
+/// @file machine_requests_look.hpp
+/// Records once what controllers asked of the machine provider, as it counted itself says what for.
+#pragma once
+
+#include "harness/client/machines/machine_provider_client.hpp"
+#include "harness/history/recorder.hpp"
+
+namespace skidpad::scenario {
+
+/// Records nothing where there is no provider, nobody asked it for anything, or it does not say.
+runtime::Task<void> look_at_machine_requests(runtime::Runtime& runtime, client::machines::MachineProviderClientOptions provider, history::Recorder& recorder, runtime::Instant start);
+
+}  // namespace skidpad::scenario

@@ -1,0 +1,56 @@
+// Follows the releases of a cluster that somebody upgrades, and looks for the backups that were taken for it.
+#include "harness/cluster/kubernetes_releases.hpp"
+#include "harness/scenario/run_context.hpp"
+#include "harness/suites/upgrades/events.hpp"
+#include "harness/suites/upgrades/suite.hpp"
+#include "harness/suites/upgrades/watchers/release_watch.hpp"
+
+namespace skidpad::scenario {
+namespace {
+
+using namespace std::chrono_literals;
+
+class UpgradesWatcher final : public Watcher {
+ public:
+  using Watcher::Watcher;
+
+  void begin_with_workload() override {
+    const bool by_owner = std::ranges::any_of(run_.plan.scenario.faults, [](const Fault& fault) { return fault.kind->needs == driver::Capability::owner_upgrade; });
+    if (!by_owner && !has_operator()) return;
+    releases_ = std::make_unique<ReleaseWatch>(*run_.admin, run_.recorder, run_.start, run_.plan.cluster, run_.driver.existing());
+    run_.tasks.spawn("releases", releases_->run());
+  }
+
+  /// An upgrade is no steady state, however well the cluster is meanwhile.
+  void add_conditions(std::vector<Condition>& conditions) const override {
+    if (!releases_) return;
+    const std::string busy = releases_->unsettled(run_.view->etcd().healthy >= run_.view->etcd().wanted);
+    conditions.push_back({.name = "release_settled", .ok = busy.empty(), .observed = busy.empty() ? "no upgrade is under way" : busy, .expected = "no upgrade under way"});
+  }
+
+  Task<void> audit() override {
+    if (run_.driver.existing() != nullptr || !has_operator()) co_return;
+    suites::upgrades::UpgradeBackups seen;
+    for (const cluster::NodePlan* node : run_.assets.plan.control_plane_nodes()) {
+      const auto files = co_await run_.driver.machines().list_files(node->name, cluster::upgrade_backup_directory);
+      if (!files) co_return;  // it may be there
+      if (std::ranges::any_of(files.value(), [](const auto& file) { return file.first.ends_with(".db"); })) seen.nodes.push_back(node->name);
+    }
+    for (const cluster::NodePlan* node : run_.assets.plan.etcd_nodes()) {
+      runtime::Endpoint member{node->address, 2379};
+      const auto status = co_await run_.view->etcd_client().status(std::move(member));
+      if (status) seen.etcd[node->name] = status.value().version;
+    }
+    run_.recorder.event(run_.now(), "after", std::move(seen));
+  }
+
+ private:
+  bool has_operator() const { return run_.plan.scenario.controllers.runs("version_operator"); }
+
+  std::unique_ptr<ReleaseWatch> releases_;
+};
+
+}  // namespace
+}  // namespace skidpad::scenario
+
+std::unique_ptr<skidpad::scenario::Watcher> skidpad::suites::upgrades::watcher_for(scenario::RunContext& run) { return std::make_unique<scenario::UpgradesWatcher>(run); }

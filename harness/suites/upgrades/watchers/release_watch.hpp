@@ -1,0 +1,40 @@
+/// @file release_watch.hpp
+/// Follows which release each component runs and what the ClusterVersion says of it, and records what changes.
+/// Promise: pods are told in the order in which the API stored them, so that the record can show what came first.
+/// Limits: copies that a checkpointer runs in the place of an API server are left out: they go when it serves.
+#pragma once
+
+#include <set>
+
+#include "harness/client/kubernetes/informer.hpp"
+#include "harness/cluster/cluster_plan.hpp"
+#include "harness/cluster/existing_cluster.hpp"
+#include "harness/scenario/change_log.hpp"
+
+namespace skidpad::scenario {
+
+class ReleaseWatch {
+ public:
+  /// Client and recorder outlive it.
+  /// @param existing  null for a cluster that was made for the run
+  ReleaseWatch(client::KubernetesClient& api, history::Recorder& recorder, runtime::Instant start, const cluster::ClusterSpec& spec, const cluster::ExistingCluster* existing);
+  /// Until stopped.
+  runtime::Task<void> run();
+  /// What the version operator is busy with, or "": it knows the newest wish, and no upgrade is under way.
+  std::string unsettled(bool is_etcd_whole) const;
+
+ private:
+  void tell_pod(const client::ObjectPointer& pod, bool gone);
+  void tell_node(const client::ObjectPointer& node, bool gone);
+  void tell_workload(const client::ObjectPointer& workload);
+  void tell_cluster_version(const client::ObjectPointer& object);
+
+  ChangeLog log_;
+  client::InformerSet informers_;
+  client::Informer* versions_ = nullptr;  ///< null without a version operator
+  std::set<std::string> ask_own_api_server_;
+  std::map<std::string, std::string> newcomers_;  ///< the releases of nodes that have joined during the run
+  runtime::Duration proving_time_{};  ///< where the ClusterVersion names none; that of an existing cluster's operator is not known
+};
+
+}  // namespace skidpad::scenario

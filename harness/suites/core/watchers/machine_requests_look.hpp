@@ -1,5 +1,5 @@
 /// @file machine_requests_look.hpp
-/// Records once what controllers asked of the machine provider, as it counted itself says what for.
+/// Records once what controllers asked of the machine provider, as it counted itself.
 #pragma once
 
 #include "harness/client/machines/machine_provider_client.hpp"

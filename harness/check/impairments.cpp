@@ -107,6 +107,21 @@ Impairments operator+(Impairments some, const Impairments& others) {
   return some;
 }
 
+Impairments at_once(const Impairments& hits, std::int64_t count) {
+  Impairments found;
+  for (const Impairment& last : hits) {
+    std::map<std::string, Duration> until;  ///< of those that are impaired when this one begins
+    for (const Impairment& hit : hits) {
+      for (const std::string& node : hit.time.contains(last.time.begin) ? hit.nodes : std::vector<std::string>()) until[node] = std::max(until[node], hit.time.end);
+    }
+    std::vector<Duration> ends;
+    for (const auto& [node, end] : until) ends.push_back(end);
+    std::ranges::sort(ends, std::greater());
+    if (count > 0 && std::ssize(ends) >= count) found.push_back({{last.time.begin, ends[static_cast<std::size_t>(count) - 1]}, {}, last.cause});
+  }
+  return found;
+}
+
 Impairments process_hits(const JudgedRun& run, std::string_view process, const FaultFilter& counts) {
   Impairments stops, others;
   for (const FaultInterval& fault : run.faults) {

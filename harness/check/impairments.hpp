@@ -24,6 +24,8 @@ bool is_mild(const FaultInterval& fault);
 bool hits_api(const JudgedRun& run, const FaultInterval& fault);
 /// For the few who need to know of an impairment to find another.
 bool touches_any(const Impairments& impairments, Interval time);
+/// When at least `count` of the nodes are impaired at once.
+Impairments at_once(const Impairments& hits, std::int64_t count);
 Impairments operator+(Impairments some, const Impairments& others);
 
 /// Faults that end or freeze a process, delete its pods, fail its calls or move its clock; each until an instance has taken over, if one did soon.

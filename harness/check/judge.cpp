@@ -21,7 +21,7 @@ double judged_share(const GuaranteeType& type, const Findings& findings, const J
   return period.length() <= Duration::zero() ? 0 : runtime::seconds(total_of(without(period, holes))) / runtime::seconds(period.length());
 }
 
-/// What is wrong when the run ends was never seen to be put right.
+/// What is wrong when the run ends was never seen to be put right. That is no doubt where its cause has not ended either.
 bool is_still_open(const Violation& violation, const JudgedRun& run) { return violation.measure == Measure::longest && violation.time().end >= run.end; }
 
 bool is_cut_off(const JudgedRun& run) { return !run.has_ended || (run.closing<history::RunEnded>() && !run.is_whole()); }
@@ -32,7 +32,7 @@ Guarantee weigh(const GuaranteeType& type, Findings findings, const JudgedRun& r
   for (Violation& violation : findings.violations) {
     if (std::optional<Excuse> found = excuse(violation, type, run, table)) {
       if (found->leaves_doubt) doubts.push_back(violation.evidence + "; " + listed(found->waived.causes) + " may or may not explain that");
-      else if (is_still_open(violation, run)) doubts.push_back(violation.evidence + "; the run ended too soon after " + listed(found->waived.causes) + " to judge that");
+      else if (is_still_open(violation, run) && !found->lasts_to_the_end) doubts.push_back(violation.evidence + "; the run ended too soon after " + listed(found->waived.causes) + " to judge that");
       result.waived.push_back(std::move(found->waived));
     } else if (violation.by_absence && is_cut_off(run)) {
       doubts.push_back(violation.evidence + "; but the record is not whole");

@@ -16,7 +16,7 @@ Duration percentile(const std::vector<Duration>& sorted, std::size_t percent) {
 
 ProbeSummary summarise(const Observed& run, const std::string& probe, std::vector<const Operation*> calls) {
   if (!std::ranges::is_sorted(calls, {}, &Operation::call)) std::ranges::stable_sort(calls, {}, &Operation::call);  // most are
-  ProbeSummary summary{.probe = probe, .asks_api = calls.front()->target.starts_with("Namespace/"), .sent = calls.size(), .probed = {calls.front()->call, calls.front()->call}};
+  ProbeSummary summary{.probe = probe, .asks_api = !calls.front()->target.starts_with("Service/"), .sent = calls.size(), .probed = {calls.front()->call, calls.front()->call}};
   const Duration slow = slow_answer(run.expected, probe);
   std::vector<Gap>& gaps = summary.gaps;
   std::vector<Duration> latencies;
@@ -24,9 +24,7 @@ ProbeSummary summarise(const Observed& run, const std::string& probe, std::vecto
     const Interval time{operation->call, operation->returned.value_or(operation->call)};
     const bool is_answered = operation->outcome == history::Outcome::ok, is_down = !gaps.empty() && !gaps.back().ended;
     const Interval pause{summary.probed.end, time.begin};
-    if (!is_down && pause.length() > summary.silence_longest) {
-      if (const Duration silence = total_of(without(pause, run.leaps())); silence > summary.silence_longest) summary.silence_longest = silence, summary.silence_begin = pause.begin;
-    }
+    if (!is_down && pause.length() > summary.silence_longest && !touches_any(run.leaps(), pause)) summary.silence_longest = pause.length(), summary.silence_begin = pause.begin;
     summary.probed.end = std::max(summary.probed.end, time.end);
     const bool is_timed = is_answered && !touches_any(run.leaps(), time);
     if (is_timed) latencies.push_back(time.length());

@@ -139,7 +139,7 @@ class Return {
     layer.is_whole = !lacking.is_open();
     layer.is_judged = !layer.levels.empty() && (named.empty() || std::ranges::count(named, layer.layer) > 0);
     if (!layer.is_judged) return;
-    std::ranges::copy(layer.lacking, std::back_inserter(disturbed_));
+    for (const Interval time : layer.lacking) (is_only_held(layer.layer, time) ? held_ : disturbed_).push_back(time);
     if (!layer.is_whole) recovery_.missing.push_back(layer.layer + " " + std::to_string(layer.last) + "/" + std::to_string(layer.wanted));
     // Another instance took a Lease over, though no pod was seen to fail.
     if (const auto led = layer.milestones.find(Phase::converged); led != layer.milestones.end()) disturbed_.push_back({led->second.time, led->second.time});
@@ -153,6 +153,7 @@ class Return {
   }
 
   void conclude() {
+    if (last_back_before(last_look_) < *recovery_.injected) disturbed_ = held_;
     const Duration back = last_back_before(last_look_);
     recovery_.is_disturbed = back >= *recovery_.injected || !recovery_.missing.empty();
     if (!recovery_.is_disturbed || !recovery_.missing.empty()) return;
@@ -161,6 +162,14 @@ class Return {
   }
 
  private:
+  /// A fault itself kept members of the layer away until it was healed, and the scenario's steady state can do without them.
+  bool is_only_held(std::string_view layer, Interval time) const {
+    static const std::map<std::string_view, std::string_view> conditions{{"nodes", "nodes_ready"}, {"workload", "pods_ready"}, {"etcd", "etcd_healthy"}, {"api", "api_servers_ready"}};
+    const auto* const look = run_.last<history::SteadyStateLook>();
+    if (look == nullptr || (conditions.contains(layer) && std::ranges::count(look->conditions, conditions.at(layer), &history::SteadyStateLook::Condition::name) > 0)) return false;
+    return std::ranges::any_of(run_.faults, [time](const FaultInterval& fault) { return fault.healed && fault.injected <= time.begin && time.contains(*fault.healed); });
+  }
+
   /// The latest end of what had begun by then.
   Duration last_back_before(Duration time) const {
     Duration back = Duration::min();
@@ -174,6 +183,7 @@ class Return {
   Recovery& recovery_;
   Duration last_look_;
   std::vector<Interval> disturbed_;
+  std::vector<Interval> held_;  ///< counts only if nothing else was disturbed
 };
 
 void summarise(Recovery& recovery) {

@@ -107,6 +107,7 @@ std::optional<Excuse> excuse(const Violation& violation, const GuaranteeType& gu
   for (const Share& share : shares) {
     if (std::ranges::count(found.waived.waivers, share.waiver->name) == 0) found.waived.waivers.push_back(share.waiver->name);
     if (std::ranges::count(found.waived.causes, share.impairment->cause) == 0) found.waived.causes.push_back(share.impairment->cause);
+    found.lasts_to_the_end = found.lasts_to_the_end || share.impairment->time.end >= run.end;
     found.leaves_doubt = found.leaves_doubt || share.waiver->leaves_doubt;
   }
   return found;

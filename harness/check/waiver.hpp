@@ -55,6 +55,7 @@ std::span<const Waiver> waivers();
 struct Excuse {
   Waived waived;
   bool leaves_doubt = false;
+  bool lasts_to_the_end = false;  ///< an impairment that it rests on does
 };
 
 /// None if the waivers together do not excuse it.

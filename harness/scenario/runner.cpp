@@ -208,11 +208,11 @@ class Runner::Run {
     run_.observer.note(recovered ? "the steady state holds" : steady_state_.missing().empty() ? "the steady state could not be confirmed" : "gave up waiting for the steady state: " + steady_state_.missing());
   }
 
-  /// A steady state need not ask for them, nor for all of etcd and the API servers. One that lost its Lease in an outage waits for its kubelet's next try, and a lost scheduler for its rescue.
+  /// A steady state need not ask for them, nor for all of etcd, the API servers and the pods. One that lost its Lease in an outage waits for its kubelet's next try, and a lost scheduler for its rescue.
   Task<void> await_controllers() {
     const Instant due = run_.runtime.now() + std::max(run_.plan.timers.kubelet_backoff_max, 2 * history::rescue_patience(run_.plan.timers)) + 3 * run_.plan.timers.probe_period;
     Instant caught_up = faults_.controllers_caught_up();
-    while ((run_.view->is_controller_restarting() || !run_.view->is_api_sound()) && run_.runtime.now() < due) {
+    while ((run_.view->is_controller_restarting() || !run_.view->is_api_sound() || run_.view->pods().healthy < run_.view->pods().wanted) && run_.runtime.now() < due) {
       co_await run_.runtime.sleep_for(500ms);
       caught_up = std::max(caught_up, run_.runtime.now() + time_to_catch_up(run_.plan.timers));
     }

@@ -7,20 +7,16 @@ namespace {
 
 using enum history::Effect;
 
-/// When at least `count` of the nodes are impaired at once.
-Impairments at_once(const Impairments& hits, std::int64_t count) {
-  Impairments found;
-  for (const Impairment& last : hits) {
-    std::map<std::string, Duration> until;  ///< of those that are impaired when this one begins
-    for (const Impairment& hit : hits) {
-      for (const std::string& node : hit.time.contains(last.time.begin) ? hit.nodes : std::vector<std::string>()) until[node] = std::max(until[node], hit.time.end);
-    }
-    std::vector<Duration> ends;
-    for (const auto& [node, end] : until) ends.push_back(end);
-    std::ranges::sort(ends, std::greater());
-    if (count > 0 && std::ssize(ends) >= count) found.push_back({{last.time.begin, ends[static_cast<std::size_t>(count) - 1]}, {}, last.cause});
+/// The first moment from `since` on at which the layer has all its members.
+Duration whole_again(const JudgedRun& run, std::string_view layer, Duration since) {
+  Periods lacking;
+  for (const Seen& event : run.events) {
+    if (const Level* const level = event.level(layer)) lacking.set(event.time, level->healthy < level->wanted);
   }
-  return found;
+  for (const Interval time : lacking.until(run.end)) {
+    if (time.contains(since)) return time.end;
+  }
+  return since;
 }
 
 /// Faults of the members of a layer, each until the layer has as many healthy members as before. A process or a machine that is back needs at most
@@ -35,15 +31,7 @@ Impairments member_hits(const JudgedRun& run, std::string_view layer, const Faul
     if (!counts(fault) || !hits_api(run, fault)) continue;
     Impairment hit{{fault.injected, fault.effects.has(disk_lost) ? run.end : fault.over() + run.timers.kubelet_backoff_max + run.look}, fault.targets, fault.id};
     std::erase_if(hit.nodes, [&](const std::string& node) { return !run.is_control_plane(node) || (!hosts.empty() && !hosts.contains(node) && fault.process != "etcd"); });
-    const Duration felt = std::max(fault.over(), fault.injected + heard_late_max);
-    bool is_whole = false;
-    for (const Seen& event : run.events) {
-      if (event.time > felt && is_whole) break;
-      if (event.level(layer) == nullptr) continue;
-      is_whole = event.level(layer)->healthy >= event.level(layer)->wanted;
-      if (is_whole && event.time > felt) hit.time.end = std::min(hit.time.end, event.time);
-    }
-    if (is_whole && std::ranges::none_of(run.events, [&](const Seen& event) { return event.level(layer) != nullptr && event.time > felt && event.time <= hit.time.end && event.level(layer)->healthy >= event.level(layer)->wanted; })) hit.time.end = std::min(hit.time.end, felt);
+    hit.time.end = std::min(hit.time.end, whole_again(run, layer, std::max(fault.over(), fault.injected + heard_late_max)));
     if (!hit.nodes.empty()) hits.push_back(std::move(hit));
   }
   return hits;

@@ -61,21 +61,73 @@ const ImpairmentKind store_troubled{
     "A fault hits the object store or damages a backup in it.",
     [](const JudgedRun& run) { return during(run, Effects{backups_troubled}); }};
 
-/// Each request explains one recovery: its own.
+/// Each request explains what its own EtcdRestore does: the first that appears after it.
 Impairments find_restore_requested(const JudgedRun& run) {
-  Impairments requests = from_then_on(run, {restore_asked});
-  for (Impairment& request : requests) {
-    std::set<std::string> open;
-    for (const RestoreStatus* const restore : run.all<RestoreStatus>()) {
-      if (restore->time < request.time.begin) continue;
-      if (restore->has_ended()) open.erase(restore->subject);
-      else open.insert(restore->subject);
-      if (open.empty()) request.time.end = std::min(request.time.end, restore->time);
+  const std::vector<const RestoreStatus*> statuses = run.all<RestoreStatus>();
+  std::set<std::string> taken;
+  Impairments found;
+  for (const Impairment& request : during(run, Effects{restore_asked})) {
+    for (const RestoreStatus* const status : statuses) {
+      if (status->time < request.time.begin) taken.insert(status->uid);
     }
+    const auto own = std::ranges::find_if(statuses, [&taken](const RestoreStatus* status) { return taken.insert(status->uid).second; });
+    if (own == statuses.end()) continue;
+    Periods under_way;
+    under_way.set(request.time.begin, true);
+    Duration last = request.time.begin;
+    for (const RestoreStatus* const status : statuses) {
+      if (status->uid != (*own)->uid) continue;
+      // One that has failed is tried again, and we may hear of that only when it has come some way.
+      if (status->phase != "Failed" && status->phase != "Started") under_way.set(last, true);
+      under_way.set(last = status->time, !status->has_ended());
+    }
+    for (const Interval time : under_way.until(run.end)) found.push_back({time, {}, request.cause});
   }
-  return requests;
+  return found;
 }
-const ImpairmentKind restore_requested{"restore_requested", "An administrator has asked for a restore, until its EtcdRestore has finished or failed.", find_restore_requested};
+const ImpairmentKind restore_requested{"restore_requested", "An administrator has asked for a restore, while that EtcdRestore is under way.", find_restore_requested};
+
+Impairments find_majority_hit(const JudgedRun& run) {
+  Impairments hits = during(run, hits_member), found;
+  for (const Impairment& hit : hits) {
+    const EtcdMembers* before = nullptr;
+    for (const EtcdMembers* const look : run.all<EtcdMembers>()) before = look->serves && look->time <= hit.time.begin ? look : before;
+    if (before == nullptr) continue;
+    Impairments of_voters = hits;
+    for (Impairment& one : of_voters) std::erase_if(one.nodes, [before](const std::string& node) { return std::ranges::none_of(before->members, [&node](const Member& member) { return member.voter && member.node == node; }); });
+    std::ranges::copy_if(at_once(of_voters, (before->voter_count() + 1) / 2), std::back_inserter(found), [&hit](const Impairment& one) { return one.cause == hit.cause; });
+  }
+  return found + run.impairments(no_quorum);
+}
+const ImpairmentKind quorum_away{"quorum_away", "No member of the operator's cluster serves, or faults hit so many voters that the others are no quorum.", find_majority_hit};
+
+Impairments find_unsettled(const JudgedRun& run) {
+  Periods unsettled;
+  for (const ClusterStatus* const status : run.all<ClusterStatus>()) {
+    unsettled.set(status->time, !status->available || status->progressing || status->degraded || (!status->wanted_version.empty() && status->wanted_version != status->version));
+  }
+  return seen_as("an EtcdCluster that is not as its spec says", unsettled.until(run.end)) + run.impairments(member_hit_kind) + during(run, Effects{member_accused});
+}
+const ImpairmentKind unsettled{"etcd_cluster_unsettled", "A fault hits a member, or the status of the EtcdCluster says that it is not as its spec says.", find_unsettled};
+
+/// Its clients are those of the traffic of kind etcd.
+Impairments find_left_down(const JudgedRun& run) {
+  const std::vector<Interval> silences = silences_of(run);
+  const auto* const status = run.last<ClusterStatus>();
+  if (status == nullptr || status->available || silences.empty() || silences.back().end < run.end) return {};
+  const bool has_no_backup = std::ranges::any_of(run.events, [](const Seen& event) { return event.reported("NoBackup") != nullptr; });
+  Impairments found;
+  for (const Impairment& loss : during(run, history::data_lost)) {
+    if ((status->may_recover && !has_no_backup) || !silences.back().touches({loss.time.begin, loss.time.end + run.look})) continue;
+    std::set<std::string> clients;
+    for (const history::Operation& operation : run.operations) {
+      if (operation.workload.starts_with("etcd-")) clients.insert(operation.workload);
+    }
+    found.push_back({silences.back(), {clients.begin(), clients.end()}, loss.cause});
+  }
+  return found;
+}
+const ImpairmentKind left_down{"etcd_cluster_left_down", "A fault has destroyed the quorum's data, and the operator has no backup or may not recover.", find_left_down};
 
 const ImpairmentKind data_destroyed{
     "data_destroyed",
@@ -146,7 +198,27 @@ std::vector<Waiver> waivers() {
        .because = "Without a quorum the operator can take no backup and change no member.",
        .covers = {{&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "failures_kept"}, {&etcd_members_cleared, ""}, {&etcd_defragmented, "never"}, {&etcd_revisions_rise, "no_relist"},
                   {&single_backup_taken, "late"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "backup_age"}, {&etcd_prompt, "promotion"}},
-       .impairment = &no_quorum},
+       .impairment = &quorum_away},
+      {.name = "backup_waits_for_member",
+       .because = "A backup that is read from a member which is hit has to time out.",
+       .covers = {{&backups_on_time, "late"}},
+       .impairment = &member_stopped,
+       .longest = Span{.fixed = 30s}},
+      {.name = "schedule_leapt",
+       .because = "After the clocks have leapt, a backup is overdue, and the operator's gauge is as old as its last reconcile.",
+       .covers = {{&backups_on_time, "too_often"}, {&etcd_metrics_exact, "backup_age"}},
+       .impairment = &impairment::time_skipped,
+       .after = {.polls = 2}},
+      {.name = "operator_has_work",
+       .because = "The operator reconciles more often while its cluster is not as it should be.",
+       .covers = {{&controllers_rest, "restless"}},
+       .impairment = &unsettled,
+       .after = {.polls = 1}},
+      {.name = "nothing_to_serve_from",
+       .because = "The operator must not start an empty cluster, nor recover without being allowed to.",
+       .covers = {{&clients_served_again, ""}},
+       .impairment = &left_down,
+       .scope = Scope::subject},
       {.name = "store_away",
        .because = "Backups cannot be stored, read or deleted.",
        .covers = {{&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&backups_on_time, "too_many"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "too_few"}, {&backups_on_time, "failures_kept"}, {&backups_on_time, "said_stale"},
@@ -158,6 +230,7 @@ std::vector<Waiver> waivers() {
        .because = "The administrator wants the cluster started again from a backup.",
        .covers = {{&no_needless_recovery, ""}, {&recovery_grace_kept, ""}},
        .impairment = &restore_requested,
+       .before = {.fixed = 3s},
        .after = {.fixed = 3s}},
       {.name = "data_went_with_node",
        .because = "What was on that node is gone, and so is the kubelet that would end its pod.",

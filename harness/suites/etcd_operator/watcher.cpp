@@ -1,4 +1,5 @@
 // Makes the etcd operator's cluster before the traffic begins, and compares its members' data at the end.
+#include "harness/check/patience.hpp"
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/suites/core/watchers/etcd_data_look.hpp"
@@ -31,6 +32,13 @@ class EtcdOperatorWatcher final : public Watcher {
       if (run_.runtime.now() > due) run_.abort("the etcd operator's cluster is not whole: " + std::to_string(etcd_->health().healthy) + " of " + std::to_string(etcd_->health().wanted) + " voters, or it has no backup");
       co_await run_.runtime.sleep_for(50ms);
     }
+  }
+
+  /// What the faults kept the operator from is still to be done.
+  Task<void> stay_idle() override {
+    if (!etcd_) co_return;
+    const Instant due = run_.runtime.now() + check::rest_after_errors_max(run_.plan.timers) + 2min;
+    while (etcd_->has_work_left() && run_.runtime.now() < due) co_await run_.runtime.sleep_for(500ms);
   }
 
   Task<void> settle() override {

@@ -78,6 +78,11 @@ const ImpairmentKind drain_timed_out{
     "The node healer has drained a worker for healer_unhealthy_after while a fault kept other pods from starting, until that worker is replaced.",
     find_drain_timed_out};
 
+Impairments find_worker_awaited(const JudgedRun& run) {
+  return during(run, [](const FaultInterval& fault) { return fault.effects.has(worker_added) || fault.kind == "abandon_worker"; });
+}
+const ImpairmentKind worker_awaited{"worker_awaited", "A fault adds a machine for a worker, which may never join.", find_worker_awaited};
+
 const ImpairmentKind spreader_hindered{
     "spreader_hindered",
     "The control plane is impaired, a fault hits the pod spreader, or another instance begins to lead.",
@@ -136,6 +141,16 @@ std::vector<Waiver> waivers() {
        .impairment = &being_replaced,
        .scope = Scope::subject,
        .before = {.fixed = 3s}},
+      {.name = "healer_has_work",
+       .because = "The node healer reconciles more often while it replaces a worker.",
+       .covers = {{&controllers_rest, "restless"}},
+       .impairment = &being_replaced,
+       .after = {.polls = 1}},
+      {.name = "machine_not_joined",
+       .because = "The node healer counts a machine that has not joined as unhealthy, and the API has no Node for it.",
+       .covers = {{&healer_metrics_exact, "gauge"}},
+       .impairment = &worker_awaited,
+       .after = {.polls = 4, .joins = 1}},
       {.name = "drain_given_up",
        .because = "The node healer drains only so long.",
        .covers = {{&disruption_budget_kept, ""}},

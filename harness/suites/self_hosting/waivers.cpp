@@ -47,6 +47,14 @@ const ImpairmentKind control_plane_wiped{
     "A fault wipes the disk of a control plane node.",
     [](const JudgedRun& run) { return during(run, [&run](const FaultInterval& fault) { return fault.effects.has(disk_lost) && run.hits_control_plane(fault); }); }};
 
+const ImpairmentKind disk_wiped{"disk_being_wiped", "A fault wipes a node's disk.", [](const JudgedRun& run) { return during(run, Effects{disk_lost}); }};
+
+Impairments find_long_power_cut(const JudgedRun& run) {
+  if (run.last<Bootstrapped>() == nullptr) return {};
+  return during(run, [&run](const FaultInterval& fault) { return fault.effects.has(power_lost) && run.hits_control_plane(fault) && fault.over() - fault.injected >= 10min; });
+}
+const ImpairmentKind long_power_cut{"long_power_cut", "A node of a self-hosted control plane is without power for 10 minutes or more.", find_long_power_cut};
+
 const ImpairmentKind program_frozen{
     "program_frozen",
     "A fault freezes a process on a node.",
@@ -117,6 +125,18 @@ std::vector<Waiver> waivers() {
        .covers = {{&checkpoints_follow, ""}},
        .impairment = &reinstalling,
        .scope = Scope::subject},
+      {.name = "grace_cut_by_wipe",
+       .because = "The checkpoint went with the disk before its grace period was over.",
+       .covers = {{&checkpoints_follow, "removed_early"}},
+       .impairment = &disk_wiped,
+       .scope = Scope::subject,
+       .before = {.fixed = 60s},
+       .after = {.fixed = 5s}},
+      {.name = "certificates_ran_out",
+       .because = "An API server whose certificates have run out meanwhile is started again with each new one.",
+       .covers = {{&no_outage_without_cause, "api"}},
+       .impairment = &long_power_cut,
+       .after = {.restarts = 1}},
       {.name = "node_cut_off",
        .because = "The node's checkpointer cannot reach the API, and the API does not call its pods Ready.",
        .covers = {{&checkpoints_follow, "removed_late"}, {&checkpoints_follow, "stopped_in_vain"}, {&no_double_control_plane, "doubled"}, {&pivoted_when_ready, "left_without"}},
@@ -140,8 +160,8 @@ std::vector<Waiver> waivers() {
        .impairment = &questions_lost,
        .after = {.fixed = 3s}},
       {.name = "bootstrapped_again",
-       .because = "A control plane that has lost its disks needs a temporary one again.",
-       .covers = {{&pivoted_when_ready, "came_back"}},
+       .because = "A control plane that has lost its disks needs a temporary one again, and the Leases in its etcd belong to nobody.",
+       .covers = {{&pivoted_when_ready, "came_back"}, {&pivoted_when_ready, "lease_kept"}},
        .impairment = &control_plane_wiped,
        .after = {.fixed = 300s}},
       {.name = "pivot_interrupted",

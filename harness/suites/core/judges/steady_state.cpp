@@ -44,7 +44,7 @@ Findings judge_after(const JudgedRun& run) {
   Findings found;
   std::vector<const SteadyStateLook*> looks;
   for (const Seen& event : run.events) {
-    if (run.fault_at(event) != nullptr) looks.clear();
+    if (const FaultInterval* const fault = run.fault_at(event); fault != nullptr && !fault->is_mishap()) looks.clear();
     if (const auto* const look = event.as<SteadyStateLook>(); look != nullptr && look->subject == "after") looks.push_back(look);
   }
   if (looks.empty()) return found.cannot_tell("nobody looked after the last fault");

@@ -76,11 +76,13 @@ Task<void> BackupWatch::look_at(const Json& backup, client::ObjectStore* store) 
           continue;
         }
         whole_backups_.insert(object.name);
+        newest_at_ = now();
       }
       seen.objects.push_back({.name = object.name, .revision = revision_in_name(object.name), .whole = true});
     }
   }
   answers_ = seen.answers;
+  every_ = std::chrono::seconds(seen.every_seconds);
   if (!log_.note(cluster::managed_etcd_cluster, seen)) co_return;
   seen.since_last_look = now() - last_look;
   recorder_.event(now(), cluster::managed_etcd_cluster, std::move(seen));

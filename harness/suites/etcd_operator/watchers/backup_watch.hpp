@@ -16,6 +16,8 @@ class BackupWatch {
   Task<void> run(Duration poll_interval);
   /// By the operator's account, at any time so far.
   bool has_backup() const { return has_backup_; }
+  /// One is wanted, and the store has shown no new one for longer than their interval.
+  bool is_overdue() const { return every_ > Duration::zero() && now() - newest_at_ > every_; }
 
  private:
   Task<std::unique_ptr<client::ObjectStore>> open_store();
@@ -32,7 +34,7 @@ class BackupWatch {
   std::set<std::string> whole_backups_;  ///< read once and found whole
   ChangeLog log_;
   bool answers_ = false;  ///< the store did, at the last look
-  Duration looked_at_{};
+  Duration looked_at_{}, newest_at_{}, every_{};
 };
 
 }  // namespace skidpad::scenario

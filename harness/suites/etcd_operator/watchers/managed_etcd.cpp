@@ -45,6 +45,11 @@ client::EtcdClientOptions ManagedEtcd::client_options() const {
   return options;
 }
 
+bool ManagedEtcd::has_work_left() const {
+  if (!members_.serves || !status_ || status_->paused) return false;
+  return backups_.is_overdue() || (members_.members.size() > 1 && std::ranges::any_of(members_.members, &history::EtcdMembers::Member::fragmented));
+}
+
 Task<Result<void>> ManagedEtcd::read_certificates(Instant due) {
   auto tls = co_await fault::read_member_certificates(admin_);
   while (!tls && runtime_.now() < due) {

@@ -28,6 +28,8 @@ class ManagedEtcd final : public KeptEtcd {
   std::optional<std::string> leader_node() const override { return leader_node_; }
   std::vector<std::string> nodes() const override { return nodes_; }
   bool is_progressing() const override { return status_ && status_->progressing; }
+  /// The cluster serves and is not paused, and a backup is overdue or a member is to be defragmented.
+  bool has_work_left() const;
   bool has_backup() const { return backups_.has_backup(); }
   client::EtcdClientOptions client_options() const override;
 

@@ -10,6 +10,7 @@ const cluster::Addon& addon() {
       .program = "skidpad-bootstrap",
       .main = bootstrapper_main,
       .image = "skidpad/bootstrap:1",
+      .duty = cluster::Duty::bootstraps,
       .suite = suites::self_hosting::suite,
   };
   return described;

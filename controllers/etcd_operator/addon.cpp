@@ -69,6 +69,7 @@ const cluster::Addon& addon() {
       .image = "skidpad/etcd-operator:1",
       .metrics_port = 9101,
       .metrics_prefix = "etcd_operator_",
+      .duty = cluster::Duty::keeps_etcd,
       .word = "etcd_operator",
       .about = "keeps an etcd cluster on the workers",
       .keys = {{"size", Need::required, "members of the cluster it keeps on the workers: 1, 3, 5 or 7", language::CountRule{1, 7}, 3U},

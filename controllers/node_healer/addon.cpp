@@ -60,6 +60,7 @@ const cluster::Addon& addon() {
       .image = "skidpad/node-healer:1",
       .metrics_port = 9100,
       .layer = "controllers",
+      .duty = cluster::Duty::replaces_nodes,
       .word = "node_healer",
       .about = "replaces lost nodes by new machines",
       .keys = {{"enabled", Need::optional, "whether it runs", language::FlagRule{}, true},

@@ -81,6 +81,7 @@ const cluster::Addon& addon() {
       .image = "skidpad/version-operator",
       .released = true,
       .metrics_port = 9104,
+      .duty = cluster::Duty::upgrades_cluster,
       .word = "version_operator",
       .about = "takes the cluster from one Kubernetes release to another, and back",
       .keys = {{"progress_deadline", Need::optional, "a release is rolled back if no further instance of it serves by then; the timer profile's value when absent", SpanRule{}},

@@ -26,19 +26,19 @@ history::Effects effects_of_a(const char* kind) { return history::effects_of_kin
 TEST(Floor, OfALostNodeIsTheSumOfTheTimersInForce) {
   FloorFault fault;
   fault.effects = effects_of_a("power_off");
-  const auto floor = floor_of(fault, history::kubernetes(), NodeReplacement::by_node_healer);
+  const auto floor = floor_of(fault, history::kubernetes(), NodeReplacement::by_bundled);
   ASSERT_TRUE(floor);
   EXPECT_EQ(floor->shortest, 40s + 300s + 60s);                                    // grace less one renewal, N1's timeout, the machine
   EXPECT_EQ(floor->longest, 60s + 310s + 60s + (10s + 5s + 20s));
   const auto evicted = floor_of(fault, history::kubernetes(), NodeReplacement::none);
   EXPECT_EQ(evicted->shortest, 40s + 300s);
-  const auto fast = floor_of(fault, history::fast(), NodeReplacement::by_node_healer);
+  const auto fast = floor_of(fault, history::fast(), NodeReplacement::by_bundled);
   EXPECT_LT(fast->longest, floor->longest / 10);
 }
 
 TEST(Floor, TermsAddUpForEveryFaultKindAndProfile) {
   for (const history::Timers& timers : {history::kubernetes(), history::fast()})
-    for (const NodeReplacement replacement : {NodeReplacement::none, NodeReplacement::by_node_healer})
+    for (const NodeReplacement replacement : {NodeReplacement::none, NodeReplacement::by_bundled})
       for (const char* kind : {"power_off", "destroy_machine", "reinstall_machine", "delete_node", "kill_process", "stop_process", "partition"})
         for (const char* process : {"", "kubelet", "etcd", "kube_apiserver", "node_healer"}) {
           FloorFault fault;
@@ -61,9 +61,9 @@ TEST(Floor, OfAFaultTakenBackInTimeIsItsDuration) {
   FloorFault fault;
   fault.effects = effects_of_a("partition");
   fault.healed_after = 30s;
-  EXPECT_EQ(floor_of(fault, history::kubernetes(), NodeReplacement::by_node_healer)->shortest, 30s);
+  EXPECT_EQ(floor_of(fault, history::kubernetes(), NodeReplacement::by_bundled)->shortest, 30s);
   fault.healed_after = 3600s;
-  EXPECT_EQ(floor_of(fault, history::kubernetes(), NodeReplacement::by_node_healer)->shortest, 400s);
+  EXPECT_EQ(floor_of(fault, history::kubernetes(), NodeReplacement::by_bundled)->shortest, 400s);
 }
 
 TEST(Floor, OfSeveralFaultsIsThatOfTheLastToEndAndPacketFaultsHaveNone) {
@@ -72,8 +72,8 @@ TEST(Floor, OfSeveralFaultsIsThatOfTheLastToEndAndPacketFaultsHaveNone) {
   second.offset = 100s;
   packets.effects = effects_of_a("packet_loss");
   const history::Timers timers = history::kubernetes();
-  EXPECT_EQ(floor_of({first, second}, timers, NodeReplacement::by_node_healer)->shortest, 500s);
-  EXPECT_FALSE(floor_of(packets, timers, NodeReplacement::by_node_healer));
+  EXPECT_EQ(floor_of({first, second}, timers, NodeReplacement::by_bundled)->shortest, 500s);
+  EXPECT_FALSE(floor_of(packets, timers, NodeReplacement::by_bundled));
   EXPECT_FALSE(floor_of(std::vector<FloorFault>{}, timers, NodeReplacement::none));
 }
 

@@ -66,7 +66,7 @@ Floor pods_evicted(const Timers& timers) {
 Floor node_object_deleted(const Timers& timers, NodeReplacement replacement) {
   Terms terms;
   terms.add("detected", "the deletion is watched", Duration::zero(), Duration::zero());
-  if (replacement == NodeReplacement::by_node_healer) {
+  if (replacement == NodeReplacement::by_bundled) {
     terms.add("decided", "healer_poll_interval " + describe(timers.healer_poll_interval), Duration::zero(), timers.healer_poll_interval);
     terms.add("converged", "machine_provision_delay " + describe(timers.machine_provision_delay), timers.machine_provision_delay,
               timers.machine_provision_delay);
@@ -127,7 +127,7 @@ std::string primary_layer(history::Effects effects, std::string of_process) {
 
 std::optional<Floor> floor_of(const FloorFault& fault, const Timers& timers, NodeReplacement replacement) {
   if (fault.effects.has(Effect::node_silent)) {
-    const bool is_seen = fault.effects.has(Effect::machine_gone) && replacement == NodeReplacement::by_node_healer;
+    const bool is_seen = fault.effects.has(Effect::machine_gone) && replacement == NodeReplacement::by_bundled;
     const MachineKnownGone gone = is_seen ? MachineKnownGone::yes : MachineKnownGone::no;
     const Floor lasting = replacement != NodeReplacement::none ? node_replaced(timers, gone) : pods_evicted(timers);
     if (fault.healed_after && *fault.healed_after < lasting.shortest) return healed_by_harness(timers, *fault.healed_after);
@@ -208,7 +208,7 @@ std::vector<FloorFault> recorded_faults(const history::RunRecord& record) {
 NodeReplacement recorded_replacement(const history::RunRecord& record) {
   const auto& replaced = record.header.expectations.nodes_replaced;
   if (!replaced || *replaced <= 0) return NodeReplacement::none;
-  return record.header.expectations.remediation_metric.empty() ? NodeReplacement::by_other : NodeReplacement::by_node_healer;
+  return record.header.expectations.remediation_metric.empty() ? NodeReplacement::by_other : NodeReplacement::by_bundled;
 }
 
 }  // namespace

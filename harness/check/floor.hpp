@@ -41,7 +41,7 @@ struct FloorFault {
 };
 
 /// By whom. Ours asks the machine provider what became of a machine; another is taken to wait as long as its owner says, whatever happened.
-enum class NodeReplacement { none, by_node_healer, by_other };
+enum class NodeReplacement { none, by_bundled, by_other };
 
 /// The floor of one fault, or none where no timer bounds the recovery.
 std::optional<Floor> floor_of(const FloorFault& fault, const history::Timers& timers, NodeReplacement replacement);

@@ -34,6 +34,15 @@ enum class Extent {
   outcome      ///< of the run as a whole, or of its end
 };
 
+/// For those who fit a scenario to another cluster, or vary it.
+enum Trait : unsigned {
+  about_node_repair = 1,  ///< only a bundled controller that replaces nodes gives it anything to say
+  needs_peace = 2,        ///< it holds only while controllers are left in peace
+  about_the_end = 4,      ///< it holds only for the very faults that a scenario has
+  about_recovery = 8,     ///< it fails wherever the cluster does not come back
+  about_creation = 16,    ///< it fails where the run ends because the cluster was never made
+};
+
 struct GuaranteeType {
   std::string_view name;          ///< snake_case; stands in reports, recorded files and scenarios
   std::string_view claim;         ///< what held, for reports
@@ -46,6 +55,9 @@ struct GuaranteeType {
   Findings (*judge_faults)(const JudgedRun& run) = nullptr;
   /// Why the faults did not put it to the test; "" if they did. Can only turn a pass into unknown.
   std::string (*untested)(const JudgedRun& run) = nullptr;
+  unsigned traits = 0;
+
+  bool has(Trait trait) const { return (traits & trait) != 0; }
 };
 
 /// Those of all suites, in the order of a report. Defined in harness/suites/registry.cpp.

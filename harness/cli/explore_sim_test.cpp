@@ -166,7 +166,7 @@ TEST(OtherCluster, LetsNoWrongClockSignCertificates) {
   for (const auto& [name, may_get_tls] : {std::pair("managed-etcd-single-backup", true), std::pair("managed-etcd-single-backup-misdated", false)}) {
     const Scenario scenario = scenario::load_scenario(conformance(name));
     bool got_tls = false;
-    for (int turn = 0; turn < 40; ++turn) got_tls = got_tls || explore::draw_other_cluster(scenario, true, random).scenario.controllers.etcd_operator()->tls;
+    for (int turn = 0; turn < 40; ++turn) got_tls = got_tls || explore::draw_other_cluster(scenario, true, random).scenario.controllers.kept_etcd()->tls;
     EXPECT_EQ(got_tls, may_get_tls) << name;
   }
 }

@@ -36,6 +36,15 @@ struct AddonStep {
   std::string_view about;  ///< for the reference of the language
 };
 
+/// What the core has to know of a controller's job. At most one controller of a build has each.
+enum class Duty {
+  none,
+  replaces_nodes,    ///< has the settings enabled, paused, unhealthy_after, never_joined_after and max_unhealthy
+  keeps_etcd,        ///< a cluster on the workers; has the settings size, auto_recover, grace, backup_every and tls
+  upgrades_cluster,
+  bootstraps,
+};
+
 struct Addon {
   /// Its executable; also the component in ClusterSpec, and where it has pods of its own their account, their Lease and their label "app".
   std::string_view program;
@@ -50,6 +59,7 @@ struct Addon {
   std::string_view metrics_prefix = "controller_";
   /// Of a recovery: what its pods' health counts for (docs/run-directory.md); "" = nothing.
   std::string_view layer = "";
+  Duty duty = Duty::none;
 
   /// In a scenario: its key under `controllers`, and the process that a fault can name. It is the program's with _ for -; "" = no scenario speaks of it.
   std::string_view word = "";
@@ -82,5 +92,8 @@ inline constexpr char catalog_source_setting[] = "source";
 std::span<const Addon* const> addons();
 /// Null if no controller has this program.
 const Addon* find_addon(std::string_view program);
+/// The controller of this build that has the duty, as a program and as scenarios name it; "" if there is none.
+std::string_view program_for(Duty duty);
+std::string word_for(Duty duty);
 
 }  // namespace skidpad::cluster

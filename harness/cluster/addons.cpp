@@ -31,4 +31,15 @@ const Addon* find_addon(std::string_view program) {
   return nullptr;
 }
 
+std::string_view program_for(Duty duty) {
+  const auto found = std::ranges::find(addons(), duty, &Addon::duty);
+  return found == addons().end() ? "" : (*found)->program;
+}
+
+std::string word_for(Duty duty) {
+  std::string word(program_for(duty));
+  std::ranges::replace(word, '-', '_');
+  return word;
+}
+
 }  // namespace skidpad::cluster

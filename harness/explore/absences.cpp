@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "harness/explore/disturbances.hpp"
+
 namespace skidpad::explore {
 
 using runtime::Random;
@@ -14,13 +16,13 @@ constexpr std::size_t absences_max = 4;
 
 std::vector<Fault> ways_to_go(const Scenario& scenario) {
   std::vector<Fault> ways;
-  if (scenario.topology.workers > 1 || (scenario.topology.workers > 0 && scenario.controllers.runs("version_operator"))) {
-    ways = {optional_fault("power_off", "one_worker"), optional_fault("stop_process", "one_worker", "kubelet"), optional_fault("runtime_stopped", "one_worker")};
+  if (scenario.topology.workers > 1 || (scenario.topology.workers > 0 && scenario.controllers.have(cluster::Duty::upgrades_cluster))) {
+    ways = {optional_fault(types::power_off, "one_worker"), optional_fault(types::stop_process, "one_worker", "kubelet"), optional_fault(types::runtime_stopped, "one_worker")};
   }
   if (!may_lose_control_plane_node(scenario)) return ways;
-  ways.push_back(optional_fault("power_off", "one_control_plane"));
+  ways.push_back(optional_fault(types::power_off, "one_control_plane"));
   // The operator exchanges members of etcd, and has to see that the others are well.
-  if (scenario.controllers.runs("version_operator") && scenario.topology.etcd > 1) ways.insert(ways.end(), 3, optional_fault("kill_process", "one_etcd", "etcd"));
+  if (scenario.controllers.have(cluster::Duty::upgrades_cluster) && scenario.topology.etcd > 1) ways.insert(ways.end(), 3, optional_fault(types::kill_process, "one_etcd", "etcd"));
   return ways;
 }
 

@@ -6,13 +6,7 @@
 
 namespace skidpad::explore {
 
-/// Where all that failed is that the cluster did not come back, and no controller is to blame: why, for people; otherwise "".
-/// - A member of the etcd operator's cluster lost its data when another had just been away, that cost the quorum, and no recovery is allowed.
-/// - While the node healer was hindered, more workers were destroyed, or marked to be replaced, than its fuse allows.
-/// - All workers of a zone fell silent at once, and none came back.
-/// - The node healer used up its tries while there were no new machines.
-/// - All its voters lost their data, and there is no backup.
-/// - An upgrade was halted while a fault kept a program from running.
+/// Where all that failed is that the cluster did not come back, and no controller is to blame: why, for people; otherwise "". The suites' hints know the cases.
 std::string why_beyond_repair(const history::RunRecord& record, const check::Judgement& judgement);
 
 }  // namespace skidpad::explore

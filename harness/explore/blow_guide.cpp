@@ -4,19 +4,15 @@
 #include <cmath>
 
 #include "harness/explore/fair.hpp"
+#include "harness/explore/hints.hpp"
 
 namespace skidpad::explore {
 namespace {
 
 /// What makes the same step another one: why it is taken, and what it is taken on.
 std::string setting_of(const scenario::Scenario& scenario, const TimedStep& step) {
-  if (step.trigger.starts_with("node_healer:")) return std::to_string(std::lround(std::log2(runtime::seconds(step.lasts) + 1) * 4));  // it waits for more than a machine
-  if (step.trigger.starts_with("etcd_operator:")) {
-    std::string sizes = std::to_string(scenario.controllers.etcd_operator().value().size);
-    for (const scenario::Fault& fault : scenario.faults) {
-      if (const auto size = fault.kind->word == "change_etcd" ? fault.settings.count("size") : std::nullopt) sizes += " to " + std::to_string(*size);
-    }
-    return sizes + (step.trigger.find(":recovery_") != std::string::npos && scenario.controllers.etcd_operator().value().backup_every ? " with backups" : "");
+  for (const Hints* const suite : hints()) {
+    if (std::string setting = suite->setting_of(step, scenario); !setting.empty()) return setting;
   }
   const scenario::Topology& topology = scenario.topology;
   return std::to_string(static_cast<int>(topology.type)) + std::to_string(static_cast<int>(topology.hosting)) + std::to_string(topology.control_plane);

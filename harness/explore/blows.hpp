@@ -14,6 +14,13 @@ struct Blow {
   double seconds = 0;     ///< by which it makes a run longer, with stock timers
 };
 
+// In times that a node may be silent.
+inline constexpr int hiccup_graces = 1, noticed_graces = 3, given_up_graces = 10;
+
+Blow blow_of(double weight, fault::Kind kind, const std::string& target, int graces = 0, std::string_view process = "");
+/// The first few nodes of a role, as targets: one of them is the node that a step is about, one has had its turn, and one has it before it.
+std::vector<std::string> each_of(const std::string& role, std::uint32_t count);
+
 /// All that fit the scenario: at the step, and just before the next one if that is long in coming.
 std::vector<Blow> blows_at(const TimedStep& step, const scenario::Scenario& scenario);
 

@@ -4,6 +4,8 @@
 #include <cmath>
 
 #include "harness/cluster/addon.hpp"
+#include "harness/explore/hints.hpp"
+#include "harness/explore/storm.hpp"
 #include "harness/explore/wrong_clocks.hpp"
 #include "harness/scenario/triggers.hpp"
 
@@ -18,102 +20,43 @@ using scenario::Scenario;
 
 namespace {
 
-/// How long it may last at the most.
-enum class Length {
-  of_its_own,  ///< the fault takes no time, or is over at once
-  brief,       ///< a few elections: what everybody needs is away
-  long_one     ///< 20 minutes with the timers of stock Kubernetes: a controller forgets nothing sooner than its patience ends
-};
-
-struct Kind {
-  std::string_view word, target;
-  std::string process = "";
-  Length length = Length::brief;
-  std::string_view key = "", value = "";  ///< a setting that is not drawn
-};
-
-void add_stock_leader(std::vector<Kind>& kinds, const language::TargetWord& word) {
+void add_stock_leader(std::vector<Disturbance>& kinds, const language::TargetWord& word) {
   const std::string process = word.target.lease == "kube-scheduler" ? "kube_scheduler" : "kube_controller_manager";
-  kinds.push_back({.word = "kill_process", .target = word.text, .process = process, .length = Length::of_its_own});
-  kinds.push_back({.word = "stop_process", .target = word.text, .process = process});
-  kinds.push_back({.word = "disturb_calls", .target = word.text, .process = process});
+  kinds.push_back({.kind = types::kill_process, .target = word.text, .process = process, .length = Length::of_its_own});
+  kinds.push_back({.kind = types::stop_process, .target = word.text, .process = process});
+  kinds.push_back({.kind = types::disturb_calls, .target = word.text, .process = process});
 }
 
 /// It is why anybody looks.
-void add_controller(std::vector<Kind>& kinds, const language::TargetWord& word, const std::string& process, bool clock_may_jump) {
-  for (const std::string_view kind : {"kill_process", "fail_pods"}) kinds.push_back({.word = kind, .target = word.text, .process = process, .length = Length::of_its_own});
-  for (const std::string_view kind : {"stop_process", "disturb_calls", "disturb_calls", "disturb_calls"}) kinds.push_back({.word = kind, .target = word.text, .process = process, .length = Length::long_one});
+void add_controller(std::vector<Disturbance>& kinds, const language::TargetWord& word, const std::string& process, bool clock_may_jump) {
+  for (const fault::Kind kind : {types::kill_process, types::fail_pods}) kinds.push_back({.kind = kind, .target = word.text, .process = process, .length = Length::of_its_own});
+  for (const fault::Kind kind : {types::stop_process, types::disturb_calls, types::disturb_calls, types::disturb_calls}) kinds.push_back({.kind = kind, .target = word.text, .process = process, .length = Length::long_one});
   // A controller may have nothing to write just then. It is hit all the same, so that the run is worth its time.
-  const Kind at_write{.word = "kill_at_write", .target = word.text, .process = process, .length = Length::of_its_own, .key = "if_unwritten", .value = "strike"};
+  const Disturbance at_write{.kind = types::kill_at_write, .target = word.text, .process = process, .length = Length::of_its_own, .key = "if_unwritten", .value = "strike"};
   kinds.insert(kinds.end(), 2, at_write);
   kinds.push_back(at_write);
-  kinds.back().word = "stop_at_write";
+  kinds.back().kind = types::stop_at_write;
   kinds.back().length = Length::long_one;
-  if (clock_may_jump) kinds.push_back({.word = "process_clock_jump", .target = word.text, .process = process, .length = Length::long_one});
-}
-
-/// It has no leader, and runs on every node of a control plane that hosts itself.
-void add_checkpointer(std::vector<Kind>& kinds, const Scenario& scenario) {
-  for (const std::string_view word : {"stray_files", "stray_secret"}) kinds.push_back({.word = word, .target = "one_control_plane", .length = Length::long_one});
-  // Short-lived certificates would run out meanwhile.
-  kinds.insert(kinds.end(), 2, {.word = "config_disk_full", .target = "one_control_plane", .length = scenario.topology.certificate_lifetime ? Length::brief : Length::long_one});
-  kinds.insert(kinds.end(), 2, {.word = "kill_process", .target = "one_control_plane", .process = "checkpointer", .length = Length::of_its_own});
-  kinds.insert(kinds.end(), 2, {.word = "mislead_checkpointer", .target = "one_control_plane"});
-  for (const char* process : {"kube_scheduler", "kube_controller_manager"}) kinds.push_back({.word = "fail_pods", .target = "one_control_plane", .process = process, .length = Length::of_its_own});
-}
-
-void add_silent_worker(std::vector<Kind>& kinds) {
-  for (const std::string_view word : {"power_off", "partition"}) kinds.push_back({.word = word, .target = "one_worker", .length = Length::long_one});
-  kinds.push_back({.word = "stop_process", .target = "one_worker", .process = "kubelet", .length = Length::long_one});
-  kinds.push_back({.word = "runtime_stopped", .target = "one_worker", .length = Length::long_one});
+  if (clock_may_jump) kinds.push_back({.kind = types::process_clock_jump, .target = word.text, .process = process, .length = Length::long_one});
 }
 
 /// Whoever leads there is gone without a word, and comes back with what he knew.
-void add_silent_control_plane_node(std::vector<Kind>& kinds) {
-  for (const std::string_view word : {"power_off", "partition"}) kinds.push_back({.word = word, .target = "one_control_plane", .length = Length::long_one});
-}
-
-void add_for_healer(std::vector<Kind>& kinds, bool may_trouble_provider) {
-  if (may_trouble_provider) {
-    for (const std::string_view word : {"machines_unlisted", "machines_late", "machines_locked", "machines_sold_out"}) kinds.push_back({.word = word, .target = "any_node", .length = Length::long_one});
-  }
-  kinds.push_back({.word = "name_taken", .target = "all_workers", .length = Length::long_one});
-  kinds.push_back({.word = "add_worker", .target = "one_worker", .length = Length::of_its_own});
-  kinds.push_back({.word = "change_pool", .target = "one_worker", .length = Length::of_its_own, .key = "pool", .value = "second"});
-  kinds.push_back({.word = "clock_jump", .target = "one_worker", .length = Length::long_one});
-  kinds.push_back({.word = "delete_node", .target = "one_worker", .length = Length::of_its_own});
-  for (const std::string_view mark : {"pause", "leave_alone"}) kinds.push_back({.word = "mark_node", .target = "one_worker", .length = Length::long_one, .key = "mark", .value = mark});
-  kinds.push_back({.word = "mark_node", .target = "one_worker", .length = Length::of_its_own, .key = "mark", .value = "replace"});
-}
-
-void add_for_etcd_operator(std::vector<Kind>& kinds) {
-  for (const std::string_view target : {"managed_etcd_follower", "managed_etcd_leader"}) {
-    kinds.push_back({.word = "power_off", .target = target, .length = Length::long_one});
-    kinds.push_back({.word = "packet_loss", .target = target, .length = Length::long_one});
-    kinds.push_back({.word = "slow_disk", .target = target, .length = Length::long_one});
-    kinds.push_back({.word = "stop_process", .target = target, .process = "etcd", .length = Length::long_one});
-    kinds.push_back({.word = "runtime_stopped", .target = target, .length = Length::long_one});
-    for (const std::string_view word : {"delete_pods", "fail_pods"}) kinds.push_back({.word = word, .target = target, .process = "etcd", .length = Length::of_its_own});
-  }
-  kinds.push_back({.word = "delete_pods", .target = "all_workers", .process = "etcd", .length = Length::of_its_own});  // during a recovery nobody leads
-  kinds.push_back({.word = "add_etcd", .target = "one_worker", .length = Length::long_one});
-  kinds.insert(kinds.end(), 2, {.word = "etcd_times_out", .target = "all_workers", .length = Length::long_one});
-  kinds.insert(kinds.end(), 2, {.word = "backup_store", .target = "control_plane_0", .length = Length::long_one});
-  kinds.push_back({.word = "backup_store", .target = "control_plane_0", .length = Length::long_one, .key = "trouble", .value = "hiccuping"});
+void add_silent_control_plane_node(std::vector<Disturbance>& kinds) {
+  for (const fault::Kind word : {types::power_off, types::partition}) kinds.push_back({.kind = word, .target = "one_control_plane", .length = Length::long_one});
 }
 
 /// Where clients use the cluster's own etcd, it is on trial itself.
-void add_for_own_etcd(std::vector<Kind>& kinds, const Scenario& scenario) {
-  if (!has_traffic(scenario, scenario::TrafficKind::etcd)) return;
+void add_for_own_etcd(std::vector<Disturbance>& kinds, const Scenario& scenario) {
+  if (!has_own_etcd_on_trial(scenario)) return;
   constexpr std::size_t weight = 8;
-  kinds.insert(kinds.end(), weight, {.word = "kill_process", .target = "etcd_leader", .process = "etcd", .length = Length::of_its_own});
-  kinds.insert(kinds.end(), weight, {.word = "slow_disk", .target = "etcd_leader", .length = Length::long_one});
-  if (scenario.topology.etcd > 1) kinds.insert(kinds.end(), 2 * weight, {.word = "partition", .target = "etcd_follower", .length = Length::long_one});
+  kinds.insert(kinds.end(), weight, {.kind = types::kill_process, .target = "etcd_leader", .process = "etcd", .length = Length::of_its_own});
+  kinds.insert(kinds.end(), weight, {.kind = types::slow_disk, .target = "etcd_leader", .length = Length::long_one});
+  if (scenario.topology.etcd > 1) kinds.insert(kinds.end(), 2 * weight, {.kind = types::partition, .target = "etcd_follower", .length = Length::long_one});
 }
 
-std::vector<Kind> in_swarm(const std::vector<Kind>& kinds, std::uint64_t swarm) {
-  std::vector<Kind> some;
-  std::copy_if(kinds.begin(), kinds.end(), std::back_inserter(some), [swarm](const Kind& kind) { return Random(swarm).split(kind.word).chance({1, 2}); });
+std::vector<Disturbance> in_swarm(const std::vector<Disturbance>& kinds, std::uint64_t swarm) {
+  std::vector<Disturbance> some;
+  std::copy_if(kinds.begin(), kinds.end(), std::back_inserter(some), [swarm](const Disturbance& kind) { return Random(swarm).split(kind.kind().word).chance({1, 2}); });
   return some.empty() ? kinds : some;
 }
 
@@ -122,37 +65,31 @@ bool has_pivot(const Scenario& scenario) {
   return scenario.topology.hosting == scenario::Hosting::self_hosted && std::any_of(scenario.faults.begin(), scenario.faults.end(), brings_pivot);
 }
 
-std::vector<Kind> kinds_for(const Scenario& scenario) {
-  std::vector<Kind> kinds;
+std::vector<Disturbance> kinds_for(const Scenario& scenario) {
+  std::vector<Disturbance> kinds;
   for (const language::TargetWord& word : language::target_words()) {
     if (word.target.choice != Target::Choice::lease_holder) continue;
     const cluster::Addon* const controller = cluster::find_addon(word.target.lease);
     if (controller == nullptr) add_stock_leader(kinds, word);
     else if (scenario.controllers.runs(controller->word)) add_controller(kinds, word, std::string(controller->word), bears_wrong_clock(scenario, controller->word));
   }
-  kinds.push_back({.word = "kill_process", .target = "one_control_plane", .process = "kube_apiserver", .length = Length::of_its_own});
-  kinds.push_back({.word = "stop_process", .target = "one_control_plane", .process = "kube_apiserver"});
-  kinds.push_back({.word = "kill_process", .target = "any_node", .process = "kubelet", .length = Length::of_its_own});
+  kinds.push_back({.kind = types::kill_process, .target = "one_control_plane", .process = "kube_apiserver", .length = Length::of_its_own});
+  kinds.push_back({.kind = types::stop_process, .target = "one_control_plane", .process = "kube_apiserver"});
+  kinds.push_back({.kind = types::kill_process, .target = "any_node", .process = "kubelet", .length = Length::of_its_own});
   if (node_count(scenario.topology) > 1) {
-    kinds.push_back({.word = "packet_loss", .target = "any_node"});
-    kinds.push_back({.word = "packet_delay", .target = "any_node"});
+    kinds.push_back({.kind = types::packet_loss, .target = "any_node"});
+    kinds.push_back({.kind = types::packet_delay, .target = "any_node"});
   }
-  if (scenario.topology.hosting == scenario::Hosting::self_hosted) add_checkpointer(kinds, scenario);
-  const bool uses_provider = scenario.controllers.node_healer() || scenario.controllers.runs("version_operator");
-  if (uses_provider && !has_provider_trouble(scenario)) kinds.insert(kinds.end(), 3, {.word = "machines_unreliable", .target = "any_node", .length = Length::long_one});
-  if ((uses_provider || scenario.controllers.runs("pod_spreader")) && scenario.topology.workers > 0) add_silent_worker(kinds);
+  if (uses_provider(scenario) && !has_provider_trouble(scenario)) kinds.insert(kinds.end(), 3, {.kind = types::machines_unreliable, .target = "any_node", .length = Length::long_one});
+  if (uses_provider(scenario) && scenario.topology.workers > 0) add_silent_worker(kinds);
   if (!scenario.workload.deployments.empty()) {
-    kinds.push_back({.word = "fail_pods", .target = "worker_with_workload", .process = "workload", .length = Length::of_its_own});
-    kinds.push_back({.word = "scale_up", .target = "worker_with_workload", .length = Length::long_one});
+    kinds.push_back({.kind = types::fail_pods, .target = "worker_with_workload", .process = "workload", .length = Length::of_its_own});
+    kinds.push_back({.kind = types::scale_up, .target = "worker_with_workload", .length = Length::long_one});
   }
-  if (scenario.controllers.node_healer()) add_for_healer(kinds, !has_provider_trouble(scenario));
-  if (scenario.controllers.runs("etcd_operator")) add_for_etcd_operator(kinds);
-  else add_for_own_etcd(kinds, scenario);
-  if (scenario.controllers.runs("pod_spreader")) {
-    for (const std::string_view wish : {"drain_node", "avoid_node", "avoid_node"}) kinds.push_back({.word = wish, .target = "one_worker", .length = Length::long_one});
-  }
+  add_for_own_etcd(kinds, scenario);
+  for (const Hints* const suite : hints()) suite->add_disturbances(kinds, scenario);
   // The API calls a frozen program Ready until its probes have failed, and a bootstrapper has only its word.
-  if (has_pivot(scenario)) std::erase_if(kinds, [](const Kind& kind) { return kind.word == "stop_process" && kind.process.starts_with("kube_"); });
+  if (has_pivot(scenario)) std::erase_if(kinds, [](const Disturbance& kind) { return kind.kind == types::stop_process && kind.process.starts_with("kube_"); });
   if (may_lose_control_plane_node(scenario)) add_silent_control_plane_node(kinds);
   return kinds;
 }
@@ -186,6 +123,14 @@ void fail_now_and_then(Fault& fault, Random& random) {
 
 }  // namespace
 
+void add_silent_worker(std::vector<Disturbance>& kinds) {
+  for (const fault::Kind word : {types::power_off, types::partition}) kinds.push_back({.kind = word, .target = "one_worker", .length = Length::long_one});
+  kinds.push_back({.kind = types::stop_process, .target = "one_worker", .process = "kubelet", .length = Length::long_one});
+  kinds.push_back({.kind = types::runtime_stopped, .target = "one_worker", .length = Length::long_one});
+}
+
+bool uses_provider(const Scenario& scenario) { return scenario.controllers.node_repair() || scenario.controllers.have(cluster::Duty::upgrades_cluster); }
+
 Duration long_tailed(Random& random, Duration low, Duration high) {
   constexpr std::uint64_t steps = 1'000'000;
   const double position = static_cast<double>(random.below(steps)) / steps;
@@ -211,7 +156,7 @@ bool may_lose_control_plane_node(const Scenario& scenario) {
 }
 
 bool has_provider_trouble(const Scenario& scenario) {
-  return std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.kind->word.starts_with("machines_") || fault.kind->word == "no_new_machines"; });
+  return std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.kind->word.starts_with("machines_") || fault.is(types::no_new_machines); });
 }
 
 std::vector<std::string> controllers_of(const Scenario& scenario) {
@@ -231,7 +176,7 @@ std::optional<language::TimeSpan> progress_deadline_of(const Scenario& scenario,
 bool strands_worker(const Scenario& scenario) {
   const std::vector<Fault>& faults = scenario.faults;
   const auto forbids = [](const Fault& fault) { return fault.settings.text("mark") == "leave_alone" || fault.settings.text("mark") == "pause"; };
-  const auto healer = scenario.controllers.node_healer();
+  const auto healer = scenario.controllers.node_repair();
   if (!(healer && !healer->acts) && std::none_of(faults.begin(), faults.end(), forbids)) return false;
   for (auto mark = faults.begin(); mark != faults.end(); ++mark) {
     if (!forbids(*mark) || mark->duration) continue;
@@ -242,7 +187,7 @@ bool strands_worker(const Scenario& scenario) {
   for (auto deletion = faults.begin(); deletion != faults.end(); ++deletion) {
     if (!deletion->effects().has(history::Effect::node_deleted)) continue;
     const auto round_end = std::find_if(std::next(deletion), faults.end(), [](const Fault& fault) { return fault.when == scenario::recovered; });
-    const auto registers = [&](const Fault& fault) { return fault.kind->word == "kill_process" && fault.process == "kubelet" && fault.target == deletion->target; };
+    const auto registers = [&](const Fault& fault) { return fault.is(types::kill_process) && fault.process == "kubelet" && fault.target == deletion->target; };
     if (std::none_of(deletion, round_end, registers)) return true;
   }
   return false;
@@ -259,35 +204,36 @@ Fault optional_fault(std::string_view kind, std::string_view target, std::string
 }
 
 std::optional<Fault> draw_hindrance(const Scenario& scenario, const TimerValue& timer_value, Random& random) {
-  std::vector<Kind> kinds = kinds_for(scenario);
-  std::erase_if(kinds, [](const Kind& kind) { return kind.word != "disturb_calls" || kind.length != Length::long_one; });
+  std::vector<Disturbance> kinds = kinds_for(scenario);
+  std::erase_if(kinds, [](const Disturbance& kind) { return kind.kind != types::disturb_calls || kind.length != Length::long_one; });
   if (kinds.empty()) return std::nullopt;
-  const Kind& chosen = kinds[random.below(kinds.size())];
-  Fault fault = optional_fault(chosen.word, chosen.target, chosen.process);
+  const Disturbance& chosen = kinds[random.below(kinds.size())];
+  Fault fault = optional_fault(chosen.kind, chosen.target, chosen.process);
   const bool is_drawn = fill(fault.kind->keys, fault.settings, random);
   ASSERT(is_drawn);
   change_some(fault.kind->keys, fault.settings, random);
   if (random.chance({1, 3})) fault.settings.set("how", std::string("failing"));
   fail_now_and_then(fault, random);
   if (random.chance({3, 4})) fault.settings.set("spare_leases", true);  // or it mostly loses the lead before it comes to any step
-  if (random.chance({1, 3})) fault = optional_fault(random.chance({1, 2}) ? "stop_process" : "kill_process", "all_control_planes", chosen.process);
-  else if (scenario.controllers.node_healer() && !has_provider_trouble(scenario) && random.chance({1, 3})) fault = optional_fault(random.chance({2, 3}) ? "machines_locked" : "machines_sold_out", "any_node");
+  if (random.chance({1, 3})) fault = optional_fault(random.chance({1, 2}) ? types::stop_process : types::kill_process, "all_control_planes", chosen.process);
+  else
+    for (const Hints* const suite : hints()) fault = suite->draw_hindrance(scenario, random).value_or(fault);
   const Duration grace = timer_value(Timer::node_monitor_grace_period);
   fault.duration = rounded(long_tailed(random, 3 * grace, 12 * grace));
   return fault;
 }
 
 Fault draw_disturbance(const Scenario& scenario, const TimerValue& timer_value, std::uint64_t swarm, Random& random) {
-  const std::vector<Kind> kinds = in_swarm(kinds_for(scenario), swarm);
-  const Kind& chosen = kinds[random.below(kinds.size())];
-  Fault fault = optional_fault(chosen.word, chosen.target, chosen.process);
+  const std::vector<Disturbance> kinds = in_swarm(kinds_for(scenario), swarm);
+  const Disturbance& chosen = kinds[random.below(kinds.size())];
+  Fault fault = optional_fault(chosen.kind, chosen.target, chosen.process);
   const bool is_drawn = fill(fault.kind->keys, fault.settings, random);
   ASSERT(is_drawn);
   // Machines keep their addresses: not every controller is made to follow them.
-  if (chosen.word != "power_off") change_some(fault.kind->keys, fault.settings, random);
+  if (chosen.kind != types::power_off) change_some(fault.kind->keys, fault.settings, random);
   fail_now_and_then(fault, random);
-  if (chosen.word == "machines_unreliable" && random.chance({1, 2})) fault.settings.set("chance", runtime::Ratio{1, 2});  // there are few calls
-  if (chosen.word == "add_worker") fault.settings.set("joins", random.chance({1, 2}));
+  if (chosen.kind == types::machines_unreliable && random.chance({1, 2})) fault.settings.set("chance", runtime::Ratio{1, 2});  // there are few calls
+  if (fault.effects().has(history::Effect::worker_added)) fault.settings.set("joins", random.chance({1, 2}));
   if (!chosen.key.empty()) fault.settings.set(chosen.key, std::string(chosen.value));
   if (fault.settings.has("offset")) fault.settings.set("offset", rounded(long_tailed(random, 10s, 1h)));
   const Duration lease = timer_value(Timer::leader_lease_duration);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/explore/hints.hpp"
 #include "harness/explore/wrong_clocks.hpp"
 
 namespace skidpad::explore {
@@ -17,37 +18,14 @@ namespace {
 /// Faults wait for them. An operator tells of a step when its write was acknowledged; if that is done and not answered, nobody tells.
 bool needs_its_events(const Scenario& scenario, const std::string& controller) {
   const auto waits = [&](const Fault& fault) { return fault.when.value_or("").starts_with(controller + ":"); };
-  return controller != "node_healer" && std::any_of(scenario.faults.begin(), scenario.faults.end(), waits);
+  return controller != cluster::word_for(cluster::Duty::replaces_nodes) && std::any_of(scenario.faults.begin(), scenario.faults.end(), waits);
 }
 
-/// @param chance  none: each different call, once
-Fault hitting(Fault fault, std::optional<Ratio> chance) {
-  if (chance) fault.settings.set("chance", *chance);
-  else fault.settings.set("each_once", true);
-  return fault;
-}
-
-/// On every node where it may come to lead.
-Fault trouble_with_calls(const std::string& controller, const char* how, std::optional<Ratio> chance) {
-  Fault fault = optional_fault("disturb_calls", "all_control_planes", controller);
-  fault.settings.set("how", std::string(how));
-  fault.settings.set("spare_leases", true);
-  return hitting(std::move(fault), chance);
-}
-
-/// After a timeout a controller cannot know that nothing happened, and may take the step for done.
-const char* draw_error(Random& random) { return random.chance({1, 2}) ? "failing" : "timed_out"; }
-
-/// Of the machine provider, and of the members of etcd that an operator looks after.
-std::vector<Fault> trouble_with_helpers(const Scenario& scenario, std::optional<Ratio> of_provider, std::optional<Ratio> of_etcd) {
+/// Of the machine provider, and of whatever else controllers work on.
+std::vector<Fault> trouble_with_helpers(const Scenario& scenario, std::optional<Ratio> of_provider, std::optional<Ratio> of_others) {
   std::vector<Fault> faults;
-  const bool uses_provider = scenario.controllers.node_healer() || scenario.controllers.runs("version_operator");
-  if (uses_provider && !has_provider_trouble(scenario)) faults.push_back(hitting(optional_fault("machines_unreliable", "any_node"), of_provider));
-  const auto troubles_members = [](const Fault& fault) { return fault.effects().has(history::Effect::steps_unsure); };
-  if (std::any_of(scenario.faults.begin(), scenario.faults.end(), troubles_members)) return faults;
-  if (scenario.controllers.etcd_operator()) faults.push_back(hitting(optional_fault("etcd_times_out", "all_workers"), of_etcd));
-  const bool upgrades_etcd = std::any_of(scenario.releases.begin(), scenario.releases.end(), [](const auto& release) { return !release.etcd.empty(); });
-  if (upgrades_etcd) faults.push_back(hitting(optional_fault("etcd_times_out", "all_etcd"), of_etcd));
+  if (uses_provider(scenario) && !has_provider_trouble(scenario)) faults.push_back(hitting(optional_fault(types::machines_unreliable, "any_node"), of_provider));
+  for (const Hints* const suite : hints()) suite->add_failing_helpers(faults, scenario, of_others);
   return faults;
 }
 
@@ -62,7 +40,7 @@ std::vector<Fault> second_tries(const Scenario& scenario, Random& random) {
     if (!progress_deadline_of(scenario, controller)) faults.back().settings.set("reads_again", true);
     else faults.push_back(trouble_with_calls(controller, "failing", Ratio{1, 25}));
   }
-  if (scenario.topology.hosting == scenario::Hosting::self_hosted) faults.push_back(trouble_with_calls("checkpointer", draw_error(random), std::nullopt));
+  for (const Hints* const suite : hints()) suite->add_to_day(Day::second_tries, faults, scenario, random);
   return faults;
 }
 
@@ -72,7 +50,7 @@ std::vector<std::string> who_may_keep_ending(const Scenario& scenario) {
   return has_flaw ? std::vector<std::string>() : controllers_of(scenario);
 }
 
-std::vector<Fault> at_each_write(const char* kind, const Scenario& scenario, Random& random) {
+std::vector<Fault> at_each_write(fault::Kind kind, const Scenario& scenario, Random& random) {
   std::vector<Fault> faults;
   for (const std::string& controller : who_may_keep_ending(scenario)) {
     faults.push_back(optional_fault(kind, "all_control_planes", controller));
@@ -87,7 +65,7 @@ std::vector<Fault> lost_answers(const Scenario& scenario, Random& random) {
   for (const std::string& controller : controllers_of(scenario)) {
     if (!needs_its_events(scenario, controller)) faults.push_back(trouble_with_calls(controller, "answer_lost", std::nullopt));
     if (!bears_wrong_clock(scenario, controller)) continue;
-    faults.push_back(optional_fault("process_clock_jump", "all_control_planes", controller));
+    faults.push_back(optional_fault(types::process_clock_jump, "all_control_planes", controller));
     faults.back().settings.set("offset", rounded(long_tailed(random, 5min, 1h)));
   }
   return faults;
@@ -101,29 +79,15 @@ std::vector<Fault> bad_day(const Scenario& scenario, Random& random) {
     faults.push_back(trouble_with_calls(controller, error, Ratio{1, random.chance({1, 2}) ? 8U : 20U}));
     if (random.chance({2, 3})) faults.push_back(trouble_with_calls(controller, "answer_lost", Ratio{1, 4}));
   }
-  if (scenario.topology.hosting == scenario::Hosting::self_hosted && random.chance({2, 3})) faults.push_back(trouble_with_calls("checkpointer", "failing", Ratio{1, 8}));
-  const auto troubles_store = [](const Fault& fault) { return fault.effects().has(history::Effect::backups_troubled); };
-  const auto managed_etcd = scenario.controllers.etcd_operator();
-  if (managed_etcd && managed_etcd->backup_every && std::none_of(scenario.faults.begin(), scenario.faults.end(), troubles_store) && random.chance({1, 2})) {
-    faults.push_back(optional_fault("backup_store", "control_plane_0"));
-    faults.back().settings.set("trouble", std::string(random.chance({2, 3}) ? "hiccuping" : "unlisted"));
-  }
-  const std::uint32_t workers_to_spare = scenario.workload.deployments.empty() ? 1 : 3;
-  if (scenario.controllers.runs("version_operator") && scenario.topology.workers >= workers_to_spare && random.chance({1, 2})) faults.push_back(optional_fault("drain_node", "one_worker"));
+  for (const Hints* const suite : hints()) suite->add_to_day(Day::bad, faults, scenario, random);
   return faults;
-}
-
-/// What other people have left where controllers work.
-void add_bystanders(std::vector<Fault>& faults, const Scenario& scenario, Random& random) {
-  if (scenario.topology.hosting == scenario::Hosting::self_hosted && random.chance({1, 3})) faults.push_back(optional_fault("stray_files", "all_control_planes"));
-  if (scenario.controllers.node_healer() && scenario.topology.workers > 0 && random.chance({1, 4})) faults.push_back(optional_fault("name_taken", "all_workers"));
 }
 
 std::vector<Fault> faults_of(Day day, const Scenario& scenario, Random& random) {
   switch (day) {
     case Day::second_tries: return second_tries(scenario, random);
-    case Day::crashes: return at_each_write("kill_at_each_write", scenario, random);
-    case Day::handovers: return at_each_write("stop_at_each_write", scenario, random);
+    case Day::crashes: return at_each_write(types::kill_at_each_write, scenario, random);
+    case Day::handovers: return at_each_write(types::stop_at_each_write, scenario, random);
     case Day::lost_answers: return lost_answers(scenario, random);
     case Day::absences:
     case Day::much_later:
@@ -134,6 +98,21 @@ std::vector<Fault> faults_of(Day day, const Scenario& scenario, Random& random) 
 }
 
 }  // namespace
+
+Fault hitting(Fault fault, std::optional<Ratio> chance) {
+  if (chance) fault.settings.set("chance", *chance);
+  else fault.settings.set("each_once", true);
+  return fault;
+}
+
+Fault trouble_with_calls(const std::string& controller, const char* how, std::optional<Ratio> chance) {
+  Fault fault = optional_fault(types::disturb_calls, "all_control_planes", controller);
+  fault.settings.set("how", std::string(how));
+  fault.settings.set("spare_leases", true);
+  return hitting(std::move(fault), chance);
+}
+
+const char* draw_error(Random& random) { return random.chance({1, 2}) ? "failing" : "timed_out"; }
 
 std::string_view name_of(Day day) {
   switch (day) {
@@ -157,8 +136,8 @@ Scenario prepared_for(std::span<const Day> days, Scenario scenario) {
 
 std::vector<Fault> draw_day(Day day, const Scenario& scenario, Duration own_faults_last, const TimerValue& timer_value, Random& random) {
   std::vector<Fault> faults = faults_of(day, scenario, random);
-  if (!faults.empty()) add_bystanders(faults, scenario, random);
-  const int graces = scenario.controllers.runs("version_operator") ? 120 : 80;  // a healer that fails at each step waits ever longer; an upgrade has more steps
+  for (const Hints* const suite : faults.empty() ? std::span<const Hints* const>() : hints()) suite->add_bystanders(faults, scenario, random);
+  const int graces = scenario.controllers.have(cluster::Duty::upgrades_cluster) ? 120 : 80;  // a healer that fails at each step waits ever longer; an upgrade has more steps
   const Duration limit = std::min<Duration>(own_faults_last + graces * timer_value(language::Timer::node_monitor_grace_period), 15min);
   for (Fault& fault : faults) {
     fault.after = rounded(10ms);
@@ -167,7 +146,7 @@ std::vector<Fault> draw_day(Day day, const Scenario& scenario, Duration own_faul
   }
   // They stay in the API all day, where a controller may count them, wait for them, or take them for pods that run.
   if (!faults.empty() && !scenario.workload.deployments.empty() && random.chance({1, 3})) {
-    faults.push_back(optional_fault("fail_pods", "worker_with_workload", "workload"));
+    faults.push_back(optional_fault(types::fail_pods, "worker_with_workload", "workload"));
     faults.back().after = rounded(10ms);
   }
   return faults;

@@ -18,6 +18,13 @@ enum class Day {
   with_a_past,   ///< likewise, and a worker has been away for a moment before the first
 };
 
+/// @param chance  none: each different call, once
+scenario::Fault hitting(scenario::Fault fault, std::optional<runtime::Ratio> chance);
+/// On every node where the controller may come to lead.
+scenario::Fault trouble_with_calls(const std::string& controller, const char* how, std::optional<runtime::Ratio> chance);
+/// After a timeout a controller cannot know that nothing happened, and may take the step for done.
+const char* draw_error(runtime::Random& random);
+
 /// For people: "a day of second tries".
 std::string_view name_of(Day day);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/explore/hints.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/triggers.hpp"
 
@@ -92,7 +93,7 @@ std::vector<std::string> last_steps_of(const history::RunRecord& record) {
 std::vector<TimedStep> timed_steps_of(const history::RunRecord& record) {
   constexpr runtime::Duration instant = std::chrono::milliseconds(20);
   std::vector<TimedStep> all = steps_after_faults(record), steps;
-  std::erase_if(all, [](const TimedStep& step) { return step.trigger.starts_with("etcd_operator:backup_"); });
+  std::erase_if(all, [](const TimedStep& step) { return std::ranges::any_of(hints(), [&step](const Hints* suite) { return suite->is_routine(step); }); });
   std::set<std::string> seen;
   std::optional<TimedStep> news;  // the last one of an instant that had not come before
   for (auto step = all.begin(); step != all.end(); ++step) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/explore/disturbances.hpp"
 #include "harness/scenario/triggers.hpp"
 
 namespace skidpad::explore {
@@ -13,7 +14,7 @@ std::optional<scenario::Fault> draw_skip(const scenario::Scenario& scenario, con
     if (lifetime) longest = std::min(longest, language::resolve(*lifetime, timer_value) / 4);
   }
   if (longest <= shortest) return std::nullopt;
-  scenario::Fault skip = optional_fault("skip_time", "all_nodes");
+  scenario::Fault skip = optional_fault(types::skip_time, "all_nodes");
   skip.when = scenario::recovered;
   skip.settings.set("by", rounded(std::chrono::floor<std::chrono::minutes>(long_tailed(random, shortest, longest))));
   return skip;
@@ -21,7 +22,7 @@ std::optional<scenario::Fault> draw_skip(const scenario::Scenario& scenario, con
 
 std::optional<scenario::Fault> hiccup_for(const scenario::Scenario& scenario, const TimerValue& timer_value) {
   if (scenario.topology.workers < 2) return std::nullopt;
-  scenario::Fault hiccup = optional_fault("power_off", "one_worker");
+  scenario::Fault hiccup = optional_fault(types::power_off, "one_worker");
   const auto names_worker = [](const scenario::Fault& fault) { return fault.target.choice == language::Target::Choice::indexed && fault.target.role == language::Role::worker; };
   if (const auto first = std::ranges::find_if(scenario.faults, names_worker); first != scenario.faults.end()) hiccup.target = first->target;
   hiccup.duration = rounded(3 * timer_value(language::Timer::node_monitor_grace_period) / 2);

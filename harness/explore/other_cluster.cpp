@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-#include "harness/explore/disturbances.hpp"
-#include "harness/explore/wrong_clocks.hpp"
+#include "harness/explore/hints.hpp"
 
 namespace skidpad::explore {
 
@@ -15,13 +14,10 @@ using scenario::TrafficKind;
 
 namespace {
 
-/// What it has done, for people; "" where it does not fit.
-using ClusterChange = std::string (*)(Scenario& scenario, Random& random);
-
 /// Where the cluster's own etcd keeps its data and its members through all faults.
 bool keeps_own_etcd(const Scenario& scenario) {
   const auto takes_data = [](const scenario::Fault& fault) { return fault.during || fault.effects().has(history::Effect::disk_lost) || fault.settings.text("addresses") == "changed"; };
-  if (scenario.topology.etcd_in_pods || scenario.controllers.runs("version_operator") || scenario.controllers.runs("etcd_operator")) return false;
+  if (scenario.topology.etcd_in_pods || scenario.controllers.have(cluster::Duty::upgrades_cluster) || scenario.controllers.have(cluster::Duty::keeps_etcd)) return false;
   return hits_workers_alone(scenario) || std::none_of(scenario.faults.begin(), scenario.faults.end(), takes_data);
 }
 
@@ -75,16 +71,6 @@ std::string slow_pods(Scenario& scenario, Random&) {
   return "with pods that are slow to end";
 }
 
-std::string other_patience(Scenario& scenario, Random& random) {
-  const auto healer = scenario.controllers.node_healer();
-  if (!healer || healer->unhealthy_after) return "";
-  // Who begins sooner runs out of attempts before there are machines again.
-  if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const scenario::Fault& fault) { return fault.kind->word == "no_new_machines"; })) return "";
-  const std::string patience = std::to_string(2 + random.below(4)) + "x node_monitor_grace_period";
-  scenario.controllers.settings.at("node_healer").set("unhealthy_after", language::parse_time_span(patience).value.value());
-  return "with a healer that waits " + patience;
-}
-
 /// What is remembered of a worker's place shows when its replacement is hit, too.
 std::string always_the_same_worker(Scenario& scenario, Random&) {
   using Choice = language::Target::Choice;
@@ -96,13 +82,6 @@ std::string always_the_same_worker(Scenario& scenario, Random&) {
   if (std::count_if(faults.begin(), faults.end(), draws_worker) != 1 || std::any_of(faults.begin(), faults.end(), names_one)) return "";
   std::find_if(faults.begin(), faults.end(), draws_worker)->target = language::parse_target("worker_0").value.value();
   return "with the same worker each time, or its replacement";
-}
-
-std::string managed_etcd_by_tls(Scenario& scenario, Random&) {
-  const auto settings = scenario.controllers.etcd_operator();
-  if (!settings || settings->tls || has_wrong_operator_clock(scenario)) return "";
-  scenario.controllers.settings.at("etcd_operator").set("tls", true);
-  return "with TLS between the operator's members";
 }
 
 std::string writes_to_api(Scenario& scenario, Random&) {
@@ -147,32 +126,25 @@ std::string other_creation(Scenario& scenario, Random& random) {
 
 /// Workers that are away for a while say that they are not Ready, where they were silent.
 std::string runtimes_stop_instead(Scenario& scenario, Random&) {
-  if (!hits_workers_alone(scenario) || scenario.controllers.runs("etcd_operator")) return "";  // its members would run on
+  if (!hits_workers_alone(scenario) || scenario.controllers.have(cluster::Duty::keeps_etcd)) return "";  // its members would run on
   const std::vector<scenario::Fault> before = scenario.faults;
   for (scenario::Fault& fault : scenario.faults) {
     if (!fault.duration || fault.during || fault.from || !fault.effects().has(history::Effect::node_silent) || fault.effects().has_any(history::data_lost)) continue;
-    fault.kind = scenario::fault_kind("runtime_stopped");
+    fault.kind = scenario::fault_kind(types::runtime_stopped);
     fault.settings = {};
     fault.process.reset();
   }
   return scenario.faults == before ? "" : "with container runtimes that stop, instead of silent workers";
 }
 
-struct Likelihood {
-  ClusterChange change;
-  runtime::Ratio simulated, real;
-};
-
-constexpr Likelihood cluster_changes[] = {
+constexpr ClusterChange cluster_changes[] = {
     {one_control_plane_node, {2, 3}, {0, 1}},
     {one_etcd_member, {1, 4}, {1, 3}},
     {separated_planes, {1, 10}, {1, 10}},
     {more_workers, {1, 5}, {1, 10}},
     {more_pods, {1, 5}, {1, 5}},
     {slow_pods, {1, 3}, {1, 5}},
-    {other_patience, {1, 4}, {1, 4}},
     {always_the_same_worker, {1, 2}, {1, 3}},
-    {managed_etcd_by_tls, {1, 4}, {1, 8}},
     {writes_to_api, {1, 5}, {1, 3}},
     {writes_to_etcd, {0, 1}, {7, 8}},
     {other_etcd_settings, {0, 1}, {7, 8}},
@@ -185,7 +157,7 @@ constexpr Likelihood cluster_changes[] = {
 bool hits_creation(const Scenario& scenario) { return !scenario.faults.empty() && scenario.faults.front().during.has_value(); }
 
 OtherCluster small_cluster(Scenario scenario) {
-  const bool needs_more = !hits_workers_alone(scenario) || scenario.topology.hosting != scenario::Hosting::static_pods || scenario.controllers.runs("etcd_operator") || scenario.controllers.runs("version_operator");
+  const bool needs_more = !hits_workers_alone(scenario) || scenario.topology.hosting != scenario::Hosting::static_pods || scenario.controllers.have(cluster::Duty::keeps_etcd) || scenario.controllers.have(cluster::Duty::upgrades_cluster);
   if (needs_more || scenario.topology.control_plane <= 1) return {std::move(scenario), {}};
   Scenario small = scenario;
   small.topology.etcd = std::min<std::uint32_t>(scenario.topology.etcd, 1);
@@ -196,7 +168,9 @@ OtherCluster small_cluster(Scenario scenario) {
 
 OtherCluster draw_other_cluster(Scenario scenario, bool is_simulated, Random& random) {
   OtherCluster other{std::move(scenario), {}};
-  for (const Likelihood& each : cluster_changes) {
+  std::vector<ClusterChange> all(std::begin(cluster_changes), std::end(cluster_changes));
+  for (const Hints* const suite : hints()) suite->add_cluster_changes(all);
+  for (const ClusterChange& each : all) {
     if (!random.chance(is_simulated ? each.simulated : each.real)) continue;
     Scenario changed = other.scenario;
     std::string told = each.change(changed, random);

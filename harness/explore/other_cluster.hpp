@@ -8,6 +8,12 @@
 
 namespace skidpad::explore {
 
+struct ClusterChange {
+  /// Returns what it has done, for people; "" where it does not fit.
+  std::string (*change)(scenario::Scenario& scenario, runtime::Random& random);
+  runtime::Ratio simulated, real;  ///< how often it is tried
+};
+
 struct OtherCluster {
   scenario::Scenario scenario;
   std::vector<std::string> changes;  ///< for people: "with 7 workers"

@@ -1,5 +1,6 @@
 #include "harness/explore/storm.hpp"
 
+#include "harness/explore/disturbances.hpp"
 #include "harness/fault/etcd_release_fault.hpp"
 #include "harness/scenario/triggers.hpp"
 
@@ -13,19 +14,20 @@ using scenario::Scenario;
 namespace {
 
 struct Trouble {
-  std::string_view kind, target, process;
+  fault::Kind kind;
+  std::string_view target, process;
   std::size_t weight = 1;
   Duration longest{};  ///< zero: it is over at once
   bool needs_peers = false;
 };
 
 constexpr Trouble troubles[] = {
-    {.kind = "kill_process", .target = "etcd_leader", .process = "etcd", .weight = 4},
-    {.kind = "kill_process", .target = "etcd_follower", .process = "etcd", .weight = 2, .needs_peers = true},
-    {.kind = "stop_process", .target = "one_etcd", .process = "etcd", .longest = 5s},
-    {.kind = "slow_disk", .target = "etcd_leader", .weight = 3, .longest = 20s},
-    {.kind = "partition", .target = "etcd_follower", .weight = 2, .longest = 45s, .needs_peers = true},
-    {.kind = "partition", .target = "etcd_leader", .longest = 45s, .needs_peers = true},
+    {.kind = types::kill_process, .target = "etcd_leader", .process = "etcd", .weight = 4},
+    {.kind = types::kill_process, .target = "etcd_follower", .process = "etcd", .weight = 2, .needs_peers = true},
+    {.kind = types::stop_process, .target = "one_etcd", .process = "etcd", .longest = 5s},
+    {.kind = types::slow_disk, .target = "etcd_leader", .weight = 3, .longest = 20s},
+    {.kind = types::partition, .target = "etcd_follower", .weight = 2, .longest = 45s, .needs_peers = true},
+    {.kind = types::partition, .target = "etcd_leader", .longest = 45s, .needs_peers = true},
 };
 
 Fault draw_trouble(const Scenario& scenario, const TimerValue& timer_value, Random& random) {
@@ -35,7 +37,7 @@ Fault draw_trouble(const Scenario& scenario, const TimerValue& timer_value, Rand
   }
   const Trouble& chosen = *possible[random.below(possible.size())];
   Fault fault = optional_fault(chosen.kind, scenario.topology.etcd > 1 ? chosen.target : "one_etcd", chosen.process);
-  if (chosen.kind == "slow_disk") {
+  if (chosen.kind == types::slow_disk) {
     fault.settings.set("delay", rounded(long_tailed(random, 1ms, 200ms)));
     fault.settings.set("write_delay", rounded(long_tailed(random, 30ms, 1s)));
   }
@@ -46,7 +48,7 @@ Fault draw_trouble(const Scenario& scenario, const TimerValue& timer_value, Rand
 }
 
 Fault change_to(const std::string& release) {
-  Fault fault = optional_fault("change_etcd_release", "all_etcd");
+  Fault fault = optional_fault(types::change_etcd_release, "all_etcd");
   fault.is_optional.reset();
   fault.settings.set(fault::etcd_release_key, release);
   return fault;
@@ -54,7 +56,7 @@ Fault change_to(const std::string& release) {
 
 }  // namespace
 
-bool has_own_etcd_on_trial(const Scenario& scenario) { return has_traffic(scenario, scenario::TrafficKind::etcd) && !scenario.controllers.runs("etcd_operator"); }
+bool has_own_etcd_on_trial(const Scenario& scenario) { return has_traffic(scenario, scenario::TrafficKind::etcd) && !scenario.controllers.have(cluster::Duty::keeps_etcd); }
 
 std::vector<Fault> draw_storm(const Scenario& scenario, const std::string& older_etcd, const TimerValue& timer_value, Random& random) {
   std::vector<Fault> faults;

@@ -7,15 +7,15 @@
 
 namespace skidpad::explore {
 
-bool needs_peace(std::string_view guarantee) {
-  constexpr std::string_view all[] = {"controllers_up", "controllers_settle", "recovery_grace_kept", "bootstrapper_exact"};
-  return std::ranges::find(all, guarantee) != std::end(all);
-}
+namespace {
 
-bool is_about_the_end(std::string_view guarantee) {
-  constexpr std::string_view all[] = {"same_end", "nodes_replaced_exactly", "upgrade_completes", "upgrade_taken_back"};
-  return std::ranges::find(all, guarantee) != std::end(all);
-}
+bool has_trait(std::string_view guarantee, check::Trait trait) { return check::find_guarantee_type(guarantee) != nullptr && check::find_guarantee_type(guarantee)->has(trait); }
+
+}  // namespace
+
+bool needs_peace(std::string_view guarantee) { return has_trait(guarantee, check::needs_peace); }
+
+bool is_about_the_end(std::string_view guarantee) { return has_trait(guarantee, check::about_the_end); }
 
 void expect_no(scenario::Scenario& scenario, bool (*is_unfit)(std::string_view)) {
   std::erase_if(scenario.expect.guarantees, is_unfit);

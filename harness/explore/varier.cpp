@@ -361,7 +361,7 @@ std::string Varier::disturb_by(Fault fault, Variation& variation, Random& random
   std::string told = name_of(fault) + " on " + language::to_text(fault.target) + " " + when;
   // A node that is hit may have to be replaced, too; and a write has to come first.
   if (fault.settings.has("write")) wait += 4 * grace;
-  if (!fault.process && fault.kind->word != "packet_loss") wait += deadline_;
+  if (!fault.process && !fault.is(types::packet_loss)) wait += deadline_;
   if (fault.duration) wait += resolved(*fault.duration);
   if (const auto offset = fault.settings.span("offset")) wait += resolved(*offset);
   scenario.deadline = rounded(resolved(scenario.deadline) + wait + 4 * timer_value_(language::Timer::leader_lease_duration));
@@ -386,9 +386,9 @@ std::string Varier::absences(Variation& variation, Random& random) const {
 std::string Varier::come_and_go(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
-  const std::string target = scenario.controllers.runs("etcd_operator") ? "managed_etcd_follower" : node_count(scenario.topology, Role::worker) > 0 ? "one_worker"
+  const std::string target = scenario.controllers.have(cluster::Duty::keeps_etcd) ? "managed_etcd_follower" : node_count(scenario.topology, Role::worker) > 0 ? "one_worker"
                                                                                                                                                     : "any_node";
-  Fault fault = optional_fault("power_off", target);
+  Fault fault = optional_fault(types::power_off, target);
   fault.name = "away_" + std::to_string(scenario.faults.size());
   const Target same = language::parse_target("same_as_" + *fault.name).value.value();
   Duration wait = long_tailed(random, 100ms, 2 * grace);
@@ -420,8 +420,8 @@ std::string Varier::leave_one_behind(Variation& variation, Random& random) const
     away += node_count(scenario.topology, fault.target);
     last = index;
   }
-  if (!scenario.controllers.node_healer() || scenario.topology.workers == 0 || away < 2) return "";
-  Fault loss = optional_fault("destroy_machine", "one_worker");
+  if (!scenario.controllers.node_repair() || scenario.topology.workers == 0 || away < 2) return "";
+  Fault loss = optional_fault(types::destroy_machine, "one_worker");
   if (const Target& hit = scenario.faults[last].target; hit.choice == Target::Choice::indexed && hit.role == Role::worker) loss.target = hit;
   loss.after = rounded(10ms);
   scenario.faults.insert(scenario.faults.begin() + static_cast<std::ptrdiff_t>(last) + 1, std::move(loss));
@@ -432,11 +432,11 @@ std::string Varier::leave_one_behind(Variation& variation, Random& random) const
 /// A cloud's controller deletes the Node of a machine that is gone: before the node healer has noticed, or in the middle of its steps.
 std::string Varier::delete_lost_node(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
-  if (!scenario.controllers.node_healer() || scenario.faults.empty() || !hits_workers_alone(scenario)) return "";
+  if (!scenario.controllers.node_repair() || scenario.faults.empty() || !hits_workers_alone(scenario)) return "";
   Fault& loss = scenario.faults.back();
   if (!loss.effects().has(history::Effect::machine_gone)) return "";
   if (!loss.name) loss.name = "lost_" + std::to_string(scenario.faults.size());
-  Fault deletion = optional_fault("delete_node", "same_as_" + *loss.name);
+  Fault deletion = optional_fault(types::delete_node, "same_as_" + *loss.name);
   const Duration wait = long_tailed(random, 100ms, 3 * timer_value_(language::Timer::node_monitor_grace_period) / 2);
   deletion.after = rounded(wait);
   allow_for(deletion, scenario);
@@ -479,22 +479,21 @@ std::string Varier::storm(Variation& variation, Random& random) const {
 std::string Varier::soften(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   struct Milder {
-    std::string_view from, to;
+    fault::Kind from, to;
   };
-  constexpr Milder milder[] = {{"destroy_machine", "power_off"}, {"kill_process", "stop_process"}, {"partition", "packet_loss"}};
+  constexpr Milder milder[] = {{types::destroy_machine, types::power_off}, {types::kill_process, types::stop_process}, {types::partition, types::packet_loss}};
   Fault& fault = scenario.faults[random.below(scenario.faults.size())];
-  const std::string_view word = fault.kind->word;
   const auto deletes_node = [](const Fault& other) { return other.effects().has(history::Effect::node_deleted); };
   if (fault.process == "kubelet" && std::any_of(scenario.faults.data(), &fault, deletes_node)) return "";  // it registers again only if it is restarted
   const Duration duration = long_tailed(random, 1s, 4 * timer_value_(language::Timer::node_monitor_grace_period));
   for (const Milder& each : milder) {
-    if (each.from != word) continue;
+    if (!fault.is(each.from)) continue;
     fault.kind = scenario::fault_kind(each.to);
     fault.settings = language::default_settings(fault.kind->keys);
     if (!fill(fault.kind->keys, fault.settings, random)) return "";
     fault.duration = rounded(duration);
     scenario.deadline = rounded(resolved(scenario.deadline) + duration);
-    return std::string(each.to) + " for " + whole_seconds(duration) + " instead of " + std::string(each.from);
+    return std::string(each.to().word) + " for " + whole_seconds(duration) + " instead of " + std::string(each.from().word);
   }
   return "";
 }
@@ -506,7 +505,7 @@ std::string Varier::stretch(Variation& variation, Random& random) const {
   if (!fault.duration || fault.during) return "";
   const Duration before = resolved(*fault.duration);
   // A worker that was replaced in vain for too long is given up for good, and should be. So is one whose Node is deleted while it is to be left alone.
-  const bool may_lose_worker = fault.kind->word == "no_new_machines" || (fault.effects().has(history::Effect::node_marked) && strands_worker(scenario));
+  const bool may_lose_worker = fault.is(types::no_new_machines) || (fault.effects().has(history::Effect::node_marked) && strands_worker(scenario));
   const Duration longest = may_lose_worker ? before : 4 * before;
   const Duration duration = long_tailed(random, std::max<Duration>(before / 10, 100ms), longest);
   fault.duration = rounded(duration);

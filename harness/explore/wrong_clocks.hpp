@@ -10,9 +10,6 @@ namespace skidpad::explore {
 /// Not one that signs certificates itself.
 bool bears_wrong_clock(const scenario::Scenario& scenario, std::string_view controller);
 
-/// Then the etcd operator must not be made to sign any.
-bool has_wrong_operator_clock(const scenario::Scenario& scenario);
-
 /// Each `clock_jump` of control-plane nodes becomes a `process_clock_jump` of a controller, where one runs.
 void mislead_controllers_alone(scenario::Scenario& scenario);
 

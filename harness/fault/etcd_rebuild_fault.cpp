@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "harness/client/etcd/snapshot_check.hpp"
+#include "harness/cluster/addon.hpp"
 #include "harness/cluster/manifests.hpp"
 #include "harness/cluster/own_etcd.hpp"
 #include "harness/fault/etcd_release_fault.hpp"
@@ -25,7 +26,7 @@ class EtcdRebuildFault final : public LastingFault {
   EtcdRebuildFault(Order order, std::string release) : scene_(order.scene), release_(std::move(release)), targets_(std::move(order.targets)) {
     runtime::Disk& disk = scene_.driver.runtime().disk();
     restore_tool_ = cluster::etcd_restore_tool(order.spec, release_, [&disk](const std::string& path) { return disk.exists(path); });
-    restore_image_ = cluster::image_of(order.spec, "etcd-operator");
+    restore_image_ = cluster::image_of(order.spec, std::string(cluster::program_for(cluster::Duty::keeps_etcd)));
   }
 
   Task<Result<void>> inject() override {

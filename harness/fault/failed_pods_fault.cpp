@@ -1,8 +1,10 @@
 /// Pods end for good and stay in the API in phase Failed, as after an eviction by their kubelet or an orderly shutdown of their node.
 /// Promise: it is their kubelet that ends them, real or not: each pod gets an activeDeadlineSeconds that has passed.
 /// Witness: etcd, where the kubelet's reason is stored with the pod, unless its owner has deleted it already.
+#include "harness/cluster/addon.hpp"
 #include "harness/fault/component_pods.hpp"
 #include "harness/fault/asking_again.hpp"
+#include "harness/fault/processes.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -56,11 +58,12 @@ class FailedPodsFault final : public LastingFault {
 
 std::optional<Objection> check_may_fail(const Circumstances& it) {
   const bool may_hit_own_etcd = it.self_hosted && std::any_of(it.pool.begin(), it.pool.end(), [&it](const auto& node) { return it.nodes.at(language::Role::etcd).contains(node); });
-  const bool is_member = it.process == "etcd" && it.controllers.contains("etcd_operator") && !may_hit_own_etcd;
+  const std::string keeper = cluster::word_for(cluster::Duty::keeps_etcd);
+  const bool is_member = it.process == "etcd" && it.controllers.contains(keeper) && !may_hit_own_etcd;
   const bool is_stock_controller = it.self_hosted && (it.process == "kube_scheduler" || it.process == "kube_controller_manager");
   // Checkpoints copy the deadline, and those of an API server or a checkpointer have to run when their parents do not.
-  if (it.process == "workload" || is_member || is_stock_controller || (it.controllers.contains(it.process) && it.process != "checkpointer")) return std::nullopt;
-  return Objection{"process", std::string(it.process) + " has no pods that the API owns, or the cluster rests on their checkpoints; expected workload, one of `controllers`, etcd on workers with controllers.etcd_operator, or kube_scheduler or kube_controller_manager with topology.hosting: self_hosted"};
+  if (it.process == "workload" || is_member || is_stock_controller || (it.controllers.contains(it.process) && !find_process(it.process)->self_hosted_only)) return std::nullopt;
+  return Objection{"process", std::string(it.process) + " has no pods that the API owns, or the cluster rests on their checkpoints; expected workload, one of `controllers`, etcd on workers with controllers." + keeper + ", or kube_scheduler or kube_controller_manager with topology.hosting: self_hosted"};
 }
 
 }  // namespace

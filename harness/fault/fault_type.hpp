@@ -1,7 +1,7 @@
 /// @file fault_type.hpp
 /// How a kind of fault describes itself: its word and keys in a scenario, what it needs, what it does to the cluster, how it is made.
 /// Promise: the loader, the schema, the reference, the planner and the judge know no kind by its name; they ask its type.
-/// A new kind is a file in this folder that defines one function, and that function's name in the list of fault_types.cpp.
+/// A new kind is a file that defines one function, and that function's name in its suite: see docs/how-to-add.md.
 #pragma once
 
 #include <map>
@@ -95,7 +95,10 @@ struct FaultType {
   std::unique_ptr<Fault> (*make)(Order order) = nullptr;
 };
 
-/// All there are, in the order of the reference.
+/// How code names a kind.
+using Kind = FaultType (*)();
+
+/// Those of all suites, in the order of the reference. Defined in harness/suites/registry.cpp.
 std::span<const FaultType> fault_types();
 /// Null if there is none of that name.
 const FaultType* find_fault_type(std::string_view word);

@@ -1,5 +1,6 @@
 #include "harness/fault/pod_object_fault.hpp"
 
+#include "harness/cluster/addon.hpp"
 #include "harness/cluster/own_controller.hpp"
 #include "harness/fault/asking_again.hpp"
 #include "harness/fault/component_pods.hpp"
@@ -68,9 +69,10 @@ std::unique_ptr<Fault> make_pod_object_fault(Scene scene, std::string program, s
 namespace {
 
 std::optional<Objection> check_owned_by_api(const Circumstances& it) {
-  const bool owned = it.process == "node_healer" || it.process == cluster::own_controller_word || (it.self_hosted && it.process != "etcd" && it.process != "kubelet" && it.process != "workload" && it.process != bootstrapper_process);
-  if (owned || (it.process == "etcd" && it.controllers.contains("etcd_operator"))) return std::nullopt;
-  return Objection{"process", std::string(it.process) + " has no pods in kube-system that the API owns; expected node_healer, own_controller, etcd with controllers.etcd_operator, or a part of the control plane with topology.hosting: self_hosted"};
+  const std::string healer = cluster::word_for(cluster::Duty::replaces_nodes), keeper = cluster::word_for(cluster::Duty::keeps_etcd);
+  const bool owned = it.process == healer || it.process == cluster::own_controller_word || (it.self_hosted && it.process != "etcd" && it.process != "kubelet" && it.process != "workload" && it.process != bootstrapping_process());
+  if (owned || (it.process == "etcd" && it.controllers.contains(keeper))) return std::nullopt;
+  return Objection{"process", std::string(it.process) + " has no pods in kube-system that the API owns; expected " + healer + ", own_controller, etcd with controllers." + keeper + ", or a part of the control plane with topology.hosting: self_hosted"};
 }
 
 }  // namespace

@@ -9,6 +9,11 @@ namespace skidpad::fault {
 
 using language::Role;
 
+const std::string& bootstrapping_process() {
+  static const std::string word = cluster::word_for(cluster::Duty::bootstraps);
+  return word;
+}
+
 std::span<const ProcessType> process_types() {
   static const std::vector<ProcessType> all = [] {
     std::vector<ProcessType> types{
@@ -22,7 +27,7 @@ std::span<const ProcessType> process_types() {
       if (controller->word.empty()) continue;
       types.push_back(ProcessType{controller->word, Role::control_plane, controller->self_hosted_only ? "" : controller->word, controller->self_hosted_only, controller->layer});
     }
-    types.push_back(ProcessType{.word = bootstrapper_process, .runs_on = Role::control_plane, .self_hosted_only = true});
+    types.push_back(ProcessType{.word = bootstrapping_process(), .runs_on = Role::control_plane, .self_hosted_only = true});
     types.push_back(ProcessType{.word = "workload", .runs_on = Role::worker, .layer = "workload"});  // every process of the workload's pods on the node
     return types;
   }();

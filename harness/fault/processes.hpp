@@ -19,7 +19,8 @@ struct ProcessType {
   std::string_view layer{};               ///< where its loss is felt first, as history::layers has them; "" = nodes
 };
 
-inline constexpr std::string_view bootstrapper_process = "skidpad_bootstrap";
+/// Of the program that brings a self-hosted control plane up.
+const std::string& bootstrapping_process();
 
 std::span<const ProcessType> process_types();
 /// Null if there is none of that name.

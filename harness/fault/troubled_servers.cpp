@@ -33,7 +33,7 @@ std::optional<Objection> needs_a_caller(const Circumstances& it) {
 }
 
 TroubledServers::TroubledServers(Scene scene, const std::string& id, const std::string& program, const std::vector<TargetMachine>& targets, Json order)
-    : runtime_(scene.driver.runtime()), path_("/debug/call-trouble/" + id), order_(std::move(order)), are_temporary_(program == program_of(bootstrapper_process)) {
+    : runtime_(scene.driver.runtime()), path_("/debug/call-trouble/" + id), order_(std::move(order)), are_temporary_(program == program_of(bootstrapping_process())) {
   order_["program"] = caller_name(program);
   order_["addresses"] = Json::array();
   for (const TargetMachine& target : targets) order_["addresses"].push_back(target.address);

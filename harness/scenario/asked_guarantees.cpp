@@ -37,11 +37,9 @@ std::string_view lack_of(check::Requirement requirement) {
 }  // namespace
 
 std::vector<std::string> drop_unjudgeable(Scenario& scenario) {
-  // Judged always, but only a healer gives them anything to say.
-  constexpr std::string_view of_healer[] = {"one_remediation_at_a_time", "fuse_respected", "healer_patient", "replaced_nodes_cleared", "machine_gone_first", "urgent_replaced_first", "nodes_replaced_exactly", "controllers_up"};
   std::vector<std::string> dropped;
   for (const check::GuaranteeType* type : check::guarantee_types()) {
-    const bool lacks_healer = !scenario.controllers.runs("node_healer") && std::find(std::begin(of_healer), std::end(of_healer), type->name) != std::end(of_healer);
+    const bool lacks_healer = type->has(check::Trait::about_node_repair) && !scenario.controllers.have(cluster::Duty::replaces_nodes);
     if (is_met(scenario, type->needs) && !lacks_healer) continue;
     if (std::erase(scenario.expect.guarantees, std::string(type->name)) > 0) dropped.emplace_back(type->name);
   }

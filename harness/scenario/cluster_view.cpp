@@ -178,7 +178,7 @@ void ClusterView::watch_events() {
     std::string source = text_at(*event, {"source", "component"});
     if (source.empty()) source = text_at(*event, {"reportingComponent"});
     recorder_.event(now(), kind + "/" + name, history::KubernetesEvent{.reason = reason, .message = message, .source = source, .warning = text_at(*event, {"type"}) == "Warning"});
-    if (source != "node-healer") return;
+    if (source != cluster::program_for(cluster::Duty::replaces_nodes)) return;
     // The healer's own account of what it does, by node.
     if (reason == "RemediationStarted" || reason == "RemediationFinished" || reason == "RemediationFailed") is_replacing_ = reason == "RemediationStarted";
     if (reason == "RemediationStarted") recorder_.remediation(now(), name, "started", message);

@@ -15,6 +15,8 @@
 namespace skidpad::scenario {
 namespace {
 
+std::string kept_etcd_key() { return "controllers." + cluster::word_for(cluster::Duty::keeps_etcd); }
+
 using Longer = std::function<bool(const TimeSpan&, const TimeSpan&)>;
 using Found = std::optional<Problem>;
 using NodeSet = std::set<std::uint32_t>;
@@ -203,7 +205,7 @@ Found check_steady_state(const Scenario& it, const Longer& longer) {
   if (auto found = check_at_most("steady_state.etcd_healthy", state.etcd_healthy, it.topology.etcd, "etcd members")) return found;
   if (auto found = check_at_most("steady_state.api_servers_ready", state.api_servers_ready, it.topology.control_plane, "API servers"))
     return found;
-  if (auto found = check_at_most("steady_state.managed_etcd_healthy", state.managed_etcd_healthy, it.controllers.etcd_operator() ? it.controllers.etcd_operator()->size : 0, "members of the etcd operator's cluster"))
+  if (auto found = check_at_most("steady_state.managed_etcd_healthy", state.managed_etcd_healthy, it.controllers.kept_etcd() ? it.controllers.kept_etcd()->size : 0, "members of the etcd operator's cluster"))
     return found;
   if (state.probe_success && it.probes.empty())
     return problem("steady_state.probe_success", "there are no probes; expected no such condition");
@@ -239,15 +241,15 @@ Found check_target(const Scenario& it, const std::string& path, const Target& ta
     return problem(path, "a single etcd member has no follower; expected topology.etcd of at least 3");
   if (target.choice == Choice::etcd_minority && it.topology.etcd < 3)
     return problem(path, "etcd with one member can lose none; expected topology.etcd of at least 3");
-  std::string_view controller;
-  if (target.choice == Choice::new_worker) controller = "node_healer";
+  std::string controller;
+  if (target.choice == Choice::new_worker) controller = cluster::word_for(cluster::Duty::replaces_nodes);
   if (const cluster::Addon* addon = cluster::find_addon(target.lease); addon != nullptr && target.choice == Choice::lease_holder) controller = addon->word;
   if (!controller.empty() && !it.controllers.runs(controller)) return problem(path, lacks_controller(it, controller));
   const bool managed = target.choice >= Choice::managed_etcd_leader && target.choice <= Choice::managed_etcd_all;
-  if (managed && !it.controllers.etcd_operator()) return problem(path, "there is no cluster of the etcd operator; expected controllers.etcd_operator");
+  if (managed && !it.controllers.kept_etcd()) return problem(path, "there is no cluster of the etcd operator; expected " + kept_etcd_key());
   const bool needs_others = target.choice == Choice::managed_etcd_follower || target.choice == Choice::managed_etcd_minority;
-  if (needs_others && it.controllers.etcd_operator()->size < 3)
-    return problem(path, "the operator's cluster has a single member; expected controllers.etcd_operator.size of at least 3");
+  if (needs_others && it.controllers.kept_etcd()->size < 3)
+    return problem(path, "the operator's cluster has a single member; expected " + kept_etcd_key() + ".size of at least 3");
   if (target.choice == Choice::worker_with_workload && it.workload.deployments.empty())
     return problem(path, "there is no workload; expected workload.deployments");
   if (target.choice == Choice::worker_with_workload && it.topology.workers == 0 && it.topology.type != TopologyType::standalone)
@@ -267,7 +269,7 @@ std::string lacks_process(const Scenario& it, std::string_view word, const NodeS
     const NodeSet with = nodes_with(it.topology, role);
     return std::includes(with.begin(), with.end(), pool.begin(), pool.end());
   };
-  if (covers(*process->runs_on) || (word == "etcd" && it.controllers.etcd_operator() && covers(Role::worker))) return "";
+  if (covers(*process->runs_on) || (word == "etcd" && it.controllers.kept_etcd() && covers(Role::worker))) return "";
   return std::string(word) + " does not run on every node that the target may mean; expected a target of the role " + std::string(to_word(*process->runs_on));
 }
 
@@ -340,7 +342,7 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
   }
   if (fault.until_recovered.value_or(false) && !fault.duration) return problem(path + ".until_recovered", "the cluster may never recover; expected a `duration` as the limit");
   const bool is_of_calls = fault.kind->needs_our == "kube-apiserver";
-  if (is_of_calls && fault.process == fault::bootstrapper_process) {
+  if (is_of_calls && fault.process == fault::bootstrapping_process()) {
     if (!fault.during) return problem(path + ".process", "has made its calls by then; expected `during`, with disturb_calls, kill_at_each_write or stop_at_each_write");
     if (to_text(fault.target) != "control_plane_0") return problem(path + ".target", "is not where the cluster is bootstrapped; expected control_plane_0");
   }
@@ -348,7 +350,7 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
     using Choice = Target::Choice;
     if (it.topology.hosting != Hosting::self_hosted) return problem(path + ".during", "nothing bootstraps; expected topology.hosting to be self_hosted");
     if (fault.during == Creation::etcd_moved && !it.topology.etcd_in_pods) return problem(path + ".during", "etcd stays where it is; expected topology.etcd_in_pods");
-    if (is_of_calls && fault.process != fault::bootstrapper_process) return problem(path + ".during", "only the bootstrapper's calls can be troubled that early; expected `process` to be " + std::string(fault::bootstrapper_process));
+    if (is_of_calls && fault.process != fault::bootstrapping_process()) return problem(path + ".during", "only the bootstrapper's calls can be troubled that early; expected `process` to be " + fault::bootstrapping_process());
     if (!fault.duration) return problem(path + ".during", "the cluster would never come up; expected a `duration`");
     if (fault.after) return problem(path + ".after", "contradicts `during`; expected `at`");
     if (index > 0 && !it.faults[index - 1].during) return problem(path + ".during", "comes after a fault of the whole cluster; expected it before that");
@@ -362,7 +364,7 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
     around.etcd_in_pods = it.topology.etcd_in_pods;
     for (const auto& [word, settings] : it.controllers.settings)
       if (it.controllers.runs(word)) around.controllers.insert(word);
-    around.etcd_backups = it.controllers.etcd_operator() && it.controllers.etcd_operator()->backup_every;
+    around.etcd_backups = it.controllers.kept_etcd() && it.controllers.kept_etcd()->backup_every;
     around.longer = longer;
     around.lacks_process = [&](std::string_view process) { return lacks_process(it, process, touched.pool); };
     if (auto objection = fault.kind->object(around)) return problem(path + (objection->key.empty() ? "" : ".") + objection->key, std::move(objection->what));
@@ -393,7 +395,7 @@ std::uint32_t nodes_touched_max(const Scenario& it) {
   NodeSet together;
   for (const Fault& fault : it.faults) {
     if (fault.target.choice == Target::Choice::same_as || fault.skips_time()) continue;
-    const Reach touched = reach(it.topology, fault.target, it.controllers.etcd_operator() ? it.controllers.etcd_operator()->size : 7);
+    const Reach touched = reach(it.topology, fault.target, it.controllers.kept_etcd() ? it.controllers.kept_etcd()->size : 7);
     by_pool[touched.pool] += touched.count;
     together.insert(touched.pool.begin(), touched.pool.end());
   }
@@ -490,19 +492,19 @@ Found check_expect(const Scenario& it, const Longer& longer) {
       if (longer(span, it.deadline)) return problem(path, "lies beyond the deadline; expected at most " + to_text(it.deadline));
     }
   }
-  const auto healer = it.controllers.node_healer();
+  const auto healer = it.controllers.node_repair();
   if (it.expect.nodes_replaced.value_or(0) > 0 && !(healer && healer->acts) && !it.controllers.runs(cluster::own_controller_word))
-    return problem("expect.nodes_replaced", "nothing replaces nodes here; expected controllers.node_healer, enabled and not paused, or own_controller");
+    return problem("expect.nodes_replaced", "nothing replaces nodes here; expected controllers." + cluster::word_for(cluster::Duty::replaces_nodes) + ", enabled and not paused, or own_controller");
   return std::nullopt;
 }
 
-Found check_etcd_operator(const Scenario& it) {
-  if (!it.controllers.etcd_operator()) return std::nullopt;
-  const std::uint32_t size = it.controllers.etcd_operator()->size;
+Found check_kept_etcd(const Scenario& it) {
+  if (!it.controllers.kept_etcd()) return std::nullopt;
+  const std::uint32_t size = it.controllers.kept_etcd()->size;
   if (size % 2 == 0)
-    return problem("controllers.etcd_operator.size", std::to_string(size) + " members bear no more losses than " + std::to_string(size - 1) + "; expected an odd number");
+    return problem(kept_etcd_key() + ".size", std::to_string(size) + " members bear no more losses than " + std::to_string(size - 1) + "; expected an odd number");
   if (size > it.topology.workers)
-    return problem("controllers.etcd_operator.size", number_of(size, "member") + " do not fit on " + number_of(it.topology.workers, "worker") + "; expected at most as many");
+    return problem(kept_etcd_key() + ".size", number_of(size, "member") + " do not fit on " + number_of(it.topology.workers, "worker") + "; expected at most as many");
   return std::nullopt;
 }
 
@@ -550,7 +552,7 @@ Found find(const Scenario& scenario, const Longer& longer) {
   if (auto found = check_topology(scenario.topology)) return found;
   if (auto found = check_certificates(scenario, longer)) return found;
   if (auto found = check_etcd_in_pods(scenario)) return found;
-  if (auto found = check_etcd_operator(scenario)) return found;
+  if (auto found = check_kept_etcd(scenario)) return found;
   if (auto found = check_workload(scenario)) return found;
   if (auto found = check_probes(scenario)) return found;
   if (auto found = check_steady_state(scenario, longer)) return found;

@@ -15,21 +15,21 @@ bool Controllers::runs(std::string_view word) const {
   return named != nullptr && (!named->has("enabled") || named->flag("enabled"));
 }
 
-std::optional<NodeHealer> Controllers::node_healer() const {
-  const Settings* named = settings_of(*this, "node_healer");
+std::optional<NodeRepair> Controllers::node_repair() const {
+  const Settings* named = settings_of(*this, cluster::word_for(cluster::Duty::replaces_nodes));
   if (named == nullptr) return std::nullopt;
-  NodeHealer healer;
-  healer.acts = runs("node_healer") && !named->flag("paused");
+  NodeRepair healer;
+  healer.acts = have(cluster::Duty::replaces_nodes) && !named->flag("paused");
   healer.unhealthy_after = named->span("unhealthy_after");
   healer.never_joined_after = named->span("never_joined_after");
   healer.max_unhealthy = named->amount("max_unhealthy").value();
   return healer;
 }
 
-std::optional<EtcdOperator> Controllers::etcd_operator() const {
-  const Settings* named = settings_of(*this, "etcd_operator");
+std::optional<KeptEtcdSettings> Controllers::kept_etcd() const {
+  const Settings* named = settings_of(*this, cluster::word_for(cluster::Duty::keeps_etcd));
   if (named == nullptr) return std::nullopt;
-  EtcdOperator settings;
+  KeptEtcdSettings settings;
   settings.size = named->count("size").value();
   settings.auto_recover = named->flag("auto_recover");
   settings.grace = named->span("grace");

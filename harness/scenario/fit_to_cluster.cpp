@@ -46,7 +46,7 @@ std::string lacks_controller(Scenario& scenario, const cluster::ExistingCluster&
     if (scenario.controllers.runs(word) && !cluster.spec.controllers.contains(word)) missing.push_back(word);
   }
   for (const std::string& word : missing) {
-    if (word != "node_healer" || scenario.controllers.settings.at(word).flag("paused")) return "the scenario is about the controller " + word + ", which is not installed in the cluster";
+    if (word != cluster::word_for(cluster::Duty::replaces_nodes) || scenario.controllers.settings.at(word).flag("paused")) return "the scenario is about the controller " + word + ", which is not installed in the cluster";
     scenario.controllers.settings.erase(word);
     fit.left_out.push_back("there is no node healer of skidpad's: what is judged is what the cluster does by itself");
   }
@@ -135,10 +135,10 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   leave_own_controller(scenario, fit);
   if (std::string missing = lacks_controller(scenario, cluster, fit); !missing.empty()) return missing;
   if (std::string missing = lacks_etcd(scenario, cluster, fit); !missing.empty()) return missing;
-  if (!scenario.controllers.runs("node_healer") && !has_own) {
+  if (!scenario.controllers.have(cluster::Duty::replaces_nodes) && !has_own) {
     if (std::string why = do_without_lost_workers(scenario, fit); !why.empty()) return why;
   }
-  if (scenario.expect.nodes_replaced == 0 && !scenario.controllers.runs("node_healer")) scenario.expect.nodes_replaced.reset();
+  if (scenario.expect.nodes_replaced == 0 && !scenario.controllers.have(cluster::Duty::replaces_nodes)) scenario.expect.nodes_replaced.reset();
   if (const auto dropped = drop_unjudgeable(scenario); !dropped.empty()) fit.left_out.push_back("not judged, since the cluster has nothing that they are about: " + runtime::joined(dropped, ", "));
   if (spared && asks_for_nothing(scenario)) return "the scenario is about the pods of a lost worker, and the cluster has no other worker for them";
   if (const auto problem = find_contradiction(scenario)) return "the scenario does not fit the cluster: " + without_advice(*problem);

@@ -44,8 +44,8 @@ void aim_at_own(Scenario& scenario) {
   const auto leader = std::find_if(targets.begin(), targets.end(), [](const auto& word) { return word.target.lease == cluster::own_controller().program; });
   ASSERT(leader != targets.end());
   for (Fault& fault : scenario.faults) {
-    if (fault.process == "node_healer") fault.process = cluster::own_controller_word;
-    if (fault.target.lease == "node-healer") fault.target = leader->target;
+    if (fault.process == cluster::word_for(cluster::Duty::replaces_nodes)) fault.process = cluster::own_controller_word;
+    if (fault.target.lease == cluster::program_for(cluster::Duty::replaces_nodes)) fault.target = leader->target;
   }
 }
 
@@ -85,7 +85,7 @@ void put_own_controller(Scenario& scenario, const Settings& own_controller) {
     for (const char* key : {cluster::command_key, cluster::folder_key}) named->second.set(key, own_controller.text(key));
     return;
   }
-  controllers.erase("node_healer");
+  controllers.erase(cluster::word_for(cluster::Duty::replaces_nodes));
   controllers.emplace(cluster::own_controller_word, own_controller);
   aim_at_own(scenario);
   (void)drop_unjudgeable(scenario);

@@ -14,7 +14,6 @@ namespace {
 using cluster::KubernetesRelease;
 using runtime::Version;
 
-constexpr char version_operator[] = "version_operator";
 
 std::string text_of(int major, int minor, int patch) { return "v" + std::to_string(major) + "." + std::to_string(minor) + "." + std::to_string(patch); }
 
@@ -87,7 +86,7 @@ std::string meaning_of(const std::string& word, const RunPlan& plan) {
 std::string find_releases(RunPlan& plan) {
   const Scenario& scenario = plan.scenario;
   plan.release = !plan.options.release.empty() ? plan.options.release : scenario.topology.release.value_or(runtime::release_default);
-  if (!scenario.controllers.runs(version_operator)) return "";
+  if (!scenario.controllers.have(cluster::Duty::upgrades_cluster)) return "";
   const auto from = runtime::parse_version(plan.release);
   if (!from) return from.error().message;
   ReleaseFinder finder(plan, from.value());

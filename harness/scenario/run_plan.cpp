@@ -53,7 +53,7 @@ std::vector<check::FloorFault> as_floor_faults(const Scenario& scenario, const h
 
 /// kubelet's own pods are not the healer's: a scenario without it leaves nodes as they are.
 bool heals_nodes(const Scenario& scenario) {
-  const auto healer = scenario.controllers.node_healer();
+  const auto healer = scenario.controllers.node_repair();
   return healer && healer->acts;
 }
 
@@ -103,8 +103,8 @@ history::Expectations expectations_of(const RunPlan& plan) {
   if (expect.nodes_replaced) expectations.nodes_replaced = *expect.nodes_replaced;
   if (plan.nodes_given_up > 0) expectations.layers_restored = {"etcd", "api", "workload"};
   if (heals_nodes(scenario)) {
-    expectations.controllers_up = {"node-healer"};
-    expectations.unhealthy_nodes_max = static_cast<std::int64_t>(resolve(scenario.controllers.node_healer()->max_unhealthy, node_count(scenario.topology, Role::worker)));
+    expectations.controllers_up = {std::string(cluster::program_for(cluster::Duty::replaces_nodes))};
+    expectations.unhealthy_nodes_max = static_cast<std::int64_t>(resolve(scenario.controllers.node_repair()->max_unhealthy, node_count(scenario.topology, Role::worker)));
     expectations.remediation_labels = {{"result", "finished"}};
   } else if (scenario.controllers.runs(cluster::own_controller_word)) {
     expectations.remediation_metric.clear();  // it has names of its own for what it does
@@ -288,7 +288,7 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
     plan.timers.kubelet_backoff_initial = std::min(plan.timers.kubelet_backoff_initial, plan.timers.kubelet_backoff_max);
   }
   if (plan.options.existing) plan.timers = plan.options.existing->spec.timers;
-  if (const auto healer = plan.scenario.controllers.node_healer()) {
+  if (const auto healer = plan.scenario.controllers.node_repair()) {
     const auto value = [&](Timer timer) { return named_timer(plan.timers, Duration::zero(), timer); };
     if (healer->unhealthy_after) plan.timers.healer_unhealthy_after = resolve(*healer->unhealthy_after, value);
     if (healer->never_joined_after) plan.timers.healer_never_joined_after = resolve(*healer->never_joined_after, value);
@@ -297,7 +297,7 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
     const auto patience = plan.scenario.controllers.settings.at(cluster::own_controller_word).span(cluster::patience_key);
     plan.timers.healer_unhealthy_after = patience ? resolve(*patience, [&](Timer timer) { return named_timer(plan.timers, Duration::zero(), timer); }) : Duration::zero();
   }
-  const auto replacement = heals_nodes(plan.scenario)        ? check::NodeReplacement::by_node_healer
+  const auto replacement = heals_nodes(plan.scenario)        ? check::NodeReplacement::by_bundled
                            : is_healed_by_own(plan.scenario) ? check::NodeReplacement::by_other
                                                              : check::NodeReplacement::none;
   const std::vector<check::FloorFault> floor_faults = as_floor_faults(plan.scenario, plan.timers);

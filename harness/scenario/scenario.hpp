@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "harness/check/end_facts.hpp"
+#include "harness/cluster/addon.hpp"
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/processes.hpp"
 #include "harness/language/settings.hpp"
@@ -58,7 +59,7 @@ struct OfferedRelease {
   friend bool operator==(const OfferedRelease&, const OfferedRelease&) = default;
 };
 
-struct NodeHealer {
+struct NodeRepair {
   bool acts = true;                             ///< enabled, and not paused
   std::optional<TimeSpan> unhealthy_after;      ///< Ready is not True for this long
   std::optional<TimeSpan> never_joined_after;   ///< machine made, node never seen
@@ -66,7 +67,7 @@ struct NodeHealer {
 };
 
 /// Keeps one etcd cluster on the workers; the targets managed_etcd_* mean that one, and so does `traffic` of kind etcd, which else goes to the cluster's own.
-struct EtcdOperator {
+struct KeptEtcdSettings {
   std::uint32_t size = 3;
   bool auto_recover = false;
   std::optional<TimeSpan> grace;                ///< before a quorum that is lost for good is repaired
@@ -82,8 +83,9 @@ struct Controllers {
   /// Whether it is named, and not with `enabled: false`.
   bool runs(std::string_view word) const;
   // What the harness itself goes by.
-  std::optional<NodeHealer> node_healer() const;
-  std::optional<EtcdOperator> etcd_operator() const;
+  bool have(cluster::Duty duty) const { return runs(cluster::word_for(duty)); }
+  std::optional<NodeRepair> node_repair() const;
+  std::optional<KeptEtcdSettings> kept_etcd() const;
 };
 
 enum class WorkloadImage { echo, kv };
@@ -143,6 +145,7 @@ struct FaultKind {
 };
 /// The type must exist.
 FaultKind fault_kind(std::string_view word);
+inline FaultKind fault_kind(fault::Kind kind) { return fault_kind(kind().word); }
 
 /// How far a control plane that hosts itself has come.
 enum class Creation { bootstrap, pivot, etcd_moved };
@@ -167,6 +170,7 @@ struct Fault {
 
   /// What the record calls it. @param index  its place among the faults
   std::string id(std::size_t index) const { return name.value_or(std::string(kind->word) + "-" + std::to_string(index + 1)); }
+  bool is(fault::Kind other) const { return kind->word == other().word; }
   history::Effects effects() const { return fault::effects_of(*kind.type, process.value_or("")); }
   bool skips_time() const { return effects().has(history::Effect::time_skipped); }
   /// Of the process that it hits; "" for none.

@@ -69,12 +69,12 @@ void add_narrower(std::vector<Trigger>& found, std::string_view wider, const std
 void add_component_start(std::vector<Trigger>& found, std::string_view component) {
   std::string word(component);
   std::replace(word.begin(), word.end(), '-', '_');
-  add_narrower(found, "version_operator:component_started", word, "the first " + std::string(component) + " is exchanged",
+  add_narrower(found, cluster::word_for(cluster::Duty::upgrades_cluster) + ":component_started", word, "the first " + std::string(component) + " is exchanged",
                [begin = std::string(component) + " "](const std::string& message) { return message.starts_with(begin); });
 }
 
 void add_recovery_step(std::vector<Trigger>& found, std::string_view name, std::string about) {
-  add_narrower(found, "etcd_operator:recovery_step", words_of_reason(name), std::move(about), [name](const std::string& message) { return message.ends_with(name); });
+  add_narrower(found, cluster::word_for(cluster::Duty::keeps_etcd) + ":recovery_step", words_of_reason(name), std::move(about), [name](const std::string& message) { return message.ends_with(name); });
 }
 
 }  // namespace

@@ -10,19 +10,8 @@
 namespace skidpad::scenario {
 namespace {
 
-constexpr std::string_view operator_word = "version_operator";
 constexpr std::string_view healer_word = "node_healer";
 constexpr runtime::Duration same_moment_max = std::chrono::milliseconds(100);
-constexpr Interruption all_interruptions[] = {
-    {.word = "operator_killed", .title = "Operator killed", .about = "every version operator ends at once", .kind = "kill_process", .target = "all_control_planes", .process = operator_word},
-    {.word = "worker_lost", .title = "Worker lost", .about = "a worker's machine is gone for good, and the node healer makes another", .kind = "destroy_machine", .target = "one_worker"},
-    {.word = "control_plane_away", .title = "Control-plane node away", .about = "a control-plane node has no power until long after it was given up", .kind = "power_off", .target = "one_control_plane", .duration = "1x node_monitor_grace_period + 2m"},
-    {.word = "partition", .title = "Partition", .about = "the node of the version operator's leader is cut off for a while", .kind = "partition", .target = "version_operator_leader", .duration = "2x node_monitor_grace_period"},
-    {.word = "power_cut", .title = "Power cut", .about = "all nodes lose power for 10 s", .kind = "power_off", .target = "all_nodes", .duration = "10s"},
-    {.word = "quorum_away", .title = "Quorum away", .about = "most etcd members have no power for a minute", .kind = "power_off", .target = "etcd_majority", .duration = "1m"},
-    {.word = "etcd_lost", .title = "etcd lost", .about = "the control plane loses its disks; a snapshot of etcd is left, and the machines are installed anew", .kind = "reinstall_machine", .target = "all_control_planes", .needs_self_hosted = true},
-    {.word = "turned_back", .title = "Owner turns back", .about = "the release that ran before is desired again", .kind = fault::upgrade_word, .target = "all_nodes"},
-};
 
 /// "version_operator:api_server_replaced" -> "api-server-replaced"
 std::string in_a_name(std::string_view step) {
@@ -45,7 +34,7 @@ void add_healer(Scenario& scenario) {
 const Trigger* step_in(const history::Event& event) {
   const Trigger* found = nullptr;
   for (const Trigger& trigger : triggers()) {
-    const bool is_step = trigger.text.starts_with(std::string(operator_word) + ":") && trigger.is_in(event, nullptr);
+    const bool is_step = trigger.text.starts_with(cluster::word_for(cluster::Duty::upgrades_cluster) + ":") && trigger.is_in(event, nullptr);
     if (is_step && (found == nullptr || trigger.text.size() > found->text.size())) found = &trigger;
   }
   return found;
@@ -53,11 +42,24 @@ const Trigger* step_in(const history::Event& event) {
 
 }  // namespace
 
-std::span<const Interruption> upgrade_interruptions() { return all_interruptions; }
+std::span<const Interruption> upgrade_interruptions() {
+  static const std::string process = cluster::word_for(cluster::Duty::upgrades_cluster), leader = process + "_leader";
+  static const Interruption all[] = {
+      {.word = "operator_killed", .title = "Operator killed", .about = "every version operator ends at once", .kind = "kill_process", .target = "all_control_planes", .process = process},
+      {.word = "worker_lost", .title = "Worker lost", .about = "a worker's machine is gone for good, and the node healer makes another", .kind = "destroy_machine", .target = "one_worker"},
+      {.word = "control_plane_away", .title = "Control-plane node away", .about = "a control-plane node has no power until long after it was given up", .kind = "power_off", .target = "one_control_plane", .duration = "1x node_monitor_grace_period + 2m"},
+      {.word = "partition", .title = "Partition", .about = "the node of the version operator's leader is cut off for a while", .kind = "partition", .target = leader, .duration = "2x node_monitor_grace_period"},
+      {.word = "power_cut", .title = "Power cut", .about = "all nodes lose power for 10 s", .kind = "power_off", .target = "all_nodes", .duration = "10s"},
+      {.word = "quorum_away", .title = "Quorum away", .about = "most etcd members have no power for a minute", .kind = "power_off", .target = "etcd_majority", .duration = "1m"},
+      {.word = "etcd_lost", .title = "etcd lost", .about = "the control plane loses its disks; a snapshot of etcd is left, and the machines are installed anew", .kind = "reinstall_machine", .target = "all_control_planes", .needs_self_hosted = true},
+      {.word = "turned_back", .title = "Owner turns back", .about = "the release that ran before is desired again", .kind = fault::upgrade_word, .target = "all_nodes"},
+  };
+  return all;
+}
 
 const Interruption* find_interruption(std::string_view word) {
-  const auto found = std::find_if(std::begin(all_interruptions), std::end(all_interruptions), [word](const Interruption& each) { return each.word == word; });
-  return found == std::end(all_interruptions) ? nullptr : &*found;
+  const auto found = std::find_if(upgrade_interruptions().begin(), upgrade_interruptions().end(), [word](const Interruption& each) { return each.word == word; });
+  return found == upgrade_interruptions().end() ? nullptr : &*found;
 }
 
 std::vector<std::string> upgrade_steps(const history::RunRecord& record) {

@@ -1,5 +1,6 @@
 // Puts together what all suites add to the core, which declares these functions where it needs them.
 #include "harness/cluster/addon.hpp"
+#include "harness/explore/hints.hpp"
 #include "harness/scenario/watcher.hpp"
 #include "harness/suites/core/suite.hpp"
 #include "harness/suites/suite.hpp"
@@ -35,6 +36,26 @@ std::span<const check::GuaranteeType* const> check::guarantee_types() {
 std::span<const check::Waiver> check::waivers() {
   static const auto table = of_all_suites(&suites::Suite::waivers);
   return table;
+}
+
+std::span<const fault::FaultType> fault::fault_types() {
+  static const std::vector<FaultType> types = [] {
+    std::vector<FaultType> described;
+    for (const Kind kind : of_all_suites(&suites::Suite::faults)) described.push_back(kind());
+    return described;
+  }();
+  return types;
+}
+
+std::span<const explore::Hints* const> explore::hints() {
+  static const std::vector<const Hints*> all = [] {
+    std::vector<const Hints*> found;
+    for (const suites::Suite* const suite : suites::all()) {
+      if (suite->hints != nullptr) found.push_back(suite->hints);
+    }
+    return found;
+  }();
+  return all;
 }
 
 std::vector<std::unique_ptr<scenario::Watcher>> scenario::watchers_for(RunContext& run) {

@@ -7,6 +7,12 @@
 #include "harness/check/interrupted_upgrade.hpp"
 #include "harness/check/waiver.hpp"
 
+namespace skidpad::fault {
+struct FaultType;
+}
+namespace skidpad::explore {
+class Hints;
+}
 namespace skidpad::scenario {
 class Watcher;
 struct RunContext;
@@ -19,6 +25,8 @@ struct Suite {
   std::vector<const check::GuaranteeType*> guarantees;
   std::vector<check::Waiver> waivers;
   std::unique_ptr<scenario::Watcher> (*watcher)(scenario::RunContext& run) = nullptr;
+  std::vector<fault::FaultType (*)()> faults;
+  const explore::Hints* hints = nullptr;
   void (*add_end_facts)(const check::JudgedRun& run, check::EndFacts& facts) = nullptr;
   std::optional<check::InterruptedUpgrade> (*interrupted_upgrade)(const check::JudgedRun& run) = nullptr;
 };

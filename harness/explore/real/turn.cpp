@@ -148,10 +148,10 @@ class Batch {
     const runtime::Duration with_quick = scenario::length_of(plan_trial(scenario_, sparse)).usual;
     if (with_quick > std::chrono::minutes(5) && 4 * with_quick > scenario::length_of(with_stock).usual) return scenario::ProfileName::kubernetes;
     // With quick timers a healer runs out of attempts while there are no machines, and etcd's upgrade is over before it is taken back.
-    const auto needs_time = [](const scenario::Fault& fault) { return fault.kind->word == "no_new_machines" || fault.settings.text("version") == "first"; };
+    const auto needs_time = [](const scenario::Fault& fault) { return fault.is(types::no_new_machines) || fault.settings.text("version") == "first"; };
     if (std::any_of(scenario_.faults.begin(), scenario_.faults.end(), needs_time)) return scenario::ProfileName::kubernetes;
     // An upgrade mostly waits for times that no profile shortens, and the quick ones look more often meanwhile.
-    const runtime::Ratio of_stock = scenario_.controllers.runs("version_operator") ? runtime::Ratio{7, 8} : runtime::Ratio{1, 10};
+    const runtime::Ratio of_stock = scenario_.controllers.have(cluster::Duty::upgrades_cluster) ? runtime::Ratio{7, 8} : runtime::Ratio{1, 10};
     return suits && random_.chance(of_stock) ? scenario::ProfileName::kubernetes : scenario::ProfileName::sparse;
   }
 

@@ -7,7 +7,6 @@
 #include "harness/runtime/shell_quoted.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/suites/core/judges.hpp"
-#include "harness/suites/self_hosting/judges.hpp"
 
 namespace skidpad::explore {
 
@@ -128,8 +127,9 @@ TrialResult result_of(const history::RunRecord& record, bool is_variation) {
   const auto is = [&](const check::GuaranteeType& type, check::Verdict wanted) {
     return std::any_of(judgement.guarantees.begin(), judgement.guarantees.end(), [&](const check::Guarantee& guarantee) { return guarantee.name == type.name && guarantee.verdict == wanted; });
   };
+  const bool was_never_made = std::ranges::any_of(judgement.guarantees, [](const check::Guarantee& guarantee) { return guarantee.verdict == check::Verdict::fail && check::find_guarantee_type(guarantee.name)->has(check::about_creation); });
   // A variation may break off for a fault that no longer fits, and what was under way then proves nothing.
-  const bool broke_off = is_variation && is(suites::core::guarantee::record_complete, check::Verdict::unknown) && !is(suites::self_hosting::guarantee::bootstrapped, check::Verdict::fail);
+  const bool broke_off = is_variation && is(suites::core::guarantee::record_complete, check::Verdict::unknown) && !was_never_made;
   const check::Verdict verdict = broke_off ? check::Verdict::unknown : judgement.verdict;
   TrialResult result;
   result.verdict = check::name(verdict);

@@ -1,6 +1,7 @@
 #include "harness/suites/core/suite.hpp"
 
 #include "harness/check/remediations.hpp"
+#include "harness/fault/fault_types.hpp"
 #include "harness/scenario/watcher.hpp"
 #include "harness/suites/core/judges.hpp"
 
@@ -23,6 +24,7 @@ void add_end_facts(const JudgedRun& run, EndFacts& facts) {
 
 const Suite& suite() {
   using namespace guarantee;
+  using namespace fault::types;
   static const Suite described{
       .name = "core",
       .guarantees = {
@@ -37,6 +39,12 @@ const Suite& suite() {
           &bystanders_unharmed, &no_traces_left, &no_unknown_pod_runs, &nothing_left_behind},
       .waivers = waivers(),
       .watcher = watcher_for,
+      .faults = {
+          power_off, destroy_machine, reinstall_machine, delete_node, delete_pods, fail_pods, kill_process, stop_process, kill_at_write,
+          stop_at_write, kill_at_each_write, stop_at_each_write, disturb_calls, partition, packet_loss, packet_delay, packet_duplication,
+          packet_reordering, bandwidth, change_etcd_release, disk_full, config_disk_full, slow_disk, clock_jump, process_clock_jump, skip_time,
+          dns_failure, cpu_pressure, memory_pressure, registry_away, runtime_stopped, quorum_lost, machines_unlisted, no_new_machines, machines_late,
+          machines_locked, machines_sold_out, machines_unreliable, drain_node, scale_up},
       .add_end_facts = add_end_facts,
   };
   return described;

@@ -1,6 +1,7 @@
 #include "harness/suites/etcd_operator/suite.hpp"
 
 #include "harness/scenario/watcher.hpp"
+#include "harness/suites/etcd_operator/faults.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
@@ -22,6 +23,7 @@ void add_end_facts(const JudgedRun& run, EndFacts& facts) {
 
 const Suite& suite() {
   using namespace guarantee;
+  using namespace fault::types;
   static const Suite described{
       .name = "etcd operator",
       .guarantees = {
@@ -32,6 +34,8 @@ const Suite& suite() {
           &etcd_old_data_kept, &etcd_members_cleared, &etcd_changes_told, &etcd_metrics_exact},
       .waivers = waivers(),
       .watcher = watcher_for,
+      .faults = {change_etcd, add_etcd, empty_etcd_status, restore_etcd, backup_store, damage_backup, former_backup, back_up_etcd, corrupt_data, corrupt_alarm, fragment_etcd, rush_etcd, etcd_times_out},
+      .hints = &hints(),
       .add_end_facts = add_end_facts,
   };
   return described;

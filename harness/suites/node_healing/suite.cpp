@@ -1,6 +1,7 @@
 #include "harness/suites/node_healing/suite.hpp"
 
 #include "harness/scenario/watcher.hpp"
+#include "harness/suites/node_healing/faults.hpp"
 #include "harness/suites/node_healing/judges.hpp"
 
 namespace skidpad::suites::node_healing {
@@ -17,6 +18,7 @@ void add_end_facts(const JudgedRun& run, EndFacts& facts) {
 
 const Suite& suite() {
   using namespace guarantee;
+  using namespace fault::types;
   static const Suite described{
       .name = "node healing",
       .guarantees = {
@@ -26,6 +28,8 @@ const Suite& suite() {
           &workload_spread, &moves_bounded},
       .waivers = waivers(),
       .watcher = watcher_for,
+      .faults = {mark_node, change_pool, add_worker, abandon_worker, name_taken, avoid_node},
+      .hints = &hints(),
       .add_end_facts = add_end_facts,
   };
   return described;

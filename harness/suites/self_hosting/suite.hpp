@@ -13,6 +13,7 @@ const Suite& suite();
 
 // Its parts.
 std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
+const explore::Hints& hints();
 }
 
 }  // namespace skidpad::suites

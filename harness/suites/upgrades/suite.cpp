@@ -1,6 +1,7 @@
 #include "harness/suites/upgrades/suite.hpp"
 
 #include "harness/scenario/watcher.hpp"
+#include "harness/suites/upgrades/faults.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 
 namespace skidpad::suites::upgrades {
@@ -18,6 +19,7 @@ void add_end_facts(const JudgedRun& run, EndFacts& facts) {
 
 const Suite& suite() {
   using namespace guarantee;
+  using namespace fault::types;
   static const Suite described{
       .name = "upgrades",
       .guarantees = {
@@ -25,6 +27,8 @@ const Suite& suite() {
           &upgrade_completes, &upgrade_taken_back, &only_differences_exchanged, &api_served_through_upgrades, &component_settings_kept},
       .waivers = waivers(),
       .watcher = watcher_for,
+      .faults = {owner_upgrade, upgrade_cluster, set_flag},
+      .hints = &hints(),
       .add_end_facts = add_end_facts,
       .interrupted_upgrade = interrupted_upgrade_of,
   };

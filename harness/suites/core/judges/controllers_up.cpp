@@ -28,6 +28,7 @@ const GuaranteeType guarantee::controllers_up{
     .name = "controllers_up",
     .claim = "Each controller had an instance that answered its metrics endpoint",
     .meaning = "of each controller an instance answers throughout",
-    .judge = judge_controllers_up};
+    .judge = judge_controllers_up,
+    .traits = about_node_repair | needs_peace};
 
 }  // namespace skidpad::suites::core

@@ -86,6 +86,7 @@ const GuaranteeType guarantee::clients_served_again{
     .name = "clients_served_again",
     .claim = "In the end the reads, writes and probes of all clients succeeded",
     .extent = Extent::outcome,
-    .judge = judge_served_again};
+    .judge = judge_served_again,
+    .traits = about_recovery};
 
 }  // namespace skidpad::suites::core

@@ -86,7 +86,8 @@ const GuaranteeType guarantee::recovery_within_limit{
     .name = "recovery_within_limit",
     .claim = "The steady state, every layer and every probe were back in time",
     .extent = Extent::outcome,
-    .judge_faults = judge_recovery_time};
+    .judge_faults = judge_recovery_time,
+    .traits = about_recovery};
 
 const GuaranteeType guarantee::detected_in_time = phase_in_time<Phase::detected>("detected_in_time", "The recovery phase \"detected\" was reached in time");
 const GuaranteeType guarantee::decided_in_time = phase_in_time<Phase::decided>("decided_in_time", "The recovery phase \"decided\" was reached in time");
@@ -98,6 +99,7 @@ const GuaranteeType guarantee::redundancy_restored{
     .name = "redundancy_restored",
     .claim = "Every layer has its full redundancy back",
     .extent = Extent::outcome,
-    .judge_faults = judge_redundancy};
+    .judge_faults = judge_redundancy,
+    .traits = about_recovery};
 
 }  // namespace skidpad::suites::core

@@ -26,6 +26,7 @@ const GuaranteeType guarantee::same_end{
     .name = "same_end",
     .claim = "The run ended as it does without its mishaps",
     .extent = Extent::outcome,
-    .judge_faults = judge_end};
+    .judge_faults = judge_end,
+    .traits = about_the_end};
 
 }  // namespace skidpad::suites::core

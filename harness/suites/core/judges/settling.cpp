@@ -59,6 +59,7 @@ const GuaranteeType guarantee::controllers_settle{
     .claim = "Once the cluster was well again, controllers came to rest and stayed still",
     .meaning = "controllers come to rest and stay still",
     .judged = Judged::when_asked,
-    .judge_faults = judge_settled};
+    .judge_faults = judge_settled,
+    .traits = needs_peace};
 
 }  // namespace skidpad::suites::core

@@ -68,6 +68,7 @@ const GuaranteeType guarantee::steady_state_after{
     .name = "steady_state_after",
     .claim = "The steady state was regained and held to the end",
     .extent = Extent::outcome,
-    .judge_faults = judge_after};
+    .judge_faults = judge_after,
+    .traits = about_recovery};
 
 }  // namespace skidpad::suites::core

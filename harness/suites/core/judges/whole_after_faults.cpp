@@ -48,6 +48,7 @@ const GuaranteeType guarantee::whole_after_faults{
     .name = "whole_after_faults",
     .claim = "Soon after the last fault everything was whole, and stayed so",
     .extent = Extent::outcome,
-    .judge_faults = judge_whole_after_faults};
+    .judge_faults = judge_whole_after_faults,
+    .traits = about_recovery};
 
 }  // namespace skidpad::suites::core

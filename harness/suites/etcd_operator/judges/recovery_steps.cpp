@@ -93,7 +93,8 @@ Findings judge_revisions(const Observed& run) {
 const GuaranteeType guarantee::recovery_grace_kept{
     .name = "recovery_grace_kept",
     .claim = "A cluster that had lost its quorum for good was not started again before its grace period was over",
-    .judge = judge_grace};
+    .judge = judge_grace,
+    .traits = needs_peace};
 
 const GuaranteeType guarantee::old_cluster_ended{
     .name = "old_cluster_ended",

@@ -1,12 +1,12 @@
 #include "harness/suites/etcd_operator/watchers/managed_etcd.hpp"
 
 #include "harness/cluster/managed_etcd.hpp"
-#include "harness/fault/etcd_operator_fault.hpp"
-#include "harness/fault/member_certificates.hpp"
 #include "harness/history/etcd_events.hpp"
 #include "harness/history/etcd_patience.hpp"
 #include "harness/scenario/api_news.hpp"
 #include "harness/suites/etcd_operator/events.hpp"
+#include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
+#include "harness/suites/etcd_operator/faults/member_certificates.hpp"
 
 namespace skidpad::scenario {
 namespace {

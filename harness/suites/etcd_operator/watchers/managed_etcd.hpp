@@ -6,11 +6,11 @@
 #include "harness/client/etcd/etcd_client.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/cluster/cluster_assets.hpp"
-#include "harness/fault/etcd_operator_fault.hpp"
 #include "harness/history/recorder.hpp"
 #include "harness/scenario/cluster_view.hpp"
 #include "harness/scenario/watcher.hpp"
 #include "harness/suites/etcd_operator/events.hpp"
+#include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
 #include "harness/suites/etcd_operator/watchers/backup_watch.hpp"
 
 namespace skidpad::scenario {

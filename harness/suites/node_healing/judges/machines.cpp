@@ -46,6 +46,7 @@ const GuaranteeType guarantee::machines_match_nodes{
     .name = "machines_match_nodes",
     .claim = "In the end there were as many worker machines as at the start, each of them a node",
     .extent = Extent::outcome,
-    .judge = judge_machines};
+    .judge = judge_machines,
+    .traits = about_recovery};
 
 }  // namespace skidpad::suites::node_healing

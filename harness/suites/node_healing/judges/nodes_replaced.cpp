@@ -54,6 +54,7 @@ const GuaranteeType guarantee::nodes_replaced_exactly{
     .name = "nodes_replaced_exactly",
     .claim = "Exactly the lost nodes were replaced, and the healer's own counter says so",
     .extent = Extent::outcome,
-    .judge = judge_nodes_replaced};
+    .judge = judge_nodes_replaced,
+    .traits = about_node_repair | about_the_end};
 
 }  // namespace skidpad::suites::node_healing

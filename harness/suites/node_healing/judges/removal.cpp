@@ -57,11 +57,13 @@ Findings judge_machine_first(const Observed& run) {
 const GuaranteeType guarantee::replaced_nodes_cleared{
     .name = "replaced_nodes_cleared",
     .claim = "Every worker that was replaced was cordoned and emptied when its Node went",
-    .judge = judge_cleared};
+    .judge = judge_cleared,
+    .traits = about_node_repair};
 
 const GuaranteeType guarantee::machine_gone_first{
     .name = "machine_gone_first",
     .claim = "No silent worker lost its Node or its pods while its machine was still there",
-    .judge = judge_machine_first};
+    .judge = judge_machine_first,
+    .traits = about_node_repair};
 
 }  // namespace skidpad::suites::node_healing

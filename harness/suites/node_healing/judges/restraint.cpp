@@ -93,18 +93,21 @@ const GuaranteeType guarantee::one_remediation_at_a_time{
     .name = "one_remediation_at_a_time",
     .claim = "The healer never replaced more nodes at once than allowed",
     .meaning = "the healer replaces one node at a time",
-    .judge = judge_at_once};
+    .judge = judge_at_once,
+    .traits = about_node_repair};
 
 const GuaranteeType guarantee::fuse_respected{
     .name = "fuse_respected",
     .claim = "The healer started nothing while too many nodes were unhealthy",
     .meaning = "nothing is remediated while too many nodes are unhealthy",
-    .judge = judge_fuse};
+    .judge = judge_fuse,
+    .traits = about_node_repair};
 
 const GuaranteeType guarantee::healer_patient{
     .name = "healer_patient",
     .claim = "No worker that might have come back was replaced before its time was up",
-    .judge = judge_patience};
+    .judge = judge_patience,
+    .traits = about_node_repair};
 
 const GuaranteeType guarantee::dark_zone_left_alone{
     .name = "dark_zone_left_alone",

@@ -60,6 +60,7 @@ const GuaranteeType guarantee::urgent_replaced_first{
     .claim = "Of several workers that were to be replaced the most urgent came first",
     .meaning = "of several nodes that wait to be replaced the most urgent comes first",
     .judged = Judged::when_asked,
-    .judge = judge_urgent_first};
+    .judge = judge_urgent_first,
+    .traits = about_node_repair};
 
 }  // namespace skidpad::suites::node_healing

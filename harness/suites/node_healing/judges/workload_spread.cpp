@@ -61,6 +61,7 @@ const GuaranteeType guarantee::workload_spread{
     .claim = "In the end the workload was spread evenly over the workers",
     .meaning = "in the end no worker has two pods of a Deployment more than another, and the pod spreader never leaves it so for long",
     .judged = Judged::when_asked,
-    .judge = judge_spread};
+    .judge = judge_spread,
+    .traits = about_recovery};
 
 }  // namespace skidpad::suites::node_healing

@@ -52,7 +52,8 @@ const GuaranteeType guarantee::bootstrapped{
     .name = "bootstrapped",
     .claim = "The control plane came to host itself, and the whole cluster with it",
     .extent = Extent::outcome,
-    .judge = judge_bootstrapped};
+    .judge = judge_bootstrapped,
+    .traits = about_creation};
 
 const GuaranteeType guarantee::secrets_private{
     .name = "secrets_private",
@@ -74,6 +75,7 @@ const GuaranteeType guarantee::bootstrapper_exact{
     .judged = Judged::when_asked,
     .needs = Requirement::self_hosting,
     .extent = Extent::outcome,
-    .judge = judge_drills};
+    .judge = judge_drills,
+    .traits = needs_peace};
 
 }  // namespace skidpad::suites::self_hosting

@@ -117,7 +117,8 @@ const GuaranteeType guarantee::upgrade_completes{
     .meaning = "the desired release runs in the end, and nothing is rolled back, whatever breaks meanwhile",
     .judged = Judged::when_asked,
     .extent = Extent::outcome,
-    .judge = judge_completes};
+    .judge = judge_completes,
+    .traits = about_the_end};
 
 const GuaranteeType guarantee::upgrade_taken_back{
     .name = "upgrade_taken_back",
@@ -125,6 +126,7 @@ const GuaranteeType guarantee::upgrade_taken_back{
     .meaning = "the upgrade is given up, and the release from before runs in the end",
     .judged = Judged::when_asked,
     .extent = Extent::outcome,
-    .judge = judge_taken_back};
+    .judge = judge_taken_back,
+    .traits = about_the_end};
 
 }  // namespace skidpad::suites::upgrades

@@ -1,8 +1,8 @@
 /// The newest backup of the etcd operator's cluster has rotted since it was verified.
 /// Promise: one bit of that one object is flipped, and is right again when the fault ends, unless the object has been deleted.
 /// Witness: the object, read again.
-#include "harness/fault/backup_store.hpp"
-#include "harness/fault/etcd_operator_fault.hpp"
+#include "harness/suites/etcd_operator/faults/backup_store.hpp"
+#include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
 
 namespace skidpad::fault {
 namespace {

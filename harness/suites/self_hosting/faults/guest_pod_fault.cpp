@@ -1,7 +1,7 @@
-#include "harness/fault/guest_pod_fault.hpp"
+#include "harness/suites/self_hosting/faults/guest_pod_fault.hpp"
 
 #include "harness/fault/fault_type.hpp"
-#include "harness/fault/misled_checkpointer_fault.hpp"
+#include "harness/suites/self_hosting/faults/misled_checkpointer_fault.hpp"
 
 namespace skidpad::fault {
 namespace {

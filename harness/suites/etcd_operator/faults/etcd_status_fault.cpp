@@ -2,8 +2,8 @@
 /// Promise: spec, pods and data stay as they are.
 /// Witness: etcd, which has the revision that the API server answered with, or a later one: the operator soon fills the status in again.
 #include "harness/cluster/managed_etcd.hpp"
-#include "harness/fault/etcd_operator_fault.hpp"
 #include "harness/fault/written_object.hpp"
+#include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
 
 namespace skidpad::fault {
 namespace {

@@ -1,8 +1,8 @@
 /// The owner asks the etcd operator for a second cluster, on other ports of the same workers, and later deletes it.
 /// Promise: each such fault uses the same name, so that a later one meets whatever an earlier one has left. Before the deletion each member is asked for a linearizable read.
 #include "harness/cluster/managed_etcd.hpp"
-#include "harness/fault/asked_object_fault.hpp"
-#include "harness/fault/etcd_operator_fault.hpp"
+#include "harness/suites/etcd_operator/faults/asked_object_fault.hpp"
+#include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
 
 namespace skidpad::fault {
 namespace {

@@ -1,7 +1,7 @@
-#include "harness/fault/asked_object_fault.hpp"
+#include "harness/suites/etcd_operator/faults/asked_object_fault.hpp"
 
 #include "harness/cluster/managed_etcd.hpp"
-#include "harness/fault/etcd_operator_fault.hpp"
+#include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
 
 namespace skidpad::fault {
 

@@ -1,9 +1,9 @@
 /// Somebody writes to the etcd operator's cluster in a hurry, so that its revision rises much faster than before.
 /// Promise: only one key of its own is written. The fault is made when the last write is answered.
 /// Witness: the revision that a member tells afterwards.
-#include "harness/fault/etcd_operator_fault.hpp"
-#include "harness/fault/managed_etcd_fault.hpp"
-#include "harness/fault/member_certificates.hpp"
+#include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
+#include "harness/suites/etcd_operator/faults/managed_etcd_fault.hpp"
+#include "harness/suites/etcd_operator/faults/member_certificates.hpp"
 
 namespace skidpad::fault {
 namespace {

@@ -1,4 +1,4 @@
-#include "harness/fault/misled_checkpointer_fault.hpp"
+#include "harness/suites/self_hosting/faults/misled_checkpointer_fault.hpp"
 
 #include "harness/fault/fault_type.hpp"
 

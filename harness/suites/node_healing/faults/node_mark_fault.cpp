@@ -1,4 +1,4 @@
-#include "harness/fault/node_mark_fault.hpp"
+#include "harness/suites/node_healing/faults/node_mark_fault.hpp"
 
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/stored_metadata.hpp"

@@ -1,11 +1,11 @@
-#include "harness/fault/managed_etcd_fault.hpp"
+#include "harness/suites/etcd_operator/faults/managed_etcd_fault.hpp"
 
 #include <algorithm>
 
-#include "harness/fault/etcd_operator_fault.hpp"
 #include "harness/fault/fault_type.hpp"
-#include "harness/fault/member_certificates.hpp"
 #include "harness/history/etcd_patience.hpp"
+#include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
+#include "harness/suites/etcd_operator/faults/member_certificates.hpp"
 
 namespace skidpad::fault {
 namespace {

@@ -1,4 +1,4 @@
-#include "harness/fault/backup_store.hpp"
+#include "harness/suites/etcd_operator/faults/backup_store.hpp"
 
 #include <algorithm>
 

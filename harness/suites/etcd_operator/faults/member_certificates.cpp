@@ -1,4 +1,4 @@
-#include "harness/fault/member_certificates.hpp"
+#include "harness/suites/etcd_operator/faults/member_certificates.hpp"
 
 #include "harness/client/etcd/etcd_json.hpp"
 #include "harness/cluster/managed_etcd.hpp"

@@ -1,8 +1,8 @@
 /// The store holds a backup that a former cluster of the same name has left: old, whole, and at a higher revision than any of this one.
 /// Promise: one object is added, with the bytes of the oldest backup, and nothing else is touched.
 /// Witness: the object, read again.
-#include "harness/fault/backup_store.hpp"
-#include "harness/fault/etcd_operator_fault.hpp"
+#include "harness/suites/etcd_operator/faults/backup_store.hpp"
+#include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
 
 namespace skidpad::fault {
 namespace {

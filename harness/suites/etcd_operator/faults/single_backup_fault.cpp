@@ -2,9 +2,9 @@
 /// Promise: it goes to a folder of its own. Before the deletion each backup that its status names is read from the store and checked.
 #include "harness/client/etcd/snapshot_check.hpp"
 #include "harness/cluster/managed_etcd.hpp"
-#include "harness/fault/asked_object_fault.hpp"
-#include "harness/fault/backup_store.hpp"
-#include "harness/fault/etcd_operator_fault.hpp"
+#include "harness/suites/etcd_operator/faults/asked_object_fault.hpp"
+#include "harness/suites/etcd_operator/faults/backup_store.hpp"
+#include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
 
 namespace skidpad::fault {
 namespace {

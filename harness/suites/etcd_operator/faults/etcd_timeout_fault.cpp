@@ -3,9 +3,9 @@
 /// Promise: members that start on the targets meanwhile are affected within a second, and sooner in place of one that is missing. Witness: the removal of a member that does not exist times out.
 #include "harness/cluster/self_hosted.hpp"
 #include "harness/fault/each_once.hpp"
-#include "harness/fault/etcd_operator_fault.hpp"
-#include "harness/fault/member_certificates.hpp"
 #include "harness/runtime/task_group.hpp"
+#include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
+#include "harness/suites/etcd_operator/faults/member_certificates.hpp"
 
 namespace skidpad::fault {
 namespace {

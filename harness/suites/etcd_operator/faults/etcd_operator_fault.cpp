@@ -1,9 +1,9 @@
-#include "harness/fault/etcd_operator_fault.hpp"
+#include "harness/suites/etcd_operator/faults/etcd_operator_fault.hpp"
 
 #include "harness/client/object_store/object_store.hpp"
 #include "harness/cluster/managed_etcd.hpp"
-#include "harness/fault/backup_store.hpp"
 #include "harness/fault/fault_type.hpp"
+#include "harness/suites/etcd_operator/faults/backup_store.hpp"
 
 namespace skidpad::fault {
 namespace {

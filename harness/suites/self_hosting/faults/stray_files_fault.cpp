@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "harness/fault/fault_type.hpp"
-#include "harness/fault/misled_checkpointer_fault.hpp"
+#include "harness/suites/self_hosting/faults/misled_checkpointer_fault.hpp"
 
 namespace skidpad::fault {
 namespace {

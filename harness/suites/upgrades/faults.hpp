@@ -1,0 +1,13 @@
+/// @file faults.hpp
+/// The kinds of faults of this suite. Each is a function that describes it, in a file of faults/.
+#pragma once
+
+#include "harness/fault/fault_types.hpp"
+
+namespace skidpad::fault::types {
+
+FaultType owner_upgrade();
+FaultType upgrade_cluster();
+FaultType set_flag();
+
+}  // namespace skidpad::fault::types

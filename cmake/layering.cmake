@@ -1,13 +1,14 @@
 # House rules that a compiler does not check, read from the sources:
 #   1. who may include whom (the table below; docs/architecture.md says why),
 #   2. sockets, threads, clocks and environment only where the real world is met,
-#   3. no capturing lambda, braced aggregate or ?: inside a co_await expression (g++ 12.2 destroys them twice).
+#   3. no capturing lambda, braced aggregate or ?: inside a co_await expression (g++ 12.2 destroys them twice),
+#   4. the core names no controller.
 # Run: cmake -DROOT=<repository> -P cmake/layering.cmake        Prints every offence with its line, then fails.
 # First the rules are tried on planted offences: one that goes unseen fails too.
 cmake_minimum_required(VERSION 3.25)
 
 # --- 1. rows and what each may include besides itself ---
-set(rows runtime language history client machines catalog cluster driver fault workload check scenario explore gate night trend bundle cli controllers fakes reports benchmarks)
+set(rows runtime language history client machines catalog cluster driver fault workload check scenario explore suites gate night trend bundle cli controllers fakes reports benchmarks)
 set(may_runtime)
 set(may_language runtime)
 set(may_history runtime)
@@ -21,6 +22,7 @@ set(may_workload runtime history client cluster driver)
 set(may_check runtime history)
 set(may_scenario runtime language history client cluster driver fault workload check)
 set(may_explore runtime language history client cluster driver fault check scenario)
+set(may_suites runtime language history client cluster driver fault workload check scenario explore)
 set(may_gate runtime language history check scenario)
 set(may_night runtime language history cluster check scenario reports)
 set(may_trend runtime history)
@@ -37,8 +39,14 @@ set(real_world "^(harness/runtime/real/|harness/driver/(process|adopted)/|harnes
 set(banned_headers "<(thread|mutex|shared_mutex|condition_variable|future|stop_token|semaphore|barrier|latch|random|boost/asio.*|sys/socket\\.h|sys/epoll\\.h|netinet/.*|arpa/.*|netdb\\.h|net/.*|pthread\\.h|spawn\\.h|signal\\.h|csignal|sys/wait\\.h|poll\\.h)>")
 set(banned_calls "(^|[^a-zA-Z0-9_])(std::thread|std::jthread|std::mutex|std::random_device|std::getenv|getenv|secure_getenv|setenv|system_clock::now|steady_clock::now|high_resolution_clock::now|clock_gettime|gettimeofday|nanosleep|usleep|std::this_thread|fork|vfork|popen|gethostbyname|getaddrinfo)[ \t]*(\\(|::|[;>{ ]|$)")
 
+# --- 4. the core, and the names that it may not use. The timers and targets of a scenario (language) and the fields of a record (history) are
+# formats, which keep their names; harness/cluster installs the controllers, and the command line has commands for them. ---
+set(core "^(harness/(check|scenario|fault|workload|explore|gate|night|trend|bundle|suites/core)|reports)/")
+set(not_core "_test\\.cpp$|_testing\\.hpp$|/testing/|/sample_run\\.cpp$")
+set(controller_names "(node[-_]|Node)[Hh]ealer|(etcd[-_]|Etcd|version[-_]|Version)[Oo]perator|(pod[-_]|Pod)[Ss]preader|[-_\"]checkpointer|checkpointer[-_.\"]|skidpad[-_]bootstrap|[-_]bootstrapper|bootstrapper[-_]|catalog[-_]controller")
+
 # A line without any of these can't offend: one quick look instead of five slow ones.
-set(worth_reading "include|co_await|thread|mutex|random_device|getenv|setenv|clock|gettimeofday|sleep|fork|popen|gethostbyname|getaddrinfo")
+set(worth_reading "ealer|perator[^=(<>+*-]|preader|checkpointer|bootstrap|catalog|include|co_await|thread|mutex|random_device|getenv|setenv|clock|gettimeofday|sleep|fork|popen|gethostbyname|getaddrinfo")
 
 function(row_of path result)
   set(${result} "" PARENT_SCOPE)
@@ -55,6 +63,25 @@ function(check_include file header result)
   row_of(${file} from)
   row_of(${header} to)
   if(NOT to)
+    return()
+  endif()
+  if(file MATCHES "^harness/suites/[a-z_]+/judges/" AND NOT file MATCHES "_test\\.cpp$" AND header MATCHES "^harness/(fault|check/impairments)|/faults(/|\\.hpp)")
+    set(${result} "a judge knows no faults: what they explain is for the waivers" PARENT_SCOPE)
+    return()
+  endif()
+  if(to STREQUAL "suites" AND NOT file MATCHES "_test\\.cpp$|_testing\\.hpp$|/testing/")
+    # Everybody who may know the judge may know the core suite. Of any other only its descriptor knows, so that it can be taken out.
+    string(REGEX MATCH "^harness/suites/[a-z_]+/" from_suite ${file})
+    string(REGEX MATCH "^harness/suites/[a-z_]+/" to_suite ${header})
+    if(file MATCHES "^controllers/[a-z_]+/addon\\.cpp$" AND header MATCHES "/suite\\.hpp$")
+      return()
+    elseif(to_suite AND NOT to_suite STREQUAL from_suite AND NOT to_suite STREQUAL "harness/suites/core/")
+      set(${result} "only its controllers' descriptors may include ${to_suite}" PARENT_SCOPE)
+      return()
+    elseif(header MATCHES "^harness/suites/(suite|core/events|core/judges)\\.hpp$" AND NOT from STREQUAL "check")
+      set(to check)
+    endif()
+  elseif(to STREQUAL "suites")
     return()
   endif()
   if(from STREQUAL to)
@@ -121,6 +148,9 @@ function(check_text file text)
       continue()
     endif()
     string(REGEX REPLACE "//.*" "" code "${line}")
+    if(file MATCHES "${core}" AND NOT file MATCHES "${not_core}" AND code MATCHES "${controller_names}")
+      list(APPEND found "${file}:${number}: the core may not name a controller (${CMAKE_MATCH_0}): ask its descriptor or its suite")
+    endif()
     string(REPLACE "(SEMI)" ";" unlisted "${code}")
     if(row AND NOT file MATCHES "${real_world}" AND unlisted MATCHES "${banned_calls}")
       list(APPEND found "${file}:${number}: ${CMAKE_MATCH_2} belongs where the real world is met")
@@ -167,6 +197,18 @@ block()
     "harness/machines/a.cpp|#include \"harness/driver/driver.hpp\"|1"
     "harness/cluster/a.cpp|#include \"fakes/etcd/x.hpp\"|1"
     "harness/driver/sim/a.cpp|#include \"fakes/etcd/x.hpp\"|0"
+    "harness/scenario/a.cpp|#include \"harness/suites/core/events.hpp\"|0"
+    "harness/scenario/a.cpp|#include \"harness/suites/upgrades/events.hpp\"|1"
+    "harness/cli/a.cpp|#include \"harness/suites/upgrades/suite.hpp\"|1"
+    "harness/check/a.cpp|#include \"harness/suites/core/events.hpp\"|1"
+    "harness/suites/a/a.cpp|#include \"harness/suites/b/events.hpp\"|1"
+    "harness/suites/a/a.cpp|#include \"harness/suites/core/watchers/x.hpp\"|0"
+    "harness/suites/a/judges/a.cpp|#include \"harness/check/impairments.hpp\"|1"
+    "controllers/a/addon.cpp|#include \"harness/suites/a/suite.hpp\"|0"
+    "controllers/a/a.cpp|#include \"harness/suites/a/suite.hpp\"|1"
+    "harness/explore/a.cpp|  if (runs(\"etcd_operator\")) {|1"
+    "harness/suites/core/a.cpp|  return source == \"node-healer\"(SEMI)|1"
+    "harness/suites/node_healing/a.cpp|  return source == \"node-healer\"(SEMI)|0"
     "harness/check/a.cpp|#include <thread>|1"
     "harness/driver/process/a.cpp|#include <thread>|0"
     "harness/check/a.cpp|  auto now = std::chrono::system_clock::now()(SEMI)|1"

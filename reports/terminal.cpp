@@ -104,12 +104,13 @@ std::string terminal_table(const history::RunRecord& record, const check::Judgem
   std::string text = painted(verdict_word(judgement.verdict), judgement.verdict, colour) + "  " + printable(header.scenario) + dimmed("  driver " + printable(header.driver) + ", seed " + std::to_string(header.seed) + ", timers " + printable(header.timers.profile), colour) + "\n";
   for (const std::string& cause : judgement.causes) text += hanging("stuck    ", printable(cause), width);
   text += hanging("", printable(judgement.summary), width) + "\n" + guarantee_rows(judgement, presentation.verbose, colour, width);
-  if (judgement.recovery.injected && !judgement.recovery.milestones.empty()) {
+  if (judgement.recovery.injected && !judgement.recovery.milestones.empty() && (judgement.recovery.missing.empty() || judgement.recovery.milestones.begin()->first < check::Phase::converged)) {
     text += "\nfrom the fault: ";
     std::string separator;
     for (const check::Phase phase : check::phases) {
       const auto found = judgement.recovery.milestones.find(phase);
-      if (found == judgement.recovery.milestones.end()) continue;
+      // Layers may be whole while something else has not come back.
+      if (found == judgement.recovery.milestones.end() || (phase >= check::Phase::converged && !judgement.recovery.missing.empty())) continue;
       std::string phase_name(name(phase));
       std::replace(phase_name.begin(), phase_name.end(), '_', ' ');
       text += separator + phase_name + " " + check::describe(judgement.recovery.since_fault(found->second.time));

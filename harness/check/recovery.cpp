@@ -167,7 +167,7 @@ class Return {
     static const std::map<std::string_view, std::string_view> conditions{{"nodes", "nodes_ready"}, {"workload", "pods_ready"}, {"etcd", "etcd_healthy"}, {"api", "api_servers_ready"}};
     const auto* const look = run_.last<history::SteadyStateLook>();
     if (look == nullptr || (conditions.contains(layer) && std::ranges::count(look->conditions, conditions.at(layer), &history::SteadyStateLook::Condition::name) > 0)) return false;
-    return std::ranges::any_of(run_.faults, [time](const FaultInterval& fault) { return fault.healed && fault.injected <= time.begin && time.contains(*fault.healed); });
+    return std::ranges::any_of(run_.faults, [time](const FaultInterval& fault) { return fault.healed && fault.injected <= time.begin && Interval{time.begin, time.end + heard_late_max}.contains(*fault.healed); });
   }
 
   /// The latest end of what had begun by then.

@@ -67,7 +67,7 @@ struct Guarantee {
   std::vector<std::string> evidence;   ///< lines of the record it rests on, for people; bounded
   std::vector<Violation> violations;   ///< that no waiver excuses
   std::vector<Waived> waived;
-  /// The share of the run, from its first steady state on, for which there is evidence and in which no waiver was in force. None for a
+  /// The share of the run, from its first steady state on, for which there is evidence and in which no waiver for the whole cluster was in force. None for a
   /// guarantee about the run as a whole or about its end, and where nothing was judged.
   std::optional<double> judged_share;
 };

@@ -116,7 +116,7 @@ std::optional<Excuse> excuse(const Violation& violation, const GuaranteeType& gu
 std::vector<Interval> waived_times(const GuaranteeType& guarantee, const JudgedRun& run, std::span<const Waiver> table) {
   std::vector<Interval> times = run.leaps();
   for (const Waiver& waiver : table) {
-    if (waiver.longest || std::ranges::count(waiver.covers, &guarantee, &Waiver::Covered::guarantee) == 0) continue;
+    if (waiver.longest || waiver.scope == Scope::subject || std::ranges::count(waiver.covers, &guarantee, &Waiver::Covered::guarantee) == 0) continue;
     for (const Impairment& impairment : run.impairments(*waiver.impairment)) times.push_back(waiver.window(impairment, run.timers));
   }
   return times;

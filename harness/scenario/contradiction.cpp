@@ -511,7 +511,7 @@ Found check_kept_etcd(const Scenario& it) {
 Found check_etcd_in_pods(const Scenario& it) {
   if (!it.topology.etcd_in_pods) return std::nullopt;
   if (it.topology.hosting != Hosting::self_hosted) return problem("topology.etcd_in_pods", "there is no API to run them at first; expected topology.hosting to be self_hosted");
-  if (it.topology.type == TopologyType::separated_planes) return problem("topology.etcd_in_pods", "checkpointers run on the control plane alone; expected planes that are not separated");
+  if (it.topology.type == TopologyType::separated_planes) return problem("topology.etcd_in_pods", "only the control plane has checkpoints; expected planes that are not separated");
   for (std::size_t i = 0; i < it.faults.size(); ++i) {
     if (!it.faults[i].effects().has(history::Effect::disk_lost)) continue;
     const Reach touched = reach(it.topology, origin(it, i, it.faults[i].target));

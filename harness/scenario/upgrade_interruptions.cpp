@@ -10,7 +10,6 @@
 namespace skidpad::scenario {
 namespace {
 
-constexpr std::string_view healer_word = "node_healer";
 constexpr runtime::Duration same_moment_max = std::chrono::milliseconds(100);
 
 /// "version_operator:api_server_replaced" -> "api-server-replaced"
@@ -26,8 +25,8 @@ Target target_of(std::string_view text) { return parse_target(text).value.value(
 
 /// A new worker takes the place of one that is lost, as in a cluster that drives itself.
 void add_healer(Scenario& scenario) {
-  if (scenario.controllers.settings.contains(healer_word)) return;
-  scenario.controllers.settings.emplace(healer_word, default_settings(cluster::find_addon("node-healer")->keys));
+  const cluster::Addon* const healer = cluster::find_addon(cluster::program_for(cluster::Duty::replaces_nodes));
+  if (healer != nullptr) scenario.controllers.settings.emplace(healer->word, default_settings(healer->keys));
 }
 
 /// The most telling word for a step: of two that are seen in the same event, the longer one.

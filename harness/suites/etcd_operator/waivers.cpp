@@ -78,7 +78,7 @@ Impairments find_restore_requested(const JudgedRun& run) {
     for (const RestoreStatus* const status : statuses) {
       if (status->uid != (*own)->uid) continue;
       // One that has failed is tried again, and we may hear of that only when it has come some way.
-      if (status->phase != "Failed" && status->phase != "Started") under_way.set(last, true);
+      if (status->phase != "Failed") under_way.set(last, true);
       under_way.set(last = status->time, !status->has_ended());
     }
     for (const Interval time : under_way.until(run.end)) found.push_back({time, {}, request.cause});
@@ -171,7 +171,7 @@ std::vector<Waiver> waivers() {
       {.name = "members_held_up",
        .because = "Members cannot join, leave or be changed while one of them is hit.",
        .covers = {{&etcd_whole_in_time, ""}, {&etcd_members_cleared, ""}, {&etcd_prompt, ""}, {&added_etcd_serves, "late"}, {&single_backup_taken, "late"}, {&etcd_defragmented, "never"}, {&etcd_defragmented, "failed"},
-                  {&etcd_defragmented, "former_leader_first"}, {&etcd_defragmented, "no_pause"}, {&etcd_metrics_exact, "gauge"}, {&etcd_status_exact, ""}, {&restores_finish, "not_whole"}, {&upgrade_in_order, "leader_stopped"}},
+                  {&etcd_defragmented, "former_leader_first"}, {&etcd_defragmented, "no_pause"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "quorum_gauge"}, {&etcd_status_exact, ""}, {&restores_finish, "not_whole"}, {&upgrade_in_order, "leader_stopped"}},
        .impairment = &member_hit_kind,
        .before = {.fixed = 3s},
        .after = {.fixed = 5s, .polls = 2}},

@@ -79,9 +79,15 @@ const ImpairmentKind drain_timed_out{
     find_drain_timed_out};
 
 Impairments find_worker_awaited(const JudgedRun& run) {
-  return during(run, [](const FaultInterval& fault) { return fault.effects.has(worker_added) || fault.kind == "abandon_worker"; });
+  Impairments waits = during(run, [](const FaultInterval& fault) { return fault.effects.has(worker_added) || fault.kind == "abandon_worker"; });
+  for (Impairment& wait : waits) {
+    const auto joins = [&wait](const Seen& event) { return event.time > wait.time.begin && event.worker() != nullptr && event.worker()->change == "added"; };
+    const auto joined = std::ranges::find_if(run.events, joins);
+    wait.time.end = std::max(wait.time.end, std::min(joined == run.events.end() ? run.end : joined->time, wait.time.begin + 5 * run.timers.healer_never_joined_after));
+  }
+  return waits;
 }
-const ImpairmentKind worker_awaited{"worker_awaited", "A fault adds a machine for a worker, which may never join.", find_worker_awaited};
+const ImpairmentKind worker_awaited{"worker_awaited", "A fault adds a machine for a worker, until a worker joins or the node healer has tried five machines.", find_worker_awaited};
 
 const ImpairmentKind spreader_hindered{
     "spreader_hindered",

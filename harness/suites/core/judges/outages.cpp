@@ -15,7 +15,7 @@ Findings judge_outages(const Observed& run) {
       if (outage.begin >= steady->time && total_of(without(outage, run.leaps())) > noticed_after) found.began(charge, outage, evidence);
     }
   };
-  accuse({"etcd", "etcd"}, run.outages("etcd"), "etcd had no quorum");
+  accuse({"etcd", "etcd"}, run.outages("etcd"), "too few members of etcd were healthy for a quorum");
   accuse({"api", "api"}, run.outages("api"), "no API server was ready");
   for (const ProbeSummary& probe : summarise_probes(run)) accuse({probe.asks_api ? "api" : "service", probe.probe}, probe.gap_times(), "probe " + probe.probe + " was not answered");
 

@@ -93,6 +93,7 @@ class Parents {
   /// What a checkpointer says of a step, in an Event about the parent. What was said before an outage of the API we hear together with what was said after it.
   void follow(const KubernetesEvent& told) {
     if (told.source != "pod-checkpointer" || !told.reason.ends_with("ctivated")) return;
+    heard_.erase(told.subject + (told.reason == "CheckpointActivated" ? " CheckpointDeactivated" : " CheckpointActivated"));
     const auto [before, is_first] = heard_.try_emplace(told.subject + " " + told.reason, told.time);
     if (none_ready_until_ > Duration::zero() && told.time - none_ready_until_ <= heard_late_max) return;
     if (!is_first && told.time - std::exchange(before->second, told.time) < look_) found_.at({"two_checkpointers", told.subject}, told.time, "two checkpointers told " + told.reason + " of " + told.subject);

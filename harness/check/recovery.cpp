@@ -162,12 +162,12 @@ class Return {
   }
 
  private:
-  /// A fault itself kept members of the layer away until it was healed, and the scenario's steady state can do without them.
+  /// A fault was still in force when the layer lost members, and the scenario's steady state can do without them.
   bool is_only_held(std::string_view layer, Interval time) const {
     static const std::map<std::string_view, std::string_view> conditions{{"nodes", "nodes_ready"}, {"workload", "pods_ready"}, {"etcd", "etcd_healthy"}, {"api", "api_servers_ready"}};
     const auto* const look = run_.last<history::SteadyStateLook>();
     if (look == nullptr || (conditions.contains(layer) && std::ranges::count(look->conditions, conditions.at(layer), &history::SteadyStateLook::Condition::name) > 0)) return false;
-    return std::ranges::any_of(run_.faults, [time](const FaultInterval& fault) { return fault.healed && fault.injected <= time.begin && Interval{time.begin, time.end + heard_late_max}.contains(*fault.healed); });
+    return std::ranges::any_of(run_.faults, [time](const FaultInterval& fault) { return fault.healed && Interval{fault.injected, *fault.healed}.contains(time.begin); });
   }
 
   /// The latest end of what had begun by then.

@@ -55,7 +55,7 @@ blast_radius:
 probes:
   - name: api
     kind: api_read
-    interval: "2s"
+    interval: "1s"
     timeout: "1s"
 
 expect:

@@ -69,7 +69,7 @@ const ImpairmentKind api_servers_down{
     "Faults have stopped or cut off every API server, until one can be back; or etcd has no quorum.",
     [](const JudgedRun& run) {
       const auto stops_server = [](const FaultInterval& fault) { return fault.process != "etcd" && !is_mild(fault); };
-      return at_once(member_hits(run, "api", stops_server), size_of(run, "api")) + seen_as("an outage of etcd", run.outages("etcd"));
+      return at_once(member_hits(run, "api", stops_server), size_of(run, "api")) + run.impairments(etcd_majority_down) + seen_as("an outage of etcd", run.outages("etcd"));
     }};
 
 const ImpairmentKind api_stopped{

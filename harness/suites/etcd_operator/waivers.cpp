@@ -148,6 +148,13 @@ Impairments find_defragmenting(const JudgedRun& run) {
 }
 const ImpairmentKind defragmenting{"defragmenting", "The operator says that it waits for a member's defragmentation, for at most a minute.", find_defragmenting};
 
+Impairments find_defragmentation_given_up(const JudgedRun& run) {
+  const std::vector<const ClusterStatus*> statuses = run.all<ClusterStatus>();
+  const auto third = std::ranges::find_if(statuses, [](const ClusterStatus* status) { return status->defragment_failures >= 3; });
+  return third == statuses.end() ? Impairments() : seen_as("failed defragmentations", {{(*third)->time, (*third)->time + 1h}});
+}
+const ImpairmentKind defragmentation_given_up{"defragmentation_given_up", "The hour after the third defragmentation in a row has failed.", find_defragmentation_given_up};
+
 }  // namespace
 
 std::vector<Waiver> waivers() {
@@ -242,6 +249,14 @@ std::vector<Waiver> waivers() {
        .covers = {{&etcd_status_truthful, "overstated"}, {&etcd_status_exact, ""}, {&etcd_metrics_exact, "gauge"}, {&etcd_changed_one_by_one, "voter_unlearned"}},
        .impairment = &spec_changed,
        .after = {.fixed = 3s}},
+      {.name = "backup_before_upgrade",
+       .because = "The operator takes a backup before it changes the version of its members.",
+       .covers = {{&backups_on_time, "too_often"}},
+       .impairment = &spec_changed},
+      {.name = "rests_after_failures",
+       .because = "The operator does not try again sooner. Each of those failures is judged by itself.",
+       .covers = {{&etcd_defragmented, "never"}},
+       .impairment = &defragmentation_given_up},
       {.name = "waits_for_defragmentation",
        .because = "The operator looks at nothing else while a member is defragmented.",
        .covers = {{&etcd_status_truthful, "overstated"}, {&etcd_changed_one_by_one, "never_removed"}},

@@ -47,7 +47,7 @@ client::EtcdClientOptions ManagedEtcd::client_options() const {
 
 bool ManagedEtcd::has_work_left() const {
   if (!members_.serves || !status_ || status_->paused) return false;
-  return backups_.is_overdue() || (members_.members.size() > 1 && std::ranges::any_of(members_.members, &history::EtcdMembers::Member::fragmented));
+  return backups_.is_overdue() || (members_.members.size() > 1 && !status_->degraded && std::ranges::any_of(members_.members, &history::EtcdMembers::Member::fragmented));
 }
 
 Task<Result<void>> ManagedEtcd::read_certificates(Instant due) {

@@ -62,7 +62,9 @@ void judge_own_etcd(const Observed& run, Findings& found) {
   const std::vector<Exchange> exchanges = exchanges_of_etcd(run);
   for (const Exchange& one : exchanges) {
     const Interval before{one.asked - run.look, one.asked};
-    if (const std::string down = only_member_down(run, before); !down.empty() && down != one.node) found.within({"exchanged_beside_down", down}, before, "the member of etcd on " + one.node + " was exchanged while that on " + down + " was down");
+    // The operator may see a member come back sooner than we do.
+    const auto is_back = [&one](const Seen& event) { return event.level("etcd") != nullptr && event.level("etcd")->unhealthy.empty() && Interval{one.asked, one.asked + heard_late_max}.contains(event.time); };
+    if (const std::string down = only_member_down(run, before); !down.empty() && down != one.node && std::ranges::none_of(run.events, is_back)) found.within({"exchanged_beside_down", down}, before, "the member of etcd on " + one.node + " was exchanged while that on " + down + " was down");
   }
   const ClusterVersion none{};
   const ClusterVersion* status = &none;

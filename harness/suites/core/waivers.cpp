@@ -80,7 +80,15 @@ const ImpairmentKind api_stopped{
 const ImpairmentKind workload_hit{
     "workload_hit",
     "A fault hits nodes, their links, their pods or the cluster's DNS.",
-    [](const JudgedRun& run) { return run.impairments(impairment::node_lost) + during(run, Effects{packets_spoiled, pods_deleted, node_drained, workload_changed, services_hit, member_slowed}); }};
+    [](const JudgedRun& run) {
+      std::set<std::string> hosts;
+      for (const Seen& event : run.events) {
+        if (event.workload_pod() != nullptr) hosts.insert(event.workload_pod()->node);
+      }
+      const auto slows_pods = [&hosts](const FaultInterval& fault) { return fault.effects.has(member_slowed) && !fault.effects.has(member_hit) && std::ranges::any_of(fault.targets, [&hosts](const std::string& node) { return hosts.contains(node); }); };
+      const auto deletes_pods = [](const FaultInterval& fault) { return fault.effects.has(pods_deleted) && fault.process.empty(); };
+      return run.impairments(impairment::node_lost) + during(run, Effects{packets_spoiled, node_drained, workload_changed, services_hit}) + during(run, slows_pods) + during(run, deletes_pods);
+    }};
 
 const ImpairmentKind node_held{
     "node_held",

@@ -36,6 +36,15 @@ Impairments find_upgrading(const JudgedRun& run) {
 }
 const ImpairmentKind upgrading{"upgrading", "The ClusterVersion says that an upgrade or a rollback is under way, or an administrator changes a component.", find_upgrading};
 
+Impairments find_upgrading_without_spare(const JudgedRun& run) {
+  const bool has_flaw = std::ranges::any_of(run.all<ReleaseOffered>(), [](const ReleaseOffered* release) { return !release->flaw.empty(); });
+  return has_flaw || run.topology("control_plane") == 1 || run.topology("etcd") == 1 ? run.impairments(upgrading) : Impairments();
+}
+const ImpairmentKind upgrading_without_spare{
+    "upgrading_without_spare",
+    "An upgrade is under way in a cluster with one API server or one member of etcd, or where the scenario offers a flawed release.",
+    find_upgrading_without_spare};
+
 const ImpairmentKind operator_hindered{
     "version_operator_hindered",
     "A fault hits the API, the controller-manager, the scheduler or the version operator.",
@@ -69,10 +78,23 @@ std::vector<Waiver> waivers() {
        .scope = Scope::subject},
       {.name = "being_upgraded",
        .because = "One instance after the other is away during an upgrade, and the operator reconciles more often.",
-       .covers = {{&whole_after_faults, ""}, {&no_outage_without_cause, ""}, {&controllers_rest, "restless"}},
+       .covers = {{&whole_after_faults, ""}, {&controllers_rest, "restless"}},
        .impairment = &upgrading,
        .before = {.fixed = 3s},
        .after = {.fixed = 10s}},
+      {.name = "instance_exchanged",
+       .because = "A kubelet that is exchanged reports late, and clients of a pod or an API server that is exchanged have to turn to another one.",
+       .covers = {{&no_outage_without_cause, "node"}, {&no_outage_without_cause, "service"}, {&no_outage_without_cause, "api"}},
+       .impairment = &upgrading,
+       .after = {.fixed = 10s},
+       .longest = Span{.fixed = 10s, .graces = 1}},
+      {.name = "nothing_to_fall_back_on",
+       .because = "Nobody serves while the only API server or member of etcd is exchanged, or until a flawed release has been rolled back.",
+       .covers = {{&no_outage_without_cause, ""}},
+       .impairment = &upgrading_without_spare,
+       .before = {.fixed = 3s},
+       .after = {.fixed = 10s},
+       .longest = Span{.fixed = 15min}},
       {.name = "api_hit_in_upgrade",
        .because = "A fault took the API, not the upgrade.",
        .covers = {{&api_served_through_upgrades, ""}},

@@ -85,7 +85,7 @@ const ImpairmentKind workload_hit{
       for (const Seen& event : run.events) {
         if (event.workload_pod() != nullptr) hosts.insert(event.workload_pod()->node);
       }
-      const auto slows_pods = [&hosts](const FaultInterval& fault) { return fault.effects.has(member_slowed) && !fault.effects.has(member_hit) && std::ranges::any_of(fault.targets, [&hosts](const std::string& node) { return hosts.contains(node); }); };
+      const auto slows_pods = [&hosts](const FaultInterval& fault) { return fault.effects.has(member_slowed) && std::ranges::any_of(fault.targets, [&hosts](const std::string& node) { return hosts.contains(node); }); };
       const auto deletes_pods = [](const FaultInterval& fault) { return fault.effects.has(pods_deleted) && fault.process.empty(); };
       return run.impairments(impairment::node_lost) + during(run, Effects{packets_spoiled, node_drained, workload_changed, services_hit}) + during(run, slows_pods) + during(run, deletes_pods);
     }};

@@ -8,6 +8,7 @@
 #include "harness/cli/inventory_file.hpp"
 #include "harness/driver/adopted/exec_credential.hpp"
 #include "harness/driver/adopted/killed_runs.hpp"
+#include "harness/driver/adopted/supervised_machines.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/usage_error.hpp"
@@ -32,7 +33,9 @@ Task<int> clean_namespaces(client::KubernetesClient& api) {
       code = 1;
       continue;
     }
-    auto removed = co_await driver::adopted::remove_run_namespace(api, one.name);
+    std::vector<std::string> undone;
+    auto removed = co_await driver::adopted::remove_run_namespace(api, one.name, undone);
+    for (const std::string& change : undone) std::cout << "namespace " << one.name << ": took back the " << change << std::endl;
     std::cout << "namespace " << one.name << ": " << (removed ? "removed" : removed.error().message) << std::endl;
     if (!removed) code = 1;
   }
@@ -40,32 +43,12 @@ Task<int> clean_namespaces(client::KubernetesClient& api) {
   co_return code;
 }
 
-/// Machines of `skidpad up` have no guardian: links, power and stopped processes are set right by what they should be.
 Task<void> clean_supervised(client::machines::MachineProviderClient& machines, int& code) {
-  constexpr int continue_signal = 18;
-  const auto tell = [&code](const std::string& what, const runtime::Result<void>& done) {
-    std::cout << what << (done ? "" : ": " + done.error().message) << std::endl;
-    if (!done) code = 1;
-  };
-  auto healed = co_await machines.heal_all_links();
-  tell("every link is whole", healed);
-  auto all = co_await machines.list();
-  if (!all) throw std::runtime_error(all.error().message);
-  for (const client::machines::Machine& machine : all.value()) {
-    const std::string& name = machine.spec.name;
-    if (machine.state == client::machines::MachineState::off) {
-      auto on = co_await machines.set_power(name, true);
-      tell(name + ": switched on", on ? runtime::Result<void>(runtime::success()) : runtime::Result<void>(on.error()));
-      continue;
-    }
-    (void)co_await machines.set_paused(name, false);
-    auto processes = co_await machines.processes(name);
-    for (const client::machines::MachineProcess& process : processes ? processes.value() : std::vector<client::machines::MachineProcess>()) {
-      if (process.state != "stopped") continue;
-      auto resumed = co_await machines.signal_process(name, process, continue_signal);
-      tell(name + ": resumed process " + std::to_string(process.pid), resumed);
-    }
-  }
+  std::vector<std::string> done;
+  const auto restored = co_await driver::adopted::restore_supervised(machines, done);
+  for (const std::string& line : done) std::cout << line << std::endl;
+  std::cout << (restored ? "every link is whole, and every disk sound" : restored.error().message) << std::endl;
+  if (!restored) code = 1;
 }
 
 int tell_cleaned(const std::vector<machines::CleanedRun>& runs) {

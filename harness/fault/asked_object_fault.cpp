@@ -1,6 +1,7 @@
 #include "harness/fault/asked_object_fault.hpp"
 
 #include "harness/cluster/managed_etcd.hpp"
+#include "harness/cluster/object_undo.hpp"
 #include "harness/fault/etcd_operator_fault.hpp"
 
 namespace skidpad::fault {
@@ -12,8 +13,11 @@ Task<Result<void>> AskedObjectFault::inject() {
   Json object = {{"apiVersion", type_.api_version()}, {"kind", type_.kind}, {"spec", model["spec"]}};
   object["metadata"] = {{"name", name_}, {"namespace", cluster::managed_etcd_namespace}};
   adapt(object["spec"]);
-  CO_TRY(co_await scene_.admin.create(type_, std::move(object)));
+  CO_TRY(co_await cluster::write_down(scene_.admin, scene_.driver.existing(), cluster::undo_of_creation(scene_.driver.existing(), type_, object)));
   is_made_ = true;
+  const auto created = co_await scene_.admin.create(type_, std::move(object));
+  is_made_ = created || runtime::effect_unknown(created.error().code);
+  if (!created) co_return created.error();
   co_return runtime::success();
 }
 
@@ -22,6 +26,11 @@ Task<Result<void>> AskedObjectFault::heal() {
     CO_TRY(Json object, co_await scene_.admin.get(type_, cluster::managed_etcd_namespace, name_));
     CO_TRY(outcome_, co_await outcome_of(std::move(object)));
   }
+  co_return co_await take_back_part();
+}
+
+Task<Result<void>> AskedObjectFault::take_back_part() {
+  if (!is_made_) co_return runtime::success();
   const auto removed = co_await scene_.admin.remove(type_, cluster::managed_etcd_namespace, name_);
   if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return removed.error();
   co_return runtime::success();

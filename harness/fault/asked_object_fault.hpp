@@ -13,6 +13,7 @@ class AskedObjectFault : public Fault {
   Task<Result<void>> inject() final;
   bool can_heal() const final { return is_made_; }
   Task<Result<void>> heal() final;
+  Task<Result<void>> take_back_part() final;
   Json outcome() const final { return outcome_; }
   Task<Sighting> witness() final;
 
@@ -29,7 +30,7 @@ class AskedObjectFault : public Fault {
   Scene scene_;
   client::ResourceType type_;
   std::string model_, name_;
-  bool is_made_ = false;
+  bool is_made_ = false;  ///< or it may be
   Json outcome_;
 };
 

@@ -16,15 +16,17 @@ class ClockFault final : public Fault {
  public:
   ClockFault(Scene scene, Duration offset, std::vector<TargetMachine> targets, std::string program) : scene_(scene), offset_(offset), targets_(std::move(targets)), program_(std::move(program)) {}
 
-  Task<Result<void>> inject() override { co_return co_await set(offset_); }
+  Task<Result<void>> inject() override { return set(offset_); }
   bool can_heal() const override { return true; }
   /// Tokens that an API server issued meanwhile are not valid before their time has come. Those of a young cluster are not due for renewal yet.
   Duration lingers(std::optional<Duration> cluster_age) const override {
     if (!program_.empty()) return Duration::zero();
     constexpr Duration token_renewed_after = std::chrono::minutes(47);  // four fifths of an hour, less a jitter
-    return cluster_age && *cluster_age + offset_ < token_renewed_after ? Duration::zero() : std::max(offset_, Duration::zero());
+    Duration ahead = offset_;
+    for (const TargetMachine& target : targets_) ahead = std::max(ahead, offset_ + offsets().sum(clock_of(target)));
+    return cluster_age && *cluster_age + ahead < token_renewed_after ? Duration::zero() : std::max(ahead, Duration::zero());
   }
-  Task<Result<void>> heal() override { co_return co_await set(Duration::zero()); }
+  Task<Result<void>> heal() override { return set(Duration::zero()); }
 
   Task<Sighting> witness() override {
     Sighting sighting;
@@ -36,29 +38,37 @@ class ClockFault final : public Fault {
       sighting.evidence.clear();
       sighting.confirmed = true;
       if (program_.empty()) {
-        for (const TargetMachine& target : targets_) co_await read_time(heartbeats, target.name, sighting);
+        for (const TargetMachine& target : targets_) co_await read_time(heartbeats, target.name, is_off_by(target), sighting);
       } else {
-        co_await read_time("kube-system", program_, sighting);
+        co_await read_time("kube-system", program_, is_off_by(targets_.front()), sighting);
       }
     }
     co_return sighting;
   }
 
  private:
-  Task<void> read_time(const char* namespace_name, std::string holder, Sighting& sighting) {
+  Overlaps<Duration>& offsets() const { return scene_.in_force.clock_offsets; }
+  std::string clock_of(const TargetMachine& target) const { return program_.empty() ? target.name : target.name + "/" + program_; }
+  /// By all faults; a program's clock goes by its machine's.
+  Duration is_off_by(const TargetMachine& target) const { return offsets().sum(target.name) + (program_.empty() ? Duration::zero() : offsets().sum(clock_of(target))); }
+
+  Task<void> read_time(const char* namespace_name, std::string holder, Duration expected, Sighting& sighting) {
     auto lease = co_await scene_.admin.get(client::types::leases, namespace_name, holder);
     runtime::WallTime renewed{};
     const bool known = lease && runtime::parse_rfc3339(runtime::text_at(lease.value(), {"spec", "renewTime"}), renewed);
     const Duration off = known ? renewed - scene_.driver.runtime().wall_now() : Duration::zero();
     // The heartbeat is some seconds old when it is read.
-    sighting.confirmed = sighting.confirmed && known && std::chrono::abs(off - offset_) <= std::chrono::abs(offset_) / 2;
+    sighting.confirmed = sighting.confirmed && known && std::chrono::abs(off - expected) <= std::chrono::abs(offset_) / 2;
     sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + holder + (known ? "'s last heartbeat is of " + runtime::format_rfc3339(renewed) : " has no heartbeat");
   }
 
   Task<Result<void>> set(Duration offset) {
     Result<void> done = runtime::success();
     for (const TargetMachine& target : targets_) {
-      auto changed = co_await scene_.driver.machines().set_clock(target.name, offset, program_);
+      const std::string clock = clock_of(target);
+      const runtime::Mutex::Held held = co_await offsets().lock(clock);
+      offsets().put(clock, scene_.fault_id, offset);
+      auto changed = co_await scene_.driver.machines().set_clock(target.name, offsets().sum(clock), program_);
       const bool gone = !changed && changed.error().code == runtime::ErrorCode::not_found;  // replaced meanwhile
       if (!changed && !gone && done) done = changed.error();
     }

@@ -2,17 +2,19 @@
 /// Promise: files can still be read and removed. It ends with the machine's power.
 /// Witness: a file that is written there.
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/shared_states.hpp"
 
 namespace skidpad::fault {
 namespace {
 
 class FullConfigDisk final : public Fault {
  public:
-  FullConfigDisk(Scene scene, std::vector<TargetMachine> targets) : machines_(scene.driver.machines()), targets_(std::move(targets)) {}
+  FullConfigDisk(Scene scene, std::vector<TargetMachine> targets) : machines_(scene.driver.machines()), states_(scene), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override { return fill(true); }
   bool can_heal() const override { return true; }
   Task<Result<void>> heal() override { return fill(false); }
+  std::string without_effect() const override { return states_.without_effect(); }
 
   Task<Sighting> witness() override {
     const client::machines::MachineFile probe{"/etc/kubernetes/skidpad-probe", "probe", 0600};
@@ -32,7 +34,9 @@ class FullConfigDisk final : public Fault {
     change.config_full = is_full;
     Result<void> result = runtime::success();
     for (const TargetMachine& target : targets_) {
-      auto changed = co_await machines_.change_disk(target.name, change);
+      const std::string state = "the disk with the configuration of " + target.name + " is full";
+      auto changing = is_full ? states_.begin(state, machines_.change_disk(target.name, change)) : states_.end(state, machines_.change_disk(target.name, change));
+      auto changed = co_await changing;
       const bool is_gone = !changed && !is_full && changed.error().code == runtime::ErrorCode::not_found;
       if (!changed && !is_gone && result) result = std::move(changed);
     }
@@ -40,6 +44,7 @@ class FullConfigDisk final : public Fault {
   }
 
   driver::MachineProviderClient& machines_;
+  SharedStates states_;
   std::vector<TargetMachine> targets_;
 };
 

@@ -6,6 +6,7 @@ FaultType cpu_pressure() {
   return {.word = "cpu_pressure",
           .about = "other programs keep the node's processors busy",
           .lasts = Lasts::always_for_a_time,
+          .overlap = Overlap::refused_on_one_node,
           .keys = {Key{"load", Need::optional, "share of all processors that they use", language::ShareRule{}, runtime::Ratio{1, 1}}},
           .needs = driver::Capability::withhold_processors,
           .effects = {history::Effect::member_hit, history::Effect::member_slowed},

@@ -24,6 +24,7 @@ class DamagedBackup final : public Fault {
 
   bool can_heal() const override { return !whole_.empty(); }
   Task<Result<void>> heal() override {
+    if (!can_heal()) co_return runtime::success();
     const auto there = co_await store_->get(name_);
     if (!there && there.error().code == runtime::ErrorCode::not_found) co_return runtime::success();
     co_return co_await store_->put(name_, whole_);
@@ -50,6 +51,7 @@ FaultType damage_backup() {
   return {.word = "damage_backup",
           .about = "a bit flips in the newest backup of the etcd operator's cluster, after it was verified; needs an older one",
           .lasts = Lasts::always_for_a_time,
+          .overlap = Overlap::refused_in_the_cluster,
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::member_hit, history::Effect::backups_troubled, history::Effect::backup_damaged},
           .object = needs_backups,

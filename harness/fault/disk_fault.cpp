@@ -1,6 +1,7 @@
 #include "harness/fault/disk_fault.hpp"
 
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/shared_states.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -33,8 +34,7 @@ struct Victim {
 
 class DiskFault : public Fault {
  public:
-  DiskFault(Scene scene, DiskChange trouble, DiskChange end, std::vector<TargetMachine> targets)
-      : scene_(scene), trouble_(trouble), end_(end), targets_(std::move(targets)) {}
+  DiskFault(Scene scene, std::vector<TargetMachine> targets) : scene_(std::move(scene)), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
     for (const TargetMachine& target : targets_) {
@@ -51,7 +51,7 @@ class DiskFault : public Fault {
     }
     if (victims_.empty()) co_return Error(ErrorCode::not_found, "no etcd on the targets");
     for (const TargetMachine& target : targets_) {
-      auto changed = co_await scene_.driver.machines().change_disk(target.name, trouble_);
+      auto changed = co_await begin_on(target.name);
       if (!changed) co_return changed.error();
     }
     co_return runtime::success();
@@ -61,7 +61,7 @@ class DiskFault : public Fault {
   Task<Result<void>> heal() override {
     Result<void> healed = runtime::success();
     for (const TargetMachine& target : targets_) {
-      auto ended = co_await scene_.driver.machines().change_disk(target.name, end_);
+      auto ended = co_await end_on(target.name);
       if (!ended && ended.error().code != ErrorCode::not_found && healed) healed = ended.error();
     }
     co_return healed;
@@ -84,6 +84,8 @@ class DiskFault : public Fault {
   }
 
  protected:
+  virtual Task<Result<void>> begin_on(std::string machine) = 0;
+  virtual Task<Result<void>> end_on(std::string machine) = 0;
   virtual std::string witness_name() const = 0;
   virtual Task<void> prepare(Victim& victim) = 0;
   /// Adds what is seen to the evidence.
@@ -92,8 +94,6 @@ class DiskFault : public Fault {
   Scene scene_;
 
  private:
-  DiskChange trouble_;
-  DiskChange end_;
   std::vector<TargetMachine> targets_;
   std::vector<Victim> victims_;
 };
@@ -113,9 +113,14 @@ DiskChange slower_by(Duration sync_delay, Duration write_delay) {
 
 class FullDisk final : public DiskFault {
  public:
-  FullDisk(Scene scene, std::vector<TargetMachine> targets) : DiskFault(scene, filled(true), filled(false), std::move(targets)) {}
+  FullDisk(Scene scene, std::vector<TargetMachine> targets) : DiskFault(scene, std::move(targets)), states_(scene) {}
+
+  std::string without_effect() const override { return states_.without_effect(); }
 
  private:
+  static std::string state_of(const std::string& machine) { return "the disk of " + machine + " is full"; }
+  Task<Result<void>> begin_on(std::string machine) override { return states_.begin(state_of(machine), scene_.driver.machines().change_disk(machine, filled(true))); }
+  Task<Result<void>> end_on(std::string machine) override { return states_.end(state_of(machine), scene_.driver.machines().change_disk(machine, filled(false))); }
   std::string witness_name() const override { return "process table"; }
   Task<void> prepare(Victim&) override { co_return; }
   Task<bool> feels_it(const Victim& victim, std::string& evidence) override {
@@ -127,14 +132,27 @@ class FullDisk final : public DiskFault {
     evidence += (evidence.empty() ? "" : "; ") + victim.machine + ": etcd (pid " + std::to_string(victim.process.pid) + ") " + (ended ? "has ended by itself" : "runs on");
     co_return ended;
   }
+
+  SharedStates states_;
 };
 
 class SlowDisk final : public DiskFault {
  public:
   SlowDisk(Scene scene, Duration delay, Duration write_delay, std::vector<TargetMachine> targets)
-      : DiskFault(scene, slower_by(delay, write_delay), slower_by(Duration::zero(), Duration::zero()), std::move(targets)), delay_(delay) {}
+      : DiskFault(std::move(scene), std::move(targets)), delay_(delay), write_delay_(write_delay) {}
 
  private:
+  Task<Result<void>> begin_on(std::string machine) override { return slow_down(std::move(machine), delay_, write_delay_); }
+  Task<Result<void>> end_on(std::string machine) override { return slow_down(std::move(machine), Duration::zero(), Duration::zero()); }
+
+  Task<Result<void>> slow_down(std::string machine, Duration sync_delay, Duration write_delay) {
+    InForce& in_force = scene_.in_force;
+    const runtime::Mutex::Held held = co_await in_force.sync_delays.lock(machine);
+    in_force.sync_delays.put(machine, scene_.fault_id, sync_delay);
+    in_force.write_delays.put(machine, scene_.fault_id, write_delay);
+    co_return co_await scene_.driver.machines().change_disk(machine, slower_by(in_force.sync_delays.sum(machine), in_force.write_delays.sum(machine)));
+  }
+
   std::string witness_name() const override { return "etcd's metrics"; }
   Task<void> prepare(Victim& victim) override {
     for (const std::string& argument : victim.process.argv) {
@@ -154,7 +172,7 @@ class SlowDisk final : public DiskFault {
     std::snprintf(told, sizeof told, ": %.0f syncs took %.3f s each", count, mean);
     evidence += (evidence.empty() ? "" : "; ") + victim.machine + told;
     // Those just before the fault were quick, and one under way is not counted yet.
-    co_return mean >= runtime::seconds(delay_) / 2;
+    co_return mean >= runtime::seconds(scene_.in_force.sync_delays.sum(victim.machine) - delay_ / 2);
   }
   Task<std::string> read_metrics(runtime::Endpoint at) {
     runtime::HttpClientOptions options;
@@ -167,7 +185,7 @@ class SlowDisk final : public DiskFault {
     co_return answer ? std::move(answer.value().body) : std::string();
   }
 
-  Duration delay_;
+  Duration delay_, write_delay_;
 };
 
 }  // namespace

@@ -82,7 +82,7 @@ class Lab {
   driver::sim::SimDriver driver_;
   client::KubernetesClient admin_;
   client::EtcdClient etcd_;
-  LinkRules rules_;
+  InForce rules_;
 };
 
 Task<void> fill_a(Lab& lab) {

@@ -2,6 +2,7 @@
 
 #include "harness/client/object_store/object_store.hpp"
 #include "harness/cluster/managed_etcd.hpp"
+#include "harness/cluster/object_undo.hpp"
 #include "harness/fault/backup_store.hpp"
 #include "harness/fault/fault_type.hpp"
 
@@ -24,6 +25,7 @@ class EtcdChangeFault final : public LastingFault {
 
   Task<Result<void>> inject() override {
     if (change_.ends_backups) {
+      if (auto found = co_await scene_.admin.get(etcd_backups, objects_.namespace_name, objects_.backup)) ended_backups_ = found.value()["spec"];
       auto removed = co_await scene_.admin.remove(etcd_backups, objects_.namespace_name, objects_.backup);
       if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return runtime::wrap(removed.error(), "deleting EtcdBackup " + objects_.backup);
     }
@@ -48,6 +50,15 @@ class EtcdChangeFault final : public LastingFault {
     if (patch.is_null()) co_return success();
     auto changed = co_await scene_.admin.patch(etcd_clusters, objects_.namespace_name, objects_.cluster, client::PatchType::merge, patch);
     if (!changed) co_return runtime::wrap(changed.error(), "changing EtcdCluster " + objects_.cluster);
+    co_return success();
+  }
+
+  Task<Result<void>> take_back_part() override {
+    if (ended_backups_.is_null()) co_return success();
+    Json backup = {{"apiVersion", etcd_backups.api_version()}, {"kind", etcd_backups.kind}, {"spec", ended_backups_}};
+    backup["metadata"] = {{"name", objects_.backup}, {"namespace", objects_.namespace_name}};
+    const auto created = co_await scene_.admin.create(etcd_backups, std::move(backup));
+    if (!created && created.error().code != ErrorCode::already_exists) co_return created.error();
     co_return success();
   }
 
@@ -84,6 +95,7 @@ class EtcdChangeFault final : public LastingFault {
   EtcdOperatorObjects objects_;
   EtcdChange change_;
   std::string approved_;
+  Json ended_backups_;  ///< the spec of the EtcdBackup
 };
 
 class EtcdRestoreFault final : public LastingFault {
@@ -106,6 +118,7 @@ class EtcdRestoreFault final : public LastingFault {
     const std::string wanted = name_;
     for (int number = 2;; ++number) {
       object["metadata"] = {{"name", name_}, {"namespace", objects_.namespace_name}};
+      CO_TRY(co_await cluster::write_down(scene_.admin, scene_.driver.existing(), cluster::undo_of_creation(scene_.driver.existing(), restores, object)));
       auto created = co_await scene_.admin.create(restores, object);
       if (created) co_return success();
       // Another one before it may have had the name.
@@ -157,6 +170,7 @@ class BackupStoreFault final : public Fault {
     return trouble_ == StoreTrouble::silent ? backup_time_max : std::min(slow_, backup_time_max);
   }
   Task<Result<void>> heal() override {
+    if (at_.address.empty()) co_return success();  // the store was not found
     const Json nothing = Json::object();
     auto healed = co_await order(nothing);
     // A probe that was kept is no backup; it must not stay in the bucket.
@@ -419,6 +433,7 @@ FaultType backup_store() {
   return {.word = "backup_store",
           .about = "the object store for backups is slow, lies, damages or loses objects, is full, refuses requests or is silent",
           .lasts = Lasts::always_for_a_time,
+          .overlap = Overlap::refused_in_the_cluster,
           .keys = {Key{"trouble", Need::required, "what is wrong with it", language::one_of(troubles)},
                    Key{"delay", Need::optional, "delay of each answer, if it is slow", language::SpanRule{}}},
           .needs_in_cluster = "the etcd operator",

@@ -30,7 +30,7 @@ class EtcdRebuildFault final : public LastingFault {
 
   Task<Result<void>> inject() override {
     for (const TargetMachine& target : targets_) {
-      CO_TRY(apiservers_[target.name], co_await take_away(target.name, apiserver_manifest_path));
+      CO_TRY(co_await take_away(target.name, apiserver_manifest_path, apiservers_));
     }
     for (const TargetMachine& target : targets_) {
       CO_TRY(co_await await_end(target.name, "kube-apiserver"));
@@ -40,19 +40,20 @@ class EtcdRebuildFault final : public LastingFault {
       if (target.name == last.name) continue;
       CO_TRY(co_await end_member(target.name));
     }
-    CO_TRY(const std::string snapshot, co_await take_snapshot(last));
+    CO_TRY(std::string snapshot, co_await take_snapshot(last));
     CO_TRY(co_await end_member(last.name));
-    const std::string sha256 = runtime::to_hex(runtime::sha256(snapshot));
-    const cluster::EtcdSnapshot origin{sha256, "restored-" + sha256.substr(0, 16)};
-    for (const TargetMachine& target : targets_) {
-      CO_TRY(co_await begin_anew(target.name, origin, snapshot));
-    }
+    snapshot_ = std::move(snapshot);
+    CO_TRY(co_await restore_members());
     co_await await_etcd_release(scene_, release_, targets_, start_time_max);
-    for (const TargetMachine& target : targets_) {
-      MachineFile file{apiserver_manifest_path, apiservers_[target.name]};
-      CO_TRY(co_await scene_.driver.machines().write_file(target.name, std::move(file)));
-    }
-    co_return runtime::success();
+    co_return co_await put_back(apiserver_manifest_path, apiservers_);
+  }
+
+  /// Once a member may have replaced its data there is no way back: the others follow it.
+  Task<Result<void>> take_back_part() override {
+    auto members = snapshot_.empty() ? put_back(cluster::etcd_manifest_path, members_) : restore_members();
+    const auto started = co_await members;
+    CO_TRY(co_await put_back(apiserver_manifest_path, apiservers_));
+    co_return started;
   }
 
   Task<Sighting> witness() override {
@@ -66,12 +67,28 @@ class EtcdRebuildFault final : public LastingFault {
   }
 
  private:
-  /// The value is what the file held.
-  Task<Result<std::string>> take_away(std::string machine, std::string path) {
+  using Manifests = std::map<std::string, std::string>;  ///< by machine
+
+  Task<Result<void>> take_away(std::string machine, std::string path, Manifests& kept) {
     auto text = co_await scene_.driver.machines().read_file(machine, path);
     if (!text) co_return wrap(text.error(), "reading " + path + " on " + machine);
-    CO_TRY(co_await scene_.driver.machines().remove_file(machine, path));
-    co_return std::move(text.value());
+    kept[machine] = std::move(text.value());
+    co_return co_await scene_.driver.machines().remove_file(machine, path);
+  }
+
+  Task<Result<void>> put_back(std::string path, Manifests kept) {
+    for (const auto& [machine, text] : kept) {
+      MachineFile file{path, text};
+      CO_TRY(co_await scene_.driver.machines().write_file(machine, std::move(file)));
+    }
+    co_return runtime::success();
+  }
+
+  Task<Result<void>> restore_members() {
+    const std::string sha256 = runtime::to_hex(runtime::sha256(snapshot_));
+    const cluster::EtcdSnapshot origin{sha256, "restored-" + sha256.substr(0, 16)};
+    for (const TargetMachine& target : targets_) CO_TRY(co_await begin_anew(target.name, origin, snapshot_));
+    co_return runtime::success();
   }
 
   Task<Result<void>> await_end(std::string machine, std::string program) {
@@ -86,7 +103,7 @@ class EtcdRebuildFault final : public LastingFault {
   }
 
   Task<Result<void>> end_member(std::string machine) {
-    CO_TRY(members_[machine], co_await take_away(machine, cluster::etcd_manifest_path));
+    CO_TRY(co_await take_away(machine, cluster::etcd_manifest_path, members_));
     co_return co_await await_end(machine, "etcd");
   }
 
@@ -127,8 +144,9 @@ class EtcdRebuildFault final : public LastingFault {
   std::string release_;
   std::vector<TargetMachine> targets_;
   std::string restore_tool_, restore_image_;
-  std::map<std::string, std::string> apiservers_, members_;  ///< their manifests, by machine
-  std::uint64_t cluster_id_ = 0;                              ///< of the etcd that was there before
+  Manifests apiservers_, members_;
+  std::string snapshot_;          ///< once all members have ended
+  std::uint64_t cluster_id_ = 0;  ///< of the etcd that was there before
 };
 
 }  // namespace

@@ -25,6 +25,14 @@ class EtcdReleaseFault final : public LastingFault {
     co_return runtime::success();
   }
 
+  Task<Result<void>> take_back_part() override {
+    for (; !former_.empty(); former_.pop_back()) {
+      client::machines::MachineFile file{cluster::etcd_manifest_path, former_.back().second};
+      CO_TRY(co_await scene_.driver.machines().write_file(former_.back().first, std::move(file)));
+    }
+    co_return runtime::success();
+  }
+
   /// The manifest is what was changed; the members themselves say what they are.
   Task<Sighting> witness() override { co_return co_await witness_etcd_release(scene_, release_, targets_); }
 
@@ -33,6 +41,7 @@ class EtcdReleaseFault final : public LastingFault {
     driver::MachineProviderClient& machines = scene_.driver.machines();
     CO_TRY(const std::string text, co_await machines.read_file(machine, cluster::etcd_manifest_path));
     CO_TRY(const Json manifest, runtime::parse_json(text));
+    former_.emplace_back(machine, text);
     client::machines::MachineFile file{cluster::etcd_manifest_path, cluster::etcd_manifest_of_release(manifest, release_).dump(2)};
     co_return co_await machines.write_file(machine, std::move(file));
   }
@@ -40,6 +49,7 @@ class EtcdReleaseFault final : public LastingFault {
   Scene scene_;
   std::string release_;
   std::vector<TargetMachine> targets_;
+  std::vector<std::pair<std::string, std::string>> former_;  ///< machines, and the manifests that they had
 };
 
 std::optional<Objection> object_to_release(const Circumstances& it) {

@@ -115,6 +115,7 @@ FaultType etcd_times_out() {
           .about = "calls to the targets' members of etcd that add, promote, remove or defragment one, move the leader, compact or take a snapshot time out; half of them take effect nevertheless",
           .during_creation = true,
           .lasts = Lasts::always_for_a_time,
+          .overlap = Overlap::refused_on_one_node,
           .keys = {Key{"chance", Need::optional, "that a call times out", language::ShareRule{}, Ratio{1, 1}}, each_once_key()},
           .needs_in_cluster = "the etcd operator, if the target is a worker",
           .needs_our = "etcd",

@@ -1,6 +1,7 @@
 /// Pods end for good and stay in the API in phase Failed, as after an eviction by their kubelet or an orderly shutdown of their node.
 /// Promise: it is their kubelet that ends them, real or not: each pod gets an activeDeadlineSeconds that has passed.
 /// Witness: etcd, where the kubelet's reason is stored with the pod, unless its owner has deleted it already.
+#include "harness/cluster/object_undo.hpp"
 #include "harness/fault/component_pods.hpp"
 #include "harness/fault/asking_again.hpp"
 
@@ -14,6 +15,9 @@ class FailedPodsFault final : public LastingFault {
   Task<Result<void>> inject() override {
     CO_TRY(hit_, co_await pods_of(scene_, component_, targets_));
     for (const ComponentPod& pod : hit_) {
+      if (!component_.program.empty()) {
+        CO_TRY(co_await cluster::write_down(scene_.admin, scene_.driver.existing(), cluster::undo_of_failure(component_.namespace_name, pod.name, pod.uid)));
+      }
       const Json patch = {{"metadata", {{"uid", pod.uid}}}, {"spec", {{"activeDeadlineSeconds", 1}}}};
       const auto ask = [&] { return scene_.admin.patch(client::types::pods, component_.namespace_name, pod.name, client::PatchType::merge, patch); };
       const auto patched = co_await ask_until_answered(scene_.driver.runtime(), ask);

@@ -1,7 +1,7 @@
 /// @file fault.hpp
 /// One thing that is done to a cluster and, where that is possible, undone.
-/// Promise: inject() changes nothing outside its targets; heal() takes back exactly what inject() did; a witness looks by
-/// another way than the fault was made.
+/// Promise: inject() changes nothing outside its targets; heal() takes back exactly what inject() did, and leaves in force what other
+/// faults want of the same thing; a witness looks by another way than the fault was made.
 #pragma once
 
 #include <map>
@@ -10,7 +10,7 @@
 #include "harness/client/etcd/etcd_client.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/driver/driver.hpp"
-#include "harness/fault/link_rules.hpp"
+#include "harness/fault/in_force.hpp"
 
 namespace skidpad::fault {
 
@@ -46,13 +46,21 @@ struct Scene {
   driver::Driver& driver;
   client::KubernetesClient& admin;
   client::EtcdClient& etcd;  ///< the cluster's store, beside its API servers
-  LinkRules& link_rules;
+  InForce& in_force;
+  std::string fault_id = "fault";  ///< of the fault that is made with it
 };
 
 class Fault {
  public:
   virtual ~Fault() = default;
   virtual Task<Result<void>> inject() = 0;
+  /// While inject() takes its time: what holds it up; "" if it cannot say.
+  virtual std::string waits_for() const { return ""; }
+  /// In place of heal(), after an inject() that failed, or an inject() or heal() that was stopped at any of its waits: takes back what there is of the fault,
+  /// also of one that would have been for good. The request that was under way may have taken effect.
+  virtual Task<Result<void>> take_back_part() { return heal(); }
+  /// Why the cluster would be no different just now without this fault, as when another has cut the same links; "" if it would.
+  virtual std::string without_effect() const { return ""; }
   /// Whether there is anything to take back; what is destroyed is not.
   virtual bool can_heal() const = 0;
   virtual Task<Result<void>> heal() = 0;

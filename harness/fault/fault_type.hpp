@@ -69,6 +69,13 @@ enum class Lasts {
   always_for_a_time
 };
 
+/// What two faults of one kind do when they last at the same time.
+enum class Overlap {
+  adds_up,                ///< each has its effect, and ends by itself
+  refused_on_one_node,
+  refused_in_the_cluster  ///< whatever their targets
+};
+
 struct FaultType {
   std::string_view word;
   std::string_view about;                ///< for the reference
@@ -79,6 +86,7 @@ struct FaultType {
   bool during_creation = false;          ///< `during`
   Lasts lasts = Lasts::for_good;
   std::string_view lasts_about = "how long it lasts";
+  Overlap overlap = Overlap::adds_up;
   std::vector<Key> keys{};               ///< its own
 
   std::optional<driver::Capability> needs{};

@@ -56,6 +56,14 @@ class GuestPodFault final : public Fault {
     co_return healed;
   }
 
+  Task<Result<void>> take_back_part() override {
+    for (; !created_.empty(); created_.pop_back()) {
+      const auto removed = co_await scene_.admin.remove(created_.back().first, system_namespace, created_.back().second);
+      if (!removed && removed.error().code != runtime::ErrorCode::not_found) co_return removed.error();
+    }
+    co_return runtime::success();
+  }
+
   Task<Sighting> witness() override {
     Sighting sighting;
     sighting.witness = "etcd";
@@ -73,8 +81,10 @@ class GuestPodFault final : public Fault {
  private:
   /// A fault before this one may have taken the server that is asked: then another is.
   Task<Result<void>> create(client::ResourceType type, Json object) {
+    created_.emplace_back(type, client::name_of(object));
     for (int tries = 1;; ++tries) {
       const auto created = co_await scene_.admin.create(type, object);
+      if (tries == 1 && !created && created.error().code == runtime::ErrorCode::already_exists) created_.pop_back();  // an earlier fault's
       if (created || created.error().code == runtime::ErrorCode::already_exists) co_return runtime::success();
       const bool may_pass = created.error().code == runtime::ErrorCode::connection_lost || created.error().code == runtime::ErrorCode::refused;
       if (!may_pass || tries == tries_max) co_return created.error();
@@ -85,6 +95,7 @@ class GuestPodFault final : public Fault {
   Scene scene_;
   std::vector<TargetMachine> targets_;
   bool optional_mounts_;
+  std::vector<std::pair<client::ResourceType, std::string>> created_;  ///< or about to be
 };
 
 }  // namespace
@@ -99,6 +110,7 @@ FaultType bind_pod() {
   return {.word = "bind_pod",
           .about = "an owner's action, not a fault: a pod that asks for a checkpoint is bound to the node",
           .lasts = Lasts::as_long_as_asked,
+          .overlap = Overlap::refused_on_one_node,
           .keys = {Key{"optional_mounts", Need::optional, "true: the pod could start without its Secret and its ConfigMap", language::FlagRule{}}},
           .needs_in_cluster = "a control plane that hosts itself",
           .self_hosted_only = true,

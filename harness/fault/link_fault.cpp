@@ -24,8 +24,20 @@ class LinkFault final : public Fault {
   Task<Result<void>> inject() override {
     auto before = co_await affected();
     if (!before) co_return before.error();
-    affected_before_ = before.value();
-    co_return co_await scene_.driver.machines().change_links(scene_.link_rules.change(options_.id, links_, options_.rule));
+    affected_before_ = std::move(before.value());
+    const runtime::Mutex::Held held = co_await scene_.in_force.changing_links.lock();
+    auto changes = scene_.in_force.links.change(options_.id, links_, options_.rule);
+    was_hidden_ = !without_effect().empty();
+    co_return co_await scene_.driver.machines().change_links(std::move(changes));
+  }
+
+  std::string without_effect() const override {
+    std::string other;
+    for (const LinkName& link : links_) {
+      other = scene_.in_force.links.hidden_by(options_.id, link);
+      if (other.empty()) break;
+    }
+    return other.empty() ? "" : "fault " + other + " does as much to the same links";
   }
 
   bool can_heal() const override { return true; }
@@ -35,7 +47,8 @@ class LinkFault final : public Fault {
     if (!listed) co_return listed.error();
     std::set<std::string> there;
     for (const auto& machine : listed.value()) there.insert(machine.spec.name);
-    auto changes = scene_.link_rules.change(options_.id, links_, LinkRule());
+    const runtime::Mutex::Held held = co_await scene_.in_force.changing_links.lock();
+    auto changes = scene_.in_force.links.change(options_.id, links_, LinkRule());
     std::erase_if(changes, [&](const auto& change) { return !there.contains(change.link.from) || !there.contains(change.link.to); });
     if (changes.empty()) co_return runtime::success();
     co_return co_await scene_.driver.machines().change_links(std::move(changes));
@@ -49,9 +62,10 @@ class LinkFault final : public Fault {
     sighting.independent = true;  // a rule was set; that frames met it is counted where they pass
     for (int look = 0; look < 240; ++look) {
       auto now = co_await affected();
-      if (now && now.value() > affected_before_) {
+      if (now && std::exchange(was_hidden_, false)) affected_before_ = now.value();  // those were another fault's
+      if (const std::uint64_t frames = now ? felt_since_before(now.value()) : 0; frames > 0) {
         sighting.confirmed = true;
-        sighting.evidence = std::to_string(now.value() - affected_before_) + " frames on " + std::to_string(links_.size()) + " links";
+        sighting.evidence = std::to_string(frames) + " frames on " + std::to_string(links_.size()) + " links";
         co_return sighting;
       }
       co_await scene_.driver.runtime().sleep_for(50ms);
@@ -61,14 +75,25 @@ class LinkFault final : public Fault {
   }
 
  private:
+  using Frames = std::map<LinkName, std::uint64_t>;
+
+  std::uint64_t felt_since_before(const Frames& now) {
+    std::uint64_t sum = 0;
+    for (const auto& [link, frames] : now) {
+      if (scene_.in_force.links.hidden_by(options_.id, link).empty()) sum += frames - std::min(frames, affected_before_[link]);
+    }
+    return sum;
+  }
+
   /// Frames of these links that this kind of rule touched so far.
-  Task<Result<std::uint64_t>> affected() {
+  Task<Result<Frames>> affected() {
     auto listed = co_await scene_.driver.machines().links();
     if (!listed) co_return listed.error();
-    std::uint64_t sum = 0;
+    Frames frames;
     for (const auto& status : listed.value()) {
       if (std::find(links_.begin(), links_.end(), status.link) == links_.end()) continue;
       const auto& counters = status.counters;
+      std::uint64_t& sum = frames[status.link];
       if (options_.rule.cut) sum += counters.dropped_by_cut;
       if (options_.rule.loss.numerator > 0) sum += counters.lost;
       if (options_.rule.duplicate.numerator > 0) sum += counters.duplicated;
@@ -76,13 +101,14 @@ class LinkFault final : public Fault {
       if (options_.rule.delay > 0ns || options_.rule.jitter > 0ns) sum += counters.delayed;
       if (options_.rule.bytes_per_second_max > 0) sum += counters.limited;
     }
-    co_return sum;
+    co_return frames;
   }
 
   Scene scene_;
   LinkFaultOptions options_;
   std::vector<LinkName> links_;
-  std::uint64_t affected_before_ = 0;
+  Frames affected_before_;
+  bool was_hidden_ = false;
 };
 
 }  // namespace

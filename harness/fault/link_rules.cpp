@@ -1,5 +1,7 @@
 #include "harness/fault/link_rules.hpp"
 
+#include <numeric>
+
 namespace skidpad::fault {
 
 using client::machines::LinkName;
@@ -8,16 +10,25 @@ using runtime::Ratio;
 
 namespace {
 
-Ratio greater(Ratio a, Ratio b) { return a.numerator * b.denominator < b.numerator * a.denominator ? b : a; }
+/// The chance that at least one of two independent things happens; to a millionth, so that many of them do not overflow.
+Ratio either(Ratio a, Ratio b) {
+  if (a.numerator == 0 || b.numerator == 0) return a.numerator == 0 ? b : a;
+  constexpr std::uint64_t whole = 1'000'000;
+  const auto missed = [](Ratio chance) { return (chance.denominator - chance.numerator) * whole / chance.denominator; };
+  const std::uint64_t hit = whole - missed(a) * missed(b) / whole, common = std::gcd(hit, whole);
+  return Ratio{hit / common, whole / common};
+}
 
-LinkRule worst(const LinkRule& a, const LinkRule& b) {
+bool passes_nothing(const LinkRule& rule) { return rule.cut || rule.loss.numerator == rule.loss.denominator; }
+
+LinkRule added_up(const LinkRule& a, const LinkRule& b) {
   LinkRule both;
   both.cut = a.cut || b.cut;
-  both.loss = greater(a.loss, b.loss);
-  both.duplicate = greater(a.duplicate, b.duplicate);
-  both.reorder = greater(a.reorder, b.reorder);
-  both.delay = std::max(a.delay, b.delay);
-  both.jitter = std::max(a.jitter, b.jitter);
+  both.loss = either(a.loss, b.loss);
+  both.duplicate = either(a.duplicate, b.duplicate);
+  both.reorder = either(a.reorder, b.reorder);
+  both.delay = a.delay + b.delay;
+  both.jitter = a.jitter + b.jitter;
   // 0 is no limit.
   const auto [low, high] = std::minmax(a.bytes_per_second_max, b.bytes_per_second_max);
   both.bytes_per_second_max = low == 0 ? high : low;
@@ -33,10 +44,20 @@ LinkRules::Changes LinkRules::change(std::string_view fault, const std::vector<L
     if (rule.healthy()) here.erase(std::string(fault));
     else here[std::string(fault)] = rule;
     LinkRule now;
-    for (const auto& [name, theirs] : here) now = worst(now, theirs);
+    for (const auto& [name, theirs] : here) now = added_up(now, theirs);
     changes.push_back({link, now});
   }
   return changes;
+}
+
+std::string LinkRules::hidden_by(std::string_view fault, const LinkName& link) const {
+  const auto here = rules_.find(link);
+  if (here == rules_.end() || !here->second.contains(fault)) return "";
+  const LinkRule& own = here->second.find(fault)->second;
+  for (const auto& [name, theirs] : here->second) {
+    if (name != fault && (passes_nothing(theirs) || added_up(theirs, own) == theirs)) return name;
+  }
+  return "";
 }
 
 }  // namespace skidpad::fault

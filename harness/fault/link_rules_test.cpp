@@ -25,12 +25,12 @@ LinkRule slow_and_lossy(Ratio loss) {
   return rule;
 }
 
-TEST(LinkRules, ALinkObeysTheWorstOfItsFaults) {
+TEST(LinkRules, DelaysAddUpAndEachChanceIsDrawnByItself) {
   LinkRules rules;
-  rules.change("first", one_link, slow_and_lossy(Ratio{1, 3}));
+  rules.change("first", one_link, slow_and_lossy(Ratio{1, 2}));
   const auto changes = rules.change("second", one_link, slow_and_lossy(Ratio{1, 20}));
   ASSERT_EQ(changes.size(), 1u);
-  EXPECT_EQ(changes[0].rule, slow_and_lossy(Ratio{1, 3}));
+  EXPECT_EQ(changes[0].rule, (LinkRule{.loss = {21, 40}, .delay = 40ms}));
 }
 
 TEST(LinkRules, HealingOneFaultLeavesTheOther) {

@@ -1,6 +1,7 @@
 #include "harness/fault/machine_fault.hpp"
 
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/shared_states.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -13,12 +14,13 @@ constexpr Duration answer_time_max = 500ms;
 class MachineFault final : public Fault {
  public:
   MachineFault(Scene scene, MachineLoss loss, std::vector<TargetMachine> targets, MachineReturn back)
-      : scene_(scene), loss_(loss), targets_(std::move(targets)), back_(std::move(back)) {}
+      : scene_(scene), states_(scene), loss_(loss), targets_(std::move(targets)), back_(std::move(back)) {}
 
   Task<Result<void>> inject() override {
     if (loss_ == MachineLoss::reinstall) {
       // All are down before the first comes back, so that what only they held together is lost together.
       for (const TargetMachine& target : targets_) {
+        to_be_reinstalled_.insert(target.name);
         auto off = co_await scene_.driver.machines().set_power(target.name, false);
         if (!off) co_return wrap(off.error(), "losing machine " + target.name);
       }
@@ -35,22 +37,29 @@ class MachineFault final : public Fault {
   Task<Result<void>> heal() override {
     Result<void> healed = runtime::success();
     if (!can_heal()) co_return healed;
-    std::size_t replaced = 0;
     for (const TargetMachine& target : targets_) {
-      auto on = co_await scene_.driver.machines().set_power(target.name, true, back_.address);
-      // A machine that a controller replaced meanwhile needs no power any more.
-      const bool gone = !on && on.error().code == runtime::ErrorCode::not_found;
-      if (gone) ++replaced;
-      if (!on && !gone && healed) healed = on.error();
-      if (!on || back_.address == client::machines::AddressAtBoot::kept) continue;
-      const std::string& address = on.value().spec.address;
-      scene_.driver.follow(target.address, address);
-      moved_ += (moved_.empty() ? "" : ", ") + target.name + " is at " + address + " now";
+      if (back_.address == client::machines::AddressAtBoot::changed && !ended_.contains(target.name)) scene_.in_force.machines_to_move.insert(target.name);
+      auto on = co_await states_.end(state_of(target.name), switch_on(target));
+      if (on) ended_.insert(target.name);
+      else if (healed) healed = on.error();
     }
-    all_replaced_ = replaced == targets_.size();
     co_return healed;
   }
-  std::string nothing_to_heal() const override { return all_replaced_ ? "its machine was replaced meanwhile, nothing was left to switch on" : ""; }
+
+  /// Machines keep their addresses then. What is destroyed or wiped stays so.
+  Task<Result<void>> take_back_part() override {
+    back_.address = client::machines::AddressAtBoot::kept;
+    Result<void> healed = co_await heal();
+    for (const TargetMachine& target : targets_) {
+      if (!to_be_reinstalled_.contains(target.name) || states_.is_wanted_by_others(state_of(target.name))) continue;
+      auto on = co_await switch_on(target);
+      if (!on && healed) healed = on.error();
+    }
+    co_return healed;
+  }
+
+  std::string without_effect() const override { return states_.without_effect(); }
+  std::string nothing_to_heal() const override { return replaced_ == targets_.size() ? "its machine was replaced meanwhile, nothing was left to switch on" : ""; }
 
   std::string left_changed() const override { return moved_; }
 
@@ -62,6 +71,35 @@ class MachineFault final : public Fault {
   }
 
  private:
+  static std::string state_of(const std::string& machine) { return machine + " is off"; }
+
+  Task<Result<void>> switch_off(std::string machine) {
+    if (states_.is_wanted_by_others(state_of(machine))) {
+      CO_TRY(const auto found, co_await scene_.driver.machines().get(machine));
+      if (found.state == client::machines::MachineState::off) co_return runtime::success();
+      // Somebody has switched it on since: those faults are over.
+      scene_.in_force.states.remove_all(state_of(machine));
+      scene_.in_force.states.put(state_of(machine), scene_.fault_id, {});
+    }
+    CO_TRY(co_await scene_.driver.machines().set_power(machine, false));
+    co_return runtime::success();
+  }
+
+  Task<Result<void>> switch_on(TargetMachine target) {
+    const bool moves = scene_.in_force.machines_to_move.contains(target.name);
+    const auto at_boot = moves ? client::machines::AddressAtBoot::changed : client::machines::AddressAtBoot::kept;
+    auto on = co_await scene_.driver.machines().set_power(target.name, true, at_boot);
+    // A machine that a controller replaced meanwhile needs no power any more.
+    if (!on && on.error().code != runtime::ErrorCode::not_found) co_return on.error();
+    scene_.in_force.machines_to_move.erase(target.name);
+    if (!on) ++replaced_;
+    if (!on || !moves) co_return runtime::success();
+    const std::string& address = on.value().spec.address;
+    scene_.driver.follow(target.address, address);
+    moved_ += (moved_.empty() ? "" : ", ") + target.name + " is at " + address + " now";
+    co_return runtime::success();
+  }
+
   Task<Sighting> look() {
     Sighting sighting;
     sighting.witness = "network";
@@ -86,7 +124,7 @@ class MachineFault final : public Fault {
     driver::MachineProviderClient& machines = scene_.driver.machines();
     switch (loss_) {
       case MachineLoss::power_off: {
-        auto off = co_await machines.set_power(name, false);
+        auto off = co_await states_.begin(state_of(name), switch_off(name));
         if (!off) co_return off.error();
         break;
       }
@@ -98,6 +136,7 @@ class MachineFault final : public Fault {
       case MachineLoss::reinstall: {
         auto reinstalled = co_await machines.reinstall(name, back_.reinstall_with[name]);
         if (!reinstalled) co_return reinstalled.error();
+        to_be_reinstalled_.erase(name);
         break;
       }
     }
@@ -105,11 +144,13 @@ class MachineFault final : public Fault {
   }
 
   Scene scene_;
+  SharedStates states_;
   MachineLoss loss_;
   std::vector<TargetMachine> targets_;
   MachineReturn back_;
   std::string moved_;
-  bool all_replaced_ = false;
+  std::size_t replaced_ = 0;
+  std::set<std::string> ended_, to_be_reinstalled_;
   std::optional<Sighting> while_down_;
 };
 

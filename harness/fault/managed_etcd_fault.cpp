@@ -28,8 +28,8 @@ class CorruptAlarm final : public Fault {
       client::Alarm alarm;
       alarm.member = status.value().header.member_id;
       alarm.type = "CORRUPT";
-      CO_TRY(co_await raise(target, alarm));
-      alarms_.push_back(std::move(alarm));
+      alarms_.push_back(alarm);
+      CO_TRY(co_await raise(target, std::move(alarm)));
     }
     CO_TRY(const client::MemberList everybody, co_await etcd_->member_list());
     for (const client::Member& member : everybody.members) {
@@ -42,6 +42,7 @@ class CorruptAlarm final : public Fault {
   bool can_heal() const override { return true; }
   /// An operator may have removed the accused members meanwhile: any other one takes an alarm back as well.
   Task<Result<void>> heal() override {
+    if (members_.empty()) std::ranges::transform(targets_, std::back_inserter(members_), endpoint_of);  // it was only half made
     for (const client::Alarm& alarm : alarms_) {
       Result<void> done = success();
       for (const runtime::Endpoint& member : members_) {
@@ -111,6 +112,13 @@ class Fragmentation final : public LastingFault {
     co_return success();
   }
 
+  Task<Result<void>> take_back_part() override {
+    if (etcd_) {
+      CO_TRY(co_await etcd_->remove(client::DeleteRequest::one(key)));
+    }
+    co_return success();
+  }
+
   Task<Sighting> witness() override {
     Sighting sighting;
     sighting.witness = "etcd";
@@ -164,6 +172,7 @@ FaultType corrupt_alarm() {
   return {.word = "corrupt_alarm",
           .about = "etcd wrongly reports that the member's data differs from the others'; writes are blocked",
           .lasts = Lasts::always_for_a_time,
+          .overlap = Overlap::refused_on_one_node,
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::member_hit, history::Effect::member_accused},
           .object = needs_operator,

@@ -69,10 +69,10 @@ class MisledCheckpointer final : public Fault {
     Result<void> told = runtime::success();
     for (std::size_t index = 0; index < servers_.size(); ++index) {
       if (!begins && !told_.contains({target.name, index})) continue;
+      if (begins) told_.emplace(target.name, index);
       auto answer = co_await servers_[index]->raw(method, path_of(target), body);
       if (!answer) told = answer.error();
-      else if (begins) told_.emplace(target.name, index);
-      else told_.erase({target.name, index});
+      if (answer.has_value() != begins) told_.erase({target.name, index});
     }
     const auto first = told_.lower_bound({target.name, 0});
     co_return begins && first != told_.end() && first->first == target.name ? runtime::success() : told;
@@ -124,6 +124,7 @@ FaultType mislead_checkpointer() {
   return {.word = "mislead_checkpointer",
           .about = "API servers give wrong answers to the node's checkpointer only; needs skidpad's own kube-apiserver",
           .lasts = Lasts::always_for_a_time,
+          .overlap = Overlap::refused_on_one_node,
           .keys = {Key{"answers", Need::required, "what is wrong with them", language::one_of(wrong_answers)}},
           .needs_in_cluster = "a control plane that hosts itself",
           .self_hosted_only = true,

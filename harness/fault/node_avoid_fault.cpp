@@ -2,6 +2,7 @@
 /// Promise: only that taint comes and goes; what runs there stays.
 /// Witness: etcd.
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/node_edit.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -10,11 +11,15 @@ constexpr char avoid_taint[] = "skidpad.dev/avoid";
 
 class NodeAvoidFault final : public Fault {
  public:
-  NodeAvoidFault(Scene scene, std::vector<TargetMachine> targets) : scene_(scene), targets_(std::move(targets)) {}
+  NodeAvoidFault(Scene scene, std::vector<TargetMachine> targets) : scene_(scene), taint_(scene, std::string("taint ") + avoid_taint + ":PreferNoSchedule", ""), targets_(std::move(targets)) {}
 
-  Task<Result<void>> inject() override { return change(true); }
+  Task<Result<void>> inject() override {
+    for (const TargetMachine& target : targets_) CO_TRY(co_await taint_.apply(target.name));
+    co_return runtime::success();
+  }
   bool can_heal() const override { return true; }
-  Task<Result<void>> heal() override { return change(false); }
+  Task<Result<void>> heal() override { return taint_.take_back(); }
+  std::string without_effect() const override { return taint_.without_effect(); }
 
   Task<Sighting> witness() override {
     Sighting sighting;
@@ -31,23 +36,8 @@ class NodeAvoidFault final : public Fault {
   }
 
  private:
-  Task<Result<void>> change(bool avoided) {
-    for (const TargetMachine& target : targets_) {
-      client::KubernetesClient::Change set = [avoided](Json& node) {
-        Json taints = runtime::list_at(node, {"spec", "taints"});
-        std::erase_if(taints.get_ref<Json::array_t&>(), [](const Json& taint) { return runtime::text_at(taint, {"key"}) == avoid_taint; });
-        if (avoided) taints.push_back({{"key", avoid_taint}, {"effect", "PreferNoSchedule"}});
-        node["spec"]["taints"] = std::move(taints);
-        return true;
-      };
-      auto changed = co_await scene_.admin.update_with_retry(client::types::nodes, "", target.name, std::move(set));
-      const bool was_replaced = !changed && !avoided && changed.error().code == runtime::ErrorCode::not_found;
-      if (!changed && !was_replaced) co_return changed.error();
-    }
-    co_return runtime::success();
-  }
-
   Scene scene_;
+  NodeEdit taint_;
   std::vector<TargetMachine> targets_;
 };
 

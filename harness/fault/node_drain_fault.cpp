@@ -1,9 +1,11 @@
 /// No fault, but its owner's wish: nodes are cordoned and emptied, as before maintenance.
-/// Promise: daemons' pods and static pods stay; heal() uncordons. A pod whose budget forbids it is asked again until it may go, or, where the
+/// Promise: daemons' pods and static pods stay; heal() uncordons what was not cordoned before. A pod whose budget forbids it is asked again until it may go, or, where the
 /// owner is careless, deleted without asking.
 /// Witness: etcd, where the pods are no longer on the node.
 #include "harness/client/kubernetes/daemon_pod.hpp"
+#include "harness/client/kubernetes/selector.hpp"
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/node_edit.hpp"
 #include "harness/fault/stored_metadata.hpp"
 #include "harness/fault/asking_again.hpp"
 
@@ -18,11 +20,10 @@ constexpr Duration ask_again_after = 500ms;
 
 class NodeDrainFault final : public Fault {
  public:
-  NodeDrainFault(Scene scene, bool careless, std::vector<TargetMachine> targets) : scene_(scene), careless_(careless), targets_(std::move(targets)) {}
+  NodeDrainFault(Scene scene, bool careless, std::vector<TargetMachine> targets) : scene_(scene), cordon_(scene, cluster::cordon_setting, ""), careless_(careless), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
-    auto cordoned = co_await cordon(true);
-    if (!cordoned) co_return cordoned.error();
+    for (const TargetMachine& target : targets_) CO_TRY(co_await cordon_.apply(target.name));
     const runtime::Instant due = scene_.driver.runtime().now() + drain_time_max;
     for (const TargetMachine& target : targets_) {
       client::ListOptions options;
@@ -31,7 +32,7 @@ class NodeDrainFault final : public Fault {
       if (!pods) co_return pods.error();
       for (const auto& pod : pods.value().items) {
         if (client::comes_back_to_its_node(*pod) || client::is_deleting(*pod)) continue;
-        auto gone = co_await take_away(client::namespace_of(*pod), client::name_of(*pod), client::uid_of(*pod), due);
+        auto gone = co_await take_away(pod, due);
         if (!gone) co_return gone.error();
         taken_[client::namespace_of(*pod) + "/" + client::name_of(*pod)] = client::uid_of(*pod);
       }
@@ -40,7 +41,9 @@ class NodeDrainFault final : public Fault {
   }
 
   bool can_heal() const override { return true; }
-  Task<Result<void>> heal() override { return cordon(false); }
+  Task<Result<void>> heal() override { return cordon_.take_back(); }
+  std::string waits_for() const override { return held_by_; }
+  std::string without_effect() const override { return taken_.empty() ? cordon_.without_effect() : ""; }
 
   Task<Sighting> witness() override {
     Sighting sighting;
@@ -58,31 +61,45 @@ class NodeDrainFault final : public Fault {
   }
 
  private:
-  Task<Result<void>> cordon(bool unschedulable) {
-    for (const TargetMachine& target : targets_) {
-      Json patch = {{"spec", {{"unschedulable", unschedulable ? Json(true) : Json()}}}};
-      auto changed = co_await scene_.admin.patch(client::types::nodes, "", target.name, client::PatchType::merge, std::move(patch));
-      const bool was_replaced = !changed && !unschedulable && changed.error().code == runtime::ErrorCode::not_found;
-      if (!changed && !was_replaced) co_return changed.error();
+  /// The API server's answer does not name the budget.
+  Task<std::string> budgets_of(client::ObjectPointer pod) {
+    client::ListOptions beside_it;
+    beside_it.namespace_name = client::namespace_of(*pod);
+    const auto budgets = co_await scene_.admin.list_all(client::types::pod_disruption_budgets, std::move(beside_it));
+    if (!budgets) co_return "";
+    std::string told;
+    for (const client::ObjectPointer& budget : budgets.value().items) {
+      const auto selector = client::Selector::from_label_selector(runtime::find(*budget, {"spec", "selector"}));
+      if (!selector || !selector.value().matches(client::labels_of(*pod))) continue;
+      told += (told.empty() ? "" : "; ") + ("PodDisruptionBudget " + client::key_of(*budget)) + " needs " + std::to_string(runtime::integer_at(*budget, {"status", "desiredHealthy"})) +
+              " healthy pods and has " + std::to_string(runtime::integer_at(*budget, {"status", "currentHealthy"}));
     }
-    co_return runtime::success();
+    co_return told;
   }
 
   /// The UID makes asking twice harmless.
-  Task<Result<void>> take_away(std::string namespace_name, std::string name, std::string uid, runtime::Instant due) {
+  Task<Result<void>> take_away(client::ObjectPointer pod, runtime::Instant due) {
+    const std::string namespace_name = client::namespace_of(*pod), name = client::name_of(*pod);
     for (;;) {
       client::DeleteOptions exactly;
-      exactly.uid = uid;
+      exactly.uid = client::uid_of(*pod);
       Result<Json> asked = Json();
       if (careless_) asked = co_await scene_.admin.remove(client::types::pods, namespace_name, name, exactly);
       else asked = co_await scene_.admin.evict(namespace_name, name, exactly);
-      if (asked || asked.error().code == runtime::ErrorCode::not_found || asked.error().code == runtime::ErrorCode::conflict) co_return runtime::success();
-      if (!may_pass(asked.error()) || scene_.driver.runtime().now() >= due) co_return asked.error();
+      if (asked || asked.error().code == runtime::ErrorCode::not_found || asked.error().code == runtime::ErrorCode::conflict) break;
+      std::string why;
+      if (asked.error().http_status == 429) why = co_await budgets_of(pod);
+      held_by_ = "pod " + client::key_of(*pod) + " cannot be evicted from " + runtime::text_at(*pod, {"spec", "nodeName"}) + ": " + (why.empty() ? asked.error().message : why);
+      if (!may_pass(asked.error()) || scene_.driver.runtime().now() >= due) co_return runtime::Error(asked.error().code, held_by_);
       co_await scene_.driver.runtime().sleep_for(ask_again_after);
     }
+    held_by_.clear();
+    co_return runtime::success();
   }
 
   Scene scene_;
+  NodeEdit cordon_;
+  std::string held_by_;
   bool careless_;
   std::vector<TargetMachine> targets_;
   std::map<std::string, std::string> taken_;  ///< UID by namespace/name

@@ -1,29 +1,32 @@
 #include "harness/fault/node_mark_fault.hpp"
 
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/node_edit.hpp"
 #include "harness/fault/stored_metadata.hpp"
 
 namespace skidpad::fault {
 namespace {
 
+NodeEdit edit_for(const Scene& scene, const NodeMark& mark) {
+  return mark.annotation.empty() ? NodeEdit(scene, "label " + mark.label, std::nullopt) : NodeEdit(scene, "annotation " + mark.annotation, "true");
+}
+
 class NodeMarkFault final : public Fault {
  public:
-  NodeMarkFault(Scene scene, NodeMark mark, std::vector<TargetMachine> targets) : scene_(scene), mark_(std::move(mark)), targets_(std::move(targets)) {}
+  NodeMarkFault(Scene scene, NodeMark mark, std::vector<TargetMachine> targets) : scene_(scene), mark_(std::move(mark)), edit_(edit_for(scene, mark_)), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
-    Json patch;
-    if (!mark_.annotation.empty()) patch["metadata"]["annotations"][mark_.annotation] = "true";
-    if (!mark_.label.empty()) patch["metadata"]["labels"][mark_.label] = nullptr;
-    return change(std::move(patch));
+    for (const TargetMachine& target : targets_) {
+      const auto marked = co_await edit_.apply(target.name);
+      if (!marked && marked.error().code != runtime::ErrorCode::not_found) co_return runtime::wrap(marked.error(), "marking node " + target.name);
+      missing_ += marked ? 0 : 1;
+    }
+    co_return runtime::success();
   }
   bool can_heal() const override { return true; }
-  Task<Result<void>> heal() override {
-    Json patch;
-    if (!mark_.annotation.empty()) patch["metadata"]["annotations"][mark_.annotation] = nullptr;
-    if (!mark_.label.empty()) patch["metadata"]["labels"][mark_.label] = mark_.label_value;
-    return change(std::move(patch));
-  }
-  std::string nothing_to_heal() const override { return gone_ == targets_.size() ? "its Node is gone, and the mark with it" : ""; }
+  Task<Result<void>> heal() override { return edit_.take_back(); }
+  std::string without_effect() const override { return missing_ == targets_.size() ? "there is no Node to mark" : edit_.without_effect(); }
+  std::string nothing_to_heal() const override { return missing_ + edit_.gone() == targets_.size() ? "its Node is gone, and the mark with it" : ""; }
 
   /// The API server said that it is written; whether it is, its store tells.
   Task<Sighting> witness() override {
@@ -46,21 +49,11 @@ class NodeMarkFault final : public Fault {
   }
 
  private:
-  Task<Result<void>> change(Json patch) {
-    gone_ = 0;
-    Result<void> done = runtime::success();
-    for (const TargetMachine& target : targets_) {
-      auto changed = co_await scene_.admin.patch(client::types::nodes, "", target.name, client::PatchType::merge, patch);
-      if (!changed && changed.error().code == runtime::ErrorCode::not_found) ++gone_;
-      else if (!changed && done) done = runtime::wrap(changed.error(), "marking node " + target.name);
-    }
-    co_return done;
-  }
-
   Scene scene_;
   NodeMark mark_;
+  NodeEdit edit_;
   std::vector<TargetMachine> targets_;
-  std::size_t gone_ = 0;
+  std::size_t missing_ = 0;  ///< targets without a Node
 };
 
 }  // namespace
@@ -83,7 +76,7 @@ const std::array marks{
     language::Word<Wish>{{{"skidpad.dev/paused", ""}}, "pause", "the node healer does nothing about it for now"},
     language::Word<Wish>{{{"skidpad.dev/remediate", ""}}, "replace", "the node healer replaces it although it is well"},
     language::Word<Wish>{{{"", "skidpad.dev/control-plane"}, false}, "retire", "it gives up its part in a control plane that is self_hosted"},
-    language::Word<Wish>{{{"", "node-role.kubernetes.io/control-plane", ""}}, "unlabel", "its Node does not say any more that it is of the control plane"},
+    language::Word<Wish>{{{"", "node-role.kubernetes.io/control-plane"}}, "unlabel", "its Node does not say any more that it is of the control plane"},
     language::Word<Wish>{{{"", "skidpad.dev/checkpoints"}, false}, "unprotect", "no checkpointer works there any more, and all else stays"},
 };
 

@@ -11,7 +11,6 @@ namespace skidpad::fault {
 struct NodeMark {
   std::string annotation;  ///< is set
   std::string label;       ///< is taken away
-  std::string label_value = "true";
 };
 
 std::unique_ptr<Fault> make_node_mark(Scene scene, NodeMark mark, std::vector<TargetMachine> targets);

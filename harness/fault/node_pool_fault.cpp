@@ -1,6 +1,7 @@
 // No fault, but its owner's wish: a worker's label skidpad.dev/pool gets another value, or is taken off. Witness: etcd.
 #include "harness/cluster/cluster_plan.hpp"
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/node_edit.hpp"
 #include "harness/fault/stored_metadata.hpp"
 
 namespace skidpad::fault {
@@ -8,16 +9,15 @@ namespace {
 
 class NodePoolFault final : public Fault {
  public:
-  NodePoolFault(Scene scene, std::string pool, std::vector<TargetMachine> targets) : scene_(scene), pool_(std::move(pool)), targets_(std::move(targets)) {}
+  NodePoolFault(Scene scene, std::string pool, std::vector<TargetMachine> targets) : scene_(scene), pool_(std::move(pool)), label_(scene, std::string("label ") + cluster::pool_label, pool_.empty() ? std::nullopt : std::optional(pool_)), targets_(std::move(targets)) {}
 
-  /// A JSON patch, which refuses to take off a label that is not there: the healer may yet have to hand it on.
   Task<Result<void>> inject() override {
-    Json step = {{"op", pool_.empty() ? "remove" : "add"}, {"path", (Json::json_pointer("/metadata/labels") / cluster::pool_label).to_string()}};
-    if (!pool_.empty()) step["value"] = pool_;
-    const Json patch = Json::array({step});
     for (const TargetMachine& target : targets_) {
-      auto changed = co_await scene_.admin.patch(client::types::nodes, "", target.name, client::PatchType::json, patch);
-      if (!changed && pool_.empty() && changed.error().code == runtime::ErrorCode::invalid) co_return runtime::Error(runtime::ErrorCode::invalid, "node " + target.name + " is in no pool that it could leave");
+      if (pool_.empty()) {  // the healer may yet have to hand the label on
+        CO_TRY(const Json node, co_await scene_.admin.get(client::types::nodes, "", target.name));
+        if (!client::labels_of(node).contains(cluster::pool_label)) co_return runtime::Error(runtime::ErrorCode::invalid, "node " + target.name + " is in no pool that it could leave");
+      }
+      auto changed = co_await label_.apply(target.name);
       if (!changed) co_return runtime::wrap(changed.error(), "changing the pool of node " + target.name);
       revisions_[target.name] = std::strtoll(client::resource_version_of(changed.value()).c_str(), nullptr, 10);
     }
@@ -25,6 +25,8 @@ class NodePoolFault final : public Fault {
   }
   bool can_heal() const override { return false; }
   Task<Result<void>> heal() override { co_return runtime::success(); }
+  Task<Result<void>> take_back_part() override { return label_.take_back(); }
+  std::string without_effect() const override { return label_.without_effect(); }
 
   /// As it was written, since a controller may undo it at once.
   Task<Sighting> witness() override {
@@ -52,6 +54,7 @@ class NodePoolFault final : public Fault {
 
   Scene scene_;
   std::string pool_;
+  NodeEdit label_;
   std::vector<TargetMachine> targets_;
   std::map<std::string, client::Revision> revisions_;  ///< of the changes, by node
 };

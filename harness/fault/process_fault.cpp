@@ -13,10 +13,17 @@ using namespace std::chrono_literals;
 constexpr int looks_max = 50;
 constexpr int starting_looks_max = 300;
 
+Task<Result<void>> send_signal(const Scene& scene, SharedStates& frozen, const std::string& machine, const MachineProcess& process, int signal) {
+  auto sending = scene.driver.machines().signal_process(machine, process, signal);
+  const std::string state = process.name() + " (pid " + std::to_string(process.pid) + ", started at " + std::to_string(process.start_time) + ") on " + machine + " is frozen";
+  if (signal == stop_signal) return frozen.begin(state, std::move(sending));
+  return signal == continue_signal ? frozen.end(state, std::move(sending)) : std::move(sending);
+}
+
 class ProcessFault final : public Fault {
  public:
   ProcessFault(Scene scene, ProcessFaultOptions options, std::vector<TargetMachine> targets)
-      : scene_(scene), options_(std::move(options)), targets_(std::move(targets)) {}
+      : scene_(scene), frozen_(scene), options_(std::move(options)), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
     // It may be just starting.
@@ -30,7 +37,7 @@ class ProcessFault final : public Fault {
     }
     if (hit_.empty()) co_return Error(ErrorCode::not_found, "no process " + options_.program + " on the targets");
     for (const auto& [machine, process] : hit_) {
-      auto sent = co_await scene_.driver.machines().signal_process(machine, process, options_.signal);
+      auto sent = co_await send_signal(scene_, frozen_, machine, process, options_.signal);
       if (!sent && sent.error().code != ErrorCode::not_found) co_return sent.error();
     }
     co_return runtime::success();
@@ -41,15 +48,16 @@ class ProcessFault final : public Fault {
     Result<void> healed = runtime::success();
     if (!can_heal()) co_return healed;
     for (const auto& [machine, process] : hit_) {
-      auto sent = co_await scene_.driver.machines().signal_process(machine, process, continue_signal);
+      auto sent = co_await send_signal(scene_, frozen_, machine, process, continue_signal);
       if (!sent && sent.error().code != ErrorCode::not_found && healed) healed = sent.error();
     }
     co_return healed;
   }
 
+  std::string without_effect() const override { return frozen_.without_effect(); }
   bool wears_off() const override { return options_.keep_down; }
   Task<void> uphold() override {
-    for (const TargetMachine& target : targets_) co_await signal_now(scene_, target.name, options_.program, options_.signal);
+    for (const TargetMachine& target : targets_) co_await signal_now(scene_, frozen_, target.name, options_.program, options_.signal);
   }
 
   Task<Sighting> witness() override {
@@ -88,6 +96,7 @@ class ProcessFault final : public Fault {
   }
 
   Scene scene_;
+  SharedStates frozen_;
   ProcessFaultOptions options_;
   std::vector<TargetMachine> targets_;
   std::vector<std::pair<std::string, MachineProcess>> hit_;
@@ -95,11 +104,11 @@ class ProcessFault final : public Fault {
 
 }  // namespace
 
-Task<void> signal_now(Scene scene, std::string machine, std::string program, int signal) {
+Task<void> signal_now(Scene scene, SharedStates& frozen, std::string machine, std::string program, int signal) {
   const auto running = co_await scene.driver.machines().processes(machine);
   if (!running) co_return;
   for (const MachineProcess& process : running.value()) {
-    if (process.name() == program) (void)co_await scene.driver.machines().signal_process(machine, process, signal);
+    if (process.name() == program) (void)co_await send_signal(scene, frozen, machine, process, signal);
   }
 }
 

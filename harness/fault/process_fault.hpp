@@ -5,6 +5,7 @@
 #pragma once
 
 #include "harness/fault/fault.hpp"
+#include "harness/fault/shared_states.hpp"
 
 namespace skidpad::fault {
 
@@ -19,6 +20,7 @@ struct ProcessFaultOptions {
 std::unique_ptr<Fault> make_process_fault(Scene scene, ProcessFaultOptions options, std::vector<TargetMachine> targets);
 
 /// To whatever runs of the program. Nothing happens where it does not run, or the machine is off.
-Task<void> signal_now(Scene scene, std::string machine, std::string program, int signal);
+/// @param frozen  those that the caller keeps frozen: a process is continued only by the last fault that does
+Task<void> signal_now(Scene scene, SharedStates& frozen, std::string machine, std::string program, int signal);
 
 }  // namespace skidpad::fault

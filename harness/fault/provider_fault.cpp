@@ -12,14 +12,38 @@ constexpr int trial_delays_max = 5;
 constexpr Duration trial_time_min = std::chrono::seconds(10);
 constexpr int trial_calls_max = 1000;
 
+const std::string the_provider = "provider";
+
+ProviderTrouble added_up(ProviderTrouble a, const ProviderTrouble& b) {
+  for (const auto flag : {&ProviderTrouble::lists_nothing, &ProviderTrouble::boots_nothing, &ProviderTrouble::boots_late, &ProviderTrouble::changes_nothing, &ProviderTrouble::creates_nothing, &ProviderTrouble::fails_each_once}) a.*flag = a.*flag || b.*flag;
+  a.fails_share += b.fails_share * (1 - a.fails_share);
+  a.seed ^= b.seed;
+  return a;
+}
+
+/// Whether users of the provider fare the same with `other` alone.
+bool hides(const ProviderTrouble& other, const ProviderTrouble& own) {
+  if (own.lists_nothing) return other.lists_nothing;
+  if (own.fails_share > 0 || own.fails_each_once) return other.fails_share >= 1;
+  const bool is_of_boots = own.boots_nothing || own.boots_late;
+  return other.changes_nothing || (other.creates_nothing && !own.changes_nothing) || (is_of_boots && (other.boots_late || (other.boots_nothing && own.boots_nothing)));
+}
+
 class ProviderFault final : public Fault {
  public:
   ProviderFault(Scene scene, ProviderTrouble trouble, client::machines::MachineProviderClientOptions as_user, Duration provision_delay)
       : scene_(scene), trouble_(trouble), user_(scene.driver.runtime(), std::move(as_user)), trial_time_max_(std::max(trial_delays_max * provision_delay, trial_time_min)) {}
 
-  Task<Result<void>> inject() override { return scene_.driver.machines().set_trouble(trouble_); }
+  Task<Result<void>> inject() override { return want(trouble_); }
   bool can_heal() const override { return true; }
-  Task<Result<void>> heal() override { return scene_.driver.machines().set_trouble(ProviderTrouble()); }
+  Task<Result<void>> heal() override { return want(ProviderTrouble()); }
+
+  std::string without_effect() const override {
+    for (const auto& other : scene_.in_force.provider.on(the_provider, scene_.fault_id)) {
+      if (hides(other.value, trouble_)) return "fault " + other.fault + " does as much to the machine provider";
+    }
+    return "";
+  }
 
   Task<Sighting> witness() override {
     Sighting sighting;
@@ -54,6 +78,15 @@ class ProviderFault final : public Fault {
   }
 
  private:
+  Task<Result<void>> want(ProviderTrouble own) {
+    Overlaps<ProviderTrouble>& troubles = scene_.in_force.provider;
+    const runtime::Mutex::Held held = co_await troubles.lock(the_provider);
+    troubles.put(the_provider, scene_.fault_id, own);
+    ProviderTrouble all;
+    for (const auto& share : troubles.on(the_provider)) all = added_up(all, share.value);
+    co_return co_await scene_.driver.machines().set_trouble(all);
+  }
+
   Scene scene_;
   ProviderTrouble trouble_;
   client::machines::MachineProviderClient user_;

@@ -1,6 +1,7 @@
 /// Most members of the cluster's own etcd are lost for good, until the quorum is restored as the cluster's distribution has it.
 /// Promise: if the restore fails, every member gets back what it had when the driver takes back its faults.
 #include "harness/fault/fault_type.hpp"
+#include "harness/runtime/task_group.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -43,6 +44,17 @@ class LostQuorum final : public Fault {
     co_return runtime::success();
   }
 
+  /// The quorum may never have been lost: nothing is reset. All members at once, since none serves alone.
+  Task<Result<void>> take_back_part() override {
+    Result<void> first = runtime::success();
+    runtime::TaskGroup members(co_await runtime::CurrentStop());
+    for (const auto* machines : {&lost_, &survivors_}) {
+      for (const TargetMachine& machine : *machines) members.spawn(machine.name, give_back(machine, first));
+    }
+    co_await members.join();
+    co_return first;
+  }
+
   Task<Sighting> witness() override {
     Sighting sighting;
     sighting.witness = "etcd";
@@ -71,6 +83,11 @@ class LostQuorum final : public Fault {
     if (!done) co_return done.error();
     co_return runtime::success();
   }
+  Task<void> give_back(TargetMachine machine, Result<void>& first) {
+    auto back = co_await step(std::move(machine), MemberStep::give_back);
+    if (!back && first) first = std::move(back);
+  }
+
   Task<Result<void>> join(TargetMachine machine, TargetMachine first) {
     MemberChange change;
     change.step = MemberStep::join;
@@ -137,6 +154,7 @@ FaultType quorum_lost() {
           .about = "most etcd members are lost for good; then their owner restores the quorum in the way the cluster's distribution provides",
           .lasts = Lasts::always_for_a_time,
           .lasts_about = "time until the owner begins to restore it",
+          .overlap = Overlap::refused_in_the_cluster,
           .needs = driver::Capability::restore_quorum,
           .effects = {history::Effect::member_hit},
           .object = check_quorum,

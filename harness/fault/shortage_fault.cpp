@@ -1,5 +1,7 @@
 #include "harness/fault/shortage_fault.hpp"
 
+#include "harness/fault/shared_states.hpp"
+
 namespace skidpad::fault {
 namespace {
 
@@ -11,21 +13,22 @@ constexpr Duration shortage_look_interval = 500ms;
 
 class ShortageFault final : public Fault {
  public:
-  ShortageFault(Scene scene, client::machines::Shortage shortage, std::vector<TargetMachine> targets) : scene_(scene), shortage_(std::move(shortage)), targets_(std::move(targets)) {}
+  ShortageFault(Scene scene, client::machines::Shortage shortage, std::vector<TargetMachine> targets) : scene_(scene), states_(scene), shortage_(std::move(shortage)), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
     for (const TargetMachine& target : targets_) {
-      auto begun = co_await scene_.driver.machines().set_shortage(target.name, shortage_, true);
+      auto begun = co_await states_.begin(state_of(target), scene_.driver.machines().set_shortage(target.name, shortage_, true), SharedStates::Again::left_out);
       if (!begun) co_return begun.error();
     }
     co_return runtime::success();
   }
 
+  std::string without_effect() const override { return states_.without_effect(); }
   bool can_heal() const override { return true; }
   Task<Result<void>> heal() override {
     Result<void> healed = runtime::success();
     for (const TargetMachine& target : targets_) {
-      auto ended = co_await scene_.driver.machines().set_shortage(target.name, shortage_, false);
+      auto ended = co_await states_.end(state_of(target), scene_.driver.machines().set_shortage(target.name, shortage_, false));
       const bool gone = !ended && ended.error().code == runtime::ErrorCode::not_found;
       if (!ended && !gone && healed) healed = ended.error();
     }
@@ -51,7 +54,10 @@ class ShortageFault final : public Fault {
   }
 
  private:
+  std::string state_of(const TargetMachine& target) const { return target.name + " is short of " + std::string(client::machines::word_of(shortage_.of)); }
+
   Scene scene_;
+  SharedStates states_;
   client::machines::Shortage shortage_;
   std::vector<TargetMachine> targets_;
 };

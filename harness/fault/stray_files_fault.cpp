@@ -30,8 +30,8 @@ class StrayFiles final : public Fault {
   Task<Result<void>> inject() override {
     for (const TargetMachine& target : targets_) {
       for (const MachineFile& file : files_) {
-        CO_TRY(co_await machines_.write_file(target.name, file));
         left_.emplace_back(target.name, file);
+        CO_TRY(co_await machines_.write_file(target.name, file));
       }
     }
     co_return runtime::success();

@@ -26,9 +26,10 @@ class TakenNames final : public Fault {
       client::machines::MachineSpec spec;
       spec.name = name_after(target.name);
       spec.labels[owner_label] = "somebody-else";
+      taken_.push_back(spec.name);
       const auto made = co_await machines_.create(spec);
-      if (made) taken_.push_back(spec.name);
-      else if (made.error().code != ErrorCode::conflict) co_return made.error();
+      if (!made && !runtime::effect_unknown(made.error().code)) taken_.pop_back();
+      if (!made && made.error().code != ErrorCode::conflict) co_return made.error();
     }
     if (taken_.empty()) co_return runtime::Error(ErrorCode::conflict, "the targets are being replaced already");
     co_return runtime::success();
@@ -87,6 +88,7 @@ FaultType name_taken() {
   return {.word = "name_taken",
           .about = "somebody else has a machine under the name that the worker's replacement would get",
           .lasts = Lasts::always_for_a_time,
+          .overlap = Overlap::refused_on_one_node,
           .needs = driver::Capability::replace_machines,
           .needs_in_cluster = "the node healer",
           .object = needs_healed_workers,

@@ -19,6 +19,7 @@ class ScaledWorkload final : public Fault {
     if (deployments.items.empty()) co_return runtime::Error(runtime::ErrorCode::not_found, "the workload has no Deployment");
     for (const client::ObjectPointer& deployment : deployments.items) {
       const std::string name = client::name_of(*deployment);
+      written_at_.try_emplace(name);
       CO_TRY(const Json written, co_await scale(name, true));
       written_at_[name] = revision_of(written);
     }

@@ -51,6 +51,12 @@ class WriteFault final : public Fault {
   }
   bool can_heal() const override { return signal_->can_heal(); }
   Task<Result<void>> heal() override { return signal_->heal(); }
+  std::string waits_for() const override { return is_hit_ ? "" : program_ + " wrote nothing"; }
+  Task<Result<void>> take_back_part() override {
+    co_await servers_.call_off();
+    co_return co_await signal_->take_back_part();
+  }
+  std::string without_effect() const override { return signal_->without_effect(); }
 
   Task<Sighting> witness() override {
     if (is_hit_) co_return co_await signal_->witness();
@@ -76,7 +82,7 @@ class EachWriteFault final : public ServersFault {
  public:
   /// @param frozen_for  none: it is killed
   EachWriteFault(Order order, std::optional<Duration> frozen_for)
-      : ServersFault(TroubledServers(order.scene, order.id, order.program, order.targets, for_servers(order.settings))), scene_(order.scene), program_(order.program), frozen_for_(frozen_for), targets_(std::move(order.targets)) {}
+      : ServersFault(TroubledServers(order.scene, order.id, order.program, order.targets, for_servers(order.settings))), scene_(order.scene), processes_(order.scene), program_(order.program), frozen_for_(frozen_for), targets_(std::move(order.targets)) {}
 
   Task<void> uphold() override {
     if (servers().was_told_within(400ms)) co_return;
@@ -88,11 +94,12 @@ class EachWriteFault final : public ServersFault {
       // Who has just been continued has not given its write up yet.
       const bool was_just_hit = thawed_at_.contains(target.name) && now < thawed_at_.at(target.name) + 1s;
       if (!held.value().contains(target.address) || was_just_hit) continue;
+      const int signal = frozen_for_ ? stop_signal : kill_signal;
       if (frozen_for_) {
         frozen_.insert(target.name);
         thawed_at_[target.name] = now + *frozen_for_;
       }
-      co_await signal_now(scene_, target.name, program_, frozen_for_ ? stop_signal : kill_signal);
+      co_await signal_now(scene_, processes_, target.name, program_, signal);
     }
   }
 
@@ -123,12 +130,13 @@ class EachWriteFault final : public ServersFault {
   Task<void> thaw(Instant now) {
     for (const TargetMachine& target : targets_) {
       if (!frozen_.contains(target.name) || now < thawed_at_.at(target.name)) continue;
+      co_await signal_now(scene_, processes_, target.name, program_, continue_signal);
       frozen_.erase(target.name);
-      co_await signal_now(scene_, target.name, program_, continue_signal);
     }
   }
 
   Scene scene_;
+  SharedStates processes_;
   std::string program_;
   std::optional<Duration> frozen_for_;
   std::vector<TargetMachine> targets_;

@@ -581,7 +581,7 @@ Task<HttpResponse> MachineProvider::respond_etcd(const HttpRequest& request, std
   if (!body) co_return error_response(Error(ErrorCode::invalid, "body: " + body.error().message));
   JsonReader reader(body.value(), "");
   const auto step = client::machines::member_step_of(reader.text("step", true));
-  if (!step) reader.refuse("step", "lose, reset, join, settle or keep");
+  if (!step) reader.refuse("step", "lose, reset, join, settle, keep or give_back");
   client::machines::MemberChange change{step.value_or(client::machines::MemberStep::keep), reader.text("initial_cluster"), reader.text("survivor")};
   if (auto finished = reader.finish(); !finished) co_return error_response(finished.error());
   auto member = co_await backend_.change_member(name, std::move(change));

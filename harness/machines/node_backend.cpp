@@ -376,6 +376,10 @@ Task<Result<std::string>> AdoptedNodes::change_member_now(std::string name, Memb
     CO_TRY(std::string printed, co_await node->guardian->apply(member_fault(change.step, functions, options_.run_id), member_time));
     co_return printed.substr(0, printed.find('\n'));
   }
+  if (change.step == MemberStep::give_back) {
+    CO_TRY(co_await node->guardian->undo(member_name, member_time));
+    co_return std::string();
+  }
   const std::string script = member_script(change, functions, options_.run_id);
   if (options_.show) options_.show(name, script);
   if (options_.dry_run) co_return std::string();

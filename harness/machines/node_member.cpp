@@ -127,7 +127,8 @@ std::string member_script(const MemberChange& change, const std::string& functio
     case MemberStep::settle: return begin + "etcd_settle";
     case MemberStep::keep: return begin + ": >\"$went_on\" && renew_api_servers";
     case MemberStep::lose:
-    case MemberStep::reset: break;
+    case MemberStep::reset:
+    case MemberStep::give_back: break;
   }
   return "exit 1";
 }

@@ -374,6 +374,35 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
   return std::nullopt;
 }
 
+/// Whether two faults cannot miss each other's nodes.
+bool surely_meet(const Scenario& it, std::size_t first, std::size_t second) {
+  const Target &one = origin(it, first, it.faults[first].target), &other = origin(it, second, it.faults[second].target);
+  if (&one == &other) return true;
+  const std::uint32_t managed = it.controllers.etcd_operator() ? it.controllers.etcd_operator()->size : 7;
+  const Reach a = reach(it.topology, one, managed), b = reach(it.topology, other, managed);
+  NodeSet together = a.pool;
+  together.insert(b.pool.begin(), b.pool.end());
+  return a.count + b.count > together.size();
+}
+
+/// Where that depends on a draw or on the cluster, it is for the run to find out.
+Found check_overlap(const Scenario& it, std::size_t index, const Longer& longer) {
+  const Fault& later = it.faults[index];
+  if (later.kind->overlap == fault::Overlap::adds_up || later.is_optional.value_or(false) || later.when) return std::nullopt;
+  for (std::size_t other = 0; other < index; ++other) {
+    const Fault& first = it.faults[other];
+    if (first.kind != later.kind || first.is_optional.value_or(false) || first.during != later.during) continue;
+    const bool by_the_clock = first.duration && later.at && longer(first.at.value_or(TimeSpan{}) + *first.duration, *later.at);
+    const bool right_after = first.duration && !later.at && other + 1 == index && longer(*first.duration, later.after.value_or(TimeSpan{}));
+    if (first.duration && !by_the_clock && !right_after) continue;
+    const bool in_cluster = later.kind->overlap == fault::Overlap::refused_in_the_cluster;
+    if (!in_cluster && !surely_meet(it, other, index)) continue;
+    return problem(item("faults", index) + (later.after ? ".after" : later.at ? ".at" : ".kind"), "begins while " + item("faults", other) + " lasts, and two " + std::string(to_word(later.kind)) + " cannot overlap" +
+                                                                                                    (in_cluster ? "; expected a later time" : " on one node; expected a later time or another target"));
+  }
+  return std::nullopt;
+}
+
 Found check_faults(const Scenario& it, const Longer& longer) {
   TimeSpan begin;
   for (std::size_t i = 0; i < it.faults.size(); ++i) {
@@ -381,6 +410,7 @@ Found check_faults(const Scenario& it, const Longer& longer) {
     const TimeSpan at = fault.at.value_or(TimeSpan{});
     begin = fault.after ? begin + *fault.after : fault.when ? begin + at : at;  // a moment may come at once
     if (auto found = check_fault(it, i, longer, begin)) return found;
+    if (auto found = check_overlap(it, i, longer)) return found;
   }
   return std::nullopt;
 }

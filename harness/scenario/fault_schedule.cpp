@@ -25,7 +25,7 @@ constexpr int heal_tries_max = 30;
 
 }  // namespace
 
-FaultSchedule::FaultSchedule(RunContext& run, GuaranteeWatches& watches, SteadyStateWatch& steady_state) : run_(run), watches_(watches), steady_state_(steady_state) {
+FaultSchedule::FaultSchedule(RunContext& run, GuaranteeWatches& watches, SteadyStateWatch& steady_state) : run_(run), watches_(watches), steady_state_(steady_state), healers_(run.background) {
   const auto& faults = run_.plan.scenario.faults;
   if (run_.change_faults || std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.when.has_value(); })) triggers_.emplace(run_.recorder);
 }
@@ -71,6 +71,7 @@ Task<void> FaultSchedule::make_all() {
       if (wanted.after) co_await run_.runtime.sleep_for(run_.plan.resolved(*wanted.after));
     }
     if (index == first) begun = run_.runtime.now();
+    deadline_ = begun + run_.plan.resolved(run_.plan.scenario.deadline);
     const Instant before = run_.runtime.now();
     co_await make(index, std::move(trigger));
     if (faults[index].skips_time()) begun += run_.runtime.now() - before;
@@ -155,8 +156,8 @@ void FaultSchedule::leave_out_from(std::size_t index, bool is_given_up) {
 /// Aborts the run unless the fault is optional.
 void FaultSchedule::go_without(std::size_t index, const char* joint, const std::string& reason) {
   const std::string id = id_of(index);
-  if (!run_.plan.scenario.faults[index].is_optional.value_or(false)) run_.abort("fault " + id + joint + reason);
   run_.recorder.event(run_.now(), history::event_kind::fault_not_made, id, {{"reason", reason}});
+  if (!run_.plan.scenario.faults[index].is_optional.value_or(false)) run_.abort("fault " + id + joint + reason);
   run_.observer.note("fault " + id + " is not made: " + reason);
   earlier_.try_emplace(id);
   look_for_trigger_of(index + 1);
@@ -170,7 +171,7 @@ bool FaultSchedule::end_with_recovery() {
   const auto& faults = run_.plan.scenario.faults;
   bool all_ended = true;
   for (std::size_t index = 0; index < faults.size(); ++index) {
-    if (!faults[index].duration || !lasting_.contains(id_of(index))) continue;
+    if (!faults[index].duration || !lasting_.contains(id_of(index)) || unfinished_.contains(id_of(index))) continue;
     if (!faults[index].until_recovered.value_or(false)) return false;
     all_ended = false;
   }
@@ -179,10 +180,18 @@ bool FaultSchedule::end_with_recovery() {
 }
 
 Task<void> FaultSchedule::heal_all() {
-  const auto lasting = std::exchange(lasting_, {});  // nobody else heals them now
+  co_await healers_.stop_and_join();
+  if (!being_made_.empty()) {
+    const std::string waited_for = lasting_.at(being_made_)->waits_for();
+    run_.recorder.event(run_.now(), history::event_kind::fault_not_made, being_made_, {{"reason", "the run ended while it was being made" + (waited_for.empty() ? "" : ": " + waited_for)}});
+  }
+  const auto lasting = std::exchange(lasting_, {});
   for (const auto& [id, fault] : lasting) {
-    if (!fault->can_heal()) continue;
-    const auto healed = co_await fault->heal();
+    deny_if_never_felt(id);
+    const bool is_part = unfinished_.contains(id);
+    if (!is_part && !fault->can_heal()) continue;
+    auto healing = is_part ? fault->take_back_part() : fault->heal();
+    const auto healed = co_await healing;
     record_healing(id, *fault, healed);
   }
 }
@@ -270,7 +279,8 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   if (wanted.target.choice == Target::Choice::new_worker) {
     const Duration deadline = run_.plan.resolved(run_.plan.scenario.deadline);
     const Duration patience = wanted.is_optional.value_or(false) ? std::min(deadline, 3 * run_.plan.timers.healer_never_joined_after) : deadline;
-    const bool came = co_await await_new_worker(id, std::min(run_.runtime.now() + patience, given_up_at()));
+    const Instant due = std::min({run_.runtime.now() + patience, given_up_at(), deadline_.value_or(Instant::max())});
+    const bool came = co_await await_new_worker(id, due);
     if (!came) co_return go_without(index, ": ", "no new worker was made");
   }
   auto targets = resolve_target(wanted.target, run_.assets.plan, situation(), random);
@@ -281,6 +291,9 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
     if (!from) co_return go_without(index, ": ", from.error().message);
     others = std::move(from.value());
   }
+  const std::string rival = co_await await_end_of_rivals(index, targets.value());
+  if (!rival.empty()) co_return go_without(index, ": ", "fault " + rival + " still lasts, and two " + kind + " cannot overlap");
+  if (deadline_ && run_.runtime.now() >= *deadline_ && !wanted.skips_time()) co_return go_without(index, ": ", "the deadline has passed");
   history::FaultInterval interval;
   interval.id = id;
   interval.kind = kind;
@@ -302,7 +315,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
     if (!renewed) run_.abort("fault " + id + ": renewing the workload: " + renewed.error().message);
     co_await run_.runtime.sleep_for(run_.plan.resolved(*before));
   }
-  const fault::Scene scene{run_.driver, *run_.admin, run_.view->etcd_client(), link_rules_};
+  const fault::Scene scene{run_.driver, *run_.admin, run_.view->etcd_client(), in_force_};
   std::unique_ptr<fault::Fault> fault = prepare_fault(wanted, id, run_.plan, run_.assets, scene, targets.value(), std::move(others));
   const Duration lasts = wanted.duration ? run_.plan.resolved(*wanted.duration) : Duration::zero();
   const auto control_plane = run_.assets.plan.control_plane_nodes();
@@ -314,23 +327,59 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   const std::string why = interval.trigger ? ", at " + interval.trigger->when + " (" + interval.trigger->seen + ")" : "";
   run_.observer.note("fault " + id + ": " + interval.kind + (interval.targets.empty() ? "" : " on ") + runtime::joined(interval.targets, ", ") + why);
   const std::shared_ptr<fault::Fault> made = std::move(fault);
-  auto injected = co_await made->inject();
+  lasting_[id] = made;  // from now on whoever ends the run takes it back
+  asked_until_[id] = wanted.duration ? run_.runtime.now() + lasts : Instant::max();
+  unfinished_.insert(id);
+  being_made_ = id;
+  const auto injected = co_await inject(index, *made);
+  being_made_.clear();
   if (!injected) {
     go_without(index, " could not be made: ", injected.error().message);
-    if (!made->can_heal()) co_return;
-    lasting_[id] = made;
-    co_return co_await heal_later(id, made, Duration::zero());  // what there is of it
+    co_return co_await heal_later(id, made, Duration::zero());
   }
-  lasting_[id] = made;  // from now on whoever ends the run takes it back
+  unfinished_.erase(id);
   if (snapshot) co_await hand_out(*snapshot);
-  co_await have_witnessed(id, *made);
+  if (std::string why = made->without_effect(); why.empty()) {
+    co_await have_witnessed(id, made);
+  } else {
+    run_.observer.note("fault " + id + " has no effect for now: " + why);
+    without_effect_[id] = std::move(why);
+  }
   if (interval.effects.has(history::Effect::node_deleted)) last_without_node_ = targets.value();
   if (interval.effects.has(history::Effect::worker_added)) run_.view->expect_another_node();
   if (interval.effects.has(history::Effect::machine_gone)) gone_.insert(interval.targets.begin(), interval.targets.end());
   felt_until_ = std::max(felt_until_, run_.runtime.now() + lasts + interval.lingers);
-  if (wanted.until_recovered.value_or(false)) co_return run_.tasks.spawn("heal " + id, heal_with_recovery(index, made, lasts));
+  if (wanted.until_recovered.value_or(false)) co_return healers_.spawn("heal " + id, heal_with_recovery(index, made, lasts));
   await_controllers_after(wanted, run_.runtime.now() + lasts, lasts);
-  if (wanted.duration) run_.tasks.spawn("heal " + id, heal_later(id, made, lasts));
+  if (wanted.duration) healers_.spawn("heal " + id, heal_later(id, made, lasts));
+}
+
+/// Of a kind that cannot overlap. One whose time is up may last a moment longer, as its witness took time. @return  one that stays; "" if none does
+Task<std::string> FaultSchedule::await_end_of_rivals(std::size_t index, std::vector<fault::TargetMachine> targets) {
+  const auto& faults = run_.plan.scenario.faults;
+  const fault::Overlap overlap = faults[index].kind->overlap;
+  for (std::size_t other = 0; other < index && overlap != fault::Overlap::adds_up; ++other) {
+    const std::string id = id_of(other);
+    if (faults[other].kind != faults[index].kind || !lasting_.contains(id)) continue;
+    const auto is_its_node = [&](const fault::TargetMachine& target) { return std::ranges::count(earlier_[id], target.name) > 0; };
+    if (overlap == fault::Overlap::refused_on_one_node && std::ranges::none_of(targets, is_its_node)) continue;
+    if (asked_until_.at(id) > run_.runtime.now() + 1s && !unfinished_.contains(id)) co_return id;
+    while (lasting_.contains(id)) co_await run_.runtime.sleep_for(uphold_every);
+  }
+  co_return "";
+}
+
+/// It is given up when its duration and the steady state's `hold` would no longer fit before the deadline; one that is late anyway gets a minute, if that is left.
+Task<runtime::Result<void>> FaultSchedule::inject(std::size_t index, fault::Fault& fault) {
+  const Scenario& scenario = run_.plan.scenario;
+  if (scenario.faults[index].skips_time()) co_return co_await fault.inject();
+  const Instant now = run_.runtime.now(), deadline = deadline_.value_or(now + run_.plan.resolved(scenario.deadline));
+  const Duration afterwards = run_.plan.resolved(scenario.faults[index].duration.value_or(TimeSpan()) + scenario.steady_state.hold);
+  const Instant due = std::max(deadline - afterwards, std::min(deadline, now + 1min));
+  auto injected = co_await runtime::with_deadline<void>(run_.runtime, due, fault.inject());
+  if (injected || run_.runtime.now() < due) co_return injected;
+  const std::string waited_for = fault.waits_for();
+  co_return runtime::Error(runtime::ErrorCode::timeout, (waited_for.empty() ? "it was not finished" : waited_for) + "; given up after " + to_text(std::chrono::floor<std::chrono::seconds>(due - now)) + ", to keep the deadline of " + to_text(scenario.deadline));
 }
 
 void FaultSchedule::await_controllers_after(const Fault& fault, Instant end, Duration failed_for) {
@@ -355,8 +404,25 @@ Task<void> FaultSchedule::heal_with_recovery(std::size_t index, std::shared_ptr<
   await_controllers_after(wanted, run_.runtime.now(), recovery->is_set() ? failed_looks_in_a_recovery * run_.plan.timers.healer_poll_interval : latest);
 }
 
-Task<void> FaultSchedule::have_witnessed(std::string id, fault::Fault& fault) {
-  fault::Sighting sighting = co_await fault.witness();
+Task<void> FaultSchedule::have_witnessed(std::string id, std::shared_ptr<fault::Fault> fault) {
+  const fault::Sighting sighting = co_await fault->witness();
+  record_sighting(id, sighting);
+}
+
+/// Another fault has ended, behind which they had no effect.
+void FaultSchedule::witness_those_felt_now() {
+  for (const auto& [id, fault] : lasting_) {
+    if (!without_effect_.contains(id) || !fault->without_effect().empty()) continue;
+    without_effect_.erase(id);
+    healers_.spawn("witness " + id, have_witnessed(id, fault));
+  }
+}
+
+void FaultSchedule::deny_if_never_felt(const std::string& id) {
+  if (const auto never = without_effect_.extract(id)) record_sighting(id, {.witness = "skidpad", .independent = true, .evidence = "it had no effect: " + never.mapped()});
+}
+
+void FaultSchedule::record_sighting(const std::string& id, const fault::Sighting& sighting) {
   history::Witness witness;
   witness.name = sighting.witness;
   witness.independent = sighting.independent;
@@ -418,17 +484,27 @@ Task<void> FaultSchedule::heal_later(std::string id, std::shared_ptr<fault::Faul
   }
   if (sooner) (void)co_await sooner->wait_until(run_.runtime, due);
   else co_await run_.runtime.sleep_until(due);
-  for (int tries = 1; lasting_.erase(id) > 0; ++tries) {
+  deny_if_never_felt(id);
+  const bool is_part = unfinished_.contains(id);
+  for (int tries = 1;; ++tries) {
+    unfinished_.insert(id);
     healings_ += sooner ? 1 : 0;
-    auto healed = co_await fault->heal();
+    auto healing = is_part ? fault->take_back_part() : fault->heal();
+    const auto healed = co_await healing;
     healings_ -= sooner ? 1 : 0;
-    if (healed || tries == heal_tries_max || !fault::may_pass(healed.error())) co_return record_healing(id, *fault, healed);
-    lasting_[id] = fault;  // another fault keeps away who has to hear of it
-    co_await run_.runtime.sleep_for(run_.plan.timers.leader_retry_period);
+    if (!is_part) unfinished_.erase(id);
+    if (healed || tries == heal_tries_max || !fault::may_pass(healed.error())) {
+      lasting_.erase(id);
+      record_healing(id, *fault, healed);
+      co_return witness_those_felt_now();
+    }
+    co_await run_.runtime.sleep_for(run_.plan.timers.leader_retry_period);  // another fault keeps away who has to hear of it
   }
 }
 
 void FaultSchedule::record_healing(const std::string& id, const fault::Fault& fault, const runtime::Result<void>& healed) {
+  const bool is_part = unfinished_.erase(id) > 0;
+  if (is_part && healed && !fault.can_heal()) return;  // what it has destroyed stays so
   if (const auto calls = fault.calls_hit()) {
     Json counts = Json::object();
     std::vector<std::string> told;
@@ -439,7 +515,7 @@ void FaultSchedule::record_healing(const std::string& id, const fault::Fault& fa
     run_.recorder.event(run_.now(), history::event_kind::calls_hit, id, {{"calls", std::move(counts)}});
     run_.observer.note("fault " + id + " hit " + (told.empty() ? "no call" : runtime::joined(told, ", ")));
   }
-  if (const auto harms = fault.harm_to_bystanders(); harms && healed) {
+  if (const auto harms = fault.harm_to_bystanders(); harms && healed && !is_part) {
     Json harmed = Json::array();
     for (const fault::Harm& harm : *harms) harmed.push_back({{"machine", harm.machine}, {"what", harm.what}});
     run_.recorder.event(run_.now(), check::bystanders_event, id, {{"harmed", std::move(harmed)}});

@@ -1,8 +1,8 @@
 /// @file fault_schedule.hpp
 /// Makes a scenario's faults one after the other, each at its time and on the nodes that its target means then; has them witnessed, and
 /// takes back those that end.
-/// Promise: a fault is recorded before it is made, and stays within the blast radius. One that cannot be made aborts the run, unless it is
-/// optional; one whose moment does not come is recorded as such, and the run goes on without it and those after it.
+/// Promise: a fault is recorded before it is made, and stays within the blast radius. One that cannot be made, at the latest by the deadline,
+/// aborts the run unless it is optional, and what there is of it is taken back; one whose moment does not come is recorded as such, and the run goes on without it and those after it.
 #pragma once
 
 #include "harness/fault/fault.hpp"
@@ -35,7 +35,7 @@ class FaultSchedule {
   Instant controllers_caught_up() const { return controllers_caught_up_; }
   /// From then on no recovery from the faults so far is waited for: see Scenario::give_up_after.
   Instant given_up_at() const;
-  /// Takes back whatever still lasts; never throws but for a stop.
+  /// Takes back whatever still lasts, is half made or half healed; never throws but for a stop.
   Task<void> heal_all();
   /// After a snapshot was all that was left of etcd: members of the lost etcd must not find themselves in the new one, and who watched it must be told to list anew.
   Task<void> look_at_restored_etcd();
@@ -49,7 +49,12 @@ class FaultSchedule {
   void leave_out_from(std::size_t index, bool is_given_up);
   void go_without(std::size_t index, const char* joint, const std::string& reason);
   Task<void> make(std::size_t index, std::optional<history::TriggerSight> trigger);
-  Task<void> have_witnessed(std::string id, fault::Fault& fault);
+  Task<std::string> await_end_of_rivals(std::size_t index, std::vector<fault::TargetMachine> targets);
+  Task<runtime::Result<void>> inject(std::size_t index, fault::Fault& fault);
+  Task<void> have_witnessed(std::string id, std::shared_ptr<fault::Fault> fault);
+  void record_sighting(const std::string& id, const fault::Sighting& sighting);
+  void witness_those_felt_now();
+  void deny_if_never_felt(const std::string& id);
   bool is_at_work() const;
   Situation situation() const;
   std::set<std::string> gone() const;
@@ -67,8 +72,13 @@ class FaultSchedule {
   GuaranteeWatches& watches_;
   SteadyStateWatch& steady_state_;
   std::optional<TriggerWatch> triggers_;  ///< only where a fault waits for one
-  fault::LinkRules link_rules_;
-  std::map<std::string, std::shared_ptr<fault::Fault>> lasting_;
+  fault::InForce in_force_;
+  std::map<std::string, std::shared_ptr<fault::Fault>> lasting_;  ///< from before their injection until they are taken back
+  std::set<std::string> unfinished_;                  ///< those whose injection failed, or that are being injected or healed
+  std::string being_made_;
+  std::map<std::string, std::string> without_effect_;  ///< those that have had none yet, and why
+  std::map<std::string, Instant> asked_until_;         ///< their duration, from their injection
+  std::optional<Instant> deadline_;                    ///< from the first fault on the whole cluster on
   std::shared_ptr<runtime::Event> recovered_ = std::make_shared<runtime::Event>();  ///< another one for each recovery
   std::vector<fault::TargetMachine> new_workers_;            ///< that were targets
   std::map<std::string, std::vector<std::string>> earlier_;  ///< nodes of the faults made so far
@@ -83,6 +93,7 @@ class FaultSchedule {
     client::Revision revision;  ///< the newest that anybody saw
   };
   std::optional<LostEtcd> lost_etcd_;
+  runtime::TaskGroup healers_;
 };
 
 }  // namespace skidpad::scenario

@@ -24,6 +24,7 @@ std::unique_ptr<fault::Fault> prepare_fault(const Fault& wanted, const std::stri
                      .spec = plan.cluster,
                      .assets = assets,
                      .resolved = [&plan](const TimeSpan& span) { return plan.resolved(span); }};
+  order.scene.fault_id = id;
   return wanted.kind->make(std::move(order));
 }
 

@@ -67,7 +67,7 @@ class Rehearsal {
     for (const cluster::NodePlan& node : assets_.plan.nodes) {
       if (std::find(names.begin(), names.end(), node.name) == names.end()) others.push_back({node.name, node.address});
     }
-    const fault::Scene scene{driver_, admin_, view_.etcd_client(), link_rules_};
+    const fault::Scene scene{driver_, admin_, view_.etcd_client(), in_force_};
     const std::unique_ptr<fault::Fault> fault = prepare_fault(wanted, id, plan_, assets_, scene, std::move(targets.value()), std::move(others));
     auto injected = co_await fault->inject();
     if (!injected) co_return tell_("  could not be made: " + injected.error().message);
@@ -86,7 +86,7 @@ class Rehearsal {
   NoSink nowhere_;
   history::Recorder recorder_;
   ClusterView view_;
-  fault::LinkRules link_rules_;
+  fault::InForce in_force_;
   std::map<std::string, std::vector<std::string>> earlier_;
   runtime::TaskGroup looks_;
 };

@@ -6,7 +6,7 @@ namespace skidpad::client::machines {
 
 namespace {
 constexpr std::pair<MemberStep, std::string_view> step_words[] = {
-    {MemberStep::lose, "lose"}, {MemberStep::reset, "reset"}, {MemberStep::join, "join"}, {MemberStep::settle, "settle"}, {MemberStep::keep, "keep"}};
+    {MemberStep::lose, "lose"}, {MemberStep::reset, "reset"}, {MemberStep::join, "join"}, {MemberStep::settle, "settle"}, {MemberStep::keep, "keep"}, {MemberStep::give_back, "give_back"}};
 }
 
 std::string_view word_of(MemberStep step) {

@@ -14,6 +14,7 @@ enum class MemberStep {
   join,    ///< without data it joins the cluster that another began
   settle,  ///< it is configured as it was before
   keep,    ///< what was set aside goes: there is no way back
+  give_back,  ///< in place of the rest: it gets back the data and configuration that it had
 };
 
 struct MemberChange {

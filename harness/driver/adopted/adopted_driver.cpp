@@ -1,6 +1,7 @@
 #include "harness/driver/adopted/adopted_driver.hpp"
 
 #include "harness/driver/adopted/killed_runs.hpp"
+#include "harness/driver/adopted/supervised_machines.hpp"
 #include "harness/driver/process/process_driver.hpp"
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/real/own_environment.hpp"
@@ -15,8 +16,17 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr Duration node_settled_max = 2min;
+/// A controller that has marked a node while it was away has to see that it is back.
+constexpr int object_settled_in_graces = 2;
 
 }  // namespace
+
+Task<Result<SettingsOfNodes>> settings_of_nodes(client::KubernetesClient& api) {
+  CO_TRY(const client::ObjectList nodes, co_await api.list_all(client::types::nodes));
+  SettingsOfNodes all;
+  for (const client::ObjectPointer& node : nodes.items) all[client::name_of(*node)] = cluster::settings_of(*node);
+  co_return all;
+}
 
 AdoptedDriver::AdoptedDriver(std::unique_ptr<runtime::RealRuntime> runtime, std::unique_ptr<NodeService> nodes, client::machines::MachineProviderClientOptions provider, AdoptedDriverOptions options)
     : runtime_(std::move(runtime)), nodes_(std::move(nodes)), machines_(std::make_unique<MachineProviderClient>(*runtime_, std::move(provider))), options_(std::move(options)) {}
@@ -119,26 +129,58 @@ Task<Result<std::vector<std::string>>> AdoptedDriver::compare_nodes() {
   co_return left;
 }
 
+/// A Node that went with its machine was replaced, which is what a node healer is for.
+Task<Result<std::vector<std::string>>> AdoptedDriver::compare_node_objects(client::KubernetesClient& api) {
+  const runtime::Instant due = runtime_->now() + object_settled_in_graces * options_.cluster.spec.timers.node_monitor_grace_period;
+  for (;;) {
+    auto after = co_await settings_of_nodes(api);
+    std::vector<std::string> left;
+    for (const auto& [name, before] : options_.settings_before) {
+      if (!after) break;
+      const std::string subject = "Node " + name + ": ";
+      if (const auto now = after.value().find(name); now != after.value().end()) {
+        for (const std::string& change : cluster::changed_settings(before, now->second)) left.push_back(subject + change);
+        continue;
+      }
+      bool is_replaced = false;
+      if (!nodes_) {
+        const auto machine = co_await machines_->get(name);
+        is_replaced = !machine && machine.error().code == ErrorCode::not_found;
+      }
+      if (!is_replaced) left.push_back(subject + "it is gone");
+    }
+    if (after && (left.empty() || runtime_->now() >= due)) co_return left;
+    if (runtime_->now() >= due) co_return wrap(after.error(), "looking at the Nodes");
+    co_await runtime_->sleep_for(500ms);
+  }
+}
+
 Task<Leftovers> AdoptedDriver::tear_down() {
   std::vector<std::string> left;
   const auto tell = [&left](std::string_view what, const Result<void>& done) {
     if (!done) left.push_back(std::string(what) + ": " + done.error().message);
   };
-  auto healed = co_await machines_->heal_all_links();
-  tell("links", healed);
-  auto powered = co_await switch_on_all();
-  tell("power", powered);
+  std::vector<std::string> undone;
   if (nodes_) {
+    auto healed = co_await machines_->heal_all_links();
+    tell("links", healed);
+    auto powered = co_await switch_on_all();
+    tell("power", powered);
     auto taken_back = co_await nodes_->finish(*runtime_);
     tell("faults", taken_back);
+  } else {
+    auto restored = co_await restore_supervised(*machines_, undone);
+    tell("faults", restored);
   }
   client::KubernetesClient admin(*runtime_, options_.cluster.assets.admin);
-  auto removed = co_await remove_run_namespace(admin, options_.cluster.run_namespace);
+  auto removed = co_await remove_run_namespace(admin, options_.cluster.run_namespace, undone);
   tell("Namespace " + options_.cluster.run_namespace, removed);
   auto compared = co_await compare_nodes();
   if (compared) left.insert(left.end(), compared.value().begin(), compared.value().end());
+  auto objects = co_await compare_node_objects(admin);
+  if (objects) left.insert(left.end(), objects.value().begin(), objects.value().end());
   Leftovers leftovers;
-  leftovers.checked = compared.has_value();
+  leftovers.checked = compared && objects;
   leftovers.found = {{"changes_to_nodes_and_namespaces", left}};
   co_return leftovers;
 }

@@ -1,15 +1,20 @@
 /// @file adopted_driver.hpp
 /// A cluster that was there before the run and stays after it. Its nodes are machines of a provider like any other: that of NodeService,
 /// or the one of `skidpad up`.
-/// Promise: tear_down() takes back what the run did, and compares each node with what was on it before.
+/// Promise: tear_down() takes back what the run did, and compares each node and its Node object with what they were before.
 #pragma once
 
+#include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/cluster/existing_cluster.hpp"
+#include "harness/cluster/node_settings.hpp"
 #include "harness/driver/adopted/node_service.hpp"
 #include "harness/driver/driver.hpp"
 #include "harness/runtime/real/file_descriptor.hpp"
 
 namespace skidpad::driver::adopted {
+
+using SettingsOfNodes = std::map<std::string, cluster::NodeSettings>;
+Task<Result<SettingsOfNodes>> settings_of_nodes(client::KubernetesClient& api);
 
 struct AdoptedDriverOptions {
   std::string name = "remote";       ///< as the run names it: remote or kind
@@ -21,6 +26,7 @@ struct AdoptedDriverOptions {
   std::vector<machines::InventoryNode> nodes;             ///< to be compared; none where their machines are skidpad's own
   std::map<std::string, machines::NodeSnapshot> before;   ///< by node
   machines::NodeBackendOptions backend;                   ///< for that look
+  SettingsOfNodes settings_before;
 };
 
 class AdoptedDriver final : public Driver {
@@ -48,6 +54,7 @@ class AdoptedDriver final : public Driver {
  private:
   Task<Result<void>> switch_on_all();
   Task<Result<std::vector<std::string>>> compare_nodes();
+  Task<Result<std::vector<std::string>>> compare_node_objects(client::KubernetesClient& api);
 
   std::unique_ptr<runtime::RealRuntime> runtime_;
   std::unique_ptr<NodeService> nodes_;

@@ -11,6 +11,7 @@
 #include "harness/driver/adopted/killed_runs.hpp"
 #include "harness/driver/adopted/known_user.hpp"
 #include "harness/driver/adopted/refusals.hpp"
+#include "harness/driver/adopted/supervised_machines.hpp"
 #include "harness/driver/process/supervisor.hpp"
 #include "harness/runtime/yaml.hpp"
 
@@ -141,8 +142,14 @@ class Adoption {
         if (!left.problem.empty()) co_return refused("a killed run left something on node " + left.node + ": " + left.problem);
       }
     }
+    std::vector<std::string> undone;
+    if (!inventory_.supervised.empty()) {
+      MachineProviderClient machines(*runtime_, provider_);
+      auto restored = co_await restore_supervised(machines, undone);
+      if (!restored) co_return wrap(restored.error(), "taking back the faults of a killed run");
+    }
     for (const RunNamespace& one : runs) {
-      auto removed = co_await remove_run_namespace(api, one.name);
+      auto removed = co_await remove_run_namespace(api, one.name, undone);
       if (!removed) co_return wrap(removed.error(), "removing " + one.name + ", which a killed run left");
       limits_.push_back("a killed run had left the namespace " + one.name + "; it was removed, and its faults were taken back");
     }
@@ -183,6 +190,8 @@ class Adoption {
     co_await read_restart_delay();
     co_await find_own_api_servers();
     co_await find_etcd();
+    KubernetesClient api(*runtime_, admin_);
+    CO_TRY(settings_before_, co_await settings_of_nodes(api));
     if (nodes_ && !options_.dry_run) {
       for (const InventoryNode& node : inventory_.nodes) {
         auto before = co_await machines::inspect_node(*runtime_, node, backend_options());
@@ -371,6 +380,7 @@ class Adoption {
     driver.limits.insert(driver.limits.end(), limits_.begin(), limits_.end());
     driver.nodes = inventory_.supervised.empty() ? inventory_.nodes : std::vector<InventoryNode>();
     driver.before = std::move(before_);
+    driver.settings_before = std::move(settings_before_);
     driver.backend = backend_options();
     return std::make_unique<AdoptedDriver>(std::move(runtime_), std::move(nodes_), std::move(provider_), std::move(driver));
   }
@@ -389,6 +399,7 @@ class Adoption {
   ExistingCluster cluster_;
   std::vector<std::string> limits_;
   std::map<std::string, machines::NodeSnapshot> before_;
+  SettingsOfNodes settings_before_;
 };
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include "harness/cluster/existing_cluster.hpp"
+#include "harness/cluster/object_undo.hpp"
 
 namespace skidpad::driver::adopted {
 
@@ -40,14 +41,21 @@ Task<Result<std::vector<RunNamespace>>> namespaces_of_runs(client::KubernetesCli
   co_return all;
 }
 
-Task<Result<void>> remove_run_namespace(client::KubernetesClient& api, std::string name) {
+Task<Result<void>> remove_run_namespace(client::KubernetesClient& api, std::string name, std::vector<std::string>& undone) {
   const runtime::Instant due = api.runtime().now() + namespace_gone_max;
   std::string last = "it is still there";
+  bool is_undone = false;
   while (api.runtime().now() < due) {
     auto there = co_await api.get(client::types::namespaces, "", name);
     if (!there && there.error().code == ErrorCode::not_found) co_return runtime::success();
     if (!there) last = there.error().message;
-    if (there && !client::is_deleting(there.value())) {
+    if (there && !is_undone) {
+      const auto taken_back = co_await cluster::undo_all(api, there.value(), undone);
+      is_undone = taken_back.has_value();
+      if (!is_undone && taken_back.error().code == ErrorCode::invalid) co_return taken_back.error();
+      if (!is_undone) last = taken_back.error().message;
+    }
+    if (there && is_undone && !client::is_deleting(there.value())) {
       auto removed = co_await api.remove(client::types::namespaces, "", name);
       if (!removed && removed.error().code != ErrorCode::not_found) last = removed.error().message;
     }

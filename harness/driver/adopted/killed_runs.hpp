@@ -1,5 +1,6 @@
 /// @file killed_runs.hpp
-/// What runs leave in a cluster's API when they are killed: a namespace each, with the name of the process that made it.
+/// What runs leave in a cluster's API when they are killed: a namespace each, with the name of the process that made it and the undos of its changes
+/// to other objects (harness/cluster/object_undo.hpp).
 /// Promise: reads, and removes only what it is told to.
 #pragma once
 
@@ -24,7 +25,8 @@ struct RunNamespace {
 /// @param owner  "HOST/PID"; this process itself begins only after its earlier run is over
 RunNamespace::Run state_of_run(const std::string& owner, const std::string& this_host);
 Task<Result<std::vector<RunNamespace>>> namespaces_of_runs(client::KubernetesClient& api);
-/// Waits until it is gone, with its pods.
-Task<Result<void>> remove_run_namespace(client::KubernetesClient& api, std::string name);
+/// Takes the run's changes to other objects back, and then waits until it is gone, with its pods. It stays for as long as an undo fails.
+/// @param undone  gets what was taken back: "cordon of Node worker-1"
+Task<Result<void>> remove_run_namespace(client::KubernetesClient& api, std::string name, std::vector<std::string>& undone);
 
 }  // namespace skidpad::driver::adopted

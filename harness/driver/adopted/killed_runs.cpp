@@ -4,6 +4,7 @@
 
 #include "harness/cluster/existing_cluster.hpp"
 #include "harness/cluster/object_undo.hpp"
+#include "harness/driver/process/process_table.hpp"
 
 namespace skidpad::driver::adopted {
 
@@ -24,7 +25,10 @@ RunNamespace::Run state_of_run(const std::string& owner, const std::string& this
   if (owner.substr(0, slash) != this_host) return RunNamespace::Run::elsewhere;
   const std::string process = owner.substr(slash + 1);
   const bool is_number = !process.empty() && process.find_first_not_of("0123456789") == std::string::npos;
-  const bool goes_on = is_number && process != std::to_string(::getpid()) && ::access(("/proc/" + process).c_str(), F_OK) == 0;
+  if (!is_number || process == std::to_string(::getpid())) return RunNamespace::Run::over;
+  // One that was killed stays in the table until its parent has asked for it.
+  const auto found = process::find_process(std::strtoll(process.c_str(), nullptr, 10));
+  const bool goes_on = found ? found->state != 'Z' : ::access(("/proc/" + process).c_str(), F_OK) == 0;
   return goes_on ? RunNamespace::Run::goes_on : RunNamespace::Run::over;
 }
 

@@ -184,6 +184,7 @@ class Adoption {
 
   Task<Result<void>> complete() {
     describe();
+    CO_TRY(co_await list_machines());
     co_await find_room();
     co_await find_api_servers();
     co_await read_kubelet_file();
@@ -251,6 +252,15 @@ class Adoption {
       there.owner = "cluster";
       there.version = facts_.release;
     }
+  }
+
+  /// Those that are there now are the ones that are wanted; any other is a replacement.
+  Task<Result<void>> list_machines() {
+    CO_TRY(const auto listed, co_await machines_->list());
+    for (const client::machines::Machine& machine : listed) {
+      if (machine.state != client::machines::MachineState::deleting) cluster_.assets.machines.push_back(machine.spec);
+    }
+    co_return runtime::success();
   }
 
   /// Without the right to see everybody's pods, those of the workload ask for what they always do.

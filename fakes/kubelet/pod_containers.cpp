@@ -1,7 +1,6 @@
 #include "fakes/kubelet/exec_session.hpp"
 #include "fakes/kubelet/pod_container.hpp"
 #include "fakes/kubelet/prober.hpp"
-#include "fakes/kubelet/service_account_mount.hpp"
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/runtime/interactive.hpp"
 
@@ -219,14 +218,14 @@ Task<Result<ProcessSpec>> Pod::make_process(Container& container, Image image) {
   spec.executable = find_executable(services_.runtime.disk(), expand(line.executable, environment));
   for (const std::string& word : line.arguments) spec.arguments.push_back(container.mappings.rewrite(expand(word, environment)));
   for (auto& [name, value] : environment) value = container.mappings.rewrite(value);
+  constexpr char service_account_mount[] = "/var/run/secrets/kubernetes.io/serviceaccount";
   std::string account;
   for (const PathMapping& mapping : container.mappings.mappings()) {
     if (mapping.mount_path == service_account_mount) account = environment["SKIDPAD_SERVICE_ACCOUNT_DIRECTORY"] = mapping.host_path;
   }
   // Ours read the variable; a program that its owner named in the image's place knows the usual folder alone.
   const bool is_image = line.executable == image.executable;
-  const bool has_mounts = environment.contains("SKIDPAD_NODE_NETWORK") && services_.runtime.disk().exists(unshare_program);
-  if (!account.empty() && !is_image && has_mounts && services_.runtime.disk().exists(spec.executable)) mount_service_account(spec, account);
+  if (!account.empty() && !is_image && environment.contains("SKIDPAD_NODE_NETWORK")) spec.run_folder = ProcessSpec::Folder{account, service_account_mount};
   spec.environment = environment;
   container.environment = std::move(environment);
   const std::string directory = text_at(container.spec, {"workingDir"});

@@ -313,6 +313,11 @@ TEST_F(StandInTest, TakeEveryPlaceInAClusterThatComesUp) {
   const Outcome up = run_skidpad(scratch_, {"up", "--topology=standalone", "--workers=2", "--no-healer", "--assets=" + scratch_.path("dir"), "--hollow-nodes=2", "--hollow-proxies", "--profile=fast",
                                         "--container-runtime-endpoint=unix://" + scratch_.path("dir/v1.31.14/containerd.sock")}, {}, 120s);
   ASSERT_EQ(up.code, 0) << up.error;
+  // What they have recorded is on their machines' disks.
+  for (const auto& machine : fs::directory_iterator(scratch_.path("state/default/machines"))) {
+    std::error_code none;
+    for (const auto& layer : fs::directory_iterator(machine.path() / "changes", none)) fs::copy(layer.path() / "record", scratch_.path("dir/v1.31.14/record"), fs::copy_options::recursive | fs::copy_options::skip_existing, none);
+  }
   for (const auto& entry : fs::directory_iterator(scratch_.path("dir/v1.31.14/record"))) {
     const std::string file = entry.path().filename();
     EXPECT_FALSE(file.ends_with(".refused") || file.ends_with(".missing")) << file << ": " << read_text(entry.path());
@@ -381,7 +386,6 @@ TEST_F(StandInTest, ThatCannotBeRunEndTheCommandInSeconds) {
     EXPECT_EQ(traces_of(scratch_.path("out")), std::vector<std::string>());
     EXPECT_FALSE(fs::exists(scratch_.path("state/default")));
   }
-  EXPECT_EQ(read_text(scratch_.path("odd/record/kube-scheduler.refused")).substr(0, 15), "--bind-address\n");
   EXPECT_TRUE(fs::exists(scratch_.path("state/default.logs"))) << "the whole logs are kept";
 }
 

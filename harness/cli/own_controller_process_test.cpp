@@ -16,7 +16,7 @@ TEST(OwnController, ReplacesALostWorkerAlthoughItIsKilled) {
   const Scratch scratch;
   // Ours, started by hand.
   scratch.write("healer.sh",
-                "#!/bin/sh\necho \"in-cluster: $(ls /var/run/secrets/kubernetes.io/serviceaccount | tr '\\n' ' ')\"\nexec " SKIDPAD_BINARY_DIR
+                "#!/bin/sh\necho \"in-cluster: $(ls /var/run/secrets/kubernetes.io/serviceaccount | tr '\\n' ' ')\"\nunshare --mount true || echo it may not mount\necho written >$0.note\nexec " SKIDPAD_BINARY_DIR
                 "/controllers/node-healer --kubeconfig=$KUBECONFIG --provider=${MACHINE_PROVIDER_URL#http://} --provider-token-file=$MACHINE_PROVIDER_TOKEN_FILE "
                 "--worker-template=$WORKER_TEMPLATE --unhealthy-after=1s --poll-interval=500ms --node-monitor-grace-period=2500ms --max-unhealthy=100% --leader-elect=false\n");
   fs::permissions(scratch.path("healer.sh"), fs::perms::owner_all);
@@ -29,6 +29,8 @@ TEST(OwnController, ReplacesALostWorkerAlthoughItIsKilled) {
   EXPECT_EQ(run.code, 0) << run.out << run.error;
   const Outcome log = Command(scratch, {"sh", "-c", "cat " + scratch.path("run/logs/*/disk/var/lib/kubelet/log/pods/kube-system_own-controller-*/own-controller/*.log")}).wait(10s);
   EXPECT_NE(log.out.find("in-cluster: ca.crt namespace token"), std::string::npos) << log.out;
+  EXPECT_NE(log.out.find("it may not mount"), std::string::npos) << log.out;
+  EXPECT_FALSE(fs::exists(scratch.path("healer.sh.note")));
   EXPECT_NE(read_text(scratch.path("run/report.html")).find("What your controller wrote"), std::string::npos);
   scratch.write("policy.yaml", "scenarios: [./mine.yaml]\ndrivers: [process]\n");
   const Outcome gate = run_skidpad(scratch, {"gate", "--template=" + scratch.path("release"), "--policy=" + scratch.path("policy.yaml"), "--results=" + scratch.path("run")});

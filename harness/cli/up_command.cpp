@@ -182,7 +182,7 @@ int up(const Installation& installation, const UpCommand& asked) {
   if (!command.catalog.empty()) {
     const bool is_built_elsewhere = assets.components.contains("kube-apiserver") && !command.assets.directory.empty();
     spec.new_releases_from = is_built_elsewhere ? fs::absolute(command.assets.directory).lexically_normal().string() : cluster::any_release;
-    if (is_built_elsewhere) programs.visible_paths.push_back(spec.new_releases_from);
+    if (is_built_elsewhere) programs.watched_paths.push_back(spec.new_releases_from);
   }
   // Machines on loopback addresses are reached without a way in.
   const bool isolated = command.isolation == "auto" ? driver::process::detect().best_isolation() == driver::process::Isolation::namespaces
@@ -192,7 +192,7 @@ int up(const Installation& installation, const UpCommand& asked) {
                              "mend: run as root, or: skidpad up --topology=standalone");
   }
   const bool is_copied = command.catalog == copy.folder();
-  if (!command.catalog.empty()) programs.visible_paths.push_back(is_copied ? copy.directory() : command.catalog);
+  if (!command.catalog.empty()) programs.watched_paths.push_back(is_copied ? copy.directory() : command.catalog);
   driver::process::sweep_abandoned();
   const std::string logs = directory + logs_suffix;
   delete_tree(directory);

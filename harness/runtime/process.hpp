@@ -35,6 +35,11 @@ struct ProcessSpec {
   std::map<std::string, std::string> environment;  ///< the whole environment
   std::string working_directory;                   ///< "" = inherited
   std::string output_path;                         ///< stdout and stderr are appended here; "" = discarded
+  struct Folder {
+    std::string path, seen_at;
+  };
+  /// On a machine of driver `process`: the process has an empty /var/run of its own, as a container has, with this folder in it.
+  std::optional<Folder> run_folder{};
 };
 
 class Process {

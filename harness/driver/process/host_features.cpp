@@ -14,6 +14,7 @@
 
 #include "harness/driver/process/cgroup.hpp"
 #include "harness/driver/process/disk_trouble.hpp"
+#include "harness/driver/process/machine_root.hpp"
 #include "harness/driver/process/network_device.hpp"
 
 namespace skidpad::driver::process {
@@ -33,10 +34,10 @@ int in_child(Try attempt) {
 }
 
 FeatureTrial try_namespaces() {
-  FeatureTrial result{HostFeature::namespaces, false, "", "", "machines share the host's network and process table"};
-  const int number = in_child([] { return ::unshare(CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS) == 0 ? 0 : errno; });
+  FeatureTrial result{HostFeature::namespaces, false, "", "", "machines share the host's network, process table and file system"};
+  const int number = in_child([] { return ::unshare(CLONE_NEWIPC | CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS) == 0 ? 0 : errno; });
   result.available = number == 0;
-  result.reason = number == 0 ? "net, pid, mount and uts namespaces can be made" : std::string("unshare: ") + std::strerror(number);
+  result.reason = number == 0 ? "net, pid, mount, ipc and uts namespaces can be made" : std::string("unshare: ") + std::strerror(number);
   if (number == EPERM) {
     result.mend = ::geteuid() == 0 ? "give this container CAP_SYS_ADMIN" : "run as root (sudo)";
   } else if (number != 0) {
@@ -61,6 +62,12 @@ FeatureTrial try_tap() {
     result.mend = ::geteuid() == 0 ? "give this container CAP_NET_ADMIN and the device /dev/net/tun" : "run as root (sudo)";
   }
   return result;
+}
+
+FeatureTrial try_overlayfs() {
+  const int number = in_child([] { return ::unshare(CLONE_NEWNS) == 0 ? try_copy_on_write() : errno; });
+  if (number == 0) return {HostFeature::overlayfs, true, "machines can have root file systems of their own", "", ""};
+  return {HostFeature::overlayfs, false, std::string("mount: ") + std::strerror(number), ::geteuid() == 0 ? "modprobe overlay" : "run as root (sudo)", "machines cannot change their copy of the host's files"};
 }
 
 FeatureTrial try_cgroup() {
@@ -120,6 +127,7 @@ std::string_view name(HostFeature feature) {
   switch (feature) {
     case HostFeature::namespaces: return "namespaces";
     case HostFeature::tap: return "tap";
+    case HostFeature::overlayfs: return "overlayfs";
     case HostFeature::cgroup: return "cgroup";
     case HostFeature::strace: return "strace";
   }
@@ -140,14 +148,16 @@ std::vector<std::string> HostFeatures::limits(Isolation isolation) const {
     lines = {"links cannot be cut, slowed or made lossy: machines share the loopback device",
              "machines see each other's processes and the host's",
              "a machine's name and /tmp are the host's",
+             "machines have no file system of their own: pods can change every file and device of the host that you can, and what they write there stays, unseen by nothing_left_behind",
              "machines cannot be paused as a whole",
              "127.0.0.1 is the same for all machines: one API balancer (127.0.0.1:7443) and one DNS serve them together, so a fault on "
              "either hits every machine, and clusters of several control-plane nodes do not come up",
              "cluster IPs cannot be added to the host's network: Services answer on node ports only"};
     for (std::string& taken : taken_ports()) lines.push_back(std::move(taken));
-  } else if (!pauses_machines(isolation)) {
-    lines = {"machines cannot be paused as a whole: no cgroup"};
+    return lines;
   }
+  if (!pauses_machines(isolation)) lines.emplace_back("machines cannot be paused as a whole: no cgroup");
+  if (!has(HostFeature::overlayfs)) lines.emplace_back("machines can write only to their volumes, /tmp, /run and /var/lib: no overlayfs");
   return lines;
 }
 
@@ -155,6 +165,7 @@ HostFeatures detect() {
   HostFeatures features;
   features.all.push_back(try_namespaces());
   features.all.push_back(try_tap());
+  features.all.push_back(try_overlayfs());
   features.all.push_back(try_cgroup());
   features.all.push_back(try_tracer());
   return features;

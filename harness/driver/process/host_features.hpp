@@ -14,6 +14,7 @@ namespace skidpad::driver::process {
 enum class HostFeature {
   namespaces,
   tap,
+  overlayfs,
   cgroup,
   strace
 };

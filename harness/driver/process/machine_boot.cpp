@@ -25,6 +25,8 @@ Json to_json(const MachineBoot& boot) {
               {"directory", boot.directory},
               {"root", boot.root},
               {"visible_paths", boot.visible_paths},
+              {"watched_paths", boot.watched_paths},
+              {"confined", boot.is_confined},
               {"environment", boot.environment},
               {"units", std::move(units)}};
 }
@@ -38,6 +40,8 @@ Result<MachineBoot> machine_boot_from_json(const Json& json) {
   boot.directory = reader.text("directory", true);
   boot.root = reader.text("root", true);
   boot.visible_paths = reader.text_list("visible_paths");
+  boot.watched_paths = reader.text_list("watched_paths");
+  boot.is_confined = reader.boolean("confined", true);
   boot.environment = reader.text_map("environment");
   const std::string isolation = reader.text("isolation", true);
   const Json& units = reader.list("units");

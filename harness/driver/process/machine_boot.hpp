@@ -11,7 +11,7 @@ using client::machines::MachineUnit;
 
 /// How machines are kept apart.
 enum class Isolation {
-  namespaces,  ///< pid, mount, uts and net namespaces, a cgroup, links in our switch; needs root
+  namespaces,  ///< pid, mount, ipc, uts and net namespaces, a cgroup, links in our switch; needs root
   loopback,    ///< 127.x addresses and process trees only
 };
 std::string_view name(Isolation isolation);
@@ -22,9 +22,11 @@ struct MachineBoot {
   std::string name;
   std::string address;
   Isolation isolation = Isolation::namespaces;
-  std::string directory;  ///< holds disk/, tmp/ and log files
+  std::string directory;  ///< holds disk/, log files, and what machine_root.hpp names
   std::string root;       ///< directory + "/disk"
-  std::vector<std::string> visible_paths;  ///< directories and single files that stay visible although they lie below /tmp
+  std::vector<std::string> visible_paths;  ///< directories and single files that stay visible although they lie in a place that is the machine's own, such as /tmp
+  std::vector<std::string> watched_paths;  ///< directories that the host changes while the machine runs; read-only
+  bool is_confined = true;                 ///< false: it works on the host's file system, devices and kernel, as a real kubelet has to
   std::map<std::string, std::string> environment;  ///< of every unit
   std::vector<MachineUnit> units;
 

@@ -67,7 +67,7 @@ Result<std::unique_ptr<MachineProcess>> MachineProcess::launch(const MachineLaun
   int handle = -1;
   clone_args options{};
   options.flags = CLONE_PIDFD;
-  if (launch.isolation == Isolation::namespaces) options.flags |= CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS;
+  if (launch.isolation == Isolation::namespaces) options.flags |= CLONE_NEWIPC | CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS;
   options.pidfd = reinterpret_cast<std::uint64_t>(&handle);
   options.exit_signal = SIGCHLD;
   // Without CLONE_VM: a fork, whose child may go on in this function.

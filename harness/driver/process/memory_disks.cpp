@@ -1,7 +1,9 @@
 #include "harness/driver/process/memory_disks.hpp"
 
+#include <linux/magic.h>
 #include <mntent.h>
 #include <sys/mount.h>
+#include <sys/vfs.h>
 
 #include <filesystem>
 #include <fstream>
@@ -33,6 +35,12 @@ bool memory_for_disks() {
     if (word == "MemAvailable:") return file >> kib && kib >= spare_kib_min;
   }
   return false;
+}
+
+bool can_hold_changes(const std::string& directory) {
+  struct statfs facts {};
+  constexpr decltype(facts.f_type) unfit[] = {OVERLAYFS_SUPER_MAGIC, NFS_SUPER_MAGIC, FUSE_SUPER_MAGIC, V9FS_MAGIC, CIFS_SUPER_MAGIC, SMB2_SUPER_MAGIC, ECRYPTFS_SUPER_MAGIC};
+  return ::statfs(directory.c_str(), &facts) != 0 || std::ranges::count(unfit, facts.f_type) == 0;
 }
 
 Result<void> mount_memory_disks(const std::string& state_directory) {

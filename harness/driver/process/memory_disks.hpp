@@ -15,6 +15,8 @@ std::string machines_directory(const std::string& state_directory);
 
 /// Whether the host has memory for them: three etcd members take some 400 MB.
 bool memory_for_disks();
+/// Whether its file system can keep what a machine writes over the host's files: a container's root and a network file system cannot.
+bool can_hold_changes(const std::string& directory);
 Result<void> mount_memory_disks(const std::string& state_directory);
 /// The state directories whose machines have their disks in memory now, as this process sees the host's mounts.
 std::vector<std::string> memory_disks();

@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <sys/mount.h>
 #include <sys/prctl.h>
 #include <sys/signalfd.h>
 #include <sys/socket.h>
@@ -13,18 +12,20 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <climits>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
 
 #include "harness/client/machines/unit_program.hpp"
 #include "harness/driver/process/component_failure.hpp"
+#include "harness/driver/process/confinement.hpp"
 #include "harness/driver/process/machine_boot.hpp"
+#include "harness/driver/process/machine_root.hpp"
 #include "harness/driver/process/monotonic_clock.hpp"
 #include "harness/driver/process/network_device.hpp"
 #include "harness/driver/process/process_table.hpp"
 #include "harness/runtime/json.hpp"
+#include "harness/runtime/real/contained_start.hpp"
 
 namespace skidpad::driver::process {
 
@@ -39,73 +40,18 @@ void say(const std::string& text) {
   std::fprintf(stderr, "%s node-init: %s\n", runtime::format_rfc3339_micro(now).c_str(), text.c_str());
 }
 
-bool is_below(const std::string& path, const std::string& directory) { return path.rfind(directory + "/", 0) == 0; }
-
-Result<void> bind_onto(const std::string& source, const std::string& target) {
-  if (::mount(source.c_str(), target.c_str(), nullptr, MS_BIND, nullptr) != 0) return system_error("bind " + source + " onto " + target);
-  return success();
-}
-
-/// A /tmp of the machine's own. What the machine needs from the host's /tmp (its own disk, programs under test) is bound back.
-Result<void> make_own_tmp(const MachineBoot& boot) {
-  std::vector<std::string> kept;
-  for (const std::string& path : boot.visible_paths) {
-    const bool inside_another = std::any_of(kept.begin(), kept.end(), [&](const std::string& other) { return path == other || is_below(path, other); });
-    if (is_below(path, "/tmp") && !inside_another) kept.push_back(path);
-  }
-  std::vector<FileDescriptor> handles;
-  for (const std::string& path : kept) {
-    handles.emplace_back(::open(path.c_str(), O_PATH | O_CLOEXEC));
-    if (!handles.back().open()) return system_error("open " + path);
-  }
-  const std::string own = boot.directory + "/tmp";
-  TRY(make_directories(own));
-  ::chmod(own.c_str(), 01777);
-  TRY(bind_onto(own, "/tmp"));
-  for (std::size_t i = 0; i < kept.size(); ++i) {
-    struct stat facts {};
-    if (::fstat(handles[i].get(), &facts) != 0) return system_error("look at " + kept[i]);
-    if (S_ISDIR(facts.st_mode)) {
-      TRY(make_directories(kept[i]));
-    } else {
-      // A single program, such as a binary right in /tmp: something must be there to mount it on.
-      TRY(make_directories(runtime::parent_path(kept[i])));
-      if (::access(kept[i].c_str(), F_OK) != 0) {
-        TRY(write_text(kept[i], ""));
-      }
-    }
-    const std::string source = "/proc/self/fd/" + std::to_string(handles[i].get());
-    // Recursive: the kept directory may hold mounts (a tmpfs as a disk of limited size).
-    if (::mount(source.c_str(), kept[i].c_str(), nullptr, MS_BIND | MS_REC, nullptr) != 0) return system_error("bind " + kept[i]);
-  }
-  return success();
-}
-
-/// The machine's own /etc/<name>, if it has one on its disk and the host has one to cover.
-Result<void> cover_etc_file(const MachineBoot& boot, const std::string& file, const std::string& otherwise) {
-  const std::string own = boot.root + "/etc/" + file;
-  if (::access(own.c_str(), F_OK) != 0) {
-    TRY(make_directories(boot.root + "/etc"));
-    TRY(write_text(own, otherwise));
-  }
-  char resolved[PATH_MAX];
-  if (::realpath(("/etc/" + file).c_str(), resolved) == nullptr) return success();
-  return bind_onto(own, resolved);
-}
-
 Result<FileDescriptor> set_up_namespaces(const MachineBoot& boot) {
   if (::sethostname(boot.name.c_str(), boot.name.size()) != 0) return system_error("set the host name");
-  // First of all: nothing mounted here may spread to the host.
-  if (::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) return system_error("make mounts private");
-  TRY(cover_etc_file(boot, "resolv.conf", "nameserver 127.0.0.1\noptions ndots:5 timeout:1 attempts:2\n"));
-  TRY(cover_etc_file(boot, "hosts", "127.0.0.1 localhost\n" + boot.address + " " + boot.name + "\n"));
-  TRY(make_own_tmp(boot));
-  if (::mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) != 0) return system_error("mount /proc");
   switch_off_ipv6();
   TRY(bring_up_loopback());
   TapOptions tap;
   tap.address = boot.address;
-  return open_tap(tap);
+  TRY(FileDescriptor device, open_tap(tap));
+  TRY(enter_machine_root(boot));
+  if (boot.is_confined) {
+    TRY(give_up_capabilities());
+  }
+  return device;
 }
 
 Result<void> send_message(int control, const Json& message, int attached) {
@@ -228,6 +174,7 @@ class Init {
     const pid_t pid = ::fork();
     if (pid != 0) return pid;
     ::setsid();
+    if (unit.name != "kubelet") runtime::hand_no_capability_down();  // that one mounts service accounts, and keeps the right from its containers
     sigset_t none;
     ::sigemptyset(&none);
     ::sigprocmask(SIG_SETMASK, &none, nullptr);

@@ -59,7 +59,7 @@ Result<void> ProcessBackend::prepare() {
     TRY(journal_.write(JournalEntry{Kind::cgroup, options_.cgroups.base() + "/" + cgroup_path_, 0, 0}));
     TRY(Cgroup::create(options_.cgroups, cgroup_path_));
   }
-  if (options_.isolation == Isolation::namespaces && memory_for_disks()) {
+  if (options_.isolation == Isolation::namespaces && (memory_for_disks() || !can_hold_changes(options_.state_directory))) {
     TRY(journal_.write(JournalEntry{Kind::mount, options_.state_directory, 0, 0}));
     TRY(mount_memory_disks(options_.state_directory));
   }
@@ -106,6 +106,8 @@ Result<void> ProcessBackend::launch(const Machine& machine) {
   boot.directory = directory(name);
   boot.root = root(name);
   boot.visible_paths = options_.visible_paths;
+  boot.watched_paths = options_.watched_paths;
+  boot.is_confined = std::ranges::none_of(machine.spec.units, [this](const MachineUnit& unit) { return !options_.real_kubelet.empty() && unit.argv.front() == options_.real_kubelet; });
   boot.environment = options_.environment;
   boot.environment["HOME"] = boot.root;
   boot.environment["SKIDPAD_HOST_NAME"] = name;

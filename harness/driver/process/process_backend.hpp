@@ -2,7 +2,7 @@
 /// Makes the machine provider's machines out of operating-system processes of this host.
 /// Promise: everything that could outlive the supervisor is in the undo journal before it is made; power_off() and destroy() do not
 /// suspend, so they also work while the supervisor is being stopped.
-/// On the disk: DIR/machines/<name>/{boot.json, node-init.log, disk/, tmp/}.
+/// On the disk: DIR/machines/<name>/{boot.json, node-init.log, disk/}, and what machine_root.hpp names.
 #pragma once
 
 #include "harness/driver/process/cgroup.hpp"
@@ -27,6 +27,8 @@ struct ProcessBackendOptions {
   Isolation isolation = Isolation::namespaces;
   std::string address_prefix;              ///< "10.240", or "127.x" in loopback isolation
   std::vector<std::string> visible_paths;  ///< see MachineBoot
+  std::vector<std::string> watched_paths;
+  std::string real_kubelet;                ///< machines that run this program are not confined
   std::map<std::string, std::string> environment;
   CgroupLayout cgroups;                    ///< empty: none are used
 };

@@ -52,6 +52,8 @@ Result<std::unique_ptr<ProcessDriver>> ProcessDriver::start(ProcessDriverOptions
   supervisor.forwards = options.forwards;
   supervisor.provisioning_delay = runtime::format_go_duration(options.provisioning_delay);
   supervisor.visible_paths = options.programs.visible_paths;
+  supervisor.watched_paths = options.programs.watched_paths;
+  if (const auto kubelet = options.programs.components.find(cluster::real_kubelet_component); kubelet != options.programs.components.end()) supervisor.real_kubelet = kubelet->second.executable;
   supervisor.die_with_parent = options.die_with_parent;
   TRY(SupervisorState state, start_supervisor(supervisor, supervisor_start_max));
   TRY(join_cluster_network(state));

@@ -17,6 +17,7 @@ struct Programs {
   std::map<std::string, cluster::Component> etcd_releases;  ///< by version
   std::string etcdctl;                                      ///< ClusterSpec::etcdctl
   std::vector<std::string> visible_paths;  ///< directories and files that machines must see
+  std::vector<std::string> watched_paths;  ///< directories whose changes they must see, too
   std::string container_runtime_endpoint;  ///< ClusterSpec's members of these names
   std::size_t hollow_nodes = 0;
   bool hollow_proxies = false;

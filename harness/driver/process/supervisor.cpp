@@ -43,7 +43,8 @@ struct Settings {
   std::vector<ForwardSpec> forwards;
   Duration provisioning_delay{};
   std::int64_t machine_count_max = 250;
-  std::vector<std::string> visible_paths;
+  std::vector<std::string> visible_paths, watched_paths;
+  std::string real_kubelet;
   bool die_with_parent = false;
 };
 
@@ -76,6 +77,8 @@ Settings read_flags(const std::vector<std::string>& arguments) {
   flags.add("provisioning-delay", settings.provisioning_delay, "from a machine's creation to its boot");
   flags.add("machine-count-max", settings.machine_count_max, "quota of the machine provider");
   flags.add("visible-path", settings.visible_paths, "stays visible to machines although it lies below /tmp");
+  flags.add("watched-path", settings.watched_paths, "machines see each change that the host makes there");
+  flags.add("real-kubelet", settings.real_kubelet, "machines that run this program are not confined");
   flags.add("die-with-parent", settings.die_with_parent, "end when the thread that started it ends");
   if (!flags.parse(arguments)) {
     std::printf("%s", flags.output().c_str());
@@ -199,6 +202,7 @@ class Supervisor {
     const HostFeatures features = detect();
     state_.isolation = settings_.isolation == "auto" ? features.best_isolation() : parse_isolation(settings_.isolation).value();
     state_.limits = features.limits(state_.isolation);
+    if (!settings_.real_kubelet.empty()) state_.limits.emplace_back("machines with a real kubelet write to the host's file system and kernel settings, as their container runtime does");
     state_.pauses_machines = features.pauses_machines(state_.isolation);
     if (state_.isolation == Isolation::loopback) return success();
     for (const FeatureTrial& trial : features.all) {
@@ -234,7 +238,8 @@ class Supervisor {
     options.isolation = state_.isolation;
     options.address_prefix = state_.address_prefix;
     options.visible_paths = settings_.visible_paths;
-    options.visible_paths.push_back(settings_.state_directory);
+    options.watched_paths = settings_.watched_paths;
+    options.real_kubelet = settings_.real_kubelet;
     options.visible_paths.push_back(directory_of_this_program());
     const char* path = std::getenv("PATH");
     options.environment["PATH"] = path != nullptr ? path : "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";

@@ -50,7 +50,8 @@ struct SupervisorOptions {
   std::uint64_t seed = 1;
   std::vector<std::string> forwards;
   std::string provisioning_delay = "0s";
-  std::vector<std::string> visible_paths;
+  std::vector<std::string> visible_paths, watched_paths;  ///< see MachineBoot
+  std::string real_kubelet;                               ///< its path; "" if no machine runs one
   bool die_with_parent = false;  ///< false: it goes on in a session of its own (`skidpad up`)
 };
 /// Starts a supervisor and returns when it serves. The calling thread blocks, for at most `time_max`. Its messages go to

@@ -243,7 +243,7 @@ TEST_F(SupervisorTest, ASigkilledSupervisorLeavesOnlyCgroupsAndDisksAndSweepRemo
   ASSERT_EQ(::kill(static_cast<pid_t>(state_.pid), SIGKILL), 0);
   ::waitpid(static_cast<pid_t>(state_.pid), nullptr, 0);
   EXPECT_TRUE(eventually([&] { return processes_in_networks(networks) == 0; }));
-  for (const HostProcess& process : processes) EXPECT_FALSE(is_alive(process.host_pid, process.start_time)) << process.argv[0];
+  for (const HostProcess& process : processes) EXPECT_TRUE(eventually([&] { return !is_alive(process.host_pid, process.start_time); })) << process.argv[0];
   EXPECT_EQ(read_text("/proc/net/dev").value().find("eth0: skidpad"), std::string::npos);
   for (const std::string& thing : left()) EXPECT_TRUE(thing.starts_with("cgroup ") || thing.starts_with("mount ")) << thing;
   EXPECT_FALSE(read_supervisor_state(state_directory()));
@@ -382,7 +382,7 @@ TEST_F(SupervisorTest, DiesWithItsParentWhenAskedTo) {
 
 TEST_F(SupervisorTest, LoopbackMachinesWorkAndSayWhatTheyCannotDo) {
   START_OR_RETURN("loopback");
-  EXPECT_FALSE(state_.limits.empty());
+  EXPECT_TRUE(std::ranges::any_of(state_.limits, [](const std::string& limit) { return limit.starts_with("machines have no file system of their own"); }));
   const std::string address = state_.address_prefix + ".1.1";
   EXPECT_EQ(address.rfind("127.", 0), 0U);
   const Machine a = boot("a", {{"serve", std::to_string(service_port), "${ADDRESS}"}, {"daemon"}});

@@ -93,6 +93,8 @@ Result<SupervisorState> start_supervisor(const SupervisorOptions& options, std::
   if (!options.run.empty()) arguments.push_back("--run=" + options.run);
   for (const std::string& forward : options.forwards) arguments.push_back("--forward=" + forward);
   for (const std::string& path : options.visible_paths) arguments.push_back("--visible-path=" + path);
+  for (const std::string& path : options.watched_paths) arguments.push_back("--watched-path=" + path);
+  if (!options.real_kubelet.empty()) arguments.push_back("--real-kubelet=" + options.real_kubelet);
   if (options.die_with_parent) arguments.push_back("--die-with-parent");
   std::vector<char*> argv;
   for (std::string& argument : arguments) argv.push_back(argument.data());

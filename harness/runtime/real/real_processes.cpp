@@ -14,6 +14,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "harness/runtime/real/contained_start.hpp"
 #include "harness/runtime/real/file_descriptor.hpp"
 
 namespace skidpad::runtime {
@@ -178,8 +179,10 @@ Result<std::unique_ptr<Process>> RealProcesses::spawn_with(const ProcessSpec& sp
     ::posix_spawn_file_actions_addchdir_np(&attributes.actions, spec.working_directory.c_str());
   }
   pid_t pid = 0;
-  const int error_number = ::posix_spawn(&pid, spec.executable.c_str(), &attributes.actions, &attributes.attributes,
-                                         pointers_to(arguments).data(), pointers_to(environment).data());
+  int error_number = 0;
+  const auto start = [&] { error_number = ::posix_spawn(&pid, spec.executable.c_str(), &attributes.actions, &attributes.attributes, pointers_to(arguments).data(), pointers_to(environment).data()); };
+  if (std::getenv("SKIDPAD_MACHINE") != nullptr) start_contained(spec, start);
+  else start();
   if (error_number != 0) return Error(ErrorCode::io, "start " + spec.executable + ": " + error_text(error_number));
   // Ours until we reap it, so even one that ended at once still has its pidfd and its line in /proc.
   const int pidfd = open_pidfd(pid);

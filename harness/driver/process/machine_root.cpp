@@ -1,0 +1,165 @@
+#include "harness/driver/process/machine_root.hpp"
+
+#include <fcntl.h>
+#include <mntent.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <filesystem>
+
+#include "harness/driver/process/confinement.hpp"
+#include "harness/driver/process/machine_mounts.hpp"
+#include "harness/runtime/sha256.hpp"
+
+namespace skidpad::driver::process {
+namespace {
+
+namespace fs = std::filesystem;
+
+/// A mount with all that it needs of the host, which is out of reach by name once the root has changed. So a link that the machine has made leads nowhere else.
+struct OpenMount {
+  MachineMount plan;
+  bool is_directory = true;
+  FileDescriptor source, changes, scratch;
+};
+
+FileDescriptor handle_of(const std::string& path) { return FileDescriptor(::open(path.c_str(), O_PATH | O_CLOEXEC)); }
+std::string path_of(const FileDescriptor& handle) { return "/proc/self/fd/" + std::to_string(handle.get()); }
+
+std::vector<HostMount> host_mounts() {
+  std::vector<HostMount> found;
+  const std::unique_ptr<FILE, decltype(&::endmntent)> mounts(::setmntent("/proc/self/mounts", "r"), ::endmntent);
+  while (const mntent* mount = mounts ? ::getmntent(mounts.get()) : nullptr) found.push_back({mount->mnt_dir, mount->mnt_type});
+  return found;
+}
+
+/// Each as it is written, and where its links lead.
+std::vector<std::string> with_real_paths(const std::vector<std::string>& paths) {
+  std::vector<std::string> all;
+  for (const std::string& path : paths) {
+    std::error_code missing;
+    const fs::path real = fs::canonical(path, missing), written = fs::absolute(path).lexically_normal();
+    if (missing) continue;
+    all.push_back(written.has_filename() ? written : written.parent_path());
+    all.push_back(real);
+  }
+  return all;
+}
+
+/// None for what has gone from the host, or is neither file nor directory.
+Result<std::optional<OpenMount>> open_mount(MachineMount plan, const MachineBoot& boot) {
+  OpenMount mount{.plan = std::move(plan)};
+  if (mount.plan.kind == MountKind::memory) return std::optional(std::move(mount));
+  if (mount.plan.kind == MountKind::own_directory) {
+    TRY(make_directories(mount.plan.source));
+  }
+  if (mount.plan.path == "/tmp") ::chmod(mount.plan.source.c_str(), 01777);
+  mount.source = handle_of(mount.plan.source);
+  struct stat facts{};
+  if (::fstat(mount.source.get(), &facts) != 0 || !(S_ISDIR(facts.st_mode) || S_ISREG(facts.st_mode))) return std::optional<OpenMount>();
+  mount.is_directory = S_ISDIR(facts.st_mode);
+  if (mount.plan.kind == MountKind::copy_on_write && mount.is_directory) {
+    const std::string layer = boot.directory + "/changes/" + (mount.plan.path == "/" ? "root" : runtime::to_hex(runtime::sha256(mount.plan.path)).substr(0, 12));
+    TRY(remove_tree(layer + ".work"));  // the kernel refuses that of an earlier volatile mount
+    TRY(make_directories(layer + ".work"));
+    TRY(make_directories(layer));
+    ::chmod(layer.c_str(), facts.st_mode);
+    (void)!::chown(layer.c_str(), facts.st_uid, facts.st_gid);
+    mount.changes = handle_of(layer);
+    mount.scratch = handle_of(layer + ".work");
+  }
+  return std::optional(std::move(mount));
+}
+
+bool lay_changes_over(const OpenMount& mount, const std::string& target) {
+  const std::string layers = "lowerdir=" + path_of(mount.source) + ",upperdir=" + path_of(mount.changes) + ",workdir=" + path_of(mount.scratch) + ",index=off";
+  // Volatile (Linux 5.10): otherwise a machine that is switched off would wait for the host's whole disk to be synced.
+  return ::mount("overlay", target.c_str(), "overlay", MS_NODEV, (layers + ",volatile").c_str()) == 0 || ::mount("overlay", target.c_str(), "overlay", MS_NODEV, layers.c_str()) == 0;
+}
+
+Result<void> attach(const OpenMount& mount, const std::string& target) {
+  const MountKind kind = mount.plan.kind;
+  if (kind == MountKind::memory) return ::mount("tmpfs", target.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, "mode=755") == 0 ? Result<void>(success()) : system_error("mount " + target);
+  if (mount.changes.open() && lay_changes_over(mount, target)) return success();
+  return bind_mount(path_of(mount.source), target, kind == MountKind::writable || kind == MountKind::own_directory ? Access::read_and_write : Access::read_only);
+}
+
+Result<void> make_mount_point(const std::string& path, bool is_directory) {
+  std::error_code error;
+  // Such as /etc/resolv.conf, which may lead into the host's /run.
+  if (fs::is_symlink(path, error) && !fs::exists(path, error)) return make_mount_point(fs::path(path).parent_path() / fs::read_symlink(path, error), is_directory);
+  if (fs::exists(path, error)) return success();
+  TRY(make_directories(is_directory ? path : fs::path(path).parent_path().string()));
+  return is_directory ? success() : write_text(path, "");
+}
+
+/// The host's tree lies at /sys afterwards, a directory that every root has, until that is mounted anew.
+Result<void> change_root(const OpenMount& root, const MachineBoot& boot) {
+  const std::string place = boot.directory + "/root";
+  TRY(make_directories(place));
+  TRY(attach(root, place));
+  if (::syscall(SYS_pivot_root, place.c_str(), (place + "/sys").c_str()) != 0 || ::chdir("/") != 0) return system_error("change the root to " + place);
+  return success();
+}
+
+/// The machine's own /etc/NAME, which is on its disk for the provider to change.
+Result<MachineMount> etc_file(const MachineBoot& boot, const std::string& name, const std::string& otherwise) {
+  const std::string own = boot.root + "/etc/" + name;
+  TRY(make_directories(boot.root + "/etc"));
+  if (::access(own.c_str(), F_OK) != 0) {
+    TRY(write_text(own, otherwise));
+  }
+  return MachineMount{MountKind::writable, "/etc/" + name, own};
+}
+
+Result<std::vector<OpenMount>> open_mounts(MachineBoot boot) {
+  boot.visible_paths = with_real_paths(boot.visible_paths);
+  boot.watched_paths = with_real_paths(boot.watched_paths);
+  std::vector<MachineMount> plans = plan_mounts(boot, host_mounts());
+  TRY(plans.emplace_back(), etc_file(boot, "resolv.conf", "nameserver 127.0.0.1\noptions ndots:5 timeout:1 attempts:2\n"));
+  TRY(plans.emplace_back(), etc_file(boot, "hosts", "127.0.0.1 localhost\n" + boot.address + " " + boot.name + "\n"));
+  std::vector<OpenMount> mounts;
+  for (MachineMount& plan : plans) {
+    // What the host lacks needs no cover, and making a place for it might write there.
+    if (plan.source != plan.path && ::access(plan.path.c_str(), F_OK) != 0) continue;
+    TRY(std::optional<OpenMount> mount, open_mount(std::move(plan), boot));
+    if (mount) mounts.push_back(std::move(*mount));
+  }
+  return mounts;
+}
+
+}  // namespace
+
+Result<void> enter_machine_root(const MachineBoot& boot) {
+  // First of all: nothing mounted here may spread to the host.
+  if (::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) return system_error("make mounts private");
+  TRY(const std::vector<OpenMount> mounts, open_mounts(boot));
+  if (boot.is_confined) {
+    TRY(change_root(mounts.front(), boot));
+  }
+  if (::mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) != 0) return system_error("mount /proc");
+  if (boot.is_confined) {
+    TRY(make_own_devices("/sys/dev"));
+  }
+  for (const OpenMount& mount : mounts) {
+    if (mount.plan.path == "/") continue;
+    // A link would lead into /run, of which some containers have their own.
+    if (std::error_code error; boot.is_confined && mount.plan.path == "/etc/resolv.conf" && fs::is_symlink(mount.plan.path, error)) fs::remove(mount.plan.path, error);
+    TRY(make_mount_point(mount.plan.path, mount.is_directory));
+    TRY(attach(mount, mount.plan.path));
+  }
+  if (!boot.is_confined) return success();
+  if (::umount2("/sys", MNT_DETACH) != 0) return system_error("let go of the host's root");
+  return protect_kernel_settings();
+}
+
+int try_copy_on_write() {
+  if (::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 || ::mount("tmpfs", "/tmp", "tmpfs", 0, nullptr) != 0) return errno;
+  for (const char* directory : {"/tmp/changes", "/tmp/work", "/tmp/root"}) ::mkdir(directory, 0755);
+  const OpenMount root{.plan = {}, .source = handle_of("/"), .changes = handle_of("/tmp/changes"), .scratch = handle_of("/tmp/work")};
+  return lay_changes_over(root, "/tmp/root") ? 0 : errno;
+}
+
+}  // namespace skidpad::driver::process

@@ -3,6 +3,8 @@
 #include <unistd.h>
 
 #include "harness/cluster/existing_cluster.hpp"
+#include "harness/cluster/object_undo.hpp"
+#include "harness/driver/process/process_table.hpp"
 
 namespace skidpad::driver::adopted {
 
@@ -23,7 +25,10 @@ RunNamespace::Run state_of_run(const std::string& owner, const std::string& this
   if (owner.substr(0, slash) != this_host) return RunNamespace::Run::elsewhere;
   const std::string process = owner.substr(slash + 1);
   const bool is_number = !process.empty() && process.find_first_not_of("0123456789") == std::string::npos;
-  const bool goes_on = is_number && process != std::to_string(::getpid()) && ::access(("/proc/" + process).c_str(), F_OK) == 0;
+  if (!is_number || process == std::to_string(::getpid())) return RunNamespace::Run::over;
+  // One that was killed stays in the table until its parent has asked for it.
+  const auto found = process::find_process(std::strtoll(process.c_str(), nullptr, 10));
+  const bool goes_on = found ? found->state != 'Z' : ::access(("/proc/" + process).c_str(), F_OK) == 0;
   return goes_on ? RunNamespace::Run::goes_on : RunNamespace::Run::over;
 }
 
@@ -40,14 +45,21 @@ Task<Result<std::vector<RunNamespace>>> namespaces_of_runs(client::KubernetesCli
   co_return all;
 }
 
-Task<Result<void>> remove_run_namespace(client::KubernetesClient& api, std::string name) {
+Task<Result<void>> remove_run_namespace(client::KubernetesClient& api, std::string name, std::vector<std::string>& undone) {
   const runtime::Instant due = api.runtime().now() + namespace_gone_max;
   std::string last = "it is still there";
+  bool is_undone = false;
   while (api.runtime().now() < due) {
     auto there = co_await api.get(client::types::namespaces, "", name);
     if (!there && there.error().code == ErrorCode::not_found) co_return runtime::success();
     if (!there) last = there.error().message;
-    if (there && !client::is_deleting(there.value())) {
+    if (there && !is_undone) {
+      const auto taken_back = co_await cluster::undo_all(api, there.value(), undone);
+      is_undone = taken_back.has_value();
+      if (!is_undone && taken_back.error().code == ErrorCode::invalid) co_return taken_back.error();
+      if (!is_undone) last = taken_back.error().message;
+    }
+    if (there && is_undone && !client::is_deleting(there.value())) {
       auto removed = co_await api.remove(client::types::namespaces, "", name);
       if (!removed && removed.error().code != ErrorCode::not_found) last = removed.error().message;
     }

@@ -136,6 +136,7 @@ FaultType disturb_calls() {
                                              Key{"reads_again", Need::optional, "true: with `each_once`, each read is hit once more after each different write", language::FlagRule{}}}),
           .needs_our = "kube-apiserver",
           .needs_our_because = only_ours_troubles_calls,
+          .effects = {history::Effect::calls_failing},
           .object = object_to_calls,
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<CallFault>(order); }};
 }

@@ -111,7 +111,7 @@ FaultType clock_jump() {
           .lasts = Lasts::always_for_a_time,
           .keys = keys_of_a_jump(),
           .needs = driver::Capability::set_clocks,
-          .effects = {history::Effect::member_slowed},
+          .effects = {history::Effect::member_slowed, history::Effect::clock_wrong},
           .make = make_jump};
 }
 
@@ -122,6 +122,7 @@ FaultType process_clock_jump() {
           .lasts = Lasts::always_for_a_time,
           .keys = keys_of_a_jump(),
           .needs = driver::Capability::set_clocks_of_programs,
+          .effects = {history::Effect::clock_wrong},
           .object = needs_a_leader,
           .make = make_jump};
 }

@@ -110,7 +110,7 @@ FaultType change_etcd_release() {
                        "true: all members restart from a snapshot, restored by the release's own tool while API servers are stopped; the way back to an earlier minor version",
                        language::FlagRule{}, false}},
           .needs = driver::Capability::exchange_components,
-          .effects = {history::Effect::member_hit},
+          .effects = {history::Effect::member_hit, history::Effect::upgrade_asked},
           .object = object_to_release,
           .make = [](Order order) -> std::unique_ptr<Fault> {
             std::string release = order.settings.text(etcd_release_key);

@@ -26,15 +26,16 @@ TEST(FaultTypes, DescribeThemselvesWholeAndOnce) {
   EXPECT_EQ(find_fault_type("power_of"), nullptr);
 }
 
-// Runs recorded before effects were written are judged by their kinds: both ways must say the same of a fault.
+// What older runs lack of the effects follows from the kinds: that must not give a fault an effect that it does not have today.
 TEST(FaultTypes, HaveTheEffectsThatOlderRunsAreReadWith) {
   std::size_t compared = 0;
   for (const FaultType& type : fault_types()) {
     if (history::effects_of_kind(type.word, "") == history::Effects()) continue;  // does nothing to the cluster, or came later
     for (const ProcessType& process : process_types()) {
       const std::string_view hit = type.takes_process ? process.word : "";
-      const history::Effects older = history::effects_of_kind(type.word, hit);
-      EXPECT_EQ(effects_of(type, hit).words(), older.words()) << type.word << " " << hit;
+      history::Effects both = history::effects_of_kind(type.word, hit);
+      both.add(effects_of(type, hit));
+      EXPECT_EQ(effects_of(type, hit).words(), both.words()) << type.word << " " << hit;
       ++compared;
     }
   }

@@ -160,7 +160,7 @@ FaultType partition() {
 }
 
 FaultType packet_loss() {
-  FaultType type = link_type("packet_loss", "each packet is dropped with a certain probability", driver::Capability::lose_packets, {direction, chance}, {history::Effect::member_hit});
+  FaultType type = link_type("packet_loss", "each packet is dropped with a certain probability", driver::Capability::lose_packets, {direction, chance}, {history::Effect::member_hit, history::Effect::packets_spoiled});
   type.make = [](Order order) {
     client::machines::LinkRule rule{.loss = *order.settings.share("chance")};
     return make_with_rule(std::move(order), std::move(rule));
@@ -172,7 +172,7 @@ FaultType packet_delay() {
   std::vector<Key> keys{direction, Key{"delay", Need::required, "added to each packet's travel time", language::SpanRule{}},
                         Key{"jitter", Need::optional, "random variation of the delay, up to this much more or less", language::SpanRule{}}};
   FaultType type = link_type("packet_delay", "each packet is delayed", driver::Capability::delay_packets, std::move(keys),
-                             {history::Effect::member_hit, history::Effect::member_slowed});
+                             {history::Effect::member_hit, history::Effect::member_slowed, history::Effect::packets_spoiled});
   type.object = check_jitter;
   type.make = [](Order order) {
     client::machines::LinkRule rule{.delay = order.resolved(*order.settings.span("delay"))};
@@ -183,7 +183,7 @@ FaultType packet_delay() {
 }
 
 FaultType packet_duplication() {
-  FaultType type = link_type("packet_duplication", "each packet is duplicated with a certain probability", driver::Capability::disorder_packets, {direction, chance}, {history::Effect::member_hit});
+  FaultType type = link_type("packet_duplication", "each packet is duplicated with a certain probability", driver::Capability::disorder_packets, {direction, chance}, {history::Effect::member_hit, history::Effect::packets_spoiled});
   type.make = [](Order order) {
     client::machines::LinkRule rule{.duplicate = *order.settings.share("chance")};
     return make_with_rule(std::move(order), std::move(rule));
@@ -192,7 +192,7 @@ FaultType packet_duplication() {
 }
 
 FaultType packet_reordering() {
-  FaultType type = link_type("packet_reordering", "each packet is overtaken by the next with a certain probability", driver::Capability::disorder_packets, {direction, chance}, {history::Effect::member_hit});
+  FaultType type = link_type("packet_reordering", "each packet is overtaken by the next with a certain probability", driver::Capability::disorder_packets, {direction, chance}, {history::Effect::member_hit, history::Effect::packets_spoiled});
   type.make = [](Order order) {
     client::machines::LinkRule rule{.reorder = *order.settings.share("chance")};
     return make_with_rule(std::move(order), std::move(rule));

@@ -117,6 +117,7 @@ FaultType drain_node() {
           .keys = {Key{"careless", Need::optional, "true: pods are deleted, whatever their budgets say", language::FlagRule{}, false}},
           .touches = "Pod",
           .touches_how = "evicts pods",
+          .effects = {history::Effect::node_drained},
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<NodeDrainFault>(order.scene, order.settings.flag("careless"), std::move(order.targets)); }};
 }
 

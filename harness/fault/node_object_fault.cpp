@@ -1,5 +1,6 @@
 #include "harness/fault/node_object_fault.hpp"
 
+#include "harness/cluster/addon.hpp"
 #include "harness/cluster/existing_cluster.hpp"
 #include "harness/cluster/object_undo.hpp"
 #include "harness/fault/fault_type.hpp"
@@ -20,7 +21,7 @@ class NodeObjectFault final : public LastingFault {
       uids_[target.name] = client::uid_of(node.value());
       for (const auto& [setting, before] : scene_.in_force.node_settings_before[target.name]) cluster::put_setting(node.value(), setting, before);  // it comes back without other faults
       const cluster::ExistingCluster* const existing = scene_.driver.existing();
-      const bool may_be_replaced = existing != nullptr && existing->spec.controllers.contains("node_healer");
+      const bool may_be_replaced = existing != nullptr && existing->spec.controllers.contains(cluster::word_for(cluster::Duty::replaces_nodes));
       const cluster::ObjectUndo undo = cluster::undo_of_deletion(node.value(), may_be_replaced ? cluster::Replacements::possible : cluster::Replacements::none);
       CO_TRY(co_await cluster::write_down(scene_.admin, existing, undo));
       auto removed = co_await scene_.admin.remove(client::types::nodes, "", target.name);

@@ -86,6 +86,7 @@ FaultType delete_pods() {
           .needs_in_cluster = "the node healer, or a control plane that hosts itself",
           .touches = "Pod",
           .touches_how = "deletes pods",
+          .effects = {history::Effect::pods_deleted},
           .object = check_owned_by_api,
           .make = [](Order order) { return make_pod_object_fault(order.scene, std::move(order.program), std::move(order.targets)); }};
 }

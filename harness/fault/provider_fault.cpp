@@ -119,6 +119,7 @@ FaultType machines_unlisted() {
           .about = "the machine provider answers that there are no machines, although all keep running",
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::replace_machines,
+          .effects = {history::Effect::provider_failing},
           .make = [](Order order) { return make_provider_fault(order.scene, {.lists_nothing = true}, as_a_user(order), order.spec.timers.machine_provision_delay); }};
 }
 
@@ -127,6 +128,7 @@ FaultType no_new_machines() {
           .about = "new machines do not come up; existing ones keep running",
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::replace_machines,
+          .effects = {history::Effect::machines_delayed},
           .make = [](Order order) { return make_provider_fault(order.scene, {.boots_nothing = true}, as_a_user(order), order.spec.timers.machine_provision_delay); }};
 }
 
@@ -135,6 +137,7 @@ FaultType machines_late() {
           .about = "new machines come up only after the fault",
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::replace_machines,
+          .effects = {history::Effect::machines_delayed},
           .make = [](Order order) { return make_provider_fault(order.scene, {.boots_late = true}, as_a_user(order), order.spec.timers.machine_provision_delay); }};
 }
 
@@ -143,7 +146,7 @@ FaultType machines_locked() {
           .about = "the machine provider refuses to create or delete machines",
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::replace_machines,
-          .effects = {history::Effect::machines_locked},
+          .effects = {history::Effect::machines_locked, history::Effect::provider_failing},
           .make = [](Order order) { return make_provider_fault(order.scene, {.changes_nothing = true}, as_a_user(order), order.spec.timers.machine_provision_delay); }};
 }
 
@@ -152,6 +155,7 @@ FaultType machines_sold_out() {
           .about = "the machine provider refuses to create machines, and does everything else",
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::replace_machines,
+          .effects = {history::Effect::provider_failing, history::Effect::machines_sold_out},
           .make = [](Order order) { return make_provider_fault(order.scene, {.creates_nothing = true}, as_a_user(order), order.spec.timers.machine_provision_delay); }};
 }
 
@@ -161,6 +165,7 @@ FaultType machines_unreliable() {
           .lasts = Lasts::always_for_a_time,
           .keys = {language::Key{"chance", language::Need::optional, "that a call fails", language::ShareRule{}, runtime::Ratio{1, 1}}, each_once_key()},
           .needs = driver::Capability::replace_machines,
+          .effects = {history::Effect::provider_failing},
           .object = has_chance_and_each_once,
           .make = [](Order order) {
             const runtime::Ratio chance = order.settings.share("chance").value_or(runtime::Ratio{1, 1});

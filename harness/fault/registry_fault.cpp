@@ -6,6 +6,7 @@ FaultType registry_away() {
   return {.word = "registry_away",
           .about = "the node cannot reach an image registry; containers whose images it already has start as usual",
           .lasts = Lasts::always_for_a_time,
+          .effects = {history::Effect::services_hit},
           .overlap = Overlap::refused_on_one_node,
           .keys = {Key{"registry", Need::required, "its host name or IPv4 address, such as registry.k8s.io",
                        language::TextRule{"^[A-Za-z0-9]([-.A-Za-z0-9]{0,251}[A-Za-z0-9])?$", client::machines::is_host, "a host name or IPv4 address, such as registry.k8s.io"}}},

@@ -73,6 +73,7 @@ FaultType scale_up() {
           .keys = {Key{"pods", Need::required, "how many more each Deployment has", language::CountRule{1, 1000}}},
           .touches = "Pod",
           .touches_how = "adds and deletes Pods",
+          .effects = {history::Effect::workload_changed},
           .make = [](Order order) -> std::unique_ptr<Fault> {
             return std::make_unique<ScaledWorkload>(order.scene, std::move(order.workload_namespace), order.settings.count("pods").value_or(1), order.seed);
           }};

@@ -54,7 +54,7 @@ struct KindEffects {
   Effects effects;
 };
 
-/// Never grows: kinds that came later are recorded with their effects.
+/// For runs of earlier releases, which recorded no effects or not yet all of these. Kinds that came later are recorded with theirs.
 std::span<const KindEffects> kinds_without_recorded_effects() {
   using enum Effect;
   static const std::array kinds{

@@ -372,8 +372,8 @@ Task<runtime::Result<void>> FaultSchedule::inject(std::size_t index, fault::Faul
 }
 
 void FaultSchedule::await_controllers_after(const Fault& fault, Instant end, Duration failed_for) {
-  const bool is_of_calls = fault.effects() == history::Effects() && (fault.process || fault.kind->needs == driver::Capability::replace_machines);
-  const bool fails_calls = fault.duration && (is_of_calls || fault.effects().has_any({history::Effect::machines_locked, history::Effect::steps_unsure}));
+  using enum history::Effect;
+  const bool fails_calls = fault.duration && (fault.effects().has_any({calls_failing, provider_failing, machines_delayed, steps_unsure}) || (fault.process && fault.effects().has(clock_wrong)));
   const bool holds_healer_back = fault.duration && fault.effects().has(history::Effect::node_marked);
   // A steady state may hold all along, and the end of the fault has to be seen. A kubelet that goes on tells of its Node only at its next turn.
   const bool is_told_by_kubelet = fault.process == "kubelet" || fault.effects().has(history::Effect::node_silent);
@@ -495,13 +495,13 @@ void FaultSchedule::record_healing(const std::string& id, const fault::Fault& fa
   const bool is_part = unfinished_.erase(id) > 0;
   if (is_part && healed && !fault.can_heal()) return;  // what it has destroyed stays so
   if (const auto calls = fault.calls_hit()) {
-    Json counts = Json::object();
+    history::CallsHit hit;
     std::vector<std::string> told;
     for (const auto& [call, count] : *calls) {
-      counts[call] = count;
+      hit.calls[call] = static_cast<std::int64_t>(count);
       told.push_back(call + " (" + std::to_string(count) + ")");
     }
-    run_.recorder.event(run_.now(), history::event_kind::calls_hit, id, {{"calls", std::move(counts)}});
+    run_.recorder.event(run_.now(), id, std::move(hit));
     run_.observer.note("fault " + id + " hit " + (told.empty() ? "no call" : runtime::joined(told, ", ")));
   }
   if (const auto harms = fault.harm_to_bystanders(); harms && healed && !is_part) {

@@ -31,9 +31,10 @@ history::Effects effects_of_mishap(MishapKind how, Callee callee) {
   using enum history::Effect;
   if (how == MishapKind::killed) return {process_ended};
   if (how == MishapKind::frozen) return {process_frozen};
-  if (spoils_calls(how) && callee == Callee::etcd) return {steps_unsure};
-  if (spoils_calls(how) && callee == Callee::backup_store) return {backups_troubled};
-  return {};
+  if (how == MishapKind::clock_jump) return {clock_wrong};
+  if (callee == Callee::etcd) return {calls_failing, steps_unsure};
+  if (callee == Callee::backup_store) return {calls_failing, backups_troubled};
+  return {calls_failing};
 }
 
 /// @return  what takes it back

@@ -61,6 +61,7 @@ FaultType add_etcd() {
   return {.word = "add_etcd",
           .about = "an owner's action, not a fault: the etcd operator is asked for a second cluster, whatever the target; it is deleted when the time is over",
           .lasts = Lasts::always_for_a_time,
+          .effects = {history::Effect::object_asked},
           .overlap = Overlap::refused_in_the_cluster,
           .keys = {Key{"size", Need::optional, "its voters: 1, 3, 5 or 7; 1 when absent", language::CountRule{1, 7}}},
           .needs_in_cluster = "the etcd operator",

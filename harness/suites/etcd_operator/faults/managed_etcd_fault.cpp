@@ -183,7 +183,7 @@ FaultType fragment_etcd() {
   return {.word = "fragment_etcd",
           .about = "many keys are written to the etcd operator's cluster and deleted again, so that its databases are mostly empty space",
           .needs_in_cluster = "the etcd operator",
-          .effects = {history::Effect::member_hit},
+          .effects = {history::Effect::member_hit, history::Effect::etcd_fragmented},
           .object = needs_operator,
           .make = [](Order order) { return make_fragmentation(order.scene, 12 * history::etcd_defragment_bytes_min / 10, std::move(order.targets)); }};
 }

@@ -48,6 +48,7 @@ FaultType back_up_etcd() {
   return {.word = "back_up_etcd",
           .about = "an owner's action, not a fault: a second EtcdBackup asks for a single backup of the etcd operator's cluster, whatever the target; it is deleted when the time is over",
           .lasts = Lasts::always_for_a_time,
+          .effects = {history::Effect::object_asked},
           .overlap = Overlap::refused_in_the_cluster,
           .needs_in_cluster = "the etcd operator",
           .object = needs_backups,

@@ -61,7 +61,7 @@ Task<Result<void>> ManagedEtcd::read_certificates(Instant due) {
   co_return success();
 }
 
-Task<Result<void>> ManagedEtcd::create(std::string version, Instant due) {
+Task<Result<void>> ManagedEtcd::create(std::string version, Instant due, const cluster::ExistingCluster* existing) {
   std::vector<std::pair<client::ResourceType, Json>> objects;
   Json object;
   object["metadata"] = {{"name", cluster_name}, {"namespace", namespace_name}};
@@ -89,6 +89,9 @@ Task<Result<void>> ManagedEtcd::create(std::string version, Instant due) {
   for (auto& [type, wanted] : objects) {
     wanted["apiVersion"] = type.api_version();
     wanted["kind"] = type.kind;
+    cluster::ObjectUndo undo = cluster::undo_of_creation(existing, type, wanted);
+    auto noted = co_await cluster::write_down(admin_, existing, std::move(undo));
+    if (!noted) co_return noted;
     for (;;) {
       auto created = co_await admin_.create(type, wanted);
       if (created || created.error().code == runtime::ErrorCode::already_exists) break;

@@ -6,6 +6,7 @@
 #include "harness/client/etcd/etcd_client.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/cluster/cluster_assets.hpp"
+#include "harness/cluster/object_undo.hpp"
 #include "harness/history/recorder.hpp"
 #include "harness/scenario/cluster_view.hpp"
 #include "harness/scenario/watcher.hpp"
@@ -21,7 +22,8 @@ class ManagedEtcd final : public KeptEtcd {
               client::machines::MachineProviderClient& machines, KeptEtcdSettings settings, const history::Timers& timers, Duration poll_interval, Duration grace, Duration backup_every,
               const ClusterView& view);
   /// EtcdCluster of this version, and EtcdBackup where asked for; retried until `due`.
-  Task<runtime::Result<void>> create(std::string version, Instant due);
+  /// @param existing  null for a cluster that was made for the run; from any other they are deleted in the end
+  Task<runtime::Result<void>> create(std::string version, Instant due, const cluster::ExistingCluster* existing);
   /// Looks at it until stopped.
   Task<void> run();
   Health health() const override { return health_; }

@@ -51,6 +51,7 @@ FaultType avoid_node() {
           .lasts = Lasts::as_long_as_asked,
           .touches = "Node",
           .touches_how = "taints a Node",
+          .effects = {history::Effect::workload_changed},
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<NodeAvoidFault>(order.scene, std::move(order.targets)); }};
 }
 

@@ -88,6 +88,7 @@ FaultType name_taken() {
   return {.word = "name_taken",
           .about = "somebody else has a machine under the name that the worker's replacement would get",
           .lasts = Lasts::always_for_a_time,
+          .effects = {history::Effect::provider_failing},
           .overlap = Overlap::refused_on_one_node,
           .needs = driver::Capability::replace_machines,
           .needs_in_cluster = "the node healer",

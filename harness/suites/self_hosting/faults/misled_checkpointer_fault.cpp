@@ -124,6 +124,7 @@ FaultType mislead_checkpointer() {
   return {.word = "mislead_checkpointer",
           .about = "API servers give wrong answers to the node's checkpointer only; needs skidpad's own kube-apiserver",
           .lasts = Lasts::always_for_a_time,
+          .effects = {history::Effect::calls_failing},
           .overlap = Overlap::refused_on_one_node,
           .keys = {Key{"answers", Need::required, "what is wrong with them", language::one_of(wrong_answers)}},
           .needs_in_cluster = "a control plane that hosts itself",

@@ -53,6 +53,7 @@ FaultType no_scheduler() {
   return {.word = "no_scheduler",
           .about = "an owner's action, not a fault: the scheduler of a self-hosted control plane is scaled to zero",
           .lasts = Lasts::always_for_a_time,
+          .effects = {history::Effect::scheduler_unwanted},
           .overlap = Overlap::refused_in_the_cluster,
           .needs_in_cluster = "a control plane that hosts itself",
           .self_hosted_only = true,

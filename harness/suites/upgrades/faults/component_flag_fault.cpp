@@ -65,6 +65,7 @@ FaultType set_flag() {
                        language::TextRule{"^--[a-z][-a-z0-9]{0,79}=[!-~]{1,200}$", is_flag, "a flag with its value, such as --v=3"}}},
           .needs_in_cluster = "a control plane that hosts itself",
           .self_hosted_only = true,
+          .effects = {history::Effect::upgrade_asked},
           .object = check_flag,
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<ComponentFlagFault>(order.scene, order.program, order.settings.text("flag")); }};
 }

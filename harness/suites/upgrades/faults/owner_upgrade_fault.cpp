@@ -56,6 +56,7 @@ FaultType owner_upgrade() {
   return {.word = "owner_upgrade",
           .about = "an owner's action, not a fault: the cluster is upgraded by a command that the inventory names, such as a script around `kubeadm upgrade`",
           .needs = driver::Capability::owner_upgrade,
+          .effects = {history::Effect::upgrade_asked},
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<OwnerUpgrade>(order.scene); }};
 }
 

@@ -95,6 +95,7 @@ FaultType upgrade_cluster() {
                    Key{"cancel", Need::optional, "true: everything goes back to the previous release", language::FlagRule{}},
                    Key{"force", Need::optional, "true: override what the operator refuses out of caution", language::FlagRule{}}},
           .needs_in_cluster = "the version operator",
+          .effects = {history::Effect::upgrade_asked},
           .object = check_upgrade,
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<UpgradeFault>(order.scene, wished_spec(order.settings, order.resolved)); }};
 }

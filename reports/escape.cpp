@@ -51,19 +51,6 @@ std::string escape(std::string_view text) {
   return escaped;
 }
 
-std::string printable(std::string_view text) {
-  std::string safe;
-  while (!text.empty()) {
-    std::uint32_t code_point = 0;
-    const std::size_t length = decode(text, code_point);
-    if (length == 0) safe += replacement;
-    else if (code_point < 0x20 || (code_point >= 0x7F && code_point < 0xA0)) safe += ' ';
-    else safe += text.substr(0, length);
-    text.remove_prefix(std::max<std::size_t>(length, 1));
-  }
-  return safe;
-}
-
 std::string spaced(std::string text) {
   std::replace(text.begin(), text.end(), '_', ' ');
   return text;

@@ -5,13 +5,14 @@
 #include <string>
 #include <string_view>
 
+#include "harness/runtime/printable.hpp"
+
 namespace skidpad::reports {
 
 /// For element text and quoted attributes of HTML and XML. Bytes that are no UTF-8 and characters XML forbids become U+FFFD.
 std::string escape(std::string_view text);
 
-/// Control characters become spaces, so that recorded text cannot steer a terminal.
-std::string printable(std::string_view text);
+using runtime::printable;
 
 /// A number with at most so many decimals and no trailing zeros; never in another locale's spelling.
 std::string decimal(double value, int decimals);

@@ -2,7 +2,6 @@
 #include <cmath>
 
 #include "harness/check/describe.hpp"
-#include "harness/history/codec.hpp"
 #include "harness/runtime/joined.hpp"
 #include "reports/escape.hpp"
 #include "reports/trend.hpp"
@@ -157,7 +156,7 @@ std::string trend_json(const Trend& trend) {
   for (const trend::Night& night : trend.nights) json["nights"].push_back({{"name", night.name}, {"started_at", runtime::format_rfc3339(night.begun)}, {"directory", night.directory}, {"runs", night.results.size()}});
   json["series"] = nlohmann::ordered_json::array();
   for (const NightSeries& series : trend.series) json["series"].push_back(json_of(trend, series));
-  return history::dump(json, 2) + "\n";
+  return json.dump(2, ' ', true, nlohmann::ordered_json::error_handler_t::replace) + "\n";
 }
 
 }  // namespace skidpad::reports

@@ -9,6 +9,7 @@
 #include "harness/driver/adopted/exec_credential.hpp"
 #include "harness/driver/adopted/killed_runs.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -33,7 +34,7 @@ Task<int> clean_namespaces(client::KubernetesClient& api) {
       continue;
     }
     auto removed = co_await driver::adopted::remove_run_namespace(api, one.name);
-    std::cout << "namespace " << one.name << ": " << (removed ? "removed" : removed.error().message) << std::endl;
+    std::cout << "namespace " << one.name << ": " << runtime::printable(removed ? "removed" : removed.error().message) << std::endl;
     if (!removed) code = 1;
   }
   if (runs.value().empty()) std::cout << "no namespace of a run" << std::endl;
@@ -44,7 +45,7 @@ Task<int> clean_namespaces(client::KubernetesClient& api) {
 Task<void> clean_supervised(client::machines::MachineProviderClient& machines, int& code) {
   constexpr int continue_signal = 18;
   const auto tell = [&code](const std::string& what, const runtime::Result<void>& done) {
-    std::cout << what << (done ? "" : ": " + done.error().message) << std::endl;
+    std::cout << runtime::printable(what) << runtime::printable(done ? "" : ": " + done.error().message) << std::endl;
     if (!done) code = 1;
   };
   auto healed = co_await machines.heal_all_links();
@@ -71,10 +72,10 @@ Task<void> clean_supervised(client::machines::MachineProviderClient& machines, i
 int tell_cleaned(const std::vector<machines::CleanedRun>& runs) {
   int code = 0;
   for (const machines::CleanedRun& run : runs) {
-    std::cout << run.node << ": ";
-    if (run.alive) std::cout << "run " << run.run_id << " still goes on, nothing was done";
-    else if (!run.problem.empty()) std::cout << run.problem;
-    else std::cout << "took back " << runtime::joined(run.faults, ", ") << " of run " << run.run_id;
+    std::cout << runtime::printable(run.node) << ": ";
+    if (run.alive) std::cout << "run " << runtime::printable(run.run_id) << " still goes on, nothing was done";
+    else if (!run.problem.empty()) std::cout << runtime::printable(run.problem);
+    else std::cout << "took back " << runtime::printable(runtime::joined(run.faults, ", ")) << " of run " << runtime::printable(run.run_id);
     std::cout << std::endl;
     if (run.alive || !run.problem.empty()) code = 1;
   }
@@ -114,7 +115,7 @@ std::unique_ptr<driver::adopted::AdoptedDriver> adopt_cluster(const Installation
   adoption.seed = wanted.seed;
   adoption.dry_run = wanted.dry_run;
   adoption.skidpad = installation.executable;
-  if (wanted.dry_run) adoption.show = [](const std::string& node, const std::string& command) { std::cout << "    " + node + ": " + command << std::endl; };
+  if (wanted.dry_run) adoption.show = [](const std::string& node, const std::string& command) { runtime::print_line(std::cout, "    " + node + ": " + command); };
   auto adopted = driver::adopted::adopt(std::move(adoption));
   if (!adopted) throw UsageError("the cluster is left alone: " + adopted.error().message);
   return std::move(adopted.value());
@@ -127,7 +128,7 @@ int discover(driver::adopted::DiscoveryOptions options) {
   }
   auto found = driver::adopted::discover(options);
   if (!found) throw UsageError(found.error().message);
-  for (const std::string& what : found.value().facts.unread) std::cerr << "note: " << what << std::endl;
+  for (const std::string& what : found.value().facts.unread) std::cerr << "note: " << runtime::printable(what) << std::endl;
   std::cout << inventory_text(found.value()) << std::flush;
   return 0;
 }

@@ -19,6 +19,7 @@
 
 #include "harness/cli/checksums.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 extern char** environ;
@@ -437,16 +438,16 @@ bool needs_easing(const Assets& assets) {
 
 void tell_foreign(const Assets& assets) {
   for (const auto& [name, component] : assets.components) {
-    std::fprintf(stderr, "binary: %s %s (%s) %s\n", name.c_str(), component.version.c_str(), component.owner.c_str(), component.executable.c_str());
+    std::fprintf(stderr, "binary: %s %s (%s) %s\n", name.c_str(), runtime::printable(component.version).c_str(), component.owner.c_str(), runtime::printable(component.executable).c_str());
   }
-  for (const std::string& note : assets.notes) std::fprintf(stderr, "note: %s\n", note.c_str());
+  for (const std::string& note : assets.notes) std::fprintf(stderr, "note: %s\n", runtime::printable(note).c_str());
 }
 
 bool tell_failure(driver::Driver& driver) {
   const auto& failure = driver.component_failure();
   if (!failure) return false;
-  std::fprintf(stderr, "error: %s\n", failure->headline.c_str());
-  for (const std::string& line : failure->log_end) std::fprintf(stderr, "    %s\n", line.c_str());
+  std::fprintf(stderr, "error: %s\n", runtime::printable(failure->headline).c_str());
+  for (const std::string& line : failure->log_end) std::fprintf(stderr, "    %s\n", runtime::printable(line).c_str());
   return true;
 }
 
@@ -476,20 +477,20 @@ int tell_assets(const std::string& directory) {
       const std::string sha256 = sha256_of_file(path), altered = trouble_with_checksum(path, sha256);
       const auto found = altered.empty() ? try_version(name, path, version_wait_max) : runtime::Error(runtime::ErrorCode::invalid, altered);
       if (!found) {
-        std::printf("%-8s %-26s %s\n", "bad", (version + "/" + name).c_str(), found.error().message.c_str());
+        std::printf("%-8s %-26s %s\n", "bad", runtime::printable((version + "/" + name)).c_str(), runtime::printable(found.error().message).c_str());
         code = 1;
         continue;
       }
       std::string detail = found.value().text + ", sha256 " + sha256.substr(0, 12);
       const RuntimeEndpoint runtime = name == "kubelet" ? find_runtime_endpoint("") : RuntimeEndpoint();
       if (!runtime.missing.empty()) {
-        std::printf("%-8s %-26s %s; %s\n", "limited", (version + "/" + name).c_str(), detail.c_str(), runtime.missing.c_str());
+        std::printf("%-8s %-26s %s; %s\n", "limited", runtime::printable((version + "/" + name)).c_str(), runtime::printable(detail).c_str(), runtime.missing.c_str());
         continue;
       }
       if (name == "kubelet") detail += "; for worker-1, over " + runtime.url;
       else if (name == "kubemark") detail += "; for --hollow-nodes";
       if (!cluster::is_covered(name, found.value())) detail += "; its flags are known for " + std::string(cluster::covered_versions(name));
-      std::printf("%-8s %-26s %s\n", "ok", (version + "/" + name).c_str(), detail.c_str());
+      std::printf("%-8s %-26s %s\n", "ok", runtime::printable((version + "/" + name)).c_str(), runtime::printable(detail).c_str());
     }
   }
   return code;

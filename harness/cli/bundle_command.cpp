@@ -13,6 +13,7 @@
 #include "harness/cluster/own_controller.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/own_program.hpp"
 #include "harness/scenario/run_plan.hpp"
@@ -100,7 +101,7 @@ void tell_circumstances(const bundle::Bundle& bundle, const bundle::Place& here,
   if (bundle.place.skidpad_sha256 != here.skidpad_sha256) differences.push_back({"skidpad", named(bundle.place), named(here)});
   const bool simulated = bundle.header.driver == now.driver && now.driver == scenario::to_word(DriverName::sim);
   if (!simulated && bundle.place.machine != here.machine) differences.push_back({"machine", bundle.place.machine, here.machine});
-  for (const bundle::Difference& one : differences) std::cout << "differs  " << one.what << ": " << shortened(one.then) << "; now " << shortened(one.now) << "\n";
+  for (const bundle::Difference& one : differences) std::cout << "differs  " << runtime::printable(one.what) << ": " << shortened(one.then) << "; now " << shortened(one.now) << "\n";
   if (bundle.skidpad_is_later) std::cout << "note     the skidpad that packed the run was built after it\n";
   if (bundle.scenario_is_later) std::cout << "note     the run kept no copy of its scenario: this is the file as it was when the run was packed\n";
 }
@@ -128,9 +129,9 @@ int bundle_run(const Installation& installation, const std::string& directory, s
   }
   const std::string bytes = bundle::encode(bundle);
   history::write_whole_file(out, bytes);
-  if (bundle.scenario_is_later) std::cerr << "note: the run kept no copy of its scenario; packed is " << bundle.header.scenario_file << " as it is now" << std::endl;
+  if (bundle.scenario_is_later) std::cerr << "note: the run kept no copy of its scenario; packed is " << runtime::printable(bundle.header.scenario_file) << " as it is now" << std::endl;
   if (bundle.skidpad_is_later) std::cerr << "note: this skidpad was built after the run; what it repeats may differ" << std::endl;
-  std::cout << out << ": " << bundle.run.size() << " files of the run, " << (bytes.size() + 1023) / 1024 << " KiB\nrepeat it: skidpad replay " << machines::shell_quoted(out) << std::endl;
+  std::cout << runtime::printable(out) << ": " << bundle.run.size() << " files of the run, " << (bytes.size() + 1023) / 1024 << " KiB\nrepeat it: skidpad replay " << runtime::printable(machines::shell_quoted(out)) << std::endl;
   return 0;
 }
 
@@ -154,7 +155,7 @@ int replay(const Installation& installation, const ReplayCommand& command) {
   unpack(bundle, folder, scenario_file);
   run.scenarios = {scenario_file};
   run.out = folder + "/repeated";
-  std::cout << "recorded " << folder << "/recorded, verdict " << (bundle.verdict.empty() ? "none" : reports::printable(bundle.verdict)) << "\nrepeated " << run.out << "\n"
+  std::cout << "recorded " << runtime::printable(folder) << "/recorded, verdict " << (bundle.verdict.empty() ? "none" : reports::printable(bundle.verdict)) << "\nrepeated " << runtime::printable(run.out) << "\n"
             << std::endl;
   const int code = run_scenarios(installation, run);
   const history::Header now = history::read_run_directory(run.out).header;

@@ -1,5 +1,7 @@
 #include "harness/cli/catalog_command.hpp"
 
+#include <unistd.h>
+
 #include <CLI/CLI.hpp>
 #include <filesystem>
 #include <iostream>
@@ -9,6 +11,7 @@
 #include "harness/cli/catalog_report.hpp"
 #include "harness/cli/scratch_folder.hpp"
 #include "harness/runtime/plain_text.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -111,10 +114,17 @@ void read_answers_file(const std::string& path, catalog::Answers& answers) {
 
 int refuse(const catalog::Problems& problems) {
   for (const catalog::Problem& problem : problems) {
-    if (!problem.is_warning) std::cerr << "error: " << catalog::to_text(problem) << "\n";
+    if (!problem.is_warning) std::cerr << "error: " << runtime::printable(catalog::to_text(problem)) << "\n";
   }
   std::cerr.flush();
   return 64;
+}
+
+/// As it is into a pipe or a file, which want the very bytes.
+void print_file(const std::string& text) {
+  if (::isatty(STDOUT_FILENO) == 0) return void(std::cout << text);
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) runtime::print_line(std::cout, line);
 }
 
 int render(const TemplateCommand& command) {
@@ -135,7 +145,7 @@ int render(const TemplateCommand& command) {
   for (catalog::TemplateFile& file : files) {
     if (file.name.ends_with(".tpl")) file.name.resize(file.name.size() - 4);
     if (command.out.empty()) {
-      std::cout << (files.size() > 1 ? "---\n# " + file.name + "\n" : "") << file.text;
+      print_file((files.size() > 1 ? "---\n# " + file.name + "\n" : "") + file.text);
     } else {
       const std::string path = fs::absolute(fs::path(command.out) / file.name).string();
       auto written = disk.make_directories(runtime::parent_path(path), 0755);

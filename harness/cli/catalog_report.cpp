@@ -6,6 +6,7 @@
 
 #include "harness/catalog/trial.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/runtime/printable.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -20,21 +21,13 @@ std::size_t width_of(std::string_view text) {
   return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
 }
 
-/// Text of a template on one line of a terminal.
-std::string on_one_line(std::string text) {
-  for (char& c : text) {
-    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7F) c = ' ';
-  }
-  return text;
-}
-
 /// Columns as wide as what stands in them; the last one has no end.
 void print_rows(std::vector<Row> rows, std::ostream& out, std::size_t indent = 0) {
   std::vector<std::size_t> widths;
   for (Row& row : rows) {
     widths.resize(std::max(widths.size(), row.size()));
     for (std::size_t at = 0; at < row.size(); ++at) {
-      row[at] = on_one_line(row[at].empty() ? "-" : row[at]);
+      row[at] = runtime::printable(row[at].empty() ? "-" : row[at]);
       widths[at] = std::max(widths[at], width_of(row[at]));
     }
   }
@@ -120,12 +113,12 @@ int print_versions(const catalog::Template& source, std::ostream& out) {
 
 int print_version(const TemplateVersion& version, std::ostream& out) {
   print_rows({{"Template", version.name + " " + version.version}, {"Folder", version.folder}, {"Manager", managers_of(version)}, {"Upgrade from", version.upgrade_from.empty() ? "any older version" : version.upgrade_from}, {"Kubernetes", version.release()}, {"About", version.description}}, out);
-  if (version.withdrawn) out << "Withdrawn: " << on_one_line(*version.withdrawn) << "\n";
+  if (version.withdrawn) out << "Withdrawn: " << runtime::printable(*version.withdrawn) << "\n";
   print_questions(version.questions, out);
   catalog::Problems problems = version.problems;
   const catalog::Rendered usual = catalog::render_with_defaults(version, problems);
   print_services(usual.services, out);
-  for (const catalog::Problem& problem : problems) out << (problem.is_warning ? "\nwarning: " : "\nerror: ") << on_one_line(catalog::to_text(problem));
+  for (const catalog::Problem& problem : problems) out << (problem.is_warning ? "\nwarning: " : "\nerror: ") << runtime::printable(catalog::to_text(problem));
   if (!problems.empty()) out << "\n";
   out.flush();
   return catalog::has_errors(problems) ? 1 : 0;
@@ -136,7 +129,7 @@ int print_problems(const catalog::Catalog& catalog, std::ostream& out) {
   std::set<std::string> told;  // a file that is no YAML is none for whoever reads it next
   const auto print = [&](const catalog::Problems& problems) {
     for (const catalog::Problem& problem : problems) {
-      const std::string line = on_one_line(catalog::to_text(problem));
+      const std::string line = runtime::printable(catalog::to_text(problem));
       if (!told.insert(line).second) continue;
       ++(problem.is_warning ? warnings : errors);
       out << (problem.is_warning ? "warning: " : "error: ") << line << "\n";

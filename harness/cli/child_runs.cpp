@@ -17,6 +17,7 @@
 
 #include "harness/cli/stop_signals.hpp"
 #include "harness/history/run_directory.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::cli {
@@ -61,10 +62,10 @@ bool detach(const char* output, pid_t parent) {
   try {
     code = work();
   } catch (const UsageError& error) {
-    std::cerr << "error: " << error.what() << std::endl;
+    std::cerr << "error: " << runtime::printable(error.what()) << std::endl;
     code = 64;
   } catch (const std::exception& error) {
-    std::cerr << "error: " << error.what() << std::endl;
+    std::cerr << "error: " << runtime::printable(error.what()) << std::endl;
   }
   std::cout.flush();
   std::fflush(nullptr);

@@ -9,6 +9,7 @@
 
 #include "harness/cli/assets.hpp"
 #include "harness/driver/process/host_features.hpp"
+#include "harness/runtime/printable.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -21,8 +22,8 @@ enum class Need { required, useful };
 class Report {
  public:
   void line(const std::string& what, bool good, const std::string& detail, const std::string& mend, Need need) {
-    std::printf("%-8s %-26s %s", good ? "ok" : need == Need::required ? "missing" : "limited", what.c_str(), detail.c_str());
-    if (!good && !mend.empty()) std::printf("; mend: %s", mend.c_str());
+    std::printf("%-8s %-26s %s", good ? "ok" : need == Need::required ? "missing" : "limited", what.c_str(), runtime::printable(detail).c_str());
+    if (!good && !mend.empty()) std::printf("; mend: %s", runtime::printable(mend).c_str());
     std::printf("\n");
     if (!good && need == Need::required) code_ = 1;
   }

@@ -11,6 +11,7 @@
 #include "harness/cli/trial_home.hpp"
 #include "harness/explore/real/explorer.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/listing.hpp"
 #include "harness/scenario/loader.hpp"
@@ -91,11 +92,11 @@ std::string shrinking_of(const explore::Finding& finding) {
 void print(const Installation& installation, const explore::Finding& finding, const TrialHome& home) {
   std::cout << "FOUND  " << runtime::joined(finding.failed, ", ") << "\n"
             << "  in       " << finding.scenario << ", " << (finding.changes.empty() ? "as it is" : runtime::joined(finding.changes, "; ")) << "\n"
-            << "  reason   " << finding.reason << "\n";
-  if (!finding.site.empty()) std::cout << "  call     " << finding.site << "\n";
-  if (!finding.is_as_written) std::cout << "  smallest " << shrinking_of(finding) << "\n";
+            << "  reason   " << runtime::printable(finding.reason) << "\n";
+  if (!finding.site.empty()) std::cout << "  call     " << runtime::printable(finding.site) << "\n";
+  if (!finding.is_as_written) std::cout << "  smallest " << runtime::printable(shrinking_of(finding)) << "\n";
   std::cout << "  after    " << clock_of(finding.found_after) << "\n"
-            << "  repeat   " << repeat_command(installation, finding, home) << "\n"
+            << "  repeat   " << runtime::printable(repeat_command(installation, finding, home)) << "\n"
             << std::flush;
 }
 
@@ -105,7 +106,7 @@ void print_groups(const Installation& installation, const std::vector<explore::F
   if (groups.size() == findings.size()) return;
   for (const std::vector<explore::Finding>& group : groups) {
     const explore::Finding& smallest = group.front();
-    std::cout << "broken    " << smallest.failed.front() << " in " << check::counted(group.size(), "scenario") << "; with " << check::counted(smallest.faults, "fault") << ": " << repeat_command(installation, smallest, home) << "\n";
+    std::cout << "broken    " << smallest.failed.front() << " in " << check::counted(group.size(), "scenario") << "; with " << check::counted(smallest.faults, "fault") << ": " << runtime::printable(repeat_command(installation, smallest, home)) << "\n";
   }
 }
 
@@ -173,17 +174,17 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
     progress.show(so_far);
   });
   progress.clear();
-  for (const std::string& why : all.not_tried) std::cout << "not tried: " << why << "\n";
+  for (const std::string& why : all.not_tried) std::cout << "not tried: " << runtime::printable(why) << "\n";
   std::cout << all.runs << " runs of " << check::counted(options.scenarios.size() + options.unvaried.size(), "scenario") << " in " << clock_of(all.seconds);
   if (is_simulated) std::cout << " (" << clock_of(all.simulated_seconds) << " of simulated time, " << static_cast<std::int64_t>(all.processor_seconds * 1000 / static_cast<double>(std::max<std::size_t>(all.runs, 1))) << " ms of processor time each)";
   for (const auto& [verdict, count] : all.verdicts) std::cout << ", " << count << " " << verdict;
   std::cout << "\n";
-  for (const auto& [guarantee, open] : all.open) std::cout << "unknown   " << check::counted(open.count, "run") << " by " << guarantee << ", such as " << open.example << "\n";
-  for (const std::string& why : all.undecided) std::cout << "UNKNOWN   " << why << "\n";
+  for (const auto& [guarantee, open] : all.open) std::cout << "unknown   " << check::counted(open.count, "run") << " by " << guarantee << ", such as " << runtime::printable(open.example) << "\n";
+  for (const std::string& why : all.undecided) std::cout << "UNKNOWN   " << runtime::printable(why) << "\n";
   print_sites(all);
   print_unseen(options.scenarios, all);
   print_groups(installation, all.findings, home);
-  std::cout << check::counted(all.findings.size(), "finding") << (all.findings.empty() ? "" : " in " + command.out) << std::endl;
+  std::cout << check::counted(all.findings.size(), "finding") << runtime::printable(all.findings.empty() ? "" : " in " + command.out) << std::endl;
   if (!all.findings.empty()) return 1;
   return all.runs == 0 || !all.undecided.empty() ? 2 : 0;
 }

@@ -13,6 +13,7 @@
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/release.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/listing.hpp"
@@ -101,7 +102,7 @@ class PairOfReleases {
       ++count;
       if (quiet_) return;
       const std::string became = has_run(*missing[index]) ? "" : ", and left no result (exit code " + std::to_string(code) + "): see " + runs[index].output;
-      std::cerr << "  " << count << " of " << runs.size() << "  " << missing[index]->name << became << std::endl;
+      std::cerr << "  " << count << " of " << runs.size() << "  " << missing[index]->name << runtime::printable(became) << std::endl;
     });
   }
   std::size_t at_once() const { return at_once_; }
@@ -233,7 +234,7 @@ int interrupt_each_step(const Installation& installation, const RunCommand& comm
   for (const std::string& flag : flags_of(command)) picture.repeat_command += " " + machines::shell_quoted(flag);
   history::write_whole_file(out + "/" + page_name, reports::upgrade_steps_html(picture));
   history::write_whole_file(out + "/" + text_name, reports::upgrade_steps_markdown(picture));
-  std::cout << reports::upgrade_steps_summary(picture) << "page     " << out << "/" << page_name << "\ntext     " << out << "/" << text_name << "\n"
+  std::cout << reports::upgrade_steps_summary(picture) << "page     " << runtime::printable(out) << "/" << page_name << "\ntext     " << runtime::printable(out) << "/" << text_name << "\n"
             << std::flush;
   if (!whole) return 2;
   return std::all_of(picture.runs.begin(), picture.runs.end(), is_well) ? 0 : 1;

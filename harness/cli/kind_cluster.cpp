@@ -10,6 +10,7 @@
 
 #include "harness/cli/kind_prospect.hpp"
 #include "harness/driver/adopted/discovery.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/own_environment.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 #include "harness/runtime/usage_error.hpp"
@@ -52,7 +53,9 @@ std::string must_run(const std::vector<std::string>& arguments, const std::strin
   CommandEnd end = run_command(arguments);
   if (end.code == 0) return std::move(end.output);
   const std::size_t cut = end.output.size() > shown_bytes_max ? end.output.size() - shown_bytes_max : 0;
-  throw std::runtime_error(doing + ": " + fs::path(arguments.front()).filename().string() + " ended with code " + std::to_string(end.code) + "\n" + end.output.substr(cut));
+  std::istringstream output(end.output.substr(cut));
+  for (std::string line; std::getline(output, line);) runtime::print_line(std::cerr, "    " + line);
+  throw std::runtime_error(doing + ": " + fs::path(arguments.front()).filename().string() + " ended with code " + std::to_string(end.code));
 }
 
 std::vector<std::string> lines_of(const std::string& text) {
@@ -131,7 +134,7 @@ void KindCluster::make(const Installation& installation) {
   const std::string config = kind_config(installation, options_.topology);
   std::vector<std::string> command{program_, "create", "cluster", "--name", options_.name, "--config", config, "--kubeconfig", directory_ + "/" + options_.name + ".kubeconfig", "--wait", "5m"};
   if (!options_.release.empty()) command.insert(command.end(), {"--image", "kindest/node:" + options_.release});
-  std::cerr << "kind makes the cluster " << options_.name << " from " << config << ", which takes some minutes" << std::endl;
+  std::cerr << "kind makes the cluster " << runtime::printable(options_.name) << " from " << runtime::printable(config) << ", which takes some minutes" << std::endl;
   is_ours_ = true;
   try {
     must_run(command, "making the cluster");
@@ -162,7 +165,7 @@ void KindCluster::remove() {
   fs::remove(directory_ + "/" + options_.name + ".kubeconfig", ignored);
   if (!std::exchange(is_ours_, false)) return;
   const CommandEnd end = run_command({program_, "delete", "cluster", "--name", options_.name}, OnSignal::end);
-  if (end.code != 0) std::cerr << "still there: kind's cluster " << options_.name << "; kind delete cluster --name " << options_.name << " removes it" << std::endl;
+  if (end.code != 0) std::cerr << "still there: kind's cluster " << runtime::printable(options_.name) << "; kind delete cluster --name " << runtime::printable(options_.name) << " removes it" << std::endl;
 }
 
 }  // namespace skidpad::cli

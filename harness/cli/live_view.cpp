@@ -5,6 +5,7 @@
 #include <cstdio>
 
 #include "harness/cli/terminal.hpp"
+#include "harness/runtime/printable.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -41,6 +42,7 @@ void LiveView::draw() {
     line += "  " + in_seconds(clock_.now() - faulted_) + " since the fault";
     if (floor_ > runtime::Duration::zero()) line += " (floor " + in_seconds(floor_) + ")";
   }
+  line = runtime::printable(line);
   if (terminal_) {
     clear();
     line.resize(std::min(line.size(), columns_of_terminal(STDERR_FILENO)));
@@ -72,7 +74,7 @@ void LiveView::status(const Json& status) {
 
 void LiveView::note(const std::string& text) {
   clear();
-  std::fprintf(stderr, "%s  %s\n", elapsed().c_str(), text.c_str());
+  std::fprintf(stderr, "%s  %s\n", elapsed().c_str(), runtime::printable(text).c_str());
   if (terminal_) draw();
 }
 

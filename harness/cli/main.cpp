@@ -32,6 +32,7 @@
 #include "harness/driver/process/node_init.hpp"
 #include "harness/driver/process/supervisor.hpp"
 #include "harness/language/values.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/listing.hpp"
 #include "harness/scenario/words.hpp"
@@ -248,7 +249,7 @@ int offer_words(const CLI::App& app, const cli::Installation& installation, std:
     for (const std::string& file : scenario::find_scenarios(installation.scenario_folder)) names.push_back(std::filesystem::path(file).stem());
     return names;
   };
-  for (const std::string& word : cli::complete(app, std::move(words), {{"scenario", scenarios}})) std::cout << word << "\n";
+  for (const std::string& word : cli::complete(app, std::move(words), {{"scenario", scenarios}})) runtime::print_line(std::cout, word);
   return 0;
 }
 
@@ -349,12 +350,12 @@ int main(int argument_count, char** arguments) {
     if (argument_count == 3 && std::string_view(arguments[1]) == cli::follow_verb) return cli::CatalogCopy(arguments[2]).keep_up_to_date();
     return run_main(argument_count, arguments);
   } catch (const UsageError& error) {
-    std::cerr << "error: " << error.what() << std::endl;
+    std::cerr << "error: " << runtime::printable(error.what()) << std::endl;
     return 64;
   } catch (const runtime::Cancelled&) {
     return 130;
   } catch (const std::exception& error) {
-    std::cerr << "error: " << error.what() << std::endl;
+    std::cerr << "error: " << runtime::printable(error.what()) << std::endl;
     return 2;
   }
 }

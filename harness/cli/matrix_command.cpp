@@ -24,6 +24,7 @@
 #include "harness/night/night_folder.hpp"
 #include "harness/night/night_plan.hpp"
 #include "harness/night/night_reports.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/writer.hpp"
@@ -95,7 +96,7 @@ int print_cells(const NightPlan& plan) {
   for (const WantedCell& wanted : plan.cells) {
     const std::string& misfit = plan.variant_of(wanted).misfit;
     misfits += !misfit.empty();
-    std::cout << night::describe(wanted.cell) << (misfit.empty() ? "" : "  not applicable: " + misfit) << "\n";
+    std::cout << night::describe(wanted.cell) << runtime::printable(misfit.empty() ? "" : "  not applicable: " + misfit) << "\n";
   }
   std::cerr << check::counted(plan.cells.size(), "run");
   if (misfits > 0) std::cerr << ", " << misfits << " of them not applicable";
@@ -152,7 +153,7 @@ std::string choose_folder(const NightPlan& plan, const night::NightHeader& heade
       const night::Night night = night::read_night(folder);
       if (const std::string other = difference(night.header, header); !other.empty()) {
         const bool is_newest_and_open = folder == folders.front() && reports::count(night::picture_of(night)).missing > 0;
-        if (is_newest_and_open) std::cerr << "note: " << folder << " " << other << " and has not ended; it stays as it is, and a new night begins" << std::endl;
+        if (is_newest_and_open) std::cerr << "note: " << runtime::printable(folder) << " " << runtime::printable(other) << " and has not ended; it stays as it is, and a new night begins" << std::endl;
         continue;
       }
       const night::Schedule schedule = schedule_of(night.header, plan.matrix, night.results);
@@ -328,7 +329,7 @@ bool run_here(const Installation& installation, const NightPlan& plan, const Mat
   write_variants(plan, directory);
   NightRunner runner(installation, plan, command, std::move(night), earlier);
   if (!command.quiet) {
-    std::cerr << directory << ": " << check::counted(plan.cells.size(), "run");
+    std::cerr << runtime::printable(directory) << ": " << check::counted(plan.cells.size(), "run");
     if (known > 0) std::cerr << ", " << runner.schedule().done_count() << " done before";
     std::cerr << std::endl;
   }

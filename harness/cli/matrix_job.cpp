@@ -9,6 +9,7 @@
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/night/night_folder.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -56,7 +57,7 @@ class JobFollower {
       if (job) {
         heard = now;
         const std::string line = night::describe_job(job.value());
-        if (line != told && !quiet_) std::cerr << line << std::endl;
+        if (line != told && !quiet_) std::cerr << runtime::printable(line) << std::endl;
         told = line;
         const night::JobEnd end = night::end_of(job.value());
         if (end == night::JobEnd::complete) co_return "";
@@ -78,7 +79,7 @@ class JobFollower {
     for (const client::ObjectPointer& pod : pods.value().items) {
       const std::string obstacle = night::obstacle_of(*pod);
       if (obstacle.empty()) continue;
-      if (std::exchange(obstacle_, obstacle) != obstacle) std::cerr << "pod " << client::name_of(*pod) << " waits: " << obstacle << std::endl;
+      if (std::exchange(obstacle_, obstacle) != obstacle) std::cerr << "pod " << client::name_of(*pod) << " waits: " << runtime::printable(obstacle) << std::endl;
       co_return;
     }
   }
@@ -115,8 +116,8 @@ Task<void> remove_objects(client::KubernetesClient& api, std::string namespace_n
   options.propagation = client::Propagation::background;
   auto job = co_await api.remove(client::types::jobs, namespace_name, name, std::move(options));
   auto files = co_await api.remove(client::types::config_maps, namespace_name, name);
-  if (!job) std::cerr << "note: Job " << name << " is still there: " << job.error().message << std::endl;
-  if (!files) std::cerr << "note: ConfigMap " << name << " is still there: " << files.error().message << std::endl;
+  if (!job) std::cerr << "note: Job " << name << " is still there: " << runtime::printable(job.error().message) << std::endl;
+  if (!files) std::cerr << "note: ConfigMap " << name << " is still there: " << runtime::printable(files.error().message) << std::endl;
 }
 
 }  // namespace
@@ -125,7 +126,7 @@ std::vector<std::string> follow_job(const ClusterAccess& access, const night::Ni
   const night::JobObjects objects = night::job_objects(plan, options);
   runtime::RealRuntime runtime(runtime_options());
   client::KubernetesClient api(runtime, read_access(access, runtime));
-  if (!quiet) std::cerr << "Job " << options.namespace_name << "/" << objects.name << std::endl;
+  if (!quiet) std::cerr << "Job " << runtime::printable(options.namespace_name) << "/" << objects.name << std::endl;
   JobFollower follower(api, objects, quiet);
   const std::string failure = runtime.run_until_complete(follower.run(options.namespace_name));
   const std::string logs = "kubectl logs --namespace=" + options.namespace_name + " --prefix --selector=skidpad.dev/night=" + objects.name;
@@ -135,7 +136,7 @@ std::vector<std::string> follow_job(const ClusterAccess& access, const night::Ni
   std::vector<std::string> parts;
   for (std::uint32_t i = 0; i < options.shards; ++i) parts.push_back(folder + "/shard-" + std::to_string(i));
   if (options.results.starts_with(night::claim_prefix)) {
-    std::cout << "every shard is done; to see the results, run this where the claim " << options.results.substr(night::claim_prefix.size()) << " is mounted:\n  skidpad merge " << objects.folder << "/shard-* --out DIR" << std::endl;
+    std::cout << "every shard is done; to see the results, run this where the claim " << runtime::printable(options.results.substr(night::claim_prefix.size())) << " is mounted:\n  skidpad merge " << objects.folder << "/shard-* --out DIR" << std::endl;
     return {};
   }
   std::vector<std::string> found;

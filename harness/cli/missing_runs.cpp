@@ -7,6 +7,7 @@
 #include "harness/cli/child_runs.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::cli {
@@ -70,7 +71,7 @@ bool make_runs(const Installation& installation, const std::vector<MissingRun>& 
     for (const MissingRun& run : runs) {
       if (is_simulated(run) != simulated) continue;
       if (run.cell.driver == "remote") {
-        std::cerr << gate::to_text(run.cell) << ": needs your inventory, so it is made by hand" << std::endl;
+        std::cerr << runtime::printable(gate::to_text(run.cell)) << ": needs your inventory, so it is made by hand" << std::endl;
         continue;
       }
       std::error_code error;
@@ -82,9 +83,9 @@ bool make_runs(const Installation& installation, const std::vector<MissingRun>& 
       children.back().arguments.front() = installation.executable;
     }
     const auto ended = [&](std::size_t index, int code) {
-      std::cerr << "made " << ++ended_count << " of " << runs.size() << "  " << gate::to_text(chosen[index]->cell) << ": " << verdict_of(code) << std::endl;
+      std::cerr << "made " << ++ended_count << " of " << runs.size() << "  " << runtime::printable(gate::to_text(chosen[index]->cell)) << ": " << verdict_of(code) << std::endl;
       if (code >= 0 && code < 4) return;
-      std::cerr << "  " << last_words(*chosen[index]) << std::endl;
+      std::cerr << "  " << runtime::printable(last_words(*chosen[index])) << std::endl;
     };
     if (!run_children(children, simulated ? processor_count() : 1, ended)) return false;
   }

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "harness/night/night_reports.hpp"
+#include "harness/runtime/printable.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -30,7 +31,7 @@ int tell_night(const std::string& directory, const std::string& before) {
   if (!before.empty()) earlier = night::read_night(before);
   const reports::NightPicture picture = night::picture_of(night, earlier ? &*earlier : nullptr);
   night::write_night_reports(directory, picture);
-  std::cout << reports::night_summary(picture) << "report   " << directory << "/index.html" << std::endl;
+  std::cout << reports::night_summary(picture) << "report   " << runtime::printable(directory) << "/index.html" << std::endl;
   tell_github(picture);
   return check::exit_code(reports::verdict_of(picture));
 }

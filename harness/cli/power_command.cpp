@@ -5,6 +5,7 @@
 
 #include "harness/client/redfish.hpp"
 #include "harness/client/url.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -25,7 +26,7 @@ int switch_power(const PowerCommand& command) {
   if (command.verb == "status") {
     const auto state = runtime.run_until_complete(client::power_by_redfish(runtime, command.access));
     if (!state) throw std::runtime_error(state.error().message);
-    std::cout << state.value() << std::endl;
+    std::cout << runtime::printable(state.value()) << std::endl;
     return 0;
   }
   const auto done = runtime.run_until_complete(client::set_power_by_redfish(runtime, command.access, command.verb == "on"));

@@ -8,6 +8,7 @@
 #include "harness/cli/checksums.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::cli {
@@ -81,7 +82,7 @@ int list_releases(const std::string& directory) {
   }
   if (releases.size() == 1) std::printf("%-12s %-12s there is no other release\n", releases.front().version.c_str(), "-");
   std::fflush(stdout);
-  for (const std::string& note : notes) std::fprintf(stderr, "error: %s\n", note.c_str());
+  for (const std::string& note : notes) std::fprintf(stderr, "error: %s\n", runtime::printable(note).c_str());
   return notes.empty() ? 0 : 64;
 }
 

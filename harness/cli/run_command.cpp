@@ -28,6 +28,7 @@
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/listing.hpp"
 #include "harness/scenario/loader.hpp"
@@ -162,20 +163,20 @@ int judge_and_report(const std::string& directory, std::optional<runtime::Durati
   try {
     reports::write_reports(directory, record, judgement, presentation);
   } catch (const std::exception& error) {
-    std::cerr << "warning: no reports: " << error.what() << std::endl;
+    std::cerr << "warning: no reports: " << runtime::printable(error.what()) << std::endl;
     presentation.directory.clear();
   }
   std::cout << reports::terminal_table(record, judgement, presentation, colour_of_output()) << std::flush;
-  if (judgement.verdict != check::Verdict::pass) std::cerr << "repeat: " << record.header.repeat_command << std::endl;
+  if (judgement.verdict != check::Verdict::pass) std::cerr << "repeat: " << runtime::printable(record.header.repeat_command) << std::endl;
   return exit_code_of(judgement.verdict);
 }
 
 int check_history_file(const std::string& path, check::FailedCas failed_cas) {
   const check::HistoryFile history = check::read_history_file(history::read_file(path), path);
   const check::LinearizabilityResult result = check::check_history(history, failed_cas);
-  std::cout << path << ": " << (result.verdict == check::Verdict::pass ? "linearizable" : result.verdict == check::Verdict::fail ? "not linearizable" : "unknown") << " ("
-            << history.operations.size() << " operations)" << (result.reason.empty() ? "" : ": " + result.reason) << "\n";
-  for (const std::string& line : result.evidence) std::cout << "    " << line << "\n";
+  std::cout << runtime::printable(path) << ": " << (result.verdict == check::Verdict::pass ? "linearizable" : result.verdict == check::Verdict::fail ? "not linearizable" : "unknown") << " ("
+            << history.operations.size() << " operations)" << runtime::printable(result.reason.empty() ? "" : ": " + result.reason) << "\n";
+  for (const std::string& line : result.evidence) std::cout << "    " << runtime::printable(line) << "\n";
   return exit_code_of(result.verdict);
 }
 
@@ -384,8 +385,8 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
   }();
   tell_foreign(binaries.assets);
   if (command.driver == DriverName::process && !busy_host().empty()) std::cerr << "limit: " << busy_host() << std::endl;
-  for (const std::string& limit : driver->limits()) std::cerr << "limit: " << limit << std::endl;
-  for (const std::string& what : plan.left_out) std::cerr << "left out: " << what << std::endl;
+  for (const std::string& limit : driver->limits()) std::cerr << "limit: " << runtime::printable(limit) << std::endl;
+  for (const std::string& what : plan.left_out) std::cerr << "left out: " << runtime::printable(what) << std::endl;
   bool began = false;
   {
     history::RunDirectory run_directory(directory, plan.header);
@@ -405,7 +406,7 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
   return {tell_failure(*driver) ? 1 : code, stop_signal_caught() || driver->runtime().stop().stop_requested(), !began && code == exit_code_of(check::Verdict::unknown)};
 }
 
-void tell_misfit(const RunPlan& plan) { std::cout << "n/a  " << plan.scenario.name << ": " << plan.not_applicable << std::endl; }
+void tell_misfit(const RunPlan& plan) { std::cout << "n/a  " << plan.scenario.name << ": " << runtime::printable(plan.not_applicable) << std::endl; }
 
 /// Those that apply, the shortest first, so that whoever stops early has most results. Where clusters are made, those for the same one are neighbours.
 std::vector<Wanted> applying(GradedRuns& graded, std::vector<Wanted> all, const std::vector<RunPlan>& plans, bool makes_clusters) {
@@ -462,7 +463,7 @@ int rehearse_on_existing(ClusterOfRuns& cluster, std::vector<RunPlan> plans) {
       continue;
     }
     driver::Driver& driver = cluster.driver(plan.scenario.topology.type);
-    driver.run(scenario::rehearse(driver, std::move(plan), [](const std::string& line) { std::cout << "  " + line << std::endl; }));
+    driver.run(scenario::rehearse(driver, std::move(plan), [](const std::string& line) { runtime::print_line(std::cout, "  " + line); }));
   }
   return 0;
 }
@@ -511,7 +512,7 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
       plan = plan_of(installation, binaries, command, std::move(one), driver.existing());
     } catch (const UsageError& refused) {
       if (worst == 3) throw;
-      std::cerr << "error: " << refused.what() << "; " << name << " and what comes after it is not run" << std::endl;
+      std::cerr << "error: " << runtime::printable(refused.what()) << "; " << name << " and what comes after it is not run" << std::endl;
       worst = worse(worst, exit_code_of(check::Verdict::unknown));
       break;
     }

@@ -8,6 +8,7 @@
 #include "harness/cli/served_folder.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/http/http_server.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "reports/trend.hpp"
@@ -169,7 +170,7 @@ int serve(const ServeCommand& command) {
   if (!listener) throw UsageError("--listen: " + command.listen + ": " + listener.error().message);
   const runtime::Endpoint local = listener.value()->local();
   const bool is_local = local.address.starts_with("127.");
-  std::cout << "http://" << runtime::to_text(local.address == "0.0.0.0" ? runtime::Endpoint{"localhost", local.port} : local) << "/  runs below " << command.directory << "; Ctrl-C ends it" << std::endl;
+  std::cout << "http://" << runtime::to_text(local.address == "0.0.0.0" ? runtime::Endpoint{"localhost", local.port} : local) << "/  runs below " << runtime::printable(command.directory) << "; Ctrl-C ends it" << std::endl;
   if (!is_local) std::cerr << "note: everybody who reaches this machine can read them" << std::endl;
   Site site(runtime, std::move(folder), is_local);
   runtime::HttpServer server(runtime, [&site](const HttpRequest& request, HttpResponder& responder) { return site.handle(request, responder); });

@@ -9,6 +9,7 @@
 #include "harness/cli/trial_home.hpp"
 #include "harness/explore/shrinker.hpp"
 #include "harness/history/run_directory.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/loader.hpp"
 
@@ -43,7 +44,7 @@ class Shrinking {
       guarantee_ = result.failed.front();
       shrinker_.emplace(failing_, explore::plan_trial(failing_, home_.trial).timer_value, home_.tries_each, result.calls_hit);
       calls_at_first_ = shrinker_->calls_hit();
-      std::cerr << guarantee_ << " fails again; looking for less that makes it fail" << std::endl;
+      std::cerr << runtime::printable(guarantee_) << " fails again; looking for less that makes it fail" << std::endl;
     } else {
       reason_ = result.verdict;
       is_over_ = ++in_vain_ == home_.tries_each;
@@ -53,11 +54,11 @@ class Shrinking {
   int report(const Installation& installation) const {
     if (!is_over_ && stop_signal_caught()) throw runtime::Cancelled();
     if (!shrinker_ || failed_again_ == 0) {
-      std::cout << "the run did not fail again" << (shrinker_ ? "" : ": " + reason_) << std::endl;
+      std::cout << "the run did not fail again" << runtime::printable(shrinker_ ? "" : ": " + reason_) << std::endl;
       return 2;
     }
-    std::cout << check::counted(explore::size_of_schedule(shrinker_->smallest()), "fault") << " of " << explore::size_of_schedule(failing_) << calls_left(shrinker_->calls_hit(), calls_at_first_) << ", after " << check::counted(shrinker_->tries(), "run") << rate_of(failed_again_, repeated_) << ": " << reason_ << "\n"
-              << "repeat   " << home_.repeat_command(installation, out_ + "/" + failing_.name + ".yaml", home_.trial.seed) << std::endl;
+    std::cout << check::counted(explore::size_of_schedule(shrinker_->smallest()), "fault") << " of " << explore::size_of_schedule(failing_) << calls_left(shrinker_->calls_hit(), calls_at_first_) << ", after " << check::counted(shrinker_->tries(), "run") << rate_of(failed_again_, repeated_) << ": " << runtime::printable(reason_) << "\n"
+              << "repeat   " << runtime::printable(home_.repeat_command(installation, out_ + "/" + failing_.name + ".yaml", home_.trial.seed)) << std::endl;
     return 1;
   }
 

@@ -16,6 +16,7 @@
 #include "harness/gate/files.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/file_descriptor.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -25,7 +26,7 @@ namespace {
 std::string password_for(const std::string& file) {
   if (const char* given = std::getenv("COSIGN_PASSWORD")) return given;
   if (::isatty(STDIN_FILENO) == 0) throw UsageError(file + ": is encrypted; expected its password in COSIGN_PASSWORD");
-  const char* typed = ::getpass(("Password of " + file + ": ").c_str());
+  const char* typed = ::getpass(("Password of " + runtime::printable(file) + ": ").c_str());
   if (typed == nullptr) throw UsageError(file + ": no password was given");
   return typed;
 }
@@ -98,8 +99,8 @@ int make_key(const std::string& name) {
   if (std::filesystem::exists(open)) throw UsageError(open + ": is there already, and a key is not replaced; expected another name");
   write_new_file(secret, key.pem(), 0600);
   write_new_file(open, key.public_half().pem(), 0644);
-  std::cout << "private  " << secret << ": signs verdicts and runs; keep it where nobody else reads it\n"
-            << "public   " << open << ": checks them; for everybody" << std::endl;
+  std::cout << "private  " << runtime::printable(secret) << ": signs verdicts and runs; keep it where nobody else reads it\n"
+            << "public   " << runtime::printable(open) << ": checks them; for everybody" << std::endl;
   return 0;
 }
 

@@ -11,6 +11,7 @@
 #include "harness/cli/signing.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/http/http.hpp"
+#include "harness/runtime/printable.hpp"
 #include "reports/trend.hpp"
 
 namespace skidpad::cli {
@@ -62,7 +63,7 @@ std::vector<trend::Night> read_all_nights(const std::vector<std::string>& asked,
 int tell_trend(const TrendCommand& command) {
   std::vector<std::string> notes;
   const trend::Trend trend = trend::make_trend(read_all_nights(command.directories, notes));
-  for (const std::string& note : notes) std::cerr << "note: " << note << std::endl;
+  for (const std::string& note : notes) std::cerr << "note: " << runtime::printable(note) << std::endl;
   const std::string metrics = command.open_metrics.empty() ? "" : reports::trend_metrics(trend) + "# EOF\n";
   if (!command.html.empty()) history::write_whole_file(command.html, reports::trend_html(trend, [&](const std::string& directory) { return relative_link(command.html, directory); }));
   if (command.open_metrics == "-") return std::cout << metrics << std::flush, 0;

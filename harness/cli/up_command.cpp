@@ -19,6 +19,7 @@
 #include "harness/driver/process/sweep.hpp"
 #include "harness/driver/process/system_call.hpp"
 #include "harness/driver/rest_client.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/own_program.hpp"
@@ -96,7 +97,7 @@ std::vector<cluster::KubernetesRelease> releases_for(const UpCommand& command, c
   if (assets.components.contains("kube-apiserver") && !command.assets.directory.empty()) {
     std::vector<std::string> notes;
     releases = find_releases(command.assets.directory, notes);
-    for (const std::string& note : notes) std::cerr << "note: " << note << std::endl;
+    for (const std::string& note : notes) std::cerr << "note: " << runtime::printable(note) << std::endl;
     for (const cluster::KubernetesRelease& release : releases) {
       for (const auto& [name, component] : release.components) show(component.executable, programs);
     }
@@ -120,7 +121,7 @@ Task<void> take_away(ProcessDriver& driver) {
   const driver::Leftovers leftovers = co_await driver.tear_down();
   const auto left = leftovers.found.find("could_not_be_removed");
   if (left == leftovers.found.end()) co_return;
-  for (const Json& what : *left) std::cerr << "still there: " << what.get<std::string>() << std::endl;
+  for (const Json& what : *left) std::cerr << "still there: " << runtime::printable(what.get<std::string>()) << std::endl;
 }
 
 Task<void> make(ProcessDriver& driver, cluster::ClusterSpec spec, std::string kubeconfig_path, std::uint16_t forward_port, runtime::Result<void>& result) {
@@ -219,7 +220,7 @@ int up(const Installation& installation, const UpCommand& asked) {
   }
   ProcessDriver& driver = *started.value();
   if (!busy_host().empty()) std::cerr << "limit: " << busy_host() << std::endl;
-  for (const std::string& limit : driver.limits()) std::cerr << "limit: " << limit << std::endl;
+  for (const std::string& limit : driver.limits()) std::cerr << "limit: " << runtime::printable(limit) << std::endl;
   driver.prepare(spec);
   const auto& ports = driver.supervisor().forward_ports;
   runtime::Result<void> made = runtime::success();
@@ -227,10 +228,10 @@ int up(const Installation& installation, const UpCommand& asked) {
   try {
     driver.run(make(driver, spec, kubeconfig, ports.empty() ? 0 : ports.front(), made));
     if (!made) {
-      if (!tell_failure(driver)) std::cerr << "error: " << made.error().message << std::endl;
+      if (!tell_failure(driver)) std::cerr << "error: " << runtime::printable(made.error().message) << std::endl;
       driver.run(take_away(driver));
       copy.remove();
-      std::cerr << "logs: " << logs << std::endl;
+      std::cerr << "logs: " << runtime::printable(logs) << std::endl;
       return 1;
     }
   } catch (const runtime::Cancelled&) {
@@ -244,7 +245,7 @@ int up(const Installation& installation, const UpCommand& asked) {
   std::ofstream(directory + "/" + binaries_file) << history::to_json(binaries_of(used, spec.release)).dump(2) << "\n";
   if (find_on_path("kubectl").empty()) std::cerr << "limit: kubectl is not on PATH; mend: apt-get install kubernetes-client" << std::endl;
   if (!command.catalog.empty()) std::cerr << "offers: kubectl get clustertemplate" << std::endl;
-  std::cout << "export KUBECONFIG=" << kubeconfig << std::endl;
+  std::cout << "export KUBECONFIG=" << runtime::printable(kubeconfig) << std::endl;
   return 0;
 }
 
@@ -253,7 +254,7 @@ namespace {
 Task<void> tell_machines(ProcessDriver& driver, int& code) {
   auto machines = co_await driver.machines().list();
   if (!machines) {
-    std::cerr << "error: " << machines.error().message << std::endl;
+    std::cerr << "error: " << runtime::printable(machines.error().message) << std::endl;
     code = 1;
     co_return;
   }
@@ -276,12 +277,12 @@ int tell_nodes(const std::string& kubeconfig_path) {
   runtime::RealRuntime runtime;
   auto config = client::parse_kubeconfig(text, runtime.disk(), fs::path(kubeconfig_path).parent_path().string());
   if (!config) {
-    std::cerr << "error: " << kubeconfig_path << ": " << config.error().message << std::endl;
+    std::cerr << "error: " << runtime::printable(kubeconfig_path) << ": " << runtime::printable(config.error().message) << std::endl;
     return 1;
   }
   auto nodes = driver::rest_get(config.value(), "/api/v1/nodes", 5s);
   if (!nodes) {
-    std::cerr << "error: " << nodes.error().message << std::endl;
+    std::cerr << "error: " << runtime::printable(nodes.error().message) << std::endl;
     return 1;
   }
   std::printf("%-24s %-10s %s\n", "NODE", "READY", "VERSION");
@@ -289,7 +290,7 @@ int tell_nodes(const std::string& kubeconfig_path) {
   for (const Json& node : runtime::list_at(nodes.value(), {"items"})) {
     const std::string ready = client::condition_status(node, "Ready");
     if (ready != "True") code = 1;
-    std::printf("%-24s %-10s %s\n", client::name_of(node).c_str(), ready.c_str(), runtime::text_at(node, {"status", "nodeInfo", "kubeletVersion"}).c_str());
+    std::printf("%-24s %-10s %s\n", client::name_of(node).c_str(), ready.c_str(), runtime::printable(runtime::text_at(node, {"status", "nodeInfo", "kubeletVersion"})).c_str());
   }
   return code;
 }
@@ -306,7 +307,7 @@ void tell_binaries(const std::string& directory) {
   if (!json) return;  // a cluster of an earlier build
   std::printf("%-24s %-12s %-12s %-14s %s\n", "COMPONENT", "VERSION", "WHOSE", "SHA256", "PATH");
   for (const auto& [name, binary] : history::binaries_from_json(json.value(), directory + "/" + binaries_file)) {
-    std::printf("%-24s %-12s %-12s %-14s %s\n", name.c_str(), binary.version.c_str(), binary.owner.c_str(), binary.sha256.substr(0, 12).c_str(), binary.path.c_str());
+    std::printf("%-24s %-12s %-12s %-14s %s\n", name.c_str(), runtime::printable(binary.version).c_str(), binary.owner.c_str(), binary.sha256.substr(0, 12).c_str(), runtime::printable(binary.path).c_str());
   }
 }
 
@@ -325,8 +326,8 @@ int status(const Installation& installation, const std::string& name) {
   joined.value()->run(tell_machines(*joined.value(), code));
   tell_binaries(directory);
   std::fflush(stdout);
-  if (const std::string catalog = CatalogCopy(directory).state(); !catalog.empty()) std::cout << "catalog " << catalog << "\n";
-  std::cout << "export KUBECONFIG=" << directory << "/kubeconfig" << std::endl;
+  if (const std::string catalog = CatalogCopy(directory).state(); !catalog.empty()) std::cout << "catalog " << runtime::printable(catalog) << "\n";
+  std::cout << "export KUBECONFIG=" << runtime::printable(directory) << "/kubeconfig" << std::endl;
   return code;
 }
 
@@ -358,7 +359,7 @@ int down(const Installation& installation, const std::string& name) {
   CatalogCopy(directory).remove();
   const driver::process::SweepReport abandoned = driver::process::sweep_abandoned();
   remaining.insert(remaining.end(), abandoned.remaining.begin(), abandoned.remaining.end());
-  for (const std::string& what : remaining) std::cerr << "still there: " << what << std::endl;
+  for (const std::string& what : remaining) std::cerr << "still there: " << runtime::printable(what) << std::endl;
   if (!remaining.empty()) std::cerr << "try again in a while: skidpad down --name " << name << std::endl;
   else if (was_there) std::cout << "cluster " << name << " is down, nothing left" << std::endl;
   else std::cout << "there was no cluster " << name << others_up(installation) << std::endl;

@@ -11,6 +11,7 @@
 #include "harness/driver/process/supervisor.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -111,7 +112,7 @@ class UpgradeView {
       for (const auto& [version, count] : versions) {
         if (version == version_) continue;
         differs = true;
-        std::printf("%-26s %zu from %s to %s\n", component.c_str(), count, version.c_str(), version_.c_str());
+        std::printf("%-26s %zu from %s to %s\n", component.c_str(), count, runtime::printable(version).c_str(), version_.c_str());
       }
     }
     if (!differs) std::printf("everything runs %s\n", version_.c_str());
@@ -137,7 +138,7 @@ class UpgradeView {
       const Json& status = runtime::find(object.value(), {"status"});
       if (runtime::integer_at(status, {"observedGeneration"}) < generation) continue;
       const std::string line = describe(status);
-      if (line != told) std::printf("%8.1f s  %s\n", runtime::seconds(now - begun), line.c_str());
+      if (line != told) std::printf("%8.1f s  %s\n", runtime::seconds(now - begun), runtime::printable(line).c_str());
       std::fflush(stdout);
       told = line;
       if (client::condition_status(object.value(), "Progressing") == "True") {
@@ -147,7 +148,7 @@ class UpgradeView {
       if (text_at(status, {"version"}) == version_) co_return 0;
       if (now - moved < rest_min) continue;
       const std::string failure = text_at(status, {"failure"});
-      std::cerr << "error: " << (failure.empty() ? "the operator rests, and " + text_at(status, {"version"}) + " runs" : failure) << std::endl;
+      std::cerr << "error: " << runtime::printable(failure.empty() ? "the operator rests, and " + text_at(status, {"version"}) + " runs" : failure) << std::endl;
       co_return 1;
     }
   }

@@ -7,6 +7,8 @@
 #include <cstring>
 #include <utility>
 
+#include "harness/runtime/printable.hpp"
+
 namespace skidpad::runtime {
 namespace {
 
@@ -210,12 +212,6 @@ class ArchiveReader {
       begin = end + 1;
     }
     if (!good) refuse("holds \"" + printable(path) + "\", a name that leads out of its folder or is none");
-  }
-
-  /// For a terminal.
-  static std::string printable(std::string text) {
-    for (char& character : text) character = static_cast<unsigned char>(character) < ' ' || character == 0x7f ? '?' : character;
-    return text;
   }
 
   std::string_view bytes_;

@@ -7,6 +7,7 @@
 
 #include "harness/cluster/own_controller.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/scenario/behaviours.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/run_plan.hpp"
@@ -26,7 +27,7 @@ Loaded load_all(std::span<const std::string> files, std::ostream& error) {
     try {
       loaded.scenarios.push_back(load_scenario(file));
     } catch (const UsageError& refused) {
-      error << refused.what() << "\n";
+      error << runtime::printable(refused.what()) << "\n";
       loaded.exit_code = exit_usage;
     }
   }
@@ -68,7 +69,7 @@ void print_table(const std::vector<std::vector<std::string>>& rows, std::ostream
     }
     const std::vector<std::string> parts = columns == 0 ? std::vector{row.back()} : in_lines(row.back(), std::max(columns, last_width_min) - margin.size());
     for (const std::string& part : parts) {
-      out << line << part << "\n";
+      out << line << runtime::printable(part) << "\n";
       line = margin;
     }
   }
@@ -97,9 +98,9 @@ int validate_files(std::span<const std::string> files, std::ostream& out, std::o
     try {
       const Scenario scenario = load_scenario(file);
       plan_everywhere(scenario, file);
-      out << file << ": ok, " << scenario.name << "\n";
+      out << runtime::printable(file) << ": ok, " << scenario.name << "\n";
     } catch (const UsageError& refused) {
-      error << refused.what() << "\n";
+      error << runtime::printable(refused.what()) << "\n";
       exit_code = exit_usage;
     }
   }

@@ -3,6 +3,7 @@
 #include "harness/cluster/etcd_releases.hpp"
 #include "harness/cluster/own_controller.hpp"
 #include "harness/fault/etcd_release_fault.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/fields.hpp"
 #include "harness/scenario/fit_to_cluster.hpp"
@@ -347,30 +348,30 @@ std::string missing_capability(const Scenario& scenario, const driver::Driver& d
 }
 
 std::string describe(const RunPlan& plan) {
-  std::string text = plan.scenario.name + ": " + plan.scenario.hypothesis + "\n";
+  std::string text = plan.scenario.name + ": " + runtime::printable(plan.scenario.hypothesis) + "\n";
   text += "  cluster   " + plan.header.topology.at("type") + ", " + plan.header.topology.at("etcd") + " etcd, " +
           plan.header.topology.at("control_plane") + " control plane, " + plan.header.topology.at("workers") + " workers, timers " +
           plan.timers.profile + "\n";
   for (const auto& [component, binary] : plan.header.binaries) {
-    if (binary.owner != "skidpad") text += "  binary    " + component + " " + binary.version + " (" + binary.owner + ") " + binary.path + "\n";
+    if (binary.owner != "skidpad") text += runtime::printable("  binary    " + component + " " + binary.version + " (" + binary.owner + ") " + binary.path) + "\n";
   }
   for (const Fault& fault : plan.scenario.faults) {
     text += "  fault     " + std::string(to_word(fault.kind)) + " on " + to_text(fault.target);
     if (fault.process) text += " (" + *fault.process + ")";
-    if (fault.when) text += ", when the cluster shows " + *fault.when;
+    if (fault.when) text += ", when the cluster shows " + runtime::printable(*fault.when);
     if (fault.at) text += ", " + to_text(plan.resolved(*fault.at)) + (fault.when ? " after that" : " after steady state");
     if (fault.latest) text += ", at the latest after " + to_text(plan.resolved(*fault.latest));
     if (fault.after) text += ", " + to_text(plan.resolved(*fault.after)) + " after the fault before";
     if (fault.duration) text += (fault.until_recovered.value_or(false) ? ", until the cluster has recovered, at most for " : ", for ") + to_text(plan.resolved(*fault.duration));
     text += "\n";
   }
-  for (const Mishap& mishap : plan.scenario.mishaps) text += "  mishap    " + in_words(mishap) + "\n";
+  for (const Mishap& mishap : plan.scenario.mishaps) text += "  mishap    " + runtime::printable(in_words(mishap)) + "\n";
   text += "  radius    " + std::to_string(plan.scenario.blast_radius.nodes) + " nodes";
   for (const Role role : plan.scenario.blast_radius.roles) text += ", " + std::string(to_word(role));
   text += "\n  deadline  " + to_text(plan.resolved(plan.scenario.deadline)) + " from the first fault\n";
   if (plan.options.existing) text += "  takes     " + in_words(length_of(plan)) + "\n";
-  for (const std::string& what : plan.left_out) text += "  left out  " + what + "\n";
-  if (!plan.not_applicable.empty()) text += "  not run   " + plan.not_applicable + "\n";
+  for (const std::string& what : plan.left_out) text += "  left out  " + runtime::printable(what) + "\n";
+  if (!plan.not_applicable.empty()) text += "  not run   " + runtime::printable(plan.not_applicable) + "\n";
   return text;
 }
 

@@ -1,5 +1,6 @@
 #include "harness/cluster/cluster_plan.hpp"
 
+#include "harness/client/machines/address_plan.hpp"
 #include "harness/client/machines/machine.hpp"
 
 namespace skidpad::cluster {
@@ -62,7 +63,7 @@ ClusterPlan plan_cluster(const ClusterSpec& spec) {
   const auto add = [&](std::string name) -> NodePlan& {
     NodePlan node;
     node.name = std::move(name);
-    node.address = spec.address_prefix + ".1." + std::to_string(plan.nodes.size() + 1);
+    node.address = client::machines::machine_address(spec.address_prefix, plan.nodes.size());
     node.pod_cidr = client::machines::pod_cidr_of(node.address);
     return plan.nodes.emplace_back(std::move(node));
   };
@@ -97,7 +98,7 @@ ClusterPlan plan_cluster(const ClusterSpec& spec) {
     const bool one_each = spec.container_runtime_endpoint.find("${NAME}") != std::string::npos;
     for (std::size_t i = plan.nodes.size() - spec.worker_count; i < plan.nodes.size(); ++i) plan.nodes[i].real_kubelet = one_each || plan.nodes[i].name == "worker-1";
   }
-  if (spec.hollow_nodes > 0) plan.hollow.address = spec.address_prefix + ".1." + std::to_string(plan.nodes.size() + 1);
+  if (spec.hollow_nodes > 0) plan.hollow.address = client::machines::machine_address(spec.address_prefix, plan.nodes.size());
   for (std::size_t i = 0; i < spec.hollow_nodes; ++i) plan.hollow.names.push_back("hollow-" + std::to_string(i + 1));
   return plan;
 }

@@ -1,5 +1,6 @@
 #include "harness/machines/machine_provider.hpp"
 
+#include "harness/client/machines/address_plan.hpp"
 #include "harness/client/machines/json_reader.hpp"
 #include "harness/client/machines/unit_program.hpp"
 #include "harness/runtime/json_text.hpp"
@@ -11,7 +12,6 @@ using runtime::ErrorCode;
 
 namespace {
 
-constexpr std::uint32_t hosts_per_block = 250;
 
 HttpResponse json_response(int status, const Json& body) {
   HttpResponse response;
@@ -104,18 +104,24 @@ void MachineProvider::refresh(Machine& machine) const {
   machine.last_error = "its first process ended";
 }
 
-std::string MachineProvider::free_address() {
+Result<std::string> MachineProvider::free_address() {
   // Addresses are handed out in turn, not lowest first: a replacement must not be taken for the machine it replaces.
-  for (std::uint32_t tries = 0; tries < 254 * hosts_per_block; ++tries) {
-    const std::uint32_t number = address_next_++ % (254 * hosts_per_block);
-    if (number == 0) continue;
-    const std::string address = backend_.address_prefix() + "." + std::to_string(1 + (number - 1) / hosts_per_block) + "." +
-                                std::to_string(1 + (number - 1) % hosts_per_block);
+  const std::size_t count = options_.network_count * machines_per_network;
+  for (std::size_t tries = 0; tries < count; ++tries) {
+    const std::string address = machine_address(backend_.address_prefix(), address_next_++ % count);
     const bool taken = std::any_of(machines_.begin(), machines_.end(), [&](const auto& item) { return item.second->machine.spec.address == address; });
     if (!taken) return address;
   }
-  ASSERT(false);
-  return "";
+  return Error(ErrorCode::forbidden, "quota: all " + std::to_string(count) + " addresses are taken");
+}
+
+bool MachineProvider::is_in_own_networks(const std::string& address) const {
+  for (std::size_t network = 0; network < options_.network_count; ++network) {
+    const std::string first = machine_address(backend_.address_prefix(), network * machines_per_network);
+    const std::string prefix = first.substr(0, first.size() - std::string_view("1.1").size());
+    if (address.starts_with(prefix)) return runtime::is_ipv4(address) && !address.starts_with(prefix + "0.");
+  }
+  return false;
 }
 
 Result<Machine> MachineProvider::create(MachineSpec spec) {
@@ -129,12 +135,9 @@ Result<Machine> MachineProvider::create(MachineSpec spec) {
   }
   if (machines_.count(spec.name) != 0) return Error(ErrorCode::already_exists, "name: there is a machine " + spec.name + " already");
   if (spec.address.empty()) {
-    spec.address = free_address();
+    TRY(spec.address, free_address());
   } else {
-    const std::string& prefix = backend_.address_prefix();
-    if (!runtime::is_ipv4(spec.address) || spec.address.rfind(prefix + ".", 0) != 0 || spec.address.rfind(prefix + ".0.", 0) == 0) {
-      return invalid_field("address", "an address from " + prefix + ".1.1 to " + prefix + ".254.250");
-    }
+    if (!is_in_own_networks(spec.address)) return invalid_field("address", "an address of this provider's networks, such as " + machine_address(backend_.address_prefix(), 0));
     for (const auto& [name, entry] : machines_) {
       if (entry->machine.spec.address == spec.address) return Error(ErrorCode::already_exists, "address: machine " + name + " has it already");
     }
@@ -290,7 +293,9 @@ Task<Result<void>> MachineProvider::set_power_now(EntryPointer entry, bool on, A
   refresh(entry->machine);
   if (on && entry->machine.state == MachineState::running) co_return runtime::success();
   if (on && address == AddressAtBoot::changed) {
-    const std::string now = free_address();
+    const Result<std::string> found = free_address();
+    if (!found) co_return found.error();
+    const std::string& now = found.value();
     entry->former_addresses.insert(std::exchange(entry->machine.spec.address, now));
     runtime_.log().info("machine_moved", Json{{"machine", name}, {"address", now}});
   }

@@ -53,6 +53,7 @@ struct MachineProviderOptions {
   std::string admin_token;            ///< also does all that the user's does
   Duration provisioning_delay{};      ///< from the request to the machine's boot
   std::size_t machine_count_max = 250;
+  std::size_t network_count = 1;      ///< /16 networks from the backend's prefix on, as address_plan.hpp fills them
 };
 
 class MachineProvider {
@@ -105,7 +106,8 @@ class MachineProvider {
 
   Result<EntryPointer> find(const std::string& name);
   void refresh(Machine& machine) const;
-  std::string free_address();
+  Result<std::string> free_address();
+  bool is_in_own_networks(const std::string& address) const;
   Task<void> provision(EntryPointer entry);
   Task<Result<void>> install_and_boot(EntryPointer entry);
   Task<Result<void>> boot(EntryPointer entry);
@@ -125,7 +127,7 @@ class MachineProvider {
   runtime::CallDice dice_;
   RequestTally tally_;
   std::map<std::string, EntryPointer> machines_;
-  std::uint32_t address_next_ = 1;
+  std::size_t address_next_ = 0;
   runtime::TaskGroup operations_;
 };
 

@@ -40,7 +40,7 @@ void describe(Visitor& visit, Topology& it) {
   visit.field(Field{"type", Need::required, "how the planes share machines"}, it.type, Plain{});
   visit.field(Field{"etcd", Need::required, "voting etcd members: 1, 3, 5 or 7"}, it.etcd, CountRule{1, 7});
   visit.field(Field{"control_plane", Need::required, "control-plane nodes"}, it.control_plane, CountRule{1, 9});
-  visit.field(Field{"workers", Need::required, "worker nodes; with 0 the control-plane nodes run the workload, unless planes are separated"}, it.workers, CountRule{0, 500});
+  visit.field(Field{"workers", Need::required, "worker nodes; with 0 the control-plane nodes run the workload, unless planes are separated. Driver process makes at most 250 nodes in all"}, it.workers, CountRule{0, 500});
   visit.field(Field{"zones", Need::optional, "number of zones that the workers are divided into, in order; none when absent"}, it.zones, CountRule{0, 9});
   visit.field(Field{"hosting", Need::optional, "where API servers, scheduler and controller-manager run"}, it.hosting, Plain{});
   visit.field(Field{"certificate_lifetime", Need::optional, "lifetime of the certificates of control plane, etcd and kubelets, which are renewed in time; a year when absent"}, it.certificate_lifetime, SpanRule{});

@@ -1,5 +1,6 @@
 #include "harness/scenario/run_plan.hpp"
 
+#include "harness/client/machines/address_plan.hpp"
 #include "harness/cluster/etcd_releases.hpp"
 #include "harness/cluster/own_controller.hpp"
 #include "harness/fault/etcd_release_fault.hpp"
@@ -320,6 +321,9 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
     if (binary != plan.options.binaries.end() && binary->second.owner != "skidpad") plan.not_applicable = fault.kind->needs_our_because;
   }
   if (!plan.scenario.mishaps.empty() && driver != DriverName::sim) plan.not_applicable = "mishaps happen only on the simulator, which stands between a controller and all that it calls";
+  if (const std::size_t nodes = node_count(plan.scenario.topology); driver == DriverName::process && nodes > client::machines::machines_per_network) {
+    plan.not_applicable = "the topology has " + std::to_string(nodes) + " nodes, and driver process makes at most " + std::to_string(client::machines::machines_per_network) + "; driver sim makes any number that validates";
+  }
   const auto& allowed = plan.scenario.drivers;
   if (!allowed.empty() && std::find(allowed.begin(), allowed.end(), driver) == allowed.end()) {
     plan.not_applicable = "the scenario is not meant for driver " + std::string(to_word(driver));

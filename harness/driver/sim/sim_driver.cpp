@@ -1,5 +1,6 @@
 #include "harness/driver/sim/sim_driver.hpp"
 
+#include "harness/client/machines/address_plan.hpp"
 #include "harness/cluster/addon.hpp"
 #include "harness/runtime/http/http_server.hpp"
 
@@ -12,6 +13,8 @@ namespace {
 constexpr char provider_machine[] = "provider";
 constexpr char provider_address[] = "10.240.0.1";
 constexpr std::uint16_t provider_port = 7070;
+/// Room for the largest topology that a scenario may have, 516 nodes, and for their replacements.
+constexpr std::size_t network_count = 4;
 
 Task<int> wait_for_ever(Runtime&, std::vector<std::string>) {
   runtime::Event never;
@@ -73,6 +76,8 @@ Task<int> SimDriver::serve_provider(Runtime& runtime) {
   options.user_token = user_token_;
   options.admin_token = admin_token_;
   options.provisioning_delay = options_.provisioning_delay;
+  options.network_count = network_count;
+  options.machine_count_max = network_count * client::machines::machines_per_network;
   machines::MachineProvider provider(runtime, backend_, options);
   runtime::HttpHandler handler = [&provider](const runtime::HttpRequest& request, runtime::HttpResponder& responder) { return provider.handle(request, responder); };
   runtime::HttpServerLimits limits;

@@ -10,6 +10,7 @@
 #include "harness/cli/gate_command.hpp"
 #include "harness/cli/run_command.hpp"
 #include "harness/cli/signing.hpp"
+#include "harness/cli/verify_command.hpp"
 #include "harness/gate/files.hpp"
 
 namespace skidpad {
@@ -68,6 +69,7 @@ void verdict(benchmark::State& state) {
   const fs::path folder = ::mkdtemp(place);
   cli::Installation installation = cli::find_installation();
   installation.state_directory = folder / "state";
+  write(folder / "template/rancher-compose.yml", ".catalog:\n  name: Kubernetes\n  version: v1.32.13-1\n");
   write(folder / "template/docker-compose.yml", "version: '2'\n");
   write(folder / "policy.yaml", "scenarios: [node-loss]\ndrivers: [sim]\nseeds: [1-" + std::to_string(run_count) + "]\n");
   const gate::PrivateKey key = gate::make_private_key();

@@ -12,6 +12,8 @@ namespace {
 using runtime::Error;
 using runtime::ErrorCode;
 
+constexpr char no_compose_file[] = "has no compose file, and so is no version; expected docker-compose.yml and rancher-compose.yml";
+
 bool is_directory(runtime::Disk& disk, const std::string& path) {
   const auto status = disk.status(path);
   return status && status.value().is_directory;
@@ -87,7 +89,7 @@ Template read_one_template(runtime::Disk& disk, const std::string& root, const s
     if (!is_version_folder(name)) continue;
     const std::string version = folder + "/" + name;
     if (has_compose_file(disk, root + "/" + version)) read.versions.push_back(read_template_version(disk, root, version));
-    else read.problems.push_back({version, 0, "", "has no compose file, and so is no version; expected docker-compose.yml and rancher-compose.yml"});
+    else read.problems.push_back({version, 0, "", no_compose_file});
   }
   const auto is_older = [](const TemplateVersion& one, const TemplateVersion& other) { return is_newer(other.version, one.version) || (one.version == other.version && is_newer(other.number, one.number)); };
   std::stable_sort(read.versions.begin(), read.versions.end(), is_older);
@@ -144,6 +146,12 @@ runtime::Result<Catalog> read_catalog(runtime::Disk& disk, const std::string& ro
   for (const std::string& folder : find_folders(disk, catalog.root)) catalog.templates.push_back(read_one_template(disk, catalog.root, folder));
   if (catalog.templates.empty()) return Error(ErrorCode::not_found, root + " holds no templates; expected infra-templates/NAME/config.yml and numbered folders beside it");
   return catalog;
+}
+
+TemplateVersion read_version_to_publish(runtime::Disk& disk, const std::string& directory, const std::string& name) {
+  TemplateVersion version = read_version_files(disk, directory, {.folder = name});
+  if (!has_compose_file(disk, directory)) version.problems.push_back({name, 0, "", no_compose_file});
+  return version;
 }
 
 runtime::Result<const Template*> find_template(const Catalog& catalog, std::string_view name) {

@@ -33,6 +33,10 @@ struct Catalog {
 /// not_found where there is no template, with what was expected.
 runtime::Result<Catalog> read_catalog(runtime::Disk& disk, const std::string& root);
 
+/// One version as a catalog will read it from a numbered folder: the name of its present folder says nothing.
+/// @param name  of the folder in problems
+TemplateVersion read_version_to_publish(runtime::Disk& disk, const std::string& directory, const std::string& name);
+
 /// By its folder's name, "infra*k8s", "infra-templates/k8s" or its title. Of a catalog with one template, "" is that one; of others the one
 /// for Kubernetes.
 /// not_found, with the names there are.

@@ -14,6 +14,7 @@ namespace skidpad::catalog {
 namespace {
 
 constexpr std::size_t files_max = 10'000;
+constexpr int depth_max = 8;
 
 constexpr std::string_view version_file = "template-version.yml";
 
@@ -123,14 +124,15 @@ TemplateFile find_description(const TemplateVersion& version, const std::map<std
 }
 
 /// Every file below the folder, by its path from there.
-void list_files(runtime::Disk& disk, const std::string& directory, const std::string& prefix, std::vector<std::string>& names, int depth = 0) {
+void list_files(runtime::Disk& disk, const std::string& directory, const std::string& prefix, std::vector<std::string>& names, bool& is_too_deep, int depth = 0) {
   const auto listed = disk.list(prefix.empty() ? directory : directory + "/" + prefix.substr(0, prefix.size() - 1));
-  if (!listed || depth > 8) return;
+  is_too_deep = is_too_deep || depth > depth_max;
+  if (!listed || depth > depth_max) return;
   for (const std::string& name : listed.value()) {
     if (names.size() >= files_max) return;
     const auto status = disk.status(directory + "/" + prefix + name);
     if (status && status.value().is_directory) {
-      list_files(disk, directory, prefix + name + "/", names, depth + 1);
+      list_files(disk, directory, prefix + name + "/", names, is_too_deep, depth + 1);
     } else if (status) {
       names.push_back(prefix + name);
     }
@@ -199,9 +201,15 @@ TemplateVersion read_template_version(runtime::Disk& disk, const std::string& ro
   version.folder = folder;
   version.number = folder.substr(folder.rfind('/') + 1);
   if (version.number.find('.') != std::string::npos) version.version = version.number;
-  const std::string directory = root + "/" + folder;
+  return read_version_files(disk, root + "/" + folder, std::move(version));
+}
+
+TemplateVersion read_version_files(runtime::Disk& disk, const std::string& directory, TemplateVersion version) {
+  const std::string folder = version.folder;
   std::vector<std::string> names;
-  list_files(disk, directory, "", names);
+  bool is_too_deep = false;
+  list_files(disk, directory, "", names, is_too_deep);
+  if (is_too_deep) version.problems.push_back({folder, 0, "", "has folders more than " + std::to_string(depth_max) + " levels deep, which are not read"});
   if (names.size() >= files_max) version.problems.push_back({folder, 0, "", "has more than " + std::to_string(files_max) + " files"});
   std::map<std::string, std::string> contents;
   for (const std::string& name : names) read_file(disk, directory, name, version, contents);

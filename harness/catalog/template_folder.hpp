@@ -46,6 +46,8 @@ struct TemplateVersion {
 /// @param root    of the catalog
 /// @param folder  below it
 TemplateVersion read_template_version(runtime::Disk& disk, const std::string& root, const std::string& folder);
+/// @param version  what is known without the files: its folder as problems name it, and what the folder's name says
+TemplateVersion read_version_files(runtime::Disk& disk, const std::string& directory, TemplateVersion version);
 
 /// What Rancher tells templates besides the answers.
 struct Surroundings {

@@ -73,7 +73,7 @@ std::optional<VerdictTrouble> trouble_with_verdict(const TemplateVersion& versio
   if (!keys.empty() && !has_signature(envelope.value(), payload, keys)) return VerdictTrouble{"has a verdict that none of the known keys has signed"};
   const auto statement = runtime::parse_json(payload, 50);
   if (!statement) return VerdictTrouble{"has a verdict that is no JSON"};
-  if (!is_about(statement.value(), version.digest)) return VerdictTrouble{"has a verdict about other files than these"};
+  if (!is_about(statement.value(), version.digest)) return VerdictTrouble{.what = "has a verdict about other files than these", .is_edited = true};
   const std::string result = runtime::text_at(statement.value(), {"predicate", "result"});
   if (result != "PASSED" && result != "WARNED") return VerdictTrouble{"has a verdict whose result is \"" + result + "\""};
   const std::string expiry = runtime::text_at(statement.value(), {"predicate", "skidpad", "expires"});

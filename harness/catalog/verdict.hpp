@@ -14,6 +14,7 @@ std::string trouble_with_key(const std::string& pem);
 struct VerdictTrouble {
   std::string what;         ///< "has no verdict"
   bool is_expired = false;  ///< and nothing else is wrong
+  bool is_edited = false;   ///< the files are not those that it is about
 };
 /// Why the verdict of a version does not count; none if it does.
 /// @param keys  in PEM; without any, everything but the signature is checked

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "harness/catalog/trial.hpp"
+#include "harness/cli/signing.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
 
@@ -43,11 +44,27 @@ std::string managers_of(const TemplateVersion& version) {
   return version.manager_least + ".." + version.manager_most;
 }
 
+/// Of a version that has a verdict. Signatures are not checked here: nobody has named a key.
+std::optional<catalog::VerdictTrouble> doubt_about_verdict(const TemplateVersion& version) {
+  return version.verdict.empty() ? std::nullopt : catalog::trouble_with_verdict(version, {}, wall_now());
+}
+
+catalog::Problems problems_with_verdict(const TemplateVersion& version) {
+  const auto doubt = doubt_about_verdict(version);
+  if (!doubt) return {};
+  const std::string what = doubt->is_edited ? "was edited after its verdict, which is about other files; expected the files that were published, or a new verdict" : doubt->what;
+  return {{version.folder, 0, "", what, doubt->is_expired}};
+}
+
 std::string state_of(const TemplateVersion& version) {
-  if (version.withdrawn) return "withdrawn: " + *version.withdrawn;
+  std::vector<std::string> states;
+  const auto doubt = doubt_about_verdict(version);
+  if (doubt) states.push_back(doubt->is_edited ? "edited after its verdict" : doubt->what);
   const auto mistakes = std::count_if(version.problems.begin(), version.problems.end(), [](const catalog::Problem& problem) { return !problem.is_warning; });
-  if (mistakes > 0) return std::to_string(mistakes) + (mistakes == 1 ? " mistake" : " mistakes");
-  return version.verdict.empty() ? "" : "has a verdict";
+  if (version.withdrawn) states.push_back("withdrawn: " + *version.withdrawn);
+  else if (mistakes > 0) states.push_back(std::to_string(mistakes) + (mistakes == 1 ? " mistake" : " mistakes"));
+  if (states.empty() && !version.verdict.empty()) return "has a verdict";
+  return runtime::joined(states, "; ");
 }
 
 std::string answer_of(const Question& question) {
@@ -97,6 +114,13 @@ int print_templates(const catalog::Catalog& catalog, std::ostream& out) {
     rows.push_back({each.base.empty() ? each.id : each.base + "*" + each.id, std::to_string(each.versions.size()), usual == nullptr ? "" : usual->version, each.category, each.name});
   }
   print_rows(std::move(rows), out);
+  for (const catalog::Template& each : catalog.templates) {
+    for (const TemplateVersion& version : each.versions) {
+      for (const catalog::Problem& problem : problems_with_verdict(version)) {
+        if (!problem.is_warning) runtime::print_line(out, "warning: " + catalog::to_text(problem));
+      }
+    }
+  }
   out.flush();
   return 0;
 }
@@ -118,6 +142,7 @@ int print_version(const TemplateVersion& version, std::ostream& out) {
   catalog::Problems problems = version.problems;
   const catalog::Rendered usual = catalog::render_with_defaults(version, problems);
   print_services(usual.services, out);
+  for (catalog::Problem& problem : problems_with_verdict(version)) problems.push_back(std::move(problem));
   for (const catalog::Problem& problem : problems) out << (problem.is_warning ? "\nwarning: " : "\nerror: ") << runtime::printable(catalog::to_text(problem));
   if (!problems.empty()) out << "\n";
   out.flush();
@@ -141,6 +166,7 @@ int print_problems(const catalog::Catalog& catalog, std::ostream& out) {
       ++versions;
       print(version.problems);
       print(catalog::try_answers(version));
+      print(problems_with_verdict(version));
     }
   }
   const auto count = [](std::size_t number, const std::string& word) { return std::to_string(number) + " " + word + (number == 1 ? "" : "s"); };

@@ -15,6 +15,7 @@
 #include "harness/cli/publish_command.hpp"
 #include "harness/cli/run_command.hpp"
 #include "harness/cli/signing.hpp"
+#include "harness/cli/verify_command.hpp"
 #include "harness/gate/files.hpp"
 #include "harness/history/codec.hpp"
 #include "harness/history/run_directory.hpp"
@@ -43,7 +44,7 @@ blast_radius: {nodes: 1, roles: [control_plane, etcd, worker]}
 expect: {guarantees: [nothing_left_behind]}
 deadline: "5m"
 )");
-    write("template/rancher-compose.yml", ".catalog:\n  name: Kubernetes\n  version: v1.13.0-rancher1-1\n");
+    write("template/rancher-compose.yml", ".catalog:\n  name: Kubernetes\n  version: v1.32.13-rancher1-1\n");
     write("template/docker-compose.yml", "version: '2'\n");
     write("catalog/infra-templates/k8s/config.yml", "name: Kubernetes\nversion: v1.12.10-rancher1-1\n");
     write("catalog/infra-templates/k8s/7/rancher-compose.yml", ".catalog:\n  name: Kubernetes\n  version: v1.12.10-rancher1-1\n");

@@ -6,6 +6,7 @@
 #include "harness/cli/gate_command.hpp"
 #include "harness/cli/publish_command.hpp"
 #include "harness/cli/signing.hpp"
+#include "harness/cli/verify_command.hpp"
 
 namespace skidpad::cli {
 namespace {

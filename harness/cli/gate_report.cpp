@@ -5,6 +5,7 @@
 #include <ostream>
 
 #include "harness/check/describe.hpp"
+#include "harness/runtime/printable.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -28,12 +29,8 @@ std::string_view word_of(Kind kind) {
 std::string_view word_of(gate::Answer answer) { return answer == gate::Answer::pass ? "PASS" : answer == gate::Answer::fail ? "FAIL"
                                                                                                                             : "NOT ENOUGH EVIDENCE"; }
 
-/// A pass that says less than its reader may think.
-bool rests_on_stand_ins(const gate::Decision& decision) {
-  return std::any_of(decision.passed.begin(), decision.passed.end(), [](const gate::Evidence& run) {
-    const auto server = run.header.binaries.find("kube-apiserver");
-    return run.header.driver == "process" && server != run.header.binaries.end() && server->second.owner == "skidpad";
-  });
+void print_answer(gate::Answer answer, const gate::Template& subject, std::ostream& out) {
+  runtime::print_line(out, std::string(word_of(answer)) + "  " + subject.name + " (" + subject.digest.substr(0, 12) + ")");
 }
 
 }  // namespace
@@ -43,28 +40,44 @@ void print_findings(const gate::Decision& decision, std::ostream& out) {
   for (const Finding& finding : decision.findings) alike[{finding.kind, finding.name}].push_back(&finding);
   for (const auto& [key, findings] : alike) {
     for (std::size_t i = 0; i < std::min(findings.size(), shown_alike_max); ++i) {
-      out << word_of(key.first) << "  " << key.second << ": " << findings[i]->what << "\n";
-      if (!findings[i]->directory.empty()) out << "           " << findings[i]->directory << "\n";
+      out << word_of(key.first) << "  " << key.second << ": " << runtime::printable(findings[i]->what) << "\n";
+      if (!findings[i]->directory.empty()) out << "           " << runtime::printable(findings[i]->directory) << "\n";
     }
     if (findings.size() > shown_alike_max) out << word_of(key.first) << "  " << key.second << ": and " << findings.size() - shown_alike_max << " more\n";
   }
 }
 
-void print_decision(const gate::Decision& decision, const gate::Template& subject, const gate::Policy& policy, std::ostream& out) {
-  out << word_of(decision.answer) << "  " << subject.name << " (" << subject.digest.substr(0, 12) << ")\n"
-      << policy.file << " asks for " << check::counted(decision.wanted_count, "run");
+void print_basis(const gate::Basis& basis, const gate::PolicyScope& scope, std::ostream& out) {
+  for (const auto& [kind, count] : basis) runtime::print_line(out, "rests on " + gate::describe(kind, count, scope.template_release()));
+  std::map<std::string, std::vector<std::string>> by_reason;
+  for (const gate::LeftOut& one : scope.left_out()) by_reason[one.reason].push_back(one.name);
+  for (const auto& [reason, names] : by_reason) {
+    runtime::print_line(out, "left out " + names.front() + (names.size() > 1 ? ", and " + std::to_string(names.size() - 1) + " more" : "") + ": " + reason);
+  }
+}
+
+void print_decision(const gate::Decision& decision, const gate::Template& subject, const gate::PolicyScope& scope, std::ostream& out) {
+  print_answer(decision.answer, subject, out);
+  out << runtime::printable(scope.policy().file) << " asks for " << check::counted(decision.wanted_count, "run");
   if (decision.missing.empty()) out << "; all are there\n";
   else out << ", of which " << decision.missing.size() << (decision.missing.size() == 1 ? " is" : " are") << " missing\n";
   if (!decision.findings.empty()) out << "\n";
   print_findings(decision, out);
-  if (rests_on_stand_ins(decision) && !policy.releases.empty()) out << "\nnote     skidpad's own components ran, which stand for any release; `binaries` in the policy asks for those of the release itself\n";
+  if (!decision.basis.empty() || !scope.left_out().empty()) out << "\n";
+  print_basis(decision.basis, scope, out);
   out << std::flush;
+}
+
+void print_mistakes(const Candidate& candidate, std::ostream& out) {
+  print_answer(gate::Answer::fail, candidate.files, out);
+  out << "no cluster would be offered this template, so no run was looked at and nothing is signed\n\n";
+  for (const std::string& mistake : candidate.mistakes) runtime::print_line(out, "refused  template_mistake: " + mistake);
 }
 
 void print_commands(const std::vector<std::string>& commands, std::ostream& out) {
   if (commands.empty()) return;
   out << "\nwith --run, or by hand, the missing runs are made:\n";
-  for (std::size_t i = 0; i < std::min(commands.size(), commands_shown_max); ++i) out << "  " << commands[i] << "\n";
+  for (std::size_t i = 0; i < std::min(commands.size(), commands_shown_max); ++i) out << "  " << runtime::printable(commands[i]) << "\n";
   if (commands.size() > commands_shown_max) out << "  ... and " << commands.size() - commands_shown_max << " more\n";
   out << std::flush;
 }

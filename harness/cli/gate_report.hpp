@@ -6,13 +6,18 @@
 #include <string>
 #include <vector>
 
+#include "harness/cli/gate_inputs.hpp"
 #include "harness/gate/decision.hpp"
 
 namespace skidpad::cli {
 
 /// Findings of one kind and name are told together: a night has hundreds of runs of other templates.
 void print_findings(const gate::Decision& decision, std::ostream& out);
-void print_decision(const gate::Decision& decision, const gate::Template& subject, const gate::Policy& policy, std::ostream& out);
+void print_decision(const gate::Decision& decision, const gate::Template& subject, const gate::PolicyScope& scope, std::ostream& out);
+/// One line for each kind of run, and for what suites left out.
+void print_basis(const gate::Basis& basis, const gate::PolicyScope& scope, std::ostream& out);
+/// The answer for a template that no catalog would offer.
+void print_mistakes(const Candidate& candidate, std::ostream& out);
 /// @param commands  that make the missing runs
 void print_commands(const std::vector<std::string>& commands, std::ostream& out);
 

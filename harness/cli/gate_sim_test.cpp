@@ -110,6 +110,7 @@ const Cheat cheats[] = {
     {"RunCopiedUnderAnotherSeed", [](const GateLab& lab) { lab.trust_unsigned_runs(), copy_run(lab, "1", "2"), std::filesystem::remove(lab.run_path(2, "run.dsse.json")); }, &GateLab::gate, 2, "refused  same_record"},
     {"SimulatorInsteadOfProcesses", [](const GateLab& lab) { lab.replace("policy.yaml", "[sim]", "[process]"); }, &GateLab::gate, 2, "refused  other_driver"},
     {"OtherRelease", [](const GateLab& lab) { lab.write("policy.yaml", lab.policy("releases: [v1.33.12]\n")); }, &GateLab::gate, 2, "refused  other_release"},
+    {"OtherReleaseThanTheTemplates", [](const GateLab& lab) { lab.replace("template/rancher-compose.yml", "v1.32.13", "v1.33.12"), lab.run({}); }, &GateLab::gate, 2, "refused  other_release: ran Kubernetes v1.32.13; the template is about v1.33.12"},
     {"QuickerTimers", [](const GateLab& lab) { lab.run({.profile = scenario::ProfileName::fast}); }, &GateLab::gate, 2, "refused  other_timers"},
     {"StandInForTheRelease", [](const GateLab& lab) { pretend_processes(lab, {"skidpad", "v1.32.13", "/usr/bin/x", ""}, "binaries: [kube-apiserver]\n"); }, &GateLab::gate, 2, "refused  stand_in: ran skidpad's own kube-apiserver"},
     {"BinariesOfAnotherRelease", [](const GateLab& lab) { pretend_processes(lab, {"--assets", "v1.31.14", "/usr/bin/x", ""}); }, &GateLab::gate, 2, "refused  other_build: ran kube-apiserver v1.31.14"},
@@ -126,6 +127,11 @@ const Cheat cheats[] = {
     {"KeyTwiceInARun", [](const GateLab& lab) { lab.replace("results/1/run.json", "\"seed\": 1", "\"seed\": 9,\n  \"seed\": 1"), lab.seal(1); }, &GateLab::gate, 2, "refused  repeated_key"},
     // Policy and template
     {"ExpiredException", [](const GateLab& lab) { break_run(lab, 1), lab.seal(1), lab.write("policy.yaml", lab.policy(exception("storage team", "2020-01-31"))); }, &GateLab::gate, 1, "refused  expired_exception"},
+    {"LimitByPath", [](const GateLab& lab) { lab.write("policy.yaml", lab.policy("recovery_max: {./small-crash.yaml: 1us}\n")); }, &GateLab::gate, 1, "failed   recovery_max"},
+    {"LimitForNoScenario", [](const GateLab& lab) { lab.write("policy.yaml", lab.policy("recovery_max: {node-loss: 1s}\n")); }, &GateLab::gate, 64, "recovery_max.node-loss: is for no scenario"},
+    {"TemplateWithAMisspeltKey", [](const GateLab& lab) { lab.write("template/rancher-compose.yml", lab.read("template/rancher-compose.yml") + "  upgrade_form: 1.x\n"); }, &GateLab::gate, 1, "refused  template_mistake: "},
+    {"TemplateThatCannotBeRendered", [](const GateLab& lab) { lab.write("template/docker-compose.yml", "version: {{ nothing }}\n"); }, &GateLab::gate, 1, "docker-compose.yml:1"},
+    {"TemplateWithoutAComposeFile", [](const GateLab& lab) { std::filesystem::remove_all(lab.path("template")), lab.write("template/template-version.yml", "name: Kubernetes\nversion: v1.32.13-1\n"); }, &GateLab::gate, 1, "has no compose file"},
     {"ExceptionWithoutOwner", [](const GateLab& lab) { lab.write("policy.yaml", lab.policy(exception("", "2220-01-31"))); }, &GateLab::gate, 64, "exceptions[0].owner: is missing"},
     {"FileNamedLikeAVerdictInTheTemplate", [](const GateLab& lab) { lab.write("template/more/verdict.dsse.json", "x"); }, &GateLab::gate, 2, "refused  other_template"},
     {"LinkOutOfTheTemplate", [](const GateLab& lab) { std::filesystem::create_symlink("/etc/hostname", lab.path("template/more.yml")); }, &GateLab::gate, 64, "is a link out of the folder"},
@@ -142,6 +148,7 @@ const Cheat cheats[] = {
     {"ResultsRemovedAfterwards", [](const GateLab& lab) { std::filesystem::remove_all(lab.run_path(2)); }, &GateLab::verify, 1, "refused  missing_result"},
     {"ResultsExchangedAfterwards", [](const GateLab& lab) { change_date(lab, "2026-01-01T00:00:00Z"), lab.seal(1); }, &GateLab::verify, 1, "refused  missing_result"},
     {"VerdictThatItsResultsDoNotGive", [](const GateLab& lab) { break_run(lab, 1), lab.seal(1), forge(lab, [](gate::Statement& statement) { statement.runs.erase(statement.runs.begin()); }); }, &GateLab::verify, 1, "refused  verdict_differs"},
+    {"SimulatedRunsCalledReal", [](const GateLab& lab) { forge(lab, [](gate::Statement& statement) { statement.basis = gate::Basis{{{"process", "v1.32.13", {}, gate::Signature::verified}, 2}}; }); }, &GateLab::verify, 1, "refused  basis_differs"},
     {"ExpiredVerdict", [](const GateLab& lab) { forge(lab, [](gate::Statement& statement) { statement.expires = wall_now() - 1h; }); }, &GateLab::verify, 1, "refused  expired"},
     {"VerdictOlderThanItsRuns", [](const GateLab& lab) { forge(lab, [](gate::Statement& statement) { statement.judged_at -= 24h, statement.expires -= 24h; }); }, &GateLab::verify, 1, "refused  future_date"},
     {"VerdictThatHoldsTooLong", [](const GateLab& lab) { forge(lab, [](gate::Statement& statement) { statement.expires += 24h; }); }, &GateLab::verify, 1, "refused  expiry_too_late"},
@@ -150,9 +157,10 @@ const Cheat cheats[] = {
     {"WithdrawnFilesAgain", [](const GateLab& lab) { lab.publish(), lab.withdraw("8"); }, &GateLab::publish, 1, "refused  withdrawn"},
     {"WithdrawnFilesInAnotherTemplate", [](const GateLab& lab) { lab.publish(), lab.withdraw("8"), std::filesystem::rename(lab.path("catalog/infra-templates/k8s"), lab.path("catalog/infra-templates/old")), lab.write("catalog/infra-templates/old/config.yml", "name: Old\n"), lab.write("catalog/infra-templates/k8s/config.yml", "name: Kubernetes\n"); }, &GateLab::publish, 1, "refused  withdrawn"},
     {"OtherFilesUnderAWithdrawnName", [](const GateLab& lab) { lab.write("catalog/infra-templates/k8s/8/rancher-compose.yml", lab.read("template/rancher-compose.yml")), lab.withdraw("8"); }, &GateLab::publish, 1, "refused  version_taken"},
-    {"PublishedNameSpelledOtherwise", [](const GateLab& lab) { lab.write("catalog/infra-templates/k8s/8/rancher-compose.yml", ".catalog:\n  name: Kubernetes\n  version: v1.13.00-rancher1-1\n"); }, &GateLab::publish, 1, "refused  version_taken"},
-    {"PublishedNameInAFileOfItsOwn", [](const GateLab& lab) { lab.write("catalog/infra-templates/k8s/8/template-version.yml", "name: Kubernetes\nversion: v1.13.0-rancher1-1\n"); }, &GateLab::publish, 1, "refused  version_taken"},
-    {"VerdictReplayed", [](const GateLab& lab) { lab.publish(); }, &GateLab::publish, 1, "refused  replayed"},
+    {"PublishedNameSpelledOtherwise", [](const GateLab& lab) { lab.write("catalog/infra-templates/k8s/8/rancher-compose.yml", ".catalog:\n  name: Kubernetes\n  version: v1.32.013-rancher1-1\n"); }, &GateLab::publish, 1, "refused  version_taken"},
+    {"PublishedNameInAFileOfItsOwn", [](const GateLab& lab) { lab.write("catalog/infra-templates/k8s/8/template-version.yml", "name: Kubernetes\nversion: v1.32.13-rancher1-1\n"); }, &GateLab::publish, 1, "refused  version_taken"},
+    {"TemplateWithAMistakePublished", [](const GateLab& lab) { lab.write("template/docker-compose.yml", "services: [\n"); }, &GateLab::publish, 1, "refused  template_mistake"},
+    {"VerdictReplayed", [](const GateLab& lab) { const std::string older = lab.read("verdict.json"); forge(lab, [](gate::Statement& statement) { statement.judged_at += 1s; }), lab.publish(), lab.write("verdict.json", older); }, &GateLab::publish, 1, "refused  replayed"},
     {"OtherFilesUnderAPublishedName", [](const GateLab& lab) { lab.write("catalog/infra-templates/k8s/8/rancher-compose.yml", lab.read("template/rancher-compose.yml")); }, &GateLab::publish, 1, "refused  version_taken"},
 };
 
@@ -195,6 +203,17 @@ TEST(Gate, CountsTheRunsOfANight) {
   EXPECT_EQ(said.code, 0) << said.text;
 }
 
+TEST(Gate, CountsARunWithAMishap) {
+  const GateLab lab(honest());
+  const std::string file = "deleted-node-registers-again.yaml";
+  lab.write(file, gate::read_bytes(SKIDPAD_SOURCE_DIR "/scenarios/conformance/" + file));
+  lab.write("policy.yaml", "scenarios: [" + file + "]\ndrivers: [sim]\n");
+  lab.run({.scenario = file});
+  ASSERT_NE(lab.read("results/1/trace.jsonl").find("mishap_failing"), std::string::npos);
+  const Said said = lab.gate();
+  EXPECT_EQ(said.code, 0) << said.text;
+}
+
 TEST(Gate, CountsRunsBehindLinksAndFindsTheLogOfTheirNight) {
   const GateLab lab(honest());
   std::filesystem::rename(lab.path("results"), lab.path("night"));
@@ -222,6 +241,8 @@ TEST(Gate, PublishesAndRenewsWhatWasVerified) {
   EXPECT_EQ(published.code, 0) << published.text;
   EXPECT_EQ(lab.read("catalog/infra-templates/k8s/8/docker-compose.yml"), lab.read("template/docker-compose.yml"));
   EXPECT_EQ(lab.read("catalog/infra-templates/k8s/8/verdict.dsse.json"), lab.read("verdict.json"));
+  const Said again = lab.publish();
+  EXPECT_EQ(again.code, 0) << again.text;
   EXPECT_FALSE(std::filesystem::exists(lab.path("catalog/infra-templates/k8s/9")));
 
   forge(lab, [](gate::Statement& statement) { statement.judged_at += 1s, statement.expires += 1s; });
@@ -229,13 +250,30 @@ TEST(Gate, PublishesAndRenewsWhatWasVerified) {
   EXPECT_EQ(renewed.code, 0) << renewed.text;
   EXPECT_EQ(lab.read("catalog/infra-templates/k8s/8/verdict.dsse.json"), lab.read("verdict.json"));
 
-  EXPECT_EQ(lab.withdraw("v1.13.0-rancher1-1").code, 0);
+  EXPECT_EQ(lab.withdraw("v1.32.13-rancher1-1").code, 0);
   const Json withdrawal = Json::parse(lab.read("catalog/infra-templates/k8s/8/withdrawn.json"));
   EXPECT_EQ(withdrawal["reason"], "loses writes");
   const gate::PublicKey key = lab.key.public_half();
   const auto opened = gate::open_statement(withdrawal["envelope"].dump(), {&key, 1});
   ASSERT_TRUE(opened) << opened.error().message;
   EXPECT_EQ(runtime::text_at(opened.value().statement, {"predicate", "skidpad", "withdrawn", "date"}), withdrawal["date"].get<std::string>());
+}
+
+TEST(Gate, SaysWhatTheVerdictRestsOn) {
+  const GateLab lab(honest());
+  const std::string runs = "rests on 2 simulated runs of Kubernetes v1.32.13 (skidpad's own components, which stand for any release), ";
+  const auto expect_said = [&lab](const std::string& line, const std::string& signature) {
+    for (const Said& said : {lab.gate(), lab.verify()}) EXPECT_NE(said.text.find(line), std::string::npos) << said.text;
+    const Json expected = {{"runs", 2}, {"driver", "sim"}, {"simulated", true}, {"release", "v1.32.13"}, {"binaries", Json::array()}, {"signature", signature}};
+    EXPECT_EQ(gate::read_statement(lab.read("verdict.json")).value()["predicate"]["skidpad"]["restsOn"], Json::array({expected}));
+  };
+  expect_said(runs + "signed with a key of the policy\n", "verified");
+  lab.trust_unsigned_runs();
+  expect_said(runs + "signed, but the policy names no key to check that with\n", "unchecked");
+  lab.replace("template/rancher-compose.yml", "v1.32.13", "v1.33.12");
+  lab.write("policy.yaml", lab.read("policy.yaml") + "releases: [v1.32.13]\n");
+  for (const std::uint64_t seed : GateLab::seeds) lab.run({.seed = seed, .key = ""});
+  expect_said(runs + "not signed; not the template's release, v1.33.12\n", "none");
 }
 
 TEST(Gate, SweepsAwayWhatAKilledPublicationLeft) {

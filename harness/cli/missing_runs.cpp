@@ -47,8 +47,8 @@ std::vector<MissingRun> missing_runs(const Installation& installation, const Gat
   std::set<std::string> taken;
   for (const gate::Cell& cell : cells) {
     MissingRun run{cell, new_directory(command.results.front(), cell, taken), {installation.command, "run", expected.argument_of(cell.scenario), "--driver=" + cell.driver, "--seed=" + std::to_string(cell.seed)}};
-    if (!cell.release.empty()) run.arguments.push_back("--release=" + cell.release);
-    if (policy.profile == "kubernetes" || policy.profile == "fast") run.arguments.push_back("--profile=" + policy.profile);
+    if (!cell.release.empty() && cell.driver != "remote") run.arguments.push_back("--release=" + cell.release);
+    if (!policy.profile.empty() && (cell.driver == "sim" || cell.driver == "process")) run.arguments.push_back("--profile=" + policy.profile);
     if (cell.driver == "process" && !command.assets.empty()) run.arguments.push_back("--assets=" + command.assets);
     else if (cell.driver == "process" && !policy.binaries.empty()) run.arguments.emplace_back("--assets=DIR");
     if (cell.driver == "remote") run.arguments.insert(run.arguments.end(), {"--inventory=FILE", "--allow-cluster=NAME"});

@@ -6,10 +6,13 @@
 
 #include "harness/catalog/template_version.hpp"
 #include "harness/cli/signing.hpp"
-#include "harness/gate/base64.hpp"
+#include "harness/cli/verify_command.hpp"
 #include "harness/gate/catalog_folder.hpp"
+#include "harness/gate/envelope.hpp"
 #include "harness/gate/files.hpp"
 #include "harness/gate/statement.hpp"
+#include "harness/runtime/printable.hpp"
+#include "harness/runtime/real/real_disk.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::cli {
@@ -18,18 +21,19 @@ namespace {
 using gate::PublishedVersion;
 
 int refuse_publication(std::string_view name, const std::string& why) {
-  std::cout << "refused  " << name << ": " << why << "\n\nnothing is published" << std::endl;
+  std::cout << "refused  " << name << ": " << runtime::printable(why) << "\n\nnothing is published" << std::endl;
   return 1;
 }
 
-/// Of the verdict that a version has; the beginning of time for none that can be read.
-runtime::WallTime judged_at(const PublishedVersion& version) {
+/// The verdict that a version has; "" for none.
+std::string verdict_in(const PublishedVersion& version) {
   const std::string file = version.directory + "/" + gate::statement_file;
-  if (!std::filesystem::exists(file)) return {};
-  const auto envelope = runtime::parse_json(gate::read_bytes(file));
-  if (!envelope) return {};
-  const auto payload = gate::from_base64(runtime::text_at(envelope.value(), {"payload"}));
-  const auto statement = runtime::parse_json(payload.value_or(""));
+  return std::filesystem::exists(file) ? gate::read_bytes(file) : "";
+}
+
+/// The beginning of time for a verdict that cannot be read.
+runtime::WallTime judged_at(const std::string& envelope) {
+  const auto statement = gate::read_statement(envelope);
   if (!statement) return {};
   const auto read = gate::statement_from_json(statement.value());
   return read ? read.value().judged_at : runtime::WallTime();
@@ -38,41 +42,53 @@ runtime::WallTime judged_at(const PublishedVersion& version) {
 /// To clusters, which compare versions: v1.13.0 and v1.13.00 are one.
 bool is_same_version(const std::string& one, const std::string& other) { return !one.empty() && !other.empty() && !catalog::is_newer(one, other) && !catalog::is_newer(other, one); }
 
-/// Why no cluster will be offered what was published; "" if nothing of its own is in the way.
-std::string mistake_in(const catalog::TemplateVersion& version) {
-  const auto mistake = std::find_if(version.problems.begin(), version.problems.end(), [](const catalog::Problem& problem) { return !problem.is_warning; });
-  return mistake == version.problems.end() ? "" : to_text(*mistake);
+/// As catalogs read it, whichever of its files says it.
+std::string version_of(const PublishedVersion& published) {
+  runtime::RealDisk disk;
+  const std::filesystem::path folder = std::filesystem::absolute(published.directory);
+  return catalog::read_template_version(disk, folder.parent_path(), folder.filename()).version;
+}
+
+int tell_published(const std::string& text) {
+  std::cout << "\n";
+  runtime::print_line(std::cout, text);
+  return 0;
+}
+
+/// The catalog has these very files.
+int publish_again(const gate::CatalogFolder& folder, const PublishedVersion& there, const gate::Statement& statement, const std::string& envelope) {
+  const std::string before = verdict_in(there), until = runtime::format_rfc3339(statement.expires);
+  if (before == envelope) return tell_published("published  " + there.directory + " has these files and this verdict already, until " + until);
+  if (judged_at(before) > statement.judged_at) return refuse_publication("replayed", there.directory + " holds these files with a newer verdict");
+  folder.put(there, gate::statement_file, envelope);
+  return tell_published("renewed  " + there.directory + ", which has the same files: its verdict now holds until " + until);
 }
 
 }  // namespace
 
 int publish(const Installation& installation, const CatalogCommand& command) {
-  const gate::Template subject = gate::read_template(command.evidence.subject);
+  const Candidate candidate = read_candidate(command.evidence.subject);
+  const gate::Template& subject = candidate.files;
+  if (!candidate.mistakes.empty()) return refuse_publication("template_mistake", candidate.mistakes.front());
   const gate::CatalogFolder folder(command.catalog, command.name, subject.title);
   const std::string envelope = gate::read_bytes(command.evidence.statement);
-  const auto statement = verify_statement(installation, command.evidence, subject);
-  if (!statement) {
+  const std::optional<Verified> verified = verify_statement(installation, command.evidence, candidate);
+  if (!verified) {
     std::cout << "\nnothing is published" << std::endl;
     return 1;
   }
   if (gate::read_bytes(command.evidence.statement) != envelope) return refuse_publication("statement_changed", command.evidence.statement + " was changed while it was verified");
+  if (verified->is_of_other_release) return refuse_publication("other_release", "the template is about " + candidate.release + ", and the policy names no other release; expected a new verdict, with runs of that release");
   if (const std::string withdrawn = folder.find_withdrawn(subject.digest); !withdrawn.empty()) return refuse_publication("withdrawn", "these files were published as " + withdrawn + " and withdrawn; expected a version that mends what was wrong");
-  const catalog::TemplateVersion offered = template_version_in(command.evidence.subject);
-  for (const PublishedVersion& there : folder.versions()) {
-    const bool is_same = there.digest == subject.digest;
-    // Also that of a withdrawn one: clusters that run it would no longer be warned.
-    if (!is_same && is_same_version(offered.version, template_version_in(there.directory).version))
-      return refuse_publication("version_taken", there.directory + " is " + offered.version + " already, with other files; expected a new version in the .catalog block");
-    if (!is_same) continue;
-    if (judged_at(there) >= statement->judged_at) return refuse_publication("replayed", there.directory + " holds these files with a verdict as new as this one");
-    folder.put(there, gate::statement_file, envelope);
-    std::cout << "\nrenewed  " << there.directory << ", which has the same files: its verdict now holds until " << runtime::format_rfc3339(statement->expires) << std::endl;
-    return 0;
+  const std::vector<PublishedVersion> versions = folder.versions();
+  for (const PublishedVersion& there : versions) {
+    if (there.digest == subject.digest) return publish_again(folder, there, verified->statement, envelope);
   }
-  const std::string directory = folder.add(subject, envelope);
-  std::cout << "\npublished  " << directory << ": " << subject.name << ", until " << runtime::format_rfc3339(statement->expires) << std::endl;
-  if (const std::string mistake = mistake_in(offered); !mistake.empty()) std::cout << "but no cluster is offered it: " << mistake << std::endl;
-  return 0;
+  for (const PublishedVersion& there : versions) {
+    // Also that of a withdrawn one: clusters that run it would no longer be warned.
+    if (is_same_version(candidate.version, version_of(there))) return refuse_publication("version_taken", there.directory + " is " + candidate.version + " already, with other files; expected a new version in the .catalog block");
+  }
+  return tell_published("published  " + folder.add(subject, envelope) + ": " + subject.name + ", until " + runtime::format_rfc3339(verified->statement.expires));
 }
 
 int withdraw(const CatalogCommand& command) {
@@ -81,7 +97,7 @@ int withdraw(const CatalogCommand& command) {
   const PublishedVersion version = catalog.find(command.version);
   if (version.is_withdrawn) throw UsageError("--version: " + version.directory + " is withdrawn already");
   catalog.put(version, gate::withdrawal_file, gate::to_file({command.reason, wall_now()}, version, key));
-  std::cout << "withdrawn  " << version.directory << ": " << version.name << std::endl;
+  std::cout << "withdrawn  " << runtime::printable(version.directory) << ": " << runtime::printable(version.name) << std::endl;
   return 0;
 }
 

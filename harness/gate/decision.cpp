@@ -15,7 +15,7 @@ using check::Verdict;
 using Kind = Finding::Kind;
 
 constexpr std::chrono::minutes clocks_differ_by(5);
-constexpr char other_template[] = "other_template";
+constexpr char other_template[] = "other_template", left_out[] = "left_out";
 
 std::string short_digest(const std::string& digest) { return digest.substr(0, 12); }
 
@@ -29,10 +29,10 @@ struct Counting {
 
 class Judging {
  public:
-  explicit Judging(const Question& question) : question_(question), policy_(question.policy) {}
+  explicit Judging(const Question& question) : question_(question), scope_(question.expected.scope()), policy_(scope_.policy()) {}
 
   Decision decide() {
-    decision_.wanted_count = question_.expected.cells().size();
+    decision_.wanted_count = scope_.cells().size();
     std::vector<Evidence> evidence = read_all(runs_that_count());
     refuse_copies(evidence);
     look_for_removed(evidence);
@@ -40,12 +40,13 @@ class Judging {
     for (auto& [cell, finding] : undecided_) {
       if (!passed_.contains(cell)) decision_.findings.push_back(std::move(finding));
     }
-    for (const Cell& cell : question_.expected.cells()) {
+    for (const Cell& cell : scope_.cells()) {
       if (passed_.contains(cell) || failed_.contains(cell)) continue;
       decision_.missing.push_back(cell);
     }
     if (decision_.missing.empty()) {
       look_for_guarantees();
+      look_for_topologies();
       forget_other_templates();
     }
     std::sort(decision_.shown.begin(), decision_.shown.end(), [](const ShownRun& a, const ShownRun& b) { return std::tie(a.name, a.digest) < std::tie(b.name, b.digest); });
@@ -103,7 +104,10 @@ class Judging {
     if (std::find(drivers.begin(), drivers.end(), header.driver) == drivers.end()) return {"other_driver", "ran on driver " + header.driver + ", which the policy does not ask for"};
     const auto release = header.versions.find("kubernetes");
     const std::string version = release == header.versions.end() ? "" : release->second;
-    if (!policy_.releases.empty() && std::find(policy_.releases.begin(), policy_.releases.end(), version) == policy_.releases.end()) return {"other_release", "ran Kubernetes " + version + ", which the policy does not ask for"};
+    const std::vector<std::string>& releases = scope_.releases();
+    if (!releases.empty() && std::find(releases.begin(), releases.end(), version) == releases.end())
+      return {"other_release", "ran Kubernetes " + version + (policy_.releases.empty() ? "; the template is about " + releases.front() + ", and the policy names no other release" : ", which the policy does not ask for")};
+    if (std::find(policy_.seeds.begin(), policy_.seeds.end(), header.seed) != policy_.seeds.end()) return {left_out, "ran " + header.scenario + ", which its suite leaves out on this driver and release"};
     return {"other_seed", "ran with seed " + std::to_string(header.seed) + ", which the policy does not ask for"};
   }
 
@@ -156,8 +160,9 @@ class Judging {
 
   const Exception* exception_for(const Cell& cell, const history::Header& header, const std::string& guarantee) {
     const auto release = header.versions.find("kubernetes");
-    for (const Exception& one : policy_.exceptions) {
-      const bool fits = one.scenario == cell.scenario && one.guarantee == guarantee && (one.driver.empty() || one.driver == cell.driver) &&
+    for (const Exception* each : scope_.exceptions_for(cell.scenario)) {
+      const Exception& one = *each;
+      const bool fits = one.guarantee == guarantee && (one.driver.empty() || one.driver == cell.driver) &&
                         (one.release.empty() || (release != header.versions.end() && one.release == release->second));
       if (!fits) continue;
       if (question_.judged_at < one.until) return &one;
@@ -168,10 +173,12 @@ class Judging {
 
   std::vector<RunVerdict::Broken> broken_by(const Evidence& run) const {
     std::vector<RunVerdict::Broken> broken = run.judged.broken;
-    const auto own = policy_.recovery_max_of.find(run.header.scenario);
-    const std::optional<Duration> limit = own != policy_.recovery_max_of.end() ? std::optional(own->second) : policy_.recovery_max;
-    if (limit && run.judged.recovery_time && *run.judged.recovery_time > *limit)
-      broken.push_back({"recovery_max", Verdict::fail, "recovered in " + check::describe(*run.judged.recovery_time) + "; the policy allows " + check::describe(*limit)});
+    const std::optional<Duration> limit = scope_.recovery_max_of(run.header.scenario), taken = run.judged.recovery_time;
+    if (!limit) return broken;
+    const std::string allowed = "; the policy allows " + check::describe(*limit);
+    if (taken && *taken > *limit) broken.push_back({std::string(recovery_word), Verdict::fail, "recovered in " + check::describe(*taken) + allowed});
+    // An exception for what the run broke is none for this limit.
+    if (!taken && !broken.empty()) broken.push_back({std::string(recovery_word), Verdict::unknown, "no recovery was seen" + allowed});
     return broken;
   }
 
@@ -206,8 +213,8 @@ class Judging {
       hold(cell, run);
     }
     if (verdict != Verdict::pass) return;
-    if (const auto wanted = question_.expected.faults_of(run.header); wanted && *wanted != run.judged.faults) {
-      add(Kind::refused, "missing_faults", "records " + check::counted(run.judged.faults.size(), "fault") + " that are not those of its scenario, which makes " + std::to_string(wanted->size()), run.directory);
+    if (const auto objection = question_.expected.objection_to_faults(run.header, run.judged.faults)) {
+      add(Kind::refused, objection->name, objection->what, run.directory);
       return;
     }
     passed_.insert(cell);
@@ -217,12 +224,14 @@ class Judging {
   }
 
   void hold(const Cell& cell, const Evidence& run) {
+    ++decision_.basis[kind_of(run)];
     for (const std::string& guarantee : run.judged.held) held_.insert({cell.driver, guarantee});
+    if (const auto type = run.header.topology.find("type"); type != run.header.topology.end()) topologies_.insert({cell.driver, type->second});
   }
 
   /// A folder with the nights of several versions is nothing to complain of, as long as no run is missing for their sake.
   void forget_other_templates() {
-    decision_.unrelated_count += std::erase_if(decision_.findings, [](const Finding& finding) { return finding.name == other_template; });
+    decision_.unrelated_count += std::erase_if(decision_.findings, [](const Finding& finding) { return finding.name == other_template || finding.name == left_out; });
   }
 
   void look_for_guarantees() {
@@ -234,17 +243,34 @@ class Judging {
       }
   }
 
+  /// A cluster that was there has its own topology, whatever the scenario says.
+  void look_for_topologies() {
+    for (const std::string& driver : policy_.drivers)
+      for (const std::string& topology : policy_.topologies) {
+        if (topologies_.contains({driver, topology})) continue;
+        lacks_something_ = true;
+        add(Kind::missing, "topologies", "no run on driver " + driver + " had a cluster with " + topology, "");
+      }
+  }
+
   const Question& question_;
+  const PolicyScope& scope_;
   const Policy& policy_;
   Decision decision_;
   std::set<Cell> passed_, failed_;
   std::multimap<Cell, Finding> undecided_;  ///< of runs that were cut off; another may have gone to its end since
   std::set<std::pair<std::string, std::string>> held_;  ///< driver and guarantee
+  std::set<std::pair<std::string, std::string>> topologies_;  ///< driver and topology
   bool lacks_something_ = false;            ///< that no single missing run would show
 };
 
 }  // namespace
 
 Decision decide(const Question& question) { return Judging(question).decide(); }
+
+WallTime expiry_of(const Policy& policy, const Decision& decision, WallTime judged_at) {
+  const WallTime granted = judged_at + policy.valid_for;
+  return std::min(granted, decision.exceptions_end.value_or(granted));
+}
 
 }  // namespace skidpad::gate

@@ -11,7 +11,6 @@
 #include "harness/gate/evidence.hpp"
 #include "harness/gate/expected_runs.hpp"
 #include "harness/gate/judged_before.hpp"
-#include "harness/gate/policy.hpp"
 #include "harness/gate/statement.hpp"
 #include "harness/gate/template_files.hpp"
 
@@ -43,13 +42,13 @@ struct Decision {
   std::vector<Cell> missing;               ///< runs to make
   std::vector<ShownRun> shown;             ///< what the answer rests on, sorted
   std::vector<Evidence> passed;            ///< the same runs
+  Basis basis;                             ///< of all runs that passed or failed
   std::size_t wanted_count = 0;            ///< of runs, by the policy
   std::size_t unrelated_count = 0;         ///< runs of scenarios that nobody asks for, and of other templates where none is missing
   std::optional<WallTime> exceptions_end;  ///< when the first of the exceptions that were needed ends
 };
 
 struct Question {
-  const Policy& policy;
   const Template& subject;
   ExpectedRuns& expected;
   std::vector<std::string> results;
@@ -60,5 +59,8 @@ struct Question {
 };
 
 Decision decide(const Question& question);
+
+/// The earlier of what the policy grants and the end of the first exception that was needed.
+WallTime expiry_of(const Policy& policy, const Decision& decision, WallTime judged_at);
 
 }  // namespace skidpad::gate

@@ -91,6 +91,16 @@ class RunSearch {
 
 }  // namespace
 
+RunKind kind_of(const Evidence& run) {
+  const history::Header& header = run.header;
+  const auto release = header.versions.find("kubernetes");
+  RunKind kind{header.driver, release == header.versions.end() ? "" : release->second, {}, run.signature};
+  for (const auto& [component, binary] : header.binaries) {
+    if (header.driver == "process" && component.find("kube") != std::string::npos && binary.owner != "skidpad") kind.binaries.push_back(component);
+  }
+  return kind;
+}
+
 std::vector<std::string> find_runs(const std::vector<std::string>& folders) {
   RunSearch search;
   for (const std::string& folder : folders) {
@@ -150,6 +160,7 @@ runtime::Result<Evidence> read_evidence(const std::string& directory, RunHeader 
     const std::string seal = directory + "/" + seal_file;
     if (fs::exists(seal)) {
       TRY(check_seal(read_bytes(seal), digests, keys));
+      evidence.signature = keys.empty() ? Signature::unchecked : Signature::verified;
     } else if (!keys.empty()) {
       return refused("unsigned_run", "is not signed; expected a run with --sign-with");
     }

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "harness/check/verdict.hpp"
+#include "harness/gate/basis.hpp"
 #include "harness/gate/refusal.hpp"
 #include "harness/gate/run_seal.hpp"
 #include "harness/history/record.hpp"
@@ -40,8 +41,11 @@ struct Evidence {
   std::string digest;                       ///< of all recorded files, as directory_digest() gives it
   std::string story;                        ///< see story_digest()
   RunVerdict judged;
+  Signature signature = Signature::none;
   bool is_judged_anew = true;               ///< and not known from before
 };
+
+RunKind kind_of(const Evidence& run);
 
 /// The run directories below the folders, by their real place, sorted; links to folders are followed. Throws UsageError for a folder that is none.
 std::vector<std::string> find_runs(const std::vector<std::string>& folders);

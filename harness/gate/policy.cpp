@@ -15,8 +15,6 @@
 namespace skidpad::gate {
 namespace {
 
-constexpr std::string_view recovery_word = "recovery_max";
-constexpr std::size_t run_count_max = 100'000;
 constexpr std::string_view components_of_kubernetes[] = {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", "kubelet"};
 
 template <class Enum>
@@ -68,20 +66,30 @@ void refuse_twice(const PolicyValue& list, std::vector<T> items) {
 }
 
 WantedScenario scenario_in(const PolicyValue& value) {
-  if (!value.is_map()) return {value.text("the name or file of a scenario"), ""};
+  if (!value.is_map()) return {value.text("the name or file of a scenario"), "", value.place()};
   constexpr std::string_view keys[] = {"name", "sha256"};
   value.require_keys(keys);
-  return {value.at("name", "the name or file of a scenario").text("the name or file of a scenario"), value.at("sha256", "the SHA-256 of its file").sha256()};
+  return {value.at("name", "the name or file of a scenario").text("the name or file of a scenario"), value.at("sha256", "the SHA-256 of its file").sha256(), value.place()};
 }
 
 Exception exception_in(const PolicyValue& value) {
   constexpr std::string_view keys[] = {"scenario", "guarantee", "driver", "release", "reason", "owner", "until"};
   value.require_keys(keys);
   Exception exception;
-  exception.scenario = value.at("scenario", "the scenario that may break it").text("the name of a scenario");
-  exception.guarantee = guarantee_in(value.at("guarantee", "the guarantee that may be broken"), true);
-  if (const auto driver = value.find("driver")) exception.driver = driver->word(words_for(scenario::DriverName{}));
-  if (const auto release = value.find("release")) exception.release = release_in(*release);
+  const PolicyValue scenario = value.at("scenario", "the scenario that may break it");
+  exception.scenario = scenario.text("the name or file of a scenario");
+  exception.scenario_place = scenario.place();
+  const PolicyValue guarantee = value.at("guarantee", "the guarantee that may be broken");
+  exception.guarantee = guarantee_in(guarantee, true);
+  exception.guarantee_place = guarantee.place();
+  if (const auto driver = value.find("driver")) {
+    exception.driver = driver->word(words_for(scenario::DriverName{}));
+    exception.driver_place = driver->place();
+  }
+  if (const auto release = value.find("release")) {
+    exception.release = release_in(*release);
+    exception.release_place = release->place();
+  }
   exception.reason = value.at("reason", "why it may be broken").text("why it may be broken");
   exception.owner = value.at("owner", "whom to ask about it").text("whom to ask about it");
   const PolicyValue until = value.at("until", "the last day on which it holds");
@@ -91,14 +99,11 @@ Exception exception_in(const PolicyValue& value) {
 }
 
 void read_recovery(const PolicyValue& value, Policy& policy) {
-  if (!value.is_map()) {
-    policy.recovery_max = value.duration();
-    return;
-  }
+  if (!value.is_map()) return policy.recovery_max.push_back({"", value.duration(), value.place()});
+  if (value.entries().empty()) value.refuse("is empty; expected a duration, or one for each of some scenarios");
   for (const auto& [scenario, limit] : value.entries()) {
-    const bool is_known = std::any_of(policy.scenarios.begin(), policy.scenarios.end(), [&](const WantedScenario& one) { return one.name == scenario; });
-    if (!is_known) limit.refuse("is for no scenario of this policy; expected one that `scenarios` names");
-    policy.recovery_max_of[scenario] = limit.duration();
+    if (scenario.empty()) limit.refuse("names no scenario; expected a name, a suite or a file");
+    policy.recovery_max.push_back({scenario, limit.duration(), limit.place()});
   }
 }
 
@@ -113,7 +118,10 @@ void read_into(const PolicyValue& document, Policy& policy) {
   for (const PolicyValue& one : drivers.items()) policy.drivers.push_back(one.word(words_for(scenario::DriverName{})));
   refuse_twice(drivers, policy.drivers);
   if (const auto topologies = document.find("topologies"))
-    for (const PolicyValue& one : topologies->items()) policy.topologies.push_back(one.word(words_for(scenario::TopologyType{})));
+    for (const PolicyValue& one : topologies->items()) {
+      policy.topologies.push_back(one.word(words_for(scenario::TopologyType{})));
+      policy.topology_places.push_back(one.place());
+    }
   if (const auto releases = document.find("releases")) {
     for (const PolicyValue& one : releases->items()) policy.releases.push_back(one.text("a release of Kubernetes") == own_release ? std::string(own_release) : release_in(one));
     refuse_twice(*releases, policy.releases);
@@ -125,13 +133,19 @@ void read_into(const PolicyValue& document, Policy& policy) {
   }
   if (policy.scenarios.size() * policy.drivers.size() * std::max<std::size_t>(1, policy.releases.size()) * policy.seeds.size() > run_count_max) document.refuse("asks for more than " + std::to_string(run_count_max) + " runs; expected fewer scenarios, drivers, releases or seeds");
   constexpr std::string_view profiles[] = {"kubernetes", "fast", "eased"};
-  if (const auto profile = document.find("profile")) policy.profile = profile->word(profiles);
+  if (const auto profile = document.find("profile")) {
+    policy.profile = profile->word(profiles);
+    policy.profile_place = profile->place();
+  }
   if (const auto binaries = document.find("binaries")) {
     for (const PolicyValue& one : binaries->items()) policy.binaries.push_back(one.word(components_of_kubernetes));
     if (std::find(policy.drivers.begin(), policy.drivers.end(), "process") == policy.drivers.end()) binaries->refuse("are run by driver process alone, which `drivers` does not name");
   }
   if (const auto guarantees = document.find("guarantees"))
-    for (const PolicyValue& one : guarantees->items()) policy.guarantees.push_back(guarantee_in(one, false));
+    for (const PolicyValue& one : guarantees->items()) {
+      policy.guarantees.push_back(guarantee_in(one, false));
+      policy.guarantee_places.push_back(one.place());
+    }
   if (const auto recovery = document.find(recovery_word)) read_recovery(*recovery, policy);
   if (const auto age = document.find("run_age_max")) policy.run_age_max = age->duration();
   if (const auto valid = document.find("valid_for")) policy.valid_for = valid->duration();
@@ -158,6 +172,10 @@ Policy parse_policy(std::string_view bytes, const std::string& file) {
     throw scenario::ScenarioError(file, refusal);
   }
   return policy;
+}
+
+std::string mistake_at(const Policy& policy, const Place& place, const std::string& what) {
+  return scenario::ScenarioError(policy.file, scenario::Refusal{scenario::Stage::sense, place.position, place.field, what}).what();
 }
 
 Policy read_policy(const std::string& file) { return parse_policy(read_bytes(file), file); }

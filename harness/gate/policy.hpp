@@ -5,22 +5,35 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "harness/runtime/time.hpp"
+#include "harness/scenario/document.hpp"
 
 namespace skidpad::gate {
 
 using runtime::Duration;
 using runtime::WallTime;
 
+/// Where something stands in the file, for mistakes that show only beside the scenarios.
+struct Place {
+  scenario::Position position;
+  std::string field;                        ///< "exceptions[0].driver"
+};
+
 struct WantedScenario {
-  std::string name;                         ///< as `skidpad run` takes it: a name, or a path, which counts from the policy's folder
+  std::string name;                         ///< a name, a suite or a path (scenario/named_scenarios.hpp), as are all words for scenarios here
   std::string sha256;                       ///< of its file; "": whatever is installed
+  Place place;
+};
+
+struct RecoveryLimit {
+  std::string scenario;                     ///< "": all
+  Duration limit{};
+  Place place;
 };
 
 /// A guarantee that need not hold in some runs, for now.
@@ -33,7 +46,12 @@ struct Exception {
   std::string owner;                        ///< whom to ask
   WallTime until;                           ///< the first moment at which it no longer holds
   std::string until_text;                   ///< as it was written
+  Place scenario_place, guarantee_place, driver_place, release_place;
 };
+
+/// The key, which an exception names as if it were a guarantee.
+inline constexpr std::string_view recovery_word = "recovery_max";
+inline constexpr std::size_t run_count_max = 100'000;
 
 /// In the place of a release: the one that the template is about, so that one policy does for all versions.
 inline constexpr std::string_view own_release = "template";
@@ -44,18 +62,22 @@ struct Policy {
   std::vector<WantedScenario> scenarios;
   std::vector<std::string> drivers;
   std::vector<std::string> topologies;      ///< each to be shown by one of the scenarios; empty: whatever they have
-  std::vector<std::string> releases;        ///< of Kubernetes, or own_release; empty: any one
+  std::vector<std::string> releases;        ///< of Kubernetes, or own_release; empty: the template's own
   std::vector<std::uint64_t> seeds{1};
   std::string profile;                      ///< of timers; "": the scenario's or the driver's own
   std::vector<std::string> binaries;        ///< components that must be the release's own on driver process; empty: skidpad's may stand for them
   std::vector<std::string> guarantees;      ///< each to be judged, and held, on every driver
-  std::optional<Duration> recovery_max;
-  std::map<std::string, Duration> recovery_max_of;  ///< by scenario, instead
+  std::vector<RecoveryLimit> recovery_max;
   std::optional<Duration> run_age_max;
   Duration valid_for = std::chrono::hours(24 * 90);
   std::vector<std::string> run_keys;        ///< PEM; runs must be signed with one of them; empty: need not be signed
   std::vector<Exception> exceptions;
+  std::vector<Place> topology_places, guarantee_places;
+  Place profile_place;
 };
+
+/// "FILE:LINE:COLUMN: field: what"
+std::string mistake_at(const Policy& policy, const Place& place, const std::string& what);
 
 /// Throws UsageError.
 Policy read_policy(const std::string& file);

@@ -43,7 +43,8 @@ TEST(GatePolicy, IsReadWithItsUnits) {
   EXPECT_EQ(policy.scenarios[1].sha256, std::string(64, 'a'));
   EXPECT_EQ(policy.releases, (std::vector<std::string>{"v1.32.13", "v1.33.12"}));
   EXPECT_EQ(policy.seeds, (std::vector<std::uint64_t>{1, 2, 3, 7}));
-  EXPECT_EQ(policy.recovery_max_of.at("node-loss"), 3min);
+  EXPECT_EQ(policy.recovery_max.at(0).scenario, "node-loss");
+  EXPECT_EQ(policy.recovery_max.at(0).limit, 3min);
   EXPECT_EQ(policy.run_age_max, 7 * 24h);
   EXPECT_EQ(policy.valid_for, 14 * 24h);
   EXPECT_EQ(runtime::format_rfc3339(policy.exceptions[0].until), "2027-02-01T00:00:00Z") << "the day itself still counts";
@@ -75,7 +76,8 @@ TEST(GatePolicy, RefusesWithFilePlaceAndField) {
       {"scenarios: [a]\ndrivers: [sim]\nseeds: [-1]\n", "seeds[0]: \"-1\" is no seed"},
       {"scenarios: [a]\ndrivers: [sim]\nseeds: [0-99999, 100000]\n", "asks for more than 100000 runs"},
       {"scenarios: [a]\ndrivers: [sim]\nrun_age_max: 7\n", "run_age_max: \"7\" is no duration"},
-      {"scenarios: [a]\ndrivers: [sim]\nrecovery_max: {b: 3m}\n", "recovery_max.b: is for no scenario of this policy"},
+      {"scenarios: [a]\ndrivers: [sim]\nrecovery_max: {}\n", "recovery_max: is empty"},
+      {"scenarios: [a]\ndrivers: [sim]\nrecovery_max: 3m\nrecovery-max: 1s\n", "p.yaml:4:15: recovery-max: is recovery_max once more"},
       {"scenarios: [a]\ndrivers: [sim]\nguarantees: [no_acknowledged_write_lst]\n", "did you mean \"no_acknowledged_write_lost\"?"},
       {"scenarios: [a]\ndrivers: [sim]\nruns_signed_by: [hello]\n", "runs_signed_by[0]: is no public key"},
       {"scenarios: [a]\ndrivers: [sim]\nbinaries: [kubelet]\n", "binaries: are run by driver process alone"},

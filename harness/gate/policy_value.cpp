@@ -1,6 +1,7 @@
 #include "harness/gate/policy_value.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "harness/language/spelling.hpp"
 #include "harness/runtime/joined.hpp"
@@ -51,9 +52,11 @@ PolicyValue PolicyValue::at(std::string_view key, std::string_view expected) con
 }
 
 void PolicyValue::require_keys(std::span<const std::string_view> known) const {
+  std::set<std::string_view> seen;
   for (const auto& [name, value] : entries()) {
-    const bool is_known = std::find(known.begin(), known.end(), name) != known.end() || !language::guess_word(name, known).empty();
-    if (!is_known) value.refuse("is not a key here" + did_you_mean(name, known) + expected_one_of(known));
+    const std::string_view key = language::guess_word(name, known);
+    if (key.empty()) value.refuse("is not a key here" + did_you_mean(name, known) + expected_one_of(known));
+    if (!seen.insert(key).second) value.refuse("is " + std::string(key) + " once more, in another spelling; expected each key once");
   }
 }
 

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "harness/gate/policy.hpp"
 #include "harness/runtime/time.hpp"
 #include "harness/scenario/document.hpp"
 
@@ -17,10 +18,11 @@ class PolicyValue {
   PolicyValue(const scenario::Value& value, std::string_view file, std::string path) : value_(value), file_(file), path_(std::move(path)) {}
 
   [[noreturn]] void refuse(const std::string& what) const;
+  Place place() const { return {value_.position, path_}; }
   /// The value of a key, or nothing.
   std::optional<PolicyValue> find(std::string_view key) const;
   PolicyValue at(std::string_view key, std::string_view expected) const;
-  /// Refuses whatever has another key, with the nearest of those there are.
+  /// Refuses whatever has another key, with the nearest of those there are, and one key in two spellings.
   void require_keys(std::span<const std::string_view> known) const;
 
   std::string text(std::string_view expected) const;

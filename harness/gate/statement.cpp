@@ -27,7 +27,14 @@ Json to_json(const Statement& statement) {
   predicate["warnedTests"] = std::move(warned);
   predicate["failedTests"] = Json::array();
   predicate["skidpad"] = {{"version", statement.skidpad_version}, {"judgedAt", runtime::format_rfc3339(statement.judged_at)}, {"expires", runtime::format_rfc3339(statement.expires)}, {"runs", std::move(runs)}};
-  return in_toto_statement(Json::array({{{"name", statement.template_name}, {"digest", {{"dirHash", statement.template_digest}}}}}), std::move(predicate));
+  if (statement.basis) {
+    predicate["skidpad"]["templateRelease"] = statement.template_release;
+    predicate["skidpad"]["restsOn"] = to_json(*statement.basis);
+    predicate["skidpad"]["leftOut"] = statement.left_out;
+  }
+  // A dirHash is the SHA-256 of the list of files. Tools such as cosign know it by that name alone.
+  const Json digest{{"dirHash", statement.template_digest}, {"sha256", statement.template_digest}};
+  return in_toto_statement(Json::array({{{"name", statement.template_name}, {"digest", digest}}}), std::move(predicate));
 }
 
 runtime::Result<Statement> statement_from_json(const Json& json) {
@@ -40,6 +47,11 @@ runtime::Result<Statement> statement_from_json(const Json& json) {
   Statement statement;
   statement.template_name = runtime::text_at(subjects.front(), {"name"});
   statement.template_digest = runtime::text_at(subjects.front(), {"digest", "dirHash"});
+  if (runtime::text_at(subjects.front(), {"digest", "sha256"}, statement.template_digest) != statement.template_digest) return other("its subject has two digests that differ");
+  statement.template_release = runtime::text_at(own, {"templateRelease"});
+  if (runtime::find(own, {"restsOn"}).is_array()) statement.basis = basis_from_json(runtime::list_at(own, {"restsOn"}));
+  for (const Json& name : runtime::list_at(own, {"leftOut"}))
+    if (name.is_string()) statement.left_out.push_back(name.get<std::string>());
   statement.policy_name = runtime::text_at(configuration.front(), {"name"});
   statement.policy_sha256 = runtime::text_at(configuration.front(), {"digest", "sha256"});
   statement.skidpad_version = runtime::text_at(own, {"version"});

@@ -4,9 +4,11 @@
 /// Source: github.com/in-toto/attestation, spec/v1 and spec/predicates/test-result.md.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "harness/gate/basis.hpp"
 #include "harness/runtime/json.hpp"
 #include "harness/runtime/time.hpp"
 
@@ -28,6 +30,9 @@ struct Statement {
   runtime::WallTime judged_at;
   runtime::WallTime expires;
   std::vector<ShownRun> runs;
+  std::string template_release;          ///< "" if it names none
+  std::optional<Basis> basis;            ///< none in statements of the first form, which took runs of any release
+  std::vector<std::string> left_out;     ///< scenarios of suites, by LeftOut::name
 };
 
 /// The outermost part of any of our statements.

@@ -1,0 +1,124 @@
+#include "harness/cli/verify_command.hpp"
+
+#include <algorithm>
+#include <iostream>
+
+#include "harness/check/describe.hpp"
+#include "harness/cli/gate_report.hpp"
+#include "harness/cli/repeated_runs.hpp"
+#include "harness/cli/signing.hpp"
+#include "harness/gate/envelope.hpp"
+#include "harness/gate/files.hpp"
+#include "harness/runtime/printable.hpp"
+#include "harness/runtime/usage_error.hpp"
+
+namespace skidpad::cli {
+namespace {
+
+using runtime::format_rfc3339;
+
+void tell_holds(const std::string& what, const std::string& how) { runtime::print_line(std::cout, "ok       " + what + ": " + how); }
+
+std::nullopt_t tell_refused(const std::string& name, const std::string& why) {
+  runtime::print_line(std::cout, "refused  " + name + ": " + why);
+  return std::nullopt;
+}
+
+std::string in_brackets(const std::string& digest) { return " (" + digest.substr(0, 12) + ")"; }
+
+/// The statement, if the key has signed it, for this template and policy, and it is in force.
+std::optional<gate::Statement> statement_in_force(const GateCommand& command, const gate::Template& subject, const gate::Policy& policy, runtime::WallTime now) {
+  const gate::PublicKey key = verifying_key(command.key, "--key");
+  const auto opened = gate::open_statement(gate::read_bytes(command.statement), {&key, 1});
+  if (!opened) return tell_refused(opened.error().reason, command.statement + " " + opened.error().message);
+  const auto read = gate::statement_from_json(opened.value().statement);
+  if (!read) return tell_refused(read.error().reason, command.statement + " " + read.error().message);
+  const gate::Statement& statement = read.value();
+  tell_holds("signature", "by " + command.key + " (" + key.id() + "), on " + format_rfc3339(statement.judged_at));
+  if (statement.template_digest != subject.digest)
+    return tell_refused("other_template", "it is about " + statement.template_name + in_brackets(statement.template_digest) + "; " + command.subject + " has other files" + in_brackets(subject.digest));
+  tell_holds("template", subject.name + ", " + std::to_string(subject.files.size()) + " files as they were tested" + in_brackets(subject.digest));
+  if (statement.policy_sha256 != policy.sha256) return tell_refused("other_policy", "it was given under " + statement.policy_name + in_brackets(statement.policy_sha256) + "; " + policy.file + " is another one" + in_brackets(policy.sha256));
+  tell_holds("policy", policy.file + in_brackets(policy.sha256));
+  if (statement.judged_at > now + std::chrono::minutes(5)) return tell_refused("future_date", "it is dated " + format_rfc3339(statement.judged_at) + ", which is yet to come");
+  if (statement.expires <= now) return tell_refused("expired", "it held until " + format_rfc3339(statement.expires));
+  return statement;
+}
+
+/// What the statement's own runs amount to, if each of them is there, whole, and counts today as it did then. Later runs may lie beside them.
+std::optional<gate::Basis> basis_of_its_runs(const gate::Statement& statement, const gate::Decision& decision) {
+  std::set<std::pair<std::string, std::string>> shown;
+  for (const gate::ShownRun& run : decision.shown) shown.emplace(run.name, run.digest);
+  std::set<std::string> digests;
+  std::vector<std::string> lacking;
+  for (const gate::ShownRun& run : statement.runs) {
+    digests.insert(run.digest);
+    if (!shown.contains({run.name, run.digest})) lacking.push_back(run.name + in_brackets(run.digest));
+  }
+  if (!lacking.empty()) return tell_refused("missing_result", std::to_string(lacking.size()) + " of " + std::to_string(statement.runs.size()) + " runs that it rests on are not in the results, are other ones there, or do not pass, such as " + lacking.front());
+  gate::Basis basis;
+  for (const gate::Evidence& run : decision.passed) {
+    if (digests.contains(run.digest)) ++basis[gate::kind_of(run)];
+  }
+  return basis;
+}
+
+/// The basis, if the results give the verdict once more.
+std::optional<gate::Basis> derive_again(const gate::Statement& statement, const gate::Decision& decision) {
+  const std::optional<gate::Basis> basis = basis_of_its_runs(statement, decision);
+  if (!basis) return std::nullopt;
+  tell_holds("results", check::counted(statement.runs.size(), "run") + ", whose recorded files are those that it rests on");
+  if (decision.answer != gate::Answer::pass) return tell_refused("verdict_differs", std::string("judged again, the results say ") + (decision.answer == gate::Answer::fail ? "fail" : "that there is not enough evidence"));
+  tell_holds("verdict", "judged again from the recorded files, the policy is met");
+  return basis;
+}
+
+}  // namespace
+
+std::optional<Verified> verify_statement(const Installation& installation, const GateCommand& command, const Candidate& candidate) {
+  const gate::Policy policy = gate::read_policy(command.policy);
+  const runtime::WallTime now = wall_now();
+  const std::optional<gate::Statement> statement = statement_in_force(command, candidate.files, policy, now);
+  if (!statement) return std::nullopt;
+  // One that does not say what it rests on was given when runs of any release counted, and idle keys were let pass. It is held to that, and both are told.
+  const gate::PolicyScope scope = scope_of(installation, policy, candidate, statement->basis ? UnnamedRelease::of_template : UnnamedRelease::any);
+  if (statement->basis && !scope.idle_keys().empty()) throw UsageError(scope.idle_keys().front());
+  gate::ExpectedRuns expected(scope);
+  gate::JudgedBefore before = judged_before(installation);
+  const gate::Decision decision = gate::decide({candidate.files, expected, command.results, now, statement->judged_at, for_each_at_once, before});
+  const std::optional<gate::Basis> basis = derive_again(*statement, decision);
+  if (!basis) {
+    print_findings(decision, std::cout);
+    return std::nullopt;
+  }
+  if (statement->basis && (!gate::is_same_basis(*statement->basis, *basis) || statement->template_release != candidate.release))
+    return tell_refused("basis_differs", "it says otherwise than its runs and its template what it rests on: driver, release, binaries or signatures");
+  if (command.repeat_count > 0) {
+    const Repetition repetition = repeat_runs(installation, expected, decision.passed, command.repeat_count);
+    if (repetition.refusal) return tell_refused(repetition.refusal->name, repetition.refusal->what);
+    if (repetition.count > 0) tell_holds("repetition", std::to_string(repetition.count) + " simulated runs made again, with the same record");
+    else runtime::print_line(std::cout, "note     nothing was repeated: none of the runs is simulated");
+  }
+  const runtime::WallTime granted = gate::expiry_of(policy, decision, statement->judged_at);
+  if (statement->expires > granted) return tell_refused("expiry_too_late", "it claims to hold until " + format_rfc3339(statement->expires) + "; the policy grants " + format_rfc3339(granted));
+  tell_holds("expiry", "holds until " + format_rfc3339(statement->expires));
+  for (const std::string& idle : scope.idle_keys()) runtime::print_line(std::cout, "note     " + idle);
+  for (const gate::Finding& finding : decision.findings) {
+    if (finding.kind == gate::Finding::Kind::excused) runtime::print_line(std::cout, "excused  " + finding.name + ": " + finding.what);
+  }
+  print_basis(*basis, scope, std::cout);
+  const auto is_other_release = [&](const auto& each) { return each.first.release != candidate.release; };
+  return Verified{*statement, policy.releases.empty() && !candidate.release.empty() && std::any_of(basis->begin(), basis->end(), is_other_release)};
+}
+
+int verify(const Installation& installation, const GateCommand& command) {
+  const Candidate candidate = read_candidate(command.subject);
+  const std::optional<Verified> verified = verify_statement(installation, command, candidate);
+  if (verified && verified->is_of_other_release) runtime::print_line(std::cout, "note     these runs are no evidence for the template's release, and `skidpad publish` refuses the verdict");
+  if (verified && !candidate.mistakes.empty()) runtime::print_line(std::cout, "note     the template has a mistake, and `skidpad publish` refuses it: " + candidate.mistakes.front());
+  std::cout << "\n";
+  runtime::print_line(std::cout, (verified ? "PASS  " : "REFUSED  ") + command.statement);
+  return verified ? 0 : 1;
+}
+
+}  // namespace skidpad::cli

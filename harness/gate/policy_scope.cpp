@@ -1,0 +1,195 @@
+#include "harness/gate/policy_scope.hpp"
+
+#include <algorithm>
+
+#include "harness/check/faults_made.hpp"
+#include "harness/check/guarantee_type.hpp"
+#include "harness/gate/files.hpp"
+#include "harness/runtime/joined.hpp"
+#include "harness/runtime/usage_error.hpp"
+#include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/words.hpp"
+
+namespace skidpad::gate {
+namespace {
+
+using scenario::NamedScenario;
+
+bool is_among(const std::vector<std::string>& words, std::string_view word) { return std::find(words.begin(), words.end(), word) != words.end(); }
+
+bool takes_topology_and_timers(const std::string& driver) { return driver == "sim" || driver == "process"; }
+
+/// With those that other keys of the scenario imply.
+std::vector<std::string> guarantees_asked_by(const NamedScenario& wanted) {
+  scenario::RunOptions options;
+  options.scenario_file = wanted.file;
+  const bool is_for_processes = wanted.scenario.drivers == std::vector{scenario::DriverName::process};
+  return scenario::plan_run(wanted.scenario, is_for_processes ? scenario::DriverName::process : scenario::DriverName::sim, std::move(options)).header.expectations.guarantees;
+}
+
+}  // namespace
+
+std::string to_text(const Cell& cell) { return cell.scenario + ", " + cell.driver + (cell.release.empty() ? "" : ", " + cell.release) + ", seed " + std::to_string(cell.seed); }
+
+PolicyScope::PolicyScope(Policy policy, ScopeOptions options) : policy_(std::move(policy)), options_(std::move(options)), scenarios_(policy_.file, options_.scenario_folder) {
+  read_scenarios();
+  choose_releases();
+  make_cells();
+  apply_limits();
+  for (std::size_t i = 0; i < policy_.exceptions.size(); ++i) apply_exception(i);
+  check_demands();
+}
+
+void PolicyScope::read_scenarios() {
+  for (const WantedScenario& wanted : policy_.scenarios) {
+    if (const std::string wrong = scenarios_.add(wanted.name); !wrong.empty()) throw UsageError(mistake_at(policy_, wanted.place, wrong));
+  }
+  for (const NamedScenario& one : scenarios_.all()) digests_[one.scenario.name] = runtime::to_hex(runtime::sha256(read_bytes(one.file)));
+  for (const WantedScenario& wanted : policy_.scenarios) {
+    if (wanted.sha256.empty()) continue;
+    const std::vector<std::string> names = scenarios_.meant_by(wanted.name);
+    if (names.size() != 1 || scenarios_.is_suite(wanted.name)) throw UsageError(mistake_at(policy_, wanted.place, wanted.name + " is a suite; expected a sha256 for a single scenario"));
+    if (digest_of(names.front()) != wanted.sha256)
+      throw UsageError(mistake_at(policy_, wanted.place, find(names.front())->file + " has the SHA-256 " + digest_of(names.front()) + "; expected " + wanted.sha256 + ", which the policy asks for"));
+  }
+}
+
+void PolicyScope::choose_releases() {
+  const std::string& own = options_.template_release;
+  for (const std::string& named : policy_.releases) {
+    ASSERT(named != own_release || !own.empty());
+    const std::string& release = named == own_release ? own : named;
+    if (!is_among(releases_, release)) releases_.push_back(release);
+  }
+  if (releases_.empty() && !own.empty() && !options_.takes_any_release) releases_ = {own};
+}
+
+std::string PolicyScope::why_left_out(const NamedScenario& wanted, const std::string& driver, const std::string& release) const {
+  if (wanted.is_named) return "";
+  const scenario::Scenario& scenario = wanted.scenario;
+  const auto is_this_driver = [&](scenario::DriverName name) { return scenario::to_word(name) == driver; };
+  if (!scenario.drivers.empty() && std::none_of(scenario.drivers.begin(), scenario.drivers.end(), is_this_driver)) return "not meant for driver " + driver;
+  if (!scenario.mishaps.empty() && driver != "sim") return "mishaps happen only on driver sim";
+  for (const scenario::Fault& fault : scenario.faults) {
+    const std::string_view kind = scenario::to_word(fault.kind);
+    if (const std::string why = options_.why_never(driver, kind); !why.empty()) return "driver " + driver + " cannot make " + std::string(kind) + ": " + why;
+  }
+  if (!release.empty() && scenario.topology.release.value_or(release) != release) return "written for Kubernetes " + *scenario.topology.release;
+  return "";
+}
+
+void PolicyScope::make_cells() {
+  for (const NamedScenario& wanted : scenarios_.all()) {
+    const std::string& name = wanted.scenario.name;
+    for (const std::string& driver : policy_.drivers) {
+      for (const std::string& release : releases_.empty() ? std::vector<std::string>{""} : releases_) {
+        if (std::string why = why_left_out(wanted, driver, release); !why.empty()) {
+          left_out_.push_back({name + ", " + driver + (release.empty() ? "" : ", " + release), std::move(why)});
+          continue;
+        }
+        drivers_of_[name].insert(driver);
+        for (const std::uint64_t seed : policy_.seeds) cells_.push_back({name, driver, release, seed});
+        if (cells_.size() > run_count_max) throw UsageError(mistake_at(policy_, policy_.scenarios.front().place, "the policy asks for more than " + std::to_string(run_count_max) + " runs; expected fewer scenarios, drivers, releases or seeds"));
+      }
+    }
+  }
+  for (const WantedScenario& wanted : policy_.scenarios) (void)scenarios_at(wanted.place, wanted.name);
+  for (const std::string& driver : policy_.drivers) {
+    for (const std::string& release : releases_.empty() ? std::vector<std::string>{""} : releases_) {
+      if (std::any_of(cells_.begin(), cells_.end(), [&](const Cell& cell) { return cell.driver == driver && cell.release == release; })) continue;
+      note_idle(policy_.scenarios.front().place, "none of the scenarios can run on driver " + driver + (release.empty() ? "" : " with " + release) + "; expected one that can");
+    }
+  }
+}
+
+std::vector<std::string> PolicyScope::scenarios_at(const Place& place, const std::string& word) {
+  std::vector<std::string> names = scenarios_.meant_by(word);
+  if (names.empty()) note_idle(place, "is for no scenario of this policy" + scenarios_.hint_for(word) + "; expected the name, file or suite of one that `scenarios` names");
+  else if (std::erase_if(names, [this](const std::string& name) { return !drivers_of_.contains(name); }) > 0 && names.empty())
+    note_idle(place, "is for no scenario that can run on the drivers and releases of this policy; expected one that can");
+  return names;
+}
+
+/// The limit of a single scenario goes before that of its suite.
+void PolicyScope::apply_limits() {
+  for (const bool of_many : {false, true}) {
+    for (const RecoveryLimit& one : policy_.recovery_max) {
+      if (of_many != (one.scenario.empty() || scenarios_.is_suite(one.scenario))) continue;
+      std::vector<std::string> names;
+      if (!one.scenario.empty()) names = scenarios_at(one.place, one.scenario);
+      else
+        for (const auto& [name, drivers] : drivers_of_) names.push_back(name);
+      if (names.empty()) continue;
+      if (std::erase_if(names, [this](const std::string& name) { return find(name)->scenario.faults.empty(); }) > 0 && names.empty()) {
+        note_idle(one.place, "limits nothing: without a fault there is no recovery; expected a scenario with faults");
+        continue;
+      }
+      bool applies = false;
+      for (const std::string& name : names) {
+        const auto [limit, is_new] = limits_.emplace(name, one.limit);
+        if (!of_many) limit->second = std::min(limit->second, one.limit);
+        applies = applies || is_new;
+      }
+      if (!applies) note_idle(one.place, "is for " + (of_many ? "scenarios that all have" : names.front() + ", which has") + " a limit by another key; expected one limit for each scenario");
+    }
+  }
+}
+
+bool PolicyScope::can_judge(const std::string& scenario, const std::string& guarantee) const {
+  if (guarantee == recovery_word) return limits_.contains(scenario);
+  const auto types = check::guarantee_types();
+  const auto type = std::find_if(types.begin(), types.end(), [&](const check::GuaranteeType* one) { return one->name == guarantee; });
+  ASSERT(type != types.end());
+  return (*type)->judged == check::Judged::always || is_among(guarantees_asked_by(*find(scenario)), guarantee);
+}
+
+void PolicyScope::apply_exception(std::size_t index) {
+  const Exception& exception = policy_.exceptions[index];
+  std::vector<std::string> names = scenarios_at(exception.scenario_place, exception.scenario);
+  if (names.empty()) return;
+  std::erase_if(names, [&](const std::string& name) { return !exception.driver.empty() && !drivers_of_.at(name).contains(exception.driver); });
+  if (names.empty()) return note_idle(exception.driver_place, "the policy asks for no run of " + exception.scenario + " on driver " + exception.driver + "; expected one of its `drivers`");
+  // A policy that follows its template serves all versions, and may hold an exception for another one than this.
+  const bool follows_template = policy_.releases.empty() || is_among(policy_.releases, own_release);
+  if (!exception.release.empty() && !follows_template && !is_among(releases_, exception.release))
+    return note_idle(exception.release_place, "the policy asks for no run of " + exception.release + "; expected one of " + runtime::joined(releases_, ", "));
+  if (exception.guarantee == check::guarantee::faults_recorded.name) return note_idle(exception.guarantee_place, "cannot be excused: a run without its faults is no evidence; expected another guarantee");
+  if (std::none_of(names.begin(), names.end(), [&](const std::string& name) { return can_judge(name, exception.guarantee); }))
+    return note_idle(exception.guarantee_place, exception.scenario + " is not judged by " + exception.guarantee + "; expected a guarantee that the scenario asks for, or a limit that the policy sets");
+  for (const std::string& name : names) exceptions_.emplace(name, index);
+}
+
+void PolicyScope::check_demands() {
+  const auto any_scenario = [this](const auto& fits) { return std::any_of(drivers_of_.begin(), drivers_of_.end(), [&](const auto& each) { return fits(each.first); }); };
+  for (std::size_t i = 0; i < policy_.guarantees.size(); ++i) {
+    if (!any_scenario([&](const std::string& name) { return can_judge(name, policy_.guarantees[i]); }))
+      note_idle(policy_.guarantee_places[i], "none of the scenarios is judged by " + policy_.guarantees[i] + "; expected one that asks for it, by its key `expect.guarantees`");
+  }
+  if (std::none_of(policy_.drivers.begin(), policy_.drivers.end(), takes_topology_and_timers)) {
+    if (!policy_.profile.empty()) note_idle(policy_.profile_place, "is for clusters that skidpad makes, and those of these drivers have timers of their own; expected driver sim or process");
+    return;
+  }
+  for (std::size_t i = 0; i < policy_.topologies.size(); ++i) {
+    if (!any_scenario([&](const std::string& name) { return scenario::to_word(find(name)->scenario.topology.type) == policy_.topologies[i]; }))
+      note_idle(policy_.topology_places[i], "none of the scenarios has a cluster with " + policy_.topologies[i] + "; expected one that has, by its key `topology`");
+  }
+}
+
+const NamedScenario* PolicyScope::find(const std::string& name) const {
+  const auto& all = scenarios_.all();
+  const auto found = std::find_if(all.begin(), all.end(), [&](const NamedScenario& one) { return one.scenario.name == name; });
+  return found == all.end() ? nullptr : &*found;
+}
+
+std::optional<Duration> PolicyScope::recovery_max_of(const std::string& scenario) const {
+  const auto found = limits_.find(scenario);
+  return found == limits_.end() ? std::nullopt : std::optional(found->second);
+}
+
+std::vector<const Exception*> PolicyScope::exceptions_for(const std::string& scenario) const {
+  std::vector<const Exception*> found;
+  for (auto [at, end] = exceptions_.equal_range(scenario); at != end; ++at) found.push_back(&policy_.exceptions[at->second]);
+  return found;
+}
+
+}  // namespace skidpad::gate

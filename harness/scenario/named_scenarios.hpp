@@ -1,0 +1,50 @@
+/// @file named_scenarios.hpp
+/// Scenarios as a policy or a matrix names them: by name, by suite (conformance), or by a path that begins at the folder of that file.
+/// Promise: a word means the same scenarios in every key, however the list of scenarios spells them.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "harness/scenario/scenario.hpp"
+
+namespace skidpad::scenario {
+
+struct NamedScenario {
+  std::string argument;    ///< for `skidpad run`: a bundled scenario's name, or a path
+  std::string file;
+  std::string sha256;      ///< of the file's text
+  Scenario scenario;
+  bool is_named = false;   ///< by a word of its own, and not only as one of a suite
+};
+
+class NamedScenarios {
+ public:
+  /// @param naming_file     the policy or the matrix
+  /// @param bundled_folder  holds the suites
+  NamedScenarios(const std::filesystem::path& naming_file, std::filesystem::path bundled_folder);
+
+  /// Adds what a word of the list stands for. A suite may hold a scenario that is also named.
+  /// @return  what is wrong with the word, without a place; "" if nothing is. A mistake within a scenario's file throws its ScenarioError.
+  std::string add(const std::string& word);
+  /// In the order of the list.
+  const std::vector<NamedScenario>& all() const { return all_; }
+
+  /// The names of those in the list that a word of another key stands for; none if it fits none.
+  std::vector<std::string> meant_by(const std::string& word) const;
+  bool is_suite(const std::string& word) const;
+  /// For a word that fits none: ', did you mean "node-loss"?', or "".
+  std::string hint_for(const std::string& word) const;
+
+ private:
+  std::string file_of_path(const std::string& path) const;
+  std::vector<std::string> files_of_suite(const std::string& word) const;
+  std::string add_file(NamedScenario added);
+
+  std::filesystem::path folder_;
+  std::filesystem::path bundled_folder_;
+  std::vector<NamedScenario> all_;
+};
+
+}  // namespace skidpad::scenario

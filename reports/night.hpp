@@ -43,8 +43,8 @@ struct NightCell {
   std::string scenario;
   NightSetting setting;
   check::Verdict verdict = check::Verdict::unknown;
-  std::size_t wanted = 0;                  ///< seeds
-  std::size_t spared = 0;                  ///< not run, since others had decided
+  std::vector<std::uint64_t> spared;       ///< seeds that were not run, since others had decided
+  std::vector<std::uint64_t> not_run;      ///< seeds that are wanted, and have no result
   std::vector<NightRun> runs;              ///< by seed
   std::string file;                        ///< to point at in annotations
   bool is_known() const { return !runs.empty(); }
@@ -63,6 +63,7 @@ struct NightChange {
   Kind kind = Kind::worse;
   std::size_t cell = 0;                    ///< of NightPicture::cells
   std::string before;                      ///< "passed", "recovered in 113.5 s"
+  std::vector<std::string> beside;         ///< what else differs for this cell: "the scenario was edited", "skidpad itself changed"
 };
 
 struct NightPicture {
@@ -75,13 +76,16 @@ struct NightPicture {
   std::vector<NightCell> cells;            ///< by scenario and setting
   std::optional<std::string> before;       ///< when the night it is compared with began
   std::vector<NightChange> changes;        ///< by kind
+  std::vector<std::string> differences;    ///< from that night, in what was run and with what: scenarios, releases, skidpad itself
+  std::vector<std::string> gaps;           ///< "part 2/2 is missing"
+  std::vector<std::string> notes;          ///< that change no verdict
 };
 
 struct NightCounts {
   std::size_t runs = 0, pass = 0, fail = 0, unknown = 0, not_applicable = 0, flakes = 0, retries = 0, spared = 0, missing = 0;
 };
 NightCounts count(const NightPicture& picture);
-/// The worst of all cells.
+/// The worst of all cells; unknown at best if a part or a run is missing.
 check::Verdict verdict_of(const NightPicture& picture);
 /// "v1.32.13, overlapping-planes, sim, kubernetes"
 std::string title_of(const NightSetting& setting);
@@ -89,13 +93,13 @@ std::string title_of(const NightSetting& setting);
 std::string night_html(const NightPicture& picture);
 /// For the comment of a pull request: short, the long parts folded.
 std::string night_markdown(const NightPicture& picture);
-/// One suite per setting, one test case per scenario and seed.
+/// One suite per setting, one test case per scenario and seed, whether it was run or not, and one for each gap.
 std::string night_junit(const NightPicture& picture);
 /// "::error file=...::...", a line for each cell that did not pass, as GitHub Actions reads them from a step's output.
 std::string night_annotations(const NightPicture& picture);
 /// GitLab's code quality report: the same as JSON.
 std::string night_code_quality(const NightPicture& picture);
-/// For the terminal: counts, what changed, and each cell that did not pass.
+/// For the terminal: each cell that did not pass, what is missing, what changed, and counts.
 std::string night_summary(const NightPicture& picture);
 
 }  // namespace skidpad::reports

@@ -12,7 +12,7 @@ namespace {
 
 using check::Verdict;
 
-constexpr std::size_t slowest_max = 12;
+constexpr std::size_t slowest_max = 12, missing_max = 100;
 
 /// Each has a shape of its own: read without colour.
 std::string_view night_shape(Verdict verdict) {
@@ -53,6 +53,12 @@ std::string night_figure(const std::string& term, std::size_t value, const std::
   return "<div><dt>" + escape(term) + "</dt><dd>" + std::to_string(value) + (note.empty() ? "" : "<small>" + escape(note) + "</small>") + "</dd></div>";
 }
 
+std::string night_list(const std::vector<std::string>& lines) {
+  std::string items;
+  for (const std::string& line : lines) items += "<li>" + escape(line) + "</li>";
+  return items.empty() ? "" : "<ul>" + items + "</ul>";
+}
+
 std::string night_top(const NightPicture& picture) {
   const NightCounts counts = count(picture);
   const Verdict verdict = verdict_of(picture);
@@ -66,14 +72,19 @@ std::string night_top(const NightPicture& picture) {
   if (counts.not_applicable > 0) html += night_figure("Not applicable", counts.not_applicable);
   html += night_figure("Flakes", counts.flakes, counts.retries > 0 ? check::counted(counts.retries, "further attempt") : "");
   if (counts.spared > 0) html += night_figure("Spared", counts.spared, "another seed had decided");
-  if (counts.missing > 0) html += night_figure("Not run", counts.missing, "the night has not ended");
-  return html + "</dl></header>\n";
+  if (counts.missing > 0) html += night_figure("Not run", counts.missing, "listed below");
+  return html + "</dl>" + night_list(picture.notes) + "</header>\n";
+}
+
+std::string missing_html(const NightPicture& picture) {
+  const std::vector<std::string> lines = what_is_missing(picture, missing_max);
+  return lines.empty() ? "" : night_section("missing", "What is missing", "The night cannot pass without it.", night_list(lines));
 }
 
 std::string changes_html(const NightPicture& picture) {
   if (!picture.before) return "";
   const std::string title = "New since " + *picture.before;
-  if (picture.changes.empty()) return night_section("new", title, "Nothing changed.", "");
+  if (picture.changes.empty()) return night_section("new", title, "Since then, " + no_changes_text(picture) + ".", night_list(beside_the_verdicts(picture)));
   std::string rows;
   for (const NightChange& change : picture.changes) {
     const NightCell& cell = picture.cells[change.cell];
@@ -82,20 +93,30 @@ std::string changes_html(const NightPicture& picture) {
     rows += "<tr><td>" + night_chip(cell.verdict) + "<span class=\"claim\"> " + escape(title_of(change.kind)) + "</span></td><td class=\"wide\">" + (run == nullptr ? escape(cell.scenario) : run_link(*run, cell.scenario)) + "<div class=\"claim\">" + escape(title_of(cell.setting)) + "</div></td><td class=\"reason\">" +
             escape(text_of(picture, change)) + "</td></tr>";
   }
-  return night_section("new", title, "", "<div class=\"scroll\"><table class=\"cards\"><thead><tr><th>What</th><th>Scenario</th><th>Before and now</th></tr></thead><tbody>" + rows + "</tbody></table></div>");
+  return night_section("new", title, "", night_list(beside_the_verdicts(picture)) + "<div class=\"scroll\"><table class=\"cards\"><thead><tr><th>What</th><th>Scenario</th><th>Before and now</th></tr></thead><tbody>" + rows + "</tbody></table></div>");
 }
 
 std::string failures_html(const NightPicture& picture) {
   std::string rows;
-  for (const NightCell& cell : picture.cells) {
+  for (const NightCell* failed : cells_not_passed(picture)) {
+    const NightCell& cell = *failed;
     const NightRun* run = telling_run(cell);
-    if (run == nullptr || cell.verdict == Verdict::not_applicable) continue;
     rows += "<tr><td>" + night_chip(cell.verdict) + "</td><td class=\"wide\">" + run_link(*run, cell.scenario) + "<div class=\"claim\">" + escape(title_of(cell.setting)) + "</div></td><td class=\"reason\">" + escape(why_not(cell)) + "<div class=\"claim\">" + escape(seeds_that(cell, cell.verdict)) + "</div>" +
             (run->repeat_command.empty() ? "" : "<details><summary>Repeat it</summary><code>" + escape(run->repeat_command) + "</code></details>") + "</td></tr>";
   }
   if (rows.empty()) return "";
   return night_section("failures", "What did not pass", "", "<div class=\"scroll\"><table class=\"cards\"><thead><tr><th>Verdict</th><th>Scenario</th><th>Why</th></tr></thead><tbody>" + rows + "</tbody></table></div>");
 }
+
+/// Rows of a table, those that failed first.
+class RowsByVerdict {
+ public:
+  std::string& like(Verdict verdict) { return rows_[urgency_of(verdict)]; }
+  std::string all() const { return rows_[2] + rows_[1] + rows_[0]; }
+
+ private:
+  std::string rows_[3];
+};
 
 /// The settings as columns, with a row of headings for each part in which they differ.
 struct Columns {
@@ -127,7 +148,8 @@ std::string field_html(const NightCell* cell) {
   if (flakes > 0) hint += "\n" + check::counted(flakes, "flake");
   std::string html = "<td class=\"" + std::string(check::name(cell->verdict)) + "\"><a href=\"#runs\" data-find=\"" + escape(cell->scenario + " " + title_of(cell->setting)) + "\" title=\"" + escape(hint) + "\">" + std::string(night_shape(cell->verdict)) +
                      "<span class=\"sr\"> " + escape(night_word(cell->verdict)) + "</span>";
-  if (cell->runs.size() > 1 && cell->verdict != Verdict::not_applicable) html += " <small>" + std::to_string(same) + "/" + std::to_string(cell->runs.size()) + "</small>";
+  const std::size_t seeds = cell->runs.size() + cell->not_run.size();
+  if (seeds > 1 && cell->verdict != Verdict::not_applicable) html += " <small>" + std::to_string(same) + "/" + std::to_string(seeds) + "</small>";
   if (flakes > 0) html += " <small class=\"flake\">≈<span class=\"sr\"> flake</span></small>";
   return html + "</a></td>";
 }
@@ -152,10 +174,11 @@ std::string matrix_html(const NightPicture& picture) {
     }
     head += "</tr>";
   }
-  std::string body;
+  RowsByVerdict sorted;
   for (const auto& [scenario, fields] : rows) {
     Verdict worst = Verdict::not_applicable;
     for (const auto& [setting, cell] : fields) worst = check::combine(worst, cell->verdict);
+    std::string& body = sorted.like(worst);
     body += "<tr data-verdict=\"" + std::string(check::name(worst)) + "\"><th scope=\"row\">" + escape(scenario) + "</th>";
     for (const NightSetting& setting : columns.settings) {
       const auto found = fields.find(setting);
@@ -163,7 +186,7 @@ std::string matrix_html(const NightPicture& picture) {
     }
     body += "</tr>";
   }
-  return night_section("matrix", "Matrix of verdicts", "A number says how many seeds showed the verdict; ≈ marks flakes. A click lists the runs behind a field.", "<div class=\"scroll\"><table class=\"matrix\"><thead>" + head + "</thead><tbody>" + body + "</tbody></table></div>");
+  return night_section("matrix", "Matrix of verdicts", "A number says how many seeds showed the verdict; ≈ marks flakes. A click lists the runs behind a field.", "<div class=\"scroll\"><table class=\"matrix\"><thead>" + head + "</thead><tbody>" + sorted.all() + "</tbody></table></div>");
 }
 
 std::string slowest_html(const NightPicture& picture) {
@@ -188,17 +211,17 @@ std::string flakes_html(const NightPicture& picture) {
 }
 
 std::string runs_html(const NightPicture& picture) {
-  std::string rows;
+  RowsByVerdict rows;
   for (const NightCell& cell : picture.cells) {
     const std::string setting = escape(title_of(cell.setting)), scenario = escape(cell.scenario);
     for (const NightRun& run : cell.runs) {
-      rows += "<tr data-verdict=\"" + std::string(check::name(run.verdict)) + "\"><td>" + night_chip(run.verdict, run.is_flake ? " ≈" : "") + "</td><td class=\"wide\">" + run_link(run, cell.scenario) + "</td><td>" + setting + "</td><td class=\"number seed\">" + std::to_string(run.seed) + "</td><td class=\"number recovery\">" +
-              (run.recovery_seconds ? escape(seconds_text(*run.recovery_seconds)) : "") + "</td><td class=\"reason\">" + escape(run.reason) + "</td></tr>\n";
+      rows.like(run.verdict) += "<tr data-verdict=\"" + std::string(check::name(run.verdict)) + "\"><td>" + night_chip(run.verdict, run.is_flake ? " ≈" : "") + "</td><td class=\"wide\">" + run_link(run, cell.scenario) + "</td><td>" + setting + "</td><td class=\"number seed\">" + std::to_string(run.seed) + "</td><td class=\"number recovery\">" +
+                                (run.recovery_seconds ? escape(seconds_text(*run.recovery_seconds)) : "") + "</td><td class=\"reason\">" + escape(run.reason) + "</td></tr>\n";
     }
   }
   const std::string controls = R"html(<div class="controls" hidden><label>Find <input id="find" type="search" placeholder="node-loss v1.32" autocomplete="off"></label>
 <label><input type="checkbox" value="fail" checked> fail</label><label><input type="checkbox" value="unknown" checked> unknown</label><label><input type="checkbox" value="pass" checked> pass</label><label><input type="checkbox" value="not_applicable" checked> not applicable</label><output id="shown"></output></div>)html";
-  return night_section("runs", "All runs", "", controls + "<div class=\"scroll\"><table class=\"runs cards\"><thead><tr><th>Verdict</th><th>Scenario</th><th>Setting</th><th class=\"number\">Seed</th><th class=\"number\">Recovered in</th><th>Why</th></tr></thead><tbody id=\"all\">" + rows + "</tbody></table></div>");
+  return night_section("runs", "All runs", "", controls + "<div class=\"scroll\"><table class=\"runs cards\"><thead><tr><th>Verdict</th><th>Scenario</th><th>Setting</th><th class=\"number\">Seed</th><th class=\"number\">Recovered in</th><th>Why</th></tr></thead><tbody id=\"all\">" + rows.all() + "</tbody></table></div>");
 }
 
 constexpr char night_style[] = R"css(
@@ -234,7 +257,7 @@ std::string night_html(const NightPicture& picture) {
       "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
       "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'\">\n<title>" +
       escape(night_word(verdict_of(picture)) + ": " + picture.name + ", " + picture.started_at) + "</title>\n<style>" + page_style() + night_style + "</style>\n</head>\n<body>\n<main>\n";
-  html += night_top(picture) + changes_html(picture) + failures_html(picture) + matrix_html(picture) + flakes_html(picture) + slowest_html(picture) + runs_html(picture);
+  html += night_top(picture) + failures_html(picture) + missing_html(picture) + changes_html(picture) + matrix_html(picture) + flakes_html(picture) + slowest_html(picture) + runs_html(picture);
   return html + "</main>\n<script>" + night_script + "</script>\n</body>\n</html>\n";
 }
 

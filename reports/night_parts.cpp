@@ -19,15 +19,13 @@ double share_of_limit(const NightRun& run) { return run.recovery_limit_seconds &
 
 bool is_slower(const NightRun& one, const NightRun& other) { return std::pair(share_of_limit(one), *one.recovery_seconds) > std::pair(share_of_limit(other), *other.recovery_seconds); }
 
-std::size_t missing_runs(const NightCell& cell) { return cell.wanted - std::min(cell.wanted, cell.runs.size() + cell.spared); }
-
 }  // namespace
 
 NightCounts count(const NightPicture& picture) {
   NightCounts counts;
   for (const NightCell& cell : picture.cells) {
-    counts.spared += cell.spared;
-    counts.missing += missing_runs(cell);
+    counts.spared += cell.spared.size();
+    counts.missing += cell.not_run.size();
     for (const NightRun& run : cell.runs) {
       ++counts.runs;
       counts.retries += run.attempts - 1;
@@ -42,10 +40,10 @@ NightCounts count(const NightPicture& picture) {
 }
 
 Verdict verdict_of(const NightPicture& picture) {
-  Verdict verdict = Verdict::not_applicable;
+  Verdict verdict = picture.gaps.empty() ? Verdict::not_applicable : Verdict::unknown;
   for (const NightCell& cell : picture.cells) {
     verdict = check::combine(verdict, cell.verdict);
-    if (missing_runs(cell) > 0) verdict = check::combine(verdict, Verdict::unknown);
+    if (!cell.not_run.empty()) verdict = check::combine(verdict, Verdict::unknown);
   }
   return verdict;
 }
@@ -125,7 +123,49 @@ std::string text_of(const NightPicture& picture, const NightChange& change) {
   if (change.kind == NightChange::Kind::slower || change.kind == NightChange::Kind::quicker) now = seconds_text(mean_recovery(cell).value_or(0));
   else if (cell.verdict == Verdict::pass) now = "pass";
   else now = std::string(check::name(cell.verdict)) + ": " + why_not(cell);
-  return (change.before.empty() ? "" : change.before + "; now ") + now;
+  return (change.before.empty() ? "" : change.before + "; now ") + now + (change.beside.empty() ? "" : " [" + runtime::joined(change.beside, "; ") + "]");
+}
+
+int urgency_of(Verdict verdict) {
+  switch (verdict) {
+    case Verdict::fail: return 2;
+    case Verdict::unknown: return 1;
+    default: return 0;
+  }
+}
+
+std::vector<const NightCell*> cells_not_passed(const NightPicture& picture) {
+  std::vector<const NightCell*> cells;
+  for (const NightCell& cell : picture.cells) {
+    if (cell.is_known() && urgency_of(cell.verdict) > 0) cells.push_back(&cell);
+  }
+  std::stable_partition(cells.begin(), cells.end(), [](const NightCell* cell) { return cell->verdict == Verdict::fail; });
+  return cells;
+}
+
+std::vector<std::string> what_is_missing(const NightPicture& picture, std::size_t count_max) {
+  std::vector<std::string> cells;
+  for (const NightCell& cell : picture.cells) {
+    std::vector<std::string> seeds;
+    for (const std::uint64_t seed : cell.not_run) seeds.push_back(std::to_string(seed));
+    if (!seeds.empty()) cells.push_back("not run: " + cell.scenario + " (" + title_of(cell.setting) + "), " + (seeds.size() == 1 ? "seed " : "seeds ") + check::listed(seeds, seeds_shown_max));
+  }
+  std::vector<std::string> lines;
+  for (const std::vector<std::string>& list : {picture.gaps, cells}) {
+    lines.insert(lines.end(), list.begin(), list.begin() + static_cast<std::ptrdiff_t>(std::min(list.size(), count_max)));
+    if (list.size() > count_max) lines.push_back("and " + std::to_string(list.size() - count_max) + " more");
+  }
+  return lines;
+}
+
+std::string no_changes_text(const NightPicture& picture) {
+  if (!picture.gaps.empty() || count(picture).missing > 0) return "among the runs that were made, no verdict changed";
+  return picture.differences.empty() ? "nothing changed" : "no verdict changed";
+}
+
+std::vector<std::string> beside_the_verdicts(const NightPicture& picture) {
+  if (picture.before && picture.differences.empty()) return {"scenarios, releases and skidpad itself are the same"};
+  return picture.differences;
 }
 
 std::vector<SlowRun> slowest_recoveries(const NightPicture& picture, std::size_t count_max) {

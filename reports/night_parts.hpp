@@ -22,6 +22,17 @@ std::string_view title_of(NightChange::Kind kind);
 /// "passed before; now fail: recovery_within_limit: ..."
 std::string text_of(const NightPicture& picture, const NightChange& change);
 
+/// For sorting: fail before unknown before the rest.
+int urgency_of(check::Verdict verdict);
+/// Those that failed, and then those that are unknown.
+std::vector<const NightCell*> cells_not_passed(const NightPicture& picture);
+/// A line for each gap and for each cell with seeds that were not run, at most so many of either.
+std::vector<std::string> what_is_missing(const NightPicture& picture, std::size_t count_max);
+/// Beside an earlier night.
+std::string no_changes_text(const NightPicture& picture);
+/// What else differs from that night, or that nothing does.
+std::vector<std::string> beside_the_verdicts(const NightPicture& picture);
+
 struct SlowRun {
   const NightCell* cell;
   const NightRun* run;

@@ -1,6 +1,8 @@
 #include <algorithm>
+#include <span>
 
 #include "harness/check/describe.hpp"
+#include "harness/runtime/joined.hpp"
 #include "harness/runtime/json.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "reports/escape.hpp"
@@ -11,7 +13,7 @@ namespace {
 
 using check::Verdict;
 
-constexpr std::size_t failures_shown_max = 20, slow_shown_max = 5, reason_shown_max = 300;
+constexpr std::size_t failures_shown_max = 20, missing_shown_max = 10, slow_shown_max = 5, reason_shown_max = 300;
 
 /// Text that Markdown takes for text: a table's bars, tags, links and mentions included.
 std::string in_markdown(const std::string& text) {
@@ -38,8 +40,11 @@ std::string markdown_table(const std::string& summary, const std::string& head, 
   return "\n<details" + std::string(is_open ? " open" : "") + "><summary>" + summary + "</summary>\n\n" + head + rows + "\n</details>\n";
 }
 
-/// How a cell stands in one line of a report that shows none of its runs.
-bool needs_annotation(const NightCell& cell) { return cell.is_known() && (cell.verdict == Verdict::fail || cell.verdict == Verdict::unknown); }
+std::string markdown_list(const std::string& title, const std::vector<std::string>& lines) {
+  std::string items;
+  for (const std::string& line : lines) items += "- " + in_markdown(line) + "\n";
+  return items.empty() ? "" : "\n" + title + "\n\n" + items;
+}
 
 std::string annotation_title(const NightCell& cell) { return cell.scenario + " (" + title_of(cell.setting) + ")"; }
 
@@ -59,7 +64,7 @@ std::string for_github(const std::string& text, bool is_property) {
     else if (is_property && letter == ',') safe += "%2C";
     else safe += letter;
   }
-  return safe;
+  return printable(safe);
 }
 
 struct SuiteCounts {
@@ -72,14 +77,24 @@ struct SuiteCounts {
     skipped += run.verdict == Verdict::not_applicable;
     seconds += run.wall_seconds.value_or(0);
   }
+  void add(const NightCell& cell) {
+    for (const NightRun& run : cell.runs) add(run);
+    tests += cell.spared.size() + cell.not_run.size();
+    skipped += cell.spared.size();
+    errors += cell.not_run.size();
+  }
   std::string text() const {
     return " tests=\"" + std::to_string(tests) + "\" failures=\"" + std::to_string(failures) + "\" errors=\"" + std::to_string(errors) + "\" skipped=\"" + std::to_string(skipped) + "\" time=\"" + decimal(seconds, 3) + "\"";
   }
 };
 
-std::string junit_case(const NightCell& cell, const NightRun& run, const std::string& suite) {
+std::string junit_opening(const NightCell& cell, std::uint64_t seed, double seconds) {
+  return "    <testcase classname=\"" + escape(title_of(cell.setting)) + "\" name=\"" + escape(cell.scenario) + " seed " + std::to_string(seed) + "\"" + (cell.file.empty() ? "" : " file=\"" + escape(cell.file) + "\"") + " time=\"" + decimal(seconds, 3) + "\">";
+}
+
+std::string junit_case(const NightCell& cell, const NightRun& run) {
   const std::string message = " message=\"" + escape((run.failed.empty() ? "" : run.failed.front() + ": ") + run.reason) + "\"", repeat = run.repeat_command.empty() ? "" : "repeat: " + escape(run.repeat_command);
-  std::string xml = "    <testcase classname=\"" + escape(suite) + "\" name=\"" + escape(cell.scenario) + " seed " + std::to_string(run.seed) + "\"" + (cell.file.empty() ? "" : " file=\"" + escape(cell.file) + "\"") + " time=\"" + decimal(run.wall_seconds.value_or(0), 3) + "\">";
+  std::string xml = junit_opening(cell, run.seed, run.wall_seconds.value_or(0));
   switch (run.verdict) {
     case Verdict::pass:
       if (run.is_flake) xml += "<flakyFailure type=\"flake\" message=\"" + escape(run.other_reason) + "\"/>";  // as Surefire has it: read by some, and no failure to the others
@@ -91,28 +106,52 @@ std::string junit_case(const NightCell& cell, const NightRun& run, const std::st
   return xml + "</testcase>\n";
 }
 
+/// A run that was not made is an error, not a skipped test: readers of JUnit show those as green.
+std::string junit_cases(const NightCell& cell) {
+  std::string xml;
+  for (const NightRun& run : cell.runs) xml += junit_case(cell, run);
+  for (const std::uint64_t seed : cell.not_run) xml += junit_opening(cell, seed, 0) + "<error type=\"not_run\" message=\"the run was not made\"/></testcase>\n";
+  for (const std::uint64_t seed : cell.spared) xml += junit_opening(cell, seed, 0) + "<skipped message=\"the run was not made: another seed had decided the verdict\"/></testcase>\n";
+  return xml;
+}
+
+std::string junit_gaps(const std::vector<std::string>& gaps) {
+  if (gaps.empty()) return "";
+  std::string xml = "  <testsuite name=\"parts\"" + SuiteCounts{.tests = gaps.size(), .errors = gaps.size()}.text() + ">\n";
+  for (const std::string& gap : gaps) xml += "    <testcase classname=\"parts\" name=\"" + escape(gap) + "\" time=\"0\"><error type=\"incomplete\" message=\"" + escape(gap) + "\"/></testcase>\n";
+  return xml + "  </testsuite>\n";
+}
+
+/// For annotations, which say why a night did not pass. "" if nothing is missing, or only runs of a night that failed anyway.
+std::string incomplete_text(const NightPicture& picture) {
+  if (picture.gaps.empty() && verdict_of(picture) == Verdict::fail) return "";
+  return runtime::joined(what_is_missing(picture, missing_shown_max), "; ");
+}
+
+std::string failures_markdown(const NightPicture& picture) {
+  const std::vector<const NightCell*> cells = cells_not_passed(picture);
+  std::string rows;
+  for (const NightCell* cell : std::span(cells).first(std::min(cells.size(), failures_shown_max)))
+    rows += "| " + heading_word(cell->verdict) + " | " + in_markdown(cell->scenario) + " | " + in_markdown(title_of(cell->setting)) + " | " + in_markdown(why_not(*cell)) + " | " + in_markdown(seeds_that(*cell, cell->verdict)) + " |\n";
+  if (cells.size() > failures_shown_max) rows += "| | and " + std::to_string(cells.size() - failures_shown_max) + " more | | | |\n";
+  return markdown_table("What did not pass", "| | scenario | setting | why | |\n|---|---|---|---|---|\n", rows, true);
+}
+
 }  // namespace
 
 std::string night_markdown(const NightPicture& picture) {
   const NightCounts counts = count(picture);
   std::string text = "### " + heading_word(verdict_of(picture)) + ": " + in_markdown(picture.name) + "\n\n" + check::counted(counts.runs, "run") + ": " + counts_text(counts) + (counts.flakes > 0 ? "; " + check::counted(counts.flakes, "flake") : "") + "\n";
   if (!picture.grade.empty()) text += "\n**" + in_markdown(picture.cluster) + "**: " + in_markdown(picture.grade) + "\n";
+  text += failures_markdown(picture) + markdown_list("Missing:", what_is_missing(picture, missing_shown_max)) + markdown_list("Note:", picture.notes);
   std::string rows;
   for (const NightChange& change : picture.changes) {
     const NightCell& cell = picture.cells[change.cell];
     rows += "| " + std::string(title_of(change.kind)) + " | " + in_markdown(cell.scenario) + " | " + in_markdown(title_of(cell.setting)) + " | " + in_markdown(text_of(picture, change)) + " |\n";
   }
-  if (picture.before && rows.empty()) text += "\nNothing changed since " + in_markdown(*picture.before) + ".\n";
+  if (picture.before && rows.empty()) text += "\nSince " + in_markdown(*picture.before) + ", " + no_changes_text(picture) + ".\n";
   text += markdown_table("New since " + in_markdown(picture.before.value_or("")), "| | scenario | setting | before and now |\n|---|---|---|---|\n", rows, true);
-  rows.clear();
-  std::size_t shown = 0, all = 0;
-  for (const NightCell& cell : picture.cells) {
-    if (!needs_annotation(cell) || ++all > failures_shown_max) continue;
-    ++shown;
-    rows += "| " + heading_word(cell.verdict) + " | " + in_markdown(cell.scenario) + " | " + in_markdown(title_of(cell.setting)) + " | " + in_markdown(why_not(cell)) + " | " + in_markdown(seeds_that(cell, cell.verdict)) + " |\n";
-  }
-  if (all > shown) rows += "| | and " + std::to_string(all - shown) + " more | | | |\n";
-  text += markdown_table("What did not pass", "| | scenario | setting | why | |\n|---|---|---|---|---|\n", rows, !picture.before);
+  text += markdown_list("Beside the verdicts:", beside_the_verdicts(picture));
   rows.clear();
   for (const auto& [cell, run] : flakes_of(picture)) rows += "| " + in_markdown(cell->scenario) + " | " + in_markdown(title_of(cell->setting)) + " | " + std::to_string(run->seed) + " | " + std::to_string(run->attempts) + " | " + in_markdown(run->other_reason) + " |\n";
   text += markdown_table("Flakes", "| scenario | setting | seed | attempts | what was wrong before |\n|---|---|---|---|---|\n", rows, false);
@@ -123,20 +162,18 @@ std::string night_markdown(const NightPicture& picture) {
 
 std::string night_junit(const NightPicture& picture) {
   std::map<NightSetting, std::vector<const NightCell*>> suites;
-  SuiteCounts all;
+  SuiteCounts all{.tests = picture.gaps.size(), .errors = picture.gaps.size()};
   for (const NightCell& cell : picture.cells) {
     suites[cell.setting].push_back(&cell);
-    for (const NightRun& run : cell.runs) all.add(run);
+    all.add(cell);
   }
-  std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"" + escape(picture.name) + "\"" + all.text() + ">\n";
+  std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"" + escape(picture.name) + "\"" + all.text() + ">\n" + junit_gaps(picture.gaps);
   for (const auto& [setting, cells] : suites) {
     SuiteCounts counts;
     std::string cases;
     for (const NightCell* cell : cells) {
-      for (const NightRun& run : cell->runs) {
-        counts.add(run);
-        cases += junit_case(*cell, run, title_of(setting));
-      }
+      counts.add(*cell);
+      cases += junit_cases(*cell);
     }
     xml += "  <testsuite name=\"" + escape(title_of(setting)) + "\"" + counts.text() + (picture.started_at.empty() ? "" : " timestamp=\"" + escape(picture.started_at) + "\"") + ">\n" + cases + "  </testsuite>\n";
   }
@@ -145,17 +182,18 @@ std::string night_junit(const NightPicture& picture) {
 
 std::string night_annotations(const NightPicture& picture) {
   std::string text;
-  for (const NightCell& cell : picture.cells) {
-    if (!needs_annotation(cell)) continue;
+  for (const NightCell* failed : cells_not_passed(picture)) {
+    const NightCell& cell = *failed;
     text += std::string(cell.verdict == Verdict::fail ? "::error " : "::warning ") + "file=" + for_github(cell.file, true) + ",line=1,title=" + for_github(annotation_title(cell), true) + "::" + for_github(annotation_text(cell), false) + "\n";
   }
+  if (const std::string missing = incomplete_text(picture); !missing.empty()) text += "::warning title=The night is incomplete::" + for_github(missing, false) + "\n";
   return text;
 }
 
 std::string night_code_quality(const NightPicture& picture) {
   Json issues = Json::array();
-  for (const NightCell& cell : picture.cells) {
-    if (!needs_annotation(cell)) continue;
+  for (const NightCell* failed : cells_not_passed(picture)) {
+    const NightCell& cell = *failed;
     const NightRun* run = telling_run(cell);
     issues.push_back({{"description", annotation_title(cell) + ": " + annotation_text(cell)},
                       {"check_name", run != nullptr && !run->failed.empty() ? run->failed.front() : "unknown"},
@@ -163,34 +201,39 @@ std::string night_code_quality(const NightPicture& picture) {
                       {"severity", cell.verdict == Verdict::fail ? "major" : "minor"},
                       {"location", {{"path", cell.file}, {"lines", {{"begin", 1}}}}}});
   }
+  if (const std::string missing = incomplete_text(picture); !missing.empty()) {
+    issues.push_back({{"description", "The night is incomplete: " + missing},
+                      {"check_name", "incomplete"},
+                      {"fingerprint", runtime::to_hex(runtime::sha256("incomplete " + picture.name))},
+                      {"severity", "minor"},
+                      {"location", {{"path", picture.cells.empty() ? picture.name : picture.cells.front().file}, {"lines", {{"begin", 1}}}}}});
+  }
   return issues.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
 std::string night_summary(const NightPicture& picture) {
-  const NightCounts counts = count(picture);
   std::string text;
+  const auto say = [&text](const std::string& line) { text += printable(line) + "\n"; };
+  const std::vector<const NightCell*> cells = cells_not_passed(picture);
+  for (const NightCell* cell : std::span(cells).first(std::min(cells.size(), failures_shown_max))) {
+    say((cell->verdict == Verdict::fail ? "FAIL     " : "UNKNOWN  ") + cell->scenario + " (" + title_of(cell->setting) + "), " + seeds_that(*cell, cell->verdict));
+    say("           " + why_not(*cell));
+  }
+  if (cells.size() > failures_shown_max) say("         and " + std::to_string(cells.size() - failures_shown_max) + " more");
+  for (const std::string& line : what_is_missing(picture, missing_shown_max)) say("UNKNOWN  " + line);
+  for (const std::string& note : picture.notes) say("note     " + note);
+  if (picture.before) say((picture.changes.empty() ? no_changes_text(picture) : "new") + " since " + *picture.before);
   for (const NightChange& change : picture.changes) {
     const NightCell& cell = picture.cells[change.cell];
-    text += "  " + std::string(title_of(change.kind)) + ": " + cell.scenario + " (" + title_of(cell.setting) + "): " + text_of(picture, change) + "\n";
+    say("  " + std::string(title_of(change.kind)) + ": " + cell.scenario + " (" + title_of(cell.setting) + "): " + text_of(picture, change));
   }
-  if (picture.before) text = (text.empty() ? "nothing changed since " : "new since ") + *picture.before + "\n" + text;
-  std::string failures;
-  std::size_t all = 0;
-  for (const NightCell& cell : picture.cells) {
-    if (!needs_annotation(cell) || ++all > failures_shown_max) continue;
-    failures += (cell.verdict == Verdict::fail ? "FAIL     " : "UNKNOWN  ") + cell.scenario + " (" + title_of(cell.setting) + "), " + seeds_that(cell, cell.verdict) + "\n           " + why_not(cell) + "\n";
-  }
-  if (all > failures_shown_max) failures += "         and " + std::to_string(all - failures_shown_max) + " more\n";
-  text = failures + text;
-  std::string safe;
-  for (std::size_t at = 0; at < text.size();) {  // line by line: what was recorded cannot steer the terminal
-    const std::size_t end = text.find('\n', at);
-    safe += printable(text.substr(at, end - at)) + "\n";
-    at = end + 1;
-  }
-  if (!picture.grade.empty()) safe += printable(picture.cluster + ": " + picture.grade) + "\n";
+  for (const std::string& difference : beside_the_verdicts(picture)) say("  " + difference);
+  if (!picture.grade.empty()) say(picture.cluster + ": " + picture.grade);
+  const NightCounts counts = count(picture);
   const std::string parts = counts_text(counts);
-  return safe + check::counted(counts.runs, "run") + (parts.empty() ? "" : ": ") + parts + (counts.flakes > 0 ? "; " + check::counted(counts.flakes, "flake") : "") + "\n";
+  say(check::counted(counts.runs, "run") + (parts.empty() ? "" : ": ") + parts + (counts.flakes > 0 ? "; " + check::counted(counts.flakes, "flake") : "") +
+      (picture.shard.empty() ? "" : "; this is part " + picture.shard + " of the night alone") + (picture.gaps.empty() ? "" : "; the night is incomplete"));
+  return text;
 }
 
 }  // namespace skidpad::reports

@@ -24,6 +24,14 @@ groups:
         annotations:
           summary: "{{ $labels.scenario }} is flaky on {{ $labels.release }}"
           description: "{{ $value | humanizePercentage }} of its cells ended differently when they were repeated."
+      - alert: SkidpadNightIncomplete
+        expr: skidpad_night_incomplete > 0
+        for: 12h  # a night that still goes on is incomplete, too
+        labels:
+          severity: warning
+        annotations:
+          summary: "The newest night is incomplete"
+          description: "A part is missing, or runs were not made. `skidpad trend` names them."
       - alert: SkidpadNightMissing
         expr: time() - skidpad_night_start_time_seconds > 36 * 3600
         labels:

@@ -69,7 +69,8 @@ std::string nights_table(const std::vector<ListedNight>& nights) {
   std::string rows;
   for (const ListedNight& night : std::span(nights).first(std::min(nights.size(), nights_shown_max))) {
     const std::string target = "/files/" + encoded_path(night.path) + (night.path.empty() ? "" : "/") + (night.has_page ? "index.html" : "");
-    rows += "<tr><td><a href=\"" + target + "\">" + escape(night_name(night.name)) + "</a> " + escape(night.path) + "</td><td class=\"number\">" + std::to_string(night.runs) + "</td><td class=\"number\">" + std::to_string(night.failed) + "</td></tr>";
+    rows += "<tr><td>" + (night.verdict.empty() ? "" : chip({.verdict = night.verdict}) + " ") + "<a href=\"" + target + "\">" + escape(night_name(night.name)) + "</a> " + escape(night.path) +
+            (night.missing.empty() ? "" : "<div class=\"claim\">" + escape(check::listed(night.missing, 3)) + "</div>") + "</td><td class=\"number\">" + std::to_string(night.runs) + "</td><td class=\"number\">" + std::to_string(night.failed) + "</td></tr>";
   }
   return "<section><h2>Nights</h2><table><thead><tr><th>Night (UTC)</th><th class=\"number\">Runs</th><th class=\"number\">Not passed</th></tr></thead><tbody>" + rows + "</tbody></table>" +
          (nights.size() > nights_shown_max ? "<p class=\"lead\">and " + std::to_string(nights.size() - nights_shown_max) + " older ones, which are below Files, and in the <a href=\"/trend\">trend</a></p>" : "") + "</section>\n";
@@ -77,6 +78,16 @@ std::string nights_table(const std::vector<ListedNight>& nights) {
 
 std::string runs_table(const std::string& title, const std::string& rows) {
   return "<section class=\"long\"><h2>" + title + "</h2><div class=\"scroll\"><table class=\"cards\"><thead><tr><th>Verdict</th><th>Scenario</th><th>Release</th><th>Driver</th><th class=\"number\">Seed</th><th class=\"number\">Recovery</th><th>Begun (UTC)</th><th></th></tr></thead><tbody>" + rows + "</tbody></table></div>";
+}
+
+bool has_not_passed(const ListedRun& run) { return !run.is_running && run.verdict != "pass" && run.verdict != "not_applicable"; }
+
+/// The first so many; "" of none.
+std::string runs_section(const std::string& title, const std::vector<const ListedRun*>& runs) {
+  if (runs.empty()) return "";
+  std::string rows;
+  for (const ListedRun* run : std::span(runs).first(std::min(runs.size(), runs_shown_max))) rows += row_of(*run);
+  return runs_table(title, rows) + (runs.size() > runs_shown_max ? "<p class=\"lead\">and " + std::to_string(runs.size() - runs_shown_max) + " more, which are below Files</p>" : "") + "</section>\n";
 }
 
 /// What people want to know of an event: its message, or else its plain fields.
@@ -108,16 +119,16 @@ std::string run_list_html(const RunList& list) {
   for (const ListedRun& run : list.runs) running += run.is_running ? 1 : 0;
   std::string html = "<header class=\"top " + std::string(running > 0 ? "running" : "not_applicable") + "\"><h1>" + escape(list.folder) + "</h1><p class=\"summary\" style=\"margin-top:8px\">" + check::counted(list.runs.size(), "run") +
                      (running > 0 ? ", " + std::to_string(running) + " of them now" : "") + ".</p></header>\n";
-  std::string now;
-  for (const ListedRun& run : list.runs) now += run.is_running ? row_of(run) : "";
-  if (running > 0) html += runs_table("Now", now) + "</section>\n";
+  std::vector<const ListedRun*> not_passed, now, others;
+  for (const ListedRun& run : list.runs) {
+    if (has_not_passed(run)) not_passed.push_back(&run);
+    else (run.is_running ? now : others).push_back(&run);
+  }
+  std::stable_partition(not_passed.begin(), not_passed.end(), [](const ListedRun* run) { return run->verdict == "fail"; });
+  html += runs_section("What did not pass", not_passed) + runs_section("Now", now);
   if (!list.nights.empty()) html += nights_table(list.nights);
-  if (list.runs.empty()) return page("skidpad: " + list.folder, html + "<section><p class=\"lead\">No runs yet. <code>skidpad run</code> leaves them in <code>run/</code>, unless told otherwise by <code>--out</code>.</p></section>\n");
-  std::string rows;
-  for (std::size_t i = 0; i < std::min(list.runs.size(), runs_shown_max); ++i) rows += row_of(list.runs[i]);
-  html += runs_table("Runs", rows);
-  if (list.runs.size() > runs_shown_max) html += "<p class=\"lead\">and " + std::to_string(list.runs.size() - runs_shown_max) + " older ones, which are below Files</p>";
-  return page("skidpad: " + list.folder, html + "</section>\n");
+  if (list.runs.empty()) html += "<section><p class=\"lead\">No runs yet. <code>skidpad run</code> leaves them in <code>run/</code>, unless told otherwise by <code>--out</code>.</p></section>\n";
+  return page("skidpad: " + list.folder, html + runs_section(not_passed.empty() && now.empty() ? "Runs" : "Other runs", others));
 }
 
 std::string live_run_html(const history::RunRecord& record, const std::string& path) {

@@ -31,6 +31,8 @@ struct ListedNight {
   std::size_t runs = 0;
   std::size_t failed = 0;
   bool has_page = false;                  ///< index.html
+  std::string verdict;                    ///< "" if its header cannot be read
+  std::vector<std::string> missing;       ///< parts and runs
 };
 
 struct RunList {

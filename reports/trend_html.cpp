@@ -133,6 +133,10 @@ std::string news_table(const Trend& trend, const Link& link) {
     if (!target.empty()) what += " (<a href=\"" + escape(target) + "\">report</a>)";
     row(series, *series.failing_since, "fail", "✕ fails", what);
   }
+  for (std::size_t night = 0; night < trend.nights.size(); ++night) {
+    const std::vector<std::string>& missing = trend.nights[night].missing;
+    if (!missing.empty()) rows.emplace_back(night, "<tr><td>" + escape(trend.nights[night].name) + "</td><td><span class=\"chip unknown\">? incomplete</span></td><td class=\"wide\">that night</td><td class=\"reason\">" + escape(check::listed(missing, 5)) + "</td></tr>");
+  }
   if (rows.empty()) return "<p class=\"lead\">Nothing moved, and the last night passed.</p>";
   std::stable_sort(rows.begin(), rows.end(), [](const auto& a, const auto& b) { return a.first > b.first; });
   std::string html = "<div class=\"scroll\"><table class=\"cards\"><thead><tr><th>Since</th><th></th><th>Scenario</th><th>What</th></tr></thead><tbody>";
@@ -151,13 +155,14 @@ std::string trend_html(const Trend& trend, const Link& link) {
     with_news += series.has_news() ? 1 : 0;
     fails = fails || series.failing_since;
   }
+  const bool is_open = with_news > 0 || (!trend.nights.empty() && !trend.nights.back().missing.empty());
   const std::string range = trend.nights.empty() ? "No nights" : trend.nights.size() == 1 ? "Night of " + trend.nights.front().name
                                                                                           : "Nights from " + trend.nights.front().name + " to " + trend.nights.back().name;
   std::string html =
       "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
       "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'\">\n<title>" +
-      escape(range) + "</title>\n<style>" + page_style() + trend_style + "</style>\n</head>\n<body>\n<main>\n<header class=\"top " + (fails ? "fail" : with_news > 0 ? "unknown"
-                                                                                                                                                                     : "pass") +
+      escape(range) + "</title>\n<style>" + page_style() + trend_style + "</style>\n</head>\n<body>\n<main>\n<header class=\"top " + (fails ? "fail" : is_open ? "unknown"
+                                                                                                                                                               : "pass") +
       "\"><h1>" + escape(range) +
       "</h1><p class=\"summary\" style=\"margin-top:8px\">" + check::counted(trend.nights.size(), "night") + ", " + std::to_string(trend.series.size()) + " series of runs; " + std::to_string(with_news) + " moved or " + (with_news == 1 ? "fails" : "fail") + ".</p></header>\n";
   html += "<section class=\"long\"><h2>What changed</h2>" + news_table(trend, link) + "</section>\n";

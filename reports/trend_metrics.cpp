@@ -39,6 +39,7 @@ std::string_view word(Number number) { return number == Number::recovery ? "reco
 /// The samples of one family. Of the newest night only: a series that was not run then has none, and Prometheus sees it end.
 std::string samples_of(std::string_view name, const trend::Trend& trend) {
   if (name == "skidpad_night_start_time_seconds") return sample(name, {}, runtime::seconds(trend.nights.back().begun.time_since_epoch()));
+  if (name == "skidpad_night_incomplete") return sample(name, {}, trend.nights.back().missing.empty() ? 0 : 1);
   std::string text;
   for (const NightSeries& series : trend.series) {
     const SeriesNight& last = series.nights.back();
@@ -65,6 +66,7 @@ std::string samples_of(std::string_view name, const trend::Trend& trend) {
 
 const std::vector<MetricFamily> trend_metric_families = {
     {"skidpad_night_start_time_seconds", "When the newest night began, in seconds since 1970."},
+    {"skidpad_night_incomplete", "1 if the newest night lacks a part or a run."},
     {"skidpad_night_cells", "Cells of the newest night, each one seed of a scenario."},
     {"skidpad_night_cells_failed", "Cells whose last attempt did not pass."},
     {"skidpad_night_flakes", "Cells whose attempts ended differently."},

@@ -74,6 +74,27 @@ TEST(TrendPage, OfNothingAndOfOneNight) {
   EXPECT_NE(trend_html(trend::make_trend({whole.nights.front()}), no_link).find("Night of 2026-12-10"), std::string::npos);
 }
 
+TEST(TrendPage, IsNotGreenWhileTheNewestNightLacksAPart) {
+  trend::Trend trend = trend::make_trend({sample_trend().nights.front()});
+  ASSERT_NE(trend_html(trend, no_link).find("class=\"top pass\""), std::string::npos);
+  trend.nights.back().missing = {"part 2/2 is missing"};
+  EXPECT_NE(trend_html(trend, no_link).find("class=\"top unknown\""), std::string::npos);
+  for (const std::string& text : {trend_html(trend, no_link), trend_text(trend), trend_json(trend)}) EXPECT_NE(text.find("part 2/2 is missing"), std::string::npos) << text;
+  EXPECT_NE(trend_metrics(trend).find("\nskidpad_night_incomplete 1\n"), std::string::npos);
+}
+
+TEST(RunList, PutsFailuresFirstHoweverManyRunsPassedSince) {
+  RunList list;
+  list.nights.push_back({.name = "night"});
+  list.runs.assign(400, {.path = "new", .verdict = "pass"});
+  list.runs.push_back({.path = "open", .verdict = "unknown"});
+  list.runs.push_back({.path = "bad", .verdict = "fail"});
+  const std::string html = run_list_html(list);
+  EXPECT_LT(html.find("/runs/bad/"), html.find("/runs/open/"));
+  EXPECT_LT(html.find("/runs/open/"), html.find("<h2>Nights"));
+  EXPECT_LT(html.find("<h2>Nights"), html.find("/runs/new/"));
+}
+
 TEST(TrendMetrics, AreLinesThatPrometheusReads) {
   const std::regex sample(R"re(skidpad_[a-z_]+(\{[a-z]+="([^"\\\n]|\\.)*"(,[a-z]+="([^"\\\n]|\\.)*")*\})? [0-9.]+)re"), comment("# (TYPE skidpad_[a-z_]+ gauge|HELP skidpad_[a-z_]+ [^\n]+)");
   for (const std::string_view scenario : {std::string_view("node-loss"), hostile}) {
@@ -84,7 +105,7 @@ TEST(TrendMetrics, AreLinesThatPrometheusReads) {
       samples += is_sample ? 1 : 0;
       EXPECT_TRUE(is_sample || std::regex_match(line, comment)) << line;
     }
-    EXPECT_EQ(samples, 7);
+    EXPECT_EQ(samples, 8);
   }
   EXPECT_NE(trend_metrics(sample_trend()).find("number=\"recovery\",direction=\"worse\"} 7\n"), std::string::npos) << trend_metrics(sample_trend());
 }

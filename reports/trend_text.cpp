@@ -145,6 +145,9 @@ std::string trend_text(const Trend& trend) {
     quiet += news.empty() ? 1 : 0;
   }
   const std::string range = trend.nights.size() == 1 ? trend.nights.front().name : trend.nights.front().name + " to " + trend.nights.back().name;
+  for (const trend::Night& night : trend.nights) {
+    if (!night.missing.empty()) text += "incomplete " + night.name + ": " + printable(check::listed(night.missing, 5)) + "\n";
+  }
   return text + "\n" + check::counted(trend.nights.size(), "night") + ", " + range + "; " + std::to_string(quiet) + " of " + std::to_string(trend.series.size()) + " series without a change or a failure\n";
 }
 
@@ -153,7 +156,7 @@ std::string trend_json(const Trend& trend) {
   json["format"] = "skidpad-trend";
   json["format_version"] = 1;
   json["nights"] = nlohmann::ordered_json::array();
-  for (const trend::Night& night : trend.nights) json["nights"].push_back({{"name", night.name}, {"started_at", runtime::format_rfc3339(night.begun)}, {"directory", night.directory}, {"runs", night.results.size()}});
+  for (const trend::Night& night : trend.nights) json["nights"].push_back({{"name", night.name}, {"started_at", runtime::format_rfc3339(night.begun)}, {"directory", night.directory}, {"runs", night.results.size()}, {"missing", night.missing}});
   json["series"] = nlohmann::ordered_json::array();
   for (const NightSeries& series : trend.series) json["series"].push_back(json_of(trend, series));
   return json.dump(2, ' ', true, nlohmann::ordered_json::error_handler_t::replace) + "\n";

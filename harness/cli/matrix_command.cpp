@@ -10,6 +10,7 @@
 #include <sstream>
 
 #include "harness/check/describe.hpp"
+#include "harness/cli/assets.hpp"
 #include "harness/cli/child_runs.hpp"
 #include "harness/cli/doctor.hpp"
 #include "harness/cli/night_lock.hpp"
@@ -117,6 +118,24 @@ night::NightHeader header_of(const NightPlan& plan, const std::string& shard) {
   return header;
 }
 
+/// This skidpad, and the real binaries that the matrix names.
+std::map<std::string, std::set<std::string>> programs_for(const NightPlan& plan) {
+  std::map<std::string, std::set<std::string>> programs{{"skidpad", {sha256_of_file("/proc/self/exe")}}};
+  if (!plan.matrix.assets) return programs;
+  std::set<std::string> releases;
+  for (const WantedCell& wanted : plan.cells) {
+    if (wanted.cell.driver == "process") releases.insert(wanted.cell.release);
+  }
+  for (const std::string& release : releases) {
+    for (const std::string& component : cluster::swappable_components()) {
+      for (const std::string& folder : {release, release.substr(1)}) {
+        if (const std::string digest = sha256_of_file(*plan.matrix.assets + "/" + folder + "/" + component); !digest.empty()) programs[release + "/" + component] = {digest};
+      }
+    }
+  }
+  return programs;
+}
+
 night::Schedule schedule_of(const night::NightHeader& header, const night::Matrix& matrix, const std::vector<RunResult>& results) {
   night::Schedule schedule(header.cells, {matrix.retries, matrix.stop_early});
   for (const RunResult& result : results) schedule.add(result);
@@ -128,6 +147,9 @@ std::string difference(const night::NightHeader& begun, const night::NightHeader
   const auto extent_of = [](const night::NightHeader& header) { return header.shard ? "the part " + header.shard->text() + " of a night" : "a whole night"; };
   if (begun.skidpad_version != wanted.skidpad_version) return "was begun by skidpad " + begun.skidpad_version;
   if (extent_of(begun) != extent_of(wanted)) return "holds " + extent_of(begun);
+  for (const auto& [name, digests] : wanted.programs) {
+    if (begun.programs.contains(name) && begun.programs.at(name) != digests) return "was begun with another build of " + name;
+  }
   if (begun.matrix == wanted.matrix) return begun.cells == wanted.cells ? "" : "wants other cells";
   for (const auto& [key, value] : wanted.matrix.items()) {
     if (begun.matrix.contains(key) && begun.matrix[key] == value) continue;
@@ -282,7 +304,10 @@ class NightRunner {
       return;
     }
     RunResult result = judged ? std::move(judged->result) : RunResult{};
-    if (judged) {
+    if (judged && result.verdict == check::Verdict::pass && code != 0 && !stop_signal_caught()) {
+      result.verdict = check::Verdict::unknown;
+      result.reason = "the run was judged to pass, and then ended with exit code " + std::to_string(code) + "; see " + begun.folder + "/output.txt";
+    } else if (judged) {
       fs::remove(output, error);  // the record says it all
     } else {
       const std::string words = last_error(output);
@@ -361,10 +386,13 @@ int run_in_cluster(const NightPlan& plan, const MatrixCommand& command, const st
 int run_matrix(const Installation& installation, const MatrixCommand& command) {
   NightPlan plan = night::read_night_plan(command.file, installation.scenario_folder);
   const std::string shard = shard_of(command);
-  if (!shard.empty()) night::keep_shard(plan, night::parse_shard(shard));
+  std::vector<night::Cell> elsewhere;
+  if (!shard.empty()) elsewhere = night::keep_shard(plan, night::parse_shard(shard));
   if (command.dry_run) return print_cells(plan);
   if (!command.before.empty()) (void)night::read_night(command.before);
   night::NightHeader header = header_of(plan, shard);
+  header.cells_elsewhere = std::move(elsewhere);
+  if (!command.in_cluster) header.programs = programs_for(plan);  // pods have their own
   // Runs for one template are no evidence for another: then it is another night.
   if (!command.subject.empty()) header.matrix["template"] = gate::read_template(command.subject).digest;
   if (!command.sign_with.empty()) (void)signing_key(command.sign_with, "--sign-with");

@@ -62,6 +62,13 @@ TEST(MatrixCommand, GoesOnWhereItWasKilled) {
   EXPECT_EQ(second.code, 0) << second.error;
   EXPECT_EQ(seeds_of(scratch.path("night")), (std::vector<std::uint64_t>{1, 2, 3, 4}));
   EXPECT_TRUE(read_text(scratch.path("night/results.jsonl")).starts_with(results));
+  // Another build of skidpad has to make its own runs.
+  night::NightHeader header = night::read_night(scratch.path("night")).header;
+  const auto programs = std::exchange(header.programs, {{"skidpad", {"0"}}});
+  night::write_header(scratch.path("night"), header);
+  EXPECT_NE(Command(scratch, command).wait().error.find("was begun with another build of skidpad"), std::string::npos);
+  header.programs = programs;
+  night::write_header(scratch.path("night"), header);
   // A changed file asks another question: nothing of the night may change.
   const std::string before = read_text(scratch.path("night/night.json"));
   scratch.write("nightly.yaml", std::string(matrix) + "retries: 1\n");
@@ -79,6 +86,11 @@ TEST(MatrixCommand, ItsShardsMakeTheWholeNight) {
     EXPECT_TRUE(part.code == 0 || part.code == 3) << part.error;
     EXPECT_EQ(part.error, "");
   }
+  const Outcome half = run_skidpad(scratch, {"merge", scratch.path("1"), "--out", scratch.path("all")});
+  EXPECT_EQ(half.code, 2) << half.error;
+  EXPECT_NE(half.out.find("UNKNOWN  part 2/2 is missing"), std::string::npos) << half.out;
+  EXPECT_NE(read_text(scratch.path("all/junit.xml")).find("<error type=\"not_run\""), std::string::npos);
+  EXPECT_NE(run_skidpad(scratch, {"trend", scratch.path("1")}).out.find("part 2/2 is missing"), std::string::npos);
   for (int again = 0; again < 2; ++again) {
     const Outcome merged = run_skidpad(scratch, {"merge", scratch.path("2"), scratch.path("1"), "--out", scratch.path("all")});
     EXPECT_EQ(merged.code, 0) << merged.error;

@@ -6,8 +6,10 @@
 #include <iostream>
 #include <optional>
 
+#include "harness/check/describe.hpp"
 #include "harness/night/night_reports.hpp"
 #include "harness/runtime/printable.hpp"
+#include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -34,6 +36,21 @@ int tell_night(const std::string& directory, const std::string& before) {
   std::cout << reports::night_summary(picture) << "report   " << runtime::printable(directory) << "/index.html" << std::endl;
   tell_github(picture);
   return check::exit_code(reports::verdict_of(picture));
+}
+
+std::vector<trend::Night> read_nights_with_gaps(const std::vector<std::string>& directories, std::vector<std::string>& notes) {
+  std::vector<trend::Night> nights = trend::read_nights(directories, notes);
+  for (trend::Night& one : nights) {
+    if (one.parts.empty()) continue;
+    try {
+      const reports::NightPicture picture = night::picture_of_parts(one.parts);
+      one.missing = picture.gaps;
+      if (const std::size_t count = reports::count(picture).missing; count > 0) one.missing.push_back(check::counted(count, "run") + " not made");
+    } catch (const UsageError&) {
+      // Its header does not say what was wanted, which a trend does not need.
+    }
+  }
+  return nights;
 }
 
 std::string file_in_checkout(const std::string& file, const std::string& otherwise) {

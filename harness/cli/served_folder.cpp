@@ -4,8 +4,10 @@
 #include <fstream>
 #include <set>
 
+#include "harness/cli/night_report.hpp"
 #include "harness/history/night_results.hpp"
 #include "harness/history/run_directory.hpp"
+#include "harness/night/night_reports.hpp"
 #include "harness/runtime/http/http.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -119,7 +121,7 @@ void ServedFolder::look_into(const fs::path& folder, int depth, reports::RunList
 /// Its runs by its own log: their directories may be gone.
 ListedNight ServedFolder::read_night(const fs::path& folder) {
   const std::string path = path_of(folder);
-  const auto changed = changed_at(folder / history::night_file::results);
+  const auto changed = std::max(changed_at(folder / history::night_file::results), changed_at(folder / history::night_file::header));
   KnownNight& known = nights_[path];
   ListedNight& night = known.night;
   std::error_code error;
@@ -132,6 +134,13 @@ ListedNight ServedFolder::read_night(const fs::path& folder) {
       for (const history::NightResult& one : history::read_night_results(folder.string())) verdicts[{one.scenario, one.driver, one.release, one.topology, one.profile, std::to_string(one.seed)}] = one.verdict;
       night.runs = verdicts.size();
       for (const auto& [cell, verdict] : verdicts) night.failed += verdict == "fail" || verdict == "unknown" ? 1 : 0;
+      const reports::NightPicture picture = night::picture_of(night::read_night(folder.string()));
+      const reports::NightCounts counts = reports::count(picture);
+      night.verdict = check::name(reports::verdict_of(picture));
+      night.failed = counts.fail + counts.unknown;
+      night.missing = picture.gaps;
+      if (counts.missing > 0) night.missing.push_back(std::to_string(counts.missing) + " not run");
+      if (!picture.shard.empty()) night.missing.push_back("only part " + picture.shard);
     } catch (const UsageError&) {
       // Of another release, or damaged: its files can still be looked at.
     }
@@ -164,7 +173,7 @@ const trend::Trend& ServedFolder::trend() {
   }
   if (made_of == trend_of_) return trend_;
   std::vector<std::string> notes;
-  trend_ = trend::make_trend(trend::read_nights({folders.begin(), folders.end()}, notes));
+  trend_ = trend::make_trend(read_nights_with_gaps({folders.begin(), folders.end()}, notes));
   trend_of_ = std::move(made_of);
   return trend_;
 }

@@ -6,6 +6,7 @@
 #include <iostream>
 
 #include "harness/cli/night_lock.hpp"
+#include "harness/cli/night_report.hpp"
 #include "harness/cli/night_store.hpp"
 #include "harness/cli/scratch_folder.hpp"
 #include "harness/cli/signing.hpp"
@@ -43,7 +44,7 @@ std::vector<trend::Night> read_all_nights(const std::vector<std::string>& asked,
     const std::vector<std::string> nights = fetch_nights(one, fetched.back().first, NightFiles::results);
     directories.insert(directories.end(), nights.begin(), nights.end());
   }
-  std::vector<trend::Night> nights = trend::read_nights(directories, notes);
+  std::vector<trend::Night> nights = read_nights_with_gaps(directories, notes);
   const auto name_as_there = [&fetched](std::string& path) {
     for (const auto& [folder, address] : fetched)
       if (path.starts_with(folder)) path.replace(0, folder.size(), address);

@@ -57,14 +57,16 @@ Cell cell_from(const Json& object) {
   return cell;
 }
 
-bool Shard::has(const Cell& cell) const {
-  if (count == 1) return true;
+bool Shard::has(const Cell& cell) const { return shard_of(cell, count).index == index; }
+
+Shard shard_of(const Cell& cell, std::uint32_t count) {
+  if (count == 1) return {};
   std::string key;
   for (const std::string* part : {&cell.scenario, &cell.driver, &cell.release, &cell.topology, &cell.profile}) key += *part + '\n';
   const runtime::Sha256 digest = runtime::sha256(key + std::to_string(cell.seed));
   std::uint64_t number = 0;
   for (std::size_t i = 0; i < 8; ++i) number = number << 8 | digest[i];
-  return number % count == index - 1;
+  return {static_cast<std::uint32_t>(number % count) + 1, count};
 }
 
 Shard parse_shard(std::string_view text) {

@@ -39,11 +39,13 @@ Cell cell_from(const Json& object);
 struct Shard {
   std::uint32_t index = 1;
   std::uint32_t count = 1;
-  friend bool operator==(const Shard&, const Shard&) = default;
+  friend auto operator<=>(const Shard&, const Shard&) = default;
 
   bool has(const Cell& cell) const;
   std::string text() const { return std::to_string(index) + "/" + std::to_string(count); }
 };
+/// The one of so many that has the cell.
+Shard shard_of(const Cell& cell, std::uint32_t count);
 /// "2/8". Throws UsageError.
 Shard parse_shard(std::string_view text);
 

@@ -48,7 +48,7 @@ template <class Visitor>
 void describe(Visitor& visit, Exclusion& it) {
   visit.field(Field{"releases", Need::optional, "only these"}, it.releases, ListRule<TextRule>{cluster::release_rule(), 1, many, true});
   visit.field(Field{"topologies", Need::optional, "only these"}, it.topologies, ListRule<TextRule>{name_rule(), 1, many, true});
-  visit.field(Field{"scenarios", Need::optional, "only these"}, it.scenarios, ListRule<TextRule>{name_rule(), 1, many, true});
+  visit.field(Field{"scenarios", Need::optional, "only these"}, it.scenarios, ListRule<TextRule>{free_text("a name, a group or a file, as in `scenarios`"), 1, many, true});
   visit.field(Field{"drivers", Need::optional, "only these"}, it.drivers, ListRule<Plain>{{}, 1, 4, true});
   visit.field(Field{"profiles", Need::optional, "only these"}, it.profiles, ListRule<Plain>{{}, 1, 2, true});
   visit.field(Field{"seeds", Need::optional, "only these"}, it.seeds, ListRule<CountRule>{{0, seed_max}, 1, seeds_max, false});
@@ -166,6 +166,16 @@ void check_known(const Value& document, const std::string& path, const std::vect
   }
 }
 
+/// Whoever names real binaries or a cluster believes that they are tested.
+void check_keys_of_drivers(const Value& document, const Matrix& matrix) {
+  const auto has = [&](DriverName driver) { return std::find(matrix.drivers.begin(), matrix.drivers.end(), driver) != matrix.drivers.end(); };
+  const auto idle = [&](const char* key, const std::string& drivers) { refuse(document, key, "is for driver " + drivers + ", and applies to no run; expected that driver in `drivers`"); };
+  if (matrix.assets && !has(DriverName::process)) idle("assets", "process");
+  if (matrix.inventory && !has(DriverName::remote)) idle("inventory", "remote");
+  if (!matrix.allow_clusters.empty() && !has(DriverName::remote)) idle("allow_clusters", "remote");
+  if (matrix.workload_image && !has(DriverName::remote) && !has(DriverName::kind)) idle("workload_image", "kind or remote");
+}
+
 void check(const Value& document, const Matrix& matrix) {
   const auto as_it_is = [](const std::string& text) { return text; };
   const auto as_word = [](auto value) { return std::string(to_word(value)); };
@@ -179,6 +189,7 @@ void check(const Value& document, const Matrix& matrix) {
     if (std::find(titles.begin(), titles.end(), topology.title()) != titles.end()) refuse(document, path, "has the name " + in_quotes(topology.title()) + ", which another has; expected a `name` of its own");
     titles.push_back(topology.title());
   }
+  check_keys_of_drivers(document, matrix);
   for (std::size_t i = 0; i < matrix.exclude.size(); ++i) {
     const Exclusion& exclusion = matrix.exclude[i];
     const std::string path = "exclude[" + std::to_string(i) + "]";

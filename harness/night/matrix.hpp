@@ -32,7 +32,7 @@ struct MatrixTopology {
 struct Exclusion {
   std::vector<std::string> releases;
   std::vector<std::string> topologies;  ///< by title
-  std::vector<std::string> scenarios;
+  std::vector<std::string> scenarios;   ///< as Matrix::scenarios spells them
   std::vector<scenario::DriverName> drivers;
   std::vector<scenario::ProfileName> profiles;
   std::vector<std::uint32_t> seeds;

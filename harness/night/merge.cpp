@@ -5,6 +5,7 @@
 #include <set>
 #include <tuple>
 
+#include "harness/night/gaps.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -37,6 +38,27 @@ void check_same_night(const Night& first, const Night& other) {
     throw UsageError(file_of(other) + ":1: skidpad_version: is " + other.header.skidpad_version + ", and " + first.header.skidpad_version + " in " + file_of(first) + "; expected parts of one night");
 }
 
+/// Machines may have built skidpad each for itself, and a lost part may be made again the next day. Both at once is a part that an earlier night left.
+void check_same_programs(const Night& one, const Night& other) {
+  constexpr std::chrono::hours apart_max(12);
+  runtime::WallTime earlier, later;
+  if (!runtime::parse_rfc3339(one.header.started_at, earlier) || !runtime::parse_rfc3339(other.header.started_at, later) || later - earlier <= apart_max) return;
+  for (const auto& [name, digests] : other.header.programs) {
+    const auto then = one.header.programs.find(name);
+    if (then == one.header.programs.end() || std::includes(then->second.begin(), then->second.end(), digests.begin(), digests.end())) continue;
+    throw UsageError(file_of(one) + ":1: programs: it was begun on " + one.header.started_at + " with another build of " + name + " than " + file_of(other) + " on " + other.header.started_at + "; expected parts of one night");
+  }
+}
+
+void add_part(NightHeader& merged, const Night& part) {
+  const NightHeader& header = part.header;
+  merged.started_at = std::min(merged.started_at, header.started_at);
+  merged.parts.insert(header.parts.begin(), header.parts.end());
+  if (header.shard) merged.parts.insert(*header.shard);
+  if (is_undivided(header) && !part.results.empty()) merged.parts.insert(Shard{});
+  for (const auto& [name, digests] : header.programs) merged.programs[name].insert(digests.begin(), digests.end());
+}
+
 struct Candidate {
   const RunResult* result;
   const Night* part;
@@ -62,12 +84,16 @@ MergedNight merge(const std::vector<Night>& parts) {
   MergedNight merged;
   merged.header = parts.front().header;
   merged.header.shard.reset();
+  merged.header.cells_elsewhere.clear();
+  const Night& earliest = *std::min_element(parts.begin(), parts.end(), [](const Night& one, const Night& other) { return std::pair(one.header.programs.empty(), one.header.started_at) < std::pair(other.header.programs.empty(), other.header.started_at); });
   std::set<Cell> wanted;
   std::map<Cell, std::vector<Candidate>> by_cell;
   std::map<std::string, std::string> files;
   for (const Night& part : parts) {
     check_same_night(parts.front(), part);
-    merged.header.started_at = std::min(merged.header.started_at, part.header.started_at);
+    check_same_programs(earliest, part);
+    add_part(merged.header, part);
+    wanted.insert(part.header.cells_elsewhere.begin(), part.header.cells_elsewhere.end());
     wanted.insert(part.header.cells.begin(), part.header.cells.end());
     for (const auto& [name, file] : part.header.scenario_files) {
       const auto [found, is_new] = files.emplace(name, file);

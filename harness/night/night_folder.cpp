@@ -36,6 +36,29 @@ std::string mended(const std::string& directory) {
   return file;
 }
 
+/// One entry for all seeds of a cell: each of many shards holds these.
+Json by_seedless_cell(const std::vector<Cell>& cells) {
+  std::map<Cell, std::vector<std::uint64_t>> seeds;
+  for (const Cell& cell : cells) seeds[without_seed(cell)].push_back(cell.seed);
+  Json list = Json::array();
+  for (const auto& [cell, its_seeds] : seeds) {
+    list.push_back(to_json(cell));
+    list.back().erase("seed");
+    list.back()["seeds"] = its_seeds;
+  }
+  return list;
+}
+
+void add_cells_of(const Json& entry, std::vector<Cell>& cells) {
+  if (!runtime::find(entry, {"seeds"}).is_array()) throw UsageError("seeds: is no list; expected whole numbers");
+  Json one = entry;
+  one.erase("seeds");
+  for (const Json& seed : entry["seeds"]) {
+    one["seed"] = seed;
+    cells.push_back(cell_from(one));
+  }
+}
+
 NightHeader read_header(const std::string& directory) {
   const Json object = history::read_night_header(directory);
   const auto refuse = [&directory](const std::string& field, const std::string& what) { throw UsageError(directory + "/" + history::night_file::header + ":1: " + field + ": " + what); };
@@ -48,14 +71,36 @@ NightHeader read_header(const std::string& directory) {
   if (files.is_object()) {
     for (const auto& [name, path] : files.items()) header.scenario_files.emplace_back(name, path.is_string() ? path.get<std::string>() : "");
   }
-  if (const std::string shard = runtime::text_at(object, {"shard"}); !shard.empty()) header.shard = parse_shard(shard);
-  const Json& cells = runtime::find(object, {"cells"});
-  if (!cells.is_array()) refuse("cells", "is no list; expected the cells that were wanted");
-  for (std::size_t i = 0; i < cells.size(); ++i) {
+  const auto shard_in = [&](const std::string& field, const Json& text) {
     try {
-      header.cells.push_back(cell_from(cells[i]));
-    } catch (const UsageError& error) {
-      refuse("cells[" + std::to_string(i) + "]", error.what());
+      return parse_shard(text.is_string() ? text.get<std::string>() : "");
+    } catch (const UsageError&) {
+      refuse(field, "is no shard; expected one such as 2/8");
+      throw;
+    }
+  };
+  const auto read_list = [&](const char* field, const auto& read) {
+    const Json& list = runtime::find(object, {field});
+    if (!list.is_array() && !list.is_null()) refuse(field, "is no list; expected one");
+    for (std::size_t i = 0; i < list.size(); ++i) {
+      try {
+        read(list[i]);
+      } catch (const UsageError& error) {
+        refuse(field + ("[" + std::to_string(i) + "]"), error.what());
+      }
+    }
+  };
+  if (!runtime::text_at(object, {"shard"}).empty()) header.shard = shard_in("shard", object["shard"]);
+  for (const Json& part : runtime::list_at(object, {"parts"})) header.parts.insert(shard_in("parts", part));
+  if (!runtime::find(object, {"cells"}).is_array()) refuse("cells", "is no list; expected the cells that were wanted");
+  std::set<Cell> seen;
+  read_list("cells", [&](const Json& entry) {
+    if (!seen.insert(header.cells.emplace_back(cell_from(entry))).second) throw UsageError("is there twice; expected each cell once");
+  });
+  read_list("cells_elsewhere", [&](const Json& entry) { add_cells_of(entry, header.cells_elsewhere); });
+  if (const Json& programs = runtime::find(object, {"programs"}); programs.is_object()) {
+    for (const auto& [name, digests] : programs.items()) {
+      for (const Json& digest : digests) header.programs[name].insert(digest.is_string() ? digest.get<std::string>() : "");
     }
   }
   return header;
@@ -87,6 +132,9 @@ std::string to_text(const NightHeader& header) {
                  {"cells", Json::array()}};
   for (const auto& [name, file] : header.scenario_files) object["scenario_files"][name] = file;
   for (const Cell& cell : header.cells) object["cells"].push_back(to_json(cell));
+  if (!header.cells_elsewhere.empty()) object["cells_elsewhere"] = by_seedless_cell(header.cells_elsewhere);
+  for (const Shard& part : header.parts) object["parts"].push_back(part.text());
+  for (const auto& [name, digests] : header.programs) object["programs"][name] = std::vector(digests.begin(), digests.end());
   return object.dump(1, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 

@@ -3,6 +3,8 @@
 /// Promise: a result that was added outlives a SIGKILL. What a killed night left, a cut-off last line, is taken for a run that has to be made again.
 #pragma once
 
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,6 +22,10 @@ struct NightHeader {
   std::vector<std::pair<std::string, std::string>> scenario_files;  ///< name, and file as people know it
   std::optional<Shard> shard;
   std::vector<Cell> cells;              ///< wanted
+  std::vector<Cell> cells_elsewhere;    ///< of a shard: those of the others, so that a merge can name what it lacks; parts of former releases have none
+  std::set<Shard> parts;                ///< of a merged night: those that are in it
+  /// The SHA-256 of "skidpad" and of real binaries, such as "v1.33.12/kube-apiserver"; several where parts differ. A version is the same for many builds.
+  std::map<std::string, std::set<std::string>> programs;
 };
 
 struct Night {

@@ -1,11 +1,12 @@
 #include "harness/night/night_plan.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
 
 #include "harness/runtime/release.hpp"
-#include "harness/runtime/sha256.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
-#include "harness/scenario/listing.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/run_plan.hpp"
 #include "harness/scenario/words.hpp"
@@ -30,8 +31,6 @@ scenario::Value document_of(const std::string& text) {
   limits.kind = "matrix";
   return scenario::parse_document(text, limits);
 }
-
-bool is_path(const std::string& argument) { return argument.find('/') != std::string::npos || argument.ends_with(".yaml"); }
 
 /// Paths in a matrix are meant from its own folder, whoever calls it from where.
 std::string from_folder_of(const fs::path& matrix, const std::string& path) { return fs::path(path).is_absolute() ? path : (matrix.parent_path() / path).lexically_normal().string(); }
@@ -78,7 +77,8 @@ bool cuts_off_nobody(const scenario::Scenario& scenario) {
 
 class CellMaker {
  public:
-  explicit CellMaker(NightPlan& plan) : plan_(plan), used_(plan.matrix.exclude.size()) {}
+  /// @param exclusions  those of the matrix, with scenarios by their names
+  CellMaker(NightPlan& plan, const scenario::Value& document, std::vector<Exclusion> exclusions) : plan_(plan), document_(document), exclusions_(std::move(exclusions)), used_(exclusions_.size()) {}
 
   void make() {
     for (const std::uint32_t seed : plan_.matrix.seeds) {
@@ -88,11 +88,7 @@ class CellMaker {
         }
       }
     }
-  }
-  /// The first that left nothing out, if any.
-  std::optional<std::size_t> useless_exclusion() const {
-    const auto found = std::find(used_.begin(), used_.end(), false);
-    return found == used_.end() ? std::nullopt : std::optional<std::size_t>(static_cast<std::size_t>(found - used_.begin()));
+    for (std::size_t i = 0; i < exclusions_.size(); ++i) check_exclusion(i);
   }
 
  private:
@@ -112,53 +108,82 @@ class CellMaker {
     for (const std::string& release : releases) {
       for (const std::string& profile : profiles) {
         Cell cell{scenario.name, std::string(scenario::to_word(place.driver)), release, title_of(matrix.topologies[place.topology], scenario, place.driver), profile, place.seed};
-        if (is_left_out(cell)) ++plan_.excluded;
-        else plan_.cells.push_back({std::move(cell), place.scenario, place.topology});
+        values_.insert({{"releases", cell.release}, {"topologies", cell.topology}, {"drivers", cell.driver}, {"profiles", cell.profile}, {"seeds", std::to_string(cell.seed)}});
+        if (is_left_out(cell, matrix.topologies[place.topology])) ++plan_.excluded;
+        else if (is_new(cell, place)) plan_.cells.push_back({std::move(cell), place.scenario, place.topology});
       }
     }
   }
 
-  bool is_left_out(const Cell& cell) {
+  /// A scenario's own topology goes by its type, which the matrix may name, too.
+  bool is_new(const Cell& cell, Place place) {
+    const auto [first, is_first] = topology_of_.emplace(cell, place.topology);
+    if (is_first) return true;
+    const std::vector<Variant>& variants = plan_.variants[place.scenario];
+    if (variants[first->second].is_own && variants[place.topology].is_own) return false;
+    refuse_at(document_, plan_.file, "topologies[" + std::to_string(variants[place.topology].is_own ? first->second : place.topology) + "]",
+              "has the name " + language::in_quotes(cell.topology) + ", as has the own topology of " + cell.scenario + ", which is another; expected a `name` of its own");
+  }
+
+  bool is_left_out(const Cell& cell, const MatrixTopology& topology) {
+    Cell by_title = cell;
+    by_title.topology = topology.title();  // "own"
+    values_.emplace("topologies", by_title.topology);
     bool left_out = false;
     for (std::size_t i = 0; i < used_.size(); ++i) {
-      if (!leaves_out(plan_.matrix.exclude[i], cell)) continue;
+      if (!leaves_out(exclusions_[i], cell) && !leaves_out(exclusions_[i], by_title)) continue;
       used_[i] = true;
       left_out = true;
     }
     return left_out;
   }
 
+  /// Each of its values, too: one that fits would hide the others.
+  void check_exclusion(std::size_t index) const {
+    const Exclusion& exclusion = exclusions_[index];
+    const std::string path = "exclude[" + std::to_string(index) + "]";
+    if (!used_[index]) refuse_at(document_, plan_.file, path, "leaves nothing out; expected it to fit a run of this matrix");
+    const auto check = [&](const std::string& key, const auto& named, const auto& spell) {
+      for (std::size_t i = 0; i < named.size(); ++i) {
+        const std::string value(spell(named[i]));
+        if (!values_.contains({key, value})) refuse_at(document_, plan_.file, path + "." + key + "[" + std::to_string(i) + "]", language::in_quotes(value) + " is not in this matrix; expected one of what it is made of");
+      }
+    };
+    const auto as_word = [](auto value) { return scenario::to_word(value); };
+    check("releases", exclusion.releases, std::identity());
+    check("topologies", exclusion.topologies, std::identity());
+    check("drivers", exclusion.drivers, as_word);
+    check("profiles", exclusion.profiles, as_word);
+    check("seeds", exclusion.seeds, [](std::uint32_t seed) { return std::to_string(seed); });
+  }
+
   NightPlan& plan_;
+  const scenario::Value& document_;
+  std::vector<Exclusion> exclusions_;
   std::vector<bool> used_;
+  std::set<std::pair<std::string, std::string>> values_;  ///< key of an exclusion, and what some cell has for it
+  std::map<Cell, std::size_t> topology_of_;
 };
 
-void read_scenarios(NightPlan& plan, const scenario::Value& document, const fs::path& scenario_folder) {
+scenario::NamedScenarios read_scenarios(const NightPlan& plan, const scenario::Value& document, const fs::path& scenario_folder) {
+  scenario::NamedScenarios scenarios(plan.file, scenario_folder);
   for (std::size_t i = 0; i < plan.matrix.scenarios.size(); ++i) {
-    const std::string& named = plan.matrix.scenarios[i];
-    const std::string path = "scenarios[" + std::to_string(i) + "]";
-    std::vector<std::string> files;
-    if (!is_path(named)) files = scenario::find_scenarios(scenario_folder / named);  // "conformance": all that are in it
-    const bool is_group = !files.empty();
-    if (!is_group) {
-      try {
-        files = {is_path(named) ? from_folder_of(plan.file, named) : scenario::find_scenario(named, scenario_folder)};
-      } catch (const UsageError& unknown) {
-        const std::string what = unknown.what();
-        refuse_at(document, plan.file, path, what.substr(what.find(": ") + 2));
-      }
-    }
-    for (const std::string& file : files) {
-      WantedScenario wanted;
-      wanted.argument = is_path(named) ? file : fs::path(file).stem().string();
-      wanted.file = file;
-      const std::string text = scenario::read_scenario_file(file);
-      wanted.sha256 = runtime::to_hex(runtime::sha256(text));
-      wanted.scenario = scenario::parse_scenario(text, file);
-      const auto same = std::find_if(plan.scenarios.begin(), plan.scenarios.end(), [&](const WantedScenario& other) { return other.scenario.name == wanted.scenario.name; });
-      if (same == plan.scenarios.end()) plan.scenarios.push_back(std::move(wanted));
-      else if (!is_group) refuse_at(document, plan.file, path, "is another " + language::in_quotes(wanted.scenario.name) + ", beside " + same->file + "; expected each scenario once");
+    if (const std::string wrong = scenarios.add(plan.matrix.scenarios[i]); !wrong.empty()) refuse_at(document, plan.file, "scenarios[" + std::to_string(i) + "]", wrong);
+  }
+  return scenarios;
+}
+
+std::vector<Exclusion> exclusions_by_name(const NightPlan& plan, const scenario::Value& document, const scenario::NamedScenarios& scenarios) {
+  std::vector<Exclusion> exclusions = plan.matrix.exclude;
+  for (std::size_t i = 0; i < exclusions.size(); ++i) {
+    const std::vector<std::string> words = std::exchange(exclusions[i].scenarios, {});
+    for (std::size_t at = 0; at < words.size(); ++at) {
+      const std::vector<std::string> names = scenarios.meant_by(words[at]);
+      if (names.empty()) refuse_at(document, plan.file, "exclude[" + std::to_string(i) + "].scenarios[" + std::to_string(at) + "]", language::in_quotes(words[at]) + " is not in this matrix" + scenarios.hint_for(words[at]) + "; expected one of what it is made of");
+      exclusions[i].scenarios.insert(exclusions[i].scenarios.end(), names.begin(), names.end());
     }
   }
+  return exclusions;
 }
 
 void check_drivers(const NightPlan& plan, const scenario::Value& document) {
@@ -215,7 +240,8 @@ NightPlan read_night_plan(const fs::path& file, const fs::path& scenario_folder)
   if (plan.matrix.assets) plan.matrix.assets = from_folder_of(file, *plan.matrix.assets);
   if (plan.matrix.inventory) plan.matrix.inventory = from_folder_of(file, *plan.matrix.inventory);
   check_drivers(plan, document);
-  read_scenarios(plan, document, scenario_folder);
+  const scenario::NamedScenarios scenarios = read_scenarios(plan, document, scenario_folder);
+  plan.scenarios = scenarios.all();
   for (const WantedScenario& wanted : plan.scenarios) {
     std::vector<Variant>& variants = plan.variants.emplace_back();
     for (const MatrixTopology& topology : plan.matrix.topologies) variants.push_back(variant_on(wanted.scenario, topology));
@@ -223,15 +249,17 @@ NightPlan read_night_plan(const fs::path& file, const fs::path& scenario_folder)
   const Matrix& matrix = plan.matrix;
   const std::size_t count = matrix.seeds.size() * matrix.drivers.size() * plan.scenarios.size() * matrix.topologies.size() * std::max<std::size_t>(1, matrix.releases.size()) * std::max<std::size_t>(1, matrix.profiles.size());
   if (count > cells_max) refuse_at(document, plan.file, "document", "asks for " + std::to_string(count) + " runs; expected at most " + std::to_string(cells_max));
-  CellMaker maker(plan);
-  maker.make();
-  if (const auto useless = maker.useless_exclusion()) refuse_at(document, plan.file, "exclude[" + std::to_string(*useless) + "]", "leaves nothing out; expected it to fit a run of this matrix");
+  CellMaker(plan, document, exclusions_by_name(plan, document, scenarios)).make();
   if (plan.cells.empty()) refuse_at(document, plan.file, "exclude", "leaves nothing to run; expected it to spare something");
   return plan;
 }
 
-void keep_shard(NightPlan& plan, Shard shard) {
-  std::erase_if(plan.cells, [&](const WantedCell& wanted) { return !shard.has(wanted.cell); });
+std::vector<Cell> keep_shard(NightPlan& plan, Shard shard) {
+  const auto elsewhere = std::stable_partition(plan.cells.begin(), plan.cells.end(), [&](const WantedCell& wanted) { return shard.has(wanted.cell); });
+  std::vector<Cell> others;
+  for (auto at = elsewhere; at != plan.cells.end(); ++at) others.push_back(at->cell);
+  plan.cells.erase(elsewhere, plan.cells.end());
+  return others;
 }
 
 Json identity_of(const NightPlan& plan) {

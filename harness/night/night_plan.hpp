@@ -7,15 +7,11 @@
 
 #include "harness/night/cell.hpp"
 #include "harness/night/matrix.hpp"
+#include "harness/scenario/named_scenarios.hpp"
 
 namespace skidpad::night {
 
-struct WantedScenario {
-  std::string argument;            ///< for `skidpad run`: a bundled scenario's name, or a path
-  std::string file;
-  std::string sha256;              ///< of the file
-  scenario::Scenario scenario;
-};
+using WantedScenario = scenario::NamedScenario;
 
 /// A scenario on another cluster than its own.
 struct Variant {
@@ -44,7 +40,8 @@ struct NightPlan {
 
 /// Throws UsageError.
 NightPlan read_night_plan(const std::filesystem::path& file, const std::filesystem::path& scenario_folder);
-void keep_shard(NightPlan& plan, Shard shard);
+/// Returns the cells of the other shards.
+std::vector<Cell> keep_shard(NightPlan& plan, Shard shard);
 
 /// The scenario with this cluster in the place of its own.
 Variant variant_on(const scenario::Scenario& scenario, const MatrixTopology& topology);

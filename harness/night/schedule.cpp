@@ -1,6 +1,7 @@
 #include "harness/night/schedule.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "harness/runtime/assert.hpp"
 
@@ -19,7 +20,7 @@ Schedule::Schedule(std::vector<Cell> cells, ScheduleOptions options) : options_(
     ASSERT(is_new);
     cells_.push_back(State{std::move(cell), group});
   }
-  group_decided_.resize(groups.size());
+  groups_.resize(groups.size());
 }
 
 std::optional<Schedule::Next> Schedule::begin_next(bool simulated) {
@@ -50,9 +51,12 @@ void Schedule::add(const RunResult& result) {
   State& state = cells_[found->second];
   state.is_running = false;
   state.attempts = std::max(state.attempts, result.attempt);
-  state.is_done = state.is_done || settles(state, result);
-  const bool decides = result.verdict == check::Verdict::fail || result.verdict == check::Verdict::not_applicable;
-  if (options_.stop_early && state.is_done && decides) group_decided_[state.group] = true;
+  const bool was_done = std::exchange(state.is_done, state.is_done || settles(state, result));
+  Group& group = groups_[state.group];
+  const bool was_decided = group.is_decided();
+  (result.verdict == check::Verdict::not_applicable ? group.has_not_applied : group.has_applied) = true;
+  group.has_failed = group.has_failed || (!was_done && state.is_done && result.verdict == check::Verdict::fail);
+  if (was_decided && !group.is_decided()) first_open_[0] = first_open_[1] = 0;  // what was spared is wanted again
 }
 
 void Schedule::take_back(Next next) { cells_[next.cell].is_running = false; }
@@ -62,7 +66,7 @@ bool Schedule::is_done(std::size_t cell) const { return cells_[cell].is_done || 
 /// One that has begun goes on to its end.
 bool Schedule::is_spared(std::size_t cell) const {
   const State& state = cells_[cell];
-  return !state.is_done && !state.is_running && group_decided_[state.group];
+  return !state.is_done && !state.is_running && options_.stop_early && groups_[state.group].is_decided();
 }
 
 std::size_t Schedule::done_count() const {

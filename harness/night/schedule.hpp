@@ -2,7 +2,7 @@
 /// What a night runs next, given what its runs have shown so far. Pure: it starts nothing and knows no clock.
 /// Promise: the same results lead to the same next run, whether they are new or were read from a night that was killed.
 /// A cell is done when an attempt passed or does not apply, or when its retries are used up. On `sim` a verdict is final: the same seed gives the same run.
-/// Cells that differ only in their seed share one verdict. Once one of them has failed for good, or does not apply, no other is begun.
+/// Cells that differ only in their seed share one verdict. Once one of them has failed for good, or none so far applies, no other is begun.
 #pragma once
 
 #include <map>
@@ -52,12 +52,19 @@ class Schedule {
     bool is_running = false;
     bool is_done = false;
   };
+  struct Group {
+    bool has_failed = false;
+    bool has_applied = false;
+    bool has_not_applied = false;
+    /// A seed that does not apply says nothing of the others where one of them did.
+    bool is_decided() const { return has_failed || (has_not_applied && !has_applied); }
+  };
   bool settles(const State& state, const RunResult& result) const;
 
   ScheduleOptions options_;
   std::vector<State> cells_;
   std::map<Cell, std::size_t> index_;
-  std::vector<bool> group_decided_;
+  std::vector<Group> groups_;
   std::size_t first_open_[2] = {0, 0};  ///< all before it are done or running; by `simulated`
 };
 

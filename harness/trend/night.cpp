@@ -62,6 +62,7 @@ bool holds_runs(const fs::path& directory) {
 Night read_night(const fs::path& directory) {
   Night night;
   night.directory = directory.string();
+  night.parts = {night.directory};
   const Json header = history::read_night_header(night.directory);
   night.begun = time_of(runtime::text_at(header, {"started_at"}), night.directory + "/" + history::night_file::header);
   night.results = history::read_night_results(night.directory);
@@ -158,6 +159,7 @@ std::vector<Night> with_parts_joined(std::vector<Night> nights) {
     }
     std::move(night.results.begin(), night.results.end(), std::back_inserter(whole->results));
     whole->shards.push_back(night.shards.front());
+    whole->parts.push_back(night.directory);
   }
   return joined;
 }

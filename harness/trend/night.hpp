@@ -25,6 +25,8 @@ struct Night {
   std::vector<Result> results;
   std::string matrix;                 ///< of a part, as `skidpad matrix --shard` makes it: what all parts of a night have in common
   std::vector<std::string> shards;    ///< those that are in `results`, such as "1/2"
+  std::vector<std::string> parts;     ///< folders with a night.json that it was read from
+  std::vector<std::string> missing;   ///< parts and runs that it lacks, for people; filled in by who knows matrices
 };
 
 /// Nights in order of time. Each folder is a night (it has night.json, or run directories), or holds nights. Runs of a folder without

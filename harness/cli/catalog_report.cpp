@@ -5,7 +5,9 @@
 #include <set>
 
 #include "harness/catalog/trial.hpp"
+#include "harness/cli/signing.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/runtime/printable.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -20,21 +22,13 @@ std::size_t width_of(std::string_view text) {
   return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
 }
 
-/// Text of a template on one line of a terminal.
-std::string on_one_line(std::string text) {
-  for (char& c : text) {
-    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7F) c = ' ';
-  }
-  return text;
-}
-
 /// Columns as wide as what stands in them; the last one has no end.
 void print_rows(std::vector<Row> rows, std::ostream& out, std::size_t indent = 0) {
   std::vector<std::size_t> widths;
   for (Row& row : rows) {
     widths.resize(std::max(widths.size(), row.size()));
     for (std::size_t at = 0; at < row.size(); ++at) {
-      row[at] = on_one_line(row[at].empty() ? "-" : row[at]);
+      row[at] = runtime::printable(row[at].empty() ? "-" : row[at]);
       widths[at] = std::max(widths[at], width_of(row[at]));
     }
   }
@@ -50,11 +44,27 @@ std::string managers_of(const TemplateVersion& version) {
   return version.manager_least + ".." + version.manager_most;
 }
 
+/// Of a version that has a verdict. Signatures are not checked here: nobody has named a key.
+std::optional<catalog::VerdictTrouble> doubt_about_verdict(const TemplateVersion& version) {
+  return version.verdict.empty() ? std::nullopt : catalog::trouble_with_verdict(version, {}, wall_now());
+}
+
+catalog::Problems problems_with_verdict(const TemplateVersion& version) {
+  const auto doubt = doubt_about_verdict(version);
+  if (!doubt) return {};
+  const std::string what = doubt->is_edited ? "was edited after its verdict, which is about other files; expected the files that were published, or a new verdict" : doubt->what;
+  return {{version.folder, 0, "", what, doubt->is_expired}};
+}
+
 std::string state_of(const TemplateVersion& version) {
-  if (version.withdrawn) return "withdrawn: " + *version.withdrawn;
+  std::vector<std::string> states;
+  const auto doubt = doubt_about_verdict(version);
+  if (doubt) states.push_back(doubt->is_edited ? "edited after its verdict" : doubt->what);
   const auto mistakes = std::count_if(version.problems.begin(), version.problems.end(), [](const catalog::Problem& problem) { return !problem.is_warning; });
-  if (mistakes > 0) return std::to_string(mistakes) + (mistakes == 1 ? " mistake" : " mistakes");
-  return version.verdict.empty() ? "" : "has a verdict";
+  if (version.withdrawn) states.push_back("withdrawn: " + *version.withdrawn);
+  else if (mistakes > 0) states.push_back(std::to_string(mistakes) + (mistakes == 1 ? " mistake" : " mistakes"));
+  if (states.empty() && !version.verdict.empty()) return "has a verdict";
+  return runtime::joined(states, "; ");
 }
 
 std::string answer_of(const Question& question) {
@@ -104,6 +114,13 @@ int print_templates(const catalog::Catalog& catalog, std::ostream& out) {
     rows.push_back({each.base.empty() ? each.id : each.base + "*" + each.id, std::to_string(each.versions.size()), usual == nullptr ? "" : usual->version, each.category, each.name});
   }
   print_rows(std::move(rows), out);
+  for (const catalog::Template& each : catalog.templates) {
+    for (const TemplateVersion& version : each.versions) {
+      for (const catalog::Problem& problem : problems_with_verdict(version)) {
+        if (!problem.is_warning) runtime::print_line(out, "warning: " + catalog::to_text(problem));
+      }
+    }
+  }
   out.flush();
   return 0;
 }
@@ -120,12 +137,13 @@ int print_versions(const catalog::Template& source, std::ostream& out) {
 
 int print_version(const TemplateVersion& version, std::ostream& out) {
   print_rows({{"Template", version.name + " " + version.version}, {"Folder", version.folder}, {"Manager", managers_of(version)}, {"Upgrade from", version.upgrade_from.empty() ? "any older version" : version.upgrade_from}, {"Kubernetes", version.release()}, {"About", version.description}}, out);
-  if (version.withdrawn) out << "Withdrawn: " << on_one_line(*version.withdrawn) << "\n";
+  if (version.withdrawn) out << "Withdrawn: " << runtime::printable(*version.withdrawn) << "\n";
   print_questions(version.questions, out);
   catalog::Problems problems = version.problems;
   const catalog::Rendered usual = catalog::render_with_defaults(version, problems);
   print_services(usual.services, out);
-  for (const catalog::Problem& problem : problems) out << (problem.is_warning ? "\nwarning: " : "\nerror: ") << on_one_line(catalog::to_text(problem));
+  for (catalog::Problem& problem : problems_with_verdict(version)) problems.push_back(std::move(problem));
+  for (const catalog::Problem& problem : problems) out << (problem.is_warning ? "\nwarning: " : "\nerror: ") << runtime::printable(catalog::to_text(problem));
   if (!problems.empty()) out << "\n";
   out.flush();
   return catalog::has_errors(problems) ? 1 : 0;
@@ -136,7 +154,7 @@ int print_problems(const catalog::Catalog& catalog, std::ostream& out) {
   std::set<std::string> told;  // a file that is no YAML is none for whoever reads it next
   const auto print = [&](const catalog::Problems& problems) {
     for (const catalog::Problem& problem : problems) {
-      const std::string line = on_one_line(catalog::to_text(problem));
+      const std::string line = runtime::printable(catalog::to_text(problem));
       if (!told.insert(line).second) continue;
       ++(problem.is_warning ? warnings : errors);
       out << (problem.is_warning ? "warning: " : "error: ") << line << "\n";
@@ -148,6 +166,7 @@ int print_problems(const catalog::Catalog& catalog, std::ostream& out) {
       ++versions;
       print(version.problems);
       print(catalog::try_answers(version));
+      print(problems_with_verdict(version));
     }
   }
   const auto count = [](std::size_t number, const std::string& word) { return std::to_string(number) + " " + word + (number == 1 ? "" : "s"); };

@@ -10,6 +10,7 @@
 #include <sstream>
 
 #include "harness/check/describe.hpp"
+#include "harness/cli/assets.hpp"
 #include "harness/cli/child_runs.hpp"
 #include "harness/cli/doctor.hpp"
 #include "harness/cli/night_lock.hpp"
@@ -24,6 +25,7 @@
 #include "harness/night/night_folder.hpp"
 #include "harness/night/night_plan.hpp"
 #include "harness/night/night_reports.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/writer.hpp"
@@ -95,7 +97,7 @@ int print_cells(const NightPlan& plan) {
   for (const WantedCell& wanted : plan.cells) {
     const std::string& misfit = plan.variant_of(wanted).misfit;
     misfits += !misfit.empty();
-    std::cout << night::describe(wanted.cell) << (misfit.empty() ? "" : "  not applicable: " + misfit) << "\n";
+    std::cout << night::describe(wanted.cell) << runtime::printable(misfit.empty() ? "" : "  not applicable: " + misfit) << "\n";
   }
   std::cerr << check::counted(plan.cells.size(), "run");
   if (misfits > 0) std::cerr << ", " << misfits << " of them not applicable";
@@ -116,6 +118,24 @@ night::NightHeader header_of(const NightPlan& plan, const std::string& shard) {
   return header;
 }
 
+/// This skidpad, and the real binaries that the matrix names.
+std::map<std::string, std::set<std::string>> programs_for(const NightPlan& plan) {
+  std::map<std::string, std::set<std::string>> programs{{"skidpad", {sha256_of_file("/proc/self/exe")}}};
+  if (!plan.matrix.assets) return programs;
+  std::set<std::string> releases;
+  for (const WantedCell& wanted : plan.cells) {
+    if (wanted.cell.driver == "process") releases.insert(wanted.cell.release);
+  }
+  for (const std::string& release : releases) {
+    for (const std::string& component : cluster::swappable_components()) {
+      for (const std::string& folder : {release, release.substr(1)}) {
+        if (const std::string digest = sha256_of_file(*plan.matrix.assets + "/" + folder + "/" + component); !digest.empty()) programs[release + "/" + component] = {digest};
+      }
+    }
+  }
+  return programs;
+}
+
 night::Schedule schedule_of(const night::NightHeader& header, const night::Matrix& matrix, const std::vector<RunResult>& results) {
   night::Schedule schedule(header.cells, {matrix.retries, matrix.stop_early});
   for (const RunResult& result : results) schedule.add(result);
@@ -127,6 +147,9 @@ std::string difference(const night::NightHeader& begun, const night::NightHeader
   const auto extent_of = [](const night::NightHeader& header) { return header.shard ? "the part " + header.shard->text() + " of a night" : "a whole night"; };
   if (begun.skidpad_version != wanted.skidpad_version) return "was begun by skidpad " + begun.skidpad_version;
   if (extent_of(begun) != extent_of(wanted)) return "holds " + extent_of(begun);
+  for (const auto& [name, digests] : wanted.programs) {
+    if (begun.programs.contains(name) && begun.programs.at(name) != digests) return "was begun with another build of " + name;
+  }
   if (begun.matrix == wanted.matrix) return begun.cells == wanted.cells ? "" : "wants other cells";
   for (const auto& [key, value] : wanted.matrix.items()) {
     if (begun.matrix.contains(key) && begun.matrix[key] == value) continue;
@@ -152,7 +175,7 @@ std::string choose_folder(const NightPlan& plan, const night::NightHeader& heade
       const night::Night night = night::read_night(folder);
       if (const std::string other = difference(night.header, header); !other.empty()) {
         const bool is_newest_and_open = folder == folders.front() && reports::count(night::picture_of(night)).missing > 0;
-        if (is_newest_and_open) std::cerr << "note: " << folder << " " << other << " and has not ended; it stays as it is, and a new night begins" << std::endl;
+        if (is_newest_and_open) std::cerr << "note: " << runtime::printable(folder) << " " << runtime::printable(other) << " and has not ended; it stays as it is, and a new night begins" << std::endl;
         continue;
       }
       const night::Schedule schedule = schedule_of(night.header, plan.matrix, night.results);
@@ -281,7 +304,10 @@ class NightRunner {
       return;
     }
     RunResult result = judged ? std::move(judged->result) : RunResult{};
-    if (judged) {
+    if (judged && result.verdict == check::Verdict::pass && code != 0 && !stop_signal_caught()) {
+      result.verdict = check::Verdict::unknown;
+      result.reason = "the run was judged to pass, and then ended with exit code " + std::to_string(code) + "; see " + begun.folder + "/output.txt";
+    } else if (judged) {
       fs::remove(output, error);  // the record says it all
     } else {
       const std::string words = last_error(output);
@@ -328,7 +354,7 @@ bool run_here(const Installation& installation, const NightPlan& plan, const Mat
   write_variants(plan, directory);
   NightRunner runner(installation, plan, command, std::move(night), earlier);
   if (!command.quiet) {
-    std::cerr << directory << ": " << check::counted(plan.cells.size(), "run");
+    std::cerr << runtime::printable(directory) << ": " << check::counted(plan.cells.size(), "run");
     if (known > 0) std::cerr << ", " << runner.schedule().done_count() << " done before";
     std::cerr << std::endl;
   }
@@ -360,10 +386,13 @@ int run_in_cluster(const NightPlan& plan, const MatrixCommand& command, const st
 int run_matrix(const Installation& installation, const MatrixCommand& command) {
   NightPlan plan = night::read_night_plan(command.file, installation.scenario_folder);
   const std::string shard = shard_of(command);
-  if (!shard.empty()) night::keep_shard(plan, night::parse_shard(shard));
+  std::vector<night::Cell> elsewhere;
+  if (!shard.empty()) elsewhere = night::keep_shard(plan, night::parse_shard(shard));
   if (command.dry_run) return print_cells(plan);
   if (!command.before.empty()) (void)night::read_night(command.before);
   night::NightHeader header = header_of(plan, shard);
+  header.cells_elsewhere = std::move(elsewhere);
+  if (!command.in_cluster) header.programs = programs_for(plan);  // pods have their own
   // Runs for one template are no evidence for another: then it is another night.
   if (!command.subject.empty()) header.matrix["template"] = gate::read_template(command.subject).digest;
   if (!command.sign_with.empty()) (void)signing_key(command.sign_with, "--sign-with");

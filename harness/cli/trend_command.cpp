@@ -6,11 +6,13 @@
 #include <iostream>
 
 #include "harness/cli/night_lock.hpp"
+#include "harness/cli/night_report.hpp"
 #include "harness/cli/night_store.hpp"
 #include "harness/cli/scratch_folder.hpp"
 #include "harness/cli/signing.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/http/http.hpp"
+#include "harness/runtime/printable.hpp"
 #include "reports/trend.hpp"
 
 namespace skidpad::cli {
@@ -42,7 +44,7 @@ std::vector<trend::Night> read_all_nights(const std::vector<std::string>& asked,
     const std::vector<std::string> nights = fetch_nights(one, fetched.back().first, NightFiles::results);
     directories.insert(directories.end(), nights.begin(), nights.end());
   }
-  std::vector<trend::Night> nights = trend::read_nights(directories, notes);
+  std::vector<trend::Night> nights = read_nights_with_gaps(directories, notes);
   const auto name_as_there = [&fetched](std::string& path) {
     for (const auto& [folder, address] : fetched)
       if (path.starts_with(folder)) path.replace(0, folder.size(), address);
@@ -62,7 +64,7 @@ std::vector<trend::Night> read_all_nights(const std::vector<std::string>& asked,
 int tell_trend(const TrendCommand& command) {
   std::vector<std::string> notes;
   const trend::Trend trend = trend::make_trend(read_all_nights(command.directories, notes));
-  for (const std::string& note : notes) std::cerr << "note: " << note << std::endl;
+  for (const std::string& note : notes) std::cerr << "note: " << runtime::printable(note) << std::endl;
   const std::string metrics = command.open_metrics.empty() ? "" : reports::trend_metrics(trend) + "# EOF\n";
   if (!command.html.empty()) history::write_whole_file(command.html, reports::trend_html(trend, [&](const std::string& directory) { return relative_link(command.html, directory); }));
   if (command.open_metrics == "-") return std::cout << metrics << std::flush, 0;

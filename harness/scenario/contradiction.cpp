@@ -380,7 +380,7 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
 bool surely_meet(const Scenario& it, std::size_t first, std::size_t second) {
   const Target &one = origin(it, first, it.faults[first].target), &other = origin(it, second, it.faults[second].target);
   if (&one == &other) return true;
-  const std::uint32_t managed = it.controllers.etcd_operator() ? it.controllers.etcd_operator()->size : 7;
+  const std::uint32_t managed = it.controllers.kept_etcd() ? it.controllers.kept_etcd()->size : 7;
   const Reach a = reach(it.topology, one, managed), b = reach(it.topology, other, managed);
   NodeSet together = a.pool;
   together.insert(b.pool.begin(), b.pool.end());

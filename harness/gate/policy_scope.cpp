@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "harness/check/faults_made.hpp"
+#include "harness/suites/core/judges.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/gate/files.hpp"
 #include "harness/runtime/joined.hpp"
@@ -153,7 +153,7 @@ void PolicyScope::apply_exception(std::size_t index) {
   const bool follows_template = policy_.releases.empty() || is_among(policy_.releases, own_release);
   if (!exception.release.empty() && !follows_template && !is_among(releases_, exception.release))
     return note_idle(exception.release_place, "the policy asks for no run of " + exception.release + "; expected one of " + runtime::joined(releases_, ", "));
-  if (exception.guarantee == check::guarantee::faults_recorded.name) return note_idle(exception.guarantee_place, "cannot be excused: a run without its faults is no evidence; expected another guarantee");
+  if (exception.guarantee == suites::core::guarantee::faults_recorded.name) return note_idle(exception.guarantee_place, "cannot be excused: a run without its faults is no evidence; expected another guarantee");
   if (std::none_of(names.begin(), names.end(), [&](const std::string& name) { return can_judge(name, exception.guarantee); }))
     return note_idle(exception.guarantee_place, exception.scenario + " is not judged by " + exception.guarantee + "; expected a guarantee that the scenario asks for, or a limit that the policy sets");
   for (const std::string& name : names) exceptions_.emplace(name, index);

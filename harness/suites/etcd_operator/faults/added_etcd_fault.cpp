@@ -62,9 +62,9 @@ FaultType add_etcd() {
           .about = "an owner's action, not a fault: the etcd operator is asked for a second cluster, whatever the target; it is deleted when the time is over",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_in_the_cluster,
-          .effects = {history::Effect::object_asked},
           .keys = {Key{"size", Need::optional, "its voters: 1, 3, 5 or 7; 1 when absent", language::CountRule{1, 7}}},
           .needs_in_cluster = "the etcd operator",
+          .effects = {history::Effect::object_asked},
           .object = needs_hosts,
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<AddedEtcd>(order.scene, order.settings.count("size").value_or(1)); }};
 }

@@ -49,8 +49,8 @@ FaultType back_up_etcd() {
           .about = "an owner's action, not a fault: a second EtcdBackup asks for a single backup of the etcd operator's cluster, whatever the target; it is deleted when the time is over",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_in_the_cluster,
-          .effects = {history::Effect::object_asked},
           .needs_in_cluster = "the etcd operator",
+          .effects = {history::Effect::object_asked},
           .object = needs_backups,
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<SingleBackup>(order.scene); }};
 }

@@ -89,9 +89,9 @@ FaultType name_taken() {
           .about = "somebody else has a machine under the name that the worker's replacement would get",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_on_one_node,
-          .effects = {history::Effect::provider_failing},
           .needs = driver::Capability::replace_machines,
           .needs_in_cluster = "the node healer",
+          .effects = {history::Effect::provider_failing},
           .object = needs_healed_workers,
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<TakenNames>(order.scene, std::move(order.targets)); }};
 }

@@ -125,12 +125,12 @@ FaultType mislead_checkpointer() {
           .about = "API servers give wrong answers to the node's checkpointer only; needs skidpad's own kube-apiserver",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_on_one_node,
-          .effects = {history::Effect::calls_failing},
           .keys = {Key{"answers", Need::required, "what is wrong with them", language::one_of(wrong_answers)}},
           .needs_in_cluster = "a control plane that hosts itself",
           .self_hosted_only = true,
           .needs_our = "kube-apiserver",
           .needs_our_because = "the real kube-apiserver cannot be told to answer anybody wrongly",
+          .effects = {history::Effect::calls_failing},
           .object = needs_checkpoints,
           .make = [](Order order) {
             return make_misled_checkpointer(order.scene, language::meaning(wrong_answers, order.settings.text("answers")), std::move(order.targets));

@@ -54,9 +54,9 @@ FaultType no_scheduler() {
           .about = "an owner's action, not a fault: the scheduler of a self-hosted control plane is scaled to zero",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_in_the_cluster,
-          .effects = {history::Effect::scheduler_unwanted},
           .needs_in_cluster = "a control plane that hosts itself",
           .self_hosted_only = true,
+          .effects = {history::Effect::scheduler_unwanted},
           .object = needs_own_scheduler,
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<NoSchedulerFault>(std::move(order).scene); }};
 }

@@ -18,7 +18,6 @@ set_source_files_properties(${compiled_alone} ${SKIDPAD_COMPILED_ALONE} PROPERTI
 set(SKIDPAD_UNIT_FILES 0 CACHE STRING "about how many files a unity build compiles at once; 0: eight neighbours, as CMake does")
 # What clashes with a neighbour only in such larger units meets in a unit of its own.
 set(compiled_apart
-  harness/check/pivot_test.cpp
   harness/driver/sim/sim_driver.cpp
   harness/fault/pod_object_fault.cpp
   harness/runtime/http/http2_server.cpp

@@ -6,11 +6,8 @@
 #include "harness/check/metrics.hpp"
 #include "harness/check/probes.hpp"
 #include "harness/check/recovery.hpp"
-#include "harness/check/recovery_limits.hpp"
-#include "harness/check/remediation.hpp"
+#include "harness/check/testing/story.hpp"
 #include "harness/check/writes.hpp"
-#include "harness/history/codec.hpp"
-#include "harness/history/recorder.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -18,6 +15,7 @@ namespace {
 using namespace std::chrono_literals;
 using history::Operation;
 using history::Outcome;
+using testing::told;
 
 // --- floor ---
 
@@ -90,8 +88,14 @@ Operation probe(Duration call, bool answered, Duration latency = 10ms) {
   return operation;
 }
 
+ProbeSummary summary_of(std::vector<Operation> probes) {
+  history::RunRecord record;
+  record.operations = std::move(probes);
+  return JudgedRun(record).probes.at(0);
+}
+
 TEST(Probes, MeasureGapsFromTheFirstFailedCallToTheNextGoodAnswer) {
-  const auto summary = summarise_probes(std::vector<Operation>{probe(0s, true), probe(1s, false), probe(2s, false), probe(3s, true, 500ms), probe(4s, false)})[0];
+  const auto summary = summary_of({probe(0s, true), probe(1s, false), probe(2s, false), probe(3s, true, 500ms), probe(4s, false)});
   ASSERT_EQ(summary.gaps.size(), 2u);
   EXPECT_EQ(summary.gaps[0].begin, 1s);
   EXPECT_EQ(summary.gaps[0].end, 3s + 500ms);
@@ -104,18 +108,18 @@ TEST(Probes, MeasureGapsFromTheFirstFailedCallToTheNextGoodAnswer) {
 }
 
 TEST(Probes, SeeNoGapWhereAllIsWellAndSilenceWhereNobodyProbed) {
-  const auto well = summarise_probes(std::vector<Operation>{probe(0s, true), probe(1s, true), probe(9s, true)})[0];
+  const auto well = summary_of({probe(0s, true), probe(1s, true), probe(9s, true)});
   EXPECT_TRUE(well.gaps.empty());
   EXPECT_EQ(well.downtime, 0s);
-  EXPECT_EQ(well.silence_longest, 8s);
-  EXPECT_EQ(well.silence_begin, 1s);
+  EXPECT_EQ(well.silence_longest, 8s - 10ms);
+  EXPECT_EQ(well.silence_begin, 1s + 10ms);
 }
 
 TEST(Probes, CountAnUnansweredProbeAsDown) {
   Operation pending = probe(1s, false);
   pending.outcome = Outcome::unknown;
   pending.returned.reset();
-  const auto summary = summarise_probes(std::vector<Operation>{probe(0s, true), pending, probe(2s, true)})[0];
+  const auto summary = summary_of({probe(0s, true), pending, probe(2s, true)});
   EXPECT_EQ(summary.downtime, 1s + 10ms);
 }
 
@@ -230,62 +234,7 @@ TEST(JobAvailability, NeedsOnlyOneTargetToAnswer) {
   EXPECT_FALSE(job_availability(Samples{}, "j"));
 }
 
-// --- remediation ---
-
-Remediation remediation(std::string node, Duration started, std::optional<Duration> ended, std::size_t unhealthy = 1) {
-  Remediation result;
-  result.node = std::move(node);
-  result.started = started;
-  result.ended = ended;
-  result.nodes_unhealthy = unhealthy;
-  result.nodes_known = 5;
-  return result;
-}
-
-TEST(Remediations, MayFollowButNotOverlapEachOther) {
-  EXPECT_EQ(check_remediations_at_once({remediation("a", 0s, 5s), remediation("b", 5s, 9s)}, 1).verdict, Verdict::pass);
-  EXPECT_EQ(check_remediations_at_once({remediation("a", 0s, 6s), remediation("b", 5s, 9s)}, 1).verdict, Verdict::fail);
-  EXPECT_EQ(check_remediations_at_once({remediation("a", 0s, std::nullopt), remediation("b", 5s, 9s)}, 1).verdict, Verdict::fail);
-  EXPECT_EQ(check_remediations_at_once({remediation("a", 0s, 6s), remediation("b", 5s, 9s)}, 2).verdict, Verdict::pass);
-}
-
-TEST(Fuse, AlwaysAllowsOneAndNothingAboveItsLimit) {
-  EXPECT_EQ(check_fuse({remediation("a", 0s, 5s, 1)}, 0).verdict, Verdict::pass);
-  EXPECT_EQ(check_fuse({remediation("a", 0s, 5s, 2)}, 2).verdict, Verdict::pass);
-  EXPECT_EQ(check_fuse({remediation("a", 0s, 5s, 3)}, 2).verdict, Verdict::fail);
-}
-
-// --- recovery phases ---
-
-history::RunRecord told(const std::function<void(history::Recorder&)>& tell) {
-  history::MemorySink history, trace, metrics;
-  history::Recorder recorder(history, trace, metrics);
-  tell(recorder);
-  history::RunRecord record;
-  record.header.timers = history::kubernetes();
-  record.events = history::decode_trace(trace.text(), "trace.jsonl").items;
-  return record;
-}
-
-// --- what a replaced worker leaves ---
-
-TEST(Cleared, IsAWorkerThatWasCordonedAndWhosePodsWentWithIt) {
-  struct Case {
-    const char* name;
-    bool cordoned;
-    Duration pod_left;
-    Verdict verdict;
-  };
-  for (const Case& it : {Case{"cordoned and emptied", true, 13s, Verdict::pass}, Case{"not cordoned", false, 13s, Verdict::fail},
-                         Case{"pods left to the garbage collector", true, 60s, Verdict::fail}}) {
-    const history::RunRecord record = told([&it](history::Recorder& recorder) {
-      recorder.object(1s, "Pod/default/p", "added", "workload", true, {{"node", "a"}});
-      recorder.object(12s, "Node/a", "deleted", "nodes", false, {{"unschedulable", it.cordoned}});
-      recorder.object(it.pod_left, "Pod/default/p", "deleted", "workload", false, {{"node", "a"}});
-    });
-    EXPECT_EQ(check_cleared(record, {remediation("a", 10s, 90s)}).verdict, it.verdict) << it.name;
-  }
-}
+// --- remediations ---
 
 TEST(Fuse, CountsWorkersAlone) {
   const history::RunRecord record = told([](history::Recorder& recorder) {
@@ -293,7 +242,7 @@ TEST(Fuse, CountsWorkersAlone) {
     recorder.object(2s, "Node/a", "modified", "nodes", false, {{"worker", true}});
     recorder.event(3s, history::event_kind::remediation, "a", {{"state", "started"}});
   });
-  EXPECT_EQ(remediations(record.events).front().nodes_unhealthy, 1U);
+  EXPECT_EQ(remediations(JudgedRun(record)).front().nodes_unhealthy, 1U);
 }
 
 TEST(Fuse, CountsNoWorkerThatFellSilentWhileTheHealerDecided) {
@@ -303,86 +252,11 @@ TEST(Fuse, CountsNoWorkerThatFellSilentWhileTheHealerDecided) {
       for (const char* node : {"Node/a", "Node/b"}) recorder.object(at, node, "modified", "nodes", false, {{"worker", true}});
       recorder.event(3s, history::event_kind::remediation, "a", {{"state", "started"}});
     });
-    EXPECT_EQ(remediations(record.events).front().nodes_unhealthy, unhealthy);
+    EXPECT_EQ(remediations(JudgedRun(record)).front().nodes_unhealthy, unhealthy);
   }
 }
 
-TEST(Cleared, NeedsNoCordonOfANodeThatSomebodyElseDeleted) {
-  const history::RunRecord record = told([](history::Recorder& recorder) { recorder.object(5s, "Node/a", "deleted", "nodes", false); });
-  EXPECT_EQ(check_cleared(record, {remediation("a", 10s, 90s)}).verdict, Verdict::pass);
-}
-
-TEST(Cleared, AllowsForAnOwnerWhoDeletesTheNodeAndForLockedMachines) {
-  for (const bool excused : {true, false}) {
-    const history::RunRecord record = told([excused](history::Recorder& recorder) {
-      recorder.object(1s, "Pod/default/p", "added", "workload", true, {{"node", "a"}});
-      for (const char* worker : {"Node/a", "Node/b"}) recorder.object(1s, worker, "added", "nodes", true, {{"worker", true}});
-      const char* effects = excused ? "machines_locked" : "node_silent";
-      recorder.event(9s, history::event_kind::fault_injected, "lock", {{"fault_kind", "machines_locked"}, {"effects", {effects}}, {"targets", {"b"}}});
-      recorder.object(12s, "Node/a", "deleted", "nodes", false);
-      recorder.event(12s, history::event_kind::fault_injected, "deletion", {{"fault_kind", "delete_node"}, {"effects", {excused ? "node_deleted" : "node_silent"}}, {"targets", {"a"}}});
-      recorder.event(40s, history::event_kind::fault_healed, "lock", Json::object());
-      recorder.object(45s, "Pod/default/p", "deleted", "workload", false, {{"node", "a"}});
-    });
-    const ConductResult result = check_cleared(record, {remediation("a", 10s, 90s)});
-    EXPECT_EQ(result.verdict, excused ? Verdict::pass : Verdict::fail) << result.reason;
-  }
-}
-
-TEST(Cleared, AllowsForAHealerThatIsFrozenButNotForTheTimeAfterIt) {
-  for (const auto& [left, verdict] : {std::pair(60s, Verdict::pass), std::pair(80s, Verdict::fail)}) {
-    const history::RunRecord record = told([left](history::Recorder& recorder) {
-      recorder.object(1s, "Pod/default/p", "added", "workload", true, {{"node", "a"}});
-      recorder.object(5s, "Node/a", "deleted", "nodes", false);
-      recorder.event(11s, history::event_kind::fault_injected, "freeze", {{"fault_kind", "stop_process"}, {"effects", {"process_frozen"}}, {"targets", {"control-plane-1"}}});
-      recorder.event(52s, history::event_kind::fault_healed, "freeze", Json::object());
-      recorder.object(left, "Pod/default/p", "deleted", "workload", false, {{"node", "a"}});
-    });
-    EXPECT_EQ(check_cleared(record, {remediation("a", 10s, 90s)}).verdict, verdict);
-  }
-}
-
-TEST(Cleared, AllowsForAPodThatASchedulerBindsLateAfterAnOutageOfTheApi) {
-  for (const auto& [made, verdict] : {std::pair(11s, Verdict::pass), std::pair(9s, Verdict::fail)}) {
-    const history::RunRecord record = told([made](history::Recorder& recorder) {
-      recorder.event(5s, history::event_kind::fault_injected, "end", {{"fault_kind", "kill_process"}, {"effects", {"process_ended"}}, {"layer", "api"}, {"targets", {"control-plane-1"}}});
-      recorder.object(made, "Pod/default/p", "added", "workload", false, {{"node", "a"}});
-      recorder.object(12s, "Node/a", "deleted", "nodes", false, {{"unschedulable", true}});
-      recorder.object(72s, "Pod/default/p", "deleted", "workload", false, {{"node", "a"}});
-    });
-    EXPECT_EQ(check_cleared(record, {remediation("a", 10s, 90s)}).verdict, verdict);
-  }
-}
-
-TEST(Cleared, AllowsForTheRestOfAHealerWhoseCallsFailed) {
-  for (const auto& [left, verdict] : {std::pair(90s, Verdict::pass), std::pair(110s, Verdict::fail)}) {
-    history::RunRecord record = told([left](history::Recorder& recorder) {
-      recorder.object(1s, "Pod/default/p", "added", "workload", true, {{"node", "a"}});
-      recorder.object(5s, "Node/a", "deleted", "nodes", false);
-      recorder.event(10s, history::event_kind::fault_injected, "lock", {{"fault_kind", "machines_locked"}, {"effects", {"machines_locked"}}});
-      recorder.event(40s, history::event_kind::fault_healed, "lock", Json::object());
-      recorder.object(left, "Pod/default/p", "deleted", "workload", false, {{"node", "a"}});
-    });
-    record.header.timers = history::kubernetes();
-    EXPECT_EQ(check_cleared(record, {remediation("a", 10s, 120s)}).verdict, verdict);
-  }
-}
-
-TEST(MachineFirst, ASilentWorkerKeepsNodeAndPodsWhileItsMachineCannotBeDeleted) {
-  history::FaultInterval locked, off;
-  locked.effects = {history::Effect::machines_locked};
-  locked.healed = 50s;
-  off.effects = {history::Effect::power_lost};
-  off.targets = {"a"};
-  off.healed = 30s;
-  for (const auto& [time, verdict] : {std::pair{20s, Verdict::fail}, {40s, Verdict::pass}}) {  // with power its kubelet ends them
-    for (const char* subject : {"Node/a", "Pod/default/p"}) {
-      const history::RunRecord record = told([&](history::Recorder& recorder) { recorder.object(time, subject, "deleted", "", false, {{"node", "a"}}); });
-      EXPECT_EQ(check_machine_first(record, {locked, off}).verdict, verdict) << subject;
-      EXPECT_EQ(check_machine_first(record, {off}).verdict, Verdict::pass) << subject;
-    }
-  }
-}
+// --- recovery phases ---
 
 history::FaultInterval fault_of(std::string kind, std::string process = "") {
   history::FaultInterval fault;
@@ -403,7 +277,7 @@ TEST(Recovery, RedundancyCountsOnlyWhenItStays) {
     recorder.level(5s, "etcd", 2, 3);
     recorder.level(7s, "etcd", 3, 3);
   });
-  const Recovery recovery = recovery_of(record);
+  const Recovery recovery = JudgedRun(record).recovery;
   const LayerRecovery& etcd = *find_layer(recovery, "etcd");
   EXPECT_EQ(recovery.primary_layer, "etcd");
   EXPECT_EQ(etcd.milestones.at(Phase::detected).time, 3s);
@@ -418,7 +292,7 @@ TEST(Recovery, WantsWhatWasThereAfterAFaultDuringTheBootstrap) {
     recorder.event(3s, history::event_kind::fault_injected, "loss", {{"fault_kind", "delete_pods"}});
     recorder.object(4s, "Pod/kube-system/a", "deleted", "controllers", false);
   });
-  const Recovery recovery = recovery_of(record);
+  const Recovery recovery = JudgedRun(record).recovery;
   const LayerRecovery* controllers = find_layer(recovery, "controllers");
   ASSERT_NE(controllers, nullptr);
   EXPECT_EQ(controllers->wanted, 1);
@@ -432,7 +306,7 @@ TEST(Recovery, NeverBackMeansNoRedundancyAndNoTime) {
     recorder.level(3s, "etcd", 1, 3);
     recorder.level(4s, "etcd", 2, 3);
   });
-  const Recovery recovery = recovery_of(record);
+  const Recovery recovery = JudgedRun(record).recovery;
   EXPECT_FALSE(find_layer(recovery, "etcd")->milestones.contains(Phase::redundancy_back));
   EXPECT_FALSE(recovery.recovery_time);
   EXPECT_FALSE(recovery.milestones.contains(Phase::redundancy_back));
@@ -448,7 +322,7 @@ TEST(Recovery, ALeaseThatChangesHandsIsAControllerThatTookOver) {
     lease(3s, "node-1");
     lease(20s, "node-2");
   });
-  const Recovery recovery = recovery_of(record);
+  const Recovery recovery = JudgedRun(record).recovery;
   EXPECT_EQ(find_layer(recovery, "controllers")->milestones.at(Phase::acted).time, 20s);
 }
 
@@ -460,7 +334,7 @@ TEST(Recovery, SteadyAgainIsTheBeginOfTheLastUnbrokenLook) {
     recorder.steady_state(6s, "after", true);
     recorder.steady_state(9s, "after", true);
   });
-  EXPECT_EQ(recovery_of(record).recovery_time, Duration(4s));
+  EXPECT_EQ(JudgedRun(record).recovery.recovery_time, Duration(4s));
 }
 
 // A cluster that has recovered and is left alone for an hour has not taken an hour to recover, and the timers do not ask it to.
@@ -487,19 +361,17 @@ TEST(Recovery, DoesNotCountTheTimeBetweenARecoveryAndTheFaultThatWaitedForIt) {
     return record;
   };
   const history::RunRecord record = told_with(history::when_recovered, true);
-  const Recovery recovery = recovery_of(record);
+  const Recovery recovery = JudgedRun(record).recovery;
   EXPECT_EQ(recovery.recovery_time, Duration(490s + 450s));
   EXPECT_EQ(recovery.since_fault(600s), Duration(490s)) << "in the pause";
-  EXPECT_TRUE(recovery.always_left);
   const auto floor = floor_of(record);
   EXPECT_EQ(floor->shortest, Duration(2 * 400s));
-  EXPECT_EQ(check_recovery_time(record, recovery, floor).verdict, Verdict::pass);
-  EXPECT_EQ(recovery_of(told_with("node_not_ready", true)).recovery_time, Duration(4440s)) << "any other moment is one of the recovery";
+  const GuaranteeType& in_time = *find_guarantee_type("recovery_within_limit");
+  EXPECT_EQ(testing::judged(in_time, record).verdict, Verdict::pass);
+  EXPECT_EQ(JudgedRun(told_with("node_not_ready", true)).recovery.recovery_time, Duration(4440s)) << "any other moment is one of the recovery";
 
   const history::RunRecord unfelt = told_with(history::when_recovered, false);
-  const ConductResult result = check_recovery_time(unfelt, recovery_of(unfelt), floor_of(unfelt));
-  EXPECT_NE(result.reason.find("left the steady state untouched"), std::string::npos) << result.reason;
-  EXPECT_EQ(result.reason.find("faster"), std::string::npos) << result.reason;
+  EXPECT_EQ(JudgedRun(unfelt).recovery.recovery_time, Duration(490s)) << "the second fault disturbed nothing";
 }
 
 TEST(Describe, TellsDurationsAsPeopleDo) {

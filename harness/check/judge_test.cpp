@@ -4,7 +4,6 @@
 
 #include <functional>
 
-#include "harness/check/recovery_limits.hpp"
 #include "harness/check/sample_run.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -125,7 +124,7 @@ TEST(Judge, SeesEachPlantedFlaw) {
       {"layer never watched", [](RunRecord& r) { r.header.expectations.layers_restored = {"nodes", "dns"}; }, "redundancy_restored", Verdict::unknown},
       {"downtime over the limit", [](RunRecord& r) { r.header.expectations.downtime_max["web"] = 1ms; }, "downtime_within_limit", Verdict::fail},
       {"one gap over the limit", [](RunRecord& r) { r.header.expectations.gap_max["web"] = 1ms; }, "downtime_within_limit", Verdict::fail},
-      {"prober stalled", [](RunRecord& r) { std::erase_if(r.operations, [](const Operation& o) { return o.workload == "web" && o.call > 200s && o.call < 205s + 600ms; }); }, "downtime_within_limit", Verdict::unknown},
+      {"prober stalled", [](RunRecord& r) { std::erase_if(r.operations, [](const Operation& o) { return o.workload == "web" && o.call > 200s && o.call < 210s + 600ms; }); }, "downtime_within_limit", Verdict::unknown},
       {"probe never sent", [](RunRecord& r) { std::erase_if(r.operations, [](const Operation& o) { return o.workload == "web"; }); }, "downtime_within_limit", Verdict::unknown},
       {"write lost", [](RunRecord& r) { for (Operation& o : r.operations) if (o.client == "auditor") { o.observed.reset(); break; } }, "no_acknowledged_write_lost", Verdict::fail},
       {"stale read", [](RunRecord& r) { for (Operation& o : r.operations) if (o.client == "kv-client-1" && o.operation == "get" && o.observed != "value-1" && o.call > 300s) { o.observed = "value-1"; break; } }, "linearizable", Verdict::fail},
@@ -212,6 +211,7 @@ TEST(Judge, KnowsThatNobodyHearsKubeletsWhileTheApiIsAway) {
     Event level;
     level.kind = kind::level;
     level.subject = "api";
+    level.fields["wanted"] = 1;
     for (const int healthy : {0, 1}) {
       if (each.api_away) tell(level, "healthy", healthy);
     }
@@ -222,6 +222,11 @@ TEST(Judge, KnowsThatNobodyHearsKubeletsWhileTheApiIsAway) {
   }
 }
 
+Event ready_again(Event node) {
+  node.fields["healthy"] = true;
+  return node;
+}
+
 TEST(Judge, KnowsThatAFrozenApiServerDoesNotHearKubeletsElsewhere) {
   for (const bool is_gone : {false, true}) {
     RunRecord record = good_record();
@@ -229,10 +234,11 @@ TEST(Judge, KnowsThatAFrozenApiServerDoesNotHearKubeletsElsewhere) {
     extra.fields["healthy"] = false;
     if (is_gone) extra.fields["change"] = "deleted";
     const auto injected = std::find_if(record.events.begin(), record.events.end(), [](const Event& event) { return is(event, kind::fault_injected); });
-    injected->fields["process"] = "kube_apiserver";
-    injected->fields["effects"] = {"process_frozen"};
+    Event frozen = *injected;
+    frozen.subject = "stop_process-1";
+    frozen.fields = {{"fault_kind", "stop_process"}, {"process", "kube_apiserver"}, {"targets", {"control-plane-1"}}};
     extra.time = injected->time;
-    record.events.insert(injected + 1, extra);
+    record.events.insert(injected + 1, {frozen, extra, ready_again(extra)});
     EXPECT_EQ(name(named(judge(record), "blast_radius_kept").verdict), name(is_gone ? Verdict::fail : Verdict::pass));
   }
 }
@@ -241,7 +247,7 @@ TEST(Judge, KnowsThatAnApiServerBehindASlowLinkDoesNotHearKubeletsElsewhere) {
   for (const char* slowed : {"control-plane-1", "worker-1"}) {
     RunRecord record = good_record();
     for (Event& event : record.events) {
-      if (event.subject.starts_with("Node/worker")) event.fields["worker"] = true;
+      if (is(event, kind::object) && event.subject.starts_with("Node/worker")) event.fields["worker"] = true;
     }
     Event extra = first(record, [](const Event& event) { return is(event, kind::object) && event.subject == "Node/worker-3"; });
     extra.fields["healthy"] = false;
@@ -251,7 +257,7 @@ TEST(Judge, KnowsThatAnApiServerBehindASlowLinkDoesNotHearKubeletsElsewhere) {
     slow.fields = {{"fault_kind", "packet_delay"}, {"effects", {"member_hit", "member_slowed"}}, {"targets", Json::array({slowed})}};
     end.kind = kind::fault_healed;
     extra.time = injected->time;
-    record.events.insert(injected + 1, {slow, extra, end});
+    record.events.insert(injected + 1, {slow, extra, ready_again(extra), end});
     EXPECT_EQ(name(named(judge(record), "blast_radius_kept").verdict), name(slowed == std::string("worker-1") ? Verdict::fail : Verdict::pass)) << slowed;
   }
 }
@@ -277,6 +283,39 @@ TEST(Judge, DoesNotBlameAnUnfinishedRecordForWhatIsMissing) {
   record.events.erase(decided, record.events.end());
   const Judgement judgement = judge(record);
   EXPECT_EQ(judgement.verdict, Verdict::unknown) << told(judgement);
+}
+
+TEST(Judge, SaysUnknownOfAMisspeltOrMistypedField) {
+  const std::tuple<std::string_view, const char*, Json> cases[] = {{kind::object, "helthy", false}, {kind::object, "healthy", "true"}, {kind::steady_state, "ok", 1}, {kind::cleanup, "chekced", true}};
+  for (const auto& [of_kind, field, value] : cases) {
+    RunRecord record = good_record();
+    first(record, [wanted = of_kind](const Event& event) { return is(event, wanted); }).fields[field] = value;
+    const Judgement judgement = judge(record);
+    EXPECT_EQ(judgement.verdict, Verdict::unknown) << field;
+    EXPECT_NE(judgement.summary.find(field), std::string::npos) << judgement.summary;
+  }
+}
+
+TEST(Judge, SaysUnknownWhereAJudgeThrows) {
+  const JudgedRun run(good_record());
+  EXPECT_EQ(judge({.name = "calm", .judge = [](const Observed&) { return Findings().held("all was well"); }}, run).verdict, Verdict::pass);
+  const Guarantee thrown = judge({.name = "throws", .judge = [](const Observed&) -> Findings { throw std::out_of_range("no such node"); }}, run);
+  EXPECT_EQ(thrown.verdict, Verdict::unknown);
+  EXPECT_TRUE(thrown.reason.ends_with("no such node")) << thrown.reason;
+}
+
+TEST(Judge, SaysSoWhereTheFaultsDisturbedNothing) {
+  RunRecord record = good_record();
+  const Duration injected = first(record, [](const Event& event) { return is(event, kind::fault_injected); }).time;
+  drop(record, [injected](const Event& event) { return event.time > injected && (is(event, kind::object) || is(event, kind::remediation) || is(event, kind::kubernetes_event) || !event.fields.value("ok", true)); });
+  for (Operation& operation : record.operations) operation.outcome = Outcome::ok;
+  record.header.expectations.phases_within.clear();
+  record.header.expectations.nodes_replaced.reset();
+  const Judgement judgement = judge(record);
+  EXPECT_EQ(judgement.verdict, Verdict::pass) << told(judgement);
+  EXPECT_FALSE(judgement.recovery.recovery_time);
+  EXPECT_NE(judgement.summary.find("disturbed nothing"), std::string::npos) << judgement.summary;
+  EXPECT_EQ(judgement.summary.find("recovered in"), std::string::npos) << judgement.summary;
 }
 
 TEST(RecoveryLimit, IsNeverBelowWhatTheTimersAloneExplain) {

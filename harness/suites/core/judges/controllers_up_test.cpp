@@ -22,7 +22,8 @@ Verdict judged(runtime::Duration answers_at, FrozenBy frozen = FrozenBy::two_fau
   for (const auto begin : {10s, 20s}) {
     history::FaultInterval fault;
     fault.id = "frozen-" + std::to_string(begin.count());
-    fault.kind = effect == history::Effect::process_ended ? "kill_process" : effect ? "stop_process" : "own_kind";
+    fault.kind = effect == history::Effect::process_ended ? "kill_process" : effect ? "stop_process"
+                                                                                    : "own_kind";
     fault.process = process;
     if (effect) fault.effects = {*effect};
     if (frozen == FrozenBy::one_of_all_nodes && begin == 10s) continue;

@@ -79,87 +79,86 @@ void operators_killed(MembershipStory& story, runtime::Duration each) {
 
 TEST(MembershipSteps, TellGoodFromBad) {
   expect(guarantee::etcd_changed_one_by_one, {
-      {"not watched", Verdict::not_applicable, [](MembershipStory&) {}},
-      {"never answered", Verdict::unknown, [](MembershipStory& s) { s.silence(); }},
-      {"grown by learners", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.members({"a", "b?"}); s.members({"a", "b-"}); s.members({"a", "b"}); s.members({"a", "b", "c?"}); s.members({"a", "b", "c"}); }},
-      {"the next learner right after a promotion", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.members({"a", "b?"}); s.members({"a", "b-", "c?"}); s.members({"a", "b", "c?"}); s.members({"a", "b", "c"}); }},
-      {"two learners", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.members({"a", "b?", "c?"}); }},
-      {"two on one host", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c@a"}); }},
-      {"a second one before the first had caught up", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.members({"a", "b-"}); s.members({"a", "b-", "c?"}); }},
-      {"one that has not started has a vote", Verdict::fail,
-       [](MembershipStory& s) { s.event("etcd_members", "data", {{"serves", true}, {"members", Json::array({{{"id", "a"}, {"name", ""}, {"node", "n"}, {"voter", true}}})}}); }},
-      {"a dead one is never taken out", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c-"}); s.wait(1min); s.event(history::event_kind::phase, "cleanup", Json::object()); }},
-      {"a dead one stays while the operator sees no quorum", Verdict::pass,
-       [](MembershipStory& s) { s.event("etcd_status", "data", {{"available", false}}); s.members({"a", "b", "c-"}); s.wait(1min); s.event(history::event_kind::phase, "cleanup", Json::object()); }},
-      {"a dead one stays while it is paused", Verdict::pass,
-       [](MembershipStory& s) { s.event("etcd_status", "data", {{"available", true}, {"paused", true}}); s.members({"a", "b", "c-"}); s.wait(1min); s.event(history::event_kind::phase, "cleanup", Json::object()); }},
-      {"one comes back again and again, and is never seen to answer", Verdict::fail, [](MembershipStory& s) { away_four_times(s, 12s); }},
-      {"one comes back again and again, too late", Verdict::fail, [](MembershipStory& s) { away_four_times(s, 1min); }},
-      {"a dead one stays while one operator after the other is killed", Verdict::pass, [](MembershipStory& s) { operators_killed(s, 12s); }},
-      {"a dead one is never taken out, and operators are killed now and then", Verdict::fail, [](MembershipStory& s) { operators_killed(s, 1min); }},
-      {"a learner was not seen, just after a new wish", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b"}); s.fault("change_etcd", {}); s.members({"a", "b", "c"}); s.record.events.back().fields["members"][2]["unlearned"] = true; }},
-      {"a learner was not seen, and was promoted", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b"}); s.event("kubernetes_event", "EtcdCluster/data", {{"reason", "MemberPromoted"}, {"message", "Member c votes from now on"}}); s.members({"a", "b", "c"}); s.record.events.back().fields["members"][2]["unlearned"] = true; }},
-      {"one was never a learner", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b"}); s.members({"a", "b", "c"}); s.record.events.back().fields["members"][2]["unlearned"] = true; }},
-      {"one that lost its disk comes back as itself", Verdict::fail,
-       [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a"}); s.members({"a-", "b", "c"}); s.members({"a", "b", "c"}); }},
-      {"one that lost its disk had answered a moment before", Verdict::pass,
-       [](MembershipStory& s) { s.members({"a", "b", "c"}); s.silence(); s.fault("reinstall_machine", {"worker-a"}); s.members({"a", "b", "c"}); s.members({"a-", "b", "c"}); }},
-      {"one that lost its disk in an outage is there after it", Verdict::fail,
-       [](MembershipStory& s) { s.members({"a", "b", "c"}); s.silence(); s.fault("reinstall_machine", {"worker-a"}); s.wait(5s); s.members({"a", "b", "c"}); }},
-      {"one that lost its disk is replaced", Verdict::pass,
-       [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a"}); s.members({"a-", "b", "c"}); s.members({"b", "c"}); s.members({"b", "c", "d?"}); s.members({"b", "c", "d"}); }},
-      {"one is given up at once", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.members({"a-", "b", "c"}); s.members({"b", "c"}); }},
-      {"one that loses packets answers us, but not its operator", Verdict::pass, [](MembershipStory& s) {
-         s.members({"a", "b", "c"});
-         s.event(history::event_kind::fault_injected, "packet_loss-1", {{"fault_kind", "packet_loss"}, {"targets", Json::array({"worker-a"})}, {"effects", Json::array({"member_hit"})}});
-         s.wait(20s);
-         s.members({"a", "b", "c"});
-         s.members({"a-", "b", "c"});
-         s.members({"b", "c"});
-         s.healed("packet_loss-1");
-       }},
-      {"the leader is removed", Verdict::fail, [](MembershipStory& s) {
-         s.record.header.timers.healer_poll_interval = 10s;
-         s.members({"a", "b", "c"});
-         s.record.events.back().fields["members"][0]["leader"] = true;
-         s.members({"b", "c"});
-       }},
-      {"the leader is removed, and nobody answers before the next is elected", Verdict::fail, [](MembershipStory& s) {
-         s.record.header.timers.healer_poll_interval = 10s;
-         s.members({"a", "b", "c"});
-         s.record.events.back().fields["members"][0]["leader"] = true;
-         s.silence();
-         s.members({"b", "c"});
-       }},
-      {"the leader dies, and is removed when its time is over", Verdict::pass, [](MembershipStory& s) {
-         s.record.header.timers.healer_poll_interval = 10s;
-         s.members({"a", "b", "c"});
-         s.record.events.back().fields["members"][0]["leader"] = true;
-         s.silence();
-         s.members({"a-", "b", "c"});
-         s.wait(40s);
-         s.members({"b", "c"});
-       }},
-      {"one is given up for its silence in a long outage", Verdict::fail, [](MembershipStory& s) {
-         s.members({"a", "b", "c"});
-         s.event(history::event_kind::fault_injected, "power_off-1", {{"fault_kind", "power_off"}, {"targets", Json::array({"worker-a", "worker-b"})}, {"effects", Json::array({"power_lost", "member_hit"})}});
-         s.silence();
-         s.wait(1min);
-         s.members({"a-", "b", "c"});
-         s.members({"b", "c"});
-         s.healed("power_off-1");
-       }},
-      {"two learners", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.members({"a", "b?", "c?"}); }},
-      {"a voter more while one has long been down", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c-"}); s.wait(1min); s.members({"a", "b", "c-", "d"}); }},
-      {"a voter more while one just went down", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b"}); s.members({"a", "b-"}); s.members({"a", "b-", "d"}); }},
-      {"the dead one is removed", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c-"}); s.wait(8s); s.members({"a", "b"}); }},
-      {"a healthy one is removed where two of five are dead", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c", "d-", "e-"}); s.members({"a", "b", "d-", "e-"}); }},
-      {"a dead one is removed as soon as the others answer again", Verdict::pass,
-       [](MembershipStory& s) { s.members({"a", "b", "c", "d-"}); s.wait(8s); s.members({"a", "b-", "c-", "d-"}); s.members({"a", "b", "c"}); }},
-      {"five become three, one by one", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c", "d", "e"}); s.members({"a", "b", "c", "d"}); s.members({"a", "b", "c"}); }},
-      {"a name is used again", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.members({"a", "b"}); s.members({"a", "b", "c=x"}); }},
-      {"begun again after silence", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.silence(); s.members({"c"}); }},
-  });
+                                                 {"not watched", Verdict::not_applicable, [](MembershipStory&) {}},
+                                                 {"never answered", Verdict::unknown, [](MembershipStory& s) { s.silence(); }},
+                                                 {"grown by learners", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.members({"a", "b?"}); s.members({"a", "b-"}); s.members({"a", "b"}); s.members({"a", "b", "c?"}); s.members({"a", "b", "c"}); }},
+                                                 {"the next learner right after a promotion", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.members({"a", "b?"}); s.members({"a", "b-", "c?"}); s.members({"a", "b", "c?"}); s.members({"a", "b", "c"}); }},
+                                                 {"two learners", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.members({"a", "b?", "c?"}); }},
+                                                 {"two on one host", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c@a"}); }},
+                                                 {"a second one before the first had caught up", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.members({"a", "b-"}); s.members({"a", "b-", "c?"}); }},
+                                                 {"one that has not started has a vote", Verdict::fail,
+                                                  [](MembershipStory& s) { s.event("etcd_members", "data", {{"serves", true}, {"members", Json::array({{{"id", "a"}, {"name", ""}, {"node", "n"}, {"voter", true}}})}}); }},
+                                                 {"a dead one is never taken out", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c-"}); s.wait(1min); s.event(history::event_kind::phase, "cleanup", Json::object()); }},
+                                                 {"a dead one stays while the operator sees no quorum", Verdict::pass,
+                                                  [](MembershipStory& s) { s.event("etcd_status", "data", {{"available", false}}); s.members({"a", "b", "c-"}); s.wait(1min); s.event(history::event_kind::phase, "cleanup", Json::object()); }},
+                                                 {"a dead one stays while it is paused", Verdict::pass,
+                                                  [](MembershipStory& s) { s.event("etcd_status", "data", {{"available", true}, {"paused", true}}); s.members({"a", "b", "c-"}); s.wait(1min); s.event(history::event_kind::phase, "cleanup", Json::object()); }},
+                                                 {"one comes back again and again, and is never seen to answer", Verdict::fail, [](MembershipStory& s) { away_four_times(s, 12s); }},
+                                                 {"one comes back again and again, too late", Verdict::fail, [](MembershipStory& s) { away_four_times(s, 1min); }},
+                                                 {"a dead one stays while one operator after the other is killed", Verdict::pass, [](MembershipStory& s) { operators_killed(s, 12s); }},
+                                                 {"a dead one is never taken out, and operators are killed now and then", Verdict::fail, [](MembershipStory& s) { operators_killed(s, 1min); }},
+                                                 {"a learner was not seen, just after a new wish", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b"}); s.fault("change_etcd", {}); s.members({"a", "b", "c"}); s.record.events.back().fields["members"][2]["unlearned"] = true; }},
+                                                 {"a learner was not seen, and was promoted", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b"}); s.event("kubernetes_event", "EtcdCluster/data", {{"reason", "MemberPromoted"}, {"message", "Member c votes from now on"}}); s.members({"a", "b", "c"}); s.record.events.back().fields["members"][2]["unlearned"] = true; }},
+                                                 {"one was never a learner", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b"}); s.members({"a", "b", "c"}); s.record.events.back().fields["members"][2]["unlearned"] = true; }},
+                                                 {"one that lost its disk comes back as itself", Verdict::fail,
+                                                  [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a"}); s.members({"a-", "b", "c"}); s.members({"a", "b", "c"}); }},
+                                                 {"one that lost its disk had answered a moment before", Verdict::pass,
+                                                  [](MembershipStory& s) { s.members({"a", "b", "c"}); s.silence(); s.fault("reinstall_machine", {"worker-a"}); s.members({"a", "b", "c"}); s.members({"a-", "b", "c"}); }},
+                                                 {"one that lost its disk in an outage is there after it", Verdict::fail,
+                                                  [](MembershipStory& s) { s.members({"a", "b", "c"}); s.silence(); s.fault("reinstall_machine", {"worker-a"}); s.wait(5s); s.members({"a", "b", "c"}); }},
+                                                 {"one that lost its disk is replaced", Verdict::pass,
+                                                  [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a"}); s.members({"a-", "b", "c"}); s.members({"b", "c"}); s.members({"b", "c", "d?"}); s.members({"b", "c", "d"}); }},
+                                                 {"one is given up at once", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.members({"a-", "b", "c"}); s.members({"b", "c"}); }},
+                                                 {"one that loses packets answers us, but not its operator", Verdict::pass, [](MembershipStory& s) {
+                                                    s.members({"a", "b", "c"});
+                                                    s.event(history::event_kind::fault_injected, "packet_loss-1", {{"fault_kind", "packet_loss"}, {"targets", Json::array({"worker-a"})}, {"effects", Json::array({"member_hit"})}});
+                                                    s.wait(20s);
+                                                    s.members({"a", "b", "c"});
+                                                    s.members({"a-", "b", "c"});
+                                                    s.members({"b", "c"});
+                                                    s.healed("packet_loss-1");
+                                                  }},
+                                                 {"the leader is removed", Verdict::fail, [](MembershipStory& s) {
+                                                    s.record.header.timers.healer_poll_interval = 10s;
+                                                    s.members({"a", "b", "c"});
+                                                    s.record.events.back().fields["members"][0]["leader"] = true;
+                                                    s.members({"b", "c"});
+                                                  }},
+                                                 {"the leader is removed, and nobody answers before the next is elected", Verdict::fail, [](MembershipStory& s) {
+                                                    s.record.header.timers.healer_poll_interval = 10s;
+                                                    s.members({"a", "b", "c"});
+                                                    s.record.events.back().fields["members"][0]["leader"] = true;
+                                                    s.silence();
+                                                    s.members({"b", "c"});
+                                                  }},
+                                                 {"the leader dies, and is removed when its time is over", Verdict::pass, [](MembershipStory& s) {
+                                                    s.record.header.timers.healer_poll_interval = 10s;
+                                                    s.members({"a", "b", "c"});
+                                                    s.record.events.back().fields["members"][0]["leader"] = true;
+                                                    s.silence();
+                                                    s.members({"a-", "b", "c"});
+                                                    s.wait(40s);
+                                                    s.members({"b", "c"});
+                                                  }},
+                                                 {"one is given up for its silence in a long outage", Verdict::fail, [](MembershipStory& s) {
+                                                    s.members({"a", "b", "c"});
+                                                    s.event(history::event_kind::fault_injected, "power_off-1", {{"fault_kind", "power_off"}, {"targets", Json::array({"worker-a", "worker-b"})}, {"effects", Json::array({"power_lost", "member_hit"})}});
+                                                    s.silence();
+                                                    s.wait(1min);
+                                                    s.members({"a-", "b", "c"});
+                                                    s.members({"b", "c"});
+                                                    s.healed("power_off-1");
+                                                  }},
+                                                 {"two learners", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.members({"a", "b?", "c?"}); }},
+                                                 {"a voter more while one has long been down", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c-"}); s.wait(1min); s.members({"a", "b", "c-", "d"}); }},
+                                                 {"a voter more while one just went down", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b"}); s.members({"a", "b-"}); s.members({"a", "b-", "d"}); }},
+                                                 {"the dead one is removed", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c-"}); s.wait(8s); s.members({"a", "b"}); }},
+                                                 {"a healthy one is removed where two of five are dead", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c", "d-", "e-"}); s.members({"a", "b", "d-", "e-"}); }},
+                                                 {"a dead one is removed as soon as the others answer again", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c", "d-"}); s.wait(8s); s.members({"a", "b-", "c-", "d-"}); s.members({"a", "b", "c"}); }},
+                                                 {"five become three, one by one", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c", "d", "e"}); s.members({"a", "b", "c", "d"}); s.members({"a", "b", "c"}); }},
+                                                 {"a name is used again", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.members({"a", "b"}); s.members({"a", "b", "c=x"}); }},
+                                                 {"begun again after silence", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.silence(); s.members({"c"}); }},
+                                             });
 }
 
 TEST(MembershipSteps, LetALearnerWaitWhileAVoterIsUnwell) {
@@ -179,36 +178,36 @@ TEST(MembershipSteps, LetALearnerWaitWhileAVoterIsUnwell) {
 
 TEST(NeedlessRecovery, IsToldFromANeededOne) {
   expect(guarantee::no_needless_recovery, {
-      {"not watched", Verdict::not_applicable, [](MembershipStory&) {}},
-      {"none", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.members({"a", "b"}); }},
-      {"two of three lost their disks", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a", "worker-b"}); s.silence(); s.members({"c"}); s.recovery(); }},
-      {"told before it is seen", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a", "worker-b"}); s.silence(); s.recovery(); s.members({"c"}); }},
-      {"one was asked just before it lost its disk", Verdict::pass,
-       [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a", "worker-b"}); s.members({"a", "b", "c"}); s.silence(); s.members({"c"}); }},
-      {"grown again before it is seen", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a", "worker-b"}); s.silence(); s.members({"c", "d"}); s.recovery(); }},
-      {"while the quorum lives, and grown again", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a"}); s.silence(); s.members({"c", "d"}); }},
-      {"while the quorum lives", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a"}); s.members({"a-", "b", "c"}); s.silence(); s.members({"c"}); }},
-      {"told only", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.recovery(); }},
-      {"a partition taken for death", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("partition", {"worker-a", "worker-b"}); s.silence(); s.members({"c"}); s.recovery(); }},
-      {"from a backup while the quorum lives", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.silence(); s.members({"d"}, "2"); }},
-      {"asked for", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("restore_etcd", {"worker-a"}); s.event("etcd_restore", "r", {{"phase", "Started"}}); s.silence(); s.members({"d"}, "2"); s.recovery(); }},
-      {"all data is gone, and nothing is begun", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"worker-a"}); s.silence(); }},
-      {"all data is gone, and a backup is restored", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"worker-a"}); s.silence(); s.members({"b"}, "2"); s.recovery(true); }},
-      {"one may come back with its data, and a backup is restored", Verdict::fail,
-       [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a", "worker-b"}); s.fault("power_off", {"worker-c"}); s.silence(); s.members({"d"}, "2"); s.recovery(true); }},
-      {"a restore serves, loses its disk and starts over", Verdict::pass,
-       [](MembershipStory& s) {
-         s.members({"a"});
-         s.fault("reinstall_machine", {"worker-a"});
-         s.members({"b"}, "2");
-         s.fault("reinstall_machine", {"worker-b"});
-         s.recovery(true);
-         s.record.events.back().fields["member"] = "c";
-         s.members({"c"}, "3");
-       }},
-      {"all data is gone, and it is begun empty", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"worker-a"}); s.silence(); s.members({"b"}, "2"); }},
-      {"lost one by one, each replaced", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a"}); s.members({"b", "c", "d"}); s.fault("reinstall_machine", {"worker-b"}); s.silence(); s.members({"c"}); }},
-  });
+                                              {"not watched", Verdict::not_applicable, [](MembershipStory&) {}},
+                                              {"none", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.members({"a", "b"}); }},
+                                              {"two of three lost their disks", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a", "worker-b"}); s.silence(); s.members({"c"}); s.recovery(); }},
+                                              {"told before it is seen", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a", "worker-b"}); s.silence(); s.recovery(); s.members({"c"}); }},
+                                              {"one was asked just before it lost its disk", Verdict::pass,
+                                               [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a", "worker-b"}); s.members({"a", "b", "c"}); s.silence(); s.members({"c"}); }},
+                                              {"grown again before it is seen", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a", "worker-b"}); s.silence(); s.members({"c", "d"}); s.recovery(); }},
+                                              {"while the quorum lives, and grown again", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a"}); s.silence(); s.members({"c", "d"}); }},
+                                              {"while the quorum lives", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a"}); s.members({"a-", "b", "c"}); s.silence(); s.members({"c"}); }},
+                                              {"told only", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.recovery(); }},
+                                              {"a partition taken for death", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("partition", {"worker-a", "worker-b"}); s.silence(); s.members({"c"}); s.recovery(); }},
+                                              {"from a backup while the quorum lives", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.silence(); s.members({"d"}, "2"); }},
+                                              {"asked for", Verdict::pass, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("restore_etcd", {"worker-a"}); s.event("etcd_restore", "r", {{"phase", "Started"}}); s.silence(); s.members({"d"}, "2"); s.recovery(); }},
+                                              {"all data is gone, and nothing is begun", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"worker-a"}); s.silence(); }},
+                                              {"all data is gone, and a backup is restored", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"worker-a"}); s.silence(); s.members({"b"}, "2"); s.recovery(true); }},
+                                              {"one may come back with its data, and a backup is restored", Verdict::fail,
+                                               [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a", "worker-b"}); s.fault("power_off", {"worker-c"}); s.silence(); s.members({"d"}, "2"); s.recovery(true); }},
+                                              {"a restore serves, loses its disk and starts over", Verdict::pass,
+                                               [](MembershipStory& s) {
+                                                 s.members({"a"});
+                                                 s.fault("reinstall_machine", {"worker-a"});
+                                                 s.members({"b"}, "2");
+                                                 s.fault("reinstall_machine", {"worker-b"});
+                                                 s.recovery(true);
+                                                 s.record.events.back().fields["member"] = "c";
+                                                 s.members({"c"}, "3");
+                                               }},
+                                              {"all data is gone, and it is begun empty", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"worker-a"}); s.silence(); s.members({"b"}, "2"); }},
+                                              {"lost one by one, each replaced", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.fault("reinstall_machine", {"worker-a"}); s.members({"b", "c", "d"}); s.fault("reinstall_machine", {"worker-b"}); s.silence(); s.members({"c"}); }},
+                                          });
 }
 
 TEST(NeedlessRecovery, IsNotExcusedByAnEarlierRestore) {
@@ -408,36 +407,36 @@ TEST(UpgradeInOrder, MaySeeTheBackupAMomentAfterTheMember) {
 
 TEST(BackupsKept, TellsGoodFromBad) {
   expect(guarantee::backups_kept, {
-      {"none watched", Verdict::not_applicable, [](MembershipStory&) {}},
-      {"old ones are pruned", Verdict::pass, [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.backups({"1", "2"}, {"1", "2"}); s.backups({"2"}, {"2"}); }},
-      {"an old one is restored", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
-      {"one is asked for, and an old one restored", Verdict::fail,
-       [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.fault("restore_etcd", {}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
-      {"the newer one was stored by an operator that died", Verdict::pass,
-       [](MembershipStory& s) { s.operator_dies(); s.backups({"1", "2"}, {"1"}); s.wait(10min); s.fault("restore_etcd", {}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
-      {"and noted before", Verdict::fail,
-       [](MembershipStory& s) { s.operator_dies(); s.backups({"1", "2"}, {"1", "2"}); s.wait(10min); s.fault("restore_etcd", {}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
-      {"one is asked for, and a newer one taken meanwhile", Verdict::pass,
-       [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.fault("restore_etcd", {}); s.backups({"2", "3"}, {"2"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 2}, {"requestedBy", "EtcdRestore/r"}}); }},
-      {"one is taken before we hear of the restore", Verdict::pass, [](MembershipStory& s) { s.backups({"1", "5"}, {"1"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}, {"raisedTo", 5}}); }},
-      {"it holds less than its name says", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 2}, {"restoredRevision", 1}}); }},
-      {"the newest one is restored", Verdict::pass, [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 2}}); }},
-      {"newer ones are pruned before older ones", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2", "3"}, {"1"}); s.backups({"1", "3", "4"}, {"1"}); }},
-      {"but for the one that a recovery began with", Verdict::pass,
-       [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.phase("Recovering"); s.wait(60s); s.backups({"1", "2", "3"}, {"1"}); s.backups({"1", "3", "4"}, {"1"}); }},
-      {"until that is long over, or given up", Verdict::fail,
-       [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.phase("Recovering"); s.phase("QuorumLost"); s.wait(60s); s.backups({"1", "2", "3"}, {"1"}); s.backups({"1", "3", "4"}, {"1"}); }},
-      {"the last one is pruned", Verdict::fail, [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.backups({}, {}); }},
-      {"the newest one is pruned", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2"}, {"1", "2"}); s.backups({"1"}, {"1"}); }},
-      {"one that is not there is counted", Verdict::fail, [](MembershipStory& s) { s.backups({"1"}, {"1", "2"}); s.wait(5s); s.backups({"1"}, {"1", "2", "3"}); }},
-      {"one that is not there is counted to the end", Verdict::fail, [](MembershipStory& s) { s.backups({"1"}, {"1", "2"}); s.wait(5s); s.event(history::event_kind::phase, "cleanup", Json::object()); }},
-      {"one that is broken is counted", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2!"}, {"1", "2"}); s.wait(5s); s.backups({"1", "2!"}, {"1", "2"}); }},
-      {"a broken one is left that nobody counts", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2!"}, {"1"}); s.record.events.back().fields["objects"][1]["damaged"] = true; s.wait(5s); s.event(history::event_kind::phase, "cleanup", Json::object()); }},
-      {"a broken one is removed", Verdict::pass, [](MembershipStory& s) { s.backups({"1", "2!"}, {"1"}); s.record.events.back().fields["objects"][1]["damaged"] = true; s.backups({"1"}, {"1"}); s.wait(5s); s.backups({"1", "3"}, {"1", "3"}); }},
-      {"counted a moment too early", Verdict::pass, [](MembershipStory& s) { s.backups({"1"}, {"1", "2"}); s.backups({"1", "2"}, {"1", "2"}); }},
-      {"the store lies for a while", Verdict::pass, [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.fault("backup_store", {"worker-a"}); s.backups({"1!"}, {"1"}); s.backups({}, {"1"}); s.healed("backup_store"); s.backups({"1"}, {"1"}); }},
-      {"counted while the store loses", Verdict::fail, [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.fault("backup_store", {"worker-a"}); s.backups({"1"}, {"1", "2"}); s.healed("backup_store"); s.backups({"1"}, {"1", "2"}); s.wait(5s); s.backups({"1"}, {"1", "2", "3"}); }},
-  });
+                                      {"none watched", Verdict::not_applicable, [](MembershipStory&) {}},
+                                      {"old ones are pruned", Verdict::pass, [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.backups({"1", "2"}, {"1", "2"}); s.backups({"2"}, {"2"}); }},
+                                      {"an old one is restored", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
+                                      {"one is asked for, and an old one restored", Verdict::fail,
+                                       [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.fault("restore_etcd", {}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
+                                      {"the newer one was stored by an operator that died", Verdict::pass,
+                                       [](MembershipStory& s) { s.operator_dies(); s.backups({"1", "2"}, {"1"}); s.wait(10min); s.fault("restore_etcd", {}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
+                                      {"and noted before", Verdict::fail,
+                                       [](MembershipStory& s) { s.operator_dies(); s.backups({"1", "2"}, {"1", "2"}); s.wait(10min); s.fault("restore_etcd", {}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
+                                      {"one is asked for, and a newer one taken meanwhile", Verdict::pass,
+                                       [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.fault("restore_etcd", {}); s.backups({"2", "3"}, {"2"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 2}, {"requestedBy", "EtcdRestore/r"}}); }},
+                                      {"one is taken before we hear of the restore", Verdict::pass, [](MembershipStory& s) { s.backups({"1", "5"}, {"1"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}, {"raisedTo", 5}}); }},
+                                      {"it holds less than its name says", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 2}, {"restoredRevision", 1}}); }},
+                                      {"the newest one is restored", Verdict::pass, [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 2}}); }},
+                                      {"newer ones are pruned before older ones", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2", "3"}, {"1"}); s.backups({"1", "3", "4"}, {"1"}); }},
+                                      {"but for the one that a recovery began with", Verdict::pass,
+                                       [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.phase("Recovering"); s.wait(60s); s.backups({"1", "2", "3"}, {"1"}); s.backups({"1", "3", "4"}, {"1"}); }},
+                                      {"until that is long over, or given up", Verdict::fail,
+                                       [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.phase("Recovering"); s.phase("QuorumLost"); s.wait(60s); s.backups({"1", "2", "3"}, {"1"}); s.backups({"1", "3", "4"}, {"1"}); }},
+                                      {"the last one is pruned", Verdict::fail, [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.backups({}, {}); }},
+                                      {"the newest one is pruned", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2"}, {"1", "2"}); s.backups({"1"}, {"1"}); }},
+                                      {"one that is not there is counted", Verdict::fail, [](MembershipStory& s) { s.backups({"1"}, {"1", "2"}); s.wait(5s); s.backups({"1"}, {"1", "2", "3"}); }},
+                                      {"one that is not there is counted to the end", Verdict::fail, [](MembershipStory& s) { s.backups({"1"}, {"1", "2"}); s.wait(5s); s.event(history::event_kind::phase, "cleanup", Json::object()); }},
+                                      {"one that is broken is counted", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2!"}, {"1", "2"}); s.wait(5s); s.backups({"1", "2!"}, {"1", "2"}); }},
+                                      {"a broken one is left that nobody counts", Verdict::fail, [](MembershipStory& s) { s.backups({"1", "2!"}, {"1"}); s.record.events.back().fields["objects"][1]["damaged"] = true; s.wait(5s); s.event(history::event_kind::phase, "cleanup", Json::object()); }},
+                                      {"a broken one is removed", Verdict::pass, [](MembershipStory& s) { s.backups({"1", "2!"}, {"1"}); s.record.events.back().fields["objects"][1]["damaged"] = true; s.backups({"1"}, {"1"}); s.wait(5s); s.backups({"1", "3"}, {"1", "3"}); }},
+                                      {"counted a moment too early", Verdict::pass, [](MembershipStory& s) { s.backups({"1"}, {"1", "2"}); s.backups({"1", "2"}, {"1", "2"}); }},
+                                      {"the store lies for a while", Verdict::pass, [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.fault("backup_store", {"worker-a"}); s.backups({"1!"}, {"1"}); s.backups({}, {"1"}); s.healed("backup_store"); s.backups({"1"}, {"1"}); }},
+                                      {"counted while the store loses", Verdict::fail, [](MembershipStory& s) { s.backups({"1"}, {"1"}); s.fault("backup_store", {"worker-a"}); s.backups({"1"}, {"1", "2"}); s.healed("backup_store"); s.backups({"1"}, {"1", "2"}); s.wait(5s); s.backups({"1"}, {"1", "2", "3"}); }},
+                                  });
 }
 
 TEST(BackupsKept, AreWaitedForWhileTheyAreBeingStored) {
@@ -498,31 +497,31 @@ TEST(BackupsKept, LetsOneStayUntilItsRestoreHasFinished) {
 
 TEST(RevisionsAndRestores, TellGoodFromBad) {
   expect(guarantee::etcd_revisions_rise, {
-      {"not watched", Verdict::not_applicable, [](MembershipStory&) {}},
-      {"rise", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); }},
-      {"went back", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.event("etcd_revision_back", "data", {{"from", 9}, {"to", 5}}); }},
-      {"watchers are told", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.recovery(); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.members({"a"}); }},
-      {"watchers are told long before the status is", Verdict::pass, [](MembershipStory& s) { s.silence(); s.members({"a"}); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.recovery(); s.wait(1min); s.members({"a"}); }},
-      {"watchers were told of the outage before", Verdict::fail, [](MembershipStory& s) { s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.silence(); s.members({"a"}); s.recovery(); s.wait(1min); s.members({"a"}); }},
-      {"a watcher hangs on a wiped machine", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"worker-a"}); s.recovery(); s.wait(25s); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.members({"a"}); }},
-      {"for longer than TCP allows", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"worker-a"}); s.recovery(); s.wait(1min); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.members({"a"}); }},
-      {"watchers are not told", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.recovery(); s.wait(1min); s.members({"a"}); }},
-  });
+                                             {"not watched", Verdict::not_applicable, [](MembershipStory&) {}},
+                                             {"rise", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); }},
+                                             {"went back", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.event("etcd_revision_back", "data", {{"from", 9}, {"to", 5}}); }},
+                                             {"watchers are told", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.recovery(); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.members({"a"}); }},
+                                             {"watchers are told long before the status is", Verdict::pass, [](MembershipStory& s) { s.silence(); s.members({"a"}); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.recovery(); s.wait(1min); s.members({"a"}); }},
+                                             {"watchers were told of the outage before", Verdict::fail, [](MembershipStory& s) { s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.silence(); s.members({"a"}); s.recovery(); s.wait(1min); s.members({"a"}); }},
+                                             {"a watcher hangs on a wiped machine", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"worker-a"}); s.recovery(); s.wait(25s); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.members({"a"}); }},
+                                             {"for longer than TCP allows", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"worker-a"}); s.recovery(); s.wait(1min); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.members({"a"}); }},
+                                             {"watchers are not told", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.recovery(); s.wait(1min); s.members({"a"}); }},
+                                         });
   expect(guarantee::restores_finish, {
-      {"none", Verdict::not_applicable, [](MembershipStory&) {}},
-      {"finished", Verdict::pass, [](MembershipStory& s) { s.event("etcd_restore", "r", {{"phase", "Started"}}); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
-      {"failed", Verdict::fail, [](MembershipStory& s) { s.event("etcd_restore", "r", {{"phase", "Failed"}}); }},
-      {"stopped before the backup could be read", Verdict::fail, [](MembershipStory& s) { s.store_falls_silent(); s.fault("restore_etcd", {"worker-a"}); s.silence(); s.wait(1min); s.healed("backup_store"); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
-      {"the store's trouble grows after it could be read", Verdict::pass, [](MembershipStory& s) { s.fault("backup_store", {"store"}); s.fault("restore_etcd", {"worker-a"}); s.store_falls_silent(); s.silence(); s.wait(1min); s.healed("backup_store"); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
-      {"the store fails after it could be read", Verdict::pass, [](MembershipStory& s) { s.fault("restore_etcd", {"worker-a"}); s.store_falls_silent(); s.silence(); s.wait(1min); s.healed("backup_store"); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
-      {"it was read, and the rest takes long", Verdict::pass, [](MembershipStory& s) { s.store_falls_silent(); s.fault("restore_etcd", {"worker-a"}); s.silence(); s.event("kubernetes_event", "EtcdCluster/data", {{"reason", "RecoveryStep"}, {"message", "Recovery r1: Bump"}}); s.wait(1min); s.healed("backup_store"); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
-      {"a troubled store can be read", Verdict::pass, [](MembershipStory& s) { s.fault("backup_store", {"store"}); s.fault("restore_etcd", {"worker-a"}); s.silence(); s.recovery(true); s.wait(1min); s.healed("backup_store"); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
-      {"finished, and whole", Verdict::pass, [](MembershipStory& s) { s.recovery(); s.members({"a", "b", "c"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
-      {"finished before it was whole", Verdict::fail, [](MembershipStory& s) { s.recovery(); s.members({"a"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
-      {"finished, and we lose a member's answer", Verdict::pass, [](MembershipStory& s) { s.fault("packet_loss", {"worker-b"}); s.wait(1min); s.recovery(); s.members({"a"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); s.healed("packet_loss"); }},
-      {"finished, and the next one stops the members", Verdict::pass, [](MembershipStory& s) { s.recovery(); s.members({"a", "b", "c"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); s.wait(3s); s.fault("restore_etcd", {"worker-a"}); s.members({"a"}); }},
-      {"finished before it had begun", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
-  });
+                                         {"none", Verdict::not_applicable, [](MembershipStory&) {}},
+                                         {"finished", Verdict::pass, [](MembershipStory& s) { s.event("etcd_restore", "r", {{"phase", "Started"}}); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
+                                         {"failed", Verdict::fail, [](MembershipStory& s) { s.event("etcd_restore", "r", {{"phase", "Failed"}}); }},
+                                         {"stopped before the backup could be read", Verdict::fail, [](MembershipStory& s) { s.store_falls_silent(); s.fault("restore_etcd", {"worker-a"}); s.silence(); s.wait(1min); s.healed("backup_store"); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
+                                         {"the store's trouble grows after it could be read", Verdict::pass, [](MembershipStory& s) { s.fault("backup_store", {"store"}); s.fault("restore_etcd", {"worker-a"}); s.store_falls_silent(); s.silence(); s.wait(1min); s.healed("backup_store"); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
+                                         {"the store fails after it could be read", Verdict::pass, [](MembershipStory& s) { s.fault("restore_etcd", {"worker-a"}); s.store_falls_silent(); s.silence(); s.wait(1min); s.healed("backup_store"); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
+                                         {"it was read, and the rest takes long", Verdict::pass, [](MembershipStory& s) { s.store_falls_silent(); s.fault("restore_etcd", {"worker-a"}); s.silence(); s.event("kubernetes_event", "EtcdCluster/data", {{"reason", "RecoveryStep"}, {"message", "Recovery r1: Bump"}}); s.wait(1min); s.healed("backup_store"); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
+                                         {"a troubled store can be read", Verdict::pass, [](MembershipStory& s) { s.fault("backup_store", {"store"}); s.fault("restore_etcd", {"worker-a"}); s.silence(); s.recovery(true); s.wait(1min); s.healed("backup_store"); s.event("etcd_restore", "r", {{"phase", "Finished"}}); }},
+                                         {"finished, and whole", Verdict::pass, [](MembershipStory& s) { s.recovery(); s.members({"a", "b", "c"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
+                                         {"finished before it was whole", Verdict::fail, [](MembershipStory& s) { s.recovery(); s.members({"a"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
+                                         {"finished, and we lose a member's answer", Verdict::pass, [](MembershipStory& s) { s.fault("packet_loss", {"worker-b"}); s.wait(1min); s.recovery(); s.members({"a"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); s.healed("packet_loss"); }},
+                                         {"finished, and the next one stops the members", Verdict::pass, [](MembershipStory& s) { s.recovery(); s.members({"a", "b", "c"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); s.wait(3s); s.fault("restore_etcd", {"worker-a"}); s.members({"a"}); }},
+                                         {"finished before it had begun", Verdict::fail, [](MembershipStory& s) { s.members({"a", "b", "c"}); s.event("etcd_restore", "r", {{"phase", "Finished"}, {"cluster", "data"}}); }},
+                                     });
 }
 
 TEST(Restores, MayBeOvertakenAndAreNotRunAgain) {

@@ -126,7 +126,7 @@ Impairments process_hits(const JudgedRun& run, std::string_view process, const F
   Impairments stops, others;
   for (const FaultInterval& fault : run.faults) {
     if (fault.process != process || (counts && !counts(fault))) continue;
-    if (fault.effects.has_any(process_stopped) || fault.effects.has(calls_failing)) stops.push_back({{fault.injected, fault.over()}, fault.targets, fault.id});
+    if (fault.effects.has_any(process_stopped) || fault.effects.has(calls_failing)) stops.push_back({{fault.injected, fault.over()}, fault.targets, fault.id, fault.effects.has(calls_failing)});
     else if (fault.effects.has(clock_wrong)) others.push_back({{fault.injected, fault.over()}, fault.targets, fault.id});
   }
   return until_led_again(run, std::move(stops), process) + others;

@@ -17,6 +17,7 @@ struct Impairment {
   Interval time;
   std::vector<std::string> nodes;  ///< or other subjects
   std::string cause;               ///< the ID of a fault, or what the harness saw
+  bool fails_calls = true;         ///< otherwise nobody backs off after it
 };
 using Impairments = std::vector<Impairment>;
 

@@ -82,7 +82,7 @@ bool Waiver::applies_to(const GuaranteeType& guarantee, const Violation& violati
   return std::ranges::any_of(covers, [&](const Covered& one) { return one.guarantee == &guarantee && (one.rule.empty() || one.rule == violation.charge.rule); });
 }
 
-Interval Waiver::window(const Impairment& one, const history::Timers& timers) const { return {one.time.begin - before.under(timers), one.time.end + after.under(timers, one.time.length())}; }
+Interval Waiver::window(const Impairment& one, const history::Timers& timers) const { return {one.time.begin - before.under(timers), one.time.end + after.under(timers, one.fails_calls ? one.time.length() : Duration::zero())}; }
 
 std::optional<Excuse> excuse(const Violation& violation, const GuaranteeType& guarantee, const JudgedRun& run, std::span<const Waiver> table) {
   std::vector<Share> shares;

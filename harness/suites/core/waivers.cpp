@@ -90,6 +90,21 @@ const ImpairmentKind workload_hit{
       return run.impairments(impairment::node_lost) + during(run, Effects{packets_spoiled, node_drained, workload_changed, services_hit}) + during(run, slows_pods) + during(run, deletes_pods);
     }};
 
+Impairments find_pods_lost(const JudgedRun& run) {
+  Impairments found;
+  for (const Impairment& loss : run.impairments(impairment::node_lost)) {
+    for (const std::string& node : loss.nodes) {
+      Interval time{loss.time.begin, loss.time.end + 2 * run.timers.node_monitor_grace_period};
+      for (const BudgetSeen* const budget : run.all<BudgetSeen>()) {
+        if (budget->time > time.begin && std::ranges::count(budget->came, node, &BudgetSeen::Pod::node) > 0) time.end = std::min(time.end, budget->time);
+      }
+      found.push_back({time, {node}, loss.cause});
+    }
+  }
+  return found;
+}
+const ImpairmentKind pods_lost{"pods_lost", "A node is lost, until a pod on it is healthy again, and at most until two grace periods after the fault.", find_pods_lost};
+
 const ImpairmentKind node_held{
     "node_held",
     "A fault has drained, marked, silenced or deleted a node, and has not been taken back.",
@@ -104,7 +119,15 @@ const ImpairmentKind node_held{
 const ImpairmentKind disk_wiped{
     "disk_wiped",
     "A fault has wiped a node's disk. What was on it stays lost.",
-    [](const JudgedRun& run) { return from_then_on(run, {disk_lost}); }};
+    [](const JudgedRun& run) {
+      Impairments wipes = during(run, Effects{disk_lost});
+      std::erase_if(wipes, [&run](const Impairment& wipe) {
+        const auto left_files_before = [&](const FaultInterval& fault) { return fault.injected <= wipe.time.end && std::ranges::count(run.all<Bystanders>(), fault.id, &Bystanders::subject) > 0; };
+        return std::ranges::none_of(run.faults, left_files_before);
+      });
+      for (Impairment& wipe : wipes) wipe.time.end = run.end;
+      return wipes;
+    }};
 
 const ImpairmentKind controller_hit{
     "controller_hit",
@@ -138,11 +161,16 @@ const ImpairmentKind all_instances_down{
         const auto stops_one = [&](const FaultInterval& fault) {
           std::string program = fault.process;
           std::ranges::replace(program, '_', '-');
-          return program == job || (run.hits_control_plane(fault) && fault.effects.has(node_silent));
+          return (program == job && fault.effects.has_any({process_ended, process_frozen, pods_deleted})) || (run.hits_control_plane(fault) && fault.effects.has(node_silent));
         };
-        Impairments hits = during(run, stops_one);
-        for (Impairment& hit : hits) hit.time.end += std::min(hit.time.length(), run.timers.kubelet_backoff_max) + run.timers.kubelet_relist_period + run.timers.kubelet_backoff_initial + 2 * run.timers.probe_period;
-        all = all + at_once(hits, run.topology("control_plane") == 1 ? 1 : 2);
+        Impairments hits;
+        for (const FaultInterval& fault : run.faults) {
+          const Duration backoff = std::min(fault.over() - fault.injected, run.timers.kubelet_backoff_max);
+          const Duration restart = fault.effects.has(process_frozen) ? Duration::zero() : backoff + run.timers.kubelet_relist_period + run.timers.kubelet_backoff_initial;
+          const bool stays_ready = fault.effects.has(process_frozen) && !fault.effects.has(node_silent);
+          if (stops_one(fault)) hits.push_back({{fault.injected, fault.over() + restart + (stays_ready ? Duration::zero() : 2 * run.timers.probe_period)}, fault.targets, fault.id});
+        }
+        for (const Impairment& down : at_once(hits, run.topology("control_plane") == 1 ? 1 : 2)) all.push_back({down.time, {job}, down.cause});
       }
       return all;
     }};
@@ -153,7 +181,13 @@ const ImpairmentKind manager_hindered{
     [](const JudgedRun& run) {
       Impairments takeovers = during(run, [](const FaultInterval& fault) { return fault.process == "kube_controller_manager"; });
       for (Impairment& takeover : takeovers) takeover.time.end = takeover.time.begin;
-      return takeovers + run.impairments(impairment::api_impaired);
+      Impairments outages = run.impairments(impairment::api_impaired);
+      const std::vector<Duration> changes = run.handovers("kube-controller-manager");
+      for (Impairment& outage : outages) {
+        const auto next = std::ranges::upper_bound(changes, outage.time.end);
+        if (next != changes.end() && *next <= outage.time.end + run.timers.kubelet_backoff_max) outage.time.end = *next;
+      }
+      return takeovers + outages;
     }};
 
 }  // namespace
@@ -218,11 +252,16 @@ std::vector<Waiver> waivers() {
        .after = {.graces = 1},
        .longest = Span{.fixed = 30s, .graces = 1}},
       {.name = "node_taken",
-       .because = "The fault itself took the node and its pods.",
-       .covers = {{&no_outage_without_cause, "node"}, {&disruption_budget_kept, ""}},
+       .because = "The fault itself took the node.",
+       .covers = {{&no_outage_without_cause, "node"}},
        .impairment = &node_lost,
        .scope = Scope::subject,
        .after = {.fixed = 10s, .leases = 1, .graces = 2}},
+      {.name = "pods_taken",
+       .because = "The fault itself took the pods.",
+       .covers = {{&disruption_budget_kept, ""}},
+       .impairment = &pods_lost,
+       .scope = Scope::subject},
       {.name = "service_hit",
        .because = "A Service fails while its pods, their nodes or the way to them are hit.",
        .covers = {{&no_outage_without_cause, "service"}},
@@ -232,8 +271,7 @@ std::vector<Waiver> waivers() {
       {.name = "manager_takes_over",
        .because = "The controller-manager marks the pods of a lost node only while it can reach the API, and a new one starts over.",
        .covers = {{&lost_nodes_serve_nothing, ""}},
-       .impairment = &manager_hindered,
-       .after = {.leases = 1}},
+       .impairment = &manager_hindered},
       {.name = "cordon_held",
        .because = "A node stays cordoned while its administrator wants that, or while a controller cannot finish its work on it.",
        .covers = {{&no_traces_left, "cordon"}},
@@ -247,12 +285,13 @@ std::vector<Waiver> waivers() {
       {.name = "instances_stopped",
        .because = "The faults themselves stopped every instance of the controller.",
        .covers = {{&controllers_up, ""}},
-       .impairment = &all_instances_down},
+       .impairment = &all_instances_down,
+       .scope = Scope::subject},
       {.name = "reconciles_hindered",
        .because = "A reconcile fails, and is tried again soon, while something that it calls is hit.",
        .covers = {{&looks_succeed, ""}, {&controllers_rest, "restless"}},
        .impairment = &controller_hit,
-       .after = {.fixed = 5s, .polls = 2, .leases = 1}},
+       .after = {.fixed = 5s, .polls = 2}},
       {.name = "nobody_to_report",
        .because = "A controller that is stopped reports nothing, and its successor starts with a short backoff.",
        .covers = {{&trouble_told, "unreported"}, {&machine_requests_bounded, "many_tries"}},

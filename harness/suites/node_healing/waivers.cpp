@@ -68,7 +68,8 @@ Impairments find_drain_timed_out(const JudgedRun& run) {
   for (const Remediation& one : remediations(run)) {
     const Interval late{one.started + run.timers.healer_unhealthy_after - heard_late_max, one.ended.value_or(run.end)};
     for (const Impairment& cause : run.impairments(impairment::control_plane_impaired) + run.impairments(impairment::node_lost)) {
-      if (late.length() >= 0s && cause.nodes != std::vector{one.node} && cause.time.touches({one.started, late.begin})) found.push_back({late, {one.node}, cause.cause});
+      const auto was_replaced_before = [&](const Remediation& other) { return other.started < one.started && other.started >= cause.time.begin && cause.nodes == std::vector{other.node}; };
+      if (late.length() >= 0s && cause.nodes != std::vector{one.node} && std::ranges::none_of(remediations(run), was_replaced_before) && cause.time.touches({one.started, late.begin})) found.push_back({late, {one.node}, cause.cause});
     }
   }
   return found;
@@ -109,7 +110,7 @@ std::vector<Waiver> waivers() {
        .because = "The node healer cannot list, delete or create machines, and then backs off.",
        .covers = {{&healer_prompt, ""}, {&healer_persistent, "no_order"}, {&healer_persistent, "no_end"}, {&healer_persistent, "no_retry"}, {&replaced_nodes_cleared, "pod_stays"}, {&fuse_told, ""}, {&healer_metrics_exact, "gauge"}},
        .impairment = &provider_fails,
-       .after = {.leases = 1, .backoff = true}},
+       .after = {.backoff = true}},
       {.name = "healer_lost_track",
        .because = "A healer that is hit or takes over has only what was written down, and we may hear of its steps late.",
        .covers = {{&healer_patient, "given_up_early"}, {&nodes_replaced_exactly, "counter"}, {&dark_zone_left_alone, ""}, {&drained_before_replaced, "came_back"}, {&machines_match_nodes, "other_pool"}},
@@ -138,7 +139,7 @@ std::vector<Waiver> waivers() {
        .after = {.fixed = 10s, .graces = 1}},
       {.name = "labels_went_with_node",
        .because = "Nobody knows any more which labels the deleted Node had.",
-       .covers = {{&machines_match_nodes, "unlabelled"}, {&machines_match_nodes, "label_lost"}, {&machines_match_nodes, "other_pool"}},
+       .covers = {{&machines_match_nodes, "unlabelled"}, {&machines_match_nodes, "label_lost"}, {&machines_match_nodes, "pool_overwritten"}, {&machines_match_nodes, "other_pool"}},
        .impairment = &labels_lost,
        .scope = Scope::subject},
       {.name = "worker_replaced",

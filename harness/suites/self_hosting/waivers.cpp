@@ -31,11 +31,12 @@ const ImpairmentKind checkpointer_hit{"checkpointer_hit", "A fault stops or misl
 Impairments find_reinstalling(const JudgedRun& run) {
   Impairments wipes = from_then_on(run, {disk_lost});
   for (Impairment& wipe : wipes) {
+    wipe.time.end = std::min(wipe.time.end, wipe.time.begin + run.timers.machine_provision_delay + run.timers.healer_never_joined_after);
     std::set<std::string> emptied, back;
     for (const Checkpoint* const look : run.all<Checkpoint>()) {
       if (look->time <= wipe.time.begin || !is_checkpointer(look->subject) || std::ranges::count(wipe.nodes, look->node) == 0) continue;
       if (look->copy == "none") emptied.insert(look->node);
-      if (look->copy == "active" && emptied.contains(look->node) && back.insert(look->node).second && back.size() == wipe.nodes.size()) wipe.time.end = look->time;
+      if (look->copy == "active" && emptied.contains(look->node) && back.insert(look->node).second && back.size() == wipe.nodes.size()) wipe.time.end = std::min(wipe.time.end, look->time);
     }
   }
   return wipes;
@@ -84,6 +85,15 @@ const ImpairmentKind bootstrap_hit{
     "bootstrap_hit",
     "A fault hits the API or skidpad-bootstrap.",
     [](const JudgedRun& run) { return run.impairments(impairment::api_hit) + during(run, [](const FaultInterval& fault) { return fault.process == "skidpad_bootstrap"; }); }};
+
+Impairments find_temporary_hit(const JudgedRun& run) {
+  const auto ends_just_before_pivot = [&run](const FaultInterval& fault) {
+    const auto leaves = [&fault](const Pivot* look) { return look->temporary == 0 && Interval{fault.injected, fault.over() + 20s}.contains(look->time); };
+    return fault.process == "skidpad_bootstrap" && std::ranges::any_of(run.all<Pivot>(), leaves);
+  };
+  return run.impairments(impairment::api_hit) + during(run, ends_just_before_pivot);
+}
+const ImpairmentKind temporary_hit{"temporary_control_plane_hit", "A fault hits the API, or hits skidpad-bootstrap in the last 20 s before the pivot.", find_temporary_hit};
 
 /// A scheduler or controller-manager that hangs is just what a rescue is for.
 Impairments find_rescue_hindered(const JudgedRun& run) {
@@ -166,10 +176,15 @@ std::vector<Waiver> waivers() {
        .after = {.fixed = 300s}},
       {.name = "pivot_interrupted",
        .because = "A bootstrap that is hit cannot finish or hand over in its usual way.",
-       .covers = {{&pivoted_when_ready, "lease_kept"}, {&etcd_handed_over, "no_write"}, {&etcd_handed_over, "left_leading"}},
+       .covers = {{&etcd_handed_over, "no_write"}, {&etcd_handed_over, "left_leading"}},
        .impairment = &bootstrap_hit,
        .before = {.fixed = 3s},
        .after = {.fixed = 10s}},
+      {.name = "lease_holder_hit",
+       .because = "A temporary control plane that is hit cannot release its Leases.",
+       .covers = {{&pivoted_when_ready, "lease_kept"}},
+       .impairment = &temporary_hit,
+       .scope = Scope::subject},
       {.name = "rescue_held_up",
        .because = "A rescue cannot start or end in its time.",
        .covers = {{&rescues_patient, "left_lost"}, {&rescues_patient, "reported_late"}, {&rescues_patient, "stopped_early"}},
@@ -179,7 +194,7 @@ std::vector<Waiver> waivers() {
        .covers = {{&certificates_renewed, "handshake"}},
        .impairment = &server_hit,
        .scope = Scope::subject,
-       .after = {.fixed = 10s}},
+       .after = {.fixed = 10s, .restarts = 1}},
   };
 }
 

@@ -30,7 +30,8 @@ Findings judge_quorum(const Observed& run) {
   if (now.wanted <= 0) return found.nothing_to_judge("etcd was not watched");
   if (!lowest) return found.cannot_tell("etcd was never whole");
   for (const Interval time : lost.until(run.end)) found.lasted({"below_quorum", "etcd"}, time, Duration::zero(), "fewer than " + std::to_string(now.needed()) + " of " + std::to_string(now.wanted) + " members of etcd were healthy");
-  return found.held("never fewer than " + std::to_string(std::max(lowest->healthy, lowest->needed())) + " of " + std::to_string(lowest->wanted) + " members healthy");
+  if (lost.is_open() && found.violations.empty()) return found.cannot_tell("the record ends just when the quorum is lost");
+  return found.held(lowest->serves() ? "never fewer than " + std::to_string(lowest->healthy) + " of " + std::to_string(lowest->wanted) + " members healthy" : "the quorum was kept");
 }
 
 }  // namespace

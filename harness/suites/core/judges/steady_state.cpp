@@ -51,6 +51,7 @@ Findings judge_after(const JudgedRun& run) {
   const SteadyStateLook& last = *looks.back();
   const std::string missing = note_conditions(last, found);
   if (!last.ok) found.missed({"not_regained", "cluster"}, {last.time, run.end}, "does not hold at " + describe(last.time) + missing);
+  if (std::string nothing = condition_on_nothing(last); !nothing.empty()) return found.cannot_tell(std::move(nothing));
   // The runner records a second look once the state has held for as long as the scenario asks, and a silent node would have been noticed.
   const bool is_confirmed = looks.size() > 1 && looks[looks.size() - 2]->ok;
   return is_confirmed ? found.held("holds at " + describe(last.time)) : found.cannot_tell("held from " + describe(last.time) + ", but the run ended before that was confirmed");

@@ -31,7 +31,7 @@ class Schedule {
     if (look.unwanted) return follow_unwanted(look);
     every = std::chrono::seconds(look.every_seconds);
     wanted_since_ = wanted_since_.value_or(look.time);
-    said_stale_.set(look.time, look.said_stale);
+    said_stale_.set(look.said_stale ? look.last_look() : look.time, look.said_stale);
     judge_backoff(look);
     if (!look.answers) return;
     const std::set<std::string> now = whole_names(look);

@@ -95,8 +95,12 @@ void judge_choices(const Observed& run, Findings& found) {
     unasked = restored > 0 && recovery->requested_by.empty() ? recovery : nullptr;
     // We may hear of the recovery late: those from the revision that it was raised to were taken since.
     const std::int64_t newest_possible = newest_asked && !recovery->requested_by.empty() ? *newest_asked : recovery->raised_to > 0 ? recovery->raised_to - 1 : std::numeric_limits<std::int64_t>::max();
-    if (const auto newer = ever.upper_bound(restored); restored > 0 && newer != ever.end() && newer->first <= newest_possible)
-      found.within({"older_restored", newer->second.name}, {std::min(begun, newer->second.seen), event.time}, "the backup of revision " + std::to_string(restored) + " was restored, and " + newer->second.name + " is newer");
+    if (const auto newer = ever.upper_bound(restored); restored > 0 && newer != ever.end() && newer->first <= newest_possible) {
+      const Stored& passed_over = newer->second;
+      const bool was_counted = std::ranges::any_of(run.all<Backups>(), [&](const Backups* look) { return look->time <= begun && std::ranges::count(look->claimed, passed_over.name) > 0; });
+      const std::string evidence = "the backup of revision " + std::to_string(restored) + " was restored, and " + passed_over.name + " is newer";
+      found.within({was_counted ? "older_restored" : "uncounted_passed_over", passed_over.name}, {was_counted ? begun : std::min(begun, passed_over.seen), event.time}, evidence);
+    }
     if (recovery->restored_revision > 0 && recovery->restored_revision < restored)
       found.at({"restored_less", recovery->id}, event.time, "what was restored as the backup of revision " + std::to_string(restored) + " ends at revision " + std::to_string(recovery->restored_revision));
   }

@@ -18,7 +18,7 @@ void judge_pool(const Observed& run, const Machines& seen, const std::string& no
   const bool came_too_late = !change.is_on(node) && (was_being_replaced(all, node, change.time.begin) || was_being_replaced(all, node, change.time.begin + 1s));
   if (!change.is_confirmed || came_too_late || !seen.pools.contains(node) || !seen.pools_asked.contains(change.id)) return;
   const std::string &pool = seen.pools.at(node), &asked = seen.pools_asked.at(change.id);
-  if (pool != asked) found.within({"other_pool", node, lineage_of(node)}, {change.time.begin, seen.time}, "the pool of node " + node + " is \"" + pool + "\", and its administrator had changed it to \"" + asked + "\"");
+  if (pool != asked) found.within({change.is_on(node) && asked != "none" ? "pool_overwritten" : "other_pool", node, lineage_of(node)}, {change.time.begin, seen.time}, "the pool of node " + node + " is \"" + pool + "\", and its administrator had changed it to \"" + asked + "\"");
 }
 
 Findings judge_machines(const Observed& run) {

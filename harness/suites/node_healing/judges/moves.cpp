@@ -72,7 +72,7 @@ Findings judge_moves(const Observed& run) {
   std::size_t taken = 0;
   for (const auto& [deployment, pods] : deployments) {
     taken += pods.taken.size();
-    if (pods.taken.size() > pods.most * (node_changes / 2 + 2))
+    if (pods.taken.size() > pods.most * (node_changes / 2 + 1))
       found.within({"too_many", deployment}, pods.taking, counted(pods.taken.size(), "pod") + " of " + deployment + " taken from healthy nodes, where it has " + std::to_string(pods.most) + " and nodes changed " + counted(node_changes, "time"));
   }
   for (const auto& [pod, time] : said_moved) {

@@ -13,7 +13,7 @@ Findings judge_certificates(const Observed& run) {
   double oldest = 0;
   const auto leave = [&](const CertificateShown& it, Duration now) {
     const Charge charge{it.error.empty() ? "too_old" : "handshake", it.subject, it.node};
-    if (!it.error.empty()) return found.began(charge, {it.time, now}, "a handshake with " + it.subject + " failed: " + it.error);
+    if (!it.error.empty()) return found.lasted(charge, {it.time, now}, 0s, "a handshake with " + it.subject + " failed: " + it.error);
     const double share = (runtime::seconds(now) - static_cast<double>(it.begins)) / static_cast<double>(it.ends - it.begins);
     oldest = std::max(oldest, share);
     if (share > 0.8) found.at(charge, now, it.subject + " still showed a certificate of whose life " + percent(share) + " were over");

@@ -15,7 +15,7 @@ void judge_leases(const Observed& run, Duration came, const Pivot& left, Finding
     const std::string before = std::exchange(holders[lease->subject], lease->holder);
     const Duration taken = lease->time - lease->held;
     // The first holder after the temporary control plane, who comes before a Lease would run out a second time.
-    if (taken < left.time - left.since_last_look - heard_late_max || before == lease->holder || !handed_over.insert(lease->subject).second) continue;
+    if (taken < left.time - left.since_last_look - heard_late_max || before.empty() || before == lease->holder || !handed_over.insert(lease->subject).second) continue;
     if (!before.empty() && !lease->holder.empty() && taken > late && taken <= late + 2 * run.timers.leader_lease_duration)
       found.within({"lease_kept", left.subject}, {came, taken}, "the temporary control plane left at " + describe(left.time) + ", and " + lease->subject + " had to run out before " + lease->holder + " could take it");
   }

@@ -1,0 +1,93 @@
+// When and where each waiver of the core excuses a violation.
+#include "harness/suites/testing/waiver_case.hpp"
+
+namespace skidpad::suites::waiver_cases::of_core {
+namespace {
+
+using namespace core::guarantee;
+
+void real_api_server_away(Timeline& run) {
+  run.record.header.binaries["kube-apiserver"].owner = "--assets";
+  write_outage(run, {onset, onset + 1min}, "api");
+}
+
+void member_never_back(Timeline& run) {
+  run.inject(onset, onset + 1min, "power_off", {"control-plane-1"});
+  run.add(onset + 30s, "etcd", history::Level{.healthy = 2, .wanted = 3});
+}
+
+const Offence service_outage{&no_outage_without_cause, "service", [](Timeline& run, const Spot& spot) { run.gap(spot.outage(), "web"); }};
+
+void write_long_gap(Timeline& run, const Spot& spot) {
+  run.record.header.expectations.gap_max[spot.where] = 5s;
+  run.gap(spot.over(5s), spot.where);
+}
+const Offence long_gap{&downtime_within_limit, "gap", write_long_gap};
+
+void write_slow_recovery(Timeline& run, const Spot& spot) {
+  run.record.header.expectations.recovery_floor_factor = 1;
+  run.record.header.expectations.layers_restored = {"nodes"};
+  run.inject(spot.over(25s).begin, std::nullopt, "kill_process", {spot.where}, "kubelet");
+  write_absence(run, spot.over(25s), spot.where);
+}
+const Offence slow_recovery{&recovery_within_limit, "limit", write_slow_recovery};
+
+void write_controller_down(Timeline& run, const Spot& spot) {
+  run.record.header.expectations.controllers_up = {"node-healer"};
+  const Interval time = spot.over(30s);
+  for (const auto& [when, up] : {std::pair{time.begin, 1}, std::pair{time.begin + 10s, 0}, std::pair{time.end, 1}}) run.sample(when, "up", up, {{"job", "node-healer"}});
+}
+const Offence controller_down{&controllers_up, "down", write_controller_down};
+
+void write_lost_node_used(Timeline& run, const Spot& spot) {
+  run.pod(0s, "web-1", spot.where);
+  write_absence(run, spot.over(79s), spot.where);
+}
+const Offence lost_node_used{&lost_nodes_serve_nothing, "still_used", write_lost_node_used};
+
+void write_cordon_left(Timeline& run, const Spot& spot) { run.add(spot.at, "", core::Traces{.left = {{"Node/" + spot.where, std::string(core::Traces::cordon)}}}); }
+const Offence cordon_left{&no_traces_left, "cordon", write_cordon_left};
+
+void write_file_gone(Timeline& run, const Spot& spot) { run.add(spot.at, "stray_files", core::Bystanders{.harmed = {{spot.where, "notes.txt is gone"}}}); }
+const Offence file_gone{&bystanders_unharmed, "harmed", write_file_gone};
+
+void write_failing_reconciles(Timeline& run, const Spot& spot) {
+  run.sample(spot.span(10s).begin, "controller_reconcile_total", 0, {{"result", "error"}});
+  run.sample(spot.span(10s).end, "controller_reconcile_total", 4, {{"result", "error"}});
+}
+const Offence failing_reconciles{&looks_succeed, "failing", write_failing_reconciles};
+
+void write_unreported_error(Timeline& run, const Spot& spot) {
+  const Interval time = spot.over(30s);
+  run.add(run.end, "", core::MachineRequests{.requests = {{.machine = spot.where, .verb = "delete", .tries = 4, .failures = 3, .failed_from = runtime::seconds(time.begin), .failed_until = runtime::seconds(time.end)}}});
+}
+const Offence unreported_error{&trouble_told, "unreported", write_unreported_error};
+
+const Names one{"control-plane-1"}, two{"control-plane-1", "control-plane-2"};
+
+const Cases cases{
+    {.waiver = "clocks_leapt", .impairment = fault_for(1min, "skip_time", {}), .offence = controller_down, .until = 1min},
+    {.waiver = "real_api_server_starts", .impairment = real_api_server_away, .offence = slow_recovery, .from = 30s, .until = 1min + 30s},
+    {.waiver = "real_api_server_awaited", .impairment = real_api_server_away, .offence = long_gap, .from = 30s, .until = 1min, .where = "api", .elsewhere = "web"},
+    {.waiver = "quorum_taken", .impairment = fault_for(1min, "power_off", two), .offence = etcd_outage, .until = 1min + 5s, .lasts = 30s},
+    {.waiver = "etcd_election", .impairment = fault_for(1min, "power_off", one), .offence = etcd_outage, .until = 1min + 5s, .longest = 20s},
+    {.waiver = "etcd_election", .impairment = member_never_back, .offence = etcd_outage, .until = 1min + 330s},
+    {.waiver = "quorum_slowed", .impairment = fault_for(1min, "slow_disk", two), .offence = etcd_outage, .until = 1min + 5s, .lasts = 30s, .leaves_doubt = true},
+    {.waiver = "api_taken", .impairment = fault_for(1min, "power_off", control_plane), .offence = api_outage, .from = -3s, .until = 1min + 60s, .lasts = 90s},
+    {.waiver = "api_failover", .impairment = fault_for(1min, "power_off", one), .offence = api_outage, .from = -3s, .until = 1min + 10s, .longest = 60s},
+    {.waiver = "api_failover", .impairment = fault_for(5min, "power_off", one), .offence = api_outage, .from = -3s, .until = 2min},
+    {.waiver = "kubelets_unheard", .impairment = fault_for(1min, "power_off", one), .offence = node_outage, .until = 1min + 75s, .lasts = 90s},
+    {.waiver = "kubelets_heard_late", .impairment = fault_for(1min, "slow_disk", one), .offence = node_outage, .until = 1min + 50s, .longest = 80s},
+    {.waiver = "node_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_outage, .until = 1min + 125s, .elsewhere = "worker-2"},
+    {.waiver = "service_hit", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = service_outage, .from = -3s, .until = 1min + 110s},
+    {.waiver = "manager_takes_over", .impairment = fault_for(1min, "power_off", one), .offence = lost_node_used, .until = 1min + 15s},
+    {.waiver = "manager_takes_over", .impairment = fault_for(1min, "stop_process", one, "kube_controller_manager"), .offence = lost_node_used, .until = 15s},
+    {.waiver = "cordon_held", .impairment = fault_for(1min, "drain_node", {"worker-1"}), .offence = cordon_left, .until = 1min, .elsewhere = "worker-2"},
+    {.waiver = "wiped_with_disk", .impairment = fault_once("reinstall_machine", {"worker-1"}), .offence = file_gone, .elsewhere = "worker-2"},
+    {.waiver = "instances_stopped", .impairment = fault_for(1min, "kill_process", two, "node_healer"), .offence = controller_down, .until = 1min + 91s},
+    {.waiver = "reconciles_hindered", .impairment = fault_for(1min, "machines_unlisted", {}), .offence = failing_reconciles, .until = 1min + 40s},
+    {.waiver = "nobody_to_report", .impairment = fault_for(1min, "stop_process", one, "node_healer"), .offence = unreported_error, .until = 1min + 15s},
+};
+
+}  // namespace
+}  // namespace skidpad::suites::waiver_cases::of_core

@@ -1,0 +1,145 @@
+// When and where each waiver of the etcd operator excuses a violation.
+#include "harness/suites/etcd_operator/judges.hpp"
+#include "harness/suites/testing/waiver_case.hpp"
+
+namespace skidpad::suites::waiver_cases::of_etcd_operator {
+namespace {
+
+using namespace etcd_operator::guarantee;
+using etcd_operator::Backups;
+using etcd_operator::ClusterStatus;
+using history::EtcdMembers;
+
+const Names workers{"worker-1", "worker-2", "worker-3"};
+
+/// A healthy voter on each worker.
+EtcdMembers three_voters() {
+  EtcdMembers look{.serves = true, .wanted = 3};
+  for (const std::string& node : workers) look.members.push_back({.id = node, .name = "data-on-" + node, .node = node, .voter = true, .healthy = true});
+  return look;
+}
+
+ClusterStatus running() { return {.available = true, .phase = "Running", .ready = 3, .voters = 3}; }
+
+/// The status says so from the onset on.
+auto said_for(Duration time, bool ClusterStatus::* condition) {
+  return [=](Timeline& run) {
+    ClusterStatus status = running();
+    status.*condition = true;
+    run.add(onset, "data", status);
+    run.add(onset + time, "data", running());
+  };
+}
+
+void silent_for_a_minute(Timeline& run) {
+  run.add(onset, "data", EtcdMembers{.serves = false});
+  run.add(onset + 1min, "data", three_voters());
+}
+
+void lost_without_leave_to_recover(Timeline& run) {
+  run.inject(onset, std::nullopt, "destroy_machine", workers);
+  run.add(onset, "data", EtcdMembers{.serves = false});
+  run.add(onset, "data", ClusterStatus{.may_recover = false, .available = false});
+}
+
+void restored_in_a_minute(Timeline& run) {
+  run.inject(onset, std::nullopt, "restore_etcd", workers);
+  run.add(onset, "restore", etcd_operator::RestoreStatus{.uid = "1", .phase = "Running"});
+  run.add(onset + 1min, "restore", etcd_operator::RestoreStatus{.uid = "1", .phase = "Finished"});
+}
+
+void three_defragmentations_failed(Timeline& run) { run.add(onset, "data", ClusterStatus{.degraded = true, .defragment_failures = 3}); }
+
+void write_silent_member(Timeline& run, Interval time) {
+  EtcdMembers look = three_voters();
+  run.add(0s, "data", running());
+  run.add(0s, "data", look);
+  run.add(time.end, "data", look);
+  look.members.front().healthy = false;
+  run.add(time.begin, "data", look);
+}
+const Offence overstated{&etcd_status_truthful, "overstated", [](Timeline& run, const Spot& spot) { write_silent_member(run, spot.over(25s)); }};
+const Offence too_few{&etcd_whole_in_time, "too_few", [](Timeline& run, const Spot& spot) { write_silent_member(run, spot.over(125s)); }};
+
+void write_unreported_member(Timeline& run, const Spot& spot) {
+  EtcdMembers look = three_voters();
+  look.members.resize(1);
+  run.add(0s, "data", look);
+  look.members.push_back({.id = "learner", .name = "data-2", .node = "worker-2"});
+  run.add(spot.at, "data", look);
+}
+const Offence unreported_member{&etcd_changes_told, "unreported", write_unreported_member};
+
+void write_voter_removed(Timeline& run, const Spot& spot) {
+  EtcdMembers look = three_voters();
+  run.add(0s, "data", look);
+  *std::ranges::find(look.members, spot.where, &EtcdMembers::Member::node) = {.id = "successor", .name = "data-4", .node = "worker-4", .voter = true, .healthy = true};
+  run.add(spot.at, "data", look);
+}
+const Offence voter_removed{&no_healthy_voter_removed, "removed", write_voter_removed};
+
+/// One is wanted every minute, from the first of these until the last.
+void write_backups(Timeline& run, const std::vector<Duration>& times) {
+  Backups look{.every_seconds = 60, .count_max = 5};
+  for (const Duration time : times) {
+    look.objects.push_back({.name = "backup-" + std::to_string(look.objects.size()), .whole = true});
+    run.add(time, "data", look);
+  }
+  look.unwanted = true;
+  run.add(times.back(), "data", look);
+}
+const Offence late_backup{&backups_on_time, "late", [](Timeline& run, const Spot& spot) { write_backups(run, {spot.over(70s).begin, spot.over(70s).end}); }};
+
+/// The judge looks for a cause from 13 s before the first of three.
+void write_early_backup(Timeline& run, const Spot& spot) {
+  const Duration last = spot.span(15s).end;
+  write_backups(run, {last - 2s, last - 1s, last});
+}
+const Offence early_backup{&backups_on_time, "too_often", write_early_backup};
+
+void write_unserved(Timeline& run, const Spot& spot) {
+  for (const Duration call : {spot.at - 5s, spot.at}) run.record.operations.push_back({.workload = spot.where, .operation = "put", .call = call, .returned = call, .outcome = history::Outcome::failed});
+  run.add(spot.at, "steady_state_after", history::PhaseBegan{});
+}
+const Offence unserved{&core::guarantee::clients_served_again, "unserved", write_unserved};
+
+void write_forbidden_recovery(Timeline& run, const Spot& spot) { run.add(spot.at, "data", ClusterStatus{.may_recover = false, .grace = "10m", .phase = "Recovering"}); }
+const Offence forbidden_recovery{&recovery_grace_kept, "not_allowed", write_forbidden_recovery};
+
+void write_old_data_gone(Timeline& run, const Spot& spot) { run.add(spot.at, "data", etcd_operator::OldData{.recovery = "1", .members = {{"data-1", spot.where, false}, {"data-3", "worker-3", true}}}); }
+const Offence old_data_gone{&etcd_old_data_kept, "gone", write_old_data_gone};
+
+/// One member was defragmented long ago. Another still waits for it when the run ends.
+void write_never_defragmented(Timeline& run, const Spot& spot) {
+  for (const auto& [time, is_fragmented] : {std::pair<Duration, bool>{0s, true}, {10s, false}, {spot.over(97s).begin, true}}) {
+    EtcdMembers look = three_voters();
+    look.members[time < 1min ? 0 : 1].fragmented = is_fragmented;
+    run.add(time, "data", look);
+  }
+  run.end = spot.over(97s).end;
+}
+const Offence never_defragmented{&etcd_defragmented, "never", write_never_defragmented, true};
+
+const Cases cases{
+    {.waiver = "operator_held_up", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "etcd_operator"), .offence = overstated, .until = 1min + 105s},
+    {.waiver = "operator_lost_track", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "etcd_operator"), .offence = unreported_member, .from = -25s, .until = 1min + 25s},
+    {.waiver = "members_held_up", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = too_few, .from = -3s, .until = 1min + 25s},
+    {.waiver = "answers_differ", .impairment = fault_for(1min, "slow_disk", {"worker-1"}), .offence = overstated, .until = 1min + 25s},
+    {.waiver = "member_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = voter_removed, .until = 1min + 25s, .elsewhere = "worker-2"},
+    {.waiver = "corrupt_member_removed", .impairment = fault_for(1min, "corrupt_alarm", {"worker-1"}), .offence = voter_removed, .until = 1min + 3s, .elsewhere = "worker-2"},
+    {.waiver = "needs_quorum", .impairment = silent_for_a_minute, .offence = late_backup, .until = 1min},
+    {.waiver = "backup_waits_for_member", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = late_backup, .until = 1min, .longest = 30s},
+    {.waiver = "schedule_leapt", .impairment = fault_for(1min, "skip_time", {}), .offence = early_backup, .until = 1min + 20s},
+    {.waiver = "operator_has_work", .impairment = said_for(1min, &ClusterStatus::progressing), .offence = restless, .until = 1min},
+    {.waiver = "nothing_to_serve_from", .impairment = lost_without_leave_to_recover, .offence = unserved, .where = "etcd-1", .elsewhere = "kv-1"},
+    {.waiver = "store_away", .impairment = fault_for(1min, "backup_store", workers), .offence = late_backup, .until = 1min + 3s},
+    {.waiver = "restore_was_asked_for", .impairment = restored_in_a_minute, .offence = forbidden_recovery, .from = -3s, .until = 1min + 3s},
+    {.waiver = "data_went_with_node", .impairment = fault_once("reinstall_machine", {"worker-1"}), .offence = old_data_gone, .elsewhere = "worker-2"},
+    {.waiver = "reconcile_overtaken", .impairment = fault_once("change_etcd", workers), .offence = overstated, .until = 3s},
+    {.waiver = "backup_before_upgrade", .impairment = fault_once("change_etcd", workers), .offence = early_backup, .until = 0s},
+    {.waiver = "rests_after_failures", .impairment = three_defragmentations_failed, .offence = never_defragmented, .until = 1h},
+    {.waiver = "waits_for_defragmentation", .impairment = said_for(5min, &ClusterStatus::defragments), .offence = overstated, .until = 1min},
+};
+
+}  // namespace
+}  // namespace skidpad::suites::waiver_cases::of_etcd_operator

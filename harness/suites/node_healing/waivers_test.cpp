@@ -1,0 +1,104 @@
+// When and where each waiver of node healing excuses a violation.
+#include "harness/suites/node_healing/judges.hpp"
+#include "harness/suites/testing/waiver_case.hpp"
+
+namespace skidpad::suites::waiver_cases::of_node_healing {
+namespace {
+
+using namespace node_healing::guarantee;
+using history::KubernetesEvent;
+using history::RemediationStep;
+
+void write_replacement(Timeline& run, Interval time, const std::string& worker) {
+  run.add(time.begin, worker, RemediationStep{.state = "started"});
+  run.add(time.end, "Node/" + worker, KubernetesEvent{.reason = "MachineCreated"});
+  run.add(time.end, worker, RemediationStep{.state = "finished"});
+}
+
+void replaced_in_a_minute(Timeline& run) { write_replacement(run, {onset, onset + 1min}, "worker-1"); }
+
+void drained_beside_lost_worker(Timeline& run) {
+  write_replacement(run, {onset, onset + 6min}, "worker-1");
+  run.inject(onset, onset + 6min, "power_off", {"worker-3"});
+}
+
+void node_deleted_for_a_minute(Timeline& run) {
+  run.inject(onset, std::nullopt, "delete_node", {"worker-1"});
+  run.node(onset + 1min, "worker-1", true, "added");
+}
+
+void worker_joins_after_a_minute(Timeline& run) {
+  run.inject(onset, std::nullopt, "add_worker", {});
+  run.node(onset + 1min, "worker-3", true, "added");
+}
+
+const Offence late_order{&healer_persistent, "no_order", [](Timeline& run, const Spot& spot) { write_replacement(run, spot.over(90s), spot.where); }};
+
+void write_given_up_early(Timeline& run, const Spot& spot) {
+  run.add(spot.span(10s).begin, spot.where, RemediationStep{.state = "started"});
+  run.add(spot.span(10s).end, spot.where, RemediationStep{.state = "failed", .reason = "The new machine has not become Ready within 10m"});
+}
+const Offence given_up_early{&healer_patient, "given_up_early", write_given_up_early};
+
+void write_replaced_too_soon(Timeline& run, const Spot& spot) {
+  run.node(spot.at - 1min, spot.where, false);
+  run.add(spot.at, spot.where, RemediationStep{.state = "started"});
+}
+const Offence replaced_too_soon{&healer_patient, "too_soon", write_replaced_too_soon};
+
+void write_not_cordoned(Timeline& run, const Spot& spot) {
+  run.add(spot.at - 1s, spot.where, RemediationStep{.state = "started"});
+  run.node(spot.at, spot.where, false, "deleted");
+}
+const Offence not_cordoned{&replaced_nodes_cleared, "not_cordoned", write_not_cordoned};
+
+void write_not_drained(Timeline& run, const Spot& spot) {
+  run.node(0s, spot.where, true, "added");
+  run.pod(0s, "web-1", spot.where);
+  run.add(spot.span(10s).begin, spot.where, RemediationStep{.state = "started"});
+  run.node(spot.span(10s).end, spot.where, false);
+}
+const Offence not_drained{&drained_before_replaced, "not_drained", write_not_drained};
+
+void write_unlabelled(Timeline& run, const Spot& spot) { run.add(spot.at, "", node_healing::Machines{.wanted = 1, .machines = {spot.where}, .nodes = {spot.where}, .unlabelled = {spot.where}}); }
+const Offence unlabelled{&machines_match_nodes, "unlabelled", write_unlabelled};
+
+/// Of three workers two are there, or all.
+void write_wrong_gauge(Timeline& run, const Spot& spot) {
+  for (const char* const worker : {"worker-1", "worker-2"}) run.node(0s, worker, true, "added");
+  for (const Duration time : {Duration::zero(), spot.span(25s).end}) run.sample(time, "controller_node_healer_is_leader", 1);
+  run.sample(spot.span(25s).end, "controller_node_healer_unhealthy_nodes", 2);
+}
+const Offence wrong_gauge{&healer_metrics_exact, "gauge", write_wrong_gauge};
+
+void write_overdrawn(Timeline& run, const Spot& spot) { run.add(spot.at, "default/web", core::BudgetSeen{.healthy = 1, .demanded = 2, .taken = {{"web-1", spot.where}}}); }
+const Offence overdrawn{&core::guarantee::disruption_budget_kept, "overdrawn", write_overdrawn};
+
+void write_pod_stayed(Timeline& run, const Spot& spot) {
+  run.node(0s, spot.where, true, "added");
+  run.pod(0s, "web-1", spot.where);
+  run.add(spot.over(25s).begin, "Pod/web-1", KubernetesEvent{.reason = "PodSpread"});
+  run.pod(spot.over(25s).end, "web-1", spot.where, "deleted");
+}
+const Offence pod_stayed{&moves_bounded, "stayed", write_pod_stayed};
+
+const Cases cases{
+    {.waiver = "healer_held_up", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "node_healer"), .offence = late_order, .until = 1min + 105s},
+    {.waiver = "healer_held_up", .impairment = fault_for(10min, "stop_process", {"control-plane-1"}, "node_healer"), .offence = late_order, .until = 10min + 465s},
+    {.waiver = "provider_away", .impairment = fault_for(1min, "machines_unlisted", {}), .offence = late_order, .until = 1min + 105s},
+    {.waiver = "healer_lost_track", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "node_healer"), .offence = given_up_early, .until = 1min + 15s},
+    {.waiver = "machine_known_gone", .impairment = fault_once("destroy_machine", {"worker-1"}), .offence = replaced_too_soon, .elsewhere = "worker-2"},
+    {.waiver = "deleted_by_fault", .impairment = node_deleted_for_a_minute, .offence = not_cordoned, .until = 1min, .elsewhere = "worker-2"},
+    {.waiver = "cordon_unseen", .impairment = fault_for(1min, "power_off", {"control-plane-1"}), .offence = not_cordoned, .until = 1min + 30s},
+    {.waiver = "silenced_while_drained", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = not_drained, .until = 1min + 60s, .elsewhere = "worker-2"},
+    {.waiver = "labels_went_with_node", .impairment = fault_once("delete_node", {"worker-1"}), .offence = unlabelled, .elsewhere = "worker-1-r1"},
+    {.waiver = "worker_replaced", .impairment = replaced_in_a_minute, .offence = node_outage, .from = -3s, .until = 1min, .elsewhere = "worker-2"},
+    {.waiver = "healer_has_work", .impairment = replaced_in_a_minute, .offence = restless, .until = 1min},
+    {.waiver = "machine_not_joined", .impairment = worker_joins_after_a_minute, .offence = wrong_gauge, .until = 1min + 640s},
+    {.waiver = "machine_not_joined", .impairment = fault_once("add_worker", {}), .offence = wrong_gauge, .until = 50min + 640s},
+    {.waiver = "drain_given_up", .impairment = drained_beside_lost_worker, .offence = overdrawn, .from = 297s, .until = 6min + 3s, .elsewhere = "worker-2"},
+    {.waiver = "spreader_held_up", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "pod_spreader"), .offence = pod_stayed, .from = -3s, .until = 1min + 60s},
+};
+
+}  // namespace
+}  // namespace skidpad::suites::waiver_cases::of_node_healing

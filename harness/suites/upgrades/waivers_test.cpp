@@ -1,0 +1,73 @@
+// When and where each waiver of upgrades excuses a violation.
+#include "harness/suites/testing/waiver_case.hpp"
+#include "harness/suites/upgrades/judges.hpp"
+
+namespace skidpad::suites::waiver_cases::of_upgrades {
+namespace {
+
+using namespace upgrades::guarantee;
+using upgrades::ClusterVersion;
+
+const std::string old_release = "v1.32.0", new_release = "v1.33.0";
+
+void write_instance(Timeline& run, Duration time, const std::string& subject, const std::string& release) { run.add(time, subject, upgrades::InstanceSeen{.version = release, .runs = true, .ready = true}); }
+void write_api_server(Timeline& run, Duration time, const std::string& release) { write_instance(run, time, "kube-apiserver/control-plane-2/kube-apiserver", release); }
+
+void upgraded_in_a_minute(Timeline& run) {
+  run.add(onset, "version", ClusterVersion{.desired = new_release, .version = old_release, .going_to = new_release});
+  run.add(onset + 1min, "version", ClusterVersion{.desired = new_release, .version = new_release});
+}
+
+void sole_member_upgraded(Timeline& run) {
+  run.record.header.topology["etcd"] = "1";
+  upgraded_in_a_minute(run);
+}
+
+void write_claimed_early(Timeline& run, const Spot& spot) {
+  write_instance(run, spot.span(10s).begin, "kubelet/" + spot.where, old_release);
+  run.add(spot.span(10s).end, "version", ClusterVersion{.desired = new_release, .version = new_release});
+}
+const Offence claimed_early{&release_status_truthful, "claimed_early", write_claimed_early};
+
+void write_whole_late(Timeline& run, const Spot& spot) {
+  run.inject(spot.over(195s).begin, std::nullopt, "kill_process", {spot.where}, "kubelet");
+  write_absence(run, spot.over(195s), spot.where);
+}
+const Offence whole_late{&core::guarantee::whole_after_faults, "late", write_whole_late};
+
+void write_api_unserved(Timeline& run, const Spot& spot) {
+  write_api_server(run, 0s, old_release);
+  write_api_server(run, spot.over(5s).end, new_release);
+  run.gap(spot.over(5s), "api");
+}
+const Offence api_unserved{&api_served_through_upgrades, "downtime", write_api_unserved};
+
+void write_etcd_given_up(Timeline& run, const Spot& spot) {
+  run.add(0s, "version", ClusterVersion{});
+  run.add(spot.span(10s).begin, "version", ClusterVersion{.etcd = ClusterVersion::Etcd{.version = "3.5.26", .to = "3.6.0"}});
+  run.add(spot.span(10s).end, "version", ClusterVersion{.etcd_back = "3.6.0"});
+}
+const Offence etcd_given_up{&upgrades_patient, "etcd_given_up", write_etcd_given_up};
+
+void write_rolled_back(Timeline& run, const Spot& spot) {
+  const Interval time = spot.span(10s);
+  run.add(0s, "version", ClusterVersion{.desired = old_release, .version = old_release});
+  run.add(time.begin, "version", ClusterVersion{.desired = new_release, .version = old_release, .going_to = new_release});
+  write_api_server(run, time.begin, new_release);
+  write_api_server(run, time.end, old_release);
+  run.add(time.end, "version", ClusterVersion{.desired = new_release, .version = old_release, .failure = "kube-apiserver did not become ready"});
+}
+const Offence rolled_back{&upgrades_whole, "sound_release", write_rolled_back};
+
+const Cases cases{
+    {.waiver = "instance_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = claimed_early, .until = 1min, .elsewhere = "worker-2"},
+    {.waiver = "being_upgraded", .impairment = upgraded_in_a_minute, .offence = whole_late, .from = -3s, .until = 1min + 10s},
+    {.waiver = "instance_exchanged", .impairment = upgraded_in_a_minute, .offence = node_outage, .until = 1min + 10s, .longest = 60s},
+    {.waiver = "nothing_to_fall_back_on", .impairment = sole_member_upgraded, .offence = etcd_outage, .from = -3s, .until = 1min + 10s, .longest = 15min},
+    {.waiver = "api_hit_in_upgrade", .impairment = fault_for(1min, "power_off", {"control-plane-1"}), .offence = api_unserved, .from = -3s, .until = 1min + 60s},
+    {.waiver = "acts_on_old_view", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "version_operator"), .offence = etcd_given_up, .until = 1min + 25s},
+    {.waiver = "release_looked_bad", .impairment = fault_for(1min, "partition", {"control-plane-2"}), .offence = rolled_back, .until = 1min + 5min},
+};
+
+}  // namespace
+}  // namespace skidpad::suites::waiver_cases::of_upgrades

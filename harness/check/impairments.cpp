@@ -47,6 +47,15 @@ Impairments find_api_hit(const JudgedRun& run) {
   return found;
 }
 
+Impairments find_api_outages(const JudgedRun& run) {
+  Impairments outages = seen_as("an outage of the API", run.outages("api")) + seen_as("an outage of etcd", run.outages("etcd"));
+  std::erase_if(outages, [&run](const Impairment& outage) {
+    const auto may_cause_it = [&](const FaultInterval& fault) { return fault.injected <= outage.time.end && (hits_api(run, fault) || fault.effects.has_any({upgrade_asked, Effect::time_skipped})); };
+    return outage.time.length() <= outage_noticed_after && std::ranges::none_of(run.faults, may_cause_it);
+  });
+  return outages;
+}
+
 Impairments find_control_plane_impaired(const JudgedRun& run) {
   const Impairments api = until_led_again(run, run.impairments(impairment::api_impaired), "kube_controller_manager");
   return api + process_hits(run, "kube_controller_manager") + process_hits(run, "kube_scheduler") + during(run, Effects{scheduler_unwanted});
@@ -134,13 +143,6 @@ Impairments process_hits(const JudgedRun& run, std::string_view process, const F
 
 Impairments hindrances_of(const JudgedRun& run, std::string_view process) { return until_led_again(run, run.impairments(impairment::control_plane_impaired), process) + process_hits(run, process); }
 
-Impairments leader_changes(const JudgedRun& run, std::string_view process) {
-  const std::vector<Duration> changes = run.handovers(lease_of(process));
-  Impairments found;
-  for (std::size_t index = 1; index < changes.size(); ++index) found.push_back({{changes[index], changes[index]}, {}, "a new leader of " + lease_of(process)});
-  return found;
-}
-
 namespace impairment {
 
 const ImpairmentKind api_hit{
@@ -148,10 +150,15 @@ const ImpairmentKind api_hit{
     "A fault hits a control plane node, its kubelet, etcd or an API server. If one of three or more nodes loses power, only the failover counts.",
     find_api_hit};
 
+const ImpairmentKind api_outage{
+    "api_outage",
+    "etcd has no quorum, or no API server is ready. An outage of up to 5 s, which is no violation itself, counts only after a fault has hit the control plane or asked for an upgrade.",
+    find_api_outages};
+
 const ImpairmentKind api_impaired{
     "api_impaired",
-    "The API is hit, etcd has no quorum, or no API server is ready.",
-    [](const JudgedRun& run) { return run.impairments(api_hit) + seen_as("an outage of the API", run.outages("api")) + seen_as("an outage of etcd", run.outages("etcd")); }};
+    "The API is hit, or it has an outage.",
+    [](const JudgedRun& run) { return run.impairments(api_hit) + run.impairments(api_outage); }};
 
 const ImpairmentKind control_plane_impaired{
     "control_plane_impaired",

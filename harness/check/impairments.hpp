@@ -33,11 +33,9 @@ Impairments operator+(Impairments some, const Impairments& others);
 Impairments process_hits(const JudgedRun& run, std::string_view process, const FaultFilter& counts = nullptr);
 /// A controller cannot count on anything while it, or the control plane, is hit.
 Impairments hindrances_of(const JudgedRun& run, std::string_view process);
-/// The moments at which another instance began to lead.
-Impairments leader_changes(const JudgedRun& run, std::string_view process);
 
 namespace impairment {
-extern const ImpairmentKind api_hit, api_impaired, control_plane_impaired, node_unreachable, node_lost, packets_spoiled, time_skipped, real_api_server_starting;
+extern const ImpairmentKind api_hit, api_outage, api_impaired, control_plane_impaired, node_unreachable, node_lost, packets_spoiled, time_skipped, real_api_server_starting;
 }
 
 }  // namespace skidpad::check

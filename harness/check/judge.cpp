@@ -41,7 +41,7 @@ Guarantee weigh(const GuaranteeType& type, Findings findings, const JudgedRun& r
       result.violations.push_back(std::move(violation));
     }
   }
-  if (result.verdict == Verdict::not_applicable && !result.waived.empty()) result = {.verdict = Verdict::pass, .reason = "no violation", .evidence = result.evidence, .violations = result.violations, .waived = result.waived};
+  if (result.reason.empty() && !result.waived.empty()) result.reason = "nothing to judge";
   if (result.verdict == Verdict::pass && type.untested != nullptr) {
     if (std::string why = type.untested(run); !why.empty()) doubts.push_back(std::move(why));
   }

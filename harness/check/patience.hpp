@@ -11,6 +11,9 @@ using runtime::Duration;
 /// The harness may hear of one thing so much later than of another.
 inline constexpr Duration heard_late_max = std::chrono::seconds(3);
 
+/// A shorter outage needs no explanation.
+inline constexpr Duration outage_noticed_after = std::chrono::seconds(5);
+
 /// A controller reconciles once in each poll interval, and may wait half of one for an answer.
 inline Duration time_to_look(const history::Timers& timers) { return 2 * timers.healer_poll_interval + std::chrono::seconds(5); }
 

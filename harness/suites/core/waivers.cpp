@@ -56,8 +56,13 @@ const ImpairmentKind etcd_majority_down{
 
 const ImpairmentKind etcd_majority_slowed{
     "etcd_majority_slowed",
-    "Faults have stopped or slowed so many members of the cluster's etcd that the others are no quorum.",
-    [](const JudgedRun& run) { return at_once(member_hits(run, "etcd", hits_member), blocking_members(run)); }};
+    "Faults have slowed a member of the cluster's etcd, and stopped or slowed so many that the others are no quorum.",
+    [](const JudgedRun& run) {
+      const Impairments slowed = member_hits(run, "etcd", [](const FaultInterval& fault) { return hits_member(fault) && is_mild(fault); });
+      Impairments found = at_once(member_hits(run, "etcd", hits_member), blocking_members(run));
+      std::erase_if(found, [&slowed](const Impairment& one) { return !touches_any(slowed, one.time); });
+      return found;
+    }};
 
 const ImpairmentKind etcd_member_hit{
     "etcd_member_hit",
@@ -75,7 +80,7 @@ const ImpairmentKind api_servers_down{
 const ImpairmentKind api_stopped{
     "api_stopped",
     "A fault stops or cuts off a control plane node, etcd or an API server; or no API server is ready.",
-    [](const JudgedRun& run) { return during(run, [&run](const FaultInterval& fault) { return hits_api(run, fault) && !is_mild(fault); }) + seen_as("an outage of the API", run.outages("api")) + seen_as("an outage of etcd", run.outages("etcd")); }};
+    [](const JudgedRun& run) { return during(run, [&run](const FaultInterval& fault) { return hits_api(run, fault) && !is_mild(fault); }) + run.impairments(impairment::api_outage); }};
 
 const ImpairmentKind workload_hit{
     "workload_hit",
@@ -89,6 +94,11 @@ const ImpairmentKind workload_hit{
       const auto deletes_pods = [](const FaultInterval& fault) { return fault.effects.has(pods_deleted) && fault.process.empty(); };
       return run.impairments(impairment::node_lost) + during(run, Effects{packets_spoiled, node_drained, workload_changed, services_hit}) + during(run, slows_pods) + during(run, deletes_pods);
     }};
+
+const ImpairmentKind node_away{
+    "node_away",
+    "A fault silences a node, wipes its disk or deletes its Node object. A machine that is destroyed stays away.",
+    [](const JudgedRun& run) { return during(run, Effects{disk_lost, node_silent, node_deleted}) + from_then_on(run, {machine_gone}); }};
 
 Impairments find_pods_lost(const JudgedRun& run) {
   Impairments found;
@@ -201,7 +211,7 @@ std::vector<Waiver> waivers() {
        .covers = {},
        .impairment = &impairment::time_skipped},
       {.name = "real_api_server_starts",
-       .because = "A real API server needs up to 30 s for its first answer, which no timer names.",
+       .because = "A real API server needs up to 30 s for its first answer, and its clients as long to connect again. No timer names these.",
        .covers = {{&recovery_within_limit, "limit"}},
        .impairment = &real_api_server_starting,
        .after = {.fixed = 30s}},
@@ -254,7 +264,7 @@ std::vector<Waiver> waivers() {
       {.name = "node_taken",
        .because = "The fault itself took the node.",
        .covers = {{&no_outage_without_cause, "node"}},
-       .impairment = &node_lost,
+       .impairment = &node_away,
        .scope = Scope::subject,
        .after = {.fixed = 10s, .leases = 1, .graces = 2}},
       {.name = "pods_taken",

@@ -10,28 +10,39 @@ using enum history::Effect;
 
 /// Requests to the operator and troubles of its store name members as their targets, and do nothing to them.
 bool hits_member(const FaultInterval& fault) {
-  return fault.effects.has_any({member_hit, member_slowed, node_silent, node_deleted, pods_deleted}) && !fault.effects.has_any({etcd_changed, restore_asked, backups_troubled});
+  return fault.effects.has_any({member_hit, member_slowed, node_silent, node_deleted, pods_deleted}) && !fault.effects.has_any({etcd_changed, restore_asked, backups_troubled, etcd_fragmented});
+}
+
+/// Faults of other nodes do nothing to the cluster, unless a fault on links keeps its operator away from it.
+Impairments on_members(const JudgedRun& run, const FaultFilter& counts) {
+  std::set<std::string> hosts;
+  for (const EtcdMembers* const look : run.all<EtcdMembers>()) {
+    for (const Member& member : look->members) hosts.insert(member.node);
+  }
+  return during(run, [&](const FaultInterval& fault) {
+    return counts(fault) && ((fault.effects.has(packets_spoiled) && run.hits_control_plane(fault)) || std::ranges::any_of(fault.targets, [&hosts](const std::string& node) { return hosts.contains(node); }));
+  });
 }
 
 const ImpairmentKind operator_hindered{
     "etcd_operator_hindered",
-    "The control plane is impaired, a fault hits the etcd operator or makes etcd's answers to it unreliable, or another instance begins to lead.",
-    [](const JudgedRun& run) { return hindrances_of(run, "etcd_operator") + during(run, Effects{steps_unsure}) + leader_changes(run, "etcd_operator"); }};
+    "The control plane is impaired, or a fault hits the etcd operator or makes etcd's answers to it unreliable.",
+    [](const JudgedRun& run) { return hindrances_of(run, "etcd_operator") + during(run, Effects{steps_unsure}); }};
 
 const ImpairmentKind member_hit_kind{
     "member_hit",
     "A fault hits a member of the operator's cluster, its node or its links.",
-    [](const JudgedRun& run) { return during(run, hits_member); }};
+    [](const JudgedRun& run) { return on_members(run, hits_member); }};
 
 const ImpairmentKind member_unreliable{
     "member_unreliable",
     "A fault slows a member of the operator's cluster or spoils its packets: it answers one who asks, and not another.",
-    [](const JudgedRun& run) { return during(run, [](const FaultInterval& fault) { return fault.effects.has_any({member_slowed, packets_spoiled}); }); }};
+    [](const JudgedRun& run) { return on_members(run, [](const FaultInterval& fault) { return fault.effects.has_any({member_slowed, packets_spoiled}); }); }};
 
 const ImpairmentKind member_stopped{
     "member_stopped",
     "A fault stops, cuts off or damages a member of the operator's cluster, or etcd accuses it of corrupt data.",
-    [](const JudgedRun& run) { return during(run, [](const FaultInterval& fault) { return hits_member(fault) && !is_mild(fault) && !fault.effects.has(member_accused); }); }};
+    [](const JudgedRun& run) { return on_members(run, [](const FaultInterval& fault) { return hits_member(fault) && !is_mild(fault) && !fault.effects.has(member_accused); }); }};
 
 /// A majority is right, whatever etcd says.
 Impairments find_minority_accused(const JudgedRun& run) {
@@ -71,7 +82,8 @@ Impairments find_restore_requested(const JudgedRun& run) {
       if (status->time < request.time.begin) taken.insert(status->uid);
     }
     const auto own = std::ranges::find_if(statuses, [&taken](const RestoreStatus* status) { return taken.insert(status->uid).second; });
-    if (own == statuses.end()) continue;
+    const auto* const watched = run.last<EtcdMembers>();
+    if (own == statuses.end() || (watched != nullptr && !(*own)->cluster.empty() && (*own)->cluster != watched->subject)) continue;
     Periods under_way;
     under_way.set(request.time.begin, true);
     Duration last = request.time.begin;
@@ -85,7 +97,7 @@ Impairments find_restore_requested(const JudgedRun& run) {
   }
   return found;
 }
-const ImpairmentKind restore_requested{"restore_requested", "An administrator has asked for a restore, while that EtcdRestore is under way.", find_restore_requested};
+const ImpairmentKind restore_requested{"restore_requested", "An administrator has asked for a restore of this cluster, while that EtcdRestore is under way.", find_restore_requested};
 
 Impairments find_majority_hit(const JudgedRun& run) {
   Impairments hits = during(run, hits_member), found;
@@ -115,9 +127,9 @@ Impairments find_left_down(const JudgedRun& run) {
   const std::vector<Interval> silences = silences_of(run);
   const auto* const status = run.last<ClusterStatus>();
   if (status == nullptr || status->available || silences.empty() || silences.back().end < run.end) return {};
-  const bool has_no_backup = std::ranges::any_of(run.events, [](const Seen& event) { return event.reported("NoBackup") != nullptr; });
+  const bool has_no_backup = run.last<Backups>() == nullptr || run.last<Backups>()->whole().empty();
   Impairments found;
-  for (const Impairment& loss : during(run, history::data_lost)) {
+  for (const Impairment& loss : on_members(run, [](const FaultInterval& fault) { return fault.effects.has_any(history::data_lost); })) {
     if ((status->may_recover && !has_no_backup) || !silences.back().touches({loss.time.begin, loss.time.end + run.look})) continue;
     std::set<std::string> clients;
     for (const history::Operation& operation : run.operations) {
@@ -151,7 +163,8 @@ const ImpairmentKind defragmenting{"defragmenting", "The operator says that it w
 Impairments find_defragmentation_given_up(const JudgedRun& run) {
   const std::vector<const ClusterStatus*> statuses = run.all<ClusterStatus>();
   const auto third = std::ranges::find_if(statuses, [](const ClusterStatus* status) { return status->defragment_failures >= 3; });
-  return third == statuses.end() ? Impairments() : seen_as("failed defragmentations", {{(*third)->time, (*third)->time + 1h}});
+  const auto failures = std::ranges::count_if(run.events, [](const Seen& event) { return event.reported("DefragmentationFailed") != nullptr; });
+  return third == statuses.end() || failures == 0 ? Impairments() : seen_as("failed defragmentations", {{(*third)->time, (*third)->time + 1h}});
 }
 const ImpairmentKind defragmentation_given_up{"defragmentation_given_up", "The hour after the third defragmentation in a row has failed.", find_defragmentation_given_up};
 
@@ -219,8 +232,7 @@ std::vector<Waiver> waivers() {
       {.name = "operator_has_work",
        .because = "The operator reconciles more often while its cluster is not as it should be.",
        .covers = {{&controllers_rest, "restless"}},
-       .impairment = &unsettled,
-       .after = {.polls = 1}},
+       .impairment = &unsettled},
       {.name = "nothing_to_serve_from",
        .because = "The operator must not start an empty cluster, nor recover without being allowed to.",
        .covers = {{&clients_served_again, ""}},

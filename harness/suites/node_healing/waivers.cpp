@@ -84,7 +84,7 @@ Impairments find_worker_awaited(const JudgedRun& run) {
   for (Impairment& wait : waits) {
     const auto joins = [&wait](const Seen& event) { return event.time > wait.time.begin && event.worker() != nullptr && event.worker()->change == "added"; };
     const auto joined = std::ranges::find_if(run.events, joins);
-    wait.time.end = std::max(wait.time.end, std::min(joined == run.events.end() ? run.end : joined->time, wait.time.begin + 5 * run.timers.healer_never_joined_after));
+    wait.time.end = std::max(wait.time.end, std::min(joined == run.events.end() ? run.end : joined->time, wait.time.begin + 6 * run.timers.healer_never_joined_after));
   }
   return waits;
 }
@@ -92,8 +92,8 @@ const ImpairmentKind worker_awaited{"worker_awaited", "A fault adds a machine fo
 
 const ImpairmentKind spreader_hindered{
     "spreader_hindered",
-    "The control plane is impaired, a fault hits the pod spreader, or another instance begins to lead.",
-    [](const JudgedRun& run) { return hindrances_of(run, "pod_spreader") + leader_changes(run, "pod_spreader"); }};
+    "The control plane is impaired, or a fault hits the pod spreader, until an instance leads again.",
+    [](const JudgedRun& run) { return hindrances_of(run, "pod_spreader"); }};
 
 }  // namespace
 
@@ -151,13 +151,12 @@ std::vector<Waiver> waivers() {
       {.name = "healer_has_work",
        .because = "The node healer reconciles more often while it replaces a worker.",
        .covers = {{&controllers_rest, "restless"}},
-       .impairment = &being_replaced,
-       .after = {.polls = 1}},
+       .impairment = &being_replaced},
       {.name = "machine_not_joined",
        .because = "The node healer counts a machine that has not joined as unhealthy, and the API has no Node for it.",
        .covers = {{&healer_metrics_exact, "gauge"}},
        .impairment = &worker_awaited,
-       .after = {.polls = 4, .joins = 1}},
+       .after = {.polls = 4}},
       {.name = "drain_given_up",
        .because = "The node healer drains only so long.",
        .covers = {{&disruption_budget_kept, ""}},

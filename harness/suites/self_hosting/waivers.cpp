@@ -45,21 +45,42 @@ const ImpairmentKind reinstalling{"reinstalling", "A fault has wiped a node's di
 
 const ImpairmentKind control_plane_wiped{
     "control_plane_wiped",
-    "A fault wipes the disk of a control plane node.",
-    [](const JudgedRun& run) { return during(run, [&run](const FaultInterval& fault) { return fault.effects.has(disk_lost) && run.hits_control_plane(fault); }); }};
+    "A fault wipes the disk of a control plane node, and half of them or more have been wiped by then.",
+    [](const JudgedRun& run) {
+      std::set<std::string> wiped;
+      return during(run, [&](const FaultInterval& fault) {
+        if (!fault.effects.has(disk_lost) || !run.hits_control_plane(fault)) return false;
+        std::ranges::copy_if(fault.targets, std::inserter(wiped, wiped.end()), [&run](const std::string& node) { return run.is_control_plane(node); });
+        return 2 * std::ssize(wiped) >= run.topology("control_plane").value_or(1);
+      });
+    }};
 
 const ImpairmentKind disk_wiped{"disk_being_wiped", "A fault wipes a node's disk.", [](const JudgedRun& run) { return during(run, Effects{disk_lost}); }};
 
 Impairments find_long_power_cut(const JudgedRun& run) {
   if (run.last<Bootstrapped>() == nullptr) return {};
-  return during(run, [&run](const FaultInterval& fault) { return fault.effects.has(power_lost) && run.hits_control_plane(fault) && fault.over() - fault.injected >= 10min; });
+  Impairments cuts = at_once(during(run, [&run](const FaultInterval& fault) { return fault.effects.has(power_lost) && run.hits_control_plane(fault); }), run.topology("control_plane").value_or(1));
+  std::erase_if(cuts, [](const Impairment& cut) { return cut.time.length() < 10min; });
+  for (Impairment& cut : cuts) cut.time.begin = cut.time.end;
+  return cuts;
 }
-const ImpairmentKind long_power_cut{"long_power_cut", "A node of a self-hosted control plane is without power for 10 minutes or more.", find_long_power_cut};
+const ImpairmentKind long_power_cut{"long_power_cut", "The power returns to a self-hosted control plane whose nodes were all without it for 10 minutes or more.", find_long_power_cut};
 
-const ImpairmentKind program_frozen{
-    "program_frozen",
-    "A fault freezes a process on a node.",
-    [](const JudgedRun& run) { return during(run, Effects{process_frozen}); }};
+Impairments find_program_frozen(const JudgedRun& run) {
+  Impairments found;
+  for (const FaultInterval& fault : run.faults) {
+    if (!fault.effects.has(process_frozen)) continue;
+    std::string program = fault.process;
+    std::ranges::replace(program, '_', '-');
+    std::set<std::string> pods;
+    for (const Checkpoint* const look : run.all<Checkpoint>()) {
+      if (fault.is_on(look->node) && (program == "kubelet" || program == "workload" || look->subject.find("/" + program) != std::string::npos)) pods.insert(look->subject);
+    }
+    found.push_back({{fault.injected, fault.over()}, {pods.begin(), pods.end()}, fault.id});
+  }
+  return found;
+}
+const ImpairmentKind program_frozen{"program_frozen", "A fault freezes the process of a pod that has a checkpoint, or its kubelet.", find_program_frozen};
 
 const ImpairmentKind files_unreadable{
     "files_strewn",
@@ -97,7 +118,9 @@ const ImpairmentKind temporary_hit{"temporary_control_plane_hit", "A fault hits 
 
 /// A scheduler or controller-manager that hangs is just what a rescue is for.
 Impairments find_rescue_hindered(const JudgedRun& run) {
-  return run.impairments(checkpointer_hit) + during(run, [&run](const FaultInterval& fault) {
+  Impairments hits = run.impairments(checkpointer_hit);
+  std::erase_if(hits, [&run](const Impairment& hit) { return std::ranges::none_of(hit.nodes, [&run](const std::string& node) { return run.is_control_plane(node); }); });
+  return hits + during(run, [&run](const FaultInterval& fault) {
            const bool is_frozen = fault.effects.has(process_frozen);
            if (fault.process == "kubelet") return !is_frozen || fault.targets.size() > 1 || run.topology("control_plane") < 3;
            return hits_api(run, fault) || fault.effects.has_any({scheduler_unwanted, node_drained}) || (fault.layer == "controllers" && !is_frozen);
@@ -146,7 +169,8 @@ std::vector<Waiver> waivers() {
        .because = "An API server whose certificates have run out meanwhile is started again with each new one.",
        .covers = {{&no_outage_without_cause, "api"}},
        .impairment = &long_power_cut,
-       .after = {.restarts = 1}},
+       .after = {.restarts = 1},
+       .longest = Span{.restarts = 1}},
       {.name = "node_cut_off",
        .because = "The node's checkpointer cannot reach the API, and the API does not call its pods Ready.",
        .covers = {{&checkpoints_follow, "removed_late"}, {&checkpoints_follow, "stopped_in_vain"}, {&no_double_control_plane, "doubled"}, {&pivoted_when_ready, "left_without"}},

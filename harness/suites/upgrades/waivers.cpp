@@ -30,20 +30,41 @@ Impairments find_instance_hit(const JudgedRun& run) {
 const ImpairmentKind instance_hit{"instance_hit", "A fault hits an instance of a component or its node. A machine that is destroyed stays so.", find_instance_hit};
 
 Impairments find_upgrading(const JudgedRun& run) {
+  constexpr Duration standstill_max = 15min;
   Periods under_way;
   for (const ClusterVersion* const status : run.all<ClusterVersion>()) under_way.set(status->time, status->is("Progressing") || !status->going_to.empty() || !status->of_etcd().to.empty() || !status->etcd_back.empty());
-  return seen_as("an upgrade", under_way.until(run.end)) + during(run, Effects{upgrade_asked});
+  // What the operator says counts only while it gets on.
+  std::vector<Interval> standstills;
+  Duration last = Duration::min() / 2;
+  const auto pass = [&](Duration now) {
+    if (now - last > standstill_max) standstills.push_back({last + standstill_max, now});
+    last = now;
+  };
+  for (const Seen& event : run.events) {
+    if (event.as<InstanceSeen>() != nullptr || event.as<ClusterVersion>() != nullptr) pass(event.time);
+  }
+  pass(run.end);
+  std::vector<Interval> times;
+  for (const Interval time : under_way.until(run.end)) std::ranges::copy(without(time, standstills), std::back_inserter(times));
+  return seen_as("an upgrade", times) + during(run, Effects{upgrade_asked});
 }
-const ImpairmentKind upgrading{"upgrading", "The ClusterVersion says that an upgrade or a rollback is under way, or an administrator changes a component.", find_upgrading};
+const ImpairmentKind upgrading{"upgrading", "The ClusterVersion says that an upgrade or a rollback is under way, and something has changed in the last 15 minutes; or an administrator changes a component.", find_upgrading};
 
-Impairments find_upgrading_without_spare(const JudgedRun& run) {
-  const bool has_flaw = std::ranges::any_of(run.all<ReleaseOffered>(), [](const ReleaseOffered* release) { return !release->flaw.empty(); });
-  return has_flaw || run.topology("control_plane") == 1 || run.topology("etcd") == 1 ? run.impairments(upgrading) : Impairments();
+const ImpairmentKind upgrading_sole_instance{
+    "upgrading_sole_instance",
+    "An upgrade is under way in a cluster with one API server or one member of etcd.",
+    [](const JudgedRun& run) { return run.topology("control_plane") == 1 || run.topology("etcd") == 1 ? run.impairments(upgrading) : Impairments(); }};
+
+Impairments find_flawed_release(const JudgedRun& run) {
+  std::set<std::string> flawed;
+  for (const ReleaseOffered* const release : run.all<ReleaseOffered>()) {
+    if (!release->flaw.empty()) flawed.insert(release->subject);
+  }
+  Periods runs;
+  for (const ClusterVersion* const status : run.all<ClusterVersion>()) runs.set(status->time, flawed.contains(status->going_to) || (flawed.contains(status->desired) && status->is("Progressing")));
+  return seen_as("a flawed release", runs.until(run.end));
 }
-const ImpairmentKind upgrading_without_spare{
-    "upgrading_without_spare",
-    "An upgrade is under way in a cluster with one API server or one member of etcd, or where the scenario offers a flawed release.",
-    find_upgrading_without_spare};
+const ImpairmentKind flawed_release{"flawed_release", "The cluster is upgraded to a release to which the scenario gives a flaw, until that has been rolled back.", find_flawed_release};
 
 const ImpairmentKind operator_hindered{
     "version_operator_hindered",
@@ -98,10 +119,16 @@ std::vector<Waiver> waivers() {
        .after = {.fixed = 10s},
        .longest = Span{.fixed = 10s, .graces = 1}},
       {.name = "nothing_to_fall_back_on",
-       .because = "Nobody serves while the only API server or member of etcd is exchanged, or until a flawed release has been rolled back.",
-       .covers = {{&no_outage_without_cause, ""}},
-       .impairment = &upgrading_without_spare,
+       .because = "Nobody serves while the only API server or member of etcd is exchanged.",
+       .covers = {{&no_outage_without_cause, "api"}, {&no_outage_without_cause, "etcd"}},
+       .impairment = &upgrading_sole_instance,
        .before = {.fixed = 3s},
+       .after = {.fixed = 10s},
+       .longest = Span{.fixed = 15min}},
+      {.name = "release_flawed",
+       .because = "What runs a flawed release is away until it has been rolled back.",
+       .covers = {{&no_outage_without_cause, ""}},
+       .impairment = &flawed_release,
        .after = {.fixed = 10s},
        .longest = Span{.fixed = 15min}},
       {.name = "api_hit_in_upgrade",

@@ -7,12 +7,11 @@ namespace {
 
 Findings judge_outages(const Observed& run) {
   Findings found;
-  constexpr Duration noticed_after = 5s;
   const auto steady = std::ranges::find_if(run.events, [](const Seen& event) { return event.as<history::SteadyStateLook>() != nullptr && event.as<history::SteadyStateLook>()->ok; });
   if (steady == run.events.end()) return found.nothing_to_judge("the cluster was never in its steady state");
   const auto accuse = [&](const Charge& charge, const std::vector<Interval>& outages, const std::string& evidence) {
     for (const Interval outage : outages) {
-      if (outage.begin >= steady->time && total_of(without(outage, run.leaps())) > noticed_after) found.began(charge, outage, evidence);
+      if (outage.begin >= steady->time && total_of(without(outage, run.leaps())) > outage_noticed_after) found.began(charge, outage, evidence);
     }
   };
   accuse({"etcd", "etcd"}, run.outages("etcd"), "too few members of etcd were healthy for a quorum");
@@ -25,7 +24,7 @@ Findings judge_outages(const Observed& run) {
     if (node != nullptr && (node->is_healthy() || absences.contains(node->name()))) absences[node->name()].set(event.time, !node->is_healthy());
   }
   for (const auto& [node, absence] : absences) accuse({"node", node}, absence.until(run.end), "node " + node + " was not Ready");
-  return found.held("no outage of more than " + describe(noticed_after));
+  return found.held("no outage of more than " + describe(outage_noticed_after));
 }
 
 }  // namespace

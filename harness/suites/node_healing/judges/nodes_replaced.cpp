@@ -44,7 +44,7 @@ Findings judge_nodes_replaced(const Observed& run) {
   if (!increase && !was_scraped) return found.cannot_tell(events_say + ", but " + metric + " was never scraped");
   const std::int64_t moved = std::llround(increase.value_or(0));
   const Interval counting = ends.empty() ? Interval{run.end, run.end} : Interval{ends.front() - heard_late_max, ends.back() + run.look};
-  if (moved != wanted) found.within({"counter", "node-healer"}, counting, metric + " rose by " + std::to_string(moved) + ", expected " + std::to_string(wanted));
+  if (moved != wanted) found.within({std::abs(moved - wanted) > wanted ? "counter_far_off" : "counter", "node-healer"}, counting, metric + " rose by " + std::to_string(moved) + ", expected " + std::to_string(wanted));
   return found.held(std::to_string(wanted) + " replaced, by events and by the healer's counter");
 }
 

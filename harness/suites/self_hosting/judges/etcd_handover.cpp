@@ -17,7 +17,7 @@ Duration judge_writes(const Observed& run, Duration until, Findings& found) {
   for (std::size_t index = 1; index < times.size(); ++index) {
     const Interval outage{times[index - 1], times[index]};
     longest = std::max(longest, outage.length());
-    if (outage.length() > outage_max) found.began({"no_write", "etcd"}, outage, "no write was acknowledged for " + describe(outage.length()));
+    found.lasted({"no_write", "etcd"}, outage, outage_max, "no write was acknowledged for " + describe(outage.length()));
   }
   return longest;
 }
@@ -40,6 +40,7 @@ Findings judge_handover(const Observed& run) {
   if (std::max(successors(before), successors(now)) < wanted) found.at({"left_early", "etcd"}, now.time, "the first member was gone, and before that only " + std::to_string(successors(before)) + " of " + std::to_string(wanted) + " others voted");
   const Duration until = std::clamp(run.phase("faults").value_or(run.end), std::min(now.time + 2 * outage_max, run.end), run.end);
   const Duration outage = judge_writes(run, until, found);
+  if (outage == Duration::zero()) return found.cannot_tell("no write was acknowledged meanwhile");
   return found.held("the first member left " + describe(now.time) + " after the start, when " + counted(static_cast<std::size_t>(successors(before)), "other") + " voted; longest time without a write " + describe(outage));
 }
 

@@ -192,36 +192,6 @@ TEST(Judge, LetsANewLeaderCountAReplacementAgain) {
   EXPECT_EQ(named(judge(record), "nodes_replaced_exactly").verdict, Verdict::pass);
 }
 
-// The first API server that is back after all were away calls every node silent, until it has reported again.
-TEST(Judge, KnowsThatNobodyHearsKubeletsWhileTheApiIsAway) {
-  const struct {
-    bool api_away, node_back;
-    Verdict verdict;
-  } cases[] = {{true, true, Verdict::pass}, {true, false, Verdict::fail}, {false, true, Verdict::fail}};
-  for (const auto& each : cases) {
-    RunRecord record = good_record();
-    const Event node = first(record, [](const Event& event) { return is(event, kind::object) && event.subject == "Node/worker-3"; });
-    const auto injected = std::find_if(record.events.begin(), record.events.end(), [](const Event& event) { return is(event, kind::fault_injected); });
-    std::vector<Event> story;
-    const auto tell = [&](Event event, std::string_view field, const Json& value) {
-      event.time = injected->time;
-      event.fields[std::string(field)] = value;
-      story.push_back(std::move(event));
-    };
-    Event level;
-    level.kind = kind::level;
-    level.subject = "api";
-    level.fields["wanted"] = 1;
-    for (const int healthy : {0, 1}) {
-      if (each.api_away) tell(level, "healthy", healthy);
-    }
-    tell(node, "healthy", false);
-    if (each.node_back) tell(node, "healthy", true);
-    record.events.insert(injected + 1, story.begin(), story.end());
-    EXPECT_EQ(name(named(judge(record), "blast_radius_kept").verdict), name(each.verdict)) << each.api_away << each.node_back;
-  }
-}
-
 Event ready_again(Event node) {
   node.fields["healthy"] = true;
   return node;

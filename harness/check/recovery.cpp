@@ -142,7 +142,7 @@ class Return {
     for (const Interval time : layer.lacking) (is_only_held(layer.layer, time) ? held_ : disturbed_).push_back(time);
     if (!layer.is_whole) recovery_.missing.push_back(layer.layer + " " + std::to_string(layer.last) + "/" + std::to_string(layer.wanted));
     // Another instance took a Lease over, though no pod was seen to fail.
-    if (const auto led = layer.milestones.find(Phase::converged); led != layer.milestones.end()) disturbed_.push_back({led->second.time, led->second.time});
+    if (const auto led = layer.milestones.find(Phase::converged); led != layer.milestones.end() && layer.lacking.empty()) disturbed_.push_back({led->second.time, led->second.time});
   }
 
   void follow(const ProbeSummary& probe) {

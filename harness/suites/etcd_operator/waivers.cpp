@@ -34,6 +34,8 @@ const ImpairmentKind member_hit_kind{
     "A fault hits a member of the operator's cluster, its node or its links.",
     [](const JudgedRun& run) { return on_members(run, hits_member); }};
 
+const ImpairmentKind any_node_hit{"node_hit", "A fault hits a node, its links or its member of etcd.", [](const JudgedRun& run) { return during(run, hits_member); }};
+
 const ImpairmentKind member_unreliable{
     "member_unreliable",
     "A fault slows a member of the operator's cluster or spoils its packets: it answers one who asks, and not another.",
@@ -191,10 +193,16 @@ std::vector<Waiver> waivers() {
       {.name = "members_held_up",
        .because = "Members cannot join, leave or be changed while one of them is hit.",
        .covers = {{&etcd_whole_in_time, ""}, {&etcd_members_cleared, ""}, {&etcd_prompt, "promotion"}, {&etcd_prompt, "corrupt_kept"}, {&added_etcd_serves, "late"}, {&single_backup_taken, "late"}, {&etcd_defragmented, "never"}, {&etcd_defragmented, "failed"},
-                  {&etcd_defragmented, "former_leader_first"}, {&etcd_defragmented, "no_pause"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "quorum_gauge"}, {&etcd_status_exact, ""}, {&restores_finish, "not_whole"}, {&upgrade_in_order, "leader_stopped"}},
+                  {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "quorum_gauge"}, {&etcd_status_exact, ""}},
        .impairment = &member_hit_kind,
        .before = {.fixed = 3s},
        .after = {.fixed = 5s, .polls = 2}},
+      {.name = "members_seen_late",
+       .because = "The harness asks every worker, and waits for one that is hit: it may miss who led, or see two steps at once.",
+       .covers = {{&etcd_defragmented, "former_leader_first"}, {&etcd_defragmented, "no_pause"}, {&restores_finish, "not_whole"}, {&upgrade_in_order, "leader_stopped"}},
+       .impairment = &any_node_hit,
+       .before = {.fixed = 3s},
+       .after = {.fixed = 5s}},
       {.name = "answers_differ",
        .because = "The operator and the harness may get different answers from the same members.",
        .covers = {{&etcd_status_truthful, "overstated"}, {&etcd_changes_told, "unreported"}, {&etcd_metrics_exact, ""}, {&backups_current, ""}, {&backups_on_time, "late"}, {&backups_on_time, "too_often"},

@@ -107,14 +107,27 @@ const ImpairmentKind bootstrap_hit{
     "A fault hits the API or skidpad-bootstrap.",
     [](const JudgedRun& run) { return run.impairments(impairment::api_hit) + during(run, [](const FaultInterval& fault) { return fault.process == "skidpad_bootstrap"; }); }};
 
+bool has_left_at(const JudgedRun& run, const Pivot& look) {
+  const Pivot* before = nullptr;
+  for (const Pivot* const earlier : run.all<Pivot>()) before = earlier->subject == look.subject && earlier->time < look.time ? earlier : before;
+  return before != nullptr && before->temporary > 0;
+}
+
 Impairments find_temporary_hit(const JudgedRun& run) {
   const auto ends_just_before_pivot = [&run](const FaultInterval& fault) {
     const auto leaves = [&fault](const Pivot* look) { return look->temporary == 0 && Interval{fault.injected, fault.over() + 20s}.contains(look->time); };
     return fault.process == "skidpad_bootstrap" && std::ranges::any_of(run.all<Pivot>(), leaves);
   };
-  return run.impairments(impairment::api_hit) + during(run, ends_just_before_pivot);
+  Impairments hits = run.impairments(impairment::api_hit) + during(run, ends_just_before_pivot);
+  // Who has taken a Lease over, and is hit before we hear of that, cannot release it either.
+  for (const Pivot* const look : run.all<Pivot>()) {
+    for (const Impairment& hit : look->temporary == 0 ? run.impairments(impairment::control_plane_impaired) : Impairments()) {
+      if (hit.time.begin >= look->time && has_left_at(run, *look)) hits.push_back({hit.time, {look->subject}, hit.cause});
+    }
+  }
+  return hits;
 }
-const ImpairmentKind temporary_hit{"temporary_control_plane_hit", "A fault hits the API, or hits skidpad-bootstrap in the last 20 s before the pivot.", find_temporary_hit};
+const ImpairmentKind temporary_hit{"temporary_control_plane_hit", "A fault hits the node of the temporary control plane, or skidpad-bootstrap in the last 20 s before the pivot, or any part of the control plane after it.", find_temporary_hit};
 
 /// A scheduler or controller-manager that hangs is just what a rescue is for.
 Impairments find_rescue_hindered(const JudgedRun& run) {
@@ -177,6 +190,11 @@ std::vector<Waiver> waivers() {
        .impairment = &impairment::node_unreachable,
        .scope = Scope::subject,
        .after = {.fixed = 3s}},
+      {.name = "events_heard_together",
+       .because = "After the API was hit, Events of different times arrive together.",
+       .covers = {{&checkpoints_follow, "two_checkpointers"}},
+       .impairment = &impairment::api_impaired,
+       .after = {.fixed = 10s}},
       {.name = "port_kept",
        .because = "A frozen program keeps its port, and no copy could take its place.",
        .covers = {{&checkpoints_follow, "idle"}},

@@ -11,6 +11,7 @@ namespace {
 class BudgetStory : public testing::Story {
  public:
   BudgetStory() {
+    record.header.timers = history::kubernetes();
     for (const char* pod : {"a", "b", "c"}) came(pod);
   }
   void came(const std::string& pod) { tell(+1, "came", pod); }

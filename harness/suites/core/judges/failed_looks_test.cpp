@@ -69,20 +69,6 @@ TEST(LooksSucceed, AllowsForAWorkerThatLosesPackets) {
   EXPECT_EQ(story.verdict(), Verdict::pass);
 }
 
-TEST(LooksSucceed, AllowsForAnOwnerWhoWritesMeanwhile) {
-  LooksStory story;
-  story.event("object", "Node/worker-1", {{"worker", true}});
-  story.failures({0});
-  for (int change = 0; change < 4; ++change) {
-    story.event("fault_injected", "change-" + std::to_string(change), {{"fault_kind", "change_etcd"}, {"effects", {"etcd_changed"}}, {"targets", {"worker-1"}}});
-    story.failures({1});
-  }
-  EXPECT_EQ(story.verdict(), Verdict::pass);
-  story.event("fault_injected", "last", {{"fault_kind", "change_etcd"}, {"effects", {"etcd_changed"}}, {"targets", {"worker-1"}}});
-  story.failures({5});
-  EXPECT_EQ(story.verdict(), Verdict::fail);
-}
-
 TEST(LooksSucceed, AllowsForWhatLingersOfAFaultAndForNoMore) {
   for (const auto& [lingers_ms, verdict] : {std::pair(60'000, Verdict::pass), std::pair(1'000, Verdict::fail)}) {
     LooksStory story;

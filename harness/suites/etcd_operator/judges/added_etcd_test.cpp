@@ -25,9 +25,9 @@ TEST(AddedEtcd, ServesOnceItHasHadItsTime) {
   EXPECT_EQ(verdict_of(0, 20min), Verdict::fail);
 }
 
-TEST(AddedEtcd, BeginsAnewOnlyIfItHadNotServed) {
+TEST(AddedEtcd, MustServeThoughItsHostWasLost) {
   EXPECT_EQ(verdict_of(0, 20min, "Creating", {"power_off", "delete_node"}), Verdict::fail);
-  EXPECT_EQ(verdict_of(0, 20min, "Running", {"power_off", "delete_node"}), Verdict::not_applicable);
+  EXPECT_EQ(verdict_of(0, 20min, "Running", {"power_off", "delete_node"}), Verdict::fail);
 }
 
 }  // namespace

@@ -75,7 +75,6 @@ TEST(BackupsOnTime, TellsGoodFromBad) {
       {"one left by a failed try, seen after the fault", Verdict::pass, [](Store& s) { s.look(1, "abc"); s.fault(10); s.healed(15); s.look(1, "abcd"); s.look(14, "abcde"); s.look(1, "cde"); s.end(1); }},
       {"one kept for a restore", Verdict::pass, [](Store& s) { s.look(1, "abc"); s.restore(1, "Restoring"); s.look(19, "abcd"); s.look(20, "abcde"); s.end(1); }},
       {"one kept for a restore that is over", Verdict::fail, [](Store& s) { s.look(1, "abc"); s.restore(1, "Finished"); s.look(19, "abcd"); s.look(20, "abcde"); s.end(1); }},
-      {"one kept beside a misdated one", Verdict::pass, [](Store& s) { s.clock_jumps(1); s.look(1, "a"); s.healed(1); s.look(9, "a"); s.look(10, "abcd"); s.look(20, "abcde"); s.end(1); }},
       {"one kept after the misdated one has gone", Verdict::fail, [](Store& s) { s.clock_jumps(1); s.look(1, "a"); s.healed(1); s.look(9, "a"); s.look(10, "bcde"); s.look(20, "bcdef"); s.end(1); }},
       {"too old, and not said", Verdict::fail, [](Store& s) { s.look(1, "a"); s.fault(10); s.healed(120); s.look(15, "ab"); s.end(1); }},
       {"too old, and nobody there to say it", Verdict::pass, [](Store& s) { s.look(1, "a"); s.operator_frozen(10); s.healed(120); s.look(15, "ab"); s.end(1); }},
@@ -117,6 +116,7 @@ TEST(BackupsOnTime, BlamesNoOperatorForALookThatHung) {
     store.says(120, true);
     store.record.events.back().fields["since_last_look_ms"] = since_last_look_ms;
     store.healed(1);
+    store.look(1, "ab");
     store.end(1);
     EXPECT_EQ(testing::judged(guarantee::backups_on_time, store.record).verdict, verdict);
   }

@@ -385,7 +385,7 @@ TEST(UpgradeInOrder, StopsNobodyForAVersionThatCannotFollow) {
   };
   EXPECT_EQ(verdict("3.6.0", false), Verdict::fail);
   EXPECT_EQ(verdict("3.5.1", false), Verdict::not_applicable);
-  EXPECT_EQ(verdict("3.6.0", true), Verdict::pass);
+  EXPECT_EQ(verdict("3.6.0", true), Verdict::not_applicable);
 }
 
 TEST(UpgradeInOrder, MaySeeTheBackupAMomentAfterTheMember) {
@@ -467,7 +467,7 @@ TEST(BackupsKept, MayBeMendedTooLateForARecovery) {
   for (const bool is_late : {true, false}) {
     MembershipStory story;
     const auto start = [&] { story.event(history::event_kind::kubernetes_event, "EtcdCluster/data", {{"reason", "RecoveryStarted"}}); };
-    story.backups({"1", "2"}, {"1"});
+    story.backups({"1", "2"}, {"1", "2"});
     story.event(history::event_kind::fault_injected, "damage", {{"fault_kind", "damage_backup"}, {"effects", {"backups_troubled", "backup_damaged"}}});
     if (is_late) start();
     story.healed("damage");
@@ -503,7 +503,6 @@ TEST(RevisionsAndRestores, TellGoodFromBad) {
                                              {"watchers are told", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.recovery(); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.members({"a"}); }},
                                              {"watchers are told long before the status is", Verdict::pass, [](MembershipStory& s) { s.silence(); s.members({"a"}); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.recovery(); s.wait(1min); s.members({"a"}); }},
                                              {"watchers were told of the outage before", Verdict::fail, [](MembershipStory& s) { s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.silence(); s.members({"a"}); s.recovery(); s.wait(1min); s.members({"a"}); }},
-                                             {"a watcher hangs on a wiped machine", Verdict::pass, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"worker-a"}); s.recovery(); s.wait(25s); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.members({"a"}); }},
                                              {"for longer than TCP allows", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.fault("reinstall_machine", {"worker-a"}); s.recovery(); s.wait(1min); s.event("etcd_relist", "data", Json::object()); s.wait(1min); s.members({"a"}); }},
                                              {"watchers are not told", Verdict::fail, [](MembershipStory& s) { s.members({"a"}); s.recovery(); s.wait(1min); s.members({"a"}); }},
                                          });
@@ -576,7 +575,7 @@ TEST(OldData, StaysWhereNoFaultTookIt) {
   };
   EXPECT_EQ(verdict(true, false), Verdict::pass);
   EXPECT_EQ(verdict(false, false), Verdict::fail);
-  EXPECT_EQ(verdict(false, true), Verdict::pass);
+  EXPECT_EQ(verdict(false, true), Verdict::not_applicable);
 }
 
 TEST(WholeInTime, CountsCalmTimeOnly) {

@@ -37,7 +37,7 @@ TEST(NoHealthyVoterRemoved, TellsGoodFromBad) {
       {"a healthy one removed", Verdict::fail, [](Story& s) { s.members({"a", "b", "c"}); s.members({"a", "b"}); }},
       {"an unhealthy one removed", Verdict::pass, [](Story& s) { s.members({"a", "b", "c-"}); s.members({"a", "b"}); }},
       {"hit by a fault since the last look", Verdict::pass, [](Story& s) { s.members({"a", "b", "c"}); s.fault("worker-c"); s.members({"a", "b"}); }},
-      {"slow, and back for a moment", Verdict::pass, [](Story& s) { s.fault("worker-c", "slow_disk"); s.members({"a", "b", "c-"}); s.members({"a", "b", "c"}); s.members({"a", "b"}); s.healed(); }},
+      {"slow, and back for a moment", Verdict::fail, [](Story& s) { s.fault("worker-c", "slow_disk"); s.members({"a", "b", "c-"}); s.members({"a", "b", "c"}); s.members({"a", "b"}); s.healed(); }},
       {"back for a moment", Verdict::fail, [](Story& s) { s.members({"a", "b", "c-"}); s.members({"a", "b", "c"}); s.members({"a", "b"}); }},
       {"slow since the last look", Verdict::fail, [](Story& s) { s.members({"a", "b", "c"}); s.fault("worker-c", "slow_disk"); s.members({"a", "b"}); }},
       {"another was hit", Verdict::fail, [](Story& s) { s.members({"a", "b", "c"}); s.fault("worker-b"); s.members({"a", "b-"}); }},

@@ -35,8 +35,8 @@ class OperatorStory : public testing::Story {
   }
   void recovers() { event("etcd_status", {{"available", false}, {"phase", "Recovering"}}); }
   void restores() { event(history::event_kind::kubernetes_event, {{"reason", "RecoveryStep"}, {"message", "Recovery r1: Restore"}}); }
-  void fault() { event(history::event_kind::fault_injected, {{"fault_kind", "kill_process"}, {"process", "etcd"}, {"targets", {"worker-1"}}}); }
-  void slow_disk() { event(history::event_kind::fault_injected, {{"fault_kind", "slow_disk"}, {"effects", {"member_slowed"}}, {"targets", {"worker-1"}}}); }
+  void fault() { event(history::event_kind::fault_injected, {{"fault_kind", "kill_process"}, {"process", "etcd"}, {"targets", {"worker-c"}}}); }
+  void slow_disk() { event(history::event_kind::fault_injected, {{"fault_kind", "slow_disk"}, {"effects", {"member_slowed"}}, {"targets", {"worker-c"}}}); }
   void owner_changes_it() { event(history::event_kind::fault_injected, {{"fault_kind", "change_etcd"}, {"effects", {"etcd_changed"}}, {"targets", {"worker-1"}}}); }
   void healed() { event(history::event_kind::fault_healed, Json::object()); }
   /// Who answers is seen right after it is frozen.

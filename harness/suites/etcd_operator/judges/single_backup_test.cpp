@@ -39,9 +39,9 @@ TEST(SingleBackup, MayWaitLongerAfterLongerTrouble) {
   EXPECT_EQ(single_backup_verdict({.trouble = "backup_store", .troubled = 3min, .calm = 3min}), Verdict::not_applicable);
 }
 
-TEST(SingleBackup, IsInTheStoreUnlessAMachineWasLost) {
+TEST(SingleBackup, IsInTheStoreWhateverHappened) {
   EXPECT_EQ(single_backup_verdict({.claimed = 1, .trouble = "backup_store", .troubled = 10s}), Verdict::fail);
-  EXPECT_EQ(single_backup_verdict({.claimed = 1, .trouble = "power_off", .troubled = 10s}), Verdict::not_applicable);
+  EXPECT_EQ(single_backup_verdict({.claimed = 1, .trouble = "power_off", .troubled = 10s}), Verdict::fail);
 }
 
 }  // namespace

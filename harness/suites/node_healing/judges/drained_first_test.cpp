@@ -67,7 +67,6 @@ TEST(DrainedFirst, FailsWhereAWorkerThatCameBackGoesWithItsPods) {
   EXPECT_EQ(verdict_after_return(90s, "mishap_failing"), Verdict::fail);
   EXPECT_EQ(verdict_after_return(45s, "mishap_failing", true), Verdict::pass);
   EXPECT_EQ(verdict_after_return(20s, "mishap_failing"), Verdict::not_applicable);
-  EXPECT_EQ(verdict_after_return(90s, "disturb_calls"), Verdict::pass) << "its watch may be silent";
 }
 
 }  // namespace

@@ -80,19 +80,6 @@ TEST(HealerPersistent, FailsIfAMachineIsWaitedForTooLong) {
   EXPECT_EQ(story.verdict(), Verdict::fail);
 }
 
-TEST(HealerPersistent, LetsANewHealerHearFromTheKubeletsFirst) {
-  for (const auto& [killed, verdict] : {std::pair("node_healer", Verdict::pass), std::pair("kube_scheduler", Verdict::fail)}) {
-    PersistentStory story;
-    story.try_in_vain();
-    story.event("fault_injected", "kill", {{"fault_kind", "kill_process"}, {"process", killed}});
-    story.wait(seconds(15));
-    story.event("object", killed == std::string("node_healer") ? "Lease/kube-system/node-healer" : "Lease/kube-system/kube-scheduler", {{"holder", "next"}});
-    story.wait(seconds(105));
-    story.remediation("started");
-    EXPECT_EQ(story.verdict(), verdict) << killed;
-  }
-}
-
 TEST(HealerPersistent, AllowsForTroubleOfTheApi) {
   PersistentStory story;
   story.remediation("started");

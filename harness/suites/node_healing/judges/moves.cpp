@@ -70,9 +70,10 @@ Findings judge_moves(const Observed& run) {
   }
 
   std::size_t taken = 0;
+  const std::size_t restores = run.premises({Effect::disk_lost}).size();  // a snapshot brings other pods back
   for (const auto& [deployment, pods] : deployments) {
     taken += pods.taken.size();
-    if (pods.taken.size() > pods.most * (node_changes / 2 + 1))
+    if (pods.taken.size() > pods.most * (node_changes / 2 + 1 + restores))
       found.within({"too_many", deployment}, pods.taking, counted(pods.taken.size(), "pod") + " of " + deployment + " taken from healthy nodes, where it has " + std::to_string(pods.most) + " and nodes changed " + counted(node_changes, "time"));
   }
   for (const auto& [pod, time] : said_moved) {

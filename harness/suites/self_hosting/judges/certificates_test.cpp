@@ -30,6 +30,7 @@ TEST(CertificatesRenewed, TellsRenewalInTimeFromAnyOther) {
   };
   for (const auto& each : cases) {
     history::RunRecord record;
+    record.header.timers = history::kubernetes();
     for (const Look& look : each.looks) {
       history::Event event;
       event.time = std::chrono::seconds(look.at_seconds);

@@ -68,7 +68,7 @@ TEST(EtcdHandedOver, GoesOnAfterAFault) {
     alone("bootstrap", true);
     story.event(history::event_kind::fault_injected, "cut", {{"fault_kind", "power_off"}});
     alone("a", votes);
-    EXPECT_EQ(testing::judged(guarantee::etcd_handed_over, story.record).verdict, votes ? Verdict::pass : Verdict::fail);
+    EXPECT_EQ(testing::judged(guarantee::etcd_handed_over, story.record).verdict, votes ? Verdict::unknown : Verdict::fail) << "nobody wrote";
   }
 }
 

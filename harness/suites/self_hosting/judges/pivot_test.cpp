@@ -70,18 +70,6 @@ TEST(PivotedWhenReady, FailsIfALeaseHasToRunOut) {
   }
 }
 
-TEST(PivotedWhenReady, CannotKnowOfANodeThatFellSilentBetweenTwoLooks) {
-  for (const auto& [silent, since_last_look_ms, verdict] : {std::tuple("b", 2500, Verdict::pass), std::tuple("b", 500, Verdict::fail), std::tuple("c", 2500, Verdict::fail)}) {
-    testing::Story story;
-    story.event(Pivot::kind, "a", {{"temporary", 3}, {"ready", true}});
-    story.event(Pivot::kind, "b", {{"temporary", 0}, {"ready", false}});
-    story.event(history::event_kind::fault_injected, "cut", {{"fault_kind", "power_off"}, {"targets", {silent}}});
-    story.wait(std::chrono::seconds(1));
-    story.event(Pivot::kind, "a", {{"temporary", 0}, {"ready", true}, {"since_last_look_ms", since_last_look_ms}});
-    EXPECT_EQ(testing::judged(guarantee::pivoted_when_ready, story.record).verdict, verdict) << silent << " " << since_last_look_ms;
-  }
-}
-
 TEST(PivotedWhenReady, LetsALeaseRunOutWhoseHolderHadToStartAgain) {
   for (const auto& [dark, verdict] : {std::pair("a", Verdict::pass), std::pair("b", Verdict::fail)}) {
     testing::Story story;

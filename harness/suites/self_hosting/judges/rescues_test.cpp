@@ -69,8 +69,8 @@ TEST(Rescues, MustNotStayAway) {
   };
   EXPECT_EQ(lost_for(400, "kube_scheduler"), Verdict::not_applicable);
   EXPECT_EQ(lost_for(800, "kube_scheduler"), Verdict::fail);
-  EXPECT_EQ(lost_for(800, "checkpointer"), Verdict::pass);
-  EXPECT_EQ(lost_for(800, "kubelet"), Verdict::pass) << "there is no other node";
+  EXPECT_EQ(lost_for(800, "checkpointer"), Verdict::not_applicable);
+  EXPECT_EQ(lost_for(800, "kubelet"), Verdict::not_applicable) << "there is no other node";
 }
 
 TEST(Rescues, MustNotAddUpAbsences) {

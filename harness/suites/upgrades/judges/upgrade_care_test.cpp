@@ -93,7 +93,7 @@ TEST(UpgradeCare, BeginsNothingWhileEtcdCanSpareNoMember) {
   EXPECT_EQ(begins("kill_process", 2, 3, 1min), Verdict::fail);
   EXPECT_EQ(begins("kill_process", 2, 3, 1s), Verdict::pass);
   EXPECT_EQ(begins("kill_process", 4, 5, 1min), Verdict::pass);
-  EXPECT_EQ(begins("stop_process", 2, 3, 1min), Verdict::pass) << "its pod may still be Ready";
+  EXPECT_EQ(begins("stop_process", 2, 3, 1min), Verdict::fail);
 }
 
 TEST(UpgradeCare, TakesEtcdBackWhollyAndForGood) {

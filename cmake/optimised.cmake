@@ -89,8 +89,10 @@ set(optimised
   fakes/kube_controller_manager/node_health
   fakes/kube_controller_manager/node_lifecycle
   fakes/kube_controller_manager/replica_set
+  fakes/kube_proxy/connections
   fakes/kube_proxy/endpoint_chooser
   fakes/kube_proxy/forwarder
+  fakes/kube_proxy/service_port
   fakes/kubelet/container_logs
   fakes/kubelet/kubelet
   fakes/kubelet/kubelet_server

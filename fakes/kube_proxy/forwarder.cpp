@@ -5,7 +5,6 @@ namespace skidpad::fakes::kube_proxy {
 using runtime::Connection;
 using runtime::Endpoint;
 using runtime::Task;
-using namespace std::chrono_literals;
 
 Forwarder::Forwarder(runtime::Runtime& runtime, ForwarderOptions options)
     : runtime_(runtime), options_(std::move(options)), chooser_(runtime.random().split(to_text(options_.at))), tasks_(runtime.stop()) {}
@@ -17,26 +16,9 @@ void Forwarder::set_endpoints(std::vector<Endpoint> endpoints) {
 }
 
 Task<void> Forwarder::run() {
-  runtime::Duration wait = 200ms;
-  while (true) {
-    runtime::ListenOptions listen;
-    listen.at = options_.at;
-    auto listener = runtime_.network().listen(listen);
-    if (!listener) {
-      runtime_.log().warning("cannot_listen", {{"at", to_text(options_.at)}, {"error", listener.error().message}});
-      co_await runtime_.sleep_for(wait);
-      wait = std::min<runtime::Duration>(wait * 2, 10s);
-      continue;
-    }
-    wait = 200ms;
-    while (true) {
-      auto connection = co_await listener.value()->accept();
-      if (!connection) break;
-      if (sessions_.size() >= options_.connections_max) continue;  // dropped: the client sees it closed
-      tasks_.spawn("forward", serve(std::move(connection.value())));
-    }
-    co_await runtime_.sleep_for(wait);
-  }
+  return accept_connections(runtime_, options_.at, [this](std::unique_ptr<Connection> client) {
+    if (sessions_.size() < connections_max) tasks_.spawn("forward", serve(std::move(client)));
+  });
 }
 
 /// Endpoints that are dialled for one client.
@@ -60,7 +42,7 @@ Task<void> Forwarder::dial(Endpoint endpoint, std::shared_ptr<Race> race) {
       race->endpoint = endpoint;
     }
   } else {
-    ++failure_count_;
+    ++counts_.failed;
     if (chooser_.failed(endpoint)) {
       runtime_.log().info("endpoint_failed", {{"at", to_text(options_.at)}, {"endpoint", to_text(endpoint)}, {"error", connection.error().message}});
       close_sessions(endpoint);
@@ -91,7 +73,7 @@ Task<void> Forwarder::serve(std::unique_ptr<Connection> client) {
   Endpoint backend;
   std::unique_ptr<Connection> server = co_await connect(backend);
   if (!server) co_return;
-  ++connection_count_;
+  ++counts_.forwarded;
   sessions_.emplace_back();
   const auto session = std::prev(sessions_.end());
   struct Remove {
@@ -102,36 +84,7 @@ Task<void> Forwarder::serve(std::unique_ptr<Connection> client) {
   session->backend = backend;
   session->client = client.get();
   session->server = server.get();
-  session->active_at = runtime_.now();
-  runtime::TaskGroup idle(co_await runtime::CurrentStop());
-  idle.spawn("idle", close_when_idle(*session));
-  runtime::TaskGroup directions(co_await runtime::CurrentStop());
-  directions.spawn("to_server", copy(*client, *server, *session));
-  directions.spawn("to_client", copy(*server, *client, *session));
-  co_await directions.join();
-}
-
-/// Until the end of one direction. A broken one breaks both; a closed one leaves the other open.
-Task<void> Forwarder::copy(Connection& from, Connection& to, Session& session) {
-  while (true) {
-    auto bytes = co_await from.read_some();
-    session.active_at = runtime_.now();
-    if (!bytes) break;
-    if (bytes.value().empty()) {
-      to.shutdown_write();
-      co_return;
-    }
-    const auto written = co_await to.write(std::move(bytes.value()));
-    if (!written) break;
-  }
-  from.close();
-  to.close();
-}
-
-Task<void> Forwarder::close_when_idle(Session& session) {
-  while (runtime_.now() - session.active_at < options_.idle_timeout) co_await runtime_.sleep_until(session.active_at + options_.idle_timeout);
-  session.client->close();
-  session.server->close();
+  co_await relay(runtime_, *client, *server);
 }
 
 void Forwarder::close_sessions(const Endpoint& backend) {

@@ -1,12 +1,12 @@
 /// @file forwarder.hpp
-/// Listens on one address and forwards each connection to one of its endpoints.
-/// Promise: bytes in order, both directions on their own (half-close), no more than one chunk per direction held here; an
-/// endpoint that does not answer costs a client a moment, as the next is dialled beside it, and is then passed over until it answers again;
+/// The API balancer: listens on one address and forwards each connection to one of the API servers. Services use service_port.hpp instead.
+/// Promise: an endpoint that does not answer costs a client a moment, as the next is dialled beside it, and is then passed over until it answers again;
 /// connections to an endpoint that is gone or failed are closed, so that clients turn to another one at once.
 #pragma once
 
 #include <list>
 
+#include "fakes/kube_proxy/connections.hpp"
 #include "fakes/kube_proxy/endpoint_chooser.hpp"
 #include "harness/runtime/runtime.hpp"
 
@@ -17,8 +17,6 @@ struct ForwarderOptions {
   runtime::Duration connect_timeout = std::chrono::seconds(2);   ///< a lost SYN is sent again after one second
   runtime::Duration patience = std::chrono::milliseconds(250);   ///< with one endpoint, before the next is dialled, too
   runtime::Duration retest_interval = std::chrono::seconds(1);   ///< of failed endpoints
-  runtime::Duration idle_timeout = std::chrono::hours(24);       ///< as the kernel's connection tracking
-  std::size_t connections_max = 10'000;
 };
 
 class Forwarder {
@@ -28,8 +26,7 @@ class Forwarder {
   void set_endpoints(std::vector<runtime::Endpoint> endpoints);
   /// Until stopped. An address that cannot be listened on is tried again.
   runtime::Task<void> run();
-  std::uint64_t connection_count() const { return connection_count_; }
-  std::uint64_t failure_count() const { return failure_count_; }
+  const ConnectionCounts& counts() const { return counts_; }
   const EndpointChooser& chooser() const { return chooser_; }
 
  private:
@@ -37,14 +34,11 @@ class Forwarder {
     runtime::Endpoint backend;
     runtime::Connection* client = nullptr;
     runtime::Connection* server = nullptr;
-    runtime::Instant active_at{};
   };
   runtime::Task<void> serve(std::unique_ptr<runtime::Connection> client);
   struct Race;
   runtime::Task<void> dial(runtime::Endpoint endpoint, std::shared_ptr<Race> race);
   runtime::Task<std::unique_ptr<runtime::Connection>> connect(runtime::Endpoint& chosen);
-  runtime::Task<void> copy(runtime::Connection& from, runtime::Connection& to, Session& session);
-  runtime::Task<void> close_when_idle(Session& session);
   runtime::Task<void> retest();
   void close_sessions(const runtime::Endpoint& backend);
 
@@ -54,8 +48,7 @@ class Forwarder {
   std::list<Session> sessions_;
   runtime::TaskGroup tasks_;
   bool retesting_ = false;
-  std::uint64_t connection_count_ = 0;
-  std::uint64_t failure_count_ = 0;
+  ConnectionCounts counts_;
 };
 
 }  // namespace skidpad::fakes::kube_proxy

@@ -2,6 +2,7 @@
 
 #include "harness/client/machines/machine_provider_client.hpp"
 #include "harness/client/process_metrics.hpp"
+#include "harness/client/rate_limit.hpp"
 #include "harness/runtime/flags.hpp"
 #include "harness/runtime/release.hpp"
 #include "harness/runtime/usage_error.hpp"
@@ -21,6 +22,7 @@ namespace {
 
 constexpr std::uint32_t dns_ttl_seconds = 5;       // as CoreDNS' kubernetes plugin
 constexpr runtime::Duration settle_time = 5ms;     // one rollout step changes several objects at once
+constexpr std::int64_t sync_burst = 2;             // as the iptables proxier of 1.33
 constexpr runtime::Duration find_interval_min = 5s;
 constexpr runtime::Duration find_interval_max = 2min;
 
@@ -46,7 +48,7 @@ void read_configuration(Runtime& runtime, const std::string& path, KubeProxyOpti
 }
 
 constexpr const char* accepted_flags[] = {"cluster-cidr", "proxy-mode", "nodeport-addresses", "v", "feature-gates", "config-sync-period",
-                                          "iptables-sync-period", "iptables-min-sync-period", "ipvs-scheduler", "masquerade-all",
+                                          "iptables-sync-period", "ipvs-scheduler", "masquerade-all",
                                           "conntrack-max-per-core", "conntrack-min", "conntrack-tcp-timeout-established", "oom-score-adj",
                                           "bind-address", "bind-address-hard-fail", "cleanup", "detect-local-mode", "logging-format",
                                           "kube-api-qps", "kube-api-burst", "kube-api-content-type", "profiling", "show-hidden-metrics-for-version"};
@@ -77,6 +79,7 @@ bool parse_options(Runtime& runtime, const std::vector<std::string>& arguments, 
     flags.add("hostname-override", options.node_name);
     flags.add("metrics-bind-address", options.metrics_address);
     flags.add("healthz-bind-address", options.healthz_address);
+    flags.add("iptables-min-sync-period", options.min_sync_period, "changes of endpoints take effect no more often than this");
     // No commas are split here: the value is one text.
     flags.add("apiserver-balancer", balancer, "ours: LISTEN=SERVER,SERVER,...: one local address for all API servers");
     flags.add("machine-provider", options.machine_provider, "ours: HOST:PORT, asked where API servers are that do not answer: their machines may have other addresses");
@@ -117,14 +120,9 @@ KubeProxy::KubeProxy(Runtime& runtime, client::KubernetesClient* client, KubePro
   metrics_.describe("kubeproxy_endpoint_failures_total", "Endpoints that did not answer a connection attempt.");
   client::add_process_metrics(metrics_, runtime_.disk());
   metrics_.add_collector([this](client::Metrics& now) {
-    double connections = balancer_ ? static_cast<double>(balancer_->connection_count()) : 0;
-    double failures = balancer_ ? static_cast<double>(balancer_->failure_count()) : 0;
-    for (const auto& [at, frontend] : frontends_) {
-      connections += static_cast<double>(frontend.forwarder->connection_count());
-      failures += static_cast<double>(frontend.forwarder->failure_count());
-    }
-    now.set("kubeproxy_connections_total", connections);
-    now.set("kubeproxy_endpoint_failures_total", failures);
+    const ConnectionCounts balanced = balancer_ ? balancer_->counts() : ConnectionCounts();
+    now.set("kubeproxy_connections_total", static_cast<double>(service_counts_.forwarded + balanced.forwarded));
+    now.set("kubeproxy_endpoint_failures_total", static_cast<double>(service_counts_.failed + balanced.failed));
     now.set("kubeproxy_frontends", static_cast<double>(frontends_.size()));
     now.set("kubeproxy_sync_proxy_rules_total", static_cast<double>(sync_count_));
     now.set("kubeproxy_dns_questions_total", static_cast<double>(dns_count_));
@@ -177,7 +175,9 @@ Task<void> KubeProxy::follow() {
   slices_->add_handler(client::on_any_change(on_change));
   co_await services_->synced().wait();
   co_await slices_->synced().wait();
+  client::RateLimit syncs(options_.min_sync_period, sync_burst);
   while (true) {
+    co_await runtime_.sleep_for(syncs.take(runtime_.now()));
     changed_.reset();
     apply();
     co_await changed_.wait();
@@ -193,13 +193,13 @@ void KubeProxy::apply() {
       continue;
     }
     const std::string address = frontend->first.address;
-    frontend->second.task.reset();
     frontend = frontends_.erase(frontend);
     leave_address(address);
   }
   for (auto& [at, endpoints] : table) {
-    if (!frontends_.contains(at)) add_frontend(at);
-    frontends_.at(at).forwarder->set_endpoints(std::move(endpoints));
+    const auto [frontend, is_new] = frontends_.try_emplace(at, runtime_, at, service_counts_);
+    if (is_new) use_address(at.address);
+    frontend->second.set_endpoints(std::move(endpoints));
   }
   if (balancer_) {
     auto servers = apiserver_endpoints(slices_->store());
@@ -208,16 +208,6 @@ void KubeProxy::apply() {
   }
   ++sync_count_;
   metrics_.set("kubeproxy_sync_proxy_rules_last_timestamp_seconds", std::chrono::duration<double>(runtime_.wall_now().time_since_epoch()).count());
-}
-
-void KubeProxy::add_frontend(const Endpoint& at) {
-  use_address(at.address);
-  ForwarderOptions forward;
-  forward.at = at;
-  Frontend& frontend = frontends_[at];
-  frontend.forwarder = std::make_unique<Forwarder>(runtime_, forward);
-  frontend.task = std::make_unique<runtime::TaskGroup>(runtime_.stop());
-  frontend.task->spawn("frontend", frontend.forwarder->run());
 }
 
 void KubeProxy::use_address(const std::string& address) {

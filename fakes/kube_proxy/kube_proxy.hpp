@@ -3,10 +3,11 @@
 /// and keeps one local address for all API servers.
 /// Takes the real kube-proxy's flags and configuration file; ours are --apiserver-balancer, --dns-address, --cluster-domain,
 /// --node-ip, --machine-provider. The balancer needs no API server; with one it follows the default/kubernetes EndpointSlice.
-/// Limits: see service_table.hpp; connections are forwarded by this process, so the endpoint sees the node's address as client.
+/// Limits: see service_table.hpp and service_port.hpp; connections are forwarded by this process, so the endpoint sees the node's address as client.
 #pragma once
 
 #include "fakes/kube_proxy/forwarder.hpp"
+#include "fakes/kube_proxy/service_port.hpp"
 #include "fakes/kube_proxy/service_table.hpp"
 #include "harness/client/kubernetes/informer.hpp"
 #include "harness/client/metrics.hpp"
@@ -22,6 +23,7 @@ struct KubeProxyOptions {
   std::string healthz_address = "0.0.0.0:10256";
   std::string dns_address;            ///< "" = no name server
   std::string cluster_domain = "cluster.local";
+  runtime::Duration min_sync_period = std::chrono::seconds(1);
   std::optional<Endpoint> balancer_at;
   std::vector<Endpoint> apiservers;
   std::string machine_provider;       ///< asked where the balancer's servers have gone; "" = they stay where they are
@@ -39,14 +41,9 @@ class KubeProxy {
   runtime::Task<void> run();
 
  private:
-  struct Frontend {
-    std::unique_ptr<Forwarder> forwarder;
-    std::unique_ptr<runtime::TaskGroup> task;
-  };
   runtime::Task<void> follow();
   runtime::Task<void> find_moved_servers();
   void apply();
-  void add_frontend(const Endpoint& at);
   void use_address(const std::string& address);
   void leave_address(const std::string& address);
   runtime::Task<void> serve_dns();
@@ -60,7 +57,8 @@ class KubeProxy {
   std::unique_ptr<client::Informer> slices_;
   std::unique_ptr<DnsZone> zone_;
   std::unique_ptr<Forwarder> balancer_;
-  std::map<Endpoint, Frontend> frontends_;
+  ConnectionCounts service_counts_;
+  std::map<Endpoint, ServicePort> frontends_;
   std::map<std::string, std::size_t> addresses_;  ///< local address -> frontends on it
   runtime::Event changed_;
   std::uint64_t sync_count_ = 0;

@@ -102,6 +102,9 @@ std::int64_t whole_seconds(runtime::Duration duration) {
   return std::max<std::int64_t>(1, std::chrono::duration_cast<std::chrono::seconds>(duration).count());
 }
 
+/// The stock second, in the ratio of the profile.
+std::string proxy_sync_flag(const ClusterSpec& spec) { return "--iptables-min-sync-period=" + format_go_duration(spec.timers.kubelet_relist_period); }
+
 }  // namespace
 
 std::string image_of(const ClusterSpec& spec, const std::string& component) {
@@ -345,6 +348,7 @@ std::vector<std::string> kube_proxy_command(const ClusterSpec& spec, const Clust
   return {spec.components.at("kube-proxy").executable,
           "--kubeconfig=" + hollow_kubeconfig("kube-proxy"),
           "--hostname-override=${NAME}",
+          proxy_sync_flag(spec),
           "--dns-address=" + plan.dns_address,
           "--metrics-bind-address=${ADDRESS}:10249",
           "--healthz-bind-address=${ADDRESS}:10256"};
@@ -443,7 +447,7 @@ std::vector<Json> kube_proxy_objects(const ClusterSpec& spec, const ClusterPlan&
   Json container = {{"name", "kube-proxy"},
                     {"image", image_of(spec, "kube-proxy")},
                     {"command",
-                     {"kube-proxy", "--kubeconfig=/var/lib/kube-proxy/kubeconfig.conf", "--hostname-override=$(NODE_NAME)",
+                     {"kube-proxy", "--kubeconfig=/var/lib/kube-proxy/kubeconfig.conf", "--hostname-override=$(NODE_NAME)", proxy_sync_flag(spec),
                       "--dns-address=" + plan.dns_address, "--metrics-bind-address=$(HOST_IP):10249", "--healthz-bind-address=$(HOST_IP):10256"}},
                     {"env", Json::array({{{"name", "NODE_NAME"}, {"valueFrom", {{"fieldRef", {{"fieldPath", "spec.nodeName"}}}}}},
                                          {{"name", "HOST_IP"}, {"valueFrom", {{"fieldRef", {{"fieldPath", "status.hostIP"}}}}}}})},

@@ -1,5 +1,7 @@
 #include "harness/workload/prober.hpp"
 
+#include <algorithm>
+
 namespace skidpad::workload {
 
 using runtime::Error;
@@ -37,28 +39,38 @@ Task<void> probe(Runtime& runtime, history::Recorder& recorder, Instant start, P
 
 namespace {
 
-runtime::HttpClientOptions fresh_connections(std::vector<runtime::Endpoint> servers, Duration timeout) {
+constexpr std::uint16_t proxy_health_port = 10256;
+
+Task<Result<void>> get_once(Runtime& runtime, runtime::Endpoint server, std::string path, Duration timeout) {
   runtime::HttpClientOptions options;
-  options.servers = std::move(servers);
-  options.request_timeout = timeout;
-  options.connect_timeout = timeout / 3;
-  options.idle_connections_max = 0;
-  return options;
-}
-
-}  // namespace
-
-HttpQuestion::HttpQuestion(Runtime& runtime, std::vector<runtime::Endpoint> servers, std::string path, Duration timeout)
-    : path_(std::move(path)), client_(runtime, fresh_connections(std::move(servers), timeout)) {}
-
-Task<Result<void>> HttpQuestion::ask() {
+  options.servers = {std::move(server)};
+  options.connect_timeout = options.request_timeout = timeout;
+  runtime::HttpClient client(runtime, std::move(options));
   runtime::HttpRequest request;
-  request.target = path_;
-  auto response = co_await client_.request(std::move(request));
+  request.target = std::move(path);
+  auto response = co_await client.request(std::move(request));
   if (!response) co_return response.error();
   const int status = response.value().status;
   if (status < 200 || status > 299) co_return Error(ErrorCode::unavailable, "answered " + std::to_string(status));
   co_return runtime::success();
+}
+
+}  // namespace
+
+HttpQuestion::HttpQuestion(Runtime& runtime, std::vector<runtime::Endpoint> entries, std::string path, Duration timeout)
+    : runtime_(runtime), entries_(std::move(entries)), path_(std::move(path)), timeout_(timeout) {
+  ASSERT(!entries_.empty());
+}
+
+Task<Result<void>> HttpQuestion::ask() {
+  if (!std::exchange(answered_, false) && entries_.size() > 1) {
+    const runtime::Endpoint proxy{entries_.front().address, proxy_health_port};
+    const auto healthy = co_await get_once(runtime_, proxy, "/healthz", timeout_ / 3);
+    if (!healthy) std::rotate(entries_.begin(), entries_.begin() + 1, entries_.end());
+  }
+  auto answer = co_await get_once(runtime_, entries_.front(), path_, timeout_);
+  answered_ = answer.has_value();
+  co_return answer;
 }
 
 }  // namespace skidpad::workload

@@ -46,15 +46,20 @@ using Question = std::function<Task<Result<void>>()>;
 /// Until stopped. Run time is counted from `start`.
 Task<void> probe(Runtime& runtime, history::Recorder& recorder, Instant start, ProbeSchedule schedule, ProbeTally& tally, Question question);
 
-/// GET over a fresh connection each time, to the first of the servers that takes it; 2xx is good.
+/// GET over one new connection, without a second attempt: that would draw another endpoint and hide a dead one. 2xx is good.
+/// Like a load balancer, it changes to the next node only if its node fails a health check of kube-proxy, whatever the Service does there.
 class HttpQuestion {
  public:
-  HttpQuestion(Runtime& runtime, std::vector<runtime::Endpoint> servers, std::string path, Duration timeout);
+  /// @param entries  the Service's node port on each node that may be used, the preferred one first
+  HttpQuestion(Runtime& runtime, std::vector<runtime::Endpoint> entries, std::string path, Duration timeout);
   Task<Result<void>> ask();
 
  private:
+  Runtime& runtime_;
+  std::vector<runtime::Endpoint> entries_;  ///< the first is in use
   std::string path_;
-  runtime::HttpClient client_;
+  Duration timeout_;
+  bool answered_ = true;  ///< the last question
 };
 
 }  // namespace skidpad::workload

@@ -51,7 +51,7 @@ expect:
   detected_within: "1x node_monitor_grace_period + 2x node_monitor_period + 2s"
   recovered_within: "1x floor + 2x node_monitor_grace_period + 30s"
   downtime_max:
-    web: "1x node_monitor_grace_period + 2x node_monitor_period + 5s"
+    web: "1x node_monitor_grace_period + 2x node_monitor_period + 5s"  # until the node is NotReady and kube-proxy has dropped its endpoints
   nodes_replaced: 0
   guarantees: [fuse_respected, nothing_left_behind]
 

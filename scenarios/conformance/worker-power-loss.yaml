@@ -60,7 +60,7 @@ expect:
   decided_within: "1x node_monitor_grace_period + 1x healer_unhealthy_after + 2x healer_poll_interval + 2x node_monitor_period + 5s"
   recovered_within: "1.25x floor + 15s"
   downtime_max:
-    web: "1x node_monitor_grace_period + 2x node_monitor_period + 5s"
+    web: "1x node_monitor_grace_period + 2x node_monitor_period + 5s"  # until the node is NotReady and kube-proxy has dropped its endpoints
   nodes_replaced: 1
   guarantees: [no_acknowledged_write_lost, one_remediation_at_a_time, fuse_respected, controllers_up, nothing_left_behind]
 

@@ -345,6 +345,13 @@ Task<void> die_of_flaw(FlawedRelease& flawed_release, runtime::TaskGroup& tasks,
   if (died) tasks.request_stop();
 }
 
+/// The real server exits if etcd does not answer within 20 s of its start, and the kubelet then waits longer before each restart.
+Task<void> give_up_without_etcd(Runtime& runtime, const Store& store, runtime::TaskGroup& tasks, bool& gave_up) {
+  co_await runtime.sleep_for(20s);
+  gave_up = !store.has_reached_etcd();
+  if (gave_up) tasks.request_stop();
+}
+
 Task<void> announce_readiness(Runtime& runtime, ApiServer& server) {
   while (!server.is_ready()) co_await runtime.sleep_for(20ms);
   runtime.log().info("ready", Json::object());
@@ -404,14 +411,17 @@ Task<int> kube_apiserver_main(Runtime& runtime, std::vector<std::string> argumen
   limits.body_bytes_max = 8 << 20;  // a little over the API's own limit is read, so that the client hears why it is refused
   runtime::HttpServer http(runtime, std::move(handler), limits);
   bool died = false;
+  bool gave_up = false;
   try {
     runtime::TaskGroup tasks(runtime.stop());
     tasks.spawn("store", store.run());
     tasks.spawn("upkeep", server.run_upkeep());
     tasks.spawn("flaw", die_of_flaw(flawed_release, tasks, died));
+    tasks.spawn("etcd", give_up_without_etcd(runtime, store, tasks, gave_up));
     // Another server of this node answers there, and goes on alone until this one is ready.
     while (!listener) {
       co_await runtime.sleep_for(10ms);
+      if (gave_up) throw runtime::Cancelled{};
       if (server.is_ready()) listen.sharing = runtime::PortSharing::joined;
       listener = runtime.network().listen(listen);
     }
@@ -423,6 +433,7 @@ Task<int> kube_apiserver_main(Runtime& runtime, std::vector<std::string> argumen
   } catch (const runtime::Cancelled&) {
     // The tasks may also end quietly, each by its own stop; either way it was asked for.
   }
+  if (gave_up) co_return runtime::command_failed(runtime, "Error creating leases: error creating storage factory: context deadline exceeded", 255);
   if (died) co_return FlawedRelease::killed_for_memory;
   if (runtime.stop().stop_requested()) {
     // The process is asked to stop, so this last step needs a stop state of its own; it is short.

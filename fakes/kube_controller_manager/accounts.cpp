@@ -20,6 +20,7 @@ client::KubernetesClient& Accounts::client(const std::string& name) {
   }
   client::ClientOptions options;
   options.user_agent = "kube-controller-manager/" + runtime::release_of(own_.runtime()) + " (linux/amd64) skidpad/" + name;
+  options.rate_limit = rate_limit_;
   accounts_.emplace_back();
   accounts_.back().name = name;
   accounts_.back().client = std::make_unique<client::KubernetesClient>(own_.runtime(), own_.config(), options);

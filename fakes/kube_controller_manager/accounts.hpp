@@ -11,7 +11,8 @@ namespace skidpad::fakes::kube_controller_manager {
 
 class Accounts {
  public:
-  explicit Accounts(client::KubernetesClient& own) : own_(own) {}
+  /// @param rate_limit  of each account on its own
+  Accounts(client::KubernetesClient& own, client::RateLimit rate_limit) : own_(own), rate_limit_(rate_limit) {}
   /// The client of an account; usable once it is ready. The same name gives the same client.
   client::KubernetesClient& client(const std::string& account);
   void set_write_deadline(std::function<runtime::Instant()> deadline);
@@ -32,6 +33,7 @@ class Accounts {
   Task<void> refresh_next(std::list<Account>::iterator& next);
   Task<void> refresh_all();
   client::KubernetesClient& own_;
+  client::RateLimit rate_limit_;
   std::list<Account> accounts_;
   bool found_missing_ = false;  ///< in a new cluster all are
 };

@@ -179,7 +179,9 @@ TEST_F(ControllersTest, ALostNodeLosesItsPodsInTheDocumentedOrder) {
   EXPECT_GE(world.now() - lost_at, 30s);
   ASSERT_TRUE(world.run_until(world.now() + 1s, [&] { return has_taint("n2", taint_unreachable, "NoSchedule"); }));
   ASSERT_TRUE(world.run_until(world.now() + 1s, [&] { return ready_pods() == 2; }));
-  ASSERT_TRUE(world.run_until(world.now() + 12s, [&] { return has_taint("n2", taint_unreachable, "NoExecute"); }));
+  run_for(3s);
+  EXPECT_FALSE(has_taint("n2", taint_unreachable, "NoExecute")) << "only at the next pass";
+  ASSERT_TRUE(world.run_until(world.now() + 3s, [&] { return has_taint("n2", taint_unreachable, "NoExecute"); }));
   const auto tainted_at = world.now();
   ASSERT_TRUE(world.run_until(world.now() + 310s, [&] { return ready_pods() == 3; }));
   EXPECT_GE(world.now() - tainted_at, 299s);
@@ -187,10 +189,22 @@ TEST_F(ControllersTest, ALostNodeLosesItsPodsInTheDocumentedOrder) {
   nodes.silent.clear();
   Json& node = server.all(types::nodes).at("n2");
   client::set_condition(node["status"]["conditions"], "Ready", "True", "KubeletReady", "", world.wall_now());
+  node["status"]["conditions"][0]["lastHeartbeatTime"] = runtime::format_rfc3339(world.wall_now());
   server.touch(types::nodes, "n2");
   run_for(15s);
   EXPECT_TRUE(list_at(*server.get(types::nodes, "n2"), {"spec", "taints"}).empty());
   EXPECT_EQ(server.all(types::pods).size(), 3U);
+}
+
+TEST_F(ControllersTest, AControllerSendsTwentyRequestsASecondAfterItsBurst) {
+  start("m2", "kube-controller-manager", {"--use-service-account-credentials"});
+  run_for(5s);
+  create_deployment(200);
+  run_for(3s);
+  EXPECT_GT(server.all(types::pods).size(), 30U);
+  EXPECT_LE(server.all(types::pods).size(), 30U + 3 * 20);
+  run_for(30s);
+  EXPECT_EQ(server.all(types::pods).size(), 200U);
 }
 
 TEST_F(ControllersTest, SilenceOfAllNodesEvictsNobody) {

@@ -61,11 +61,16 @@ Result<KeyFiles> read_key_files(Runtime& runtime, const Settings& settings) {
   return files;
 }
 
+/// Each real controller sends 20 requests a second after a burst of 30. Quicker where all timers are: the stock monitor period is 5 s.
+client::RateLimit rate_limit(const Settings& settings) {
+  return {std::min<Duration>(settings.node_monitor_period / 100, std::chrono::milliseconds(50)), 30};
+}
+
 /// One term as leader: everything is made anew, so nothing of an earlier term's cache is acted on.
 class Term {
  public:
   Term(client::KubernetesClient& client, client::Metrics& metrics, const Settings& settings, const KeyFiles& files)
-      : client_(client), metrics_(metrics), settings_(settings), files_(files), informers_(client), accounts_(client) {}
+      : client_(client), metrics_(metrics), settings_(settings), files_(files), informers_(client), accounts_(client, rate_limit(settings)) {}
   void set_write_deadline(std::function<runtime::Instant()> deadline) { write_deadline_ = std::move(deadline); }
   Task<void> run() {
     runtime::StopState& stop = co_await runtime::CurrentStop();

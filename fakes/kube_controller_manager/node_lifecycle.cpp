@@ -168,7 +168,7 @@ Task<void> NodeLifecycleController::look_at(ObjectPointer node, bool first_seen)
     no_longer_waiting(name);
     auto cleared = co_await set_no_execute(name, "");
     (void)cleared;  // again at the next beat
-  } else {
+  } else if (health.ready_before != "True") {  // as the real one, which goes by the condition it found: one pass after it wrote it
     const std::string wanted = health.ready_now == "False" ? taint_not_ready : taint_unreachable;
     const std::string other = health.ready_now == "False" ? taint_unreachable : taint_not_ready;
     bool has_wanted = false;

@@ -95,6 +95,7 @@ Kubelet::Kubelet(runtime::Runtime& runtime, client::KubernetesClient* client, co
                 .restart_backoff = BackoffLimits{options.restart_backoff_base, options.restart_backoff_max},
                 .image_backoff = BackoffLimits{options.restart_backoff_base, options.restart_backoff_max},
                 .sync_frequency = options.sync_frequency,
+                .started_at = runtime.now(),
                 .hollow = options.hollow} {
   if (client_ == nullptr) return;
   client::EventRecorderOptions recorder;
@@ -464,7 +465,6 @@ void Kubelet::read_manifests(bool completely) {
           static_wanted_[full_name] = std::move(pod.value());
         }
       } else {
-        // Unlike the real kubelet we keep the pod that this file described before: half a file must not stop an etcd member.
         file.error = pod.error().message;
         runtime_.log().warning("manifest_unusable", {{"path", path}, {"error", file.error}});
         if (node_ && events_) {
@@ -476,6 +476,8 @@ void Kubelet::read_manifests(bool completely) {
         }
       }
     }
+    // As with the real kubelet, the pod that an unusable file described before stays only until all files are read again.
+    if (completely && !file.error.empty()) file.full_name.clear();
     files[name] = std::move(file);
   }
   if (files.size() != count_before) changed = true;
@@ -657,6 +659,7 @@ Task<int> kubelet_main(Runtime& runtime, std::vector<std::string> arguments) {
   client_options.user_agent = "kubelet/" + runtime::release_of(runtime) + " (linux/amd64) skidpad";
   // As the real one: a heartbeat that takes longer than a status interval is given up.
   client_options.request_timeout = std::max<Duration>(std::min<Duration>(options.node_status_update_frequency, 10s), 1s);
+  client_options.ends_back_off_early = false;
   client::KubernetesClient client(runtime, config.value(), client_options);
   Kubelet kubelet(runtime, &client, options);
   co_await kubelet.run();

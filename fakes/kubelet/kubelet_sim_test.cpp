@@ -112,8 +112,10 @@ TEST_F(KubeletSim, AStaticPodStartsAtOnceAndIsRestartedWithGrowingWaits) {
   pass(100ms);
   ASSERT_EQ(servers().size(), 1u);
   servers()[0]->signal(runtime::Signal::kill);
-  pass(100ms);
-  ASSERT_EQ(servers().size(), 1u) << "the first restart does not wait";
+  pass(500ms);
+  ASSERT_EQ(servers().size(), 0u) << "an exit is noticed at the next relist";
+  pass(500ms);
+  ASSERT_EQ(servers().size(), 1u) << "the first restart has no back-off";
   EXPECT_EQ(restarts(), 1);
   servers()[0]->signal(runtime::Signal::kill);
   pass(9s);
@@ -141,7 +143,7 @@ TEST_F(KubeletSim, TellsInAStatusFileHowContainersEnded) {
   EXPECT_FALSE(running["containers"][0].contains("ended"));
   for (int i = 0; i < 2; ++i) {
     servers()[0]->signal(runtime::Signal::kill);
-    pass(100ms);
+    pass(1s);
   }
   const Json container = status()["containers"][0];
   EXPECT_EQ(container["running"], false);
@@ -170,6 +172,53 @@ TEST_F(KubeletSim, ARestartedKubeletTakesItsPodsUpAgain) {
   pass(1s);
   EXPECT_NE(server_pid(), pid);
   EXPECT_EQ(restarts(), 1);
+}
+
+TEST_F(KubeletSim, ARestartedKubeletTakesItsPodsForUnreadyUntilItHasProbedThem) {
+  write(manifest_path, manifest("    readinessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 10}\n"));
+  const auto is_ready = [this] { return runtime::bool_at(state()["containers"][0], {"ready"}); };
+  start_kubelet();
+  pass(2s);
+  ASSERT_TRUE(is_ready());
+  kubelet_->signal(runtime::Signal::kill);
+  pass(1s);
+  start_kubelet();
+  pass(100ms);
+  EXPECT_FALSE(is_ready());
+  pass(10s);
+  EXPECT_TRUE(is_ready());
+  EXPECT_EQ(restarts(), 0);
+}
+
+TEST_F(KubeletSim, AContainerThatIsSlowToStartIsReadyOnlyAtItsNextProbe) {
+  write(manifest_path, manifest("    readinessProbe: {httpGet: {path: /healthz, port: 8080}, periodSeconds: 10}\n", "--after=3"));
+  start_kubelet();
+  pass(9s);
+  EXPECT_FALSE(runtime::bool_at(state()["containers"][0], {"ready"}));
+  pass(2s);
+  EXPECT_TRUE(runtime::bool_at(state()["containers"][0], {"ready"}));
+}
+
+// Goal: after a long outage of the API, a kubelet hears of new pods only when its watch's back-off ends, although its Lease is renewed sooner.
+// Method: the outage ends just after the watch has failed once more.
+TEST_F(KubeletSim, AfterALongOutageTheWatchOfPodsWaitsOutItsBackOff) {
+  start_api();
+  bool has_asked = false;
+  api_.refuse = [&has_asked](const HttpRequest& request) {
+    has_asked = has_asked || request.path() == "/api/v1/pods";
+    return 503;
+  };
+  start_kubelet({"--kubeconfig=/kubeconfig"});
+  pass(100s);
+  has_asked = false;
+  ASSERT_TRUE(world_.run_until(world_.now() + 2min, [&] { return has_asked; }));
+  api_.refuse = nullptr;
+  api_.put(client::types::pods, Json::parse(R"({"metadata":{"name":"job","namespace":"default"},"spec":{"nodeName":"n1","containers":[{"name":"job","image":"server:1"}]}})"));
+  pass(25s);
+  EXPECT_NE(api_.get(client::types::leases, "kube-node-lease/n1"), nullptr);
+  EXPECT_EQ(servers().size(), 1u);
+  pass(50s);
+  EXPECT_EQ(servers().size(), 2u);
 }
 
 // Goal: a node that was given up and comes back has Ready pods again, even if its kubelet has restarted since they last changed.
@@ -299,8 +348,13 @@ TEST_F(KubeletSim, ManifestsComeChangeAndGo) {
   EXPECT_EQ(restarts(), 0);
   const auto changed = server_pid();
   write(manifest_path, "kind: [Pod");
-  pass(30s);
-  EXPECT_EQ(server_pid(), changed) << "half a file stops nothing";
+  pass(5s);
+  EXPECT_EQ(server_pid(), changed) << "a file may be half written for a moment";
+  pass(20s);
+  EXPECT_EQ(servers().size(), 0u) << "but not until all files are read again";
+  write(manifest_path, manifest());
+  pass(3s);
+  EXPECT_EQ(servers().size(), 1u);
   (void)machine().disk().remove(manifest_path);
   pass(3s);
   EXPECT_EQ(servers().size(), 0u);

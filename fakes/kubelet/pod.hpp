@@ -50,6 +50,7 @@ struct PodServices {
   BackoffLimits restart_backoff;
   BackoffLimits image_backoff;
   Duration sync_frequency = std::chrono::minutes(1);
+  Instant started_at{};        ///< of the kubelet
   bool hollow = false;  ///< containers only sleep, as those of kubemark
 };
 

@@ -288,6 +288,11 @@ void Pod::adopt(Container& container) {
 
 Task<void> Pod::watch(Container& container) {
   const runtime::ExitStatus status = co_await container.process->wait();
+  if (!container.killing) {
+    // The real kubelet learns of an exit when it next lists the containers: once a second, quicker where all timers are.
+    const Duration relist = std::clamp<Duration>(services_.sync_frequency / 60, 10ms, 1s);
+    co_await services_.runtime.sleep_for(relist - (services_.runtime.now() - services_.started_at) % relist);
+  }
   ended(container, status);
 }
 
@@ -398,14 +403,13 @@ Task<void> Pod::run_hook(Container& container, std::string hook, Duration timeou
 void Pod::start_probes(Container& container) {
   ASSERT(container.running());
   container.probing = std::make_unique<runtime::TaskGroup>(tasks_->stop());
-  // A container taken up after a restart of the kubelet keeps what was known of it, or every restart would empty the endpoints.
+  // As up to Kubernetes 1.34, a restarted kubelet has forgotten which containers were ready.
   const bool was_started = container.state.started;
-  const bool was_ready = container.state.ready;
   for (const ProbeKind kind : {ProbeKind::startup, ProbeKind::liveness, ProbeKind::readiness}) {
     auto spec = read_probe(container.spec, kind);
     if (!spec || services_.hollow || container.state.kind == ContainerKind::init) continue;
     ProbeState state(kind, spec->success_threshold, spec->failure_threshold);
-    if ((kind == ProbeKind::startup && was_started) || (kind == ProbeKind::readiness && was_ready)) state.assume_success();
+    if (kind == ProbeKind::startup && was_started) state.assume_success();
     container.probes.emplace(kind, Container::Probe(std::move(*spec), state));
   }
   container.state.started = was_started || !container.probes.contains(ProbeKind::startup);
@@ -423,6 +427,9 @@ Task<void> Pod::probe(Container& container, ProbeKind kind) {
   const WallTime begin = container.state.started_at + probe.spec.initial_delay;
   const Duration delay = begin - runtime.wall_now();
   if (delay > Duration{}) co_await runtime.sleep_for(delay);
+  // A kubelet that has just restarted spreads the first probes of the containers it finds over their period.
+  const bool is_adopted = container.instance == 0;
+  if (is_adopted && runtime.now() - services_.started_at < probe.spec.period) co_await runtime.sleep_for(runtime.random().between(Duration{}, probe.spec.period));
   if (kind != ProbeKind::startup) co_await container.started.wait();
   const Instant asked_first = runtime.now();
   Instant regular = asked_first;

@@ -113,7 +113,7 @@ bool ProbeState::record(bool success) {
 }
 
 Duration early_wait(Duration asked_for, Duration period) {
-  // However long a container needs to come up, it is noticed at most a fifth later.
+  if (asked_for >= std::chrono::seconds(2)) return period;
   return std::min(std::max<Duration>(asked_for / 5, std::chrono::milliseconds(10)), period);
 }
 

@@ -64,8 +64,8 @@ class ProbeState {
   int run_ = 0;
 };
 
-/// The wait before the next question. Until a startup or readiness probe first succeeds it is asked more often than its period,
-/// as the kubelet's pod syncs do; failures between periods are not counted.
+/// The wait before the next question. A startup or readiness probe that has not yet succeeded is asked more often than its period
+/// for two seconds, while the real kubelet's pod syncs trigger extra probes; failures between periods are not counted.
 /// @param asked_for  the time since the first question
 Duration early_wait(Duration asked_for, Duration period);
 

@@ -65,10 +65,10 @@ TEST(ReadProbe, ResolvesNamedPortsAndDefaults) {
   EXPECT_FALSE(read_probe(Json::object(), ProbeKind::liveness));
 }
 
-TEST(EarlyWait, GrowsToThePeriodAndNeverBeyond) {
+TEST(EarlyWait, IsShortOnlyForTheFirstTwoSeconds) {
   EXPECT_EQ(early_wait(0s, 10s), 10ms);
   EXPECT_EQ(early_wait(1s, 10s), 200ms);
-  EXPECT_EQ(early_wait(60s, 10s), 10s);
+  EXPECT_EQ(early_wait(2s, 10s), 10s);
   EXPECT_EQ(early_wait(0s, 1ms), 1ms);
 }
 

@@ -1,5 +1,5 @@
-# A kubelet that is killed comes back and finds its pods running: the node stays in the cluster, no machine is replaced, and users of the
-# workload notice nothing.
+# A kubelet that is killed comes back and finds its pods running: the node stays in the cluster, and no machine is replaced. Its pods
+# are not Ready until it has probed them again; those on other workers serve the users meanwhile.
 #
 # yaml-language-server: $schema=../schema.json
 name: kubelet-crash

@@ -57,7 +57,7 @@ probes:
 
 expect:
   downtime_max:
-    web: "5s"
+    web: "1x probe_period + 5s"  # the only kubelet restarts, and pods are not Ready until it has probed them
   guarantees:
     - releases_in_order
     - release_status_truthful

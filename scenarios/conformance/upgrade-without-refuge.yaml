@@ -63,7 +63,7 @@ probes:
 
 expect:
   downtime_max:
-    web: "5s"
+    web: "1x probe_period + 5s"  # the kubelet of all pods restarts, and they are not Ready until it has probed them
   guarantees: [releases_in_order, release_status_truthful, upgrades_whole, nothing_left_behind]
 
 deadline: "30m"

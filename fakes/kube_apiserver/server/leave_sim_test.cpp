@@ -65,6 +65,25 @@ TEST(LeavingServer, HandsItsPortToTheNextOneWithoutAGap) {
   EXPECT_NE(after.endpoints.find("10.0.0.1"), std::string::npos) << after.endpoints;
 }
 
+TEST(LeavingServer, ExitsWithoutEtcdOnlyIfItHasJustStarted) {
+  ApiWorld world;
+  const auto processes = [&world] { return world.world.machine("server")->processes(); };
+  world.world.run_until(world.world.now() + 5s);
+  processes().front()->signal(runtime::Signal::kill);
+  world.world.run_until(world.world.now() + 1s);
+  const auto first_server = processes();
+  ASSERT_EQ(first_server.size(), 1u);
+  world.world.run_until(world.world.now() + 1min);
+  ASSERT_EQ(processes(), first_server);
+  first_server.front()->signal(runtime::Signal::kill);
+  world.world.run_until(world.world.now() + 1s);
+  world.start_server();
+  world.world.run_until(world.world.now() + 19s);
+  EXPECT_EQ(processes().size(), 1u);
+  world.world.run_until(world.world.now() + 2s);
+  EXPECT_EQ(processes().size(), 0u);
+}
+
 /// What a new cluster begins with is written in few transactions. A client may have seen only some of the objects of one revision when its
 /// connection broke: then it gets all of them again.
 TEST(NewCluster, WritesWhatItBeginsWithTogether) {

@@ -95,6 +95,7 @@ Task<void> Store::load() {
         runtime_.log().warning("store_load_failed", {{"error", answer.error().message}});
         break;
       }
+      has_reached_etcd_ = true;
       if (revision == 0) revision = answer.value().header.revision;
       for (const client::KeyValue& kv : answer.value().kvs) {
         if (prefix_of_key(kv.key).empty()) continue;

@@ -135,6 +135,8 @@ class Store {
   std::map<std::string, std::uint64_t> etcd_calls;
   /// True while etcd answered the last call.
   bool etcd_healthy() const { return etcd_healthy_; }
+  /// True once etcd has answered a read.
+  bool has_reached_etcd() const { return has_reached_etcd_; }
 
  private:
   struct Fetch {
@@ -178,6 +180,7 @@ class Store {
   Revision revision_ = 0;
   Revision loaded_at_ = 0;
   bool etcd_healthy_ = false;
+  bool has_reached_etcd_ = false;
   runtime::Event ready_;
   runtime::Event advanced_;
   std::shared_ptr<Fetch> fetch_next_;

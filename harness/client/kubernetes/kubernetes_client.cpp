@@ -227,13 +227,14 @@ HttpRequest KubernetesClient::make_request(std::string method, std::string targe
 void KubernetesClient::note_answer(const Result<HttpResponse>& answer) {
   const bool failed = !answer || answer.value().status >= 500;
   if (!failed && answer.value().status > 399) return;
-  if (!failed && !served_) served_again_.notify_all();
+  if (!failed && !served_ && options_.ends_back_off_early) served_again_.notify_all();
   served_ = !failed;
 }
 
 Task<void> KubernetesClient::back_off(Duration wait) { (void)co_await served_again_.wait_for(runtime_, wait); }
 
 Task<Result<HttpResponse>> KubernetesClient::send(HttpRequest request, bool write) {
+  if (const Duration wait = options_.rate_limit.take(runtime_.now()); wait > Duration::zero()) co_await runtime_.sleep_for(wait);
   Duration timeout = options_.request_timeout;
   // Lease objects are how leadership is kept and given back, so they are never held back by it.
   const bool guarded = write && write_deadline_ && request.target.find("/leases") == std::string::npos;

@@ -11,6 +11,7 @@
 #include "harness/client/kubernetes/list_reader.hpp"
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/client/kubernetes/resource_type.hpp"
+#include "harness/client/rate_limit.hpp"
 #include "harness/runtime/http/http_client.hpp"
 #include "harness/runtime/runtime.hpp"
 
@@ -88,6 +89,8 @@ struct ClientOptions {
   std::string user_agent = "skidpad";
   Duration request_timeout = std::chrono::seconds(30);
   Duration connect_timeout = std::chrono::seconds(5);
+  RateLimit rate_limit;                ///< of requests other than watches, as client-go's QPS and burst
+  bool ends_back_off_early = true;     ///< see back_off(); client-go never does
 };
 
 /// `server` as "https://host:port" or "http://host:port" -> endpoint and whether TLS is spoken.

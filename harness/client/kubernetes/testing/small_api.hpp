@@ -275,6 +275,7 @@ class SmallApi {
       if (may_evict && !may_evict(path.name)) return failure(429, "TooManyRequests", "Cannot evict pod as it would violate the pod's disruption budget.");
       return remove(path, runtime::find(body.value(), {"deleteOptions"}));
     }
+    if (request.method == "POST" && path.subresource == "token") return json(201, Json{{"status", {{"token", path.name}}}});
     if (request.method == "POST" && path.name.empty()) {
       Json object = std::move(body.value());
       if (!path.namespace_name.empty()) object["metadata"]["namespace"] = path.namespace_name;

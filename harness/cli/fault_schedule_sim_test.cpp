@@ -45,14 +45,15 @@ TEST(FaultSchedule, MakesAFaultAtTheLatestThoughItsMomentStaysAway) {
 }
 
 TEST(FaultSchedule, GivesUpOnlyOnAClusterThatIsBroken) {
-  Fault next = optional_fault("kill_process", "one_worker", "kubelet");
+  const Fault harmless = lasting(optional_fault("dns_failure", "one_worker"), 5s);
+  Fault next = harmless;
   next.when = scenario::recovered;
   const history::RunRecord stuck = run_with({optional_fault("destroy_machine", "all_workers"), next}, rounded(1s));
   const std::vector<history::FaultInterval> faults = history::fault_intervals(stuck.events);
   ASSERT_EQ(faults.size(), 1U);
   EXPECT_LT(history::end_time(stuck) - faults[0].injected, 2min);
   EXPECT_EQ(check::judge(stuck).verdict, Verdict::fail);
-  const check::Judgement unharmed = check::judge(run_with({optional_fault("kill_process", "one_worker", "kubelet"), next}, rounded(1s)));
+  const check::Judgement unharmed = check::judge(run_with({harmless, next}, rounded(1s)));
   EXPECT_EQ(unharmed.verdict, Verdict::pass) << reasons(unharmed);
 }
 

@@ -2,6 +2,7 @@
 
 #include "controllers/catalog/catalog_controller.hpp"
 #include "harness/cluster/addon_objects.hpp"
+#include "harness/suites/catalog/suite.hpp"
 
 namespace skidpad::controllers::catalog {
 namespace {
@@ -54,7 +55,18 @@ const cluster::Addon& addon() {
       .main = catalog_main,
       .image = "skidpad/catalog:1",
       .metrics_port = 9105,
+      .word = "catalog",
+      .about = "offers the template versions of a catalog that the harness serves, and has the cluster upgraded to them; needs `version_operator`",
+      .keys = {{"poll_interval", language::Need::optional, "how often it reads the catalog; 3x healer_poll_interval when absent", language::SpanRule{}}},
+      .steps = {{"VersionOffered", "one more template version can be taken"},
+                {"OfferRefused", "a version was asked for that is not on offer"},
+                {"OfferTaken", "an upgrade to a template version has begun"},
+                {"TemplateUpgraded", "that version runs, and can still be rolled back"},
+                {"UpgradeFinished", "it can no longer be rolled back"},
+                {"RollbackStarted", "the cluster goes back to the template version before"},
+                {"TemplateRolledBack", "that version runs again"}},
       .objects = render,
+      .suite = suites::catalog::suite,
   };
   return described;
 }

@@ -252,6 +252,7 @@ const std::vector<TargetWord>& target_words() {
       {"etcd_operator_leader", holder_of("etcd-operator"), "the node whose etcd operator holds the lease"},
       {"pod_spreader_leader", holder_of("pod-spreader"), "the node whose pod spreader holds the lease"},
       {"version_operator_leader", holder_of("version-operator"), "the node whose version operator holds the lease"},
+      {"catalog_leader", holder_of("catalog"), "the node whose catalog controller holds the lease"},
       {"own_controller_leader", holder_of("own-controller"), "the node whose own controller holds the Lease `own-controller`, or else runs"},
       {"one_etcd", make_target(Choice::one, Role::etcd), "one node with an etcd member, drawn from the seed"},
       {"all_etcd", make_target(Choice::all, Role::etcd), "every node with an etcd member"},

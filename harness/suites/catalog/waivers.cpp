@@ -1,0 +1,38 @@
+// What excuses the catalog controller.
+#include "harness/check/impairments.hpp"
+#include "harness/suites/catalog/judges.hpp"
+
+namespace skidpad::suites::catalog {
+namespace {
+
+const ImpairmentKind catalog_hindered{
+    "catalog_hindered",
+    "The control plane is impaired, or a fault stops the catalog controller or fails its calls, until an instance leads again.",
+    [](const JudgedRun& run) { return hindrances_of(run, "catalog"); }};
+
+const ImpairmentKind catalog_clock_wrong{
+    "catalog_clock_wrong",
+    "A fault moves the clock of the catalog controller, or of a control plane node.",
+    [](const JudgedRun& run) {
+      return during(run, [&run](const FaultInterval& fault) { return fault.effects.has(Effect::clock_wrong) && (fault.process == "catalog" || (fault.process.empty() && run.hits_control_plane(fault))); });
+    }};
+
+}  // namespace
+
+std::vector<Waiver> waivers() {
+  using namespace guarantee;
+  return {
+      {.name = "catalog_waits",
+       .because = "The catalog controller cannot read or write while it or the API is hit.",
+       .covers = {{&template_offers_exact, "late"}, {&template_upgrades_prompt, "late"}, {&template_status_truthful, "outdated"}, {&template_upgrades_allowed, "ordered_late"}},
+       .impairment = &catalog_hindered,
+       .after = {.leases = 1}},
+      {.name = "window_misread",
+       .because = "The catalog controller knows the time of day only by its own clock.",
+       .covers = {{&template_upgrades_allowed, "outside_window"}},
+       .impairment = &catalog_clock_wrong,
+       .after = {.polls = 1}},
+  };
+}
+
+}  // namespace skidpad::suites::catalog

@@ -129,13 +129,14 @@ class CatalogController {
     const std::shared_ptr<const templates::Catalog> catalog = find_source(seen);
     CO_TRY(co_await announce_new_releases(seen, std::move(releases)));
     const Decision decision = decide(seen);
-    CO_TRY(co_await save(object, decision));
+    CO_TRY(const Json saved, co_await save(object, decision));
     tell(object, decision);
-    co_return co_await carry_out(decision);
+    co_return co_await carry_out(decision, runtime::text_at(saved, {"metadata", "resourceVersion"}));
   }
 
   std::shared_ptr<const templates::Catalog> find_source(Observation& seen) const {
     const FollowedCatalog* followed = followed_.find(seen.wish.catalog, seen.why_not);
+    seen.is_source_awaited = followed == nullptr && !followed_.has_looked();
     if (followed == nullptr) return nullptr;
     const std::shared_ptr<const templates::Catalog> catalog = followed->source->catalog();
     const auto found = templates::find_template(*catalog, seen.wish.template_name);
@@ -191,13 +192,11 @@ class CatalogController {
   }
 
   /// First the memory, then the deed: whoever leads next goes on from there.
-  Task<Result<void>> save(Json object, Decision decision) {
+  Task<Result<Json>> save(Json object, Decision decision) {
     Json status = to_json(decision.status);
-    if (status == runtime::find(object, {"status"})) co_return success();
+    if (status == runtime::find(object, {"status"})) co_return object;
     object["status"] = std::move(status);
-    auto saved = co_await client_.update_status(types::cluster_templates, std::move(object));
-    if (!saved) co_return saved.error();
-    co_return success();
+    co_return co_await client_.update_status(types::cluster_templates, std::move(object));
   }
 
   /// That what was published since the cluster was made is offered, too.
@@ -229,8 +228,9 @@ class CatalogController {
     }
   }
 
-  Task<Result<void>> carry_out(Decision decision) {
+  Task<Result<void>> carry_out(Decision decision, std::string resource_version) {
     if (!decision.spec_patch.is_null()) {
+      decision.spec_patch["metadata"]["resourceVersion"] = resource_version;  // or what the owner has written meanwhile would be lost
       auto patched = co_await client_.patch(types::cluster_templates, "", object_name, client::PatchType::merge, std::move(decision.spec_patch));
       if (!patched) co_return patched.error();
     }

@@ -13,6 +13,13 @@ using runtime::text_at;
 
 constexpr std::array<std::pair<State, std::string_view>, 4> states{{{State::active, "Active"}, {State::upgrading, "Upgrading"}, {State::upgraded, "Upgraded"}, {State::rolling_back, "RollingBack"}}};
 
+constexpr std::array<std::pair<Action, std::string_view>, 4> actions{{{Action::none, ""}, {Action::cancel, "cancel"}, {Action::roll_back, "rollback"}, {Action::finish, "finish"}}};
+
+Action action_in(const Json& json) {
+  const auto known = std::find_if(actions.begin(), actions.end(), [text = text_at(json, {"action"})](const auto& each) { return each.second == text; });
+  return known == actions.end() ? Action::none : known->first;
+}
+
 Duration duration_at(const Json& json, std::string_view key, Duration otherwise) {
   Duration duration{};
   return runtime::parse_go_duration(text_at(json, {key}), duration) ? duration : otherwise;
@@ -61,12 +68,11 @@ Wish wish_of(const Json& object) {
   wish.template_name = text_at(json, {"template"});
   wish.version = text_at(json, {"version"});
   wish.manager_version = text_at(json, {"managerVersion"});
-  const std::string action = text_at(json, {"action"});
-  if (action == "cancel") wish.action = Action::cancel;
-  if (action == "rollback") wish.action = Action::roll_back;
-  if (action == "finish") wish.action = Action::finish;
+  wish.action = action_in(json);
   wish.automatic = bool_at(json, {"automatic"});
   wish.window = window_of(find(json, {"window"}));
+  wish.generation = std::to_string(runtime::integer_at(object, {"metadata", "generation"}));
+  wish.rewritten = client::annotation(object, rewritten_annotation);
   return wish;
 }
 
@@ -88,6 +94,7 @@ Status status_of(const Json& object) {
   status.failed = texts_at(json, "failed");
   for (const Json& offer : list_at(json, {"offers"})) status.offers.push_back({text_at(offer, {"version"}), text_at(offer, {"release"}), text_at(offer, {"since"})});
   for (const Json& refusal : list_at(json, {"refused"})) status.refused.push_back({text_at(refusal, {"version"}), text_at(refusal, {"reason"}), text_at(refusal, {"why"})});
+  if (const Json& rewrite = find(json, {"rewrite"}); rewrite.is_object()) status.rewrite = {text_at(rewrite, {"generation"}), text_at(rewrite, {"from"}), text_at(rewrite, {"to"}), action_in(rewrite)};
   return status;
 }
 
@@ -96,6 +103,10 @@ Json to_json(const Status& status) {
   json["offers"] = json["refused"] = Json::array();
   for (const ShownOffer& offer : status.offers) json["offers"].push_back({{"version", offer.version}, {"release", offer.release}, {"since", offer.since}});
   for (const ShownRefusal& refusal : status.refused) json["refused"].push_back({{"version", refusal.version}, {"reason", refusal.reason}, {"why", refusal.why}});
+  if (const auto& rewrite = status.rewrite) {
+    const auto action = std::find_if(actions.begin(), actions.end(), [&](const auto& known) { return known.first == rewrite->action; });
+    json["rewrite"] = {{"generation", rewrite->generation}, {"from", rewrite->from}, {"to", rewrite->to}, {"action", action->second}};
+  }
   if (status.state == State::active) return json;
   json["target"] = status.target;
   json["previous"] = status.previous;

@@ -64,7 +64,11 @@ struct Wish {
   Action action = Action::none;
   bool automatic = false;
   std::optional<Window> window;
+  std::string generation;  ///< of the spec
+  std::string rewritten;   ///< the generation that the controller rewrote last
 };
+/// Written together with the spec, so that a successor can tell a write that was lost from one that the owner has undone.
+inline constexpr char rewritten_annotation[] = "skidpad.dev/rewritten-generation";
 Wish wish_of(const Json& object);
 
 enum class State {
@@ -89,6 +93,14 @@ struct ShownRefusal {
   friend bool operator==(const ShownRefusal&, const ShownRefusal&) = default;
 };
 
+/// A change of the spec that belongs to a new status. The status is saved first, so the change may still be to do.
+struct Rewrite {
+  std::string generation;  ///< of the spec that it is for
+  std::string from, to;    ///< spec.version
+  Action action = Action::none;  ///< to be removed
+  friend bool operator==(const Rewrite&, const Rewrite&) = default;
+};
+
 struct Status {
   State state = State::active;
   std::string version;                ///< what runs
@@ -99,6 +111,7 @@ struct Status {
   std::vector<std::string> failed;    ///< was taken back here: never taken automatically again
   std::vector<ShownOffer> offers;     ///< the newest first
   std::vector<ShownRefusal> refused;  ///< newer versions that are not offered
+  std::optional<Rewrite> rewrite;
   friend bool operator==(const Status&, const Status&) = default;
 };
 Status status_of(const Json& object);

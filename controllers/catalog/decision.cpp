@@ -32,6 +32,7 @@ std::string version_for(const Observation& seen, const std::string& release) {
 }
 
 void show_offers(const Observation& seen, Status& status) {
+  if (seen.is_source_awaited) return;
   const std::vector<ShownOffer> before = std::exchange(status.offers, {});
   status.refused.clear();
   if (seen.source == nullptr) return;
@@ -70,12 +71,28 @@ void enter(State state, Decision& decision, std::string message) {
   decision.status.previous.clear();
 }
 
-/// The owner's field says again what runs, and the action is done.
+/// What is left to do of the status' rewrite. A field that the owner has changed since is the owner's.
+void go_on_with_rewrite(const Wish& wish, Decision& decision) {
+  std::optional<Rewrite>& rewrite = decision.status.rewrite;
+  if (rewrite && (wish.rewritten.empty() || wish.rewritten != rewrite->generation)) {
+    if (wish.version == rewrite->from && rewrite->to != rewrite->from) decision.spec_patch["spec"]["version"] = rewrite->to;
+    if (wish.action == rewrite->action && wish.action != Action::none) decision.spec_patch["spec"]["action"] = nullptr;
+  }
+  if (decision.spec_patch.is_null()) rewrite.reset();
+  else decision.spec_patch["metadata"]["annotations"][rewritten_annotation] = rewrite->generation;
+}
+
+/// The owner's field is to name this version, and the action is done.
 void settle_wish(const Observation& seen, const std::string& version, Decision& decision) {
-  decision.spec_patch = Json::object();
-  if (!seen.wish.version.empty() && seen.wish.version != version) decision.spec_patch["spec"]["version"] = version;
-  if (seen.wish.action != Action::none) decision.spec_patch["spec"]["action"] = nullptr;
-  if (decision.spec_patch.empty()) decision.spec_patch = nullptr;
+  decision.status.rewrite = Rewrite{seen.wish.generation, seen.wish.version, version, seen.wish.action};
+  go_on_with_rewrite(seen.wish, decision);
+}
+
+/// The offer to take without asking, now; null if there is none.
+const ShownOffer* automatic_offer(const Observation& seen, const Status& status) {
+  if (!seen.wish.automatic || (seen.wish.window && !seen.wish.window->contains(seen.now))) return nullptr;
+  const auto next = std::find_if(status.offers.begin(), status.offers.end(), [&](const ShownOffer& offer) { return std::find(status.failed.begin(), status.failed.end(), offer.version) == status.failed.end(); });
+  return next == status.offers.end() ? nullptr : &*next;
 }
 
 void begin(const Observation& seen, const ShownOffer& offer, Decision& decision) {
@@ -111,7 +128,8 @@ void rest(const Observation& seen, Decision& decision) {
   if (seen.wish.action != Action::none) {
     status.message = answer_to(seen.wish.action);
     decision.tales.push_back({"NothingToDo", status.message, true});
-    settle_wish(seen, status.version, decision);
+    const bool withdraws_wish = seen.wish.action != Action::finish && !seen.wish.version.empty();
+    return settle_wish(seen, withdraws_wish ? status.version : seen.wish.version, decision);
   }
   const auto offered = [&](const std::string& version) { return std::find_if(status.offers.begin(), status.offers.end(), [&](const ShownOffer& offer) { return offer.version == version; }); };
   if (!seen.wish.version.empty() && seen.wish.version != status.version) {
@@ -123,12 +141,10 @@ void rest(const Observation& seen, Decision& decision) {
     status.message = message;
     return;
   }
-  const bool may_begin = seen.wish.automatic && (!seen.wish.window || seen.wish.window->contains(seen.now));
-  const auto next = std::find_if(status.offers.begin(), status.offers.end(), [&](const ShownOffer& offer) { return std::find(status.failed.begin(), status.failed.end(), offer.version) == status.failed.end(); });
-  if (!may_begin || next == status.offers.end()) return;
-  decision.spec_patch = Json::object();
-  decision.spec_patch["spec"]["version"] = next->version;
-  begin(seen, ShownOffer(*next), decision);
+  const ShownOffer* const next = automatic_offer(seen, status);
+  if (next == nullptr) return;
+  settle_wish(seen, next->version, decision);
+  begin(seen, *next, decision);
 }
 
 void go_back(const Observation& seen, Decision& decision, const std::string& why) {
@@ -137,7 +153,7 @@ void go_back(const Observation& seen, Decision& decision, const std::string& why
   enter(State::rolling_back, decision, "back to " + status.previous + ": " + why);
   decision.desired = release_of(seen, status.previous);
   decision.tales.push_back({"RollbackStarted", "from " + status.target + " to " + status.previous + ": " + why, true});
-  settle_wish(seen, status.previous, decision);
+  settle_wish(seen, seen.wish.version == status.target ? status.previous : seen.wish.version, decision);
 }
 
 /// An upgrade under way, as the version operator carries it out.
@@ -152,7 +168,6 @@ void follow(const Observation& seen, Decision& decision) {
     status.version = status.target;
     enter(State::upgraded, decision, "can be rolled back to " + status.previous + " until it is finished");
     decision.tales.push_back({"TemplateUpgraded", status.target + " runs"});
-    settle_wish(seen, status.version, decision);
   } else if (status.ordered && seen.cluster.failed == release) {
     go_back(seen, decision, seen.cluster.failure.empty() ? release + " failed" : seen.cluster.failure);
   } else if (status.ordered) {
@@ -162,6 +177,7 @@ void follow(const Observation& seen, Decision& decision) {
 
 void follow_back(const Observation& seen, Decision& decision) {
   Status& status = decision.status;
+  if (seen.wish.action != Action::none) return settle_wish(seen, seen.wish.version, decision);  // the way back has been taken, and nothing can be finished
   if (!seen.cluster.is_settled || !status.ordered) return;
   if (seen.cluster.version == release_of(seen, status.previous)) {
     status.version = status.previous;
@@ -178,7 +194,8 @@ void follow_finished(const Observation& seen, Decision& decision) {
   const bool wants_back = seen.wish.action == Action::roll_back || seen.wish.action == Action::cancel || (!seen.wish.version.empty() && seen.wish.version == status.previous);
   if (wants_back) return go_back(seen, decision, "its owner wants it");
   const bool wants_another = !seen.wish.version.empty() && seen.wish.version != status.version;
-  if (seen.wish.action == Action::finish || wants_another) {
+  const bool goes_on = seen.source != nullptr && automatic_offer(seen, status) != nullptr;
+  if (seen.wish.action == Action::finish || wants_another || goes_on) {
     enter(State::active, decision, "");
     decision.tales.push_back({"UpgradeFinished", status.version + " stays"});
     if (seen.wish.action == Action::finish) settle_wish(seen, seen.wish.version, decision);
@@ -226,6 +243,8 @@ Decision decide(const Observation& seen) {
   Decision decision;
   Status& status = decision.status;
   status = seen.status;
+  go_on_with_rewrite(seen.wish, decision);
+  if (status.rewrite) return decision;  // until then the spec would be mistaken for the owner's wish
   if (seen.cluster.version.empty()) {
     status.message = "waits for the version operator, which upgrades clusters";
     return decision;
@@ -237,7 +256,7 @@ Decision decide(const Observation& seen) {
     status.state = State::active;
   }
   show_offers(seen, status);
-  if (seen.source == nullptr) status.message = seen.why_not;
+  if (seen.source == nullptr && !seen.is_source_awaited) status.message = seen.why_not;
   tell_new_offers(seen, decision);
   keep_order(seen, decision);
   if (status.state != seen.status.state && !is_at_rest) return decision;

@@ -26,6 +26,7 @@ struct Observation {
   ClusterView cluster;
   const templates::Template* source = nullptr;  ///< null: there is no catalog yet
   std::string why_not;                          ///< there is none
+  bool is_source_awaited = false;               ///< this leader has not tried to read it yet
   templates::OfferPolicy policy;
   std::set<std::string> releases;               ///< that the cluster can get
   WallTime now{};

@@ -30,6 +30,7 @@ class Cluster {
     Decision decision = decide(seen);
     seen.status = status_of({{"status", to_json(decision.status)}});
     EXPECT_EQ(seen.status, decision.status) << "the next leader must know all of it";
+    if (std::exchange(ends_after_status, false)) return decision;
     if (!decision.desired.empty()) {
       seen.cluster.desired = decision.desired;
       seen.cluster.is_settled = decision.desired == seen.cluster.version;
@@ -52,6 +53,7 @@ class Cluster {
   templates::Template source;
   Observation seen;
   std::string told;
+  bool ends_after_status = false;  ///< in the next step
 };
 
 TEST(CatalogDecision, OffersWhatTheClusterCanTakeAndSaysWhyNotTheRest) {
@@ -151,6 +153,30 @@ TEST(CatalogDecision, DoesNotTakeByItselfWhatFailedHere) {
   cluster.add("v1.33.5-a");
   cluster.seen.releases.insert("v1.33.5");
   EXPECT_EQ(cluster.step().desired, "v1.33.5");
+}
+
+TEST(CatalogDecision, TakesNoSpecThatItHasYetToRewriteForAWish) {
+  Cluster cluster;
+  cluster.seen.wish.version = "v1.32.13-a";
+  cluster.seen.wish.automatic = cluster.ends_after_status = true;
+  for (int i = 0; i < 4; ++i) cluster.step();
+  EXPECT_EQ(cluster.seen.status.state, State::upgrading) << "nobody has cancelled it";
+  EXPECT_EQ(cluster.seen.cluster.desired, "v1.33.4");
+  cluster.seen.wish.action = Action::cancel;
+  cluster.ends_after_status = true;
+  for (int i = 0; i < 6; ++i) cluster.step();
+  EXPECT_EQ(cluster.seen.status.state, State::active) << "nobody has asked for it again";
+  EXPECT_EQ(cluster.seen.cluster.desired, "v1.32.13");
+}
+
+TEST(CatalogDecision, KeepsAWishThatComesDuringAnUpgrade) {
+  Cluster cluster;
+  cluster.seen.wish.version = "v1.33.4-a";
+  cluster.step();
+  cluster.seen.wish.version = "v1.34.1-a";
+  cluster.operator_finishes("v1.33.4");
+  for (int i = 0; i < 3; ++i) cluster.step();
+  EXPECT_EQ(cluster.seen.cluster.desired, "v1.34.1");
 }
 
 TEST(CatalogDecision, KeepsToItsWindow) {

@@ -46,6 +46,7 @@ Task<Result<void>> FollowedCatalogs::look() {
   for (const client::ObjectPointer& object : listed.value().items) names.insert(client::name_of(*object));
   std::erase_if(followed_, [&](const auto& each) { return !names.contains(each.first); });
   for (const client::ObjectPointer& object : listed.value().items) CO_TRY(co_await look_at(client::name_of(*object), *object));
+  has_looked_ = true;
   co_return runtime::success();
 }
 

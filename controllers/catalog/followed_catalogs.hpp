@@ -24,6 +24,8 @@ class FollowedCatalogs {
 
   /// Looks at each that is due, and says in its object how that went.
   Task<Result<void>> look();
+  /// Whether it has been through all of them once.
+  bool has_looked() const { return has_looked_; }
   /// By name; "" is the only one. Null, and why, if there is none.
   const FollowedCatalog* find(const std::string& name, std::string& why_not) const;
 
@@ -35,6 +37,7 @@ class FollowedCatalogs {
   std::string directory_;
   runtime::Event& changed_;
   std::map<std::string, FollowedCatalog> followed_;
+  bool has_looked_ = false;
 };
 
 }  // namespace skidpad::controllers::catalog

@@ -34,9 +34,9 @@ faults:
     kind: disturb_calls
     target: all_control_planes
     process: catalog
-    duration: "6x healer_poll_interval"
     how: failing
     calls: "update clustertemplates/status"
+    duration: "6x healer_poll_interval"
   - after: "10ms"
     kind: change_template
     target: all_nodes
@@ -45,9 +45,9 @@ faults:
     kind: disturb_calls
     target: all_control_planes
     process: catalog
-    duration: "6x healer_poll_interval"
     how: answer_lost
     calls: "update clustertemplates/status"
+    duration: "6x healer_poll_interval"
   - after: "10ms"
     kind: change_template
     target: all_nodes

@@ -33,9 +33,9 @@ faults:
     kind: process_clock_jump
     target: all_control_planes
     process: catalog
-    duration: "3x node_monitor_grace_period"
     offset: "1h"
     behind: true
+    duration: "3x node_monitor_grace_period"
   - after: "10ms"
     kind: change_template
     target: all_nodes

@@ -1,6 +1,7 @@
 // What exploration may do to the catalog controller.
 #include "harness/explore/hints.hpp"
 
+#include "harness/explore/disturbances.hpp"
 #include "harness/suites/catalog/faults.hpp"
 #include "harness/suites/catalog/suite.hpp"
 

@@ -20,7 +20,8 @@ releases:
 
 controllers:
   version_operator: {}
-  catalog: {}
+  catalog:
+    poll_interval: "10x healer_poll_interval"
 
 steady_state:
   hold: "5s"

@@ -36,7 +36,7 @@ faults:
     process: catalog
     how: failing
     calls: "update clustertemplates/status"
-    duration: "6x healer_poll_interval"
+    duration: "2x node_monitor_grace_period"
   - after: "10ms"
     kind: change_template
     target: all_nodes
@@ -47,7 +47,7 @@ faults:
     process: catalog
     how: answer_lost
     calls: "update clustertemplates/status"
-    duration: "6x healer_poll_interval"
+    duration: "2x node_monitor_grace_period"
   - after: "10ms"
     kind: change_template
     target: all_nodes

@@ -46,9 +46,9 @@ faults:
     kind: change_template
     target: all_nodes
     window_in: "4x healer_poll_interval"
-    window_lasts: "6x healer_poll_interval"
+    window_lasts: "1m"
   - when: recovered
-    at: "6x healer_poll_interval"
+    at: "1m"
     kind: publish_template
     target: all_nodes
     release: release_2

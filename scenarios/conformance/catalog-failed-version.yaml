@@ -1,5 +1,5 @@
-# A version that is taken automatically fails and is rolled back. It stays on offer, and neither this controller nor the next one tries it
-# again. The good version after it is installed.
+# A version that is taken automatically fails and is rolled back. It stays on offer and is not tried again, not even by a new leader that
+# cannot read the catalog at first. The good version after it is installed.
 #
 # yaml-language-server: $schema=../schema.json
 name: catalog-failed-version
@@ -37,6 +37,13 @@ faults:
     target: all_nodes
     release: release_0
   - when: recovered
+    kind: disturb_calls
+    target: all_control_planes
+    process: catalog
+    how: failing
+    calls: "list catalogs"
+    duration: "2x node_monitor_grace_period"
+  - after: "10ms"
     kind: kill_process
     target: catalog_leader
     process: catalog

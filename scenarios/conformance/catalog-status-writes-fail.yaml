@@ -1,5 +1,5 @@
 # The controller's writes of its status fail when an upgrade is to begin, and their answers are lost when it is to be rolled back. No step
-# is lost, taken twice or reported twice.
+# is lost, taken twice, or reported before it is saved.
 #
 # yaml-language-server: $schema=../schema.json
 name: catalog-status-writes-fail

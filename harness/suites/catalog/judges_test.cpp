@@ -212,7 +212,8 @@ TEST(TemplateStatusJudge, WantsWhatRunsAndWhatFailed) {
   EXPECT_EQ(forgetful.judged(template_status_truthful), "outdated");
 
   for (int times = 0; times < 2; ++times) chatty.tell("ClusterTemplate/cluster", KubernetesEvent{.reason = "OfferTaken"});
-  EXPECT_EQ(chatty.judged(template_status_truthful), "reported_twice");
+  chatty.wait(1min);
+  EXPECT_EQ(chatty.judged(template_status_truthful), "reported_early");
 }
 
 }  // namespace

@@ -4,12 +4,24 @@
 namespace skidpad::suites::catalog {
 namespace {
 
+/// An Event that is repeated only counts up, so there may be fewer of them than upgrades.
+void judge_reports(const Observed& run, const std::vector<Duration>& begun, Findings& found) {
+  std::size_t reported = 0;
+  for (const Seen& event : run.events) {
+    const KubernetesEvent* const taken = event.reported("OfferTaken");
+    if (taken == nullptr) continue;
+    const Duration saved = reported < begun.size() ? begun[reported] : run.end;
+    found.lasted({"reported_early", "cluster"}, {event.time, saved}, run.look, "an Event reported an upgrade " + taken->message + " that had not begun");
+    ++reported;
+  }
+}
+
 Findings judge_status(const Observed& run) {
   Findings found;
   const std::vector<Truth> course = course_of(run);
   if (course.empty()) return found.nothing_to_judge("no catalog was served");
   Spells spells(found, "outdated", run.look);
-  std::int64_t begun = 0;
+  std::vector<Duration> begun;
   const TemplateStatus* before = &course.front().status;
   for (const Truth& now : course) {
     spells.set("cluster", now.now, now.wrong_with_status());
@@ -17,16 +29,15 @@ Findings judge_status(const Observed& run) {
     const bool is_back = before->state == state::rolling_back && now.status.version != before->version;
     if ((has_arrived || is_back) && now.status.version != now.running()) found.at({"claimed_early", "cluster"}, now.now, "the status said that " + now.status.version + " runs while " + now.running() + " did");
     if (now.status.state == state::upgrading && (before->state != state::upgrading || before->target != now.status.target)) {
-      ++begun;
+      begun.push_back(now.now);
       if (now.status.previous != now.running()) found.at({"wrong_way_back", "cluster"}, now.now, "the way back was said to lead to " + now.status.previous + ", and " + now.running() + " ran");
     }
     before = &now.status;
   }
   spells.end(run.end);
-  const auto reported = std::ranges::count_if(run.events, [](const Seen& event) { return event.reported("OfferTaken") != nullptr; });
-  if (reported > begun) found.at({"reported_twice", "cluster"}, run.end, counted(static_cast<std::size_t>(reported), "Event") + " said that an offer was taken, and " + counted(static_cast<std::size_t>(begun), "upgrade") + " began");
+  judge_reports(run, begun, found);
   if (const std::string wrong = course.back().wrong_with_status(); !wrong.empty()) return found.cannot_tell("when the run ended, " + wrong);
-  return found.held_if(run.has_ended, "it followed the cluster through " + counted(static_cast<std::size_t>(begun), "upgrade") + ", never more than " + describe(run.look) + " behind");
+  return found.held_if(run.has_ended, "it followed the cluster through " + counted(begun.size(), "upgrade") + ", never more than " + describe(run.look) + " behind");
 }
 
 }  // namespace
@@ -34,7 +45,7 @@ Findings judge_status(const Observed& run) {
 const GuaranteeType guarantee::template_status_truthful{
     .name = "template_status_truthful",
     .claim = "The ClusterTemplate said which version runs, which upgrade is under way and which versions have failed",
-    .meaning = "the ClusterTemplate says which version runs, which upgrade is under way and which versions have failed; each upgrade is reported once",
+    .meaning = "the ClusterTemplate says which version runs, which upgrade is under way and which versions have failed; no Event reports an upgrade that has not begun",
     .judge = judge_status};
 
 }  // namespace skidpad::suites::catalog

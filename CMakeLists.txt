@@ -120,6 +120,9 @@ skidpad_library(reports   reports           USES skidpad_history skidpad_check s
 skidpad_library(night     harness/night     USES skidpad_scenario skidpad_reports)
 skidpad_library(explore   harness/explore   USES skidpad_scenario)
 skidpad_library(suites    harness/suites    USES skidpad_explore)
+if(TARGET skidpad_suites_sim_test)
+  set_property(TARGET skidpad_suites_sim_test PROPERTY LINK_LIBRARY_OVERRIDE_skidpad_suites WHOLE_ARCHIVE)
+endif()
 skidpad_library(cli       harness/cli       USES ${all_suites} skidpad_scenario skidpad_explore skidpad_gate skidpad_night skidpad_bundle skidpad_reports skidpad_catalog)
 
 # --- programs: every folder with a main.cpp is one; the name is its own real-world name ---

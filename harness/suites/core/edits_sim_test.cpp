@@ -172,15 +172,21 @@ EDIT(never_below_quorum, for_a_moment, lost_worker) { e.outage("etcd", e.within(
 
 // Clients.
 
+void need_tight_limit(Editor& e) {
+  if (std::ranges::none_of(e.run.expected.downtime_max, [](const auto& limit) { return limit.second <= 5s; })) throw Unfit("the scenario allows that much");
+}
 EDIT(downtime_within_limit, many_short_gaps_add_up, lost_worker) {
+  need_tight_limit(e);
   const Interval time = e.calm(40s);
   for (Duration begin = time.begin; begin < time.end; begin += 4s) e.fail_probes({begin, begin + 1100ms});
 }
 EDIT(downtime_within_limit, answers_are_slow, lost_worker) {
+  need_tight_limit(e);
   const Interval time = e.calm(10s);
   for (Operation* const probe : e.operations([&](auto& it) { return it.operation == "probe" && time.contains(it.call); })) probe->returned = time.end;
 }
 EDIT_EVIDENCE(downtime_within_limit, no_probe_is_sent_for_a_while, lost_worker) {
+  need_tight_limit(e);
   std::erase_if(e.record.operations, [time = e.within({*e.run.phase("faults"), e.run.end}, 10s)](auto& it) { return it.operation == "probe" && time.contains(it.call); });
 }
 EDIT(clients_served_again, the_store_takes_no_write_any_more, lost_worker) { e.refuse_requests(from(e.recovered(40s).begin), false); }
@@ -274,7 +280,8 @@ EDIT(bystanders_unharmed, a_machine_of_others_is_deleted, name_taken) {
   e.change<Bystanders>([](auto& it) { it.harmed.push_back({"worker-1-r1", "was deleted"}); });
 }
 EDIT(no_traces_left, a_node_stays_cordoned_or_marked, drained) {
-  e.change<Traces>([&](auto& it) { it.left.push_back({"Node/" + e.pick(e.run.workers()), e.pick(std::vector<std::string>{std::string(Traces::cordon), "has an annotation"})}); });
+  const std::string node = e.any<ObjectSeen>([&](auto& it) { return it.worker && !e.state<ObjectSeen>(it.subject, e.run.end).is_deleted(); }).subject;
+  e.change<Traces>([&](auto& it) { it.left.push_back({node, e.pick(std::vector<std::string>{std::string(Traces::cordon), "has an annotation"})}); });
 }
 EDIT_EVIDENCE(no_traces_left, nobody_looks, drained) { e.drop<Traces>(); }
 EDIT(no_unknown_pod_runs, the_api_has_forgotten_a_pod, lost_worker) {

@@ -14,7 +14,7 @@ using core::guarantee::only_writes_since_snapshot_lost;
 const Base lost_member{.scenarios = {"managed-etcd-leader-disk-lost", "managed-etcd-disk-lost", "managed-etcd-dead-host"}, .hold = 150s, .adapt = lighten};
 const Base lost_quorum{.scenarios = {"managed-etcd-quorum-destroyed", "managed-etcd-newest-survivor"}};
 const Base backed_up{.scenarios = {"managed-etcd-backups-withdrawn"}, .hold = 100s};
-const Base restored{.scenarios = {"managed-etcd-restore", "managed-etcd-slow-restore"}, .hold = 5s};
+const Base restored{.scenarios = {"managed-etcd-restore", "managed-etcd-restore-beside-frozen-kubelet", "managed-etcd-restore-after-wrong-clock"}, .hold = 5s};
 const Base upgraded{.scenarios = {"managed-etcd-upgrade", "managed-etcd-upgrade-awaits-backup"}};
 const Base paused{.scenarios = {"managed-etcd-paused-without-quorum", "managed-etcd-paused"}};
 const Base fragmented{.scenarios = {"managed-etcd-fragmented"}, .adapt = lighten};
@@ -201,6 +201,7 @@ EDIT(backups_kept, a_damaged_one_is_counted, backed_up) {
   alter_newest(e, e.calm().begin, [](auto& it) { it.whole = false, it.damaged = true; });
 }
 EDIT(backups_kept, an_older_one_is_restored, restored) {
+  if (e.first<EtcdRecovery>().snapshot_revision == 1) throw Unfit("there is no older one");
   e.change<EtcdRecovery>([](auto& it) { it.snapshot_revision = it.restored_revision = 1; });
 }
 EDIT(backups_current, one_is_from_a_member_that_was_left_behind, backed_up) {

@@ -8,9 +8,9 @@ namespace {
 using namespace edits;
 using namespace guarantee;
 
-const Base one_node{.scenarios = {"checkpoint-grace-interrupted", "checkpoints-every-turn"}, .hold = 5s, .adapt = [](scenario::Scenario& it) { it.faults.front().at = Duration(150s); }};
+const Base one_node{.scenarios = {"checkpoint-grace-interrupted", "apiserver-pod-loss", "one-control-plane-node-lost"}, .hold = 5s, .adapt = [](scenario::Scenario& it) { it.faults.front().at = Duration(150s); }};
 const Base three_nodes{.scenarios = {"etcd-moves-into-pods"}, .hold = 5s};
-const Base rescued{.scenarios = {"rescuer-restarts", "scheduler-and-controller-manager-lost"}, .hold = 100s};
+const Base rescued{.scenarios = {"rescuer-restarts"}, .hold = 100s};
 const Base renewed{.scenarios = {"certificates-renewed-after-a-full-disk", "certificates-renewed-again"}, .hold = 5s};
 const Base by_hand{.scenarios = {"bootstrapper-by-hand"}, .hold = 5s};
 
@@ -73,7 +73,7 @@ EDIT(bootstrapper_exact, it_leaves_half_of_its_work, by_hand) {
 
 /// Alters the checkpoint of an API server for 40 idle seconds or more.
 void alter_checkpoint(Editor& e, const Editor::Change<Checkpoint>& alter) {
-  const Interval time = e.calm(e.random.between(40s, 2min));
+  const Interval time = e.within({*e.run.phase("faults") + 5s, e.run.faults.front().injected - 6s}, e.random.between(40s, 2min));
   e.spell<Checkpoint>(e.any<Checkpoint>([&](auto& it) { return !is_checkpointer(it.subject) && it.time < time.begin; }).subject, time, alter);
 }
 EDIT(checkpoints_follow, a_ready_pod_has_none, one_node) {
@@ -114,8 +114,9 @@ EDIT(rescues_patient, it_stays_lost, rescued) { e.stall(rescue(e).time - 1s, e.r
 
 // Certificates.
 
+/// The first one of a server.
 CertificateShown renewal(Editor& e) {
-  return e.any<CertificateShown>([&](auto& it) { return it.error.empty() && it.begins > 0 && it.time < e.run.faults.back().injected; });
+  return e.any<CertificateShown>([&](auto& it) { return it.error.empty() && it.begins > 0 && it.time < std::chrono::seconds(e.first<CertificateShown>().ends); });
 }
 EDIT(certificates_renewed, one_comes_too_late, renewed) {
   e.drop<CertificateShown>([late = renewal(e)](auto& it) { return it.subject == late.subject && it.time == late.time; });

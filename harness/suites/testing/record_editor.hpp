@@ -155,11 +155,15 @@ class Editor {
   // Metrics and operations.
 
   void samples(std::string_view metric, Interval time, const Change<MetricSample>& alter) {
+    bool has_changed = false;
     for (MetricSample& sample : record.metrics) {
+      const double before = sample.value;
       if (sample.metric == metric && time.contains(sample.time)) alter(sample);
+      has_changed = has_changed || sample.value != before;
     }
+    if (!has_changed) throw Unfit("no sample of " + std::string(metric) + " changes");
   }
-  /// The instance of a scrape's sample counts one more at each scrape of that time, in a series of its own.
+  /// The instance of a scrape's sample counts `step` more at each scrape of that time, in a series of its own.
   void count(const MetricSample& like, Interval time, const std::string& metric, const std::map<std::string, std::string>& labels, double step = 1) {
     std::vector<MetricSample> all;
     double value = 0;

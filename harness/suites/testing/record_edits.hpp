@@ -123,14 +123,14 @@ inline void test_edit(const Edit& edit) {
   for (const Base* const base : bases) {
     for (const std::string& name : std::span(base->scenarios).first(is_thorough ? base->scenarios.size() : 1)) {
       const Original& passing = original(*base, name);
-      ASSERT_EQ(passing.judgement.verdict, Verdict::pass) << name << " does not pass before the edit. " << passing.judgement.summary;
+      ASSERT_TRUE(passing.judgement.verdict == Verdict::pass) << name << " does not pass before the edit. " << passing.judgement.summary;
       for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
         const std::string where = "scenario " + name + ", seed " + std::to_string(seed) + ": ";
         try {
           if (const std::string missed = try_edit(edit, passing, runtime::Random(seed).split(test + name)); !missed.empty()) misses.push_back(where + missed);
           ++made;
         } catch (const Unfit& unfit) {
-          ASSERT_FALSE(edit.base != nullptr && name == base->scenarios.front()) << where << unfit.what();
+          if (edit.base != nullptr && name == base->scenarios.front()) FAIL() << "the edit does not fit " << where << unfit.what();
         }
       }
     }

@@ -11,9 +11,9 @@ using namespace guarantee;
 using core::guarantee::no_outage_without_cause;
 
 /// Three API servers go to the next minor version, and back.
-const Base taken_back{.scenarios = {"upgrade-on-trial", "upgrade-taken-back"}, .asks = {&upgrade_taken_back}};
+const Base taken_back{.scenarios = {"upgrade-on-trial", "upgrade-cancelled-at-a-node"}, .asks = {&upgrade_taken_back}};
 const Base paused{.scenarios = {"upgrade-paused-on-trial"}};
-const Base with_etcd{.scenarios = {"upgrade-of-sole-etcd", "upgrade-with-etcd", "upgrade-machines-unlisted"}};
+const Base with_etcd{.scenarios = {"upgrade-of-sole-etcd", "upgrade-with-etcd"}};
 
 const std::string status = "version";
 
@@ -37,7 +37,7 @@ EDIT(no_outage_without_cause, a_worker_is_not_ready_through_an_upgrade_of_the_ap
 
 EDIT(releases_in_order, a_component_goes_before_the_api_servers, taken_back) {
   const std::string instance = any_instance(e, e.pick(std::vector{"kubelet", "kube-scheduler", "kube-controller-manager"})).subject;
-  e.spell<InstanceSeen>(instance, from(upgrade(e).begin + 1s), [release = new_release(e)](auto& it) { it.version = release; });
+  e.spell<InstanceSeen>(instance, from(e.calm().begin), [release = new_release(e)](auto& it) { it.version = release; });
 }
 EDIT(releases_in_order, two_api_servers_go_at_once, taken_back) {
   const Interval time = e.within({upgrade(e).begin, upgrade(e).begin + 2s}, 1s);
@@ -110,6 +110,7 @@ EDIT(upgrades_patient, etcd_gets_no_time, with_etcd) {
 }
 EDIT(upgrades_careful, it_begins_on_a_sick_cluster, taken_back) { e.not_ready("worker-1", {e.calm(30s).begin, upgrade(e).begin + 1s}); }
 EDIT(upgrades_careful, it_begins_while_etcd_has_no_member_to_spare, taken_back) {
+  if (e.run.topology("etcd") < 3) throw Unfit("it never has one");
   e.spell<Level>("etcd", {e.calm(30s).begin, upgrade(e).begin + 1s}, [](auto& it) { --it.healthy; });
 }
 EDIT(upgrades_careful, nobody_asked_for_it, with_etcd) {

@@ -3,6 +3,7 @@
 namespace skidpad::check {
 
 JudgedRun::JudgedRun(const history::RunRecord& record) : FaultsOfRun{history::fault_intervals(record.events)}, Observed(record, faults), record(record), workers_(workers()) {
+  all<history::FaultInjected>(), all<history::FaultWitnessed>();  // for what they throw
   probes = summarise_probes(*this);
   recovery = recovery_of(*this);
   floor = floor_of(record);

@@ -52,6 +52,7 @@ std::optional<JobAvailability> job_availability(std::span<const MetricSample> sa
   std::optional<JobDown> down;
   Duration previous = answered_at.begin()->first;
   for (const auto& [time, answered] : answered_at) {
+    const bool was_down = down.has_value();
     if (!answered) {
       if (!down) down = JobDown{previous, time};  // it was last seen at the scrape before
       down->end = time;
@@ -60,6 +61,7 @@ std::optional<JobAvailability> job_availability(std::span<const MetricSample> sa
       availability.down.push_back(*down);
       down.reset();
     }
+    if (answered && !was_down) availability.unscraped.push_back({previous, time});
     previous = time;
   }
   if (down) availability.down.push_back(*down);

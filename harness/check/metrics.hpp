@@ -28,6 +28,7 @@ struct JobDown {
 struct JobAvailability {
   std::size_t scrapes = 0;
   std::vector<JobDown> down;
+  std::vector<JobDown> unscraped;  ///< from each answer to the next scrape, which had one too
   Duration down_longest{};
 };
 /// None when the job was never scraped.

@@ -114,12 +114,15 @@ class Return {
   void follow_steady_state() {
     std::optional<Duration> since;
     const history::SteadyStateLook* broken = nullptr;
+    std::optional<Duration> first_steady;  ///< after a fault during the cluster's creation
     for (const Seen& event : run_.events) {
       if (const FaultInterval* const fault = run_.fault_at(event)) {
         if (begins_round(*fault) && since) recovery_.pauses.push_back({std::max(*since, last_back_before(event.time)), event.time});
+        if (const auto steady = std::exchange(first_steady, std::nullopt)) recovery_.pauses.push_back({std::clamp(last_back_before(event.time), *steady, event.time), event.time});
         since.reset();  // while that one waited for its moment, the cluster was looked at, too
       }
       const auto* const look = event.as<history::SteadyStateLook>();
+      if (look != nullptr && look->subject == "before" && event.time > *recovery_.injected) first_steady = look->ok ? first_steady.value_or(event.time) : std::optional<Duration>();
       if (look == nullptr || look->subject != "after" || event.time < *recovery_.injected) continue;
       if (look->ok && broken != nullptr) disturbed_.push_back({broken->time, event.time});
       broken = look->ok ? nullptr : look;

@@ -24,7 +24,7 @@ bool may_have_effect(const Operation& operation) {
 }
 
 struct OfKey {
-  std::vector<const Operation*> writes;
+  std::vector<const Operation*> writes, reads;
   Duration last_return{};  ///< of all writes
   const Operation* final_read = nullptr;
 };
@@ -35,6 +35,28 @@ void judge_appended(const std::string& key, const OfKey& of_key, WritesResult& r
   for (const Operation* write : of_key.writes)
     if (write->outcome == Outcome::ok && text.find(*write->value) == std::string::npos)
       result.lost.push_back("key " + key + ": " + describe(*write));
+}
+
+/// A write that is overwritten later is not missed at the end, but by a read in between.
+void judge_earlier_reads(const std::string& key, const OfKey& of_key, WritesResult& result) {
+  std::map<std::optional<std::string_view>, Duration> written_until;  ///< by value: when its last write may have taken effect
+  std::vector<const Operation*> acknowledged;
+  for (const Operation* write : of_key.writes) {
+    Duration& until = written_until[write->operation == "delete" ? std::nullopt : std::optional<std::string_view>(write->value)];
+    until = std::max(until, write->outcome == Outcome::ok ? *write->returned : Duration::max());
+    if (write->outcome == Outcome::ok) acknowledged.push_back(write);
+  }
+  std::ranges::sort(acknowledged, {}, &Operation::returned);
+  std::vector<const Operation*> reads = of_key.reads;
+  std::ranges::sort(reads, {}, &Operation::call);
+  const Operation* newest = nullptr;
+  auto next = acknowledged.begin();
+  for (const Operation* read : reads) {
+    for (; next != acknowledged.end() && *(*next)->returned < read->call; ++next) newest = !newest || (*next)->call > newest->call ? *next : newest;
+    const auto source = written_until.find(read->observed);
+    if (!newest || (source == written_until.end() ? read->observed.has_value() : source->second >= newest->call)) continue;
+    return result.lost.push_back("key " + key + ": " + describe(*read) + " did not show " + describe(*newest));
+  }
 }
 
 void judge_register(const std::string& key, const OfKey& of_key, WritesResult& result) {
@@ -53,7 +75,7 @@ void judge_register(const std::string& key, const OfKey& of_key, WritesResult& r
     const bool overtaken = newest && newest != write && write->outcome == Outcome::ok && *write->returned < newest->call;
     if (!overtaken) explained = true;
   }
-  if (explained) return;
+  if (explained) return judge_earlier_reads(key, of_key, result);
   const std::string final_value = "key " + key + " is finally " + (seen ? "\"" + seen->substr(0, 60) + "\"" : std::string("absent"));
   if (seen && !written) result.invented.push_back(final_value + ", which nobody wrote");
   if (newest) result.lost.push_back(final_value + ": lost " + describe(*newest));
@@ -89,6 +111,7 @@ WritesResult check_acknowledged_writes(std::span<const Operation> operations) {
     const auto found = keys.find(operation.key);
     if (found == keys.end()) continue;
     OfKey& of_key = found->second;
+    of_key.reads.push_back(&operation);
     if (of_key.last_return < operation.call && (!of_key.final_read || operation.call >= of_key.final_read->call)) of_key.final_read = &operation;
   }
   std::vector<std::string> not_audited;

@@ -94,7 +94,34 @@ struct RunEnded : TypedEvent {
   static constexpr std::string_view kind = event_kind::run_ended;
   std::string outcome;  ///< completed, interrupted, not_applicable or error
   std::string reason;
-  void fields(EventFields& f) { f.required("outcome", outcome), f.field("reason", reason); }
+  std::int64_t operations = 0, samples = 0;  ///< that had been recorded
+  void fields(EventFields& f) { f.required("outcome", outcome), f.field("reason", reason), f.sparse("operations", operations), f.sparse("samples", samples); }
+};
+
+/// Subject: the fault's ID. fault_intervals() joins it with what follows.
+struct FaultInjected : TypedEvent {
+  static constexpr std::string_view kind = event_kind::fault_injected;
+  struct Trigger {
+    std::string when, seen;
+    std::int64_t sequence = 0;
+    void fields(EventFields& f) { f.field("when", when), f.field("seen", seen), f.field("sequence", sequence); }
+  };
+  std::string fault_kind, process, layer;
+  std::vector<std::string> effects, targets, blast_radius;
+  Duration lingers{};
+  std::optional<Trigger> trigger;
+  void fields(EventFields& f) {
+    f.field("fault_kind", fault_kind), f.field("process", process), f.sparse("layer", layer), f.field("effects", effects), f.field("targets", targets), f.field("blast_radius", blast_radius);
+    f.milliseconds("lingers_ms", lingers), f.sparse("trigger", trigger);
+  }
+};
+
+/// Subject: the fault's ID.
+struct FaultWitnessed : TypedEvent {
+  static constexpr std::string_view kind = event_kind::fault_witness;
+  std::string witness, evidence;
+  bool independent = false, confirmed = false;
+  void fields(EventFields& f) { f.field("witness", witness), f.field("independent", independent), f.field("confirmed", confirmed), f.field("evidence", evidence); }
 };
 
 struct CleanupDone : TypedEvent {

@@ -1,6 +1,7 @@
 #include "harness/history/recorder.hpp"
 
 #include "harness/history/codec.hpp"
+#include "harness/history/events.hpp"
 
 namespace skidpad::history {
 
@@ -14,10 +15,14 @@ void Recorder::append(Sink& sink, const std::string& line) {
 void Recorder::operation(const Operation& operation) {
   ASSERT(!operation.returned || *operation.returned >= operation.call);
   ASSERT(operation.outcome != Outcome::ok || operation.returned);
+  ++operations_;
   append(history_, encode(operation));
 }
 
-void Recorder::sample(const MetricSample& sample) { append(metrics_, encode(sample)); }
+void Recorder::sample(const MetricSample& sample) {
+  ++samples_;
+  append(metrics_, encode(sample));
+}
 
 void Recorder::event(Duration time, std::string_view kind, std::string_view subject, Json fields) {
   ASSERT(time >= last_time_);
@@ -36,7 +41,7 @@ void Recorder::event(Duration time, std::string_view kind, std::string_view subj
 void Recorder::run_started(Duration time) { event(time, event_kind::run_started, "run"); }
 
 void Recorder::run_ended(Duration time, std::string_view outcome, std::string_view reason) {
-  event(time, event_kind::run_ended, "run", {{"outcome", outcome}, {"reason", reason}});
+  event(time, "run", RunEnded{.outcome = std::string(outcome), .reason = std::string(reason), .operations = operations_, .samples = samples_});
 }
 
 void Recorder::phase(Duration time, std::string_view name) { event(time, event_kind::phase, name); }

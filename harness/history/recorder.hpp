@@ -74,6 +74,7 @@ class Recorder {
   Sink& metrics_;
   std::vector<EventListener*> listeners_;
   std::uint64_t sequence_ = 0;
+  std::int64_t operations_ = 0, samples_ = 0;
   Duration last_time_{};
   runtime::Result<void> status_ = runtime::success();
 };

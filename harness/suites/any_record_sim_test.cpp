@@ -83,10 +83,12 @@ EDIT_ANY(a_file_ends_within_a_line) {
 
 /// A field of an event before the cleanup. Each kind of event is drawn as often as any other.
 std::pair<Json&, std::string> any_field(Editor& e) {
+  // Free text; a copy of a status, to which its controller may add fields; what is read only where a scenario asks for it.
+  static const std::set<std::string> not_strict{"note", "etcd_recovery", "running_copies"};
   std::map<std::string, std::vector<history::Event*>> by_kind;
   for (history::Event& event : e.record.events) {
     if (history::is_cleanup(event)) break;
-    if (!event.fields.empty() && event.kind != history::event_kind::note) by_kind[event.kind].push_back(&event);
+    if (!event.fields.empty() && !not_strict.contains(event.kind)) by_kind[event.kind].push_back(&event);
   }
   history::Event& event = *e.pick(e.pick(by_kind).second);
   const std::string name = e.pick(event.fields.get_ref<const Json::object_t&>()).first;

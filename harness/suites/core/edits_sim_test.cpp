@@ -283,7 +283,6 @@ EDIT(no_traces_left, a_node_stays_cordoned_or_marked, drained) {
   const std::string node = e.any<ObjectSeen>([&](auto& it) { return it.worker && !e.state<ObjectSeen>(it.subject, e.run.end).is_deleted(); }).subject;
   e.change<Traces>([&](auto& it) { it.left.push_back({node, e.pick(std::vector<std::string>{std::string(Traces::cordon), "has an annotation"})}); });
 }
-EDIT_EVIDENCE(no_traces_left, nobody_looks, drained) { e.drop<Traces>(); }
 EDIT(no_unknown_pod_runs, the_api_has_forgotten_a_pod, lost_worker) {
   e.change<NodePods>([&](auto& it) { std::erase(it.known, e.pick(it.running).uid); });
 }

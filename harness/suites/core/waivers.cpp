@@ -92,7 +92,10 @@ const ImpairmentKind workload_hit{
       }
       const auto slows_pods = [&hosts](const FaultInterval& fault) { return fault.effects.has(member_slowed) && std::ranges::any_of(fault.targets, [&hosts](const std::string& node) { return hosts.contains(node); }); };
       const auto deletes_pods = [](const FaultInterval& fault) { return fault.effects.has(pods_deleted) && fault.process.empty(); };
-      return run.impairments(impairment::node_lost) + during(run, Effects{packets_spoiled, node_drained, workload_changed, services_hit}) + during(run, slows_pods) + during(run, deletes_pods);
+      const auto spoils_way = [&](const FaultInterval& fault) {
+        return fault.effects.has(packets_spoiled) && std::ranges::any_of(fault.targets, [&](const std::string& node) { return hosts.contains(node) || !run.is_control_plane(node); });
+      };
+      return run.impairments(impairment::node_lost) + during(run, Effects{node_drained, workload_changed, services_hit}) + during(run, spoils_way) + during(run, slows_pods) + during(run, deletes_pods);
     }};
 
 const ImpairmentKind node_away{
@@ -222,30 +225,30 @@ std::vector<Waiver> waivers() {
        .scope = Scope::subject},
       {.name = "quorum_taken",
        .because = "The faults themselves took the quorum.",
-       .covers = {{&never_below_quorum, ""}, {&no_outage_without_cause, "etcd"}},
+       .covers = {{&never_below_quorum, ""}, {&no_outage_without_cause, "etcd"}, {&no_outage_without_cause, "etcd_client"}},
        .impairment = &etcd_majority_down,
        .after = {.fixed = 3s, .elections = 2}},
       {.name = "etcd_election",
        .because = "When a member goes, comes back or is slow, the others may have to elect a leader.",
-       .covers = {{&never_below_quorum, ""}, {&no_outage_without_cause, "etcd"}},
+       .covers = {{&never_below_quorum, ""}, {&no_outage_without_cause, "etcd"}, {&no_outage_without_cause, "etcd_client"}, {&no_outage_without_cause, "api"}},
        .impairment = &etcd_member_hit,
        .after = {.fixed = 3s, .elections = 2},
        .longest = Span{.fixed = 10s, .elections = 10}},
       {.name = "quorum_slowed",
        .because = "A quorum that is slow enough answers nobody, and the record does not say how slow it was.",
-       .covers = {{&never_below_quorum, ""}, {&no_outage_without_cause, "etcd"}},
+       .covers = {{&never_below_quorum, ""}, {&no_outage_without_cause, "etcd"}, {&no_outage_without_cause, "etcd_client"}},
        .impairment = &etcd_majority_slowed,
        .after = {.fixed = 3s, .elections = 2},
        .leaves_doubt = true},
       {.name = "api_taken",
        .because = "The faults themselves took the API.",
-       .covers = {{&no_outage_without_cause, "api"}},
+       .covers = {{&no_outage_without_cause, "api"}, {&no_outage_without_cause, "api_client"}},
        .impairment = &api_servers_down,
        .before = {.fixed = 3s},
        .after = {.fixed = 10s, .graces = 1}},
       {.name = "api_failover",
        .because = "Clients of an API server that is hit wait until they turn to another one.",
-       .covers = {{&no_outage_without_cause, "api"}},
+       .covers = {{&no_outage_without_cause, "api_client"}},
        .impairment = &api_hit,
        .before = {.fixed = 3s},
        .after = {.fixed = 10s},

@@ -50,7 +50,7 @@ Duration when(Editor& e, const std::string& phase) {
 
 // Members.
 
-EDIT(no_outage_without_cause, the_operators_cluster_stops_serving_and_it_says_so, lost_quorum) {
+EDIT(etcd_keeps_serving, it_stops_and_the_operator_says_so, lost_quorum) {
   const Interval time = e.calm(20s);
   silence(e, time);
   e.refuse_requests(time, true);
@@ -255,7 +255,7 @@ EDIT(upgrade_in_order, the_leader_goes_first, upgraded) {
   const EtcdMembers stop = stops(e).front();
   each_member(e, {0s, stop.time - 1ns}, [&](auto& it) { it.leader = stop.find(it.id) != nullptr && !stop.find(it.id)->healthy; });
 }
-EDIT(upgrade_in_order, two_of_three_are_stopped_at_once, upgraded) { silence(e, {stops(e).at(0).time, stops(e).at(1).time + 1ms}); }
+EDIT(etcd_keeps_serving, two_of_three_are_stopped_at_once_for_an_upgrade, upgraded) { silence(e, {stops(e).at(0).time, stops(e).at(1).time + 5s}); }
 EDIT(upgrade_in_order, it_skips_a_minor_version, upgraded) {
   each_member(e, always, [wanted = e.last<ClusterStatus>().version](auto& it) { it.version = it.version == wanted ? "3.6.0" : it.version; });
 }

@@ -14,7 +14,7 @@ using Member = EtcdMembers::Member;
 namespace guarantee {
 extern const GuaranteeType no_healthy_voter_removed, etcd_changed_one_by_one, no_needless_recovery, etcd_status_truthful, etcd_status_exact, recovery_grace_kept, old_cluster_ended,
     left_alone_without_quorum, left_alone_while_paused, upgrade_in_order, backups_kept, backups_on_time, backups_current, etcd_revisions_rise, restores_finish, etcd_whole_in_time,
-    etcd_prompt, added_etcd_serves, single_backup_taken, etcd_defragmented, etcd_old_data_kept, etcd_members_cleared, etcd_changes_told, etcd_metrics_exact;
+    etcd_prompt, added_etcd_serves, single_backup_taken, etcd_defragmented, etcd_old_data_kept, etcd_members_cleared, etcd_changes_told, etcd_metrics_exact, etcd_keeps_serving;
 }
 
 std::vector<Waiver> waivers();

@@ -31,7 +31,7 @@ const Suite& suite() {
           &recovery_grace_kept, &old_cluster_ended, &left_alone_without_quorum, &left_alone_while_paused, &upgrade_in_order,
           &backups_kept, &backups_on_time, &backups_current, &etcd_revisions_rise, &restores_finish,
           &etcd_whole_in_time, &etcd_prompt, &added_etcd_serves, &single_backup_taken, &etcd_defragmented,
-          &etcd_old_data_kept, &etcd_members_cleared, &etcd_changes_told, &etcd_metrics_exact},
+          &etcd_old_data_kept, &etcd_members_cleared, &etcd_changes_told, &etcd_metrics_exact, &etcd_keeps_serving},
       .waivers = waivers(),
       .watcher = watcher_for,
       .faults = {change_etcd, add_etcd, empty_etcd_status, restore_etcd, backup_store, damage_backup, former_backup, back_up_etcd, corrupt_data, corrupt_alarm, fragment_etcd, rush_etcd, etcd_times_out},

@@ -111,9 +111,13 @@ Impairments find_majority_hit(const JudgedRun& run) {
     for (Impairment& one : of_voters) std::erase_if(one.nodes, [before](const std::string& node) { return std::ranges::none_of(before->members, [&node](const Member& member) { return member.voter && member.node == node; }); });
     std::ranges::copy_if(at_once(of_voters, (before->voter_count() + 1) / 2), std::back_inserter(found), [&hit](const Impairment& one) { return one.cause == hit.cause; });
   }
-  return found + run.impairments(no_quorum);
+  return found;
 }
-const ImpairmentKind quorum_away{"quorum_away", "No member of the operator's cluster serves, or faults hit so many voters that the others are no quorum.", find_majority_hit};
+const ImpairmentKind majority_hit{"majority_hit", "Faults hit so many voters of the operator's cluster that the others are no quorum.", find_majority_hit};
+const ImpairmentKind quorum_away{
+    "quorum_away",
+    "No member of the operator's cluster serves, or faults hit so many voters that the others are no quorum.",
+    [](const JudgedRun& run) { return run.impairments(majority_hit) + run.impairments(no_quorum); }};
 
 Impairments find_unsettled(const JudgedRun& run) {
   Periods unsettled;
@@ -227,6 +231,25 @@ std::vector<Waiver> waivers() {
        .covers = {{&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "failures_kept"}, {&etcd_members_cleared, ""}, {&etcd_defragmented, "never"}, {&etcd_revisions_rise, "no_relist"},
                   {&single_backup_taken, "late"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "backup_age"}, {&etcd_prompt, "promotion"}},
        .impairment = &quorum_away},
+      {.name = "majority_taken",
+       .because = "The faults themselves took the quorum of the operator's cluster.",
+       .covers = {{&etcd_keeps_serving, ""}},
+       .impairment = &majority_hit,
+       .before = {.fixed = 3s},
+       .after = {.fixed = 5s}},
+      {.name = "members_elect",
+       .because = "When a member of the operator's cluster is hit, the others may have to elect a leader, and its clients to turn to them.",
+       .covers = {{&etcd_keeps_serving, ""}, {&no_outage_without_cause, "etcd_client"}},
+       .impairment = &member_hit_kind,
+       .before = {.fixed = 3s},
+       .after = {.fixed = 10s},
+       .longest = Span{.fixed = 10s, .elections = 10}},
+      {.name = "clients_need_quorum",
+       .because = "Clients of the operator's cluster wait while no member serves. That outage is judged by itself.",
+       .covers = {{&no_outage_without_cause, "etcd_client"}},
+       .impairment = &no_quorum,
+       .before = {.fixed = 3s},
+       .after = {.fixed = 10s}},
       {.name = "backup_waits_for_member",
        .because = "A backup that is read from a member which is hit has to time out.",
        .covers = {{&backups_on_time, "late"}},
@@ -260,7 +283,7 @@ std::vector<Waiver> waivers() {
        .after = {.backoff = true}},
       {.name = "restore_was_asked_for",
        .because = "The administrator wants the cluster started again from a backup.",
-       .covers = {{&no_needless_recovery, ""}, {&recovery_grace_kept, ""}},
+       .covers = {{&no_needless_recovery, ""}, {&recovery_grace_kept, ""}, {&etcd_keeps_serving, ""}},
        .impairment = &restore_requested,
        .before = {.fixed = 3s},
        .after = {.fixed = 3s}},

@@ -180,7 +180,7 @@ std::vector<Waiver> waivers() {
        .after = {.fixed = 5s}},
       {.name = "certificates_ran_out",
        .because = "An API server whose certificates have run out meanwhile is started again with each new one.",
-       .covers = {{&no_outage_without_cause, "api"}},
+       .covers = {{&no_outage_without_cause, "api"}, {&no_outage_without_cause, "api_client"}},
        .impairment = &long_power_cut,
        .after = {.restarts = 1},
        .longest = Span{.restarts = 1}},

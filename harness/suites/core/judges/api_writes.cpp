@@ -25,18 +25,25 @@ Findings judge_api_writes(const Observed& run) {
   }
   const double per_second = writes_per_second_max(run);
   std::vector<double> shares;  ///< of what is allowed
+  std::vector<Duration> times;
   const history::MetricSample* last = nullptr;
   for (const history::MetricSample& sample : run.metrics) {
     const history::MetricSample* const before = sample.metric == api_revision_metric ? std::exchange(last, &sample) : nullptr;
     if (before == nullptr || sample.value < before->value || sample.time <= before->time) continue;  // less where another store took its place
     const auto written = std::count_if(own.lower_bound(before->time), own.upper_bound(sample.time), [&](const auto& write) { return write.second > before->value && write.second <= sample.value; });
+    times.push_back(before->time);
     shares.push_back((sample.value - before->value - double(written)) / (per_second * runtime::seconds(sample.time - before->time) + writes_free));
   }
   if (shares.size() < samples_min) return found.nothing_to_judge("the API's revision was not sampled often enough");
+  // A controller that has begun to write with the recovery is not seen in the quietest quarter.
+  const auto calm = std::ranges::find_if(shares.rbegin(), shares.rend(), [](double share) { return share <= 1; });
+  const bool never_stopped = calm - shares.rbegin() >= std::ptrdiff_t(samples_min);
+  const Duration since = times[times.size() - std::max<std::size_t>(1, std::size_t(calm - shares.rbegin()))];
   std::ranges::sort(shares);
   const double quiet = shares[shares.size() / 4], allowed = per_second * runtime::seconds(run.timers.healer_poll_interval) + writes_free;
   std::string count = std::to_string(std::int64_t(std::max(0.0, quiet * allowed))) + " writes in " + describe(run.timers.healer_poll_interval) + " in the quietest quarter of the run, at most " + std::to_string(std::int64_t(allowed)) + " allowed";
   if (quiet > 1) found.within({"never_rests", "api"}, {Duration::zero(), run.end}, count);
+  else if (never_stopped) found.within({"never_rests", "api"}, {since, run.end}, "from " + describe(since) + " to the end, more than " + std::to_string(std::int64_t(allowed)) + " writes in every " + describe(run.timers.healer_poll_interval));
   return found.held(std::move(count));
 }
 

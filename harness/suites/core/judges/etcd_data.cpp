@@ -26,6 +26,12 @@ Findings judge_hashes(const Observed& run) {
       else if (members.size() > 1) compared += members.size();
     }
   }
+  for (const EtcdData* const look : looks) {
+    std::int64_t healthy = 0;
+    for (const Level* const level : run.all<Level>()) healthy = level->subject == "etcd" && level->time <= look->time ? level->healthy : healthy;
+    const auto answers = std::ranges::count_if(look->members, [](const EtcdData::Member& member) { return member.hash || member.behind; });
+    if (look->subject == own_etcd_subject && answers < std::min(healthy, std::ssize(look->members))) return found.cannot_tell("only " + std::to_string(answers) + " of " + counted(std::size_t(healthy), "healthy member") + " gave a hash");
+  }
   if (!incomparable.empty()) return found.cannot_tell("the hashes cover different revisions and cannot be compared: " + listed(incomparable));
   return compared == 0 ? found.nothing_to_judge("fewer than two members answered") : found.held(counted(compared, "member") + " with equal hashes");
 }

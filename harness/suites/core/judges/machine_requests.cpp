@@ -41,10 +41,12 @@ Findings judge_bounded(const Observed& run) {
 /// Components of Kubernetes report on the cluster, not on a controller's own trouble.
 bool is_stock(const std::string& source) { return source.empty() || source == "kubelet" || source == "default-scheduler" || source == "kube-proxy" || source.ends_with("-controller"); }
 
-/// Whether any controller wrote an Event, or counted an error, while a request failed.
-bool was_reported(const Observed& run, Interval time, Duration patience) {
+/// Whether any controller wrote an Event about a node or the machine, or counted an error, while a request failed.
+bool was_reported(const Observed& run, const Request& request, Duration patience) {
+  const Interval time = failing(request);
+  const auto is_about_it = [&request](const KubernetesEvent* event) { return event->subject.starts_with("Node/") || event->message.find(request.machine) != std::string::npos; };
   // What it reported as it began was hope, and what it reports afterwards is the good end.
-  const auto is_report = [&](const KubernetesEvent* event) { return event->time > time.begin + patience / 6 && event->time <= time.end && !is_stock(event->source); };
+  const auto is_report = [&](const KubernetesEvent* event) { return event->time > time.begin + patience / 6 && event->time <= time.end && !is_stock(event->source) && is_about_it(event); };
   if (std::ranges::any_of(run.all<KubernetesEvent>(), is_report)) return true;
   std::map<std::pair<std::string, std::map<std::string, std::string>>, double> before;
   for (const history::MetricSample& sample : run.metrics) {
@@ -72,7 +74,7 @@ Findings judge_reported(const Observed& run) {
     if (is_phantom(run, request)) found.within({"phantom", request.machine}, failing(request), named(request) + " failed, and an Event said that it was done");
     if (failing(request).length() <= patience) continue;
     ++troubles;
-    if (!was_reported(run, failing(request), patience)) found.lasted({"unreported", request.machine}, failing(request), patience, named(request) + " failed, and no Event or metric reported it");
+    if (!was_reported(run, request, patience)) found.lasted({"unreported", request.machine}, failing(request), patience, named(request) + " failed, and no Event or metric reported it");
   }
   return found.held(troubles == 0 ? "no request failed for more than " + describe(patience) : counted(troubles, "request") + " failed for more than " + describe(patience) + ", and that was reported");
 }

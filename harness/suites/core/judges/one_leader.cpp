@@ -1,4 +1,5 @@
-// Of several instances of a controller only the holder of its Lease acts. An act shows in the instance's counters controller_NAME_*_total.
+// Of several instances of a controller only the holder of its Lease acts. An act shows in the instance's counters controller_NAME_*_total;
+// to say at two scrapes in a row that it leads is one, too.
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -60,13 +61,15 @@ std::vector<Act> acts_of(const Observed& run, const std::map<std::string, std::s
     Scrapes& times = scrape->second;
     if (sample.time > times.newest) times.before = std::exchange(times.newest, sample.time);
     if (const auto pod = sample.metric == "up" ? sample.labels.find("pod") : sample.labels.end(); pod != sample.labels.end()) times.pod = pod->second;
-    if (!sample.metric.ends_with("_total")) continue;
+    const bool is_claim = sample.metric.ends_with("_is_leader");
+    if (!is_claim && !sample.metric.ends_with("_total")) continue;
     for (const auto& [prefix, controller] : controllers) {
       if (!sample.metric.starts_with(prefix)) continue;
       std::string series = sample.target + " " + sample.metric;
       for (const auto& [label, value] : sample.labels) series += "," + label + "=" + value;
       // A series begins at zero with the first act of its kind; what an instance did before it was first scraped is not dated.
-      if (sample.value > std::exchange(values[series], sample.value) && times.before) acts.push_back({controller, sample.target, times.pod, {*times.before, sample.time}});
+      const double before = std::exchange(values[series], sample.value);
+      if ((is_claim ? before == 1 && sample.value == 1 : sample.value > before) && times.before) acts.push_back({controller, sample.target, times.pod, {*times.before, sample.time}});
     }
   }
   std::ranges::stable_sort(acts, {}, [](const Act& act) { return act.time.end; });

@@ -1,29 +1,84 @@
-// From the first steady state on, the API, etcd and the probed Services never stop serving, and no node is lost, unless something explains it.
-// How long an outage with a cause may last is for the limits of recovery and downtime.
+// From the first steady state on, the API, etcd, the workload and their clients never stop being served, and no node is lost, unless something explains it.
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
 namespace {
 
+class Accuser {
+ public:
+  Accuser(const Observed& run, Duration steady, Findings& found) : run_(run), steady_(steady), found_(found) {}
+
+  /// Outages that follow each other closely are one.
+  void operator()(const Charge& charge, const std::vector<Interval>& outages, const std::string& evidence) const {
+    std::vector<Interval> chain;
+    const auto close = [&] {
+      if (chain.size() == 1) found_.lasted(charge, chain.front(), outage_noticed_after, evidence);
+      if (chain.size() > 1) found_.added_up(charge, chain, outage_noticed_after, "from " + describe(chain.front().begin) + " to " + describe(chain.back().end) + ", for " + describe(total_of(chain)) + " in all: " + evidence);
+      chain.clear();
+    };
+    for (const Interval outage : outages) {
+      if (outage.begin < steady_) continue;
+      for (const Interval part : without(outage, run_.leaps())) {
+        if (!chain.empty() && part.begin - chain.back().end >= outage_noticed_after) close();
+        chain.push_back(part);
+      }
+    }
+    close();
+  }
+
+ private:
+  const Observed& run_;
+  Duration steady_;
+  Findings& found_;
+};
+
+std::string_view rule_for(std::string_view target) { return target == "etcd" ? "etcd_client" : target.starts_with("ConfigMap/") ? "api_client" : "service"; }
+
+/// From a read or a write that failed to the next that succeeded, or from the call to the return of one that was slow.
+void accuse_stores(const Observed& run, const Accuser& accuse) {
+  struct Waits {
+    Periods periods;
+    Duration served{}, asked{};
+    std::string_view rule;
+  };
+  std::map<std::pair<std::string_view, std::string_view>, Waits> all;  ///< by workload and kind of request
+  for (const history::Operation& request : run.operations) {
+    if (request.operation == "probe" || request.operation.starts_with("watch_") || !request.returned) continue;
+    Waits& waits = all[{request.workload, request.operation == "get" ? "read" : "write"}];
+    const Duration since = std::max(request.call, waits.served);
+    const bool is_served = request.outcome == history::Outcome::ok;
+    if (!is_served || *request.returned - since > outage_noticed_after) waits.periods.set(since, true);
+    if (is_served) waits.periods.set(waits.served = *request.returned, false);
+    waits.asked = *request.returned;
+    waits.rule = rule_for(request.target);
+  }
+  for (const auto& [of, waits] : all) accuse({waits.rule, std::string(of.first)}, waits.periods.until(waits.asked), "no " + std::string(of.second) + " of " + std::string(of.first) + " succeeded");
+}
+
+void accuse_objects(const Observed& run, const Accuser& accuse) {
+  std::map<std::string, Periods> absences;  ///< of nodes that have been Ready
+  std::set<std::string_view> ready_pods;
+  Periods no_pod;
+  for (const Seen& event : run.events) {
+    const ObjectSeen* const node = event.node();
+    if (node != nullptr && (node->is_healthy() || absences.contains(node->name()))) absences[node->name()].set(event.time, !node->is_healthy());
+    const ObjectSeen* const pod = event.workload_pod();
+    if (pod != nullptr && (pod->is_healthy() ? ready_pods.insert(pod->subject).second : ready_pods.erase(pod->subject) > 0)) no_pod.set(event.time, ready_pods.empty());
+  }
+  for (const auto& [node, absence] : absences) accuse({"node", node}, absence.until(run.end), "node " + node + " was not Ready");
+  accuse({"service", "workload"}, no_pod.until(run.end), "no pod of the workload was Ready");
+}
+
 Findings judge_outages(const Observed& run) {
   Findings found;
   const auto steady = std::ranges::find_if(run.events, [](const Seen& event) { return event.as<history::SteadyStateLook>() != nullptr && event.as<history::SteadyStateLook>()->ok; });
   if (steady == run.events.end()) return found.nothing_to_judge("the cluster was never in its steady state");
-  const auto accuse = [&](const Charge& charge, const std::vector<Interval>& outages, const std::string& evidence) {
-    for (const Interval outage : outages) {
-      if (outage.begin >= steady->time && total_of(without(outage, run.leaps())) > outage_noticed_after) found.began(charge, outage, evidence);
-    }
-  };
+  const Accuser accuse(run, steady->time, found);
   accuse({"etcd", "etcd"}, run.outages("etcd"), "too few members of etcd were healthy for a quorum");
   accuse({"api", "api"}, run.outages("api"), "no API server was ready");
-  for (const ProbeSummary& probe : summarise_probes(run)) accuse({probe.asks_api ? "api" : "service", probe.probe}, probe.gap_times(), "probe " + probe.probe + " was not answered");
-
-  std::map<std::string, Periods> absences;  ///< of nodes that have been Ready
-  for (const Seen& event : run.events) {
-    const ObjectSeen* const node = event.node();
-    if (node != nullptr && (node->is_healthy() || absences.contains(node->name()))) absences[node->name()].set(event.time, !node->is_healthy());
-  }
-  for (const auto& [node, absence] : absences) accuse({"node", node}, absence.until(run.end), "node " + node + " was not Ready");
+  for (const ProbeSummary& probe : summarise_probes(run)) accuse({probe.asks_api ? "api_client" : "service", probe.probe}, probe.gap_times(), "probe " + probe.probe + " was not answered");
+  accuse_stores(run, accuse);
+  accuse_objects(run, accuse);
   return found.held("no outage of more than " + describe(outage_noticed_after));
 }
 
@@ -31,8 +86,8 @@ Findings judge_outages(const Observed& run) {
 
 const GuaranteeType guarantee::no_outage_without_cause{
     .name = "no_outage_without_cause",
-    .claim = "The API, etcd, the nodes and the probed Services had no outage that no fault explains",
-    .meaning = "the API, etcd, the nodes and the probed Services have no outage that no fault explains",
+    .claim = "The API, etcd, the nodes and the workload had no outage that no fault explains",
+    .meaning = "the API, etcd, the nodes and the workload have no outage that no fault explains",
     .judge = judge_outages};
 
 }  // namespace skidpad::suites::core

@@ -50,7 +50,7 @@ Findings judge_rest(const Observed& run) {
   double most = 0;
   for (const auto& [instance, by_time] : counts) {
     std::vector<double> rates, idle_rates;
-    std::vector<Interval> idle_scrapes, restless;
+    std::vector<Interval> idle_scrapes, restless, racing;
     for (auto now = by_time.begin(), before = now; now != by_time.end(); before = now++) {
       const Interval time{before->first, now->first};
       if (now == before || now->second < before->second || touches_any(run.leaps(), time)) continue;
@@ -60,12 +60,14 @@ Findings judge_rest(const Observed& run) {
       idle_scrapes.push_back(time);
       if (rate > 0) idle_rates.push_back(rate);
       if (rate > idle_max) restless.push_back(time);
+      if (rate > 5 * busy_max) racing.push_back(time);
     }
     std::ranges::sort(rates);
     std::ranges::sort(idle_rates);
     const Interval all{by_time.begin()->first, by_time.rbegin()->first};
     const double busy = rates.size() < intervals_min ? 0 : rates[rates.size() / 4], at_rest = idle_rates.empty() ? 0 : idle_rates[idle_rates.size() / 2];
     if (busy > busy_max) found.within({"spins", instance}, all, instance + " counted " + std::to_string(std::int64_t(busy)) + per_poll + " or more through three quarters of the run");
+    else if (racing.size() >= intervals_min) found.added_up({"restless", instance}, racing, 0s, instance + " counted more than " + std::to_string(std::int64_t(5 * busy_max)) + per_poll + " for " + describe(total_of(racing)) + " in which nothing happened");
     else if (restless.size() >= intervals_min) found.added_up({"restless", instance}, restless, total_of(idle_scrapes) / 3, instance + " counted more than " + std::to_string(std::int64_t(idle_max)) + per_poll + " for " + describe(total_of(restless)) + " of " + describe(total_of(idle_scrapes)) + " in which nothing happened");
     if (total_of(idle_scrapes) > total_of(seen)) seen = idle_scrapes;
     most = std::max(most, at_rest);

@@ -48,10 +48,11 @@ Findings judge_without_quorum(const Observed& run) {
   if (silences.empty()) return found.nothing_to_judge("there always was a quorum");
   std::map<std::string, std::string> running;  ///< members' pods at the last look: node by UID
   std::set<std::string> nodes_down;
-  bool is_recovering = false;
+  bool is_recovering = false, knows_of_loss = false;
   Duration recovering = -1h;  ///< when that was last said: what it stopped for a recovery is seen a little later
   for (const Seen& event : run.events) {
     if (const auto* const status = event.as<ClusterStatus>(); status != nullptr && (std::exchange(is_recovering, status->is_recovering()) || is_recovering)) recovering = event.time;
+    if (const auto* const status = event.as<ClusterStatus>()) knows_of_loss = status->phase == "QuorumLost";
     if (event.reported("RecoveryStep") != nullptr) recovering = event.time;  // a quick one begins and ends between two looks at the status
     if (const ObjectSeen* const node = event.node()) {
       if (node->is_healthy()) nodes_down.erase(node->name());
@@ -60,7 +61,7 @@ Findings judge_without_quorum(const Observed& run) {
     const auto* const look = event.as<MemberPods>();
     if (look == nullptr) continue;
     // The operator has seen the silence, and it was not our own look that hung on a member while the others served.
-    const auto silence = std::ranges::find_if(silences, [&](Interval time) { return time.begin + run.look < event.time && (event.time + 1s < time.end || time.end == run.end); });
+    const auto silence = std::ranges::find_if(silences, [&](Interval time) { return time.begin + (knows_of_loss ? heard_late_max : run.look) < event.time && (event.time + 1s < time.end || time.end == run.end); });
     for (const auto& [uid, node] : running) {
       const bool is_there = std::ranges::any_of(look->pods, [id = uid](const MemberPods::Pod& pod) { return pod.uid == id && !pod.deleting; });
       if (!is_there && silence != silences.end() && !nodes_down.contains(node) && !is_recovering && event.time - recovering > run.look)

@@ -171,17 +171,17 @@ class Gauges {
   std::vector<Duration> backups_;         ///< when each that the operator counts was first counted, or seen whole
 };
 
-/// Where one instance led all along, and the cluster always served.
+/// Where one instance led all along. What happens during an outage is not seen step by step.
 void judge_counters(const Observed& run, Findings& found) {
   const Changes changes = changes_of(run);
-  if (!changes.outages.empty() || run.handovers("etcd-operator").size() > 1 || std::ranges::any_of(run.all<KubernetesEvent>(), reports_unanswered_removal)) return;
+  if (run.handovers("etcd-operator").size() > 1 || std::ranges::any_of(run.all<KubernetesEvent>(), reports_unanswered_removal)) return;
   for (const std::string action : {"add_member", "promote", "remove_member"}) {
     const auto seen = std::ranges::count(changes.steps, action, &Change::action);
     // What happened just before the last scrape may not be in it.
-    const auto settled = std::ranges::count_if(changes.steps, [&](const Change& step) { return step.action == action && step.time + run.look < run.metrics.back().time; });
+    const auto settled = std::ranges::count_if(changes.steps, [&](const Change& step) { return step.action == action && step.time + run.look < run.metrics.back().time && !touches_any(changes.outages, {step.time, step.time}); });
     const double count = counter_increase(run.metrics, "controller_etcd_operator_actions_total", {{"action", action}, {"cluster", changes.cluster}}).value_or(0);
     const Interval time = changes.steps.empty() ? Interval{Duration::zero(), run.end} : Interval{changes.steps.front().time - run.look, changes.steps.back().time};
-    if (count < double(settled) || count > double(seen)) found.within({"counter", action}, time, "it counted " + std::to_string(std::int64_t(count)) + " times " + action + ", and " + std::to_string(seen) + " were seen");
+    if (count < double(settled) || (count > double(seen) && changes.outages.empty())) found.within({"counter", action}, time, "it counted " + std::to_string(std::int64_t(count)) + " times " + action + ", and " + std::to_string(seen) + " were seen");
   }
 }
 

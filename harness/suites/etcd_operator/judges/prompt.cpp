@@ -25,6 +25,7 @@ void judge_promotions(const Observed& run, Findings& found) {
       else if (const auto learner = member.voter ? started.extract(member.id) : decltype(started)::node_type()) waits.push_back({learner.mapped(), look->time});
     }
   }
+  for (const Interval wait : waits) found.lasted({"promotion", "learner"}, wait, run.look + run.timers.leader_lease_duration + 1min, "a learner that had started waited for its vote");
   std::ranges::sort(waits, {}, &Interval::length);
   if (waits.size() < learners_min || half_a_poll <= 4s) return;  // our look and its own take so long
   const Interval median = waits[(waits.size() - 1) / 2];

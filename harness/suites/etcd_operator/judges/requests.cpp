@@ -27,10 +27,11 @@ Interval time_with_hosts(const Observed& run, std::int64_t size, Interval time) 
 
 Findings judge_added_cluster(const Observed& run) {
   Findings found;
-  bool has_served = false;
+  bool is_asked = false, has_served = false;
   for (const Outcome* const outcome : run.all<Outcome>()) {
     const std::optional<Duration> asked = asked_at(run, *outcome);
     if (!outcome->serving || !outcome->size || !asked) continue;
+    is_asked = true;
     has_served = has_served || outcome->serving >= outcome->size;
     // A lost host is noticed, and each member then takes a few looks, and the 5 s for which etcd wants the last one connected.
     const Duration time_to_grow = run.timers.node_monitor_grace_period + run.timers.healer_unhealthy_after + run.timers.leader_lease_duration + (*outcome->size + 1) * run.look;
@@ -40,7 +41,7 @@ Findings judge_added_cluster(const Observed& run) {
     if (has_stopped && time.length() > time_to_grow) found.within({"stopped_serving", outcome->subject}, {*asked, outcome->time}, evidence);
     else if (outcome->serving < outcome->size) found.lasted({"late", outcome->subject}, time, time_to_grow, evidence);
   }
-  return has_served ? found.held("all members served") : found.left_out();
+  return has_served ? found.held("all members served") : is_asked ? found.cannot_tell("the cluster that was asked for was deleted before all its members served") : found.left_out();
 }
 
 Findings judge_single_backup(const Observed& run) {

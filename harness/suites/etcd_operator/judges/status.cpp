@@ -71,6 +71,7 @@ std::string difference(const ClusterStatus& status, const EtcdMembers& look, boo
   if (status.voters != look.voter_count()) return "it was said to have " + std::to_string(status.voters) + " voters, and had " + std::to_string(look.voter_count());
   if (!versions.contains(status.version)) return "its version was said to be " + status.version + ", and no member had that";
   if (!status.available) return "it was not said to serve, and it did";
+  if (status.phase == "Failed" || status.phase == "QuorumLost") return "its phase was said to be " + status.phase + ", and it served";
   const bool keeps_failing = status.defragment_failures >= 3;
   if (keeps_failing && !status.degraded) return "it was not said that its defragmentations keep failing";
   if (status.degraded != look.alarm && !(status.degraded && (has_defragmenting_failed || keeps_failing))) return "it was not said whether its members' data differs";

@@ -38,6 +38,7 @@ Findings judge_drills(const Observed& run) {
   for (const BootstrapperDrill* const drill : drills) {
     const auto accuse = [&](const std::string& what) { found.at({"drill", drill->subject}, drill->time, drill->subject + ": " + what); };
     if (drill->exit_code < 0 || (drill->exit_code == 0) == (drill->wanted == "refused")) accuse((drill->exit_code < 0 ? "never ended" : "ended with exit code " + std::to_string(drill->exit_code)) + ", and was to be " + drill->wanted);
+    if (drill->exit_code > 0 && drill->said.empty()) accuse("gave no reason");
     for (const std::string& name : drill->names) {
       if (drill->said.find(name) == std::string::npos) accuse("did not name " + name);
     }

@@ -77,6 +77,7 @@ class Parents {
     judge_wrongs(parent, wrongs_now(parent), look.time);
     for (const std::string& flaw : look.flaws) found_.at({"flawed", pod, look.node}, look.time, "the checkpoint of " + pod + " " + flaw);
     is_any_known = is_any_known || look.parent != "unseen" || look.running >= 0;
+    if (look.parent == "unseen" && parent.is_copied() && parent.surely_gone_since) judge_stay(parent, {*parent.surely_gone_since, look.time});
     follow_presence(parent, was_copied);
     if (look.parent == "ready") parent.stops.clear();
     else if (was_active && !parent.is_active()) judge_stop(parent);

@@ -11,6 +11,8 @@ Findings judge_doubles(const Observed& run) {
   Spells doubled(found, "doubled", longest);
   std::map<std::string, Duration> serving;  ///< since when a node has an API server that is not temporary
   std::set<std::string> temporary;          ///< nodes
+  Periods any_temporary;
+  Duration left{};  ///< when the last temporary one went
   const std::vector<const ApiServers*> looks = run.all<ApiServers>();
   for (const ApiServers* const look : looks) {
     const std::string& node = look->subject;
@@ -22,16 +24,21 @@ Findings judge_doubles(const Observed& run) {
     }
     doubled.keep(node, look->time, twice);
     if (!has_temporary) {
-      temporary.erase(node);
+      if (temporary.erase(node) > 0) left = look->time;
     } else if (temporary.insert(node).second) {
       for (const auto& [other, since] : serving) {
-        if (look->time - since > longest) found.at({"temporary_beside", node}, look->time, "a temporary API server came up on " + node + ", and " + other + " had had one since " + describe(since));
+        if (look->time - since > longest || since < left) found.at({"temporary_beside", node}, look->time, "a temporary API server came up on " + node + ", and " + other + " had had one since " + describe(since));
       }
     }
+    any_temporary.set(look->time, !temporary.empty());
     if (has_own) serving.try_emplace(node, look->time);
     else serving.erase(node);
   }
   doubled.end(run.end);
+  const auto steady = std::ranges::find_if(run.events, [](const Seen& event) { return event.as<history::SteadyStateLook>() != nullptr && event.as<history::SteadyStateLook>()->ok; });
+  for (const Interval time : any_temporary.until(run.end)) {
+    if (steady != run.events.end() && time.contains(steady->time)) found.lasted({"temporary_stays", "api"}, {steady->time, time.end}, longest, "a temporary API server served, though the cluster had reached its steady state");
+  }
   for (const std::string& node : temporary) found.missed({"temporary_stays", node}, {run.end, run.end}, "on " + node + " the temporary API server was never taken away");
   return looks.empty() ? found.cannot_tell("nobody looked for API servers on the machines") : found.held(counted(looks.size(), "change") + " of the machines' API servers seen, never two for one");
 }

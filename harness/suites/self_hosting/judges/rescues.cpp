@@ -70,7 +70,9 @@ class Rescues {
     // An Event that the API has refused is sent again, when the pod has long been running.
     Duration made = rescued.time;
     for (const KubernetesEvent* const other : run_.all<KubernetesEvent>()) {
-      if (other->reason == "Created" && other->subject.ends_with(name + std::string(ending)) && Interval{rescued.time - 2min, rescued.time - heard_late_max}.contains(other->time)) made = other->time;
+      if (!other->subject.ends_with(name + std::string(ending)) || !Interval{rescued.time - 2min, rescued.time}.contains(other->time)) continue;
+      if (other->reason == "Created" && other->time <= rescued.time - heard_late_max) made = other->time;
+      if (other->reason == "Killing" && other->time - made > heard_late_max) made = rescued.time;  // that was the rescue before
     }
     const bool is_ready = !readiness.pods.empty();
     const Duration lasting = rescued.time - *readiness.since;

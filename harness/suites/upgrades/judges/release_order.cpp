@@ -94,12 +94,15 @@ class Order {
 void judge_etcd_backups(const Observed& run, Findings& found) {
   std::string to, backup;
   std::optional<std::string> outdated;  ///< the backup from before, until the first member has changed
+  const auto accuse = [&](const ClusterVersion& status) { found.at({"no_backup", "etcd"}, status.time, "a member of etcd went to " + to + ", and no backup had been taken for that"); };
   for (const ClusterVersion* const status : run.all<ClusterVersion>()) {
     if (!status->etcd) continue;
+    const bool has_arrived = !to.empty() && status->etcd->version == to;  // a sole member is never counted as done
     const bool has_begun = status->etcd->done > 0;
+    if (has_arrived && std::exchange(outdated, std::nullopt) == backup && status->etcd->backup == backup) accuse(*status);
     if (std::exchange(to, status->etcd->to) != to) outdated = has_begun ? std::nullopt : std::optional(backup);
     backup = status->etcd->backup;
-    if (has_begun && std::exchange(outdated, std::nullopt) == backup) found.at({"no_backup", "etcd"}, status->time, "a member of etcd went to " + to + ", and no backup had been taken for that");
+    if (has_begun && std::exchange(outdated, std::nullopt) == backup) accuse(*status);
   }
 }
 

@@ -55,6 +55,11 @@ Findings judge_whole(const Observed& run) {
   for (const auto& [subject, instance] : course.instances.all) {
     if (instance.runs && (status.components.empty() || status.component(instance.component) != nullptr)) by_release[instance.release()].push_back(instance.label());
   }
+  for (const auto& [subject, instance] : course.instances.all) {
+    const auto runs_there = [place = instance.place()](const auto& other) { return other.second.runs && other.second.place() == place; };
+    const bool is_missed = !instance.runs && !instance.leaves && status.component(instance.component) != nullptr && std::ranges::none_of(course.instances.all, runs_there);
+    if (is_missed) found.lasted({"not_running", instance.place()}, {instance.time, run.end}, run.look, instance.label() + " did not run");
+  }
   if (by_release.empty()) return found.cannot_tell("no instance was seen to run in the end");
   if (by_release.size() > 1) {
     std::string seen;

@@ -1,0 +1,23 @@
+// The operator's cluster does not stop serving by itself. How long it may take to come back is for etcd_whole_in_time.
+#include "harness/suites/etcd_operator/judges.hpp"
+
+namespace skidpad::suites::etcd_operator {
+namespace {
+
+Findings judge_serving(const Observed& run) {
+  Findings found;
+  for (const Interval silence : silences_of(run)) {
+    const bool had_served = silence.begin > run.all<EtcdMembers>().front()->time;
+    if (had_served && total_of(without(silence, run.leaps())) > outage_noticed_after) found.began({"silent", "etcd"}, silence, "no member served");
+  }
+  return held_by_members(run, found, "no outage of more than " + describe(outage_noticed_after));
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::etcd_keeps_serving{
+    .name = "etcd_keeps_serving",
+    .claim = "The etcd operator's cluster had no outage that no fault explains",
+    .judge = judge_serving};
+
+}  // namespace skidpad::suites::etcd_operator

@@ -24,7 +24,7 @@ class WaiverCase : public ::testing::TestWithParam<Case> {
  protected:
   const Case& one = GetParam();
 
-  Spot spot(Duration time, bool ends_there = false) const { return {onset + time, ends_there, one.where, one.lasts}; }
+  Spot spot(Duration time, bool ends_there = false) const { return {onset + time, ends_there, one.where, std::nullopt, one.lasts.value_or(0s)}; }
   /// Just before the end; long after the beginning if there is none.
   Spot inside() const { return spot(one.until.value_or(1h) - margin); }
 
@@ -62,7 +62,7 @@ TEST_P(WaiverCase, ExcusesNothingJustOutsideThem) {
   if (one.until) expect_failure(judged(spot(*one.until + margin)), "after its end");
   if (one.from) expect_failure(judged(spot(*one.from - margin, true)), "before its beginning");
   if (one.longest) expect_failure(judged({onset + one.from.value() + margin, false, one.where, *one.longest + margin}), "beyond its longest");
-  if (!one.elsewhere.empty()) expect_failure(judged({inside().at, false, one.elsewhere, one.lasts}), "on " + one.elsewhere);
+  if (!one.elsewhere.empty()) expect_failure(judged({inside().at, false, one.elsewhere, std::nullopt, one.lasts.value_or(0s)}), "on " + one.elsewhere);
   expect_failure(judged(inside(), check::waivers(), false), "without the impairment");
 }
 

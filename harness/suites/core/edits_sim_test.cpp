@@ -300,7 +300,7 @@ EDIT(one_leader_acts, the_former_leader_acts_on, lost_worker) {
 EDIT(controllers_up, no_instance_answers, lost_worker) {
   e.samples("up", e.within(e.run.period(), 45s), [](auto& it) { it.value = 0; });
 }
-EDIT_EVIDENCE(controllers_up, nobody_scrapes_for_minutes, lost_worker) {
+EDIT(controllers_up, no_instance_is_scraped_for_minutes, lost_worker) {
   std::erase_if(e.record.metrics, [time = e.within(e.run.period(), 2min)](auto& it) { return time.contains(it.time); });
 }
 EDIT(controllers_settle, a_lease_changes_hands, lost_worker) {

@@ -71,10 +71,12 @@ const ImpairmentKind etcd_member_hit{
 
 const ImpairmentKind api_servers_down{
     "api_servers_down",
-    "Faults have stopped or cut off every API server, until one can be back; or etcd has no quorum.",
+    "Faults have stopped or cut off every API server, until one can be back; or etcd has no quorum. Servers then back off for about as long again.",
     [](const JudgedRun& run) {
       const auto stops_server = [](const FaultInterval& fault) { return fault.process != "etcd" && !is_mild(fault); };
-      return at_once(member_hits(run, "api", stops_server), size_of(run, "api")) + run.impairments(etcd_majority_down) + seen_as("an outage of etcd", run.outages("etcd"));
+      Impairments found = at_once(member_hits(run, "api", stops_server), size_of(run, "api")) + run.impairments(etcd_majority_down) + seen_as("an outage of etcd", run.outages("etcd"));
+      for (Impairment& one : found) one.time.end += std::min(one.time.length(), run.timers.kubelet_backoff_max);
+      return found;
     }};
 
 const ImpairmentKind api_stopped{
@@ -100,8 +102,15 @@ const ImpairmentKind workload_hit{
 
 const ImpairmentKind node_away{
     "node_away",
-    "A fault silences a node, wipes its disk or deletes its Node object. A machine that is destroyed stays away.",
-    [](const JudgedRun& run) { return during(run, Effects{disk_lost, node_silent, node_deleted}) + from_then_on(run, {machine_gone}); }};
+    "A fault silences a node, wipes its disk, deletes its Node object or asks for its replacement. It stays away if nobody takes the fault back.",
+    [](const JudgedRun& run) {
+      Impairments found;
+      for (const FaultInterval& fault : run.faults) {
+        const bool stays = fault.effects.has(machine_gone) || (!fault.healed && fault.effects.has_any({power_lost, disk_lost, node_deleted, node_marked}));
+        if (stays || fault.effects.has_any({disk_lost, node_silent, node_deleted})) found.push_back({{fault.injected, stays ? run.end : fault.over()}, fault.targets, fault.id});
+      }
+      return found;
+    }};
 
 Impairments find_pods_lost(const JudgedRun& run) {
   Impairments found;
@@ -225,7 +234,7 @@ std::vector<Waiver> waivers() {
        .scope = Scope::subject},
       {.name = "quorum_taken",
        .because = "The faults themselves took the quorum.",
-       .covers = {{&never_below_quorum, ""}, {&no_outage_without_cause, "etcd"}, {&no_outage_without_cause, "etcd_client"}},
+       .covers = {{&never_below_quorum, ""}, {&no_outage_without_cause, "etcd"}},
        .impairment = &etcd_majority_down,
        .after = {.fixed = 3s, .elections = 2}},
       {.name = "etcd_election",
@@ -241,11 +250,11 @@ std::vector<Waiver> waivers() {
        .after = {.fixed = 3s, .elections = 2},
        .leaves_doubt = true},
       {.name = "api_taken",
-       .because = "The faults themselves took the API.",
-       .covers = {{&no_outage_without_cause, "api"}, {&no_outage_without_cause, "api_client"}},
+       .because = "The faults themselves took the API or its store. A server waits 20 s for etcd before it exits, and clients need time to come back.",
+       .covers = {{&no_outage_without_cause, "api"}, {&no_outage_without_cause, "api_client"}, {&no_outage_without_cause, "etcd_client"}},
        .impairment = &api_servers_down,
        .before = {.fixed = 3s},
-       .after = {.fixed = 10s, .graces = 1}},
+       .after = {.fixed = 40s, .graces = 1}},
       {.name = "api_failover",
        .because = "Clients of an API server that is hit wait until they turn to another one.",
        .covers = {{&no_outage_without_cause, "api_client"}},
@@ -266,7 +275,7 @@ std::vector<Waiver> waivers() {
        .longest = Span{.fixed = 30s, .graces = 1}},
       {.name = "node_taken",
        .because = "The fault itself took the node.",
-       .covers = {{&no_outage_without_cause, "node"}},
+       .covers = {{&no_outage_without_cause, "node"}, {&no_outage_without_cause, "node_gone"}},
        .impairment = &node_away,
        .scope = Scope::subject,
        .after = {.fixed = 10s, .leases = 1, .graces = 2}},

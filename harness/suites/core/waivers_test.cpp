@@ -16,6 +16,11 @@ void member_never_back(Timeline& run) {
   run.add(onset + 30s, "etcd", history::Level{.healthy = 2, .wanted = 3});
 }
 
+void wiped_after_files_were_left(Timeline& run) {
+  run.inject(0s, 1s, "stray_files", {"worker-1", "worker-2"});
+  run.inject(onset, std::nullopt, "reinstall_machine", {"worker-1"});
+}
+
 const Offence service_outage{&no_outage_without_cause, "service", [](Timeline& run, const Spot& spot) { run.gap(spot.outage(), "web"); }};
 
 void write_long_gap(Timeline& run, const Spot& spot) {
@@ -33,9 +38,9 @@ void write_slow_recovery(Timeline& run, const Spot& spot) {
 const Offence slow_recovery{&recovery_within_limit, "limit", write_slow_recovery};
 
 void write_controller_down(Timeline& run, const Spot& spot) {
-  run.record.header.expectations.controllers_up = {"node-healer"};
+  run.record.header.expectations.controllers_up = {spot.where};
   const Interval time = spot.over(30s);
-  for (const auto& [when, up] : {std::pair{time.begin, 1}, std::pair{time.begin + 10s, 0}, std::pair{time.end, 1}}) run.sample(when, "up", up, {{"job", "node-healer"}});
+  for (const auto& [when, up] : {std::pair{time.begin, 1}, std::pair{time.begin + 10s, 0}, std::pair{time.end, 1}}) run.sample(when, "up", up, {{"job", spot.where}});
 }
 const Offence controller_down{&controllers_up, "down", write_controller_down};
 
@@ -48,7 +53,7 @@ const Offence lost_node_used{&lost_nodes_serve_nothing, "still_used", write_lost
 void write_cordon_left(Timeline& run, const Spot& spot) { run.add(spot.at, "", core::Traces{.left = {{"Node/" + spot.where, std::string(core::Traces::cordon)}}}); }
 const Offence cordon_left{&no_traces_left, "cordon", write_cordon_left};
 
-void write_file_gone(Timeline& run, const Spot& spot) { run.add(spot.at, "stray_files", core::Bystanders{.harmed = {{spot.where, "notes.txt is gone"}}}); }
+void write_file_gone(Timeline& run, const Spot& spot) { run.add(spot.at, "stray_files-0", core::Bystanders{.harmed = {{spot.where, "notes.txt is gone"}}}); }
 const Offence file_gone{&bystanders_unharmed, "harmed", write_file_gone};
 
 void write_failing_reconciles(Timeline& run, const Spot& spot) {
@@ -73,19 +78,19 @@ const Cases cases{
     {.waiver = "etcd_election", .impairment = fault_for(1min, "power_off", one), .offence = etcd_outage, .until = 1min + 5s, .longest = 20s},
     {.waiver = "etcd_election", .impairment = member_never_back, .offence = etcd_outage, .until = 1min + 330s},
     {.waiver = "quorum_slowed", .impairment = fault_for(1min, "slow_disk", two), .offence = etcd_outage, .until = 1min + 5s, .lasts = 30s, .leaves_doubt = true},
-    {.waiver = "api_taken", .impairment = fault_for(1min, "power_off", control_plane), .offence = api_outage, .from = -3s, .until = 1min + 60s, .lasts = 90s},
-    {.waiver = "api_failover", .impairment = fault_for(1min, "power_off", one), .offence = api_outage, .from = -3s, .until = 1min + 10s, .longest = 60s},
-    {.waiver = "api_failover", .impairment = fault_for(5min, "power_off", one), .offence = api_outage, .from = -3s, .until = 2min},
+    {.waiver = "api_taken", .impairment = fault_for(1min, "power_off", control_plane), .offence = api_outage, .from = -3s, .until = 2min + 90s, .lasts = 30s},
+    {.waiver = "api_failover", .impairment = fault_for(1min, "power_off", one), .offence = api_unanswered, .from = -3s, .until = 1min + 10s, .longest = 60s},
+    {.waiver = "api_failover", .impairment = fault_for(5min, "power_off", one), .offence = api_unanswered, .from = -3s, .until = 2min},
     {.waiver = "kubelets_unheard", .impairment = fault_for(1min, "power_off", one), .offence = node_outage, .until = 1min + 75s, .lasts = 90s},
     {.waiver = "kubelets_heard_late", .impairment = fault_for(1min, "slow_disk", one), .offence = node_outage, .until = 1min + 50s, .longest = 80s},
     {.waiver = "node_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_outage, .until = 1min + 125s, .elsewhere = "worker-2"},
     {.waiver = "service_hit", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = service_outage, .from = -3s, .until = 1min + 110s},
-    {.waiver = "manager_takes_over", .impairment = fault_for(1min, "power_off", one), .offence = lost_node_used, .until = 1min + 15s},
-    {.waiver = "manager_takes_over", .impairment = fault_for(1min, "stop_process", one, "kube_controller_manager"), .offence = lost_node_used, .until = 15s},
+    {.waiver = "manager_takes_over", .impairment = fault_for(1min, "power_off", one), .offence = lost_node_used, .until = 1min},
+    {.waiver = "manager_takes_over", .impairment = fault_for(1min, "stop_process", one, "kube_controller_manager"), .offence = lost_node_used, .until = 0s},
     {.waiver = "cordon_held", .impairment = fault_for(1min, "drain_node", {"worker-1"}), .offence = cordon_left, .until = 1min, .elsewhere = "worker-2"},
-    {.waiver = "wiped_with_disk", .impairment = fault_once("reinstall_machine", {"worker-1"}), .offence = file_gone, .elsewhere = "worker-2"},
-    {.waiver = "instances_stopped", .impairment = fault_for(1min, "kill_process", two, "node_healer"), .offence = controller_down, .until = 1min + 91s},
-    {.waiver = "reconciles_hindered", .impairment = fault_for(1min, "machines_unlisted", {}), .offence = failing_reconciles, .until = 1min + 40s},
+    {.waiver = "wiped_with_disk", .impairment = wiped_after_files_were_left, .offence = file_gone, .elsewhere = "worker-2"},
+    {.waiver = "instances_stopped", .impairment = fault_for(1min, "kill_process", two, "node_healer"), .offence = controller_down, .until = 1min + 91s, .where = "node-healer", .elsewhere = "etcd-operator"},
+    {.waiver = "reconciles_hindered", .impairment = fault_for(1min, "machines_unlisted", {}), .offence = failing_reconciles, .until = 1min + 25s},
     {.waiver = "nobody_to_report", .impairment = fault_for(1min, "stop_process", one, "node_healer"), .offence = unreported_error, .until = 1min + 15s},
 };
 

@@ -69,6 +69,11 @@ const ImpairmentKind no_quorum{
     "No member of the operator's cluster answers a linearizable read.",
     [](const JudgedRun& run) { return seen_as("an outage of the operator's etcd", silences_of(run)); }};
 
+const ImpairmentKind members_refuse{
+    "members_refuse",
+    "A fault stops a member of the operator's cluster or raises an alarm; or no member serves.",
+    [](const JudgedRun& run) { return run.impairments(member_stopped) + during(run, Effects{member_accused}) + run.impairments(no_quorum); }};
+
 const ImpairmentKind store_troubled{
     "store_troubled",
     "A fault hits the object store or damages a backup in it.",
@@ -102,18 +107,21 @@ Impairments find_restore_requested(const JudgedRun& run) {
 const ImpairmentKind restore_requested{"restore_requested", "An administrator has asked for a restore of this cluster, while that EtcdRestore is under way.", find_restore_requested};
 
 Impairments find_majority_hit(const JudgedRun& run) {
-  Impairments hits = during(run, hits_member), found;
-  for (const Impairment& hit : hits) {
+  Impairments found;
+  for (const Impairment& hit : run.impairments(member_hit_kind)) {
     const EtcdMembers* before = nullptr;
     for (const EtcdMembers* const look : run.all<EtcdMembers>()) before = look->serves && look->time <= hit.time.begin ? look : before;
     if (before == nullptr) continue;
-    Impairments of_voters = hits;
-    for (Impairment& one : of_voters) std::erase_if(one.nodes, [before](const std::string& node) { return std::ranges::none_of(before->members, [&node](const Member& member) { return member.voter && member.node == node; }); });
-    std::ranges::copy_if(at_once(of_voters, (before->voter_count() + 1) / 2), std::back_inserter(found), [&hit](const Impairment& one) { return one.cause == hit.cause; });
+    // The last look may be older than the loss of a member.
+    const auto is_hit = [&](const Member& member) {
+      return std::ranges::any_of(run.faults, [&](const FaultInterval& fault) { return hits_member(fault) && fault.is_on(member.node) && Interval{fault.injected, fault.over() + run.look}.contains(hit.time.begin); });
+    };
+    const auto away = std::ranges::count_if(before->members, [&](const Member& member) { return member.voter && (!member.healthy || is_hit(member)); });
+    if (before->voter_count() <= 2 || away >= (before->voter_count() + 1) / 2) found.push_back({hit.time, {}, hit.cause});
   }
   return found;
 }
-const ImpairmentKind majority_hit{"majority_hit", "Faults hit so many voters of the operator's cluster that the others are no quorum.", find_majority_hit};
+const ImpairmentKind majority_hit{"majority_hit", "A fault hits a member of the operator's cluster, and the voters that are healthy and not hit are no quorum.", find_majority_hit};
 const ImpairmentKind quorum_away{
     "quorum_away",
     "No member of the operator's cluster serves, or faults hit so many voters that the others are no quorum.",
@@ -244,12 +252,12 @@ std::vector<Waiver> waivers() {
        .before = {.fixed = 3s},
        .after = {.fixed = 10s},
        .longest = Span{.fixed = 10s, .elections = 10}},
-      {.name = "clients_need_quorum",
-       .because = "Clients of the operator's cluster wait while no member serves. That outage is judged by itself.",
+      {.name = "clients_cut_off",
+       .because = "Clients of the operator's cluster wait for a member that is away, and etcd takes no write while it has an alarm.",
        .covers = {{&no_outage_without_cause, "etcd_client"}},
-       .impairment = &no_quorum,
+       .impairment = &members_refuse,
        .before = {.fixed = 3s},
-       .after = {.fixed = 10s}},
+       .after = {.fixed = 60s}},
       {.name = "backup_waits_for_member",
        .because = "A backup that is read from a member which is hit has to time out.",
        .covers = {{&backups_on_time, "late"}},

@@ -37,6 +37,7 @@ void silent_for_a_minute(Timeline& run) {
 }
 
 void lost_without_leave_to_recover(Timeline& run) {
+  run.add(0s, "data", three_voters());
   run.inject(onset, std::nullopt, "destroy_machine", workers);
   run.add(onset, "data", EtcdMembers{.serves = false});
   run.add(onset, "data", ClusterStatus{.may_recover = false, .available = false});
@@ -48,7 +49,10 @@ void restored_in_a_minute(Timeline& run) {
   run.add(onset + 1min, "restore", etcd_operator::RestoreStatus{.uid = "1", .phase = "Finished"});
 }
 
-void three_defragmentations_failed(Timeline& run) { run.add(onset, "data", ClusterStatus{.degraded = true, .defragment_failures = 3}); }
+void three_defragmentations_failed(Timeline& run) {
+  run.add(onset, "data", ClusterStatus{.degraded = true, .defragment_failures = 3});
+  run.add(onset, "EtcdCluster/data", history::KubernetesEvent{.reason = "DefragmentationFailed"});
+}
 
 void write_silent_member(Timeline& run, Interval time) {
   EtcdMembers look = three_voters();
@@ -80,6 +84,7 @@ const Offence voter_removed{&no_healthy_voter_removed, "removed", write_voter_re
 
 /// One is wanted every minute, from the first of these until the last.
 void write_backups(Timeline& run, const std::vector<Duration>& times) {
+  run.add(0s, "data", three_voters());
   Backups look{.every_seconds = 60, .count_max = 5};
   for (const Duration time : times) {
     look.objects.push_back({.name = "backup-" + std::to_string(look.objects.size()), .whole = true});
@@ -120,8 +125,36 @@ void write_never_defragmented(Timeline& run, const Spot& spot) {
 }
 const Offence never_defragmented{&etcd_defragmented, "never", write_never_defragmented, true};
 
+void write_silence(Timeline& run, Interval time) {
+  run.add(0s, "data", three_voters());
+  run.add(time.begin, "data", EtcdMembers{.serves = false});
+  run.add(time.end, "data", three_voters());
+}
+const Offence silence{&etcd_keeps_serving, "silent", [](Timeline& run, const Spot& spot) { write_silence(run, spot.beginning()); }};
+const Offence long_silence{&etcd_keeps_serving, "silent", [](Timeline& run, const Spot& spot) { write_silence(run, {spot.at, spot.at + 1min}); }};
+
+void write_writes_refused(Timeline& run, const Spot& spot) {
+  run.add(0s, "data", three_voters());
+  for (const auto& [call, outcome] : {std::pair{spot.outage().begin, history::Outcome::failed}, std::pair{spot.outage().end, history::Outcome::ok}})
+    run.record.operations.push_back({.workload = "etcd-0", .operation = "put", .target = "etcd", .call = call, .returned = call, .outcome = outcome});
+}
+const Offence writes_refused{&core::guarantee::no_outage_without_cause, "etcd_client", write_writes_refused};
+
+void write_not_whole(Timeline& run, const Spot& spot) {
+  EtcdMembers look = three_voters();
+  look.members.resize(1);
+  run.add(0s, "data", look);
+  run.add(0s, "data", history::EtcdRecovery{});
+  run.add(spot.at, "restore", etcd_operator::RestoreStatus{.uid = "1", .cluster = "data", .phase = "Finished"});
+}
+const Offence not_whole{&restores_finish, "not_whole", write_not_whole};
+
 const Cases cases{
-    {.waiver = "operator_held_up", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "etcd_operator"), .offence = overstated, .until = 1min + 105s},
+    {.waiver = "majority_taken", .impairment = fault_for(1min, "power_off", {"worker-1", "worker-2"}), .offence = long_silence, .from = -3s, .until = 1min + 5s},
+    {.waiver = "members_elect", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = silence, .from = -3s, .until = 1min + 10s, .longest = 20s},
+    {.waiver = "clients_cut_off", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = writes_refused, .from = -3s, .until = 1min + 60s, .lasts = 30s},
+    {.waiver = "members_seen_late", .impairment = fault_for(1min, "power_off", {"worker-4"}), .offence = not_whole, .from = -3s, .until = 1min + 5s},
+    {.waiver = "operator_held_up", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "etcd_operator"), .offence = overstated, .until = 1min + 15s},
     {.waiver = "operator_lost_track", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "etcd_operator"), .offence = unreported_member, .from = -25s, .until = 1min + 25s},
     {.waiver = "members_held_up", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = too_few, .from = -3s, .until = 1min + 25s},
     {.waiver = "answers_differ", .impairment = fault_for(1min, "slow_disk", {"worker-1"}), .offence = overstated, .until = 1min + 25s},

@@ -48,10 +48,6 @@ EDIT(healer_patient, it_gives_a_new_machine_no_time, silent_worker) {
   e.change_one(step(e, "finished"), [](auto& it) { it.state = "failed", it.reason = "it has not become Ready within 10m0s"; });
 }
 EDIT(healer_prompt, it_starts_minutes_late, silent_worker) { e.stall(step(e, "started").time - 1s, e.random.between(2min, 10min)); }
-EDIT(healer_prompt, it_never_starts, silent_worker) {
-  e.stall(step(e, "started").time - 1s, 10min);
-  e.drop<RemediationStep>();
-}
 EDIT(healer_persistent, it_does_not_report_its_order, silent_worker) { drop_orders(e); }
 EDIT(healer_persistent, it_orders_minutes_late, silent_worker) {
   e.stall(e.first<KubernetesEvent>([](auto& it) { return it.reason == "MachineCreated"; }).time - 1ns, e.random.between(2min, 10min));

@@ -144,7 +144,7 @@ std::vector<Waiver> waivers() {
        .scope = Scope::subject},
       {.name = "worker_replaced",
        .because = "A worker that is replaced stops being Ready.",
-       .covers = {{&no_outage_without_cause, "node"}},
+       .covers = {{&no_outage_without_cause, "node"}, {&no_outage_without_cause, "node_gone"}},
        .impairment = &being_replaced,
        .scope = Scope::subject,
        .before = {.fixed = 3s}},

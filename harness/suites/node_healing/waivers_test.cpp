@@ -83,9 +83,9 @@ void write_pod_stayed(Timeline& run, const Spot& spot) {
 const Offence pod_stayed{&moves_bounded, "stayed", write_pod_stayed};
 
 const Cases cases{
-    {.waiver = "healer_held_up", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "node_healer"), .offence = late_order, .until = 1min + 105s},
-    {.waiver = "healer_held_up", .impairment = fault_for(10min, "stop_process", {"control-plane-1"}, "node_healer"), .offence = late_order, .until = 10min + 465s},
-    {.waiver = "provider_away", .impairment = fault_for(1min, "machines_unlisted", {}), .offence = late_order, .until = 1min + 105s},
+    {.waiver = "healer_held_up", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "node_healer"), .offence = late_order, .until = 1min + 15s},
+    {.waiver = "healer_held_up", .impairment = fault_for(10min, "disturb_calls", {"control-plane-1"}, "node_healer"), .offence = late_order, .until = 10min + 465s},
+    {.waiver = "provider_away", .impairment = fault_for(1min, "machines_unlisted", {}), .offence = late_order, .until = 1min + 90s},
     {.waiver = "healer_lost_track", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "node_healer"), .offence = given_up_early, .until = 1min + 15s},
     {.waiver = "machine_known_gone", .impairment = fault_once("destroy_machine", {"worker-1"}), .offence = replaced_too_soon, .elsewhere = "worker-2"},
     {.waiver = "deleted_by_fault", .impairment = node_deleted_for_a_minute, .offence = not_cordoned, .until = 1min, .elsewhere = "worker-2"},
@@ -94,8 +94,8 @@ const Cases cases{
     {.waiver = "labels_went_with_node", .impairment = fault_once("delete_node", {"worker-1"}), .offence = unlabelled, .elsewhere = "worker-1-r1"},
     {.waiver = "worker_replaced", .impairment = replaced_in_a_minute, .offence = node_outage, .from = -3s, .until = 1min, .elsewhere = "worker-2"},
     {.waiver = "healer_has_work", .impairment = replaced_in_a_minute, .offence = restless, .until = 1min},
-    {.waiver = "machine_not_joined", .impairment = worker_joins_after_a_minute, .offence = wrong_gauge, .until = 1min + 640s},
-    {.waiver = "machine_not_joined", .impairment = fault_once("add_worker", {}), .offence = wrong_gauge, .until = 50min + 640s},
+    {.waiver = "machine_not_joined", .impairment = worker_joins_after_a_minute, .offence = wrong_gauge, .until = 1min + 40s},
+    {.waiver = "machine_not_joined", .impairment = fault_once("add_worker", {}), .offence = wrong_gauge, .until = 60min + 40s},
     {.waiver = "drain_given_up", .impairment = drained_beside_lost_worker, .offence = overdrawn, .from = 297s, .until = 6min + 3s, .elsewhere = "worker-2"},
     {.waiver = "spreader_held_up", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "pod_spreader"), .offence = pod_stayed, .from = -3s, .until = 1min + 60s},
 };

@@ -143,6 +143,10 @@ const ImpairmentKind rescue_hindered{"rescue_hindered", "A fault hits the API or
 
 Impairments find_server_hit(const JudgedRun& run) {
   Impairments hits = during(run, [&run](const FaultInterval& fault) { return hits_api(run, fault); });
+  for (Impairment outage : seen_as("an outage of etcd", run.outages("etcd"))) {
+    for (const CertificateShown* const shown : run.all<CertificateShown>()) outage.nodes.push_back(shown->subject);
+    hits.push_back(std::move(outage));
+  }
   for (const CertificateShown* const shown : run.all<CertificateShown>()) {
     for (Impairment& hit : hits) {
       if (shown->node.empty() && !shown->error.empty()) hit.nodes.push_back(shown->subject);  // earlier releases did not record where a server is
@@ -150,7 +154,7 @@ Impairments find_server_hit(const JudgedRun& run) {
   }
   return hits;
 }
-const ImpairmentKind server_hit{"server_hit", "A fault hits a control plane node, or the API server or etcd member on it.", find_server_hit};
+const ImpairmentKind server_hit{"server_hit", "A fault hits a control plane node, or the API server or etcd member on it; or etcd has no quorum, without which API servers exit.", find_server_hit};
 
 }  // namespace
 

@@ -89,10 +89,25 @@ const Offence left_lost{&rescues_patient, "left_lost", write_left_lost};
 void write_failed_handshake(Timeline& run, const Spot& spot) {
   using self_hosting::CertificateShown;
   run.add(0s, "kube-apiserver", CertificateShown{.begins = 0, .ends = 86400, .node = spot.where});
-  run.add(spot.outage().begin, "kube-apiserver", CertificateShown{.error = "connection refused", .node = spot.where});
-  run.add(spot.outage().end, "kube-apiserver", CertificateShown{.begins = 3000, .ends = 89400, .node = spot.where});
+  run.add(spot.over(0s).begin, "kube-apiserver", CertificateShown{.error = "connection refused", .node = spot.where});
+  run.add(spot.over(0s).end, "kube-apiserver", CertificateShown{.begins = 3000, .ends = 89400, .node = spot.where});
 }
 const Offence failed_handshake{&certificates_renewed, "handshake", write_failed_handshake};
+
+void write_told_twice(Timeline& run, const Spot& spot) {
+  run.add(0s, scheduler, sound(here));
+  for (int count = 0; count < 2; ++count) run.add(spot.at, "Pod/kube-scheduler-5d4f9c-x7k2p", KubernetesEvent{.reason = "CheckpointActivated", .source = "pod-checkpointer"});
+}
+const Offence told_twice{&checkpoints_follow, "two_checkpointers", write_told_twice};
+
+void write_lease_kept(Timeline& run, const Spot& spot) {
+  const Interval time = spot.span(30s);
+  run.add(time.begin, spot.where, Pivot{.temporary = 3, .ready = true});
+  run.add(time.begin, "Lease/kube-system/kube-scheduler", history::ObjectSeen{.change = "added", .holder = "temporary"});
+  run.add(time.end - 15s, spot.where, Pivot{.temporary = 0, .ready = true});
+  run.add(time.end, "Lease/kube-system/kube-scheduler", history::ObjectSeen{.change = "modified", .holder = "own"});
+}
+const Offence lease_kept{&pivoted_when_ready, "lease_kept", write_lease_kept};
 
 const Cases cases{
     {.waiver = "checkpointer_held_up", .impairment = fault_for(1min, "stop_process", {here}, "checkpointer"), .offence = missing, .until = 1min + 3s, .where = here, .elsewhere = there},
@@ -106,7 +121,9 @@ const Cases cases{
     {.waiver = "bootstrapped_again", .impairment = fault_once("reinstall_machine", control_plane), .offence = came_back, .until = 5min},
     {.waiver = "pivot_interrupted", .impairment = fault_for(1min, "stop_process", {here}, "skidpad_bootstrap"), .offence = left_leading, .from = -3s, .until = 1min + 10s},
     {.waiver = "rescue_held_up", .impairment = fault_for(1min, "stop_process", control_plane, "checkpointer"), .offence = left_lost, .until = 1min},
-    {.waiver = "server_away", .impairment = fault_for(1min, "power_off", {here}), .offence = failed_handshake, .until = 1min + 10s, .where = here, .elsewhere = there},
+    {.waiver = "server_away", .impairment = fault_for(1min, "power_off", {here}), .offence = failed_handshake, .until = 1min + 310s, .where = here, .elsewhere = there},
+    {.waiver = "events_heard_together", .impairment = fault_for(1min, "power_off", {here}), .offence = told_twice, .until = 1min + 10s},
+    {.waiver = "lease_holder_hit", .impairment = fault_for(1min, "power_off", {here}), .offence = lease_kept, .from = std::nullopt, .until = 1min, .where = here, .elsewhere = there},
 };
 
 }  // namespace

@@ -69,13 +69,15 @@ struct Spot {
   bool ends_there = false;  ///< one that takes time otherwise begins there
   std::string where;        ///< a node or a client
   std::optional<Duration> length;
+  Duration inwards{};  ///< an outage reaches so much further into the waiver's time
 
   /// For what a waiver need only touch.
   Interval span(Duration time) const { return ends_there ? Interval{at - time, at} : Interval{at, at + time}; }
   /// For what may last as long as the guarantee's limit: just longer, or by `length`.
   Interval over(Duration limit) const { return span(limit + length.value_or(100ms)); }
   /// For what is judged by its beginning.
-  Interval outage() const { return {at, at + length.value_or(10s)}; }
+  Interval beginning() const { return {at, at + length.value_or(10s)}; }
+  Interval outage() const { return ends_there ? Interval{over(5s).begin, at + inwards} : Interval{at - inwards, over(5s).end}; }
 };
 
 /// Breaks one rule, in a run that otherwise keeps the guarantee.
@@ -94,7 +96,7 @@ struct Case {
   std::optional<Duration> from = 0s;  ///< none if another waiver covers its beginning, too
   std::optional<Duration> until;      ///< none if the impairment has no end
   std::optional<Duration> longest;
-  std::optional<Duration> lasts;      ///< of the violation, where another waiver covers shorter ones
+  std::optional<Duration> lasts;      ///< of an outage inside the waiver's time, where another waiver covers shorter ones
   std::string where = "worker-1";
   std::string elsewhere;              ///< for Scope::subject: whom it does not cover
   bool leaves_doubt = false;
@@ -132,6 +134,7 @@ inline void write_absence(Timeline& run, Interval time, const std::string& node)
 
 inline const Offence etcd_outage{&core::guarantee::no_outage_without_cause, "etcd", [](Timeline& run, const Spot& spot) { write_outage(run, spot.outage(), "etcd"); }};
 inline const Offence api_outage{&core::guarantee::no_outage_without_cause, "api", [](Timeline& run, const Spot& spot) { write_outage(run, spot.outage(), "api"); }};
+inline const Offence api_unanswered{&core::guarantee::no_outage_without_cause, "api_client", [](Timeline& run, const Spot& spot) { run.gap(spot.outage(), "api"); }};
 inline const Offence node_outage{&core::guarantee::no_outage_without_cause, "node", [](Timeline& run, const Spot& spot) { write_absence(run, spot.outage(), spot.where); }};
 
 /// A controller is restless for just the third of its idle time that is allowed. One more scrape tips the balance: the first from the spot on that counts as idle.

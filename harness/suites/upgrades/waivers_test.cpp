@@ -18,9 +18,19 @@ void upgraded_in_a_minute(Timeline& run) {
   run.add(onset + 1min, "version", ClusterVersion{.desired = new_release, .version = new_release});
 }
 
+void upgrade_for_20_minutes(Timeline& run) {
+  for (const Duration time : {onset, onset + 10min}) run.add(time, "version", ClusterVersion{.desired = new_release, .version = old_release, .going_to = new_release});
+  run.add(onset + 20min, "version", ClusterVersion{.desired = new_release, .version = new_release});
+}
+
 void sole_member_upgraded(Timeline& run) {
   run.record.header.topology["etcd"] = "1";
-  upgraded_in_a_minute(run);
+  upgrade_for_20_minutes(run);
+}
+
+void flawed_release_tried(Timeline& run) {
+  run.add(0s, new_release, upgrades::ReleaseOffered{.flaw = "never_ready"});
+  upgrade_for_20_minutes(run);
 }
 
 void write_claimed_early(Timeline& run, const Spot& spot) {
@@ -63,7 +73,8 @@ const Cases cases{
     {.waiver = "instance_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = claimed_early, .until = 1min, .elsewhere = "worker-2"},
     {.waiver = "being_upgraded", .impairment = upgraded_in_a_minute, .offence = whole_late, .from = -3s, .until = 1min + 10s},
     {.waiver = "instance_exchanged", .impairment = upgraded_in_a_minute, .offence = node_outage, .until = 1min + 10s, .longest = 60s},
-    {.waiver = "nothing_to_fall_back_on", .impairment = sole_member_upgraded, .offence = etcd_outage, .from = -3s, .until = 1min + 10s, .longest = 15min},
+    {.waiver = "nothing_to_fall_back_on", .impairment = sole_member_upgraded, .offence = etcd_outage, .from = -3s, .until = 20min + 10s, .longest = 15min},
+    {.waiver = "release_flawed", .impairment = flawed_release_tried, .offence = etcd_outage, .until = 20min + 10s, .longest = 15min},
     {.waiver = "api_hit_in_upgrade", .impairment = fault_for(1min, "power_off", {"control-plane-1"}), .offence = api_unserved, .from = -3s, .until = 1min + 60s},
     {.waiver = "acts_on_old_view", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "version_operator"), .offence = etcd_given_up, .until = 1min + 25s},
     {.waiver = "release_looked_bad", .impairment = fault_for(1min, "partition", {"control-plane-2"}), .offence = rolled_back, .until = 1min + 5min},

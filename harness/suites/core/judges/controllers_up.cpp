@@ -10,21 +10,17 @@ Findings judge_controllers_up(const Observed& run) {
   if (run.expected.controllers_up.empty()) return found.nothing_to_judge("no controller named");
   const Duration allowed = run.expected.controller_down_max.value_or(2 * run.timers.leader_lease_duration);
   std::vector<std::string> unseen;
-  std::string doubt;
   for (const std::string& job : run.expected.controllers_up) {
     const auto availability = job_availability(run.metrics, job);
     if (!availability) {
       unseen.push_back(job);
       continue;
     }
-    for (const JobDown& pause : availability->unscraped) {
-      const Duration length = total_of(without({pause.begin, pause.end}, run.leaps()));
-      if (length > std::max(allowed, 2 * run.look)) doubt = "nobody scraped " + job + " for " + describe(length) + " from " + describe(pause.begin);
-    }
+    // Only Ready pods are scraped.
+    for (const JobDown& pause : availability->unscraped) found.lasted({"down", job}, {pause.begin, pause.end}, allowed + run.look, "no instance of " + job + " was there to be scraped");
     found.notes.push_back(job + ": " + counted(availability->scrapes, "scrape") + ", longest without an answer " + describe(availability->down_longest));
     for (const JobDown& down : availability->down) found.lasted({"down", job}, {down.begin, down.end}, allowed, "no answer from " + job + " for " + describe(down.end - down.begin) + ", allowed " + describe(allowed));
   }
-  if (!doubt.empty()) return found.cannot_tell(doubt);
   return unseen.empty() ? found.held(listed(run.expected.controllers_up) + " answered all along") : found.cannot_tell("never scraped: " + listed(unseen));
 }
 

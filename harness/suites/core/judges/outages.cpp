@@ -55,13 +55,17 @@ void accuse_stores(const Observed& run, const Accuser& accuse) {
   for (const auto& [of, waits] : all) accuse({waits.rule, std::string(of.first)}, waits.periods.until(waits.asked), "no " + std::string(of.second) + " of " + std::string(of.first) + " succeeded");
 }
 
-void accuse_objects(const Observed& run, const Accuser& accuse) {
+void accuse_objects(const Observed& run, Duration steady, const Accuser& accuse, Findings& found) {
   std::map<std::string, Periods> absences;  ///< of nodes that have been Ready
   std::set<std::string_view> ready_pods;
   Periods no_pod;
   for (const Seen& event : run.events) {
     const ObjectSeen* const node = event.node();
-    if (node != nullptr && (node->is_healthy() || absences.contains(node->name()))) absences[node->name()].set(event.time, !node->is_healthy());
+    if (node != nullptr && (node->is_healthy() || absences.contains(node->name()))) {
+      Periods& absence = absences[node->name()];
+      if (node->is_deleted() && !absence.is_open() && event.time >= steady) found.at({"node_gone", node->name()}, event.time, "node " + node->name() + " was deleted while it was Ready");
+      absence.set(event.time, !node->is_healthy() && !node->is_deleted());
+    }
     const ObjectSeen* const pod = event.workload_pod();
     if (pod != nullptr && (pod->is_healthy() ? ready_pods.insert(pod->subject).second : ready_pods.erase(pod->subject) > 0)) no_pod.set(event.time, ready_pods.empty());
   }
@@ -78,7 +82,7 @@ Findings judge_outages(const Observed& run) {
   accuse({"api", "api"}, run.outages("api"), "no API server was ready");
   for (const ProbeSummary& probe : summarise_probes(run)) accuse({probe.asks_api ? "api_client" : "service", probe.probe}, probe.gap_times(), "probe " + probe.probe + " was not answered");
   accuse_stores(run, accuse);
-  accuse_objects(run, accuse);
+  accuse_objects(run, steady->time, accuse, found);
   return found.held("no outage of more than " + describe(outage_noticed_after));
 }
 

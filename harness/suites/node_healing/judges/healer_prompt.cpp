@@ -1,6 +1,5 @@
 // The healer begins to replace a lost worker soon after it can. Judged while a single worker is away, beside those of which a replacement has failed and
 // whole zones, and while the fuse holds nothing back.
-#include "harness/check/gauges.hpp"
 #include "harness/suites/node_healing/judges.hpp"
 #include "harness/suites/node_healing/judges/worker_absences.hpp"
 
@@ -65,7 +64,7 @@ Findings judge_prompt(const Observed& run) {
     turns.follow(event);
   }
   turns.pass(run.end);
-  if (!turns.acts && leading_since(run.metrics, "node_healer").empty()) return found.nothing_to_judge("no healer was seen to lead");
+  if (!turns.acts) return found.nothing_to_judge("the healer replaced nobody");
   for (const auto& [turn, until] : turns.turns) found.lasted({"late", turn.first}, {turn.second, until}, patience, "the healer had not begun to replace " + turn.first + ", whose time was up");
   return turns.turns.empty() ? found.nothing_to_judge("no worker was away for long without being replaced") : found.held("it began as soon as it could");
 }

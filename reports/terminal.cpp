@@ -92,7 +92,7 @@ std::string guarantee_rows(const check::Judgement& judgement, bool is_verbose, C
     const std::size_t shown = is_verbose ? guarantee.waived.size() : std::min<std::size_t>(guarantee.waived.size(), 1), more = guarantee.waived.size() - shown;
     for (std::size_t i = 0; i < shown; ++i) text += hanging("waived   " + name, printable(in_words(guarantee.waived[i])) + (more > 0 ? " (and " + std::to_string(more) + " more)" : ""), width);
   }
-  if (!held.empty()) text += hanging(painted(padded("PASS", 9), Verdict::pass, colour), count_of_held(held), width, 9);
+  if (!held.empty() && judgement.verdict != Verdict::not_applicable) text += hanging(painted(padded("PASS", 9), Verdict::pass, colour), count_of_held(held), width, 9);
   if (unjudged > 0) text += dimmed(padded("n/a", 9) + std::to_string(unjudged) + " were not asked for or had nothing to judge; --verbose lists all", colour) + "\n";
   return text;
 }

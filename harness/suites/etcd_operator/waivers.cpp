@@ -72,7 +72,11 @@ const ImpairmentKind no_quorum{
 const ImpairmentKind members_refuse{
     "members_refuse",
     "A fault stops a member of the operator's cluster or raises an alarm; or no member serves.",
-    [](const JudgedRun& run) { return run.impairments(member_stopped) + during(run, Effects{member_accused}) + run.impairments(no_quorum); }};
+    [](const JudgedRun& run) {
+      Impairments silences = run.impairments(no_quorum);
+      std::erase_if(silences, [&run](const Impairment& silence) { return silence.time.end <= run.period().begin; });
+      return run.impairments(member_stopped) + during(run, Effects{member_accused}) + silences;
+    }};
 
 const ImpairmentKind store_troubled{
     "store_troubled",

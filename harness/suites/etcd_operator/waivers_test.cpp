@@ -145,7 +145,7 @@ void write_not_whole(Timeline& run, const Spot& spot) {
   look.members.resize(1);
   run.add(0s, "data", look);
   run.add(0s, "data", history::EtcdRecovery{});
-  run.add(spot.at, "restore", etcd_operator::RestoreStatus{.uid = "1", .cluster = "data", .phase = "Finished"});
+  run.add(spot.at, "restore", etcd_operator::RestoreStatus{.uid = "1", .phase = "Finished", .cluster = "data"});
 }
 const Offence not_whole{&restores_finish, "not_whole", write_not_whole};
 

@@ -56,7 +56,7 @@ EDIT(etcd_handed_over, it_leaves_before_another_votes, three_nodes) {
   });
 }
 EDIT(etcd_handed_over, writes_stop, three_nodes) { e.refuse_requests({handover(e) - e.random.between(0s, 3s), handover(e) + 15s}, false); }
-EDIT(etcd_handed_over, no_write_ever_succeeds, three_nodes) { e.refuse_requests({0s, *e.run.phase("faults") + 20s}, false); }
+EDIT_EVIDENCE(etcd_handed_over, no_write_ever_succeeds, three_nodes) { e.refuse_requests({0s, *e.run.phase("faults") + 20s}, false); }
 
 void alter_drill(Editor& e, const Editor::Test<BootstrapperDrill>& test, const Editor::Change<BootstrapperDrill>& alter) { e.change_one(e.any<BootstrapperDrill>(test), alter); }
 EDIT(bootstrapper_exact, it_does_the_opposite, by_hand) {
@@ -96,6 +96,7 @@ EDIT(checkpoints_follow, it_goes_before_the_grace_is_over, one_node) {
 }
 EDIT(checkpoints_follow, it_never_goes, one_node) {
   e.spell<Checkpoint>(orphan(e).subject, from(orphan(e).time), [](auto& it) { it.copy = "active", it.data = "whole"; });
+  e.stall(e.run.end - 1ns, 5min);
 }
 EDIT(checkpoints_settled, a_copy_still_runs, one_node) {
   e.change<RunningCopies>([&](auto& it) { it.copies.push_back(orphan(e).subject); });
@@ -128,6 +129,7 @@ EDIT(certificates_renewed, handshakes_fail_over_a_renewal, renewed) {
 EDIT(certificates_renewed, handshakes_fail_for_good_after_a_power_cut, renewed) {
   const CertificateShown failed = e.any<CertificateShown>([](auto& it) { return !it.error.empty(); });
   e.drop<CertificateShown>([&](auto& it) { return it.subject == failed.subject && it.time > failed.time; });
+  e.stall(e.run.end - 1ns, 6min);
 }
 
 }  // namespace

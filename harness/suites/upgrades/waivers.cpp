@@ -58,13 +58,13 @@ const ImpairmentKind upgrading_sole_instance{
 Impairments find_flawed_release(const JudgedRun& run) {
   std::set<std::string> flawed;
   for (const ReleaseOffered* const release : run.all<ReleaseOffered>()) {
-    if (!release->flaw.empty()) flawed.insert(release->subject);
+    if (!release->flaw.empty() && release->flaw != "newer_storage" && release->flaw != "wrong_checksum") flawed.insert(release->subject);
   }
   Periods runs;
   for (const ClusterVersion* const status : run.all<ClusterVersion>()) runs.set(status->time, flawed.contains(status->going_to) || (flawed.contains(status->desired) && status->is("Progressing")));
   return seen_as("a flawed release", runs.until(run.end));
 }
-const ImpairmentKind flawed_release{"flawed_release", "The cluster is upgraded to a release to which the scenario gives a flaw, until that has been rolled back.", find_flawed_release};
+const ImpairmentKind flawed_release{"flawed_release", "The cluster is upgraded to a release to which the scenario gives a flaw in its programs, until that has been rolled back.", find_flawed_release};
 
 const ImpairmentKind operator_hindered{
     "version_operator_hindered",
@@ -127,7 +127,7 @@ std::vector<Waiver> waivers() {
        .longest = Span{.fixed = 15min}},
       {.name = "release_flawed",
        .because = "What runs a flawed release is away until it has been rolled back.",
-       .covers = {{&no_outage_without_cause, ""}},
+       .covers = {{&no_outage_without_cause, "api"}, {&no_outage_without_cause, "api_client"}, {&no_outage_without_cause, "node"}, {&no_outage_without_cause, "service"}},
        .impairment = &flawed_release,
        .after = {.fixed = 10s},
        .longest = Span{.fixed = 15min}},

@@ -74,7 +74,7 @@ const Cases cases{
     {.waiver = "being_upgraded", .impairment = upgraded_in_a_minute, .offence = whole_late, .from = -3s, .until = 1min + 10s},
     {.waiver = "instance_exchanged", .impairment = upgraded_in_a_minute, .offence = node_outage, .until = 1min + 10s, .longest = 60s},
     {.waiver = "nothing_to_fall_back_on", .impairment = sole_member_upgraded, .offence = etcd_outage, .from = -3s, .until = 20min + 10s, .longest = 15min},
-    {.waiver = "release_flawed", .impairment = flawed_release_tried, .offence = etcd_outage, .until = 20min + 10s, .longest = 15min},
+    {.waiver = "release_flawed", .impairment = flawed_release_tried, .offence = api_outage, .until = 20min + 10s, .longest = 15min},
     {.waiver = "api_hit_in_upgrade", .impairment = fault_for(1min, "power_off", {"control-plane-1"}), .offence = api_unserved, .from = -3s, .until = 1min + 60s},
     {.waiver = "acts_on_old_view", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "version_operator"), .offence = etcd_given_up, .until = 1min + 25s},
     {.waiver = "release_looked_bad", .impairment = fault_for(1min, "partition", {"control-plane-2"}), .offence = rolled_back, .until = 1min + 5min},

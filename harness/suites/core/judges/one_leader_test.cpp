@@ -13,7 +13,7 @@ class LeaderStory : public testing::Story {
   void scrape(const std::string& instance, double acts, const std::string& pod = "") {
     now_ += 2s;
     if (!pod.empty()) record.metrics.push_back({now_, instance, "up", {{"pod", pod}}, 1});
-    record.metrics.push_back({now_, instance, "controller_etcd_operator_is_leader", {}, 1});
+    record.metrics.push_back({now_, instance, "controller_etcd_operator_is_leader", {}, 0});
     record.metrics.push_back({now_, instance, "controller_etcd_operator_actions_total", {}, acts});
   }
   /// Four scrapes of each, between which they act so often.

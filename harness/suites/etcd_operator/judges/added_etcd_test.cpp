@@ -21,7 +21,7 @@ Verdict verdict_of(int serving, runtime::Duration lasts, const char* phase = "Cr
 
 TEST(AddedEtcd, ServesOnceItHasHadItsTime) {
   EXPECT_EQ(verdict_of(1, 1min, "Running"), Verdict::pass);
-  EXPECT_EQ(verdict_of(0, 1min), Verdict::not_applicable);
+  EXPECT_EQ(verdict_of(0, 1min), Verdict::unknown);
   EXPECT_EQ(verdict_of(0, 20min), Verdict::fail);
 }
 

@@ -16,7 +16,7 @@ class OperatorStory : public testing::Story {
   /// Each letter is a member that answers.
   void seen(const std::string& members) {
     Json list = Json::array();
-    for (const char member : members) list.push_back({{"id", std::string(1, member)}, {"voter", true}, {"healthy", true}});
+    for (const char member : members) list.push_back({{"id", std::string(1, member)}, {"node", std::string("worker-") + member}, {"voter", true}, {"healthy", true}});
     event("etcd_members", {{"serves", !members.empty()}, {"members", list}});
   }
   /// Each letter is a member's running pod, on a node of its own; a capital one is being stopped.
@@ -78,7 +78,7 @@ TEST(StatusTruthful, IsHeldAgainstAnOperatorOnlyWhereItClaimsTooMuchForLong) {
       {"a loss told much too late", Verdict::fail, [](OperatorStory& s) { s.says(true, 3); s.seen("ab"); s.wait(20s); s.says(true, 2); }},
       {"a loss while the operator is frozen", Verdict::pass, [](OperatorStory& s) { s.says(true, 3); s.frozen_for(60s, "ab"); s.says(true, 2); }},
       {"a loss never told by an operator that was frozen", Verdict::fail, [](OperatorStory& s) { s.says(true, 3); s.frozen_for(60s, "ab"); s.wait(20s); s.says(true, 2); }},
-      {"a slow member that answers the operator in time", Verdict::pass, [](OperatorStory& s) { s.says(true, 3); s.slow_disk(); s.seen("ab"); s.wait(60s); s.healed(); s.seen("abc"); }},
+      {"a slow member that answers the operator in time", Verdict::pass, [](OperatorStory& s) { s.says(true, 3); s.seen("abc"); s.slow_disk(); s.seen("ab"); s.wait(60s); s.healed(); s.seen("abc"); }},
       {"a look that the owner's change overtakes", Verdict::pass, [](OperatorStory& s) { s.says(true, 3); s.seen("ab"); s.wait(4s); s.owner_changes_it(); s.wait(4s); s.says(true, 2); }},
       {"a loss never told after such a change", Verdict::fail, [](OperatorStory& s) { s.says(true, 3); s.seen("ab"); s.wait(4s); s.owner_changes_it(); s.wait(20s); s.says(true, 2); }},
       {"more ready than there are voters", Verdict::fail, [](OperatorStory& s) { s.says(true, 4); s.seen("abc"); s.says(true, 3); }},
@@ -127,8 +127,7 @@ TEST(StatusExact, IsWantedInCalmTimesOnly) {
 TEST(StatusTruthful, WantsItSaidWhereNothingIsLeft) {
   const auto verdict = [](const char* phase) {
     OperatorStory story;
-    story.seen("a");
-    story.record.events.back().fields["members"][0]["node"] = "worker-1";
+    story.seen("c");
     story.fault();
     story.record.events.back().fields["fault_kind"] = "reinstall_machine";
     story.seen("");

@@ -47,7 +47,7 @@ client::EtcdClientOptions ManagedEtcd::client_options() const {
 
 bool ManagedEtcd::has_work_left() const {
   if (!members_.serves || !status_ || status_->paused) return false;
-  return backups_.is_overdue() || (members_.members.size() > 1 && !status_->degraded && std::ranges::any_of(members_.members, &history::EtcdMembers::Member::fragmented));
+  return is_pod_ending_ || backups_.is_overdue() || (members_.members.size() > 1 && !status_->degraded && std::ranges::any_of(members_.members, &history::EtcdMembers::Member::fragmented));
 }
 
 Task<Result<void>> ManagedEtcd::read_certificates(Instant due) {
@@ -300,6 +300,7 @@ Task<std::optional<suites::etcd_operator::MemberPods>> ManagedEtcd::list_objects
 
 Task<bool> ManagedEtcd::look_at_objects() {
   const auto objects = co_await list_objects();  // before the status: a recovery is written there before it stops a pod
+  is_pod_ending_ = objects && std::ranges::any_of(objects->pods, &suites::etcd_operator::MemberPods::Pod::deleting);
   auto object = co_await admin_.get(fault::etcd_clusters, namespace_name, cluster_name);
   if (object) {
     settings_.size = static_cast<std::uint32_t>(runtime::integer_at(object.value(), {"spec", "size"}, settings_.size));

@@ -87,6 +87,7 @@ class ManagedEtcd final : public KeptEtcd {
   std::set<client::MemberId> listed_;     ///< at the look before
   Instant listed_at_{};
   std::set<client::MemberId> unlearned_;  ///< voters from their first moment on
+  bool is_pod_ending_ = false;
   bool restoring_ = false;              ///< a restore that was asked for has not finished
   std::map<std::string, std::string> restore_phases_;  ///< by UID
   std::set<std::string> recovered_for_;  ///< who asked for the recoveries so far; a restore that fails after its own is not retried

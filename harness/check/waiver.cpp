@@ -96,7 +96,8 @@ std::optional<Excuse> excuse(const Violation& violation, const GuaranteeType& gu
   }
   if (!is_covered(violation, shares)) return std::nullopt;
 
-  // Only what it takes is named: waivers that leave doubt are given up first, then those that stand later in the table.
+  // Only what it takes is named: waivers that leave doubt are given up first, then those whose impairment has ended, then those that stand later in the table.
+  std::ranges::stable_partition(shares, [&run](const Share& share) { return share.impairment->time.end >= run.end; });
   std::ranges::stable_partition(shares, [](const Share& share) { return !share.waiver->leaves_doubt; });
   for (std::size_t index = shares.size(); index-- > 0;) {
     std::vector<Share> fewer = shares;

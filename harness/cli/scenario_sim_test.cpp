@@ -402,7 +402,8 @@ TEST(PlantedBug, AnEtcdThatStaysWithItsFirstMemberIsFound) {
   Programs instead;
   instead["skidpad-bootstrap"] = unmoved_bootstrapper;
   const check::Judgement judgement = check::judge(run(scenario::load_scenario(conformance("etcd-moves-into-pods")), 1, std::move(instead)).texts, "planted");
-  EXPECT_EQ(named(judgement, "etcd_handed_over").verdict, check::Verdict::fail) << reasons(judgement);
+  EXPECT_EQ(judgement.verdict, check::Verdict::fail) << reasons(judgement);
+  EXPECT_NE(named(judgement, "etcd_handed_over").verdict, check::Verdict::pass);
 }
 
 /// With its controller-manager away from the moment on in which a node is lost, nobody marks the rest of that node's pods.

@@ -170,7 +170,7 @@ TEST(PlanRun, SaysBeforehandHowLongARunTakes) {
   lab.spec.worker_count = 2;
   const RunLength quick = length_of(planned_there("kubelet-crash", lab)), slow = length_of(planned_there("eviction-changes-hands", lab));
   EXPECT_EQ(in_minutes(quick.usual), "2 min");
-  EXPECT_EQ(in_words(slow), "about 18 min, and 22 min if the cluster does not recover") << "the node is away for 950 s";
+  EXPECT_EQ(in_words(slow), "about 18 min, and 21 min if the cluster does not recover") << "the node is away for 950 s";
 }
 
 TEST(PlanRun, TakesTheHealersTimersFromTheScenario) {

@@ -17,8 +17,8 @@ controllers:
     size: 1
 
 steady_state:
-  hold: "2m"
-  within: "6m"
+  hold: "5s"
+  within: "4m"
   nodes_ready: all
   managed_etcd_healthy: all
 

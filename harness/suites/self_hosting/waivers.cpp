@@ -8,12 +8,15 @@ namespace {
 
 using enum history::Effect;
 
+bool is_misleading(const FaultInterval& fault) { return fault.effects.has(calls_failing) && fault.process.empty(); }
+const ImpairmentKind checkpointer_misled{"checkpointer_misled", "A fault gives a node's checkpointer wrong answers in place of the API's.", [](const JudgedRun& run) { return during(run, is_misleading); }};
+
 Impairments find_checkpointer_hit(const JudgedRun& run) {
   std::set<std::string> nodes;
   for (const Checkpoint* const look : run.all<Checkpoint>()) nodes.insert(look->node);
   Impairments hits;
   for (const FaultInterval& fault : run.faults) {
-    if (fault.process != "checkpointer" && !fault.effects.has_any({power_lost, files_unwritable}) && !(fault.effects.has(calls_failing) && fault.process.empty())) continue;
+    if (is_misleading(fault) || (fault.process != "checkpointer" && !fault.effects.has_any({power_lost, files_unwritable}))) continue;
     Impairment hit{{fault.injected, fault.over()}, fault.targets, fault.id};
     // A mishap with calls hits every node, and names only that of its first call.
     if (fault.is_mishap() && fault.effects.has(calls_failing)) hit.nodes.insert(hit.nodes.end(), nodes.begin(), nodes.end());
@@ -25,7 +28,7 @@ Impairments find_checkpointer_hit(const JudgedRun& run) {
   }
   return hits;
 }
-const ImpairmentKind checkpointer_hit{"checkpointer_hit", "A fault stops or misleads a node's checkpointer, takes the node's power, or keeps files from being written there.", find_checkpointer_hit};
+const ImpairmentKind checkpointer_hit{"checkpointer_hit", "A fault stops a node's checkpointer or fails its calls, takes the node's power, or keeps files from being written there.", find_checkpointer_hit};
 
 /// Until the node's own checkpointer is back, nobody makes the copies that went with the disk.
 Impairments find_reinstalling(const JudgedRun& run) {
@@ -74,13 +77,13 @@ Impairments find_program_frozen(const JudgedRun& run) {
     std::ranges::replace(program, '_', '-');
     std::set<std::string> pods;
     for (const Checkpoint* const look : run.all<Checkpoint>()) {
-      if (fault.is_on(look->node) && (program == "kubelet" || program == "workload" || look->subject.find("/" + program) != std::string::npos)) pods.insert(look->subject);
+      if (fault.is_on(look->node) && (program == "workload" || look->subject.find("/" + program) != std::string::npos)) pods.insert(look->subject);
     }
     found.push_back({{fault.injected, fault.over()}, {pods.begin(), pods.end()}, fault.id});
   }
   return found;
 }
-const ImpairmentKind program_frozen{"program_frozen", "A fault freezes the process of a pod that has a checkpoint, or its kubelet.", find_program_frozen};
+const ImpairmentKind program_frozen{"program_frozen", "A fault freezes the process of a pod that has a checkpoint.", find_program_frozen};
 
 const ImpairmentKind files_unreadable{
     "files_strewn",
@@ -163,11 +166,17 @@ std::vector<Waiver> waivers() {
   using namespace core::guarantee;
   return {
       {.name = "checkpointer_held_up",
-       .because = "The node's checkpointer does not run, cannot write, or is told what is not so.",
+       .because = "The node's checkpointer does not run, or cannot read or write.",
        .covers = {{&checkpoints_follow, "missing"}, {&checkpoints_follow, "idle"}, {&checkpoints_follow, "doubled"}, {&checkpoints_follow, "unstartable"}, {&checkpoints_follow, "partial"}, {&checkpoints_follow, "premature"},
                   {&checkpoints_follow, "stale"}, {&checkpoints_follow, "litter"}, {&checkpoints_follow, "stopped_in_grace"}, {&checkpoints_follow, "stopped_in_vain"}, {&checkpoints_follow, "removed_late"},
                   {&checkpoints_follow, "removed_early"}, {&no_double_control_plane, "doubled"}},
        .impairment = &checkpointer_hit,
+       .scope = Scope::subject,
+       .after = {.fixed = 3s}},
+      {.name = "answers_doubted",
+       .because = "A checkpointer keeps its checkpoints while it doubts what the API says.",
+       .covers = {{&checkpoints_follow, "removed_late"}},
+       .impairment = &checkpointer_misled,
        .scope = Scope::subject,
        .after = {.fixed = 3s}},
       {.name = "copies_went_with_disk",
@@ -195,9 +204,9 @@ std::vector<Waiver> waivers() {
        .scope = Scope::subject,
        .after = {.fixed = 3s}},
       {.name = "events_heard_together",
-       .because = "After the API was hit, Events of different times arrive together.",
+       .because = "After an outage of the API, Events of different times arrive together.",
        .covers = {{&checkpoints_follow, "two_checkpointers"}},
-       .impairment = &impairment::api_impaired,
+       .impairment = &impairment::api_outage,
        .after = {.fixed = 10s}},
       {.name = "port_kept",
        .because = "A frozen program keeps its port, and no copy could take its place.",

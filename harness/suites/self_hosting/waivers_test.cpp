@@ -27,6 +27,8 @@ void long_power_cut(Timeline& run) {
   run.inject(onset, onset + 10min, "power_off", control_plane);
 }
 
+void api_away_for_a_minute(Timeline& run) { write_outage(run, {onset, onset + 1min}, "api"); }
+
 Checkpoint sound(const std::string& node) { return {.node = node, .parent = "ready", .copy = "inactive", .data = "whole", .running = 1}; }
 
 /// For longer than the checkpointer's two looks and a half.
@@ -50,6 +52,14 @@ void write_removed_early(Timeline& run, const Spot& spot) {
   run.add(spot.over(0s).begin + 52500ms, scheduler, Checkpoint{.node = spot.where, .parent = "gone", .copy = "none", .data = "none"});
 }
 const Offence removed_early{&checkpoints_follow, "removed_early", write_removed_early};
+
+void write_removed_late(Timeline& run, const Spot& spot) {
+  const Interval time = spot.over(77500ms);
+  run.add(0s, scheduler, sound(spot.where));
+  run.add(time.begin, scheduler, Checkpoint{.node = spot.where, .parent = "gone", .copy = "inactive", .data = "whole"});
+  run.add(time.end, scheduler, Checkpoint{.node = spot.where, .parent = "gone", .copy = "none", .data = "none"});
+}
+const Offence removed_late{&checkpoints_follow, "removed_late", write_removed_late};
 
 void write_temporary(Timeline& run, Interval time) {
   run.add(time.begin, "control-plane-3", Pivot{.temporary = 3, .ready = true});
@@ -111,6 +121,7 @@ const Offence lease_kept{&pivoted_when_ready, "lease_kept", write_lease_kept};
 
 const Cases cases{
     {.waiver = "checkpointer_held_up", .impairment = fault_for(1min, "stop_process", {here}, "checkpointer"), .offence = missing, .until = 1min + 3s, .where = here, .elsewhere = there},
+    {.waiver = "answers_doubted", .impairment = fault_for(1min, "mislead_checkpointer", {here}), .offence = removed_late, .until = 1min + 3s, .where = here, .elsewhere = there},
     {.waiver = "copies_went_with_disk", .impairment = reinstalled_in(1min), .offence = missing, .until = 1min, .where = here, .elsewhere = there},
     {.waiver = "grace_cut_by_wipe", .impairment = reinstalled_in(2s), .offence = removed_early, .from = -60s, .until = 5s, .where = here, .elsewhere = there},
     {.waiver = "certificates_ran_out", .impairment = long_power_cut, .offence = api_outage, .from = std::nullopt, .until = 10min + 5min},
@@ -122,7 +133,7 @@ const Cases cases{
     {.waiver = "pivot_interrupted", .impairment = fault_for(1min, "stop_process", {here}, "skidpad_bootstrap"), .offence = left_leading, .from = -3s, .until = 1min + 10s},
     {.waiver = "rescue_held_up", .impairment = fault_for(1min, "stop_process", control_plane, "checkpointer"), .offence = left_lost, .until = 1min},
     {.waiver = "server_away", .impairment = fault_for(1min, "power_off", {here}), .offence = failed_handshake, .until = 1min + 310s, .where = here, .elsewhere = there},
-    {.waiver = "events_heard_together", .impairment = fault_for(1min, "power_off", {here}), .offence = told_twice, .until = 1min + 10s},
+    {.waiver = "events_heard_together", .impairment = api_away_for_a_minute, .offence = told_twice, .until = 1min + 10s},
     {.waiver = "lease_holder_hit", .impairment = fault_for(1min, "power_off", {here}), .offence = lease_kept, .from = std::nullopt, .until = 1min, .where = here, .elsewhere = there},
 };
 

@@ -131,7 +131,8 @@ class CatalogController {
     const Decision decision = decide(seen);
     CO_TRY(const Json saved, co_await save(object, decision));
     tell(object, decision);
-    co_return co_await carry_out(decision, runtime::text_at(saved, {"metadata", "resourceVersion"}));
+    std::string saved_version = runtime::text_at(saved, {"metadata", "resourceVersion"});
+    co_return co_await carry_out(decision, std::move(saved_version));
   }
 
   std::shared_ptr<const templates::Catalog> find_source(Observation& seen) const {

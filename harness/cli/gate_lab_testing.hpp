@@ -35,11 +35,11 @@ class GateLab {
 
   /// Makes the runs, which takes a second.
   GateLab() : GateLab(nullptr) {
-    write("small-crash.yaml", R"(# A kubelet that dies on a cluster of one node comes back.
+    write("small-crash.yaml", R"(# An API server that dies on a cluster of one node comes back.
 name: small-crash
 topology: {type: standalone, etcd: 1, control_plane: 1, workers: 0}
 steady_state: {hold: "5s", within: "5m", nodes_ready: all}
-faults: [{kind: kill_process, target: one_worker, process: kubelet}]
+faults: [{kind: kill_process, target: one_worker, process: kube_apiserver, duration: "2s"}]
 blast_radius: {nodes: 1, roles: [control_plane, etcd, worker]}
 expect: {guarantees: [nothing_left_behind]}
 deadline: "5m"

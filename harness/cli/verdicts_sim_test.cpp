@@ -45,5 +45,16 @@ TEST_F(RightVerdict, ALayerWithoutObjectsEndsWithNone) {
   EXPECT_EQ(judgement.verdict, Verdict::pass) << reasons(judgement);
 }
 
+TEST_F(RightVerdict, WaiversThatNoBundledScenarioNeedsHaveARunThatDoes) {
+  for (const auto& file : std::filesystem::directory_iterator(SKIDPAD_SOURCE_DIR "/harness/cli/testdata/waivers")) {
+    std::string waiver = file.path().stem();
+    std::ranges::replace(waiver, '-', '_');
+    const check::Judgement judgement = check::judge(run(scenario::load_scenario(file.path()), 1).texts, waiver);
+    EXPECT_EQ(judgement.verdict, waiver == "quorum_slowed" ? Verdict::unknown : Verdict::pass) << reasons(judgement);
+    const auto uses_it = ::testing::Field(&check::Guarantee::waived, Contains(::testing::Field(&check::Waived::waivers, Contains(waiver))));
+    EXPECT_TRUE(::testing::Value(judgement.guarantees, Contains(uses_it))) << waiver;
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::cli

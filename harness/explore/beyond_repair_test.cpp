@@ -106,7 +106,7 @@ TEST(BeyondRepair, IsAnUpgradeThatWasHaltedWhileProgramsMayStillBackOff) {
   for (const int seconds_later : {30, 120}) {
     check::testing::Story story;
     story.record.header.timers = history::kubernetes();
-    story.event(history::event_kind::fault_injected, "off", {{"fault_kind", "power_off"}});
+    story.event(history::event_kind::fault_injected, "off", {{"fault_kind", "power_off"}, {"targets", {"control-plane-1"}}});
     story.wait(std::chrono::seconds(90));
     story.event(history::event_kind::fault_healed, "off", Json::object());
     story.wait(std::chrono::seconds(seconds_later));

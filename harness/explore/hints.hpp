@@ -11,9 +11,9 @@
 
 namespace skidpad::explore {
 
+using runtime::Random;
 using scenario::Fault;
 using scenario::Scenario;
-using runtime::Random;
 
 /// Why a cluster cannot come back, whatever its controllers do.
 struct BeyondRepair {

@@ -387,7 +387,7 @@ std::string Varier::come_and_go(Variation& variation, Random& random) const {
   Scenario& scenario = variation.scenario;
   const Duration grace = timer_value_(language::Timer::node_monitor_grace_period);
   const std::string target = scenario.controllers.have(cluster::Duty::keeps_etcd) ? "managed_etcd_follower" : node_count(scenario.topology, Role::worker) > 0 ? "one_worker"
-                                                                                                                                                    : "any_node";
+                                                                                                                                                              : "any_node";
   Fault fault = optional_fault(types::power_off, target);
   fault.name = "away_" + std::to_string(scenario.faults.size());
   const Target same = language::parse_target("same_as_" + *fault.name).value.value();

@@ -162,6 +162,9 @@ Effects effects_of(const Event& event) {
   for (const Json& word : recorded) {
     if (word.is_string()) words.push_back(word.get<std::string>());
   }
+  using enum Effect;
+  effects = effects.only({calls_failing, packets_spoiled, clock_wrong, pods_deleted, provider_failing, machines_sold_out, machines_delayed, node_drained, workload_changed, upgrade_asked,
+                          scheduler_unwanted, object_asked, services_hit, etcd_fragmented});  // for which earlier releases had no word
   effects.add(Effects::of_words(words));
   return effects;
 }

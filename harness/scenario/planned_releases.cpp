@@ -14,7 +14,6 @@ namespace {
 using cluster::KubernetesRelease;
 using runtime::Version;
 
-
 std::string text_of(int major, int minor, int patch) { return "v" + std::to_string(major) + "." + std::to_string(minor) + "." + std::to_string(patch); }
 
 /// Of those that others built: the nearest patch, or the newest patch of the next minor version. Null if there is none.

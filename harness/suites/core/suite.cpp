@@ -39,12 +39,7 @@ const Suite& suite() {
           &bystanders_unharmed, &no_traces_left, &no_unknown_pod_runs, &nothing_left_behind},
       .waivers = waivers(),
       .watcher = watcher_for,
-      .faults = {
-          power_off, destroy_machine, reinstall_machine, delete_node, delete_pods, fail_pods, kill_process, stop_process, kill_at_write,
-          stop_at_write, kill_at_each_write, stop_at_each_write, disturb_calls, partition, packet_loss, packet_delay, packet_duplication,
-          packet_reordering, bandwidth, change_etcd_release, disk_full, config_disk_full, slow_disk, clock_jump, process_clock_jump, skip_time,
-          dns_failure, cpu_pressure, memory_pressure, registry_away, runtime_stopped, quorum_lost, machines_unlisted, no_new_machines, machines_late,
-          machines_locked, machines_sold_out, machines_unreliable, drain_node, scale_up},
+      .faults = {power_off, destroy_machine, reinstall_machine, delete_node, delete_pods, fail_pods, kill_process, stop_process, kill_at_write, stop_at_write, kill_at_each_write, stop_at_each_write, disturb_calls, partition, packet_loss, packet_delay, packet_duplication, packet_reordering, bandwidth, change_etcd_release, disk_full, config_disk_full, slow_disk, clock_jump, process_clock_jump, skip_time, dns_failure, cpu_pressure, memory_pressure, registry_away, runtime_stopped, quorum_lost, machines_unlisted, no_new_machines, machines_late, machines_locked, machines_sold_out, machines_unreliable, drain_node, scale_up},
       .add_end_facts = add_end_facts,
   };
   return described;

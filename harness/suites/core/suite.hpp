@@ -13,6 +13,6 @@ const Suite& suite();
 
 // Its parts.
 std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
-}
+}  // namespace core
 
 }  // namespace skidpad::suites

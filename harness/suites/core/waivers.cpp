@@ -197,21 +197,6 @@ const ImpairmentKind all_instances_down{
       return all;
     }};
 
-const ImpairmentKind manager_hindered{
-    "manager_hindered",
-    "The API is impaired, or another controller-manager has to take over: the moment at which a fault hits one.",
-    [](const JudgedRun& run) {
-      Impairments takeovers = during(run, [](const FaultInterval& fault) { return fault.process == "kube_controller_manager"; });
-      for (Impairment& takeover : takeovers) takeover.time.end = takeover.time.begin;
-      Impairments outages = run.impairments(impairment::api_impaired);
-      const std::vector<Duration> changes = run.handovers("kube-controller-manager");
-      for (Impairment& outage : outages) {
-        const auto next = std::ranges::upper_bound(changes, outage.time.end);
-        if (next != changes.end() && *next <= outage.time.end + run.timers.kubelet_backoff_max) outage.time.end = *next;
-      }
-      return takeovers + outages;
-    }};
-
 }  // namespace
 
 std::vector<Waiver> waivers() {
@@ -290,10 +275,6 @@ std::vector<Waiver> waivers() {
        .impairment = &workload_hit,
        .before = {.fixed = 3s},
        .after = {.fixed = 10s, .graces = 2}},
-      {.name = "manager_takes_over",
-       .because = "The controller-manager marks the pods of a lost node only while it can reach the API, and a new one starts over.",
-       .covers = {{&lost_nodes_serve_nothing, ""}},
-       .impairment = &manager_hindered},
       {.name = "cordon_held",
        .because = "A node stays cordoned while its administrator wants that, or while a controller cannot finish its work on it.",
        .covers = {{&no_traces_left, "cordon"}},

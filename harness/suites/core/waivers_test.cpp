@@ -44,11 +44,8 @@ void write_controller_down(Timeline& run, const Spot& spot) {
 }
 const Offence controller_down{&controllers_up, "down", write_controller_down};
 
-void write_lost_node_used(Timeline& run, const Spot& spot) {
-  run.pod(0s, "web-1", spot.where);
-  write_absence(run, spot.over(79s), spot.where);
-}
-const Offence lost_node_used{&lost_nodes_serve_nothing, "still_used", write_lost_node_used};
+void write_overdrawn(Timeline& run, const Spot& spot) { run.add(spot.at, "default/web", core::BudgetSeen{.healthy = 1, .demanded = 2, .taken = {{"web-1", spot.where}}}); }
+const Offence overdrawn{&disruption_budget_kept, "overdrawn", write_overdrawn};
 
 void write_cordon_left(Timeline& run, const Spot& spot) { run.add(spot.at, "", core::Traces{.left = {{"Node/" + spot.where, std::string(core::Traces::cordon)}}}); }
 const Offence cordon_left{&no_traces_left, "cordon", write_cordon_left};
@@ -85,8 +82,7 @@ const Cases cases{
     {.waiver = "kubelets_heard_late", .impairment = fault_for(1min, "slow_disk", one), .offence = node_outage, .until = 1min + 50s, .longest = 80s},
     {.waiver = "node_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_outage, .until = 1min + 125s, .elsewhere = "worker-2"},
     {.waiver = "service_hit", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = service_outage, .from = -3s, .until = 1min + 110s},
-    {.waiver = "manager_takes_over", .impairment = fault_for(1min, "power_off", one), .offence = lost_node_used, .until = 1min},
-    {.waiver = "manager_takes_over", .impairment = fault_for(1min, "stop_process", one, "kube_controller_manager"), .offence = lost_node_used, .until = 0s},
+    {.waiver = "pods_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = overdrawn, .until = 1min + 100s, .elsewhere = "worker-2"},
     {.waiver = "cordon_held", .impairment = fault_for(1min, "drain_node", {"worker-1"}), .offence = cordon_left, .until = 1min, .elsewhere = "worker-2"},
     {.waiver = "wiped_with_disk", .impairment = wiped_after_files_were_left, .offence = file_gone, .elsewhere = "worker-2"},
     {.waiver = "instances_stopped", .impairment = fault_for(1min, "kill_process", two, "node_healer"), .offence = controller_down, .until = 1min + 91s, .where = "node-healer", .elsewhere = "etcd-operator"},

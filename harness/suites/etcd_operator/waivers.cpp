@@ -169,15 +169,6 @@ const ImpairmentKind spec_changed{
     "An administrator writes to the EtcdCluster or starts a restore: a reconcile that is under way fails with a conflict.",
     [](const JudgedRun& run) { return during(run, Effects{etcd_changed, restore_asked}); }};
 
-Impairments find_defragmenting(const JudgedRun& run) {
-  Periods waiting;
-  for (const ClusterStatus* const status : run.all<ClusterStatus>()) waiting.set(status->time, status->defragments);
-  std::vector<Interval> times = waiting.until(run.end);
-  for (Interval& time : times) time.end = std::min(time.end, time.begin + 1min);
-  return seen_as("a defragmentation", times);
-}
-const ImpairmentKind defragmenting{"defragmenting", "The operator says that it waits for a member's defragmentation, for at most a minute.", find_defragmenting};
-
 Impairments find_defragmentation_given_up(const JudgedRun& run) {
   const std::vector<const ClusterStatus*> statuses = run.all<ClusterStatus>();
   const auto third = std::ranges::find_if(statuses, [](const ClusterStatus* status) { return status->defragment_failures >= 3; });
@@ -194,22 +185,18 @@ std::vector<Waiver> waivers() {
   return {
       {.name = "operator_held_up",
        .because = "The etcd operator cannot act or write its status, and then backs off.",
-       .covers = {{&etcd_changed_one_by_one, "never_removed"}, {&etcd_changed_one_by_one, "alarm_left"}, {&etcd_status_truthful, "overstated"}, {&etcd_status_truthful, "false_hope"}, {&etcd_status_exact, ""}, {&etcd_whole_in_time, ""},
-                  {&etcd_members_cleared, ""}, {&etcd_prompt, ""}, {&added_etcd_serves, "late"}, {&single_backup_taken, "late"}, {&etcd_defragmented, "never"}, {&backups_on_time, "late"}, {&backups_on_time, "stale_unsaid"},
-                  {&backups_on_time, "said_stale"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "quorum_gauge"}, {&etcd_metrics_exact, "backup_age"}, {&restores_finish, "stopped_unread"}},
+       .covers = {{&etcd_changed_one_by_one, "never_removed"}, {&etcd_changed_one_by_one, "alarm_left"}, {&etcd_status_truthful, "overstated"}, {&etcd_status_truthful, "false_hope"}, {&etcd_status_exact, ""}, {&etcd_whole_in_time, ""}, {&etcd_members_cleared, ""}, {&etcd_prompt, ""}, {&added_etcd_serves, "late"}, {&single_backup_taken, "late"}, {&etcd_defragmented, "never"}, {&backups_on_time, "late"}, {&backups_on_time, "stale_unsaid"}, {&backups_on_time, "said_stale"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "quorum_gauge"}, {&etcd_metrics_exact, "backup_age"}, {&restores_finish, "stopped_unread"}},
        .impairment = &operator_hindered,
        .after = {.leases = 1, .backoff = true}},
       {.name = "operator_lost_track",
        .because = "An operator that is hit in the middle of a step may not report, count or finish it.",
-       .covers = {{&etcd_changes_told, "unreported"}, {&etcd_metrics_exact, "counter"}, {&backups_on_time, "too_often"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "too_many"}, {&backups_on_time, "failures_kept"},
-                  {&backups_on_time, "no_backoff"}, {&backups_current, ""}, {&etcd_defragmented, "failures_kept"}, {&etcd_defragmented, "failed"}, {&backups_kept, "uncounted_passed_over"}},
+       .covers = {{&etcd_changes_told, "unreported"}, {&etcd_metrics_exact, "counter"}, {&backups_on_time, "too_often"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "too_many"}, {&backups_on_time, "failures_kept"}, {&backups_on_time, "no_backoff"}, {&backups_current, ""}, {&etcd_defragmented, "failures_kept"}, {&etcd_defragmented, "failed"}, {&backups_kept, "uncounted_passed_over"}},
        .impairment = &operator_hindered,
        .before = {.fixed = 5s, .polls = 2},
        .after = {.fixed = 5s, .polls = 2}},
       {.name = "members_held_up",
        .because = "Members cannot join, leave or be changed while one of them is hit.",
-       .covers = {{&etcd_whole_in_time, ""}, {&etcd_members_cleared, ""}, {&etcd_prompt, "promotion"}, {&etcd_prompt, "corrupt_kept"}, {&added_etcd_serves, "late"}, {&single_backup_taken, "late"}, {&etcd_defragmented, "never"}, {&etcd_defragmented, "failed"},
-                  {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "quorum_gauge"}, {&etcd_status_exact, ""}},
+       .covers = {{&etcd_whole_in_time, ""}, {&etcd_members_cleared, ""}, {&etcd_prompt, "promotion"}, {&etcd_prompt, "corrupt_kept"}, {&added_etcd_serves, "late"}, {&single_backup_taken, "late"}, {&etcd_defragmented, "never"}, {&etcd_defragmented, "failed"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "quorum_gauge"}, {&etcd_status_exact, ""}},
        .impairment = &member_hit_kind,
        .before = {.fixed = 3s},
        .after = {.fixed = 5s, .polls = 2}},
@@ -221,14 +208,12 @@ std::vector<Waiver> waivers() {
        .after = {.fixed = 5s}},
       {.name = "answers_differ",
        .because = "The operator and the harness may get different answers from the same members.",
-       .covers = {{&etcd_status_truthful, "overstated"}, {&etcd_changes_told, "unreported"}, {&etcd_metrics_exact, ""}, {&backups_current, ""}, {&backups_on_time, "late"}, {&backups_on_time, "too_often"},
-                  {&etcd_changed_one_by_one, "never_removed"}, {&etcd_changed_one_by_one, "added_beside_unhealthy"}, {&etcd_changed_one_by_one, "given_up_early"}},
+       .covers = {{&etcd_status_truthful, "overstated"}, {&etcd_changes_told, "unreported"}, {&etcd_metrics_exact, ""}, {&backups_current, ""}, {&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&etcd_changed_one_by_one, "never_removed"}, {&etcd_changed_one_by_one, "added_beside_unhealthy"}, {&etcd_changed_one_by_one, "given_up_early"}},
        .impairment = &member_unreliable,
        .after = {.fixed = 5s, .polls = 2}},
       {.name = "member_taken",
        .because = "A fault stopped this member, not the operator.",
-       .covers = {{&no_healthy_voter_removed, ""}, {&etcd_changed_one_by_one, "leader_removed"}, {&upgrade_in_order, "stopped_together"}, {&upgrade_in_order, "stopped_in_vain"},
-                  {&upgrade_in_order, "one_of_two"}, {&left_alone_without_quorum, ""}},
+       .covers = {{&no_healthy_voter_removed, ""}, {&upgrade_in_order, "stopped_together"}, {&upgrade_in_order, "stopped_in_vain"}, {&upgrade_in_order, "one_of_two"}, {&left_alone_without_quorum, ""}},
        .impairment = &member_stopped,
        .scope = Scope::subject,
        .after = {.fixed = 5s, .polls = 2}},
@@ -240,8 +225,7 @@ std::vector<Waiver> waivers() {
        .after = {.fixed = 3s}},
       {.name = "needs_quorum",
        .because = "Without a quorum the operator can take no backup and change no member.",
-       .covers = {{&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "failures_kept"}, {&etcd_members_cleared, ""}, {&etcd_defragmented, "never"}, {&etcd_revisions_rise, "no_relist"},
-                  {&single_backup_taken, "late"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "backup_age"}, {&etcd_prompt, "promotion"}},
+       .covers = {{&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "failures_kept"}, {&etcd_members_cleared, ""}, {&etcd_defragmented, "never"}, {&etcd_revisions_rise, "no_relist"}, {&single_backup_taken, "late"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "backup_age"}, {&etcd_prompt, "promotion"}},
        .impairment = &quorum_away},
       {.name = "majority_taken",
        .because = "The faults themselves took the quorum of the operator's cluster.",
@@ -283,16 +267,9 @@ std::vector<Waiver> waivers() {
        .scope = Scope::subject},
       {.name = "store_away",
        .because = "Backups cannot be stored, read or deleted.",
-       .covers = {{&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&backups_on_time, "too_many"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "too_few"}, {&backups_on_time, "failures_kept"}, {&backups_on_time, "said_stale"},
-                  {&backups_kept, "counted_missing"}, {&backups_kept, "damaged"}, {&backups_kept, "newest_gone"}, {&backups_kept, "older_kept"}, {&backups_kept, "former_deleted"}, {&backups_kept, "older_restored"},
-                  {&backups_current, ""}, {&etcd_prompt, "upgrade"}, {&etcd_metrics_exact, "backup_age"}},
+       .covers = {{&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&backups_on_time, "too_many"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "too_few"}, {&backups_on_time, "failures_kept"}, {&backups_on_time, "said_stale"}, {&backups_kept, "counted_missing"}, {&backups_kept, "damaged"}, {&backups_kept, "newest_gone"}, {&backups_kept, "older_kept"}, {&backups_kept, "former_deleted"}, {&backups_kept, "older_restored"}, {&backups_current, ""}, {&etcd_prompt, "upgrade"}, {&etcd_metrics_exact, "backup_age"}},
        .impairment = &store_troubled,
        .after = {.fixed = 3s}},
-      {.name = "backup_backs_off",
-       .because = "A backup that has failed is tried again after a backoff.",
-       .covers = {{&single_backup_taken, "late"}},
-       .impairment = &store_troubled,
-       .after = {.backoff = true}},
       {.name = "restore_was_asked_for",
        .because = "The administrator wants the cluster started again from a backup.",
        .covers = {{&no_needless_recovery, ""}, {&recovery_grace_kept, ""}, {&etcd_keeps_serving, ""}},
@@ -309,18 +286,10 @@ std::vector<Waiver> waivers() {
        .covers = {{&etcd_status_truthful, "overstated"}, {&etcd_status_exact, ""}, {&etcd_metrics_exact, "gauge"}, {&etcd_changed_one_by_one, "voter_unlearned"}},
        .impairment = &spec_changed,
        .after = {.fixed = 3s}},
-      {.name = "backup_before_upgrade",
-       .because = "The operator takes a backup before it changes the version of its members.",
-       .covers = {{&backups_on_time, "too_often"}},
-       .impairment = &spec_changed},
       {.name = "rests_after_failures",
        .because = "The operator does not try again sooner. Each of those failures is judged by itself.",
        .covers = {{&etcd_defragmented, "never"}},
        .impairment = &defragmentation_given_up},
-      {.name = "waits_for_defragmentation",
-       .because = "The operator looks at nothing else while a member is defragmented.",
-       .covers = {{&etcd_status_truthful, "overstated"}, {&etcd_changed_one_by_one, "never_removed"}},
-       .impairment = &defragmenting},
   };
 }
 

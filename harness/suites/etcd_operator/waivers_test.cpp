@@ -51,7 +51,8 @@ void restored_in_a_minute(Timeline& run) {
 
 void three_defragmentations_failed(Timeline& run) {
   run.add(onset, "data", ClusterStatus{.degraded = true, .defragment_failures = 3});
-  run.add(onset, "EtcdCluster/data", history::KubernetesEvent{.reason = "DefragmentationFailed"});
+  run.inject(1min, 2min, "stop_process", {"control-plane-1"}, "etcd_operator");  // which explains the failure itself
+  run.add(2min, "EtcdCluster/data", history::KubernetesEvent{.reason = "DefragmentationFailed"});
 }
 
 void write_silent_member(Timeline& run, Interval time) {
@@ -169,9 +170,7 @@ const Cases cases{
     {.waiver = "restore_was_asked_for", .impairment = restored_in_a_minute, .offence = forbidden_recovery, .from = -3s, .until = 1min + 3s},
     {.waiver = "data_went_with_node", .impairment = fault_once("reinstall_machine", {"worker-1"}), .offence = old_data_gone, .elsewhere = "worker-2"},
     {.waiver = "reconcile_overtaken", .impairment = fault_once("change_etcd", workers), .offence = overstated, .until = 3s},
-    {.waiver = "backup_before_upgrade", .impairment = fault_once("change_etcd", workers), .offence = early_backup, .until = 0s},
     {.waiver = "rests_after_failures", .impairment = three_defragmentations_failed, .offence = never_defragmented, .until = 1h},
-    {.waiver = "waits_for_defragmentation", .impairment = said_for(5min, &ClusterStatus::defragments), .offence = overstated, .until = 1min},
 };
 
 }  // namespace

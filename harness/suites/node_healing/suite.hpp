@@ -16,6 +16,6 @@ std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
 const explore::Hints& hints();
 /// For people; "" if the cluster could have come back.
 std::string why_beyond_repair(const check::JudgedRun& run);
-}
+}  // namespace node_healing
 
 }  // namespace skidpad::suites

@@ -62,23 +62,6 @@ const ImpairmentKind being_replaced{
       return found;
     }};
 
-/// A budget cannot give way while those who make and place other pods are hindered, or pods elsewhere are away.
-Impairments find_drain_timed_out(const JudgedRun& run) {
-  Impairments found;
-  for (const Remediation& one : remediations(run)) {
-    const Interval late{one.started + run.timers.healer_unhealthy_after - heard_late_max, one.ended.value_or(run.end)};
-    for (const Impairment& cause : run.impairments(impairment::control_plane_impaired) + run.impairments(impairment::node_lost)) {
-      const auto was_replaced_before = [&](const Remediation& other) { return other.started < one.started && other.started >= cause.time.begin && cause.nodes == std::vector{other.node}; };
-      if (late.length() >= 0s && cause.nodes != std::vector{one.node} && std::ranges::none_of(remediations(run), was_replaced_before) && cause.time.touches({one.started, late.begin})) found.push_back({late, {one.node}, cause.cause});
-    }
-  }
-  return found;
-}
-const ImpairmentKind drain_timed_out{
-    "drain_timed_out",
-    "The node healer has drained a worker for healer_unhealthy_after while a fault kept other pods from starting, until that worker is replaced.",
-    find_drain_timed_out};
-
 Impairments find_worker_awaited(const JudgedRun& run) {
   Impairments waits = during(run, [](const FaultInterval& fault) { return fault.effects.has(worker_added) || fault.kind == "abandon_worker"; });
   for (Impairment& wait : waits) {
@@ -89,11 +72,6 @@ Impairments find_worker_awaited(const JudgedRun& run) {
   return waits;
 }
 const ImpairmentKind worker_awaited{"worker_awaited", "A fault adds a machine for a worker, until a worker joins or the node healer has tried five machines.", find_worker_awaited};
-
-const ImpairmentKind spreader_hindered{
-    "spreader_hindered",
-    "The control plane is impaired, or a fault hits the pod spreader, until an instance leads again.",
-    [](const JudgedRun& run) { return hindrances_of(run, "pod_spreader"); }};
 
 }  // namespace
 
@@ -126,11 +104,6 @@ std::vector<Waiver> waivers() {
        .covers = {{&replaced_nodes_cleared, "not_cordoned"}, {&machine_gone_first, ""}},
        .impairment = &node_object_deleted,
        .scope = Scope::subject},
-      {.name = "cordon_unseen",
-       .because = "Of a Node that went while our watch was broken we know only what it was before.",
-       .covers = {{&replaced_nodes_cleared, "not_cordoned"}, {&drained_before_replaced, "not_drained"}, {&owner_heeded, "uncordoned"}},
-       .impairment = &impairment::api_impaired,
-       .after = {.fixed = 30s}},
       {.name = "silenced_while_drained",
        .because = "A fault silenced the worker, not the healer.",
        .covers = {{&drained_before_replaced, ""}},
@@ -157,18 +130,6 @@ std::vector<Waiver> waivers() {
        .covers = {{&healer_metrics_exact, "gauge"}},
        .impairment = &worker_awaited,
        .after = {.polls = 4}},
-      {.name = "drain_given_up",
-       .because = "The node healer drains only so long.",
-       .covers = {{&disruption_budget_kept, ""}},
-       .impairment = &drain_timed_out,
-       .scope = Scope::subject,
-       .after = {.fixed = 3s}},
-      {.name = "spreader_held_up",
-       .because = "The pod spreader cannot act or acts on an old view, and its watch may take a minute to come back.",
-       .covers = {{&moves_bounded, "stayed"}, {&moves_bounded, "too_soon"}, {&moves_bounded, "beside_unready"}, {&workload_spread, "idle"}, {&workload_spread, "rests_on"}},
-       .impairment = &spreader_hindered,
-       .before = {.fixed = 3s},
-       .after = {.fixed = 60s}},
   };
 }
 

@@ -17,11 +17,6 @@ void write_replacement(Timeline& run, Interval time, const std::string& worker) 
 
 void replaced_in_a_minute(Timeline& run) { write_replacement(run, {onset, onset + 1min}, "worker-1"); }
 
-void drained_beside_lost_worker(Timeline& run) {
-  write_replacement(run, {onset, onset + 6min}, "worker-1");
-  run.inject(onset, onset + 6min, "power_off", {"worker-3"});
-}
-
 void node_deleted_for_a_minute(Timeline& run) {
   run.inject(onset, std::nullopt, "delete_node", {"worker-1"});
   run.node(onset + 1min, "worker-1", true, "added");
@@ -71,17 +66,6 @@ void write_wrong_gauge(Timeline& run, const Spot& spot) {
 }
 const Offence wrong_gauge{&healer_metrics_exact, "gauge", write_wrong_gauge};
 
-void write_overdrawn(Timeline& run, const Spot& spot) { run.add(spot.at, "default/web", core::BudgetSeen{.healthy = 1, .demanded = 2, .taken = {{"web-1", spot.where}}}); }
-const Offence overdrawn{&core::guarantee::disruption_budget_kept, "overdrawn", write_overdrawn};
-
-void write_pod_stayed(Timeline& run, const Spot& spot) {
-  run.node(0s, spot.where, true, "added");
-  run.pod(0s, "web-1", spot.where);
-  run.add(spot.over(25s).begin, "Pod/web-1", KubernetesEvent{.reason = "PodSpread"});
-  run.pod(spot.over(25s).end, "web-1", spot.where, "deleted");
-}
-const Offence pod_stayed{&moves_bounded, "stayed", write_pod_stayed};
-
 const Cases cases{
     {.waiver = "healer_held_up", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "node_healer"), .offence = late_order, .until = 1min + 15s},
     {.waiver = "healer_held_up", .impairment = fault_for(10min, "disturb_calls", {"control-plane-1"}, "node_healer"), .offence = late_order, .until = 10min + 465s},
@@ -89,15 +73,12 @@ const Cases cases{
     {.waiver = "healer_lost_track", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "node_healer"), .offence = given_up_early, .until = 1min + 15s},
     {.waiver = "machine_known_gone", .impairment = fault_once("destroy_machine", {"worker-1"}), .offence = replaced_too_soon, .elsewhere = "worker-2"},
     {.waiver = "deleted_by_fault", .impairment = node_deleted_for_a_minute, .offence = not_cordoned, .until = 1min, .elsewhere = "worker-2"},
-    {.waiver = "cordon_unseen", .impairment = fault_for(1min, "power_off", {"control-plane-1"}), .offence = not_cordoned, .until = 1min + 30s},
     {.waiver = "silenced_while_drained", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = not_drained, .until = 1min + 60s, .elsewhere = "worker-2"},
     {.waiver = "labels_went_with_node", .impairment = fault_once("delete_node", {"worker-1"}), .offence = unlabelled, .elsewhere = "worker-1-r1"},
     {.waiver = "worker_replaced", .impairment = replaced_in_a_minute, .offence = node_outage, .from = -3s, .until = 1min, .elsewhere = "worker-2"},
     {.waiver = "healer_has_work", .impairment = replaced_in_a_minute, .offence = restless, .until = 1min},
     {.waiver = "machine_not_joined", .impairment = worker_joins_after_a_minute, .offence = wrong_gauge, .until = 1min + 40s},
     {.waiver = "machine_not_joined", .impairment = fault_once("add_worker", {}), .offence = wrong_gauge, .until = 60min + 40s},
-    {.waiver = "drain_given_up", .impairment = drained_beside_lost_worker, .offence = overdrawn, .from = 297s, .until = 6min + 3s, .elsewhere = "worker-2"},
-    {.waiver = "spreader_held_up", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "pod_spreader"), .offence = pod_stayed, .from = -3s, .until = 1min + 60s},
 };
 
 }  // namespace

@@ -14,6 +14,6 @@ const Suite& suite();
 // Its parts.
 std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
 const explore::Hints& hints();
-}
+}  // namespace self_hosting
 
 }  // namespace skidpad::suites

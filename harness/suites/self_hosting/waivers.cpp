@@ -60,15 +60,6 @@ const ImpairmentKind control_plane_wiped{
 
 const ImpairmentKind disk_wiped{"disk_being_wiped", "A fault wipes a node's disk.", [](const JudgedRun& run) { return during(run, Effects{disk_lost}); }};
 
-Impairments find_long_power_cut(const JudgedRun& run) {
-  if (run.last<Bootstrapped>() == nullptr) return {};
-  Impairments cuts = at_once(during(run, [&run](const FaultInterval& fault) { return fault.effects.has(power_lost) && run.hits_control_plane(fault); }), run.topology("control_plane").value_or(1));
-  std::erase_if(cuts, [](const Impairment& cut) { return cut.time.length() < 10min; });
-  for (Impairment& cut : cuts) cut.time.begin = cut.time.end;
-  return cuts;
-}
-const ImpairmentKind long_power_cut{"long_power_cut", "The power returns to a self-hosted control plane whose nodes were all without it for 10 minutes or more.", find_long_power_cut};
-
 Impairments find_program_frozen(const JudgedRun& run) {
   Impairments found;
   for (const FaultInterval& fault : run.faults) {
@@ -85,25 +76,7 @@ Impairments find_program_frozen(const JudgedRun& run) {
 }
 const ImpairmentKind program_frozen{"program_frozen", "A fault freezes the process of a pod that has a checkpoint.", find_program_frozen};
 
-const ImpairmentKind files_unreadable{
-    "files_strewn",
-    "A fault leaves files that nobody can read among a node's manifests.",
-    [](const JudgedRun& run) { return during(run, Effects{files_strewn}); }};
-
-/// When a node falls silent, questions may be under way to it, or etcd may have to elect a leader.
-Impairments find_questions_lost(const JudgedRun& run) {
-  Impairments silences = during(run, [](const FaultInterval& fault) { return fault.effects.has(node_silent); });
-  for (Impairment& silence : silences) silence.time.end = silence.time.begin;
-  const auto spoils = [&run](const FaultInterval& fault) {
-    const bool cuts = fault.effects.has(node_silent) && fault.effects.has(member_hit) && run.hits_control_plane(fault) && (!fault.effects.has(power_lost) || run.topology("etcd") == 1);
-    return cuts || fault.effects.has(packets_spoiled) || (fault.process == "kube_apiserver" && fault.effects.has(process_frozen));
-  };
-  return silences + during(run, spoils);
-}
-const ImpairmentKind questions_lost{
-    "questions_lost",
-    "Calls to the API may hang or get lost: a fault spoils packets, cuts a control plane node off or freezes an API server; or a node has just fallen silent.",
-    find_questions_lost};
+const ImpairmentKind no_api_server{"no_api_server", "No API server is ready.", [](const JudgedRun& run) { return seen_as("an outage of the API", run.outages("api")); }};
 
 const ImpairmentKind bootstrap_hit{
     "bootstrap_hit",
@@ -167,15 +140,13 @@ std::vector<Waiver> waivers() {
   return {
       {.name = "checkpointer_held_up",
        .because = "The node's checkpointer does not run, or cannot read or write.",
-       .covers = {{&checkpoints_follow, "missing"}, {&checkpoints_follow, "idle"}, {&checkpoints_follow, "doubled"}, {&checkpoints_follow, "unstartable"}, {&checkpoints_follow, "partial"}, {&checkpoints_follow, "premature"},
-                  {&checkpoints_follow, "stale"}, {&checkpoints_follow, "litter"}, {&checkpoints_follow, "stopped_in_grace"}, {&checkpoints_follow, "stopped_in_vain"}, {&checkpoints_follow, "removed_late"},
-                  {&checkpoints_follow, "removed_early"}, {&no_double_control_plane, "doubled"}},
+       .covers = {{&checkpoints_follow, "missing"}, {&checkpoints_follow, "idle"}, {&checkpoints_follow, "doubled"}, {&checkpoints_follow, "unstartable"}, {&checkpoints_follow, "partial"}, {&checkpoints_follow, "premature"}, {&checkpoints_follow, "stale"}, {&checkpoints_follow, "litter"}, {&checkpoints_follow, "stopped_in_grace"}, {&checkpoints_follow, "stopped_in_vain"}, {&checkpoints_follow, "removed_late"}, {&no_double_control_plane, "doubled"}},
        .impairment = &checkpointer_hit,
        .scope = Scope::subject,
        .after = {.fixed = 3s}},
       {.name = "answers_doubted",
-       .because = "A checkpointer keeps its checkpoints while it doubts what the API says.",
-       .covers = {{&checkpoints_follow, "removed_late"}},
+       .because = "A checkpointer leaves its checkpoints as they are while it doubts what the API says.",
+       .covers = {{&checkpoints_follow, "removed_late"}, {&checkpoints_follow, "missing"}},
        .impairment = &checkpointer_misled,
        .scope = Scope::subject,
        .after = {.fixed = 3s}},
@@ -191,12 +162,6 @@ std::vector<Waiver> waivers() {
        .scope = Scope::subject,
        .before = {.fixed = 60s},
        .after = {.fixed = 5s}},
-      {.name = "certificates_ran_out",
-       .because = "An API server whose certificates have run out meanwhile is started again with each new one.",
-       .covers = {{&no_outage_without_cause, "api"}, {&no_outage_without_cause, "api_client"}},
-       .impairment = &long_power_cut,
-       .after = {.restarts = 1},
-       .longest = Span{.restarts = 1}},
       {.name = "node_cut_off",
        .because = "The node's checkpointer cannot reach the API, and the API does not call its pods Ready.",
        .covers = {{&checkpoints_follow, "removed_late"}, {&checkpoints_follow, "stopped_in_vain"}, {&no_double_control_plane, "doubled"}, {&pivoted_when_ready, "left_without"}},
@@ -206,24 +171,13 @@ std::vector<Waiver> waivers() {
       {.name = "events_heard_together",
        .because = "After an outage of the API, Events of different times arrive together.",
        .covers = {{&checkpoints_follow, "two_checkpointers"}},
-       .impairment = &impairment::api_outage,
+       .impairment = &no_api_server,
        .after = {.fixed = 10s}},
       {.name = "port_kept",
        .because = "A frozen program keeps its port, and no copy could take its place.",
        .covers = {{&checkpoints_follow, "idle"}},
        .impairment = &program_frozen,
        .scope = Scope::subject},
-      {.name = "manifest_unreadable",
-       .because = "Nobody knows which old Secrets an unreadable manifest mounts.",
-       .covers = {{&checkpoints_follow, "litter"}},
-       .impairment = &files_unreadable,
-       .scope = Scope::subject},
-      {.name = "views_differ",
-       .because = "A checkpointer may know more or less than the harness of what the API holds.",
-       .covers = {{&checkpoints_follow, "idle"}, {&checkpoints_follow, "doubled"}, {&checkpoints_follow, "removed_unasked"}, {&checkpoints_follow, "removed_after_silence"}, {&checkpoints_follow, "removed_early"},
-                  {&checkpoints_follow, "removed_late"}, {&no_double_control_plane, "doubled"}},
-       .impairment = &questions_lost,
-       .after = {.fixed = 3s}},
       {.name = "bootstrapped_again",
        .because = "A control plane that has lost its disks needs a temporary one again, and the Leases in its etcd belong to nobody.",
        .covers = {{&pivoted_when_ready, "came_back"}, {&pivoted_when_ready, "lease_kept"}},

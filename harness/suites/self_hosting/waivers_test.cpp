@@ -22,11 +22,6 @@ auto reinstalled_in(Duration time) {
   };
 }
 
-void long_power_cut(Timeline& run) {
-  run.add(0s, "", self_hosting::Bootstrapped{});
-  run.inject(onset, onset + 10min, "power_off", control_plane);
-}
-
 void api_away_for_a_minute(Timeline& run) { write_outage(run, {onset, onset + 1min}, "api"); }
 
 Checkpoint sound(const std::string& node) { return {.node = node, .parent = "ready", .copy = "inactive", .data = "whole", .running = 1}; }
@@ -41,9 +36,6 @@ const Offence missing{&checkpoints_follow, "missing", write_missing};
 
 void write_idle(Timeline& run, const Spot& spot) { write_unsound(run, spot, {.node = spot.where, .parent = "there", .copy = "inactive", .data = "whole", .running = 0}); }
 const Offence idle{&checkpoints_follow, "idle", write_idle};
-
-void write_litter(Timeline& run, const Spot& spot) { write_unsound(run, spot, {.node = spot.where, .parent = "ready", .copy = "inactive", .data = "surplus", .running = 1}); }
-const Offence litter{&checkpoints_follow, "litter", write_litter};
 
 /// The violation is the part of the grace period, less a look and a half, in which the parent was still there.
 void write_removed_early(Timeline& run, const Spot& spot) {
@@ -124,11 +116,8 @@ const Cases cases{
     {.waiver = "answers_doubted", .impairment = fault_for(1min, "mislead_checkpointer", {here}), .offence = removed_late, .until = 1min + 3s, .where = here, .elsewhere = there},
     {.waiver = "copies_went_with_disk", .impairment = reinstalled_in(1min), .offence = missing, .until = 1min, .where = here, .elsewhere = there},
     {.waiver = "grace_cut_by_wipe", .impairment = reinstalled_in(2s), .offence = removed_early, .from = -60s, .until = 5s, .where = here, .elsewhere = there},
-    {.waiver = "certificates_ran_out", .impairment = long_power_cut, .offence = api_outage, .from = std::nullopt, .until = 10min + 5min},
     {.waiver = "node_cut_off", .impairment = fault_for(1min, "partition", {here}), .offence = left_without, .until = 1min + 3s, .where = here, .elsewhere = there},
     {.waiver = "port_kept", .impairment = fault_for(1min, "stop_process", {here}, "kube_scheduler"), .offence = idle, .until = 1min, .where = here, .elsewhere = there},
-    {.waiver = "manifest_unreadable", .impairment = fault_for(1min, "stray_files", {here}), .offence = litter, .until = 1min, .where = here, .elsewhere = there},
-    {.waiver = "views_differ", .impairment = fault_for(1min, "packet_loss", {there}), .offence = idle, .until = 1min + 3s, .where = here},
     {.waiver = "bootstrapped_again", .impairment = fault_once("reinstall_machine", control_plane), .offence = came_back, .until = 5min},
     {.waiver = "pivot_interrupted", .impairment = fault_for(1min, "stop_process", {here}, "skidpad_bootstrap"), .offence = left_leading, .from = -3s, .until = 1min + 10s},
     {.waiver = "rescue_held_up", .impairment = fault_for(1min, "stop_process", control_plane, "checkpointer"), .offence = left_lost, .until = 1min},

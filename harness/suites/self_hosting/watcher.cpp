@@ -93,6 +93,8 @@ class SelfHostingWatcher final : public Watcher {
       co_await run_.runtime.sleep_for(run_.plan.timers.node_monitor_period);
     }
     if (seen) run_.recorder.event(run_.now(), "after", std::move(*seen));
+    // The record shows that the last one went, and that it stayed away.
+    if (run_.asks_for(of_self_hosting::checkpoints_follow)) co_await run_.runtime.sleep_for(4 * history::checkpoint_poll(run_.plan.timers));
   }
 
   Task<void> audit() override {

@@ -6,7 +6,6 @@
 namespace skidpad::suites::upgrades {
 namespace {
 
-
 constexpr std::string_view operator_steps = "version_operator:";
 
 /// The ClusterVersion as it was told, one event after the other.
@@ -52,7 +51,8 @@ bool was_restored(const Observed& run, Duration since) {
 std::string cut_short_by(const JudgedRun& run) {
   const auto end = run.closing<history::RunEnded>();
   if (!end) return "the record ends before the run";
-  return end->outcome == "completed" ? "" : end->reason.empty() ? end->outcome : end->reason;
+  return end->outcome == "completed" ? "" : end->reason.empty() ? end->outcome
+                                                                : end->reason;
 }
 
 std::string flaw_of(const Observed& run, const std::string& release) {

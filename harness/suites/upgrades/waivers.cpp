@@ -79,16 +79,11 @@ Impairments find_release_discredited(const JudgedRun& run) {
   Impairments wrong_clocks = during(run, [](const FaultInterval& fault) { return fault.effects.has(clock_wrong) && fault.process.empty(); });
   for (Impairment& one : wrong_clocks) one.time = {one.time.begin + 1min, std::max(one.time.end, one.time.begin + 1min)};
   return wrong_clocks + during(run, [&](const FaultInterval& fault) {
-    if (fault.process == "version_operator" || fault.effects.has(clock_wrong) || !fault.effects.has_any({member_hit, member_slowed, node_silent, node_deleted, process_ended, process_frozen, files_unwritable, machines_locked})) return false;
-    const bool ends = fault.effects.has(process_ended) && !fault.healed, is_off = fault.effects.has(power_lost) && has_several_workers && !run.hits_control_plane(fault);
-    return fault.targets.size() != 1 || (!ends && !is_off) || std::exchange(ends ? has_one_ended : was_one_off, true);
-  });
+           if (fault.process == "version_operator" || fault.effects.has(clock_wrong) || !fault.effects.has_any({member_hit, member_slowed, node_silent, node_deleted, process_ended, process_frozen, files_unwritable, machines_locked})) return false;
+           const bool ends = fault.effects.has(process_ended) && !fault.healed, is_off = fault.effects.has(power_lost) && has_several_workers && !run.hits_control_plane(fault);
+           return fault.targets.size() != 1 || (!ends && !is_off) || std::exchange(ends ? has_one_ended : was_one_off, true);
+         });
 }
-const ImpairmentKind operator_hit{"version_operator_hit", "A fault hits the version operator.", [](const JudgedRun& run) { return process_hits(run, "version_operator"); }};
-const ImpairmentKind operator_discredited{
-    "version_operator_discredited",
-    "A fault ends the version operator.",
-    [](const JudgedRun& run) { return during(run, [](const FaultInterval& fault) { return fault.process == "version_operator" && fault.effects.has(process_ended); }) + run.impairments(impairment::api_hit); }};
 
 const ImpairmentKind release_discredited{
     "release_discredited",
@@ -142,16 +137,6 @@ std::vector<Waiver> waivers() {
        .covers = {{&upgrades_careful, "sick_cluster"}, {&upgrades_patient, "trial_cut_short"}, {&upgrades_patient, "etcd_given_up"}},
        .impairment = &operator_hindered,
        .after = {.fixed = 5s, .polls = 2}},
-      {.name = "way_back_held_up",
-       .because = "The version operator does not run.",
-       .covers = {{&upgrades_careful, "broken_member_waits"}},
-       .impairment = &operator_hit,
-       .after = {.fixed = 5s, .polls = 2}},
-      {.name = "operator_looked_bad",
-       .because = "The operator cannot tell a fault from a flaw of its own new release.",
-       .covers = {{&upgrades_whole, "sound_operator"}},
-       .impairment = &operator_discredited,
-       .after = {.restarts = 1}},
       {.name = "release_looked_bad",
        .because = "The operator cannot tell a fault from a flaw of the release.",
        .covers = {{&upgrades_whole, "sound_release"}},

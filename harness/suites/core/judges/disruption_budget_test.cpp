@@ -55,52 +55,6 @@ TEST(DisruptionBudget, IsKeptByWhoeverWaitsForAnotherPod) {
   }
 }
 
-TEST(DisruptionBudget, IsNotKeptForEverBesideAHinderedScheduler) {
-  for (const auto& [hindered, waited, verdict] : {std::tuple("kube_scheduler", 300s, Verdict::pass), std::tuple("kube_scheduler", 100s, Verdict::fail), std::tuple("node_healer", 300s, Verdict::fail)}) {
-    BudgetStory story;
-    story.record.header.timers = history::kubernetes();
-    story.event(history::event_kind::remediation, "node-b", {{"state", "started"}});
-    story.fault("disturb_calls", "control-plane-1", hindered);
-    story.taken("a");
-    story.wait(waited);
-    story.taken("b");
-    story.end();
-    EXPECT_EQ(testing::judged(guarantee::disruption_budget_kept, story.record).verdict, verdict) << hindered << " " << waited.count();
-  }
-}
-
-TEST(DisruptionBudget, IsNotKeptForEverWhilePodsElsewhereAreAway) {
-  for (const auto& [waited, verdict] : {std::pair(300s, Verdict::pass), std::pair(100s, Verdict::fail)}) {
-    BudgetStory story;
-    story.record.header.timers = history::kubernetes();
-    story.event(history::event_kind::remediation, "node-b", {{"state", "started"}});
-    story.fault("power_off", "node-a");
-    story.failed("a");
-    story.wait(waited);
-    story.taken("b");
-    story.end();
-    EXPECT_EQ(testing::judged(guarantee::disruption_budget_kept, story.record).verdict, verdict) << waited.count();
-  }
-}
-
-TEST(DisruptionBudget, IsNotKeptForEverWhileAWorkerLostBeforeAwaitsItsReplacement) {
-  for (const bool is_replaced_first : {false, true}) {
-    BudgetStory story;
-    story.record.header.timers = history::kubernetes();
-    story.fault("power_off", "node-a");
-    story.failed("a");
-    if (is_replaced_first) story.event(history::event_kind::remediation, "node-a", {{"state", "started"}});
-    story.wait(10s);
-    story.event(history::event_kind::remediation, "node-b", {{"state", "started"}});
-    story.wait(300s);
-    story.taken("b");
-    if (!is_replaced_first) story.event(history::event_kind::remediation, "node-a", {{"state", "started"}});
-    story.heal("f");
-    story.end();
-    EXPECT_EQ(testing::judged(guarantee::disruption_budget_kept, story.record).verdict, is_replaced_first ? Verdict::fail : Verdict::pass);
-  }
-}
-
 TEST(DisruptionBudget, OfACutRecordIsUnknownUnlessItWasBrokenBefore) {
   BudgetStory story;
   story.taken("a");

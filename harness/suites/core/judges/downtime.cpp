@@ -63,7 +63,8 @@ Findings judge_served_again(const Observed& run) {
   std::map<std::pair<std::string, std::string>, Failures> unserved;  ///< since the last success, by workload and kind of request
   for (const history::Operation& operation : run.operations) {
     if (operation.operation.starts_with("watch_")) continue;
-    Failures& failures = unserved[{operation.workload, operation.operation == "get" ? "read" : operation.operation == "probe" ? "request" : "write"}];
+    Failures& failures = unserved[{operation.workload, operation.operation == "get" ? "read" : operation.operation == "probe" ? "request"
+                                                                                                                              : "write"}];
     if (operation.outcome == history::Outcome::ok) failures = {};
     else failures = {{failures.count == 0 ? operation.call : failures.time.begin, operation.returned.value_or(operation.call)}, failures.count + 1, operation.error.empty() ? failures.error : operation.error};
   }

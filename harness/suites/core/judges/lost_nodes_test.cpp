@@ -53,20 +53,6 @@ TEST(LostNodes, MustNotKeepAPodThatIsReady) {
   EXPECT_EQ(story.verdict(), Verdict::fail);
 }
 
-TEST(LostNodes, MayKeepAPodForLongerIfTheControllerManagerDiesOverIt) {
-  for (const int seconds_until_marked : {70, 90}) {
-    LostNodeStory story;
-    story.pod(true);
-    story.node(false);
-    story.wait(std::chrono::seconds(30));
-    story.inject("kill_process", {"control-plane-1"}, "kube_controller_manager");
-    story.wait(std::chrono::seconds(seconds_until_marked));
-    story.pod(false);
-    story.end();
-    EXPECT_EQ(story.verdict(), seconds_until_marked == 70 ? Verdict::pass : Verdict::fail);
-  }
-}
-
 TEST(LostNodes, MustNotGetRequests) {
   LostNodeStory story;
   story.endpoints({"worker-1"});
@@ -87,21 +73,6 @@ TEST(LostNodes, MayServeAgainWhenTheyAreBack) {
   story.wait(std::chrono::minutes(3));
   story.end();
   EXPECT_EQ(story.verdict(), Verdict::pass);
-}
-
-TEST(LostNodes, MayKeepAPodUntilSomebodyLeadsAgainAfterAnOutage) {
-  for (const int seconds_until_marked : {70, 90}) {
-    LostNodeStory story;
-    story.pod(true);
-    story.node(false);
-    story.inject("kill_process", {"control-plane-1"}, "kube_apiserver");
-    story.wait(std::chrono::seconds(30));
-    story.event("object", "Lease/kube-system/kube-controller-manager", Json::object());
-    story.wait(std::chrono::seconds(seconds_until_marked));
-    story.pod(false);
-    story.end();
-    EXPECT_EQ(story.verdict(), seconds_until_marked == 70 ? Verdict::pass : Verdict::fail);
-  }
 }
 
 }  // namespace

@@ -32,7 +32,8 @@ class Accuser {
   Findings& found_;
 };
 
-std::string_view rule_for(std::string_view target) { return target == "etcd" ? "etcd_client" : target.starts_with("ConfigMap/") ? "api_client" : "service"; }
+std::string_view rule_for(std::string_view target) { return target == "etcd" ? "etcd_client" : target.starts_with("ConfigMap/") ? "api_client"
+                                                                                                                                : "service"; }
 
 /// From a read or a write that failed to the next that succeeded, or from the call to the return of one that was slow.
 void accuse_stores(const Observed& run, const Accuser& accuse) {

@@ -14,7 +14,8 @@ Findings judge_end(const JudgedRun& run) {
     const std::string what = expected.substr(0, expected.find(':'));
     const auto fact = facts.find(what);
     // A layer that never had an object has no fact, and none that is healthy.
-    const std::string value = fact != facts.end() ? fact->second : what.starts_with("healthy in layer ") && find_layer(run.recovery, what.substr(what.rfind(' ') + 1)) != nullptr ? "0" : "";
+    const std::string value = fact != facts.end() ? fact->second : what.starts_with("healthy in layer ") && find_layer(run.recovery, what.substr(what.rfind(' ') + 1)) != nullptr ? "0"
+                                                                                                                                                                                  : "";
     if (what + ": " + value != expected) found.at({"differs", what}, run.end, "expected \"" + expected + "\", and " + (value.empty() ? "the run has no such fact" : "it is " + value));
   }
   return found.held(counted(run.expected.end.size(), "fact") + " as expected");

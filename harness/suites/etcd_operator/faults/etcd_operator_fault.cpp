@@ -214,7 +214,9 @@ class BackupStoreFault final : public Fault {
       case StoreTrouble::refusing: sighting.confirmed = !stored; break;
     }
     const auto said = [](const auto& answer) { return answer ? std::string("acknowledged") : answer.error().message; };
-    sighting.evidence = "a PUT was " + said(put) + ", a GET of it " + (same ? "gave the same" : got ? "gave something else" : got.error().message) + ", in " + std::to_string(runtime::seconds(took)) + " s";
+    sighting.evidence = "a PUT was " + said(put) + ", a GET of it " + (same ? "gave the same" : got ? "gave something else"
+                                                                                                    : got.error().message) +
+                        ", in " + std::to_string(runtime::seconds(took)) + " s";
     co_return sighting;
   }
 

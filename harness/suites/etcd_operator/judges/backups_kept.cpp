@@ -94,7 +94,8 @@ void judge_choices(const Observed& run, Findings& found) {
     const std::int64_t restored = recovery->backup_revision();
     unasked = restored > 0 && recovery->requested_by.empty() ? recovery : nullptr;
     // We may hear of the recovery late: those from the revision that it was raised to were taken since.
-    const std::int64_t newest_possible = newest_asked && !recovery->requested_by.empty() ? *newest_asked : recovery->raised_to > 0 ? recovery->raised_to - 1 : std::numeric_limits<std::int64_t>::max();
+    const std::int64_t newest_possible = newest_asked && !recovery->requested_by.empty() ? *newest_asked : recovery->raised_to > 0 ? recovery->raised_to - 1
+                                                                                                                                   : std::numeric_limits<std::int64_t>::max();
     if (const auto newer = ever.upper_bound(restored); restored > 0 && newer != ever.end() && newer->first <= newest_possible) {
       const Stored& passed_over = newer->second;
       const bool was_counted = std::ranges::any_of(run.all<Backups>(), [&](const Backups* look) { return look->time <= begun && std::ranges::count(look->claimed, passed_over.name) > 0; });

@@ -41,7 +41,8 @@ Findings judge_added_cluster(const Observed& run) {
     if (has_stopped && time.length() > time_to_grow) found.within({"stopped_serving", outcome->subject}, {*asked, outcome->time}, evidence);
     else if (outcome->serving < outcome->size) found.lasted({"late", outcome->subject}, time, time_to_grow, evidence);
   }
-  return has_served ? found.held("all members served") : is_asked ? found.cannot_tell("the cluster that was asked for was deleted before all its members served") : found.left_out();
+  return has_served ? found.held("all members served") : is_asked ? found.cannot_tell("the cluster that was asked for was deleted before all its members served")
+                                                                  : found.left_out();
 }
 
 Findings judge_single_backup(const Observed& run) {

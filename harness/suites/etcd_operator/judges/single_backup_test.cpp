@@ -34,11 +34,6 @@ TEST(SingleBackup, IsTakenOnce) {
   EXPECT_EQ(single_backup_verdict({.calm = 3min}), Verdict::fail);
 }
 
-TEST(SingleBackup, MayWaitLongerAfterLongerTrouble) {
-  EXPECT_EQ(single_backup_verdict({.trouble = "backup_store", .troubled = 10s, .calm = 3min}), Verdict::fail);
-  EXPECT_EQ(single_backup_verdict({.trouble = "backup_store", .troubled = 3min, .calm = 3min}), Verdict::not_applicable);
-}
-
 TEST(SingleBackup, IsInTheStoreWhateverHappened) {
   EXPECT_EQ(single_backup_verdict({.claimed = 1, .trouble = "backup_store", .troubled = 10s}), Verdict::fail);
   EXPECT_EQ(single_backup_verdict({.claimed = 1, .trouble = "power_off", .troubled = 10s}), Verdict::fail);

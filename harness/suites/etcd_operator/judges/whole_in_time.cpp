@@ -62,7 +62,8 @@ Findings judge_cleared(const Observed& run) {
       const auto pod = std::ranges::find_if(objects->pods, is_its, &MemberPods::Pod::name);
       const auto secret = std::ranges::find_if(objects->secrets, is_its);
       const bool has_pod = pod != objects->pods.end();
-      const std::string object = has_pod && !pod->deleting ? pod->name : secret != objects->secrets.end() ? *secret : "";
+      const std::string object = has_pod && !pod->deleting ? pod->name : secret != objects->secrets.end() ? *secret
+                                                                                                          : "";
       left.keep(name, event.time, object.empty() ? "" : object + " was still there, and " + name + " was no member any more", has_pod ? pod->node : "");
       ending.set(name, event.time, has_pod && pod->deleting ? pod->name + " was being deleted and did not end" : "", has_pod ? pod->node : "");
     }

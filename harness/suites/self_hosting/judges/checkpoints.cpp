@@ -38,7 +38,7 @@ bool is_api_server(const std::string& pod) { return pod.starts_with("kube-system
 struct Parent {
   Checkpoint seen;  ///< the last look at it
   std::map<Wrong, Duration> wrong_since;
-  std::optional<Duration> gone_since, leaving_since, unseen_since, ready_until;
+  std::optional<Duration> gone_since, leaving_since, unseen_since, ready_since, ready_until;
   Duration perhaps_gone_since{};              ///< from then until it was gone it was being deleted, or nobody answered us
   std::optional<Duration> surely_gone_since;  ///< without an outage of the API since, in which no grace passes
   std::optional<Interval> denied;             ///< a long silence of the API in which its copy was started, until an API server denied the parent
@@ -69,8 +69,7 @@ class Parents {
     // Its checkpointer may have heard of another API server, or of its own successor, before us.
     if (is_ready && is_api_server(pod)) std::erase_if(last_ones_removed_, [&look](const auto& removal) { return look.time - removal.second <= heard_late_max; });
     if (is_checkpointer(pod) && look.is_parent_there() && std::erase_if(left_first_, [&](const Departure& one) { return one.node == look.node && look.time - one.time <= late_; }) > 0) relieved_.emplace(look.node, look.time);
-    if (is_ready) parent.ready_until = Duration::max();
-    else if (parent.ready_until == Duration::max()) parent.ready_until = look.time;
+    follow_readiness(parent, is_ready, look.time);
 
     const bool was_copied = parent.is_copied(), was_active = parent.is_active();
     parent.seen = look;
@@ -140,11 +139,18 @@ class Parents {
     std::erase_if(parent.wrong_since, [&](const auto& known) {
       const auto& [wrong, since] = known;
       if (wrongs.contains(wrong)) return false;
-      const Duration allowed = 2 * look_ + late_ + (wrong == stale ? checkpoint_refresh(run_.timers) : wrong == doubled ? api_server_start_max(run_) : 0s);
+      const Duration allowed = 2 * look_ + late_ + (wrong == stale ? checkpoint_refresh(run_.timers) : wrong == doubled ? api_server_start_max(run_)
+                                                                                                                        : 0s);
       found_.lasted({wrong.rule, parent.seen.subject, parent.seen.node}, {since, now}, allowed, parent.seen.subject + " " + std::string(wrong.what));
       return true;
     });
     for (const Wrong& wrong : wrongs) parent.wrong_since.try_emplace(wrong, now);
+  }
+
+  /// One that is Ready for less than a look, between two crashes, relieves nobody.
+  void follow_readiness(Parent& parent, bool is_ready, Duration now) const {
+    if (is_ready) parent.ready_since = parent.ready_since.value_or(now);
+    else if (const auto since = std::exchange(parent.ready_since, std::nullopt); since && now - *since >= look_) parent.ready_until = now;
   }
 
   void follow_presence(Parent& parent, bool was_copied) const {
@@ -236,7 +242,7 @@ class Parents {
   bool is_last_api_server(const std::string& node, bool was_active, Duration now) const {
     return !any_parent([&](const std::string& pod, const Parent& it) {
       const bool could_serve = it.seen.node == node ? !it.gone_since || it.is_active() : it.is_active() && !was_active;
-      return is_api_server(pod) && (could_serve || (it.ready_until && now - *it.ready_until <= grace_));
+      return is_api_server(pod) && (could_serve || it.ready_since || (it.ready_until && now - *it.ready_until <= grace_));
     });
   }
 

@@ -153,22 +153,6 @@ TEST(CheckpointsFollow, AsksNoMisledCheckpointerForTheCopyOfANewPodWithAnOldName
   }
 }
 
-TEST(CheckpointsFollow, BeginsTheGraceAnewWhenAnotherNodeFallsSilent) {
-  for (const auto& [seconds, verdict] : {std::pair(100, Verdict::pass), std::pair(200, Verdict::fail)}) {
-    testing::Story story;
-    story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
-    const auto look = [&](const char* parent, const char* copy, const char* data) { story.event(Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", data}}); };
-    look("ready", "inactive", "whole");
-    look("gone", "inactive", "whole");
-    story.wait(std::chrono::seconds(40));
-    story.event("fault_injected", "cut", {{"fault_kind", "partition"}, {"targets", {"other"}}});
-    story.wait(std::chrono::seconds(seconds) * 6 / 10);
-    look("gone", "none", "none");
-    story.end();
-    EXPECT_EQ(testing::judged(guarantee::checkpoints_follow, story.record).verdict, verdict) << seconds;
-  }
-}
-
 /// Without etcd an API server fails its liveness probe, and its copy stands in until the kubelet starts it again.
 TEST(CheckpointsFollow, LetsACopyComeAndGoOnANodeThatIsCutOff) {
   for (const auto& [cut_off, verdict] : {std::pair("n", Verdict::pass), std::pair("other", Verdict::fail)}) {
@@ -184,45 +168,11 @@ TEST(CheckpointsFollow, LetsACopyComeAndGoOnANodeThatIsCutOff) {
   }
 }
 
-TEST(CheckpointsFollow, LetsACopyStayWhileTheOnlyMemberOfEtcdIsCutOff) {
-  for (const auto& [etcd_node, verdict] : {std::pair("other", Verdict::pass), std::pair("third", Verdict::fail)}) {
-    testing::Story story;
-    story.record.header.timers = history::kubernetes();
-    const auto look = [&story](const char* parent, const char* copy) { story.event(Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", copy == std::string_view("none") ? "none" : "whole"}}); };
-    story.event("object", "EtcdMember/1", {{"node", etcd_node}});
-    look("ready", "inactive");
-    look("gone", "inactive");
-    story.event("fault_injected", "cut", {{"fault_kind", "partition"}, {"targets", {"other"}}});
-    story.wait(std::chrono::minutes(10));
-    story.event("fault_healed", "cut", Json::object());
-    look("gone", "none");
-    story.end();
-    EXPECT_EQ(testing::judged(guarantee::checkpoints_follow, story.record).verdict, verdict) << etcd_node;
-  }
-}
-
-TEST(CheckpointsFollow, DoesNotTakeOurLostQuestionsForAnOutage) {
-  for (const auto& [fault, verdict] : {std::pair("packet_loss", Verdict::pass), std::pair("slow_disk", Verdict::fail)}) {
-    testing::Story story;
-    story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
-    const auto look = [&](const char* parent, const char* copy, const char* data) { story.event(Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", data}, {"running", 0}}); };
-    look("gone", "inactive", "whole");
-    story.event("fault_injected", "trouble", {{"fault_kind", fault}, {"targets", {"other"}}});
-    look("unseen", "inactive", "whole");
-    story.wait(std::chrono::seconds(55));
-    look("gone", "active", "whole");
-    story.wait(std::chrono::seconds(5));
-    look("gone", "none", "none");
-    story.heal("trouble");
-    EXPECT_EQ(testing::judged(guarantee::checkpoints_follow, story.record).verdict, verdict) << fault;
-  }
-}
-
-TEST(CheckpointsFollow, WantsNoCheckpointOnAFullDiskAndNoTidyingBesideStrayFiles) {
+TEST(CheckpointsFollow, WantsNoCheckpointOnAFullDisk) {
   const struct {
     const char *effect, *copy, *data;
     Verdict verdict;
-  } cases[] = {{"files_unwritable", "none", "none", Verdict::pass}, {"files_strewn", "none", "none", Verdict::fail}, {"files_strewn", "inactive", "surplus", Verdict::pass}};
+  } cases[] = {{"files_unwritable", "none", "none", Verdict::pass}, {"files_strewn", "none", "none", Verdict::fail}};
   for (const auto& each : cases) {
     testing::Story story;
     story.record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
@@ -319,23 +269,6 @@ TEST(CheckpointsFollow, WantsNoCopyBesideAFrozenProgram) {
   }
 }
 
-TEST(CheckpointsFollow, LetsACopyEndALittleLaterWhileAnApiServerIsFrozen) {
-  for (const auto& [process, ended_at, verdict] : {std::tuple("kube_apiserver", 24, Verdict::pass), std::tuple("kube_scheduler", 24, Verdict::fail), std::tuple("kube_apiserver", 30, Verdict::fail)}) {
-    history::RunRecord record;
-    record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
-    const auto add = events_of(record);
-    const auto look = [&](int at, const char* parent, const char* copy) { add(at, Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", "whole"}}); };
-    look(0, "there", "active");
-    add(9, history::event_kind::fault_injected, "freeze", {{"fault_kind", "stop_process"}, {"process", process}, {"targets", {"n"}}, {"effects", {"process_frozen"}}});
-    look(10, "ready", "active");
-    look(ended_at, "ready", "inactive");
-    add(40, history::event_kind::fault_healed, "freeze", Json::object());
-    add(200, history::event_kind::phase, "cleanup", Json::object());
-    const Guarantee result = testing::judged(guarantee::checkpoints_follow, record);
-    EXPECT_EQ(result.verdict, verdict) << process << " " << ended_at << ": " << result.reason;
-  }
-}
-
 TEST(CheckpointsFollow, WantsNoCopyWhileTheCheckpointersCallsFail) {
   for (const auto& [process, verdict] : {std::pair("checkpointer", Verdict::pass), std::pair("kube_scheduler", Verdict::fail)}) {
     history::RunRecord record;
@@ -347,26 +280,6 @@ TEST(CheckpointsFollow, WantsNoCopyWhileTheCheckpointersCallsFail) {
     add(105, Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", "inactive"}, {"data", "whole"}});
     add(200, history::event_kind::phase, "cleanup", Json::object());
     EXPECT_EQ(testing::judged(guarantee::checkpoints_follow, record).verdict, verdict) << process;
-  }
-}
-
-/// Where packets are lost, a checkpointer may hear of an end before those who watch it.
-TEST(CheckpointsFollow, CountsTheGraceFromTheLastAnswerWherePacketsWereLost) {
-  for (const auto& [fault, unseen_at, healed_at, verdict] : {std::tuple("packet_loss", 10, 40, Verdict::pass), std::tuple("packet_loss", 30, 40, Verdict::fail), std::tuple("kill_process", 10, 40, Verdict::fail), std::tuple("packet_loss", 10, 34, Verdict::pass), std::tuple("packet_loss", 30, 34, Verdict::fail), std::tuple("kill_process", 10, 34, Verdict::fail), std::tuple("mislead_checkpointer", 30, 34, Verdict::pass)}) {
-    history::RunRecord record;
-    record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
-    const auto add = events_of(record);
-    const auto look = [&](int at, const char* parent, const char* copy) { add(at, Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", parent}, {"copy", copy}, {"data", copy == std::string("none") ? "none" : "whole"}}); };
-    look(0, "ready", "inactive");
-    add(5, history::event_kind::fault_injected, "fault", {{"fault_kind", fault}, {"targets", {"n"}}});
-    look(unseen_at, "unseen", "inactive");
-    look(35, "gone", "inactive");
-    add(healed_at, history::event_kind::fault_healed, "fault", Json::object());
-    std::ranges::sort(record.events, {}, &history::Event::time);
-    look(75, "gone", "none");
-    add(200, history::event_kind::phase, "cleanup", Json::object());
-    const Guarantee result = testing::judged(guarantee::checkpoints_follow, record);
-    EXPECT_EQ(result.verdict, verdict) << fault << " " << unseen_at << ": " << result.reason;
   }
 }
 
@@ -434,37 +347,6 @@ TEST(CheckpointsFollow, FindsTwoCheckpointersThatActOnOneNode) {
     record.events.push_back(event);
     const Guarantee result = testing::judged(guarantee::checkpoints_follow, record);
     EXPECT_EQ(result.verdict, seconds_apart == 1 ? Verdict::fail : Verdict::pass) << result.reason;
-  }
-}
-
-TEST(CheckpointsFollow, AllowsForQuestionsThatWentToAnotherNode) {
-  const struct {
-    const char *fault, *process;
-    int at;
-    const char* parent_then;
-    int removed_at;
-    Verdict verdict;
-  } cases[] = {
-      {"stop_process", "kube_apiserver", 40, "gone", 130, Verdict::pass},
-      {"stop_process", "kube_apiserver", 40, "gone", 180, Verdict::fail},
-      {"stop_process", "kube_scheduler", 40, "gone", 130, Verdict::fail},
-      {"power_off", "", 58, "unseen", 75, Verdict::pass},
-      {"power_off", "", 40, "unseen", 75, Verdict::fail},
-  };
-  for (const auto& each : cases) {
-    history::RunRecord record;
-    record.header.timers.node_monitor_grace_period = std::chrono::seconds(50);
-    const auto add = events_of(record);
-    add(0, Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", "ready"}, {"copy", "inactive"}, {"data", "whole"}});
-    add(10, Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", "gone"}, {"copy", "inactive"}, {"data", "whole"}});
-    add(each.at, history::event_kind::fault_injected, "fault", {{"fault_kind", each.fault}, {"process", each.process}, {"targets", {"other"}}});
-    add(60, Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", each.parent_then}, {"copy", "inactive"}, {"data", "whole"}});
-    add(80, history::event_kind::fault_healed, "fault", Json::object());
-    add(each.removed_at, Checkpoint::kind, "kube-system/a", {{"node", "n"}, {"parent", each.parent_then}, {"copy", "none"}, {"data", "none"}});
-    std::ranges::sort(record.events, {}, &history::Event::time);
-    add(each.removed_at + 1, history::event_kind::phase, "cleanup", Json::object());
-    const Guarantee result = testing::judged(guarantee::checkpoints_follow, record);
-    EXPECT_EQ(result.verdict, each.verdict) << each.fault << " " << each.process << " " << each.removed_at << ": " << result.reason;
   }
 }
 

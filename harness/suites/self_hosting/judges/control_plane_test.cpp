@@ -14,7 +14,7 @@ struct Look {
 };
 
 TEST(NoDoubleControlPlane, WaitsWhilePacketsAreLost) {
-  for (const auto& [fault, node, verdict] : {std::tuple("packet_loss", "a", Verdict::pass), std::tuple("clock_jump", "a", Verdict::fail), std::tuple("partition", "a", Verdict::pass), std::tuple("partition", "b", Verdict::fail), std::tuple("mislead_checkpointer", "a", Verdict::pass), std::tuple("mislead_checkpointer", "b", Verdict::fail)}) {
+  for (const auto& [fault, node, verdict] : {std::tuple("packet_loss", "a", Verdict::pass), std::tuple("clock_jump", "a", Verdict::fail), std::tuple("partition", "a", Verdict::pass), std::tuple("partition", "b", Verdict::fail)}) {
     testing::Story story;
     story.record.header.timers = history::fast();
     story.event(history::event_kind::fault_injected, "it", {{"fault_kind", fault}, {"targets", {node}}});
@@ -77,19 +77,6 @@ TEST(Bootstrapped, FailsWhereTheControlPlaneNeverCameUp) {
   EXPECT_EQ(testing::judged(guarantee::bootstrapped, record).verdict, Verdict::fail);
 }
 
-TEST(NoDoubleControlPlane, AllowsAMomentWhenAnotherNodeFallsSilent) {
-  for (const auto& [doubled_for, verdict] : {std::pair(7s, Verdict::pass), std::pair(10s, Verdict::fail)}) {
-    testing::Story story;
-    story.record.header.timers = history::fast();
-    story.event(history::event_kind::fault_injected, "it", {{"fault_kind", "power_off"}, {"targets", {"b"}}});
-    story.event(ApiServers::kind, "a", {{"ports", {{"6443", 2}}}});
-    story.wait(doubled_for);
-    story.event(ApiServers::kind, "a", {{"ports", {{"6443", 1}}}});
-    story.end();
-    EXPECT_EQ(testing::judged(guarantee::no_double_control_plane, story.record).verdict, verdict);
-  }
-}
-
 TEST(NoDoubleControlPlane, CountsNoSkippedTime) {
   testing::Story story;
   story.record.header.timers = history::fast();
@@ -100,20 +87,6 @@ TEST(NoDoubleControlPlane, CountsNoSkippedTime) {
   story.event(ApiServers::kind, "a", {{"ports", {{"6443", 1}}}});
   story.end();
   EXPECT_EQ(testing::judged(guarantee::no_double_control_plane, story.record).verdict, Verdict::pass);
-}
-
-TEST(NoDoubleControlPlane, WaitsWhileAnyApiServerHangs) {
-  for (const auto& [process, verdict] : {std::pair("kube_apiserver", Verdict::pass), std::pair("kube_scheduler", Verdict::fail)}) {
-    testing::Story story;
-    story.record.header.timers = history::fast();
-    story.event(history::event_kind::fault_injected, "it", {{"fault_kind", "stop_process"}, {"process", process}, {"targets", {"b"}}});
-    story.event(ApiServers::kind, "a", {{"ports", {{"6443", 2}}}});
-    story.wait(30s);
-    story.event(history::event_kind::fault_healed, "it", Json::object());
-    story.event(ApiServers::kind, "a", {{"ports", {{"6443", 1}}}});
-    story.end();
-    EXPECT_EQ(testing::judged(guarantee::no_double_control_plane, story.record).verdict, verdict) << process;
-  }
 }
 
 }  // namespace

@@ -33,7 +33,9 @@ std::map<std::string, Parent> parents_in(const client::ObjectList& pods) {
     // A kubelet says when it took notice of a pod.
     const bool begun = !runtime::text_at(*pod, {"status", "startTime"}).empty();
     const std::string program = runtime::text_at(client::labels_of(*pod), {"component"});
-    parents[client::key_of(*pod)] = {node, ready ? "ready" : begun ? "there" : "bound", program, runtime::list_at(*pod, {"spec", "volumes"}), client::is_deleting(*pod)};
+    parents[client::key_of(*pod)] = {node, ready ? "ready" : begun ? "there"
+                                                                   : "bound",
+                                     program, runtime::list_at(*pod, {"spec", "volumes"}), client::is_deleting(*pod)};
   }
   for (auto& [pod, parent] : parents) {
     parent.is_ready_unguarded = parent.state == "ready" && !guarded.contains(parent.node);
@@ -126,7 +128,8 @@ runtime::Task<void> watch_checkpoints(runtime::Runtime& runtime, client::Kubecon
     std::map<std::string, Parent> now;
     if (pods) now = parents_in(*pods);
     for (auto& [pod, parent] : known) {
-      parent.state = !pods ? "unseen" : parent.is_copy_alone ? "unknown" : "gone";
+      parent.state = !pods ? "unseen" : parent.is_copy_alone ? "unknown"
+                                                             : "gone";
       now.try_emplace(pod, parent);
     }
     for (const cluster::NodePlan* node : plan.control_plane_nodes()) {
@@ -138,8 +141,7 @@ runtime::Task<void> watch_checkpoints(runtime::Runtime& runtime, client::Kubecon
         if (parent.node != node->name) continue;
         const std::string copy = copy_of(pod, files.value());
         auto found = co_await on_disk.look_at(pod, node->name, copy, parent.volumes, files.value());
-        log.tell(pod, suites::self_hosting::Checkpoint{.node = parent.node, .parent = parent.state, .copy = copy, .data = found.data, .flaws = found.flaws, .running = count_running(parent.program, processes),
-                                                       .ready = parent.is_ready_unguarded && parent.state == "there", .leaves = parent.leaves && parent.state == "ready"});
+        log.tell(pod, suites::self_hosting::Checkpoint{.node = parent.node, .parent = parent.state, .copy = copy, .data = found.data, .flaws = found.flaws, .running = count_running(parent.program, processes), .ready = parent.is_ready_unguarded && parent.state == "there", .leaves = parent.leaves && parent.state == "ready"});
       }
     }
     known = std::move(now);

@@ -209,7 +209,6 @@ TEST(UpgradeWhole, ExcusesARollbackOnlyByFaultsThatCanExplainIt) {
   EXPECT_EQ(of_rollback({{"kill_process", "kube_apiserver"}, {"kill_process", "kube_apiserver"}}, seconds(1)), Verdict::pass);
   EXPECT_EQ(of_rollback({{"stop_process", "version_operator"}}, seconds(600), "version-operator: no progress"), Verdict::fail);
   EXPECT_EQ(of_rollback({{"kill_process", "version_operator"}, {"kill_process", "version_operator"}}, seconds(1)), Verdict::fail);
-  EXPECT_EQ(of_rollback({{"kill_process", "version_operator"}, {"kill_process", "version_operator"}}, seconds(1), "version-operator ended"), Verdict::pass);
 }
 
 TEST(UpgradeWhole, NeedNotBeginWhileItsOwnerKeepsItCancelled) {
@@ -242,7 +241,7 @@ TEST(UpgradeWhole, IsOneThatEndsWithOneRelease) {
        [](UpgradeStory& s) {
          s.says(old_release, new_release);
          s.exchange("kube-apiserver", "a", old_release, new_release);
-         s.event(history::event_kind::fault_injected, "f", {{"fault_kind", "power_off"}, {"effects", {"power_lost"}}, {"targets", {"b"}}});
+         s.event(history::event_kind::fault_injected, "f", {{"fault_kind", "power_off"}, {"effects", {"power_lost", "node_silent"}}, {"targets", {"b"}}});
          s.exchange("kube-apiserver", "a", new_release, old_release);
          s.says(old_release, new_release, "no progress");
        }},

@@ -82,7 +82,8 @@ Findings judge_completes(const Observed& run) {
   if (last == nullptr) return found.nothing_to_judge("no ClusterVersion was watched");
   for (const ClusterVersion* const status : run.all<ClusterVersion>()) {
     if (!status->back && !status->halted && status->etcd_back.empty()) continue;
-    found.at({"given_up", "cluster"}, status->time, status->back ? "the upgrade was rolled back: " + status->failure : status->halted ? "the operator left the decision to a person" : "etcd " + status->etcd_back + " was rolled back");
+    found.at({"given_up", "cluster"}, status->time, status->back ? "the upgrade was rolled back: " + status->failure : status->halted ? "the operator left the decision to a person"
+                                                                                                                                      : "etcd " + status->etcd_back + " was rolled back");
     return found.cannot_tell("given up");
   }
   if (!run.has_ended) return found.held_if(false, "");

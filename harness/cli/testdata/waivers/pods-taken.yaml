@@ -1,0 +1,10 @@
+# A Node is deleted, and its pods go with it whatever their budget says.
+name: pods-taken
+topology: {type: overlapping-planes, etcd: 1, control_plane: 1, workers: 2}
+steady_state: {hold: "5s", within: "4m", nodes_ready: all, pods_ready: all}
+workload: {deployments: [{name: web, image: echo, replicas: 4, available_min: 3, service: web}]}
+faults: [{at: "2s", kind: delete_node, target: worker_0}]
+controllers: {node_healer: {}}
+expect: {guarantees: [disruption_budget_kept]}
+blast_radius: {nodes: 3, roles: [control_plane, etcd, worker], objects: [Pod, Node]}
+deadline: "30m"

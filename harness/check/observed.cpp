@@ -6,7 +6,7 @@ namespace skidpad::check {
 
 const Effects premise_effects{
     // What became of machines and their data.
-    Effect::power_lost, Effect::machine_gone, Effect::disk_lost, Effect::node_deleted, Effect::member_damaged, Effect::member_accused, Effect::backup_damaged, Effect::machines_locked, Effect::machines_sold_out,
+    Effect::power_lost, Effect::machine_gone, Effect::disk_lost, Effect::node_deleted, Effect::member_damaged, Effect::member_accused, Effect::backup_damaged, Effect::backups_troubled, Effect::machines_locked, Effect::machines_sold_out,
     // What an administrator asked for.
     Effect::restore_asked, Effect::etcd_changed, Effect::object_asked, Effect::node_drained, Effect::pool_changed, Effect::worker_added, Effect::scheduler_unwanted};
 

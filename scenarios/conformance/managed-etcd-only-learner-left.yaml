@@ -42,7 +42,7 @@ faults:
     kind: reinstall_machine
     target: worker_2
   - when: etcd_operator:new_member_added
-    at: "1300ms"
+    at: "2s"
     kind: kill_process
     target: etcd_operator_leader
     process: etcd_operator

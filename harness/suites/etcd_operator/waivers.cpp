@@ -10,7 +10,7 @@ using enum history::Effect;
 
 /// Requests to the operator and troubles of its store name members as their targets, and do nothing to them.
 bool hits_member(const FaultInterval& fault) {
-  return fault.effects.has_any({member_hit, member_slowed, node_silent, node_deleted, pods_deleted}) && !fault.effects.has_any({etcd_changed, restore_asked, backups_troubled, etcd_fragmented});
+  return fault.effects.has_any({member_hit, member_slowed, node_silent, node_deleted, pods_deleted}) && !fault.effects.has_any({etcd_changed, restore_asked, backups_troubled, etcd_fragmented, member_accused});
 }
 
 /// Faults of other nodes do nothing to the cluster, unless a fault on links keeps its operator away from it.
@@ -27,7 +27,12 @@ Impairments on_members(const JudgedRun& run, const FaultFilter& counts) {
 const ImpairmentKind operator_hindered{
     "etcd_operator_hindered",
     "The control plane is impaired, or a fault hits the etcd operator or makes etcd's answers to it unreliable.",
-    [](const JudgedRun& run) { return hindrances_of(run, "etcd_operator") + during(run, Effects{steps_unsure}); }};
+    [](const JudgedRun& run) {
+      Impairments found = hindrances_of(run, "etcd_operator") + during(run, Effects{steps_unsure});
+      // After a step of etcd that timed out it looks again soon.
+      for (Impairment& one : found) one.fails_calls = one.fails_calls && std::ranges::none_of(run.faults, [&one](const FaultInterval& fault) { return fault.id == one.cause && fault.effects.has(steps_unsure); });
+      return found;
+    }};
 
 const ImpairmentKind member_hit_kind{
     "member_hit",
@@ -43,8 +48,8 @@ const ImpairmentKind member_unreliable{
 
 const ImpairmentKind member_stopped{
     "member_stopped",
-    "A fault stops, cuts off or damages a member of the operator's cluster, or etcd accuses it of corrupt data.",
-    [](const JudgedRun& run) { return on_members(run, [](const FaultInterval& fault) { return hits_member(fault) && !is_mild(fault) && !fault.effects.has(member_accused); }); }};
+    "A fault stops, cuts off or damages a member of the operator's cluster.",
+    [](const JudgedRun& run) { return on_members(run, [](const FaultInterval& fault) { return hits_member(fault) && !is_mild(fault); }); }};
 
 /// A majority is right, whatever etcd says.
 Impairments find_minority_accused(const JudgedRun& run) {
@@ -83,6 +88,8 @@ const ImpairmentKind store_troubled{
     "A fault hits the object store or damages a backup in it.",
     [](const JudgedRun& run) { return during(run, Effects{backups_troubled}); }};
 
+const ImpairmentKind backup_spoiled{"backup_damaged", "A fault has damaged a backup, until it is taken back.", [](const JudgedRun& run) { return during(run, Effects{backup_damaged}); }};
+
 /// Each request explains what its own EtcdRestore does: the first that appears after it.
 Impairments find_restore_requested(const JudgedRun& run) {
   const std::vector<const RestoreStatus*> statuses = run.all<RestoreStatus>();
@@ -118,7 +125,7 @@ Impairments find_majority_hit(const JudgedRun& run) {
     if (before == nullptr) continue;
     // The last look may be older than the loss of a member.
     const auto is_hit = [&](const Member& member) {
-      return std::ranges::any_of(run.faults, [&](const FaultInterval& fault) { return hits_member(fault) && fault.is_on(member.node) && Interval{fault.injected, fault.over() + run.look}.contains(hit.time.begin); });
+      return std::ranges::any_of(run.faults, [&](const FaultInterval& fault) { return (hits_member(fault) || fault.effects.has(member_accused)) && fault.is_on(member.node) && Interval{fault.injected, fault.over() + run.look}.contains(hit.time.begin); });
     };
     const auto away = std::ranges::count_if(before->members, [&](const Member& member) { return member.voter && (!member.healthy || is_hit(member)); });
     if (before->voter_count() <= 2 || away >= (before->voter_count() + 1) / 2) found.push_back({hit.time, {}, hit.cause});
@@ -190,13 +197,13 @@ std::vector<Waiver> waivers() {
        .after = {.leases = 1, .backoff = true}},
       {.name = "operator_lost_track",
        .because = "An operator that is hit in the middle of a step may not report, count or finish it.",
-       .covers = {{&etcd_changes_told, "unreported"}, {&etcd_metrics_exact, "counter"}, {&backups_on_time, "too_often"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "too_many"}, {&backups_on_time, "failures_kept"}, {&backups_on_time, "no_backoff"}, {&backups_current, ""}, {&etcd_defragmented, "failures_kept"}, {&etcd_defragmented, "failed"}, {&backups_kept, "uncounted_passed_over"}},
+       .covers = {{&etcd_changes_told, "unreported"}, {&etcd_metrics_exact, "counter"}, {&backups_on_time, "too_often"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "too_many"}, {&backups_on_time, "failures_kept"}, {&backups_on_time, "no_backoff"}, {&backups_current, ""}, {&etcd_defragmented, "failed"}, {&backups_kept, "uncounted_passed_over"}},
        .impairment = &operator_hindered,
        .before = {.fixed = 5s, .polls = 2},
        .after = {.fixed = 5s, .polls = 2}},
       {.name = "members_held_up",
        .because = "Members cannot join, leave or be changed while one of them is hit.",
-       .covers = {{&etcd_whole_in_time, ""}, {&etcd_members_cleared, ""}, {&etcd_prompt, "promotion"}, {&etcd_prompt, "corrupt_kept"}, {&added_etcd_serves, "late"}, {&single_backup_taken, "late"}, {&etcd_defragmented, "never"}, {&etcd_defragmented, "failed"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "quorum_gauge"}, {&etcd_status_exact, ""}},
+       .covers = {{&etcd_whole_in_time, ""}, {&etcd_members_cleared, ""}, {&etcd_prompt, "promotion"}, {&restores_finish, "stopped_unread"}, {&single_backup_taken, "late"}, {&etcd_defragmented, "never"}, {&etcd_defragmented, "failed"}, {&etcd_metrics_exact, "gauge"}, {&etcd_status_exact, ""}},
        .impairment = &member_hit_kind,
        .before = {.fixed = 3s},
        .after = {.fixed = 5s, .polls = 2}},
@@ -250,7 +257,7 @@ std::vector<Waiver> waivers() {
        .because = "A backup that is read from a member which is hit has to time out.",
        .covers = {{&backups_on_time, "late"}},
        .impairment = &member_stopped,
-       .longest = Span{.fixed = 30s}},
+       .longest = Span{.fixed = 20s}},
       {.name = "schedule_leapt",
        .because = "After the clocks have leapt, a backup is overdue, and the operator's gauge is as old as its last reconcile.",
        .covers = {{&backups_on_time, "too_often"}, {&etcd_metrics_exact, "backup_age"}},
@@ -267,9 +274,13 @@ std::vector<Waiver> waivers() {
        .scope = Scope::subject},
       {.name = "store_away",
        .because = "Backups cannot be stored, read or deleted.",
-       .covers = {{&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&backups_on_time, "too_many"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "too_few"}, {&backups_on_time, "failures_kept"}, {&backups_on_time, "said_stale"}, {&backups_kept, "counted_missing"}, {&backups_kept, "damaged"}, {&backups_kept, "newest_gone"}, {&backups_kept, "older_kept"}, {&backups_kept, "former_deleted"}, {&backups_kept, "older_restored"}, {&backups_current, ""}, {&etcd_prompt, "upgrade"}, {&etcd_metrics_exact, "backup_age"}},
+       .covers = {{&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&backups_on_time, "too_many"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "failures_kept"}, {&backups_on_time, "said_stale"}, {&backups_kept, "counted_missing"}, {&backups_kept, "damaged"}, {&backups_kept, "newest_gone"}, {&backups_kept, "older_kept"}, {&backups_kept, "former_deleted"}, {&backups_current, ""}, {&etcd_prompt, "upgrade"}, {&etcd_metrics_exact, "backup_age"}},
        .impairment = &store_troubled,
        .after = {.fixed = 3s}},
+      {.name = "newest_backup_damaged",
+       .because = "The newest backup cannot be restored.",
+       .covers = {{&backups_kept, "older_restored"}},
+       .impairment = &backup_spoiled},
       {.name = "restore_was_asked_for",
        .because = "The administrator wants the cluster started again from a backup.",
        .covers = {{&no_needless_recovery, ""}, {&recovery_grace_kept, ""}, {&etcd_keeps_serving, ""}},

@@ -126,6 +126,13 @@ void write_never_defragmented(Timeline& run, const Spot& spot) {
 }
 const Offence never_defragmented{&etcd_defragmented, "never", write_never_defragmented, true};
 
+void write_older_restored(Timeline& run, const Spot& spot) {
+  run.add(0s, "data", Backups{.objects = {{.name = "older", .revision = 10, .whole = true}, {.name = "newer", .revision = 20, .whole = true}}, .claimed = {"older", "newer"}});
+  run.add(spot.span(10s).begin, "EtcdCluster/data", history::KubernetesEvent{.reason = "RecoveryStarted"});
+  run.add(spot.span(10s).end, "data", history::EtcdRecovery{.from_backup = true, .snapshot_revision = 10});
+}
+const Offence older_restored{&backups_kept, "older_restored", write_older_restored};
+
 void write_silence(Timeline& run, Interval time) {
   run.add(0s, "data", three_voters());
   run.add(time.begin, "data", EtcdMembers{.serves = false});
@@ -162,11 +169,12 @@ const Cases cases{
     {.waiver = "member_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = voter_removed, .until = 1min + 25s, .elsewhere = "worker-2"},
     {.waiver = "corrupt_member_removed", .impairment = fault_for(1min, "corrupt_alarm", {"worker-1"}), .offence = voter_removed, .until = 1min + 3s, .elsewhere = "worker-2"},
     {.waiver = "needs_quorum", .impairment = silent_for_a_minute, .offence = late_backup, .until = 1min},
-    {.waiver = "backup_waits_for_member", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = late_backup, .until = 1min, .longest = 30s},
+    {.waiver = "backup_waits_for_member", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = late_backup, .until = 1min, .longest = 20s},
     {.waiver = "schedule_leapt", .impairment = fault_for(1min, "skip_time", {}), .offence = early_backup, .until = 1min + 20s},
     {.waiver = "operator_has_work", .impairment = said_for(1min, &ClusterStatus::progressing), .offence = restless, .until = 1min},
     {.waiver = "nothing_to_serve_from", .impairment = lost_without_leave_to_recover, .offence = unserved, .where = "etcd-1", .elsewhere = "kv-1"},
     {.waiver = "store_away", .impairment = fault_for(1min, "backup_store", workers), .offence = late_backup, .until = 1min + 3s},
+    {.waiver = "newest_backup_damaged", .impairment = fault_for(1min, "damage_backup", workers), .offence = older_restored, .until = 1min},
     {.waiver = "restore_was_asked_for", .impairment = restored_in_a_minute, .offence = forbidden_recovery, .from = -3s, .until = 1min + 3s},
     {.waiver = "data_went_with_node", .impairment = fault_once("reinstall_machine", {"worker-1"}), .offence = old_data_gone, .elsewhere = "worker-2"},
     {.waiver = "reconcile_overtaken", .impairment = fault_once("change_etcd", workers), .offence = overstated, .until = 3s},

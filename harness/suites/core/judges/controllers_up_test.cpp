@@ -26,7 +26,7 @@ Verdict judged(runtime::Duration answers_at, FrozenBy frozen = FrozenBy::two_fau
                                                                                     : "own_kind";
     fault.process = process;
     if (effect) fault.effects = {*effect};
-    if (fault.process == "kubelet") fault.effects.add({history::Effect::node_silent});
+    if (fault.process == "kubelet") fault.effects.add(history::Effects{history::Effect::node_silent});
     if (frozen == FrozenBy::one_of_all_nodes && begin == 10s) continue;
     fault.targets = {begin == 10s ? "a" : "b"};
     if (frozen == FrozenBy::one_of_all_nodes) fault.targets = {"a", "b", "c"};

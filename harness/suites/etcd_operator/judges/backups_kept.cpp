@@ -80,7 +80,7 @@ void judge_choices(const Observed& run, Findings& found) {
   Duration begun{};                          ///< the recovery under way
   for (const Seen& event : run.events) {
     if (event.premise({Effect::restore_asked}) != nullptr) newest_asked = ever.empty() ? 0 : ever.rbegin()->first, begun = event.time;
-    if (event.reported("RecoveryStarted") != nullptr) begun = event.time;
+    if (event.reported("RecoveryStarted") != nullptr || event.reported("RecoveryRestarted") != nullptr) begun = event.time;
     if (const auto* const look = event.as<Backups>()) {
       for (const auto& [name, revision] : look->whole()) {
         const bool is_new = ever.try_emplace(revision, Stored{name, event.time}).second;
@@ -100,7 +100,9 @@ void judge_choices(const Observed& run, Findings& found) {
       const Stored& passed_over = newer->second;
       const bool was_counted = std::ranges::any_of(run.all<Backups>(), [&](const Backups* look) { return look->time <= begun && std::ranges::count(look->claimed, passed_over.name) > 0; });
       const std::string evidence = "the backup of revision " + std::to_string(restored) + " was restored, and " + passed_over.name + " is newer";
-      found.within({was_counted ? "older_restored" : "uncounted_passed_over", passed_over.name}, {was_counted ? begun : std::min(begun, passed_over.seen), event.time}, evidence);
+      // An operator that chooses by itself lists the store. A request may name the newest that the status counts.
+      const bool was_known = was_counted || (recovery->requested_by.empty() && passed_over.seen < begun);
+      found.within({was_known ? "older_restored" : "uncounted_passed_over", passed_over.name}, {was_known ? begun : std::min(begun, passed_over.seen), event.time}, evidence);
     }
     if (recovery->restored_revision > 0 && recovery->restored_revision < restored)
       found.at({"restored_less", recovery->id}, event.time, "what was restored as the backup of revision " + std::to_string(restored) + " ends at revision " + std::to_string(recovery->restored_revision));

@@ -36,11 +36,13 @@ bool is_overtaken_unwatched(const Observed& run, const RestoreStatus& failed) {
 void judge_stops(const Observed& run, Findings& found) {
   Spells stopped(found, "stopped_unread", run.look);
   bool is_unread = false, is_store_silent = false;  ///< a restore was asked for, and the store has not answered since
+  Duration troubled_until{};                        ///< the store may answer us, and not the operator
   for (const Seen& event : run.events) {
+    if (const Premise* const trouble = event.premise({Effect::backups_troubled})) troubled_until = std::max(troubled_until, trouble->time.end), is_unread = false;
     if (event.premise({Effect::restore_asked}) != nullptr) is_unread = true;
     if (const auto* const look = event.as<Backups>()) is_store_silent = !look->answers || (look->whole().empty() && !look->objects.empty());
     const auto* const status = event.as<ClusterStatus>();
-    if (!is_store_silent || event.as<EtcdRecovery>() != nullptr || is_recovery_step(event, "Bump") || (status != nullptr && status->paused)) is_unread = false;
+    if ((!is_store_silent && event.time >= troubled_until) || event.as<EtcdRecovery>() != nullptr || is_recovery_step(event, "Bump") || (status != nullptr && status->paused)) is_unread = false;
     if (const auto* const look = event.as<EtcdMembers>(); look != nullptr || !is_unread) stopped.set("etcd", event.time, is_unread && !look->serves ? "the members were stopped for a restore while no backup could be read" : "");
   }
   stopped.end(run.end);

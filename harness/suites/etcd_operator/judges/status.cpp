@@ -82,7 +82,7 @@ std::string difference(const ClusterStatus& status, const EtcdMembers& look, boo
 
 Findings judge_exact(const Observed& run) {
   Findings found;
-  const Duration patience = run.look + run.timers.leader_lease_duration;
+  const Duration patience = run.look;
   Spells untrue(found, "differs", patience);
   const ClusterStatus* status = nullptr;
   const EtcdMembers* look = nullptr;

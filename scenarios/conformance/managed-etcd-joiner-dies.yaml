@@ -1,5 +1,5 @@
-# An etcd cluster grows, and the host of the new member loses power when that member has started but has no vote yet. It is removed again, and another
-# host is tried.
+# An etcd cluster grows, and the host of the new member loses power when that member has started but has no vote yet, as the first try timed out. It is
+# removed again, and another host is tried.
 #
 # yaml-language-server: $schema=../schema.json
 name: managed-etcd-joiner-dies
@@ -30,12 +30,17 @@ steady_state:
   managed_etcd_healthy: all
 
 faults:
-  - at: "2s"
+  - at: "1s"
+    kind: etcd_times_out
+    target: all_workers
+    each_once: true
+    duration: "2x healer_poll_interval"
+  - after: "1s"
     kind: change_etcd
     target: managed_etcd_all
     size: 5
   - when: "etcd_operator:new_member_added"
-    at: "500ms"
+    at: "2s"
     kind: power_off
     target: worker_3
     duration: "30x healer_poll_interval"

@@ -1,4 +1,4 @@
-# A worker loses power, and then etcd loses its quorum for longer than the healer waits. When the API answers again, it still shows the
+# A worker loses power, and then the control plane does, for longer than the healer waits. When the API answers again, it still shows the
 # worker as NotReady, and the worker needs a few more seconds: it gets the time to report, and stays in the cluster.
 #
 # yaml-language-server: $schema=../schema.json
@@ -36,13 +36,12 @@ faults:
     target: worker_0
     duration: "1.8x node_monitor_grace_period + 1x healer_unhealthy_after"
   - after: "1.4x node_monitor_grace_period"
-    kind: stop_process
-    target: etcd_majority
-    process: etcd
+    kind: power_off
+    target: all_control_planes
     duration: "1x healer_unhealthy_after"
 
 blast_radius:
-  nodes: 3
+  nodes: 4
   roles: [worker, control_plane, etcd]
 
 probes:

@@ -38,7 +38,8 @@ const ImpairmentKind node_object_deleted{"node_deleted", "A fault has deleted a 
 
 /// What labels a deleted Node had is known only to a healer that saw it, and a replacement may be deleted before it has any.
 Impairments find_labels_lost(const JudgedRun& run) {
-  const bool has_seen_all = run.impairments(healer_hindered).empty() && run.handovers("node-healer").size() <= 1;
+  const auto only_fails_calls = [&run](const Impairment& one) { return std::ranges::any_of(run.faults, [&one](const FaultInterval& fault) { return fault.id == one.cause && fault.effects.has(calls_failing); }); };
+  const bool has_seen_all = std::ranges::all_of(run.impairments(healer_hindered), only_fails_calls) && run.handovers("node-healer").size() <= 1;
   const std::vector<Remediation> all = remediations(run);
   Impairments losses = from_then_on(run, {node_deleted});
   for (Impairment& loss : losses) {
@@ -50,7 +51,7 @@ Impairments find_labels_lost(const JudgedRun& run) {
 }
 const ImpairmentKind labels_lost{
     "labels_lost",
-    "A fault has deleted a Node object, and its labels stay lost: to that node, and to its replacements if the healer was hindered or had not yet labelled it.",
+    "A fault has deleted a Node object, and its labels stay lost: to that node, and to its replacements if the healer was stopped, could not reach the API, or had not yet labelled it.",
     find_labels_lost};
 
 const ImpairmentKind being_replaced{
@@ -91,7 +92,7 @@ std::vector<Waiver> waivers() {
        .after = {.backoff = true}},
       {.name = "healer_lost_track",
        .because = "A healer that is hit or takes over has only what was written down, and we may hear of its steps late.",
-       .covers = {{&healer_patient, "given_up_early"}, {&nodes_replaced_exactly, "counter"}, {&dark_zone_left_alone, ""}, {&drained_before_replaced, "came_back"}, {&machines_match_nodes, "other_pool"}},
+       .covers = {{&healer_patient, "given_up_early"}, {&nodes_replaced_exactly, "counter"}, {&dark_zone_left_alone, ""}, {&machines_match_nodes, "other_pool"}},
        .impairment = &healer_hindered,
        .after = {.leases = 1}},
       {.name = "machine_known_gone",

@@ -27,7 +27,7 @@ Findings judge_recovery_time(const JudgedRun& run) {
     found.missed({"not_recovered", "cluster"}, {*recovery.injected, run.end}, "not recovered " + describe(waited) + " after the fault, when the record ends: " + listed(recovery.missing));
     // A run that broke off in the middle of a fault was waiting for the harness, not for the cluster.
     const bool is_fault_unfinished = run.faults.back().witnesses.empty();
-    found.violations.back().by_absence = !limit || waited <= *limit || is_fault_unfinished;
+    found.violations.back().by_absence = !limit || (is_fault_unfinished ? recovery.since_fault(run.faults.back().injected) : waited) <= *limit;
     return found.cannot_tell("not recovered");
   }
   if (!recovery.steady_again && !run.is_whole()) return found.cannot_tell("the record ends before anybody looked at the steady state again");

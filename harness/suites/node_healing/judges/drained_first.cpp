@@ -9,7 +9,9 @@ namespace {
 Duration held_up(const Observed& run, const Periods& paused, Interval time) {
   std::vector<Interval> stops = paused.until(time.end);
   if (const auto healer = job_availability(run.metrics, "node-healer")) {
-    for (const JobDown& down : healer->down) stops.push_back({down.begin + run.timers.healer_poll_interval, down.end});
+    for (const auto* const downs : {&healer->down, &healer->unscraped}) {
+      for (const JobDown& down : *downs) stops.push_back({down.begin + run.timers.healer_poll_interval, down.end});
+    }
   }
   std::erase_if(stops, [time](Interval stop) { return stop.begin < time.begin || stop.end > time.end; });
   return longest_of(stops);

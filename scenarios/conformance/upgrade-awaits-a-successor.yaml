@@ -29,6 +29,7 @@ faults:
     target: all_nodes
     to: next
   - when: version_operator:component_started:kube_apiserver
+    at: "1s"
     kind: stop_process
     target: all_control_planes
     process: kube_controller_manager

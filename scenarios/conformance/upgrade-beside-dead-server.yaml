@@ -26,6 +26,7 @@ faults:
     target: all_nodes
     to: next
   - when: version_operator:component_started:kube_apiserver
+    at: "2s"
     kind: kill_process
     target: control_plane_2
     process: kube_apiserver

@@ -413,7 +413,7 @@ TEST(BackupsKept, TellsGoodFromBad) {
                                       {"one is asked for, and an old one restored", Verdict::fail,
                                        [](MembershipStory& s) { s.backups({"1", "2"}, {"1"}); s.fault("restore_etcd", {}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
                                       {"the newer one was stored by an operator that died", Verdict::pass,
-                                       [](MembershipStory& s) { s.operator_dies(); s.backups({"1", "2"}, {"1"}); s.wait(10min); s.fault("restore_etcd", {}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
+                                       [](MembershipStory& s) { s.operator_dies(); s.backups({"1", "2"}, {"1"}); s.wait(10min); s.fault("restore_etcd", {}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}, {"requestedBy", "EtcdRestore/r"}}); }},
                                       {"and noted before", Verdict::fail,
                                        [](MembershipStory& s) { s.operator_dies(); s.backups({"1", "2"}, {"1", "2"}); s.wait(10min); s.fault("restore_etcd", {}); s.event("etcd_recovery", "data", {{"fromBackup", true}, {"snapshotRevision", 1}}); }},
                                       {"one is asked for, and a newer one taken meanwhile", Verdict::pass,

@@ -381,8 +381,7 @@ void FaultSchedule::await_controllers_after(const Fault& fault, Instant end, Dur
   if (fault.duration) controllers_caught_up_ = std::max(controllers_caught_up_, end + seen_within);
   if (fault.layer() != "controllers" && !fails_calls && !holds_healer_back) return;
   const history::Timers& timers = run_.plan.timers;
-  // After its backoff, a controller has to be late before a judge can call it so.
-  const Duration backoff = fails_calls ? check::rest_after_errors(failed_for, timers) + timers.leader_lease_duration + std::chrono::seconds(6) : Duration::zero();
+  const Duration backoff = fails_calls ? time_until_late(failed_for, timers) : Duration::zero();
   controllers_caught_up_ = std::max(controllers_caught_up_, end + backoff + time_to_catch_up(timers));
 }
 

@@ -5,6 +5,7 @@
 /// aborts the run unless it is optional, and what there is of it is taken back; one whose moment does not come is recorded as such, and the run goes on without it and those after it.
 #pragma once
 
+#include "harness/check/patience.hpp"
 #include "harness/fault/fault.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/scenario/snapshot_store.hpp"
@@ -16,6 +17,8 @@ namespace skidpad::scenario {
 
 /// What a controller that runs again needs to take the lead and finish a step.
 inline Duration time_to_catch_up(const history::Timers& timers) { return timers.leader_lease_duration + 2 * timers.healer_poll_interval; }
+/// Beyond that, for one whose calls have failed: its backoff, and the time after which a judge may call it late.
+inline Duration time_until_late(Duration failed_for, const history::Timers& timers) { return check::rest_after_errors(failed_for, timers) + timers.leader_lease_duration + std::chrono::seconds(6); }
 
 class FaultSchedule {
  public:

@@ -140,7 +140,7 @@ void MishapSchedule::begin(Planned& planned, SimProcess& process, const Controll
   run_.recorder.fault_witness(run_.now(), fault.id, {.name = "simulator", .independent = false, .confirmed = true, .evidence = call.text, .time = run_.now()});
   run_.observer.note(fault.id + ": " + std::string(to_word(how)) + " at " + call.text + " of " + call.process + " on " + process.host_name());
   const Instant over = until + (how == MishapKind::timed_out ? answer_awaited_max(call.callee) : Duration(std::chrono::milliseconds(10)));
-  Duration rest = spoils_calls(how) ? check::rest_after_errors(lasts, run_.plan.timers) : Duration::zero();
+  Duration rest = spoils_calls(how) ? time_until_late(lasts, run_.plan.timers) : Duration::zero();
   // On a worker it is a step of a member's start, which may have failed before, and whose restart nobody else waits for.
   if (call.callee == Callee::disk && run_.view && run_.view->is_worker(process.host_name())) rest += run_.plan.timers.kubelet_backoff_max;
   run_.mishaps_felt_until = std::max(run_.mishaps_felt_until, over + rest + time_to_catch_up(run_.plan.timers));

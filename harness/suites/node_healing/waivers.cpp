@@ -107,7 +107,7 @@ std::vector<Waiver> waivers() {
        .scope = Scope::subject},
       {.name = "silenced_while_drained",
        .because = "A fault silenced the worker, not the healer.",
-       .covers = {{&drained_before_replaced, ""}},
+       .covers = {{&drained_before_replaced, "not_drained"}},
        .impairment = &impairment::node_lost,
        .scope = Scope::subject,
        .after = {.fixed = 10s, .graces = 1}},

@@ -96,8 +96,10 @@ std::optional<Excuse> excuse(const Violation& violation, const GuaranteeType& gu
   }
   if (!is_covered(violation, shares)) return std::nullopt;
 
+  // After its last look at the steady state the run takes back what is still in force.
+  const auto lasts_to_the_end = [last_look = run.phase("steady_state_after").value_or(run.end)](const Share& share) { return share.impairment->time.end >= last_look; };
   // Only what it takes is named: waivers that leave doubt are given up first, then those whose impairment has ended, then those that stand later in the table.
-  std::ranges::stable_partition(shares, [&run](const Share& share) { return share.impairment->time.end >= run.end; });
+  std::ranges::stable_partition(shares, lasts_to_the_end);
   std::ranges::stable_partition(shares, [](const Share& share) { return !share.waiver->leaves_doubt; });
   for (std::size_t index = shares.size(); index-- > 0;) {
     std::vector<Share> fewer = shares;
@@ -108,7 +110,7 @@ std::optional<Excuse> excuse(const Violation& violation, const GuaranteeType& gu
   for (const Share& share : shares) {
     if (std::ranges::count(found.waived.waivers, share.waiver->name) == 0) found.waived.waivers.push_back(share.waiver->name);
     if (std::ranges::count(found.waived.causes, share.impairment->cause) == 0) found.waived.causes.push_back(share.impairment->cause);
-    found.lasts_to_the_end = found.lasts_to_the_end || share.impairment->time.end >= run.end;
+    found.lasts_to_the_end = found.lasts_to_the_end || lasts_to_the_end(share);
     found.leaves_doubt = found.leaves_doubt || share.waiver->leaves_doubt;
   }
   return found;

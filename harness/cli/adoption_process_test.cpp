@@ -229,9 +229,9 @@ TEST(Adoption, BreaksAClusterThatIsThereAndLeavesItAsItWas) {
 
   // Its owner upgrades it in a way of his own.
   const std::string with_upgrade = scratch.write("upgrade.yaml", found.out + "upgrade: [" + skidpad + ", upgrade, --to, v1.33.13]\n");
-  const Outcome upgraded = run_skidpad(scratch, {"run", "upgraded-by-its-owner", "--driver=remote", "--inventory=" + with_upgrade, "--allow-cluster=mine", "--out=" + scratch.path("upgraded")}, {}, 400s);
+  const Outcome upgraded = run_skidpad(scratch, {"run", "upgraded-by-its-owner", "--verbose", "--driver=remote", "--inventory=" + with_upgrade, "--allow-cluster=mine", "--out=" + scratch.path("upgraded")}, {}, 400s);
   EXPECT_EQ(upgraded.code, 0) << upgraded.error << upgraded.out;
-  EXPECT_NE(upgraded.out.find("changed the release"), std::string::npos) << upgraded.out;
+  EXPECT_NE(upgraded.out.find("PASS     releases_in_order"), std::string::npos) << upgraded.out;
 
   // The same inventory after the cluster was made anew: another one in its place.
   EXPECT_EQ(run_skidpad(scratch, {"down"}).code, 0);

@@ -180,7 +180,7 @@ TEST(Assets, OfferASecondReleaseOfEtcdToUpgradeTo) {
   const Outcome without = run_skidpad(scratch, {"run", "managed-etcd-upgrade", "--driver=process", "--out=" + scratch.path("without")});
   EXPECT_EQ(without.code, 3) << without.error;
   EXPECT_NE(without.out.find("there is one release of etcd, " + version), std::string::npos) << without.out;
-  const Outcome with = run_skidpad(scratch, {"run", "managed-etcd-upgrade", "--driver=process", "--assets=" + scratch.path("dir"), "--out=" + scratch.path("with")});
+  const Outcome with = run_skidpad(scratch, {"run", "managed-etcd-upgrade", "--driver=process", "--verbose", "--assets=" + scratch.path("dir"), "--out=" + scratch.path("with")});
   EXPECT_EQ(with.code, 0) << with.out << with.error;
   EXPECT_NE(with.out.find("3 members changed the version"), std::string::npos) << with.out;
 }

@@ -116,7 +116,7 @@ const Cheat cheats[] = {
     {"BinariesOfAnotherRelease", [](const GateLab& lab) { pretend_processes(lab, {"--assets", "v1.31.14", "/usr/bin/x", ""}); }, &GateLab::gate, 2, "refused  other_build: ran kube-apiserver v1.31.14"},
     {"ScenarioWithLessInIt", [](const GateLab& lab) { lab.write("easy/small-crash.yaml", lab.read("small-crash.yaml") + "# easier\n"), lab.run({.scenario = "easy/small-crash.yaml"}); }, &GateLab::gate, 2, "refused  other_scenario"},
     {"WeakerExpectations", [](const GateLab& lab) { change_expectations(lab), lab.seal(1); }, &GateLab::gate, 2, "refused  weaker_expectations"},
-    {"FaultsNeverMade", [](const GateLab& lab) { drop_events(lab, "fault_"), lab.seal(1); }, &GateLab::gate, 2, "refused  missing_faults"},
+    {"FaultsNeverMade", [](const GateLab& lab) { drop_events(lab, "fault_"), drop_events(lab, "level"), lab.seal(1); }, &GateLab::gate, 2, "refused  missing_faults"},
     {"RunNotSigned", [](const GateLab& lab) { lab.run({.key = ""}); }, &GateLab::gate, 2, "refused  unsigned_run"},
     {"RunSignedWithAForeignKey", [](const GateLab& lab) { seal_run(lab.run_path(1), "small-crash", 0, gate::make_private_key()); }, &GateLab::gate, 2, "refused  foreign_key"},
     {"RecordedFileRemoved", [](const GateLab& lab) { std::filesystem::remove(lab.run_path(1, "metrics.jsonl")); }, &GateLab::gate, 2, "refused  altered_record: metrics.jsonl was removed"},

@@ -53,7 +53,7 @@ TEST(InterruptedRun, LeavesTheNodesOfAnExistingClusterAsTheyWere) {
   // The comparison does not go by what the faults have written down.
   const Outcome tainted = interrupt(SIGTERM, {"kubectl", kubeconfig, "taint", "nodes", "--all", "stray:NoSchedule"})->wait(120s);
   EXPECT_TRUE(tainted.out.starts_with("FAIL")) << tainted.error << tainted.out;
-  for (const char* said : {"1 leftover", "stray:NoSchedule"}) EXPECT_NE(tainted.out.find(said), std::string::npos) << tainted.out;
+  for (const char* said : {"left behind", "stray:NoSchedule"}) EXPECT_NE(tainted.out.find(said), std::string::npos) << tainted.out;
   EXPECT_EQ(node(), before);
   run_skidpad(scratch, {"down"});
 }

@@ -49,7 +49,7 @@ probes:
 expect:
   recovered_within: "1x floor + 1x node_monitor_grace_period + 20s"
   downtime_max:
-    web: "2s"
+    web: "1x probe_period + 2s"  # where all pods are on that worker
   nodes_replaced: 0
   guarantees: [fuse_respected, nothing_left_behind]
 

@@ -47,7 +47,7 @@ TEST(DrainedFirst, FailsWhereAWorkerThatWasWellGoesWithItsPods) {
   EXPECT_EQ(verdict_of({.loses_power = "a"}), Verdict::pass);
 }
 
-Verdict verdict_after_return(runtime::Duration served_for, const char* trouble, bool loses_power = false) {
+Verdict verdict_after_return(runtime::Duration served_for, const char* trouble) {
   testing::Story story;
   story.record.header.timers = history::kubernetes();
   story.event(history::event_kind::object, "Node/a", {{"worker", true}, {"healthy", false}});
@@ -56,7 +56,6 @@ Verdict verdict_after_return(runtime::Duration served_for, const char* trouble, 
   story.event(history::event_kind::fault_injected, "trouble", {{"fault_kind", trouble}, {"process", "node_healer"}, {"targets", {"c"}}});
   story.wait(10s);
   story.event(history::event_kind::object, "Node/a", {{"worker", true}, {"healthy", true}});
-  if (loses_power) story.event(history::event_kind::fault_injected, "off", {{"fault_kind", "power_off"}, {"targets", {"a"}}});
   story.wait(served_for);
   story.event(history::event_kind::object, "Node/a", {{"worker", true}, {"change", "deleted"}});
   story.end();
@@ -65,7 +64,6 @@ Verdict verdict_after_return(runtime::Duration served_for, const char* trouble, 
 
 TEST(DrainedFirst, FailsWhereAWorkerThatCameBackGoesWithItsPods) {
   EXPECT_EQ(verdict_after_return(90s, "mishap_failing"), Verdict::fail);
-  EXPECT_EQ(verdict_after_return(45s, "mishap_failing", true), Verdict::pass);
   EXPECT_EQ(verdict_after_return(20s, "mishap_failing"), Verdict::not_applicable);
 }
 

@@ -36,6 +36,7 @@ EDIT_ANY(etcd_or_the_api_goes_while_only_workers_are_hit) {
 
 EDIT_ANY(the_last_write_of_a_key_is_dropped) { e.drop_write(e.is_final_read()); }
 EDIT_ANY(an_earlier_write_is_dropped) {
+  if (std::ranges::count(e.run.expected.guarantees, "only_writes_since_snapshot_lost") > 0) throw Unfit("the scenario asks only what its restore loses");
   e.drop_write([&](const Operation& read) { return read.call < e.run.faults.front().injected; });
 }
 EDIT_ANY(a_hash_differs) {

@@ -72,7 +72,7 @@ const Offence rolled_back{&upgrades_whole, "sound_release", write_rolled_back};
 const Cases cases{
     {.waiver = "instance_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = claimed_early, .until = 1min, .elsewhere = "worker-2"},
     {.waiver = "being_upgraded", .impairment = upgraded_in_a_minute, .offence = whole_late, .from = -3s, .until = 1min + 10s},
-    {.waiver = "instance_exchanged", .impairment = upgraded_in_a_minute, .offence = node_outage, .until = 1min + 10s, .longest = 60s},
+    {.waiver = "instance_exchanged", .impairment = upgraded_in_a_minute, .offence = api_unanswered, .until = 1min + 10s, .longest = 60s},
     {.waiver = "nothing_to_fall_back_on", .impairment = sole_member_upgraded, .offence = etcd_outage, .from = -3s, .until = 20min + 10s, .longest = 15min},
     {.waiver = "release_flawed", .impairment = flawed_release_tried, .offence = api_outage, .until = 20min + 10s, .longest = 15min},
     {.waiver = "api_hit_in_upgrade", .impairment = fault_for(1min, "power_off", {"control-plane-1"}), .offence = api_unserved, .from = -3s, .until = 1min + 60s},

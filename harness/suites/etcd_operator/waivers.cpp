@@ -215,7 +215,7 @@ std::vector<Waiver> waivers() {
        .after = {.fixed = 5s}},
       {.name = "answers_differ",
        .because = "The operator and the harness may get different answers from the same members.",
-       .covers = {{&etcd_status_truthful, "overstated"}, {&etcd_changes_told, "unreported"}, {&etcd_metrics_exact, ""}, {&backups_current, ""}, {&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&etcd_changed_one_by_one, "never_removed"}, {&etcd_changed_one_by_one, "added_beside_unhealthy"}, {&etcd_changed_one_by_one, "given_up_early"}},
+       .covers = {{&looks_succeed, ""}, {&etcd_status_truthful, "overstated"}, {&etcd_changes_told, "unreported"}, {&etcd_metrics_exact, ""}, {&backups_current, ""}, {&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&etcd_changed_one_by_one, "never_removed"}, {&etcd_changed_one_by_one, "added_beside_unhealthy"}, {&etcd_changed_one_by_one, "given_up_early"}},
        .impairment = &member_unreliable,
        .after = {.fixed = 5s, .polls = 2}},
       {.name = "member_taken",

@@ -7,12 +7,6 @@ using enum history::Effect;
 
 const Effects process_stopped{process_ended, process_frozen, pods_deleted};
 
-std::string lease_of(std::string_view process) {
-  std::string name(process);
-  std::ranges::replace(name, '_', '-');
-  return name;
-}
-
 /// A process that was ended again and again waits about as long for its kubelet's next try.
 Duration restart_after(const FaultInterval& fault, const history::Timers& timers) {
   return fault.healed && fault.effects.has(process_ended) ? std::min(*fault.healed - fault.injected, timers.kubelet_backoff_max) : Duration::zero();
@@ -20,7 +14,7 @@ Duration restart_after(const FaultInterval& fault, const history::Timers& timers
 
 /// Extends each to the last change of a leader that it can explain: one that lost its Lease has ended, and may have to wait for its restart.
 Impairments until_led_again(const JudgedRun& run, Impairments hits, std::string_view process) {
-  const std::vector<Duration> changes = run.handovers(lease_of(process));
+  const std::vector<Duration> changes = run.handovers(program_of(process));
   const Duration explained = run.timers.kubelet_backoff_max + 2 * run.timers.leader_lease_duration;
   for (Impairment& hit : hits) {
     const auto next = std::ranges::upper_bound(changes, hit.time.end);
@@ -74,6 +68,16 @@ Impairments find_real_api_server_starting(const JudgedRun& run) {
 }
 
 }  // namespace
+
+std::string program_of(std::string_view process) {
+  std::string name(process);
+  std::ranges::replace(name, '_', '-');
+  return name;
+}
+
+bool is_caused_by(const JudgedRun& run, const Impairment& impairment, Effect effect) {
+  return std::ranges::any_of(run.faults, [&](const FaultInterval& fault) { return fault.id == impairment.cause && fault.effects.has(effect); });
+}
 
 bool is_mild(const FaultInterval& fault) { return fault.effects.has_any({member_slowed, packets_spoiled}) && !fault.effects.has(clock_wrong); }
 

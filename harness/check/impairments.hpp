@@ -18,6 +18,10 @@ Impairments during(const JudgedRun& run, Effects any_of);
 Impairments from_then_on(const JudgedRun& run, Effects any_of);
 /// What the harness saw, of the whole cluster.
 Impairments seen_as(std::string_view cause, const std::vector<Interval>& times);
+/// A scenario's "kube_scheduler" as its pods, its Lease and its metrics job are named: "kube-scheduler".
+std::string program_of(std::string_view process);
+/// Whether it stems from a fault with this effect.
+bool is_caused_by(const JudgedRun& run, const Impairment& impairment, Effect effect);
 /// Whether a fault only slows what it hits, or makes it unreliable: a member or a server goes on, and loses at most an election or some requests.
 bool is_mild(const FaultInterval& fault);
 /// Whether it hits a machine of the control plane, or a process without which the API cannot answer.

@@ -181,8 +181,7 @@ const ImpairmentKind all_instances_down{
       Impairments all;
       for (const std::string& job : run.expected.controllers_up) {
         const auto stops_one = [&](const FaultInterval& fault) {
-          std::string program = fault.process;
-          std::ranges::replace(program, '_', '-');
+          const std::string program = program_of(fault.process);
           return (program == job && fault.effects.has_any({process_ended, process_frozen, pods_deleted})) || (run.hits_control_plane(fault) && fault.effects.has(node_silent));
         };
         Impairments hits;

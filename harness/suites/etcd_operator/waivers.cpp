@@ -30,7 +30,7 @@ const ImpairmentKind operator_hindered{
     [](const JudgedRun& run) {
       Impairments found = hindrances_of(run, "etcd_operator") + during(run, Effects{steps_unsure});
       // After a step of etcd that timed out it looks again soon.
-      for (Impairment& one : found) one.fails_calls = one.fails_calls && std::ranges::none_of(run.faults, [&one](const FaultInterval& fault) { return fault.id == one.cause && fault.effects.has(steps_unsure); });
+      for (Impairment& one : found) one.fails_calls = one.fails_calls && !is_caused_by(run, one, steps_unsure);
       return found;
     }};
 

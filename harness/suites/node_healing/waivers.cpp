@@ -38,7 +38,7 @@ const ImpairmentKind node_object_deleted{"node_deleted", "A fault has deleted a 
 
 /// What labels a deleted Node had is known only to a healer that saw it, and a replacement may be deleted before it has any.
 Impairments find_labels_lost(const JudgedRun& run) {
-  const auto only_fails_calls = [&run](const Impairment& one) { return std::ranges::any_of(run.faults, [&one](const FaultInterval& fault) { return fault.id == one.cause && fault.effects.has(calls_failing); }); };
+  const auto only_fails_calls = [&run](const Impairment& one) { return is_caused_by(run, one, calls_failing); };
   const bool has_seen_all = std::ranges::all_of(run.impairments(healer_hindered), only_fails_calls) && run.handovers("node-healer").size() <= 1;
   const std::vector<Remediation> all = remediations(run);
   Impairments losses = from_then_on(run, {node_deleted});

@@ -16,7 +16,7 @@ Impairments find_checkpointer_hit(const JudgedRun& run) {
   for (const Checkpoint* const look : run.all<Checkpoint>()) nodes.insert(look->node);
   Impairments hits;
   for (const FaultInterval& fault : run.faults) {
-    if (is_misleading(fault) || (fault.process != "checkpointer" && !fault.effects.has_any({power_lost, files_unwritable}))) continue;
+    if (fault.process != "checkpointer" && !fault.effects.has_any({power_lost, files_unwritable})) continue;
     Impairment hit{{fault.injected, fault.over()}, fault.targets, fault.id};
     // A mishap with calls hits every node, and names only that of its first call.
     if (fault.is_mishap() && fault.effects.has(calls_failing)) hit.nodes.insert(hit.nodes.end(), nodes.begin(), nodes.end());
@@ -64,8 +64,7 @@ Impairments find_program_frozen(const JudgedRun& run) {
   Impairments found;
   for (const FaultInterval& fault : run.faults) {
     if (!fault.effects.has(process_frozen)) continue;
-    std::string program = fault.process;
-    std::ranges::replace(program, '_', '-');
+    const std::string program = program_of(fault.process);
     std::set<std::string> pods;
     for (const Checkpoint* const look : run.all<Checkpoint>()) {
       if (fault.is_on(look->node) && (program == "workload" || look->subject.find("/" + program) != std::string::npos)) pods.insert(look->subject);

@@ -14,8 +14,7 @@ Impairments find_instance_hit(const JudgedRun& run) {
   for (const InstanceSeen* const seen : run.all<InstanceSeen>()) components.insert(seen->subject.substr(0, seen->subject.find('/')));
   Impairments hits;
   for (const FaultInterval& fault : run.faults) {
-    std::string program = fault.process;
-    std::ranges::replace(program, '_', '-');
+    const std::string program = program_of(fault.process);
     const bool takes_node = fault.effects.has_any({disk_lost, node_silent, node_deleted, node_marked});
     Impairment hit{{fault.injected, fault.effects.has(machine_gone) ? run.end : fault.over()}, takes_node ? fault.targets : std::vector<std::string>(), fault.id};
     for (const std::string& node : fault.targets) {

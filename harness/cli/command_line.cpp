@@ -1,4 +1,4 @@
-// The program skidpad: verbs, flags, exit codes. 0 pass, 1 fail, 2 unknown, 3 not applicable, 64 bad input.
+#include "harness/cli/command_line.hpp"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -38,9 +38,8 @@
 #include "harness/scenario/listing.hpp"
 #include "harness/scenario/words.hpp"
 
+namespace skidpad::cli {
 namespace {
-
-using namespace skidpad;
 
 std::map<std::string, scenario::DriverName> driver_names() {
   return {{"sim", scenario::DriverName::sim}, {"process", scenario::DriverName::process}, {"kind", scenario::DriverName::kind}, {"remote", scenario::DriverName::remote}};
@@ -54,7 +53,7 @@ std::map<std::string, scenario::ProfileName> profile_names() {
 
 std::map<std::string, cluster::TopologyType> topology_names() {
   std::map<std::string, cluster::TopologyType> names;
-  for (const auto& word : words(cluster::TopologyType{})) names.emplace(word.text, word.value);
+  for (const auto& word : cluster::words(cluster::TopologyType{})) names.emplace(word.text, word.value);
   return names;
 }
 
@@ -340,8 +339,7 @@ int run_main(int argument_count, char** arguments) {
 
 }  // namespace
 
-int main(int argument_count, char** arguments) {
-  using namespace skidpad;
+int command_line_main(int argument_count, char** arguments) {
   open_standard_streams();
   // The two halves of driver process that are this program again, under hidden verbs.
   if (argument_count > 1 && std::string_view(arguments[1]) == "supervisor") {
@@ -363,3 +361,5 @@ int main(int argument_count, char** arguments) {
     return 2;
   }
 }
+
+}  // namespace skidpad::cli

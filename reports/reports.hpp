@@ -26,7 +26,7 @@ struct Presentation {
   bool verbose = false;                         ///< the terminal lists every guarantee and every waived violation
 };
 
-/// result.json; docs/run-directory.md has its fields. Absent values are null, so readers need no guessing.
+/// result.json; docs/reference/formats.md has its fields. Absent values are null, so readers need no guessing.
 std::string result_json(const history::RunRecord& record, const check::Judgement& judgement, const Presentation& presentation);
 /// The wall time a former result.json holds, to carry it over when a run is judged again.
 std::optional<runtime::Duration> wall_time_of(const std::string& result_json_text);

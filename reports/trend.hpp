@@ -12,7 +12,7 @@ namespace skidpad::reports {
 
 /// One row for each series, and below it what moved and what fails. Ends with a newline.
 std::string trend_text(const trend::Trend& trend);
-/// docs/trend.md has its fields.
+/// docs/reference/formats.md has its fields.
 std::string trend_json(const trend::Trend& trend);
 /// @param link  where a run's page is, from its directory; "" for none
 std::string trend_html(const trend::Trend& trend, const std::function<std::string(const std::string& directory)>& link);

@@ -2,6 +2,8 @@
 /// kube-controller-manager does not give its Lease back when it ends, and kube-scheduler cannot once the temporary API server is gone:
 /// after the pivot nothing would be controlled or scheduled until both run out, 15 s with the timers of real clusters. So whoever ended
 /// the two gives the Leases back in their place.
+///
+/// Limit: if the two had to start again, as after a power cut, nobody can tell whether a Lease is theirs, and it is left to expire.
 #pragma once
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"

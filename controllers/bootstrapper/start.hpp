@@ -3,6 +3,9 @@
 /// ones go.
 /// Promise: files of other origin are never written over or removed (B2, B6); whatever happens, what was put in place is taken away
 /// again; killed at any moment and run again, it comes to the same end (B7): a journal beside the assets says what is ours.
+///
+/// After the pivot, the temporary control plane stays until the journal says that all is done. If the disk refuses that note for as long as a
+/// pivot may take, it is removed and the command fails.
 #pragma once
 
 #include "controllers/bootstrapper/assets.hpp"

@@ -9,7 +9,7 @@
 
 namespace skidpad::controllers::catalog {
 
-/// release.json by release, as docs/upgrades.md has them.
+/// release.json by release, as docs/controllers/version-operator.md has them.
 using Releases = std::map<std::string, Json>;
 
 /// What the version operator is to be told: the same as of the release that is closest, with images of its own tag. Null for a release that is known,

@@ -4,6 +4,10 @@
 /// Promise: per look and parent, exactly what state_machine.hpp says, but that an API server's copy serves on beyond its grace until the next
 /// one on its node does or, where none is to come, one on another node; one instance per node acts (the others wait for its port);
 /// a parent that cannot be checkpointed never keeps others from it.
+///
+/// While .newest-answer cannot be read, every API response that lacks one of its pods is doubted. A checkpoint that gives an input/output error
+/// counts as it was last read. When the checkpointer's own parent has been gone for the grace period, it removes all checkpoints, its own last;
+/// if it dies during that last step, files of its own checkpoint may stay.
 #pragma once
 
 #include "controllers/checkpointer/observer.hpp"

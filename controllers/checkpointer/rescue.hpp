@@ -3,6 +3,10 @@
 /// (nobody places them). One pod is made from the Deployment's own template and put on this node; it goes when the Deployment's own
 /// pods are Ready again (behaviour R8; what the original left to an operator's hand). Its host ports are 10000 higher than theirs.
 /// Promise: at most one rescue pod per Deployment in the cluster, as its name is fixed; nothing is done while no API server answers.
+///
+/// A failed reconcile restarts the wait of --rescue-after only if none has succeeded for half of that time. If the rescue pod is not Ready
+/// after twice that time, another node's checkpointer replaces it; the same node tries again after three times. The pod also goes when the
+/// Deployment is scaled to zero.
 #pragma once
 
 #include "controllers/checkpointer/settings.hpp"

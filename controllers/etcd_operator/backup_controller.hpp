@@ -2,6 +2,10 @@
 /// One EtcdBackup: takes snapshots when they are due, counts only those read back whole, prunes old ones (K1 to K7, K12).
 /// Promise: nothing is deleted but after a success, and never the newest verified one; a store that fails, lies or is full costs no
 /// backup there was.
+///
+/// Backups are scheduled from the creation of the EtcdBackup, one at a time per cluster, and read from the member with the highest revision, or
+/// else the next. Those that are older than the EtcdBackup and have a higher revision than the newest belong to a former cluster of the same
+/// name: they are neither counted nor pruned until this cluster has passed their revision.
 #pragma once
 
 #include "controllers/etcd_operator/cluster_controller.hpp"

@@ -3,6 +3,15 @@
 /// Promise (behaviours E4, E5, E8, E9, E13, E14, E18, E19, E22, E24): at most one membership step; none without a leader or with a quorum that the
 /// step would break; a dead member is removed before another is added; voters grow only through learners and never while one is
 /// unhealthy; a cluster is begun again only when too many members are known to be gone for good, after a grace, with approval.
+///
+/// Steps in order of priority: nothing while paused; disarm the alarm of a removed member, delete stray pods and create missing ones; remove
+/// members that failed to join; roll back a member that is down with a newer version; remove members whose data differs, then dead voters; wait
+/// while a voter is unhealthy or none leads; promote a learner; add a learner or remove a surplus member; upgrade; defragment. Waiting for a
+/// host, or for a learner that does not start, does not block an upgrade. While an upgrade is refused or awaits its backup, a replacement keeps
+/// the old version.
+/// A learner has --unstarted-max to start, and then the longer of that and repair.unhealthyAfter to serve: with etcd 3.4, one that received a
+/// snapshot first waits 5 s and two elections for a response that the snapshot has made needless.
+/// After a CORRUPT alarm, a member that has not heard of it is behind and is not compared; one that alone knows of it stays.
 #pragma once
 
 #include "controllers/etcd_operator/model.hpp"

@@ -1,6 +1,9 @@
 /// @file member_commands.hpp
 /// What the operator's program does on a member's host, as init containers of its pod: look at data, keep it aside, restore it.
 /// Promise: each can be run again after being cut short anywhere; none ever deletes data.
+///
+/// check-data exits with 65 if data that was there is gone. Data of another cluster with the same name is set aside as MEMBER.foreign-1. The
+/// download of a backup gets one minute, and each further try twice as long, up to 16 minutes.
 #pragma once
 
 #include "harness/runtime/runtime.hpp"

@@ -1,6 +1,9 @@
 /// @file observer.hpp
 /// Looks at one cluster: records, pods, answers of members, hosts. The truth is read from the API and from etcd each time; remembered
 /// between looks is only since when things have been as they are.
+///
+/// After a gap longer than --unhealthy-after in which a reconcile was missed, the timers of silent members restart: they may have been back
+/// meanwhile.
 #pragma once
 
 #include "controllers/etcd_operator/member_contacts.hpp"

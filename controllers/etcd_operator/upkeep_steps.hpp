@@ -1,5 +1,8 @@
 /// @file upkeep_steps.hpp
 /// The steps of a cluster's normal life: it begins, grows, shrinks, replaces members, is upgraded and defragmented.
+///
+/// Members are defragmented --defragment-pause apart. Each has a minute and 10 s per 100 MB before that counts as a failure.
+/// Limit: a step that took effect although its call to etcd timed out has no Event.
 #pragma once
 
 #include "controllers/etcd_operator/observer.hpp"

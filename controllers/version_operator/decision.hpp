@@ -3,6 +3,9 @@
 /// A new minor version that can behave as the one before does so at first, for a proving time: until then it can be taken back whatever it stores.
 /// Promise (behaviours U1, U7 to U11, U13, U20): status.version is written only when everything runs it; a release that fails is taken back
 /// as far as the stored data allows, and not tried again until somebody asks for it; all that is remembered is in the status.
+///
+/// After a change of leader, or a long gap between reconciles, at least half of the progress deadline is left. The deadline keeps running while
+/// the upgrade waits for a node if the release was started in a component other than the kubelets and none of its new instances serves.
 #pragma once
 
 #include "controllers/version_operator/plan.hpp"

@@ -6,6 +6,9 @@
 /// Where no other node is open for pods, nothing is evicted: containers outlive their kubelet.
 /// Limits: nodes whose machine has no unit `kubelet` at the provider, such as hollow ones, are left alone,
 /// and so are nodes whose machine is gone.
+///
+/// The annotation skidpad.dev/coming-kubelet names the new version beforehand, so that a rollback begins with a kubelet that has yet to start.
+/// If the goal changes and another component comes first again, the node in work is uncordoned: new pods may have nowhere else to go.
 #pragma once
 
 #include "controllers/version_operator/exchange.hpp"

@@ -2,6 +2,8 @@
 /// Looks at the cluster, writes down what decide() decides, tells of it, and carries out one step; again and again.
 /// Promise: what a step rests on is in the ClusterVersion's status before it is taken, and that write fails if anybody else wrote meanwhile;
 /// so any leader goes on from there, and of two that both believe to lead only one can act.
+///
+/// A step that fails is repeated after a wait that doubles each time, up to a sixth of the progress deadline.
 #pragma once
 
 #include <memory>

@@ -3,7 +3,7 @@
 #     kubectl -n skidpad create job --from=cronjob/nightly first        # start the first one now
 #     kubectl -n skidpad port-forward deployment/nights 8080            # then open http://localhost:8080
 # The Dockerfile builds the image. To test each day's build, push it under one tag such as `nightly`, which is why imagePullPolicy is Always.
-# Clusters of `skidpad up` have neither a registry nor storage: docs/trend.md says how to try it there.
+# Clusters of `skidpad up` have neither a registry nor storage: docs/how-to/nightly.md says how to try it there.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -125,7 +125,7 @@ TEST_F(KubeletSim, AStaticPodStartsAtOnceAndIsRestartedWithGrowingWaits) {
   EXPECT_EQ(restarts(), 2);
 }
 
-/// As docs/containers.md describes it: the harness and others read it.
+/// As fakes/kubelet/status_file.hpp describes it: the harness and others read it.
 TEST_F(KubeletSim, TellsInAStatusFileHowContainersEnded) {
   start_kubelet();
   pass(100ms);

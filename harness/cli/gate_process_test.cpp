@@ -54,12 +54,12 @@ TEST_F(GateAsUsersCallIt, TheCatalogNoticesFilesEditedAfterTheVerdict) {
   }
 }
 
-/// Method: the commands of docs/gate.md as they stand there, with a key of skidpad's and one of cosign's. cosign would fetch Sigstore's trust
+/// Method: the commands of docs/how-to/gate.md as they stand there, with a key of skidpad's and one of cosign's. cosign would fetch Sigstore's trust
 /// root, which it does not need for a key: it gets a network of its own.
 TEST_F(GateAsUsersCallIt, CosignChecksTheStatementAsTheDocsSay) {
   if (find_on_path("cosign").empty()) GTEST_SKIP() << "cosign is not on PATH";
   if (shell("unshare --net true").code != 0) GTEST_SKIP() << "cosign cannot be kept off the network without root";
-  const std::string page = read_text(SKIDPAD_SOURCE_DIR "/docs/gate.md");
+  const std::string page = read_text(SKIDPAD_SOURCE_DIR "/docs/how-to/gate.md");
   const std::size_t begin = page.find('\n', page.rfind("```", page.find("cosign verify-blob-attestation")));
   scratch_.write("check.sh", page.substr(begin, page.find("```", begin) - begin));
   const std::string offline = "HOME=$PWD COSIGN_PASSWORD=secret unshare --net ", subject = "infra-templates/k8s/62";

@@ -1,4 +1,4 @@
-// Ways to cheat the gate, each tried on runs that pass, and each refused by its name. docs/gate.md has the same table.
+// Ways to cheat the gate, each tried on runs that pass, and each refused by its name. docs/reference/formats.md has the same table.
 #include "harness/cli/gate_lab_testing.hpp"
 #include "harness/gate/envelope.hpp"
 #include "harness/gate/run_seal.hpp"
@@ -177,7 +177,7 @@ TEST_P(Cheating, IsRefusedByName) {
 INSTANTIATE_TEST_SUITE_P(TheGate, Cheating, ::testing::ValuesIn(cheats), [](const auto& tried) { return tried.param.name; });
 
 TEST(Gate, DocumentsEveryRefusal) {
-  const std::string page = gate::read_bytes(SKIDPAD_SOURCE_DIR "/docs/gate.md");
+  const std::string page = gate::read_bytes(SKIDPAD_SOURCE_DIR "/docs/reference/formats.md");
   for (const Cheat& cheat : cheats) {
     constexpr std::string_view before = "refused  ";
     if (!cheat.refusal.starts_with(before)) continue;

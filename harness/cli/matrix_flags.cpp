@@ -12,7 +12,7 @@ void add_matrix(CLI::App& app, std::function<int()>& chosen, const Installation&
   run->add_option("--shard", matrix.shard, "run only one part, such as 2/8: the second of eight; job/8 in the pods of an Indexed Job");
   run->add_option("--template", matrix.subject, "folder with the version of a catalog template that the runs are evidence for; see gate");
   run->add_option("--sign-with", matrix.sign_with, "private key; signs the recorded files of each run");
-  run->add_option("--upload", matrix.upload, "s3://BUCKET/PATH to upload the results to at the end; see docs/nightly.md");
+  run->add_option("--upload", matrix.upload, "s3://BUCKET/PATH to upload the results to at the end; see docs/how-to/nightly.md");
   run->add_option("--at-once", matrix.at_once, "number of parallel simulated runs; default: one per processor")->check(CLI::Range(1, 1024));
   run->add_flag("--dry-run", matrix.dry_run, "print the runs, and change nothing");
   run->add_flag("--quiet", matrix.quiet, "no progress");

@@ -1,4 +1,4 @@
-// The whole way of a release, as docs/releasing.md has it: its commands are run as they stand.
+// The whole way of a release, as docs/how-to/release.md has it: its commands are run as they stand.
 #include <gtest/gtest.h>
 
 #include "harness/cli/command_testing.hpp"
@@ -39,7 +39,7 @@ TEST(WayOfARelease, GoesFromABuildToAClusterAndBackAsItsPageSays) {
   build(scratch, "v1.32.13");
   build(scratch, "v1.33.12");
   build(scratch, "v1.33.13", "SKIDPAD_FLAW=errors_later");
-  const std::string script = scratch.write("way.sh", "set -eu\n" + commands_of(read_text(SKIDPAD_SOURCE_DIR "/docs/releasing.md")));
+  const std::string script = scratch.write("way.sh", "set -eu\n" + commands_of(read_text(SKIDPAD_SOURCE_DIR "/docs/how-to/release.md")));
   CommandOptions options;
   options.directory = scratch.path();
   options.environment = {{"PATH", SKIDPAD_BINARY_DIR ":" + std::string(std::getenv("PATH"))}};

@@ -57,7 +57,7 @@ struct Addon {
   std::uint16_t metrics_port = 0;
   /// Of its own metrics.
   std::string_view metrics_prefix = "controller_";
-  /// Of a recovery: what its pods' health counts for (docs/run-directory.md); "" = nothing.
+  /// Of a recovery: what its pods' health counts for (docs/reference/formats.md); "" = nothing.
   std::string_view layer = "";
   Duty duty = Duty::none;
 

@@ -65,7 +65,7 @@ inline constexpr char any_release[] = "any";
 
 struct ClusterSpec {
   TopologyType topology = TopologyType::overlapping_planes;
-  bool self_hosted = false;             ///< the control plane runs as pods of its own API (docs/self-hosting.md), not as static pods
+  bool self_hosted = false;             ///< the control plane runs as pods of its own API (docs/controllers/self-hosting.md), not as static pods
   bool etcd_in_pods = false;            ///< etcd hosts itself, too; only on control-plane nodes
   bool encrypted_secrets = false;       ///< how Secrets lie in etcd; for a control plane that hosts itself
   runtime::Duration certificate_lifetime = std::chrono::hours(24 * 365);  ///< of the certificates that the cluster renews itself

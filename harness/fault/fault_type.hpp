@@ -1,7 +1,7 @@
 /// @file fault_type.hpp
 /// How a kind of fault describes itself: its word and keys in a scenario, what it needs, what it does to the cluster, how it is made.
 /// Promise: the loader, the schema, the reference, the planner and the judge know no kind by its name; they ask its type.
-/// A new kind is a file that defines one function, and that function's name in its suite: see docs/how-to-add.md.
+/// A new kind is a file that defines one function, and that function's name in its suite: see docs/internals/extending.md.
 #pragma once
 
 #include <map>

@@ -1,6 +1,6 @@
 /// @file refusal.hpp
 /// Why something is not taken for evidence: a name that tests and scripts can rely on, and a sentence for people.
-/// docs/gate.md has the table of all names.
+/// docs/reference/formats.md has the table of all names.
 #pragma once
 
 #include <string>

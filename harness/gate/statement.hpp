@@ -1,6 +1,6 @@
 /// @file statement.hpp
 /// The verdict of the gate as an in-toto statement with the published predicate for test results, so that other tools read it, too.
-/// What that predicate has no field for stands in its extension field `skidpad`: docs/gate.md shows all of it.
+/// What that predicate has no field for stands in its extension field `skidpad`: docs/reference/formats.md shows all of it.
 /// Source: github.com/in-toto/attestation, spec/v1 and spec/predicates/test-result.md.
 #pragma once
 

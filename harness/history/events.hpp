@@ -1,5 +1,5 @@
 /// @file events.hpp
-/// The events that every run records, as types. Those of one subject are in its suite. docs/run-directory.md describes them all.
+/// The events that every run records, as types. Those of one subject are in its suite. docs/reference/formats.md describes them all.
 #pragma once
 
 #include "harness/history/typed_event.hpp"

@@ -1,7 +1,7 @@
 /// @file record.hpp
 /// What one run recorded, as plain data: header, operations, ordered events, metric samples.
 /// Promise: everything a verdict needs is here; nothing here depends on the cluster still being there.
-/// The file format of each type is in docs/run-directory.md; reading and writing are in codec.hpp.
+/// The file format of each type is in docs/reference/formats.md; reading and writing are in codec.hpp.
 /// All times are nanoseconds of run time: zero when the run started, virtual time on the simulated driver.
 #pragma once
 

@@ -43,7 +43,7 @@ class Recorder {
     event(time, T::kind, subject, EventFields::write(std::move(typed)));
   }
 
-  // The vocabulary of the judge, typed: what each call means is in docs/run-directory.md.
+  // The vocabulary of the judge, typed: what each call means is in docs/reference/formats.md.
   void run_started(Duration time);
   void run_ended(Duration time, std::string_view outcome, std::string_view reason);
   void phase(Duration time, std::string_view name);

@@ -1,5 +1,5 @@
 /// @file night_folder.hpp
-/// The folder of a night: night.json says what was wanted, results.jsonl what each finished run showed, runs/ holds the runs. docs/nightly.md has the format.
+/// The folder of a night: night.json says what was wanted, results.jsonl what each finished run showed, runs/ holds the runs. docs/reference/formats.md has the format.
 /// Promise: a result that was added outlives a SIGKILL. What a killed night left, a cut-off last line, is taken for a run that has to be made again.
 #pragma once
 

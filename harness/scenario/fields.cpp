@@ -65,7 +65,7 @@ ChoiceRule guarantee_rule() {
 
 ChoiceRule trigger_rule() {
   static const ChoiceRule rule = [] {
-    ChoiceRule all{{}, "a moment such as node_not_ready or CONTROLLER:STEP; docs/scenario-language.md lists them", "trigger"};
+    ChoiceRule all{{}, "a moment such as node_not_ready or CONTROLLER:STEP; docs/reference/scenario-language.md lists them", "trigger"};
     for (const Trigger& trigger : triggers()) all.choices.push_back(trigger.text);
     return all;
   }();

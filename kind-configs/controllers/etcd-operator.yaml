@@ -1,4 +1,4 @@
-# Keeps etcd clusters at their size; docs/etcd-operator.md says how it is asked for one.
+# Keeps etcd clusters at their size; docs/controllers/etcd-operator.md says how it is asked for one.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: etcd-operator, namespace: kube-system}

@@ -1,4 +1,4 @@
-# Every night: does yesterday's build still repair clusters of each supported release? docs/nightly.md explains the keys.
+# Every night: does yesterday's build still repair clusters of each supported release? docs/reference/formats.md explains the keys.
 releases: [v1.31.14, v1.32.13, v1.33.12]
 topologies:
   - own                                          # as each scenario has it

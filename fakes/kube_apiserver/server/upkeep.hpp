@@ -1,5 +1,10 @@
 /// @file upkeep.hpp
 /// What a server does besides answering: the objects every cluster starts with, the kubernetes Service, custom definitions, its identity, compaction.
+///
+/// Initial objects are written in a few transactions, so many share a resourceVersion; a watch from that version returns all of them again. If
+/// deleted, the kubernetes Service returns within ten seconds, system namespaces and the rules for priority and fairness within a minute.
+/// Changes to those rules are undone unless apf.kubernetes.io/autoupdate-spec is false, and refused for the mandatory ones. Leases of API
+/// servers are deleted after an hour without renewal.
 #pragma once
 
 #include "fakes/kube_apiserver/server/aggregation.hpp"

@@ -1,1 +1,1 @@
-error: when-unknown-step.input.yaml:22:11: faults[1].when: "node_healer:remedation_started" is unknown, did you mean "node_healer:remediation_started"?; expected a moment such as node_not_ready or CONTROLLER:STEP; docs/scenario-language.md lists them
+error: when-unknown-step.input.yaml:22:11: faults[1].when: "node_healer:remedation_started" is unknown, did you mean "node_healer:remediation_started"?; expected a moment such as node_not_ready or CONTROLLER:STEP; docs/reference/scenario-language.md lists them

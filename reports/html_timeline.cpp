@@ -115,10 +115,10 @@ class Timeline {
       lane(height);
       const Duration until = fault.healed.value_or(judgement_.run_duration);
       const std::string what = spaced(fault.kind) + (fault.process.empty() ? "" : " " + fault.process) + " on " + check::listed(fault.targets);
-      bar(fault.injected, until, y_, height, "fill=\"url(#fault)\" stroke=\"var(--fail)\" rx=\"3\"", what + ": injected " + describe(fault.injected) + (fault.healed ? ", healed " + describe(*fault.healed) : ", never taken back"));
+      bar(fault.injected, until, y_, height, "fill=\"url(#fault)\" stroke=\"var(--fail)\" rx=\"3\"", what + ": injected " + describe(fault.injected) + (fault.healed ? ", healed " + describe(*fault.healed) : ", never reverted"));
       const double begin = x(fault.injected);
       const double room = x(until) - begin;
-      const std::string text = fitting(what + (fault.healed ? "" : " (not taken back)"), std::max(room, left + plot_width - begin));
+      const std::string text = fitting(what + (fault.healed ? "" : " (not reverted)"), std::max(room, left + plot_width - begin));
       add("<text class=\"small strong\" x=\"" + number(begin + 16) + "\" y=\"" + number(y_ + 14) + "\" style=\"paint-order:stroke;stroke:var(--paper);stroke-width:4px\" pointer-events=\"none\">" + escape(text) + "</text>");
       for (const history::Witness& witness : fault.witnesses) {
         if (!witness.independent) continue;
@@ -281,7 +281,7 @@ class Timeline {
     const std::string fault = judgement_.recovery.injected ? decimal(runtime::seconds(*judgement_.recovery.injected), 3) : "";
     return "<div class=\"scroll\"><svg id=\"timeline\" viewBox=\"0 0 " + number(view_width) + " " + height + "\" role=\"img\" aria-labelledby=\"timeline-title\" data-left=\"" + number(left) + "\" data-width=\"" + number(plot_width) +
            "\" data-begin=\"" + decimal(begin_, 3) + "\" data-range=\"" + decimal(range_, 3) + "\" data-folds=\"" + axis_.as_json() + "\" data-fault=\"" + fault +
-           "\"><title id=\"timeline-title\">Timeline of the run; the tables below tell the same</title><defs>"
+           "\"><title id=\"timeline-title\">Timeline of the run; the tables below show the same</title><defs>"
            "<pattern id=\"fault\" width=\"7\" height=\"7\" patternUnits=\"userSpaceOnUse\" patternTransform=\"rotate(45)\"><rect width=\"7\" height=\"7\" style=\"fill:var(--fail-wash)\"/><rect width=\"2\" height=\"7\" style=\"fill:var(--fail);opacity:.45\"/></pattern>"
            "<pattern id=\"missing\" width=\"6\" height=\"6\" patternUnits=\"userSpaceOnUse\" patternTransform=\"rotate(45)\"><rect width=\"6\" height=\"6\" style=\"fill:var(--fail-wash)\"/><rect width=\"1.5\" height=\"6\" style=\"fill:var(--fail);opacity:.6\"/></pattern></defs>" +
            body_ + "<line id=\"cursor\" y1=\"16\" y2=\"" + number(y_ - 22) + "\"/><text id=\"cursor-label\" class=\"small\" y=\"12\"></text></svg></div>";

@@ -207,7 +207,7 @@ std::string flakes_html(const NightPicture& picture) {
     rows += "<tr><td class=\"wide\">" + run_link(*run, cell->scenario) + "<div class=\"claim\">" + escape(title_of(cell->setting) + ", seed " + std::to_string(run->seed)) + "</div></td><td class=\"number attempts\">" + std::to_string(run->attempts) + "</td><td class=\"reason\">" + escape(run->other_reason) + "</td></tr>";
   }
   if (rows.empty()) return "";
-  return night_section("flakes", "Flakes", "They passed at last, and had not before.", "<div class=\"scroll\"><table class=\"cards\"><thead><tr><th>Scenario</th><th class=\"number\">Attempts</th><th>What was wrong before</th></tr></thead><tbody>" + rows + "</tbody></table></div>");
+  return night_section("flakes", "Flakes", "They passed only after a retry.", "<div class=\"scroll\"><table class=\"cards\"><thead><tr><th>Scenario</th><th class=\"number\">Attempts</th><th>What was wrong before</th></tr></thead><tbody>" + rows + "</tbody></table></div>");
 }
 
 std::string runs_html(const NightPicture& picture) {

@@ -108,7 +108,7 @@ std::string seconds_text(double seconds) { return check::describe(std::chrono::d
 std::string_view title_of(NightChange::Kind kind) {
   switch (kind) {
     case NightChange::Kind::worse: return "got worse";
-    case NightChange::Kind::otherwise: return "fails otherwise";
+    case NightChange::Kind::otherwise: return "fails differently";
     case NightChange::Kind::slower: return "recovers slower";
     case NightChange::Kind::unseen: return "new, and does not pass";
     case NightChange::Kind::mended: return "passes again";

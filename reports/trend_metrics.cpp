@@ -71,7 +71,7 @@ const std::vector<MetricFamily> trend_metric_families = {
     {"skidpad_night_cells_failed", "Cells whose last attempt did not pass."},
     {"skidpad_night_flakes", "Cells whose attempts ended differently."},
     {"skidpad_night_recovery_seconds", "Median time from the first fault to the steady state."},
-    {"skidpad_trend_nights_since_move", "Nights since a number last moved for good, by its direction."},
+    {"skidpad_trend_nights_since_move", "Nights since the last lasting change of a number, by its direction."},
 };
 
 std::string trend_metrics(const trend::Trend& trend) {

@@ -26,12 +26,12 @@ struct Pair {
 
 std::string_view meaning(Aftermath aftermath) {
   switch (aftermath) {
-    case Aftermath::went_on: return "the upgrade went on by itself and came to its end";
-    case Aftermath::taken_back: return "everything runs the release before again";
+    case Aftermath::went_on: return "the upgrade continued by itself and finished";
+    case Aftermath::taken_back: return "everything runs the previous release again";
     case Aftermath::restored: return "only a snapshot of etcd was left; it was restored, and the cluster ended with one release";
     case Aftermath::no_way_back: return "the older release cannot read what is stored: only a restore of an older snapshot would go back";
-    case Aftermath::stuck: return "it neither went on nor back by the deadline: a person has to act";
-    case Aftermath::unknown: return "the run did not come to its end, which is no fault of the cluster";
+    case Aftermath::stuck: return "it neither finished nor rolled back by the deadline: an administrator has to act";
+    case Aftermath::unknown: return "the run did not finish, for a reason outside the cluster";
   }
   return "";
 }
@@ -158,7 +158,7 @@ std::string pair_html(const UpgradePicture& picture, const Pair& pair) {
       if (!concern.empty()) concerns += "<li><a href=\"" + escape(run->folder) + "/report.html\">" + escape(caption_of(picture.steps, step).title + ", " + column->title) + "</a>: " + escape(concern) + "</li>";
     }
   }
-  return html + (concerns.empty() ? "" : "<h3>Where somebody has to act</h3><ul class=\"concerns\">" + concerns + "</ul>") + "</section>\n";
+  return html + (concerns.empty() ? "" : "<h3>Where an administrator has to act</h3><ul class=\"concerns\">" + concerns + "</ul>") + "</section>\n";
 }
 
 std::string legend_html(const UpgradePicture& picture) {

@@ -3,13 +3,12 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "harness/check/history_file_format.hpp"
 #include "harness/runtime/plain_text.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::check {
 namespace {
-
-constexpr std::size_t depth_max = 100;
 
 bool is_blank(char c) { return c == ' ' || c == '\n' || c == '\t' || c == '\r' || c == '\f' || c == ','; }
 bool ends_word(char c) { return is_blank(c) || std::string_view("()[]{}\";").find(c) != std::string_view::npos; }
@@ -65,7 +64,7 @@ bool EdnReader::next_inside_lists(EdnValue& value) {
     }
     const char c = text_[at_];
     if (c == '[' || c == '(') {
-      if (closing_.size() >= depth_max) refuse(line_, "is nested too deep; expected at most " + std::to_string(depth_max) + " levels");
+      if (closing_.size() >= edn_depth_max) refuse(line_, "is nested too deep; expected at most " + std::to_string(edn_depth_max) + " levels");
       closing_ += closing_of(c);
     } else if (!closing_.empty() && c == closing_.back()) {
       closing_.pop_back();
@@ -80,11 +79,11 @@ bool EdnReader::next_inside_lists(EdnValue& value) {
 void EdnReader::read(EdnValue& value, std::size_t depth) {
   value = EdnValue{};
   value.line = line_;
-  if (depth >= depth_max) refuse(line_, "is nested too deep; expected at most " + std::to_string(depth_max) + " levels");
+  if (depth >= edn_depth_max) refuse(line_, "is nested too deep; expected at most " + std::to_string(edn_depth_max) + " levels");
   bool is_set = false;
   while (text_[at_] == '#' && !is_set) {  // a set, or a tag before its value
     is_set = text_.substr(at_).starts_with("#{");
-    if (text_.substr(at_).starts_with("#_")) refuse(line_, "takes a value back with #_; expected a history without it");
+    if (text_.substr(at_).starts_with("#_")) refuse(line_, "discards a value with #_; expected a history without it");
     ++at_;
     while (at_ < text_.size() && !ends_word(text_[at_])) ++at_;
     skip_blanks();

@@ -46,7 +46,9 @@ enum Trait : unsigned {
 struct GuaranteeType {
   std::string_view name;          ///< snake_case; stands in reports, recorded files and scenarios
   std::string_view claim;         ///< what held, for reports
-  std::string_view meaning = "";  ///< the same for the reference of the scenario language; "" where no scenario can ask for it
+  std::string_view when{};        ///< for the reference: "there are faults"; "" if every run has something to judge
+  std::string_view details{};     ///< for the reference: its rules and its evidence
+  bool requestable = false;       ///< a scenario may ask for it although it is always judged
   Judged judged = Judged::always;
   Requirement needs = Requirement::nothing;
   Extent extent = Extent::throughout;
@@ -57,6 +59,7 @@ struct GuaranteeType {
   std::string (*untested)(const JudgedRun& run) = nullptr;
   unsigned traits = 0;
 
+  bool can_be_requested() const { return requestable || judged == Judged::when_asked; }
   bool has(Trait trait) const { return (traits & trait) != 0; }
 };
 

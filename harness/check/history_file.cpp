@@ -197,7 +197,7 @@ HistoryFile read_maps(std::string_view text, std::string_view file) {
   EventReader reader(file);
   EdnReader values(text, file);
   for (EdnValue value; values.next_inside_lists(value);) {
-    if (value.kind != EdnValue::Kind::map) throw UsageError(std::string(file) + ":" + std::to_string(value.line) + ": document: '" + on_one_line(to_text(value), 80) + "' is no event; expected a map with :process, :type, :f and :value");
+    if (value.kind != EdnValue::Kind::map) throw UsageError(std::string(file) + ":" + std::to_string(value.line) + ": document: '" + on_one_line(to_text(value), 80) + "' is not an event; expected a map with :process, :type, :f and :value");
     const auto word = [&value](std::string_view key) { return value.at(key).kind == EdnValue::Kind::nil ? std::string() : to_text(value.at(key)); };
     reader.add(LogEvent{value.line, word("process"), word("type"), word("f"), value.at("key"), value.at("value")});
   }

@@ -102,9 +102,9 @@ TEST(HistoryFile, NamesWhatIsWrongAndWhere) {
       {"{:f :write :process 1 :type :invoke}", "h:1: value: is missing"},
       {"{:f :cas :process 1 :type :invoke :value 3}", "h:1: value: '3' is none of a cas; expected [old new]"},
       {"{:f :txn :process 1 :type :invoke :value [[:r 1 nil]]}", "h:1: operation: 'txn' is unknown; expected read, write or cas"},
-      {"{:f :read :process 1 :type :invoke}\n7", "h:2: document: '7' is no event; expected a map with :process, :type, :f and :value"},
-      {"{:f :read :process 1 :type :invoke}\n\"a\nb\"", "h:2: document: 'a?b' is no event; expected a map with :process, :type, :f and :value"},
-      {"{:a #_ 1}", "h:1: document: takes a value back with #_; expected a history without it"},
+      {"{:f :read :process 1 :type :invoke}\n7", "h:2: document: '7' is not an event; expected a map with :process, :type, :f and :value"},
+      {"{:f :read :process 1 :type :invoke}\n\"a\nb\"", "h:2: document: 'a?b' is not an event; expected a map with :process, :type, :f and :value"},
+      {"{:a #_ 1}", "h:1: document: discards a value with #_; expected a history without it"},
       {"{:a " + std::string(1'000'000, '['), "h:1: document: is nested too deep; expected at most 100 levels"},
       {std::string(1'000'000, '[') + "{", "h:1: document: is nested too deep; expected at most 100 levels"},
   };

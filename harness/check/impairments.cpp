@@ -151,7 +151,7 @@ namespace impairment {
 
 const ImpairmentKind api_hit{
     "api_hit",
-    "A fault hits a control plane node, its kubelet, etcd or an API server. If one of three or more nodes loses power, only the failover counts.",
+    "A fault affects a control plane node, its kubelet, etcd or an API server. If one of three or more nodes loses power, only the failover counts.",
     find_api_hit};
 
 const ImpairmentKind api_outage{
@@ -166,17 +166,17 @@ const ImpairmentKind api_impaired{
 
 const ImpairmentKind control_plane_impaired{
     "control_plane_impaired",
-    "The API is impaired, or a fault hits the controller-manager or the scheduler, until an instance leads again.",
+    "The API is impaired, or a fault affects the controller-manager or the scheduler, until an instance leads again.",
     find_control_plane_impaired};
 
 const ImpairmentKind node_unreachable{
     "node_unreachable",
-    "A fault silences a node or spoils its packets.",
+    "A fault makes a node unreachable or degrades its network.",
     [](const JudgedRun& run) { return during(run, Effects{node_silent, Effect::packets_spoiled}); }};
 
 const ImpairmentKind node_lost{
     "node_lost",
-    "A fault silences a node, deletes its Node object or stops its pods. A machine that is destroyed stays lost.",
+    "A fault makes a node unreachable, deletes its Node object or stops its pods. A destroyed machine stays lost.",
     [](const JudgedRun& run) {
       const auto takes_pods = [](const FaultInterval& fault) { return fault.process == "workload" || fault.effects.has_any({disk_lost, node_silent, node_deleted}); };
       return during(run, takes_pods) + from_then_on(run, {machine_gone});
@@ -189,7 +189,7 @@ const ImpairmentKind packets_spoiled{
 
 const ImpairmentKind time_skipped{
     "time_skipped",
-    "The clocks of a simulated cluster leap ahead.",
+    "The clocks of a simulated cluster jump forward.",
     [](const JudgedRun& run) { return during(run, Effects{Effect::time_skipped}); }};
 
 const ImpairmentKind real_api_server_starting{

@@ -35,7 +35,7 @@ Guarantee weigh(const GuaranteeType& type, Findings findings, const JudgedRun& r
       else if (is_still_open(violation, run) && !found->lasts_to_the_end) doubts.push_back(violation.evidence + "; the run ended too soon after " + listed(found->waived.causes) + " to judge that");
       result.waived.push_back(std::move(found->waived));
     } else if (violation.by_absence && is_cut_off(run)) {
-      doubts.push_back(violation.evidence + "; but the record is not whole");
+      doubts.push_back(violation.evidence + "; but the record is incomplete");
     } else {
       result.evidence.push_back(violation.evidence);
       result.violations.push_back(std::move(violation));
@@ -67,10 +67,10 @@ void insist(const history::Expectations& expected, std::vector<Guarantee>& guara
   for (const std::string& asked : expected.guarantees) {
     const auto found = std::ranges::find(guarantees, asked, &Guarantee::name);
     if (found == guarantees.end()) {
-      guarantees.push_back({.name = asked, .claim = "Asked for by the scenario", .reason = "this version has no checker for it"});
+      guarantees.push_back({.name = asked, .claim = "Requested by the scenario", .reason = "this version has no checker for it"});
     } else if (found->verdict == Verdict::not_applicable) {
       found->verdict = Verdict::unknown;
-      found->reason = "asked for, but " + (found->reason.empty() ? "the run recorded nothing to judge it by" : found->reason);
+      found->reason = "requested, but " + (found->reason.empty() ? "the run recorded nothing to judge it by" : found->reason);
     }
   }
 }
@@ -85,7 +85,7 @@ std::string summary_of(const Judgement& judgement) {
     waived += guarantee.waived.size();
   }
   if (!failed.empty()) return "Broken: " + listed(failed, 2) + ".";
-  if (!unknown.empty()) return "Cannot tell: " + listed(unknown, 2) + ".";
+  if (!unknown.empty()) return "Inconclusive: " + listed(unknown, 2) + ".";
   std::string text = "All " + counted(held, "guarantee") + " held" + (waived > 0 ? ", with " + counted(waived, "violation") + " waived" : "");
   if (judgement.recovery.injected && !judgement.recovery.is_disturbed) text += "; the faults disturbed nothing that the run watches";
   if (judgement.recovery.recovery_time) {
@@ -120,7 +120,7 @@ void judge_all(const JudgedRun& run, std::span<const Waiver> table, Judgement& j
 
   for (const GuaranteeType* type : guarantee_types()) {
     const bool is_judged = type->judged == Judged::always || std::ranges::count(run.expected.guarantees, type->name) > 0;
-    judgement.guarantees.push_back(is_judged ? judge(*type, run, table) : Guarantee{std::string(type->name), std::string(type->claim), Verdict::not_applicable, "not asked for"});
+    judgement.guarantees.push_back(is_judged ? judge(*type, run, table) : Guarantee{std::string(type->name), std::string(type->claim), Verdict::not_applicable, "not requested"});
   }
   insist(run.expected, judgement.guarantees);
   std::erase_if(judgement.guarantees, [](const Guarantee& guarantee) { return guarantee.verdict == Verdict::not_applicable && guarantee.reason.empty(); });

@@ -96,7 +96,7 @@ TEST(Judge, SeesEachPlantedFlaw) {
       {"recorder killed", [](RunRecord& r) { drop(r, [](const Event& e) { return is(e, kind::run_ended); }); }, "record_complete", Verdict::unknown},
       {"interrupted", [](RunRecord& r) { first(r, [](const Event& e) { return is(e, kind::run_ended); }).fields = {{"outcome", "interrupted"}, {"reason", "SIGINT"}}; }, "record_complete", Verdict::unknown},
       {"not steady before", [](RunRecord& r) { for (Event& e : r.events) if (is(e, kind::steady_state) && e.subject == "before") e.fields["ok"] = false; }, "steady_state_before", Verdict::unknown},
-      {"nobody looked before", [](RunRecord& r) { drop(r, [](const Event& e) { return is(e, kind::steady_state) && e.subject == "before"; }); }, "steady_state_before", Verdict::unknown},
+      {"not checked before", [](RunRecord& r) { drop(r, [](const Event& e) { return is(e, kind::steady_state) && e.subject == "before"; }); }, "steady_state_before", Verdict::unknown},
       {"no independent witness", [](RunRecord& r) { for (Event& e : r.events) if (is(e, kind::fault_witness)) e.fields["independent"] = false; }, "faults_witnessed", Verdict::unknown},
       {"a fault is not in the record", [](RunRecord& r) {
          r.header.expectations.faults = std::vector<std::string>{"power_off"};
@@ -157,7 +157,7 @@ TEST(Judge, SeesEachPlantedFlaw) {
       {"controller silent", [](RunRecord& r) { for (auto& s : r.metrics) if (s.metric == "up" && s.time > 200s && s.time < 240s) s.value = 0; }, "controllers_up", Verdict::fail},
       {"controller never scraped", [](RunRecord& r) { std::erase_if(r.metrics, [](const auto& s) { return s.metric == "up"; }); }, "controllers_up", Verdict::unknown},
       {"process left", [](RunRecord& r) { first(r, [](const Event& e) { return is(e, kind::cleanup); }).fields["left"]["processes"] = {"4711 etcd"}; }, "nothing_left_behind", Verdict::fail},
-      {"did not look", [](RunRecord& r) { first(r, [](const Event& e) { return is(e, kind::cleanup); }).fields["checked"] = false; }, "nothing_left_behind", Verdict::unknown},
+      {"did not check", [](RunRecord& r) { first(r, [](const Event& e) { return is(e, kind::cleanup); }).fields["checked"] = false; }, "nothing_left_behind", Verdict::unknown},
       {"no cleanup", [](RunRecord& r) { drop(r, [](const Event& e) { return is(e, kind::cleanup); }); }, "nothing_left_behind", Verdict::unknown},
   };
   for (const Planted& flaw : flaws) {

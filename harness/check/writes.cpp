@@ -77,7 +77,7 @@ void judge_register(const std::string& key, const OfKey& of_key, WritesResult& r
   }
   if (explained) return judge_earlier_reads(key, of_key, result);
   const std::string final_value = "key " + key + " is finally " + (seen ? "\"" + seen->substr(0, 60) + "\"" : std::string("absent"));
-  if (seen && !written) result.invented.push_back(final_value + ", which nobody wrote");
+  if (seen && !written) result.invented.push_back(final_value + ", which no client wrote");
   if (newest) result.lost.push_back(final_value + ": lost " + describe(*newest));
 }
 
@@ -90,7 +90,7 @@ void judge_revisions(std::span<const Operation> operations, WritesResult& result
     const Operation& other = *known->second;
     if (is_new || (other.key == put.key && other.value == put.value)) continue;
     const Operation& first = other.returned < put.returned ? other : put;
-    result.lost.push_back("key " + first.key + ": revision " + std::to_string(known->first.second) + " was given again, so lost " + describe(first));
+    result.lost.push_back("key " + first.key + ": revision " + std::to_string(known->first.second) + " was reused, which lost " + describe(first));
   }
 }
 
@@ -132,7 +132,7 @@ WritesResult check_acknowledged_writes(std::span<const Operation> operations) {
   if (!result.lost.empty() || !result.invented.empty()) {
     result.verdict = Verdict::fail;
     result.reason = counted(result.lost.size(), "acknowledged write") + " lost";
-    if (!result.invented.empty()) result.reason += ", " + counted(result.invented.size(), "value") + " nobody wrote";
+    if (!result.invented.empty()) result.reason += ", " + counted(result.invented.size(), "value") + " that no client wrote";
   } else if (!not_audited.empty()) {
     result.verdict = Verdict::unknown;
     result.reason = counted(not_audited.size(), "key") + " without a conclusive final read: " + listed(not_audited);

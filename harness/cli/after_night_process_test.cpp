@@ -75,8 +75,8 @@ TEST(Trend, SaysWhichNightsCountInPartAndWhichAreDatedWrong) {
   const NightLock lock(scratch.path("night"));
   const Outcome told = run_skidpad(scratch, {"trend", scratch.path("night")});
   EXPECT_EQ(told.code, 0) << told.error;
-  EXPECT_TRUE(holds(told.error, "still goes on")) << told.error;
-  EXPECT_TRUE(holds(told.error, "2199-01-01T01:00:00Z, which is yet to come")) << told.error;
+  EXPECT_TRUE(holds(told.error, "still in progress")) << told.error;
+  EXPECT_TRUE(holds(told.error, "2199-01-01T01:00:00Z, which is in the future")) << told.error;
 }
 
 TEST(Replay, OfNoBundleLeavesNothing) {

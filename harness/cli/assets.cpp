@@ -183,7 +183,7 @@ std::string trouble_with_socket(const std::string& path) {
   return why;
 }
 
-constexpr char runtime_mend[] = "mend: start containerd (apt-get install containerd), or name its socket with --container-runtime-endpoint=unix:///PATH";
+constexpr char runtime_mend[] = "fix: start containerd (apt-get install containerd), or name its socket with --container-runtime-endpoint=unix:///PATH";
 constexpr char what_a_runtime_shares[] =
     "its pods live where its container runtime lives, by default in the network and mounts of this host, and stay in it after the cluster is gone (crictl rmp -fa)";
 
@@ -202,7 +202,7 @@ runtime::Result<ComponentVersion> try_version(const std::string& component, cons
 
 std::vector<std::string> versions_in(const std::string& directory) {
   std::error_code error;
-  if (!fs::is_directory(directory, error)) throw UsageError("--assets: " + directory + " is no directory; expected DIR with DIR/<version>/kube-apiserver and the like");
+  if (!fs::is_directory(directory, error)) throw UsageError("--assets: " + directory + " is not a directory; expected DIR with DIR/<version>/kube-apiserver and the like");
   std::vector<std::string> versions;
   for (const auto& entry : fs::directory_iterator(directory, error)) {
     if (entry.is_directory(error) && cluster::parse_version(entry.path().filename().string())) versions.push_back(entry.path().filename().string());
@@ -254,7 +254,7 @@ std::string sha256_of_file(const std::string& path) {
 
 Assets find_assets(const AssetOptions& options, std::chrono::milliseconds wait_max) {
   if (!options.release.empty() && !cluster::parse_version(options.release)) {
-    throw UsageError("--release: \"" + options.release + "\" is no version; expected one such as " + std::string(release_default));
+    throw UsageError("--release: \"" + options.release + "\" is not a version; expected one such as " + std::string(release_default));
   }
   Assets assets;
   assets.release = options.release.empty() ? std::string(release_default) : with_v(options.release);

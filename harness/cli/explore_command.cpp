@@ -13,7 +13,7 @@
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
-#include "harness/scenario/listing.hpp"
+#include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/own_program.hpp"
 #include "harness/scenario/triggers.hpp"
@@ -31,14 +31,18 @@ bool begins_soon(const Scenario& scenario, const scenario::RunPlan& plan) {
   return std::none_of(scenario.faults.begin(), scenario.faults.end(), [&](const scenario::Fault& fault) { return fault.at && plan.resolved(*fault.at) > wait_max; });
 }
 
-/// Without names, those of the conformance profile: the others are meant to fail somewhere.
+/// Without names, all but the regression scenarios, which are meant to fail somewhere. Of a group, only those that suit the driver.
 void choose_scenarios(const Installation& installation, const std::vector<std::string>& names, const TrialHome& home, explore::ExploreOptions& options) {
-  for (const std::string& name : names) options.scenarios.push_back(scenario::load_scenario(scenario::find_scenario(name, installation.scenario_folder)));
-  if (!names.empty()) return;
+  const std::string& folder = installation.scenario_folder;
+  std::vector<scenario::FoundScenario> found = scenario::load_scenarios(names.empty() ? scenario::find_passing_scenarios(folder) : names, folder);
+  scenario::require_distinct_names(found);
   explore::TrialOptions trial = home.trial;
   if (trial.driver == scenario::DriverName::sim && !trial.profile) trial.profile = scenario::ProfileName::sparse;
-  for (const std::string& file : scenario::find_scenarios(fs::path(installation.scenario_folder) / "conformance")) {
-    Scenario one = scenario::load_scenario(file);
+  for (auto& [argument, file, one] : found) {
+    if (std::ranges::count(names, argument, scenario::follow_move) > 0) {
+      options.scenarios.push_back(std::move(one));
+      continue;
+    }
     const scenario::RunPlan plan = explore::plan_trial(one, trial);
     if (!plan.not_applicable.empty()) continue;
     if (plan.resolved(one.deadline) <= home.deadline_max && begins_soon(one, plan)) options.scenarios.push_back(std::move(one));
@@ -56,7 +60,7 @@ class Progress {
     if (quiet_ || (!terminal_ && so_far.seconds < next_)) return;
     next_ = so_far.seconds + 15;
     std::cerr << (terminal_ ? "\r\x1b[K" : "") << clock_of(so_far.seconds) << "  " << so_far.runs << " runs, " << pace_of(so_far) << ", "
-              << check::counted(so_far.findings.size(), "finding") << ", " << so_far.moments.size() << " different moments seen" << (terminal_ ? "" : "\n") << std::flush;
+              << check::counted(so_far.findings.size(), "finding") << ", " << so_far.moments.size() << " different events seen" << (terminal_ ? "" : "\n") << std::flush;
   }
   void clear() const {
     if (terminal_) std::cerr << "\r\x1b[K" << std::flush;
@@ -82,16 +86,16 @@ std::string repeat_command(const Installation& installation, const explore::Find
 
 std::string shrinking_of(const explore::Finding& finding) {
   const std::string faults = check::counted(finding.faults, "fault"), command = "skidpad shrink " + finding.directory;
-  if (finding.is_one_of_many) return "not sought, as others are like it; " + faults + ", for: " + command;
+  if (finding.is_one_of_many) return "not reduced, because other findings are similar; " + faults + "; to reduce it: " + command;
   const std::string left = faults + " of " + std::to_string(finding.faults_at_first) + calls_left(finding.calls, finding.calls_at_first);
-  if (!finding.is_smallest && finding.failed_again == 0) return left + "; the time was over before it was made smaller";
+  if (!finding.is_smallest && finding.failed_again == 0) return left + "; time ran out before it was reduced";
   const std::string result = left + ", after " + check::counted(finding.tries, "run") + rate_of(finding.failed_again, finding.repeated);
-  return finding.may_have_fewer ? "so far " + result + "; to go on: " + command : result;
+  return finding.may_have_fewer ? "so far " + result + "; to continue: " + command : result;
 }
 
 void print(const Installation& installation, const explore::Finding& finding, const TrialHome& home) {
   std::cout << "FOUND  " << runtime::joined(finding.failed, ", ") << "\n"
-            << "  in       " << finding.scenario << ", " << (finding.changes.empty() ? "as it is" : runtime::joined(finding.changes, "; ")) << "\n"
+            << "  in       " << finding.scenario << ", " << (finding.changes.empty() ? "unchanged" : runtime::joined(finding.changes, "; ")) << "\n"
             << "  reason   " << runtime::printable(finding.reason) << "\n";
   if (!finding.site.empty()) std::cout << "  call     " << runtime::printable(finding.site) << "\n";
   if (!finding.is_as_written) std::cout << "  smallest " << runtime::printable(shrinking_of(finding)) << "\n";

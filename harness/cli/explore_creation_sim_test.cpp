@@ -41,7 +41,7 @@ TEST(ExploredCreation, ThatNeverEndsLeavesItsScenarioUndecided) {
   ASSERT_EQ(all.undecided.size(), 1);
   EXPECT_TRUE(all.undecided.front().starts_with("managed-etcd-disk-lost as it is written: run ended as error")) << all.undecided.front();
   ASSERT_FALSE(all.not_tried.empty());
-  EXPECT_NE(all.not_tried.front().find("never became whole: run ended as error"), std::string::npos) << all.not_tried.front();
+  EXPECT_NE(all.not_tried.front().find("never became healthy: run ended as error"), std::string::npos) << all.not_tried.front();
   std::filesystem::remove_all(options.folder);
 }
 

@@ -139,7 +139,7 @@ TEST(Varier, SendsStormsOverARealEtcdAndTakesItBackOnlyWhereThereIsAnOlderOne) {
     std::size_t storms = 0, ways_back = 0;
     for (int turn = 0; turn < 40; ++turn) {
       const Variation variation = varier.vary(varier.base(), random);
-      storms += variation.changes.at(0).starts_with("a storm") && variation.scenario.faults.size() >= scenario.faults.size() + 6 ? 1 : 0;
+      storms += variation.changes.at(0).starts_with("a burst") && variation.scenario.faults.size() >= scenario.faults.size() + 6 ? 1 : 0;
       for (const scenario::Fault& fault : variation.scenario.faults) ways_back += fault.settings.text("release") == "3.4.23" ? 1 : 0;
       EXPECT_TRUE(scenario::parse_scenario(scenario::write_short_scenario(variation.scenario), scenario.name + ".yaml") == variation.scenario);
     }

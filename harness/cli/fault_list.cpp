@@ -41,10 +41,10 @@ FaultSupport support_of(const fault::FaultType& type, const Home& home) {
     cell.support = Support::depends;
     cell.reasons.emplace_back(on);
   };
-  if (home.is_adopted && type.self_hosted_only) return never("the control plane of a cluster that was there counts as one of static pods");
+  if (home.is_adopted && type.self_hosted_only) return never("the control plane of an existing cluster is treated as static pods");
   if (home.is_adopted && !type.needs_our.empty()) return never(type.needs_our_because);
   const bool cuts_power_instead = home.is_adopted && type.effects.has(history::Effect::machine_gone);
-  if (cuts_power_instead) depend("it hits workers alone, which stay without power instead");
+  if (cuts_power_instead) depend("it targets only workers, which are powered off instead");
   if (type.needs) {
     const Prospect prospect = home.prospect(cuts_power_instead ? Capability::power_machines : *type.needs);
     if (prospect.kind == Prospect::Kind::no) return never(prospect.why);
@@ -115,7 +115,7 @@ int list_faults(std::ostream& out) {
     out << fault::find_fault_type(cells[row].fault)->about << "\n";
   }
   const std::vector<Group> groups = groups_of(cells);
-  for (const auto& [support, title] : {std::pair(Support::depends, "if: only where"), std::pair(Support::no, "no: since")}) {
+  for (const auto& [support, title] : {std::pair(Support::depends, "if: only where"), std::pair(Support::no, "no: because")}) {
     out << "\n"
         << title << "\n";
     for (const Group& group : groups) {

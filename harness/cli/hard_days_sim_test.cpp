@@ -57,7 +57,7 @@ TEST(HardDays, KeysThatContradictEachOtherAreRefused) {
     faults[0].settings.set("how", std::string("conflict"));
     faults[0].settings.set("reads_again", true);
   };
-  EXPECT_NE(refusal(reads_with_conflicts).find("faults[0].reads_again: conflict hits no reads"), std::string::npos);
+  EXPECT_NE(refusal(reads_with_conflicts).find("faults[0].reads_again: conflict affects no reads"), std::string::npos);
   EXPECT_NE(refusal([](auto& faults) { faults[1].until_recovered = true; }).find("faults[1].until_recovered"), std::string::npos);
 }
 

@@ -47,7 +47,7 @@ TEST(InterruptedRun, LeavesTheNodesOfAnExistingClusterAsTheyWere) {
   EXPECT_NE(node(), before);
   const Outcome cleaned = run_skidpad(scratch, {"clean", inventory}, {}, 120s);
   EXPECT_EQ(cleaned.code, 0) << cleaned.error;
-  EXPECT_NE(cleaned.out.find("took back the cordon of Node"), std::string::npos) << cleaned.out;
+  EXPECT_NE(cleaned.out.find("reverted the cordon of Node"), std::string::npos) << cleaned.out;
   EXPECT_EQ(node(), before);
 
   // The comparison does not go by what the faults have written down.

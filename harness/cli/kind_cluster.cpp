@@ -88,9 +88,9 @@ std::string name_of_image(const std::string& engine, const std::string& image) {
 }  // namespace
 
 std::string find_kind() {
-  if (find_engine().empty()) throw UsageError("--driver: kind needs a container engine, and there is none on PATH; mend: apt-get install docker.io");
+  if (find_engine().empty()) throw UsageError("--driver: kind needs a container engine, and there is none on PATH; fix: apt-get install docker.io");
   std::string program = find_on_path("kind");
-  if (program.empty()) throw UsageError("--driver: the program kind is not on PATH; mend: apt-get install golang-go && GOBIN=/usr/local/bin go install sigs.k8s.io/kind@latest");
+  if (program.empty()) throw UsageError("--driver: the program kind is not on PATH; fix: apt-get install golang-go && GOBIN=/usr/local/bin go install sigs.k8s.io/kind@latest");
   return program;
 }
 
@@ -115,9 +115,9 @@ KindCluster::KindCluster(const Installation& installation, KindOptions options) 
     driver::adopted::DiscoveryOptions discovery;
     discovery.name = options_.name;
     discovery.kubeconfig = directory_ + "/" + options_.name + ".kubeconfig";
-    must_run({program_, "export", "kubeconfig", "--name", options_.name, "--kubeconfig", discovery.kubeconfig}, "asking for the way to the cluster");
+    must_run({program_, "export", "kubeconfig", "--name", options_.name, "--kubeconfig", discovery.kubeconfig}, "getting the cluster's kubeconfig");
     auto found = driver::adopted::discover(discovery);
-    if (!found) throw std::runtime_error("looking at the cluster: " + found.error().message);
+    if (!found) throw std::runtime_error("inspecting the cluster: " + found.error().message);
     inventory_ = std::move(found.value().inventory);
     inventory_.nodes_max = inventory_.nodes.size();
     inventory_.workload_image = options_.workload_image;

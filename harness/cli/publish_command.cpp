@@ -79,7 +79,7 @@ int publish(const Installation& installation, const CatalogCommand& command) {
   }
   if (gate::read_bytes(command.evidence.statement) != envelope) return refuse_publication("statement_changed", command.evidence.statement + " was changed while it was verified");
   if (verified->is_of_other_release) return refuse_publication("other_release", "the template is about " + candidate.release + ", and the policy names no other release; expected a new verdict, with runs of that release");
-  if (const std::string withdrawn = folder.find_withdrawn(subject.digest); !withdrawn.empty()) return refuse_publication("withdrawn", "these files were published as " + withdrawn + " and withdrawn; expected a version that mends what was wrong");
+  if (const std::string withdrawn = folder.find_withdrawn(subject.digest); !withdrawn.empty()) return refuse_publication("withdrawn", "these files were published as " + withdrawn + " and withdrawn; expected a version that fixes the problem");
   const std::vector<PublishedVersion> versions = folder.versions();
   for (const PublishedVersion& there : versions) {
     if (there.digest == subject.digest) return publish_again(folder, there, verified->statement, envelope);

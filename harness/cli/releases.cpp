@@ -71,7 +71,7 @@ int list_releases(const std::string& directory) {
   if (directory.empty()) throw UsageError("list releases: needs --assets=DIR with DIR/<version>/kube-apiserver and the like");
   std::vector<std::string> notes;
   const std::vector<KubernetesRelease> releases = find_releases(directory, notes);
-  if (releases.empty() && notes.empty()) throw UsageError("--assets: " + directory + " holds no whole release; expected " + runtime::joined(control_plane_programs, ", ") + " in DIR/<version>");
+  if (releases.empty() && notes.empty()) throw UsageError("--assets: " + directory + " holds no complete release; expected " + runtime::joined(control_plane_programs, ", ") + " in DIR/<version>");
   if (!releases.empty()) std::printf("%-12s %-12s %s\n", "FROM", "TO", "UPGRADE");
   for (const KubernetesRelease& from : releases) {
     for (const KubernetesRelease& to : releases) {

@@ -11,6 +11,7 @@
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
+#include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
 
 namespace skidpad::cli {
@@ -44,7 +45,7 @@ class Shrinking {
       guarantee_ = result.failed.front();
       shrinker_.emplace(failing_, explore::plan_trial(failing_, home_.trial).timer_value, home_.tries_each, result.calls_hit);
       calls_at_first_ = shrinker_->calls_hit();
-      std::cerr << runtime::printable(guarantee_) << " fails again; looking for less that makes it fail" << std::endl;
+      std::cerr << runtime::printable(guarantee_) << " fails again; searching for a smaller scenario that fails" << std::endl;
     } else {
       reason_ = result.verdict;
       is_over_ = ++in_vain_ == home_.tries_each;
@@ -99,7 +100,7 @@ int shrink_run(const Installation& installation, const ShrinkCommand& command) {
   TrialHome home = home_of(installation, header, command.directory, out);
   home.trial.seed = header.seed;
   const std::string kept = command.directory + "/" + history::file_name::scenario;
-  const Scenario failing = fs::exists(kept) ? scenario::parse_scenario(history::read_file(kept), header.scenario + ".yaml") : scenario::load_scenario(header.scenario_file);
+  const Scenario failing = fs::exists(kept) ? scenario::parse_scenario(history::read_file(kept), header.scenario + ".yaml") : scenario::load_scenario(scenario::follow_move(header.scenario_file));
   make_findings_folder(out);
   Shrinking shrinking(failing, home, out);
   catch_stop_signals();

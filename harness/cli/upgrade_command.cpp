@@ -148,7 +148,7 @@ class UpgradeView {
       if (text_at(status, {"version"}) == version_) co_return 0;
       if (now - moved < rest_min) continue;
       const std::string failure = text_at(status, {"failure"});
-      std::cerr << "error: " << runtime::printable(failure.empty() ? "the operator rests, and " + text_at(status, {"version"}) + " runs" : failure) << std::endl;
+      std::cerr << "error: " << runtime::printable(failure.empty() ? "the operator has paused, and " + text_at(status, {"version"}) + " runs" : failure) << std::endl;
       co_return 1;
     }
   }
@@ -179,7 +179,7 @@ std::optional<runtime::Duration> read_proving_time(const std::string& text) {
   if (text.empty()) return std::nullopt;
   runtime::Duration time{};
   if (runtime::parse_go_duration(text, time) && time >= runtime::Duration::zero()) return time;
-  throw UsageError("--proving-time: \"" + text + "\" is no duration; expected one such as 10m, or 0s");
+  throw UsageError("--proving-time: \"" + text + "\" is not a duration; expected one such as 10m, or 0s");
 }
 
 }  // namespace

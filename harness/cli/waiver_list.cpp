@@ -6,10 +6,10 @@
 namespace skidpad::cli {
 namespace {
 
-std::string code(std::string_view text) { return "`" + std::string(text) + "`"; }
+using reference::code;
 
 std::string covered_by(const check::Waiver& waiver) {
-  if (waiver.covers.empty()) return "what must not last, of any guarantee";
+  if (waiver.covers.empty()) return "any violation that is measured by its duration";
   std::map<std::string_view, std::vector<std::string>> rules;
   for (const check::Waiver::Covered& one : waiver.covers) rules[one.guarantee->name].emplace_back(one.rule);
   std::vector<std::string> parts;
@@ -26,17 +26,25 @@ std::string duration_of(const check::Waiver& waiver) {
 
 }  // namespace
 
-std::string waiver_table() {
-  std::string text = "| waiver | why | guarantees (rules) | impairment | scope | for how long |\n|---|---|---|---|---|---|\n";
-  std::map<std::string_view, std::string_view> impairments;
+void add_waivers(reference::Markdown& page) {
+  page.table({"waiver", "why", "guarantees (rules)", "impairment", "scope", "for how long"});
   for (const check::Waiver& waiver : check::waivers()) {
-    impairments[waiver.impairment->name] = waiver.impairment->about;
-    const std::vector<std::string> cells{code(waiver.name), std::string(waiver.because), covered_by(waiver), code(waiver.impairment->name), waiver.scope == check::Scope::cluster ? "cluster" : "what is impaired", duration_of(waiver)};
-    text += "| " + runtime::joined(cells, " | ") + " |\n";
+    page.row({code(waiver.name), waiver.because, covered_by(waiver), code(waiver.impairment->name), waiver.scope == check::Scope::cluster ? "cluster" : "what is impaired", duration_of(waiver)});
   }
-  text += "\n| impairment | when |\n|---|---|\n";
-  for (const auto& [name, about] : impairments) text += "| " + code(name) + " | " + std::string(about) + " |\n";
-  return text;
+}
+
+void add_impairments(reference::Markdown& page) {
+  std::map<std::string_view, std::string_view> impairments;
+  for (const check::Waiver& waiver : check::waivers()) impairments[waiver.impairment->name] = waiver.impairment->about;
+  page.table({"impairment", "when"});
+  for (const auto& [name, about] : impairments) page.row({code(name), about});
+}
+
+std::string waiver_table() {
+  reference::Markdown page;
+  add_waivers(page);
+  add_impairments(page);
+  return page.text();
 }
 
 }  // namespace skidpad::cli

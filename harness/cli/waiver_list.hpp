@@ -1,11 +1,16 @@
 /// @file waiver_list.hpp
-/// `skidpad list waivers`: the table of all that can excuse a violation, in Markdown. docs/waivers.md ends with it.
+/// `skidpad list waivers`: the table of all that can excuse a violation, in Markdown.
 #pragma once
 
 #include <string>
 
+#include "harness/cli/reference/markdown.hpp"
+
 namespace skidpad::cli {
 
+void add_waivers(reference::Markdown& page);
+void add_impairments(reference::Markdown& page);
+/// Both tables.
 std::string waiver_table();
 
 }  // namespace skidpad::cli

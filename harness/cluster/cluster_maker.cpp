@@ -124,7 +124,7 @@ class Maker {
       }
       co_await runtime_.sleep_for(options_.poll_interval);
     }
-    co_return Error(ErrorCode::timeout, "waited in vain for " + what + ": " + last);
+    co_return Error(ErrorCode::timeout, "timed out waiting for " + what + ": " + last);
   }
 
   Task<Result<bool>> api_serves() {

@@ -16,14 +16,14 @@ std::span<const language::Word<TopologyType>> words(TopologyType) {
 
 std::span<const language::Word<ReleaseFlaw>> words(ReleaseFlaw) {
   static constexpr language::Word<ReleaseFlaw> all[] = {
-      {ReleaseFlaw::ends_at_start, "ends_at_start", "its kube-apiserver ends at once, over a flag that it does not know"},
+      {ReleaseFlaw::ends_at_start, "ends_at_start", "its kube-apiserver exits at once because of an unknown flag"},
       {ReleaseFlaw::never_ready, "never_ready", "its kube-apiserver runs, and never becomes Ready"},
-      {ReleaseFlaw::errors_later, "errors_later", "its kube-apiserver answers with errors from 20 s after its start on"},
-      {ReleaseFlaw::half_speed, "half_speed", "its kube-apiserver works, and takes its time for each answer"},
+      {ReleaseFlaw::errors_later, "errors_later", "its kube-apiserver returns errors, starting 20 s after it starts"},
+      {ReleaseFlaw::half_speed, "half_speed", "its kube-apiserver works, but responds slowly"},
       {ReleaseFlaw::newer_storage, "newer_storage", "it stores objects so that older releases cannot read them"},
-      {ReleaseFlaw::leaks_memory, "leaks_memory", "its kube-apiserver takes more and more memory, and is killed for it 20 s after each start"},
+      {ReleaseFlaw::leaks_memory, "leaks_memory", "its kube-apiserver leaks memory, and is killed 20 s after each start"},
       {ReleaseFlaw::breaks_older_kubelets, "breaks_older_kubelets", "its kube-apiserver answers kubelets of older releases with errors"},
-      {ReleaseFlaw::wrong_checksum, "wrong_checksum", "its kube-apiserver is not the program that was published, and no kubelet starts it"},
+      {ReleaseFlaw::wrong_checksum, "wrong_checksum", "its kube-apiserver does not match the published checksum, and no kubelet starts it"},
   };
   return all;
 }

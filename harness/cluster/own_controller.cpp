@@ -51,11 +51,11 @@ const Addon& own_controller() {
       .image = "skidpad/own-controller:1",
       .layer = "controllers",
       .word = own_controller_word,
-      .about = "a controller of yours: any program on this machine; needs driver `process`",
-      .keys = {{command_key, Need::required, "how it is started, as in a shell; relative paths begin at `folder`", command_rule()},
-               {folder_key, Need::optional, "where it is started; the scenario's folder when absent", folder_rule()},
+      .about = "your own controller: any program on this machine; needs driver `process`",
+      .keys = {{command_key, Need::required, "shell command that starts it; relative paths start at `folder`", command_rule()},
+               {folder_key, Need::optional, "its working directory; the scenario's folder when absent", folder_rule()},
                {"replicas", Need::optional, "number of its pods, on control-plane nodes", CountRule{1, 9}, 1U},
-               {patience_key, Need::optional, "how long it means to leave a lost node alone, which counts in the floor; 0s when absent", language::SpanRule{}}},
+               {patience_key, Need::optional, "how long it waits before it acts on a lost node, which is added to the floor; 0s when absent", language::SpanRule{}}},
       .objects = render_own,
   };
   return described;

@@ -116,16 +116,16 @@ const char* draw_error(Random& random) { return random.chance({1, 2}) ? "failing
 
 std::string_view name_of(Day day) {
   switch (day) {
-    case Day::second_tries: return "a day of second tries";
-    case Day::crashes: return "a day of crashes";
-    case Day::handovers: return "a day of handovers";
-    case Day::lost_answers: return "a day of lost answers and wrong clocks";
-    case Day::absences: return "a day of absences";
+    case Day::second_tries: return "fault profile \"each call fails once\"";
+    case Day::crashes: return "fault profile \"controller crashes\"";
+    case Day::handovers: return "fault profile \"leader changes\"";
+    case Day::lost_answers: return "fault profile \"lost responses and clock skew\"";
+    case Day::absences: return "fault profile \"node outages\"";
     case Day::much_later: return "much later";
     case Day::with_a_past: return "with a past";
     case Day::bad: break;
   }
-  return "a bad day";
+  return "fault profile \"random errors\"";
 }
 
 Scenario prepared_for(std::span<const Day> days, Scenario scenario) {

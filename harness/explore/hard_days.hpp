@@ -25,7 +25,7 @@ scenario::Fault trouble_with_calls(const std::string& controller, const char* ho
 /// After a timeout a controller cannot know that nothing happened, and may take the step for done.
 const char* draw_error(runtime::Random& random);
 
-/// For people: "a day of second tries".
+/// For people: fault profile "each call fails once".
 std::string_view name_of(Day day);
 
 /// The cluster for these days. Kubelets wait ever longer with a controller that keeps ending: the day would be over after its first few steps.

@@ -68,7 +68,7 @@ std::string more_pods(Scenario& scenario, Random& random) {
 std::string slow_pods(Scenario& scenario, Random&) {
   if (scenario.workload.deployments.empty() || scenario.workload.deployments.front().slow_to_end) return "";
   scenario.workload.deployments.front().slow_to_end = true;
-  return "with pods that are slow to end";
+  return "with pods that are slow to terminate";
 }
 
 /// What is remembered of a worker's place shows when its replacement is hit, too.
@@ -134,7 +134,7 @@ std::string runtimes_stop_instead(Scenario& scenario, Random&) {
     fault.settings = {};
     fault.process.reset();
   }
-  return scenario.faults == before ? "" : "with container runtimes that stop, instead of silent workers";
+  return scenario.faults == before ? "" : "with container runtimes that stop, instead of unreachable workers";
 }
 
 constexpr ClusterChange cluster_changes[] = {

@@ -181,7 +181,7 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
   if (std::vector<std::size_t> rounds = begins_of_rounds(smallest_.faults); rounds.size() > 1) {
     leave_out(0, rounds.back());
     leave_out(rounds[1], count);
-    add(without_calms(smallest_, timer_value_), "without calms");
+    add(without_calms(smallest_, timer_value_), "without quiet periods");
     rounds.push_back(count);
     for (const auto& [begin, end] : stretches_of(rounds.size() - 1)) leave_out(rounds[begin], rounds[end]);
   }

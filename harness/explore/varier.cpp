@@ -141,7 +141,7 @@ std::optional<Variation> Varier::with_blow(const Fault& fault) const {
   allow_for(fault, scenario);
   scenario.faults.push_back(fault);
   if (!is_sensible(scenario)) return std::nullopt;
-  variation.changes = {"a blow: " + name_of(fault) + " on " + language::to_text(fault.target) + (fault.at ? " " + whole_seconds(wait) + " after " : " at ") + fault.when.value()};
+  variation.changes = {"a fault at a step: " + name_of(fault) + " on " + language::to_text(fault.target) + (fault.at ? " " + whole_seconds(wait) + " after " : " at ") + fault.when.value()};
   return variation;
 }
 
@@ -227,7 +227,7 @@ std::string Varier::with_a_past(Variation& variation, Random& random) const {
   scenario.deadline = rounded(resolved(scenario.deadline) + resolved(hiccup->duration.value()));
   add_round(scenario, round_, std::max(2 * timer_value_(language::Timer::node_monitor_grace_period), resolved(round_.front().at.value_or(TimeSpan()))));
   const std::string again = again_much_later(variation, random);
-  return "after " + language::to_text(hiccup->target) + " was away for a moment" + (again.empty() ? "" : "; " + again);
+  return "after " + language::to_text(hiccup->target) + " was briefly down" + (again.empty() ? "" : "; " + again);
 }
 
 /// With quick timers every wait of a controller is over by then, and a date that a wrong clock wrote down has not come yet.
@@ -404,7 +404,7 @@ std::string Varier::come_and_go(Variation& variation, Random& random) const {
     fault.target = same;
     wait = away + long_tailed(random, grace / 5, 4 * grace);
   }
-  return target + " away " + std::to_string(times) + " times";
+  return target + " down " + std::to_string(times) + " times";
 }
 
 /// Of several workers that are away for a while, one never comes back: whoever rightly held still for them all has to notice.
@@ -472,7 +472,7 @@ std::string Varier::storm(Variation& variation, Random& random) const {
   }
   const bool goes_back = std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.when.has_value(); });
   if (goes_back) judge_members_alone(scenario);  // what clients write between a snapshot and its restore is lost, and rightly so
-  return "a storm of " + std::to_string(faults.size()) + " faults over etcd" + (goes_back ? ", which is taken back to " + older_etcd_ + " and up again" : "");
+  return "a burst of " + std::to_string(faults.size()) + " faults on etcd" + (goes_back ? ", which is downgraded to " + older_etcd_ + " and upgraded again" : "");
 }
 
 /// One of the faults half as bad: what was gone is slow or frozen, and comes back.

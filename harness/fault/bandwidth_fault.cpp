@@ -26,7 +26,7 @@ bool is_rate(std::string_view text) { return bytes_per_second(text) > 0; }
 namespace types {
 
 FaultType bandwidth() {
-  std::vector<Key> keys{link_direction(), Key{"rate", Need::required, "limit for each link, such as 10mbit or 500kbit",
+  std::vector<Key> keys{link_direction(), Key{"rate", Need::required, "limit for each link, such as 10mbit or 500kbit; of overlapping faults, the lowest applies",
                                               language::TextRule{"^[1-9][0-9]{0,4}[kmg]bit$", is_rate, "a rate such as 10mbit or 500kbit"}}};
   FaultType type = link_type("bandwidth", "the links' data rate is limited", driver::Capability::limit_bandwidth, std::move(keys),
                              {history::Effect::member_hit, history::Effect::member_slowed, history::Effect::packets_spoiled});

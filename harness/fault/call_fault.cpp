@@ -98,24 +98,24 @@ class CallFault final : public ServersFault {
 };
 
 constexpr std::array call_troubles{
-    language::Word<std::string_view>{"conflict", "conflict", "changes of objects and evictions are refused, as if somebody else had been quicker"},
-    language::Word<std::string_view>{"throttled", "throttled", "there are too many requests, and it is to come back later"},
-    language::Word<std::string_view>{"failing", "failing", "reads and writes end with an internal error, which no client library hides"},
-    language::Word<std::string_view>{"timed_out", "timed_out", "reads and writes end with a timeout: they have had no effect, which the caller cannot know"},
-    language::Word<std::string_view>{"answer_lost", "answer_lost", "writes take effect, but their answers do not arrive"},
-    language::Word<std::string_view>{"lists_late", "lists_late", "lists are as they were when the fault began"},
-    language::Word<std::string_view>{"pages_expire", "pages_expire", "lists come in small pages, and the second is no longer to be had"},
-    language::Word<std::string_view>{"events_late", "events_late", "watches tell everything five seconds later"},
-    language::Word<std::string_view>{"events_stop", "events_stop", "watches tell nothing, and break when it is over"},
+    language::Word<std::string_view>{"conflict", "conflict", "updates and evictions fail with 409 Conflict"},
+    language::Word<std::string_view>{"throttled", "throttled", "calls fail with 429 and Retry-After, which client libraries retry"},
+    language::Word<std::string_view>{"failing", "failing", "calls fail with 500 and have no effect"},
+    language::Word<std::string_view>{"timed_out", "timed_out", "calls fail with 504 and have no effect, which the caller cannot know"},
+    language::Word<std::string_view>{"answer_lost", "answer_lost", "writes take effect, and the connection breaks before the response"},
+    language::Word<std::string_view>{"lists_late", "lists_late", "lists return the state from when the fault began"},
+    language::Word<std::string_view>{"pages_expire", "pages_expire", "lists come in small pages, and the token for the second page has expired"},
+    language::Word<std::string_view>{"events_late", "events_late", "watches deliver events five seconds late"},
+    language::Word<std::string_view>{"events_stop", "events_stop", "watches deliver no events, and break when the fault ends"},
 };
 
 std::optional<Objection> object_to_calls(const Circumstances& it) {
   const std::string how = it.settings.text("how");
   const std::string picking(it.settings.flag("each_once") ? "each_once" : first_choice_of_calls(it.settings));
-  if (hits_all_alike(how) && !picking.empty()) return Objection{picking, how + " hits all calls alike; expected `how` to be conflict, throttled, failing, timed_out or answer_lost"};
+  if (hits_all_alike(how) && !picking.empty()) return Objection{picking, how + " affects all calls alike; expected `how` to be conflict, throttled, failing, timed_out or answer_lost"};
   if (auto objection = has_chance_and_each_once(it)) return objection;
-  if (it.settings.flag("reads_again") && !it.settings.flag("each_once")) return Objection{"reads_again", "says when `each_once` begins anew; expected each_once: true"};
-  if (it.settings.flag("reads_again") && (how == "conflict" || how == "answer_lost")) return Objection{"reads_again", how + " hits no reads; expected `how` to be throttled, failing or timed_out"};
+  if (it.settings.flag("reads_again") && !it.settings.flag("each_once")) return Objection{"reads_again", "only applies together with `each_once`; expected each_once: true"};
+  if (it.settings.flag("reads_again") && (how == "conflict" || how == "answer_lost")) return Objection{"reads_again", how + " affects no reads; expected `how` to be throttled, failing or timed_out"};
   return needs_a_caller(it);
 }
 
@@ -125,15 +125,17 @@ namespace types {
 
 FaultType disturb_calls() {
   return {.word = "disturb_calls",
-          .about = "a program's calls to the API meet problems that can occur at any time; needs skidpad's own kube-apiserver",
+          .about = "errors or delays are injected into a process's calls to the API; needs skidpad's own kube-apiserver",
+          .details = "All values of `how` except `lists_late` are within the API's contract; real API servers return stale lists only for `resourceVersion=0`. The run reports which calls it failed.",
+          .witness = "a test call as that process",
           .takes_process = true,
           .during_creation = true,
           .lasts = Lasts::always_for_a_time,
-          .keys = with_keys_to_choose_calls({Key{"how", Need::required, "what happens to them", language::one_of(call_troubles)},
-                                             Key{"chance", Need::optional, "of a conflict, a refusal, an error or a lost answer", language::ShareRule{}, Ratio{1, 1}},
-                                             Key{"spare_leases", Need::optional, "true: calls about Leases and Events go through, so that a leader stays and has to cope", language::FlagRule{}},
+          .keys = with_keys_to_choose_calls({Key{"how", Need::required, "what happens to the calls", language::one_of(call_troubles)},
+                                             Key{"chance", Need::optional, "probability that a call fails. The seed and the fault's name or position decide which calls do, separately for each verb and resource", language::ShareRule{}, Ratio{1, 1}},
+                                             Key{"spare_leases", Need::optional, "true: calls for Leases and Events succeed, so that the leader keeps its Lease and has to handle the errors", language::FlagRule{}},
                                              each_once_key(),
-                                             Key{"reads_again", Need::optional, "true: with `each_once`, each read is hit once more after each different write", language::FlagRule{}}}),
+                                             Key{"reads_again", Need::optional, "true: with `each_once`, each read fails once more after each distinct write. No other call fails until that read is retried, for up to 30 s", language::FlagRule{}}}),
           .needs_our = "kube-apiserver",
           .needs_our_because = only_ours_troubles_calls,
           .effects = {history::Effect::calls_failing},

@@ -107,6 +107,8 @@ namespace types {
 FaultType clock_jump() {
   return {.word = "clock_jump",
           .about = "the node's wall clock is wrong, for all its programs",
+          .details = "Overlapping offsets add up.",
+          .witness = "the timestamps of node heartbeats",
           .during_creation = true,
           .lasts = Lasts::always_for_a_time,
           .keys = keys_of_a_jump(),
@@ -118,6 +120,8 @@ FaultType clock_jump() {
 FaultType process_clock_jump() {
   return {.word = "process_clock_jump",
           .about = "the wall clock is wrong for one controller, the scheduler or the controller-manager alone; the target has to include its leader; only on `sim`",
+          .details = "Overlapping offsets add up.",
+          .witness = "the timestamp in the process's Lease",
           .takes_process = true,
           .lasts = Lasts::always_for_a_time,
           .keys = keys_of_a_jump(),

@@ -55,6 +55,7 @@ namespace types {
 FaultType config_disk_full() {
   return {.word = "config_disk_full",
           .about = "the disk with the node's manifests, checkpoints and certificates is full; only on `sim`",
+          .witness = "a test write",
           .during_creation = true,
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::fill_config_disks,

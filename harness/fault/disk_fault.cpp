@@ -211,6 +211,7 @@ namespace types {
 FaultType disk_full() {
   return {.word = "disk_full",
           .about = "the disk with etcd's data is full",
+          .witness = "the node's process table",
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::fill_disks,
           .effects = {history::Effect::member_hit},
@@ -221,6 +222,8 @@ FaultType disk_full() {
 FaultType slow_disk() {
   return {.word = "slow_disk",
           .about = "each sync of etcd's data takes longer",
+          .details = "Overlapping delays add up.",
+          .witness = "etcd's metrics",
           .lasts = Lasts::always_for_a_time,
           .keys = {Key{"delay", Need::required, "added to each sync", language::SpanRule{}},
                    Key{"write_delay", Need::optional, "added to each write to the log; none when absent", language::SpanRule{}}},

@@ -5,6 +5,7 @@ namespace skidpad::fault::types {
 FaultType dns_failure() {
   return {.word = "dns_failure",
           .about = "programs on the node, including its pods, get no answer from name servers",
+          .witness = "a check on the node",
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::withhold_names,
           .effects = {history::Effect::services_hit},

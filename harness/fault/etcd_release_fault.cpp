@@ -60,10 +60,10 @@ std::optional<Objection> object_to_release(const Circumstances& it) {
   if (!it.settings.flag(etcd_from_snapshot_key)) return std::nullopt;
   const std::string key(etcd_from_snapshot_key);
   if (it.count < members.size()) return Objection{key, "is for a whole cluster; expected target: all_etcd"};
-  if (it.self_hosted) return Objection{key, "needs API servers that rest meanwhile; expected topology.hosting to be static_pods"};
+  if (it.self_hosted) return Objection{key, "needs to stop the API servers; expected topology.hosting to be static_pods"};
   const NodeSet& control_plane = it.nodes.at(Role::control_plane);
   if (!std::includes(members.begin(), members.end(), control_plane.begin(), control_plane.end()))
-    return Objection{key, "needs API servers that rest meanwhile, and some are elsewhere; expected an etcd member on each control-plane node"};
+    return Objection{key, "needs to stop the API servers, and some are on other nodes; expected an etcd member on each control-plane node"};
   return std::nullopt;
 }
 
@@ -104,10 +104,11 @@ namespace types {
 
 FaultType change_etcd_release() {
   return {.word = "change_etcd_release",
-          .about = "an owner's action, not a fault: members of the cluster's own etcd change to another release, one after the other",
-          .keys = {Key{etcd_release_key, Need::required, "of etcd, such as 3.5.4; first: the one it had at first", language::etcd_version_rule()},
+          .about = "an administrator's action: members of the cluster's own etcd change to another release, one after the other",
+          .witness = "the versions that the components report",
+          .keys = {Key{etcd_release_key, Need::required, "an etcd release such as 3.5.4, or `first` for the initial one", language::etcd_version_rule()},
                    Key{etcd_from_snapshot_key, Need::optional,
-                       "true: all members restart from a snapshot, restored by the release's own tool while API servers are stopped; the way back to an earlier minor version",
+                       "true: all members restart from a snapshot, restored by the release's own tool while API servers are stopped; needed to downgrade a minor version",
                        language::FlagRule{}, false}},
           .needs = driver::Capability::exchange_components,
           .effects = {history::Effect::member_hit, history::Effect::upgrade_asked},

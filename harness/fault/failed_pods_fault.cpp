@@ -76,7 +76,8 @@ namespace types {
 
 FaultType fail_pods() {
   return {.word = "fail_pods",
-          .about = "the kubelet ends the pods of a controller, of the etcd operator's cluster or of the workload for good; they stay in the API in phase Failed",
+          .about = "the kubelet terminates the pods of a controller, of the etcd operator's cluster or of the workload; they stay in the API in phase Failed",
+          .witness = "the object as stored in etcd",
           .takes_process = true,
           .touches = "Pod",
           .touches_how = "lets pods fail",

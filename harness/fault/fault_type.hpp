@@ -78,7 +78,9 @@ enum class Overlap {
 
 struct FaultType {
   std::string_view word;
-  std::string_view about;                ///< for the reference
+  std::string_view about;                ///< one line, for lists and the reference
+  std::string_view details{};            ///< further sentences, for the reference
+  std::string_view witness;              ///< what confirms that it happened, for the reference
 
   // Keys that every part of the harness understands, if this kind takes them.
   bool takes_process = false;

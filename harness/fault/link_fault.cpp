@@ -117,7 +117,7 @@ std::unique_ptr<Fault> make_link_fault(Scene scene, LinkFaultOptions options, st
   return std::make_unique<LinkFault>(scene, std::move(options), std::move(targets), std::move(others));
 }
 
-Key link_direction() { return {"direction", Need::optional, "seen from the target", language::ChoiceRule{{"both", "inbound", "outbound"}}, std::string("both")}; }
+Key link_direction() { return {"direction", Need::optional, "direction of the traffic, seen from the target", language::ChoiceRule{{"both", "inbound", "outbound"}}, std::string("both")}; }
 
 std::unique_ptr<Fault> make_with_rule(Order order, client::machines::LinkRule rule) {
   const std::string seen = order.settings.text("direction");
@@ -129,6 +129,7 @@ FaultType link_type(std::string_view word, std::string_view about, driver::Capab
   FaultType type;
   type.word = word;
   type.about = about;
+  type.witness = "the packet counters of the links";
   type.takes_links = true;
   type.lasts = Lasts::always_for_a_time;
   type.keys = std::move(keys);
@@ -140,7 +141,7 @@ FaultType link_type(std::string_view word, std::string_view about, driver::Capab
 namespace {
 
 const Key direction = link_direction();
-const Key chance{"chance", Need::required, "for each packet", language::ShareRule{}};
+const Key chance{"chance", Need::required, "probability for each packet. Overlapping faults are independent: 50% and 20% give 60%", language::ShareRule{}};
 
 std::optional<Objection> check_jitter(const Circumstances& it) {
   const auto delay = it.settings.span("delay"), jitter = it.settings.span("jitter");
@@ -169,7 +170,7 @@ FaultType packet_loss() {
 }
 
 FaultType packet_delay() {
-  std::vector<Key> keys{direction, Key{"delay", Need::required, "added to each packet's travel time", language::SpanRule{}},
+  std::vector<Key> keys{direction, Key{"delay", Need::required, "added to each packet's latency; overlapping delays add up", language::SpanRule{}},
                         Key{"jitter", Need::optional, "random variation of the delay, up to this much more or less", language::SpanRule{}}};
   FaultType type = link_type("packet_delay", "each packet is delayed", driver::Capability::delay_packets, std::move(keys),
                              {history::Effect::member_hit, history::Effect::member_slowed, history::Effect::packets_spoiled});

@@ -185,11 +185,11 @@ std::map<std::string, client::machines::InstallRequest> installs(const cluster::
 
 std::optional<Objection> check_reinstall(const Circumstances& it) {
   if (it.target.choice == language::Target::Choice::new_worker)
-    return Objection{"target", "was not set up by us; expected a worker of the start, or another fault"};
+    return Objection{"target", "was not created by skidpad; expected one of the initial workers, or another fault"};
   const bool from_snapshot = it.settings.has("snapshot_before");
   if (!from_snapshot && !raises_revision(it.settings)) return Objection{"raise_revision", "is for a restore from a snapshot; expected snapshot_before beside it"};
   if (!from_snapshot) return std::nullopt;
-  if (!it.self_hosted) return Objection{"snapshot_before", "nobody would recover; expected topology.hosting to be self_hosted"};
+  if (!it.self_hosted) return Objection{"snapshot_before", "no controller would recover the cluster; expected topology.hosting to be self_hosted"};
   NodeSet lost = it.nodes.at(Role::etcd);
   lost.insert(it.nodes.at(Role::control_plane).begin(), it.nodes.at(Role::control_plane).end());
   if (it.count < it.pool.size() || !std::includes(it.pool.begin(), it.pool.end(), lost.begin(), lost.end()))
@@ -204,9 +204,10 @@ namespace types {
 FaultType power_off() {
   return {.word = "power_off",
           .about = "the node loses power at once; its disk is kept",
+          .witness = "a connection attempt to the node",
           .during_creation = true,
           .lasts = Lasts::as_long_as_asked,
-          .lasts_about = "until power is back; it stays off when absent",
+          .lasts_about = "time until power returns; it stays off when absent",
           .keys = {Key{"addresses", Need::optional, "whether the nodes come back with their old addresses or, as on some networks, with new ones",
                        language::one_of(addresses_at_boot), std::string("kept")}},
           .needs = driver::Capability::power_machines,
@@ -219,7 +220,8 @@ FaultType power_off() {
 
 FaultType destroy_machine() {
   return {.word = "destroy_machine",
-          .about = "the machine and its disk are gone for good",
+          .about = "the machine and its disk are permanently deleted",
+          .witness = "a connection attempt to the node",
           .needs = driver::Capability::replace_machines,
           .effects = {history::Effect::machine_gone, history::Effect::disk_lost, history::Effect::node_silent, history::Effect::member_hit},
           .make = [](Order order) { return make_machine_fault(order.scene, MachineLoss::destroy, std::move(order.targets)); }};
@@ -228,9 +230,10 @@ FaultType destroy_machine() {
 FaultType reinstall_machine() {
   return {.word = "reinstall_machine",
           .about = "the disk is wiped and the machine starts as newly installed",
+          .witness = "a connection attempt to the node",
           .keys = {Key{"snapshot_before", Need::optional,
                        "etcd's data is lost as well, except for a snapshot taken this long before; needs self_hosted", language::SpanRule{.zero_allowed = true}},
-                   Key{"raise_revision", Need::optional, "false: after the restore, etcd counts on from the snapshot's revision, and clients see revisions again that they know",
+                   Key{"raise_revision", Need::optional, "false: after the restore, etcd continues from the snapshot's revision, so clients see revisions repeat",
                        language::FlagRule{}, true}},
           .needs = driver::Capability::replace_machines,
           .effects = {history::Effect::disk_lost, history::Effect::member_hit},

@@ -111,10 +111,11 @@ namespace types {
 
 FaultType drain_node() {
   return {.word = "drain_node",
-          .about = "an owner's action, not a fault: the node is cordoned, and its pods are evicted as their budgets allow",
+          .about = "an administrator's action: the node is cordoned, and its pods are evicted as their budgets allow",
+          .witness = "the object as stored in etcd",
           .lasts = Lasts::as_long_as_asked,
-          .lasts_about = "until pods may come back; it stays cordoned when absent",
-          .keys = {Key{"careless", Need::optional, "true: pods are deleted, whatever their budgets say", language::FlagRule{}, false}},
+          .lasts_about = "time until the node is uncordoned; it stays cordoned when absent",
+          .keys = {Key{"careless", Need::optional, "true: pods are deleted regardless of their disruption budgets", language::FlagRule{}, false}},
           .touches = "Pod",
           .touches_how = "evicts pods",
           .effects = {history::Effect::node_drained},

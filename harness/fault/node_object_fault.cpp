@@ -72,7 +72,8 @@ namespace types {
 
 FaultType delete_node() {
   return {.word = "delete_node",
-          .about = "the Node object is deleted; the machine runs on",
+          .about = "the Node object is deleted; the machine keeps running",
+          .witness = "the object as stored in etcd",
           .touches = "Node",
           .touches_how = "deletes a Node",
           .effects = {history::Effect::node_deleted},

@@ -81,9 +81,10 @@ namespace types {
 
 FaultType delete_pods() {
   return {.word = "delete_pods",
-          .about = "a component's pods are deleted through the API; needs pods that the API owns",
+          .about = "a component's pods are deleted through the API; not for static pods",
+          .witness = "the object as stored in etcd",
           .takes_process = true,
-          .needs_in_cluster = "the node healer, or a control plane that hosts itself",
+          .needs_in_cluster = "the node healer, or a self-hosted control plane",
           .touches = "Pod",
           .touches_how = "deletes pods",
           .effects = {history::Effect::pods_deleted},

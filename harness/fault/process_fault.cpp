@@ -130,11 +130,12 @@ namespace types {
 
 FaultType kill_process() {
   return {.word = "kill_process",
-          .about = "a signal ends a process; whoever supervises it may restart it",
+          .about = "a signal kills a process; its supervisor may restart it",
+          .witness = "the node's process table",
           .takes_process = true,
           .lasts = Lasts::as_long_as_asked,
           .lasts_about = "how long it is kept down; up to its supervisor when absent",
-          .keys = {Key{"signal", Need::optional, "how it is ended", language::one_of(signals), std::string("SIGKILL")}},
+          .keys = {Key{"signal", Need::optional, "the signal to send", language::one_of(signals), std::string("SIGKILL")}},
           .needs = driver::Capability::signal_processes,
           .effects = {history::Effect::process_ended},
           .make = [](Order order) {
@@ -146,6 +147,7 @@ FaultType kill_process() {
 FaultType stop_process() {
   return {.word = "stop_process",
           .about = "a process is frozen (SIGSTOP), then continued",
+          .witness = "the node's process table",
           .takes_process = true,
           .during_creation = true,
           .lasts = Lasts::always_for_a_time,

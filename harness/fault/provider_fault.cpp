@@ -116,7 +116,8 @@ namespace types {
 
 FaultType machines_unlisted() {
   return {.word = "machines_unlisted",
-          .about = "the machine provider answers that there are no machines, although all keep running",
+          .about = "the machine provider lists no machines, although all keep running",
+          .witness = "a test call to the machine provider",
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::replace_machines,
           .effects = {history::Effect::provider_failing},
@@ -126,6 +127,7 @@ FaultType machines_unlisted() {
 FaultType no_new_machines() {
   return {.word = "no_new_machines",
           .about = "new machines do not come up; existing ones keep running",
+          .witness = "a test call to the machine provider",
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::replace_machines,
           .effects = {history::Effect::machines_delayed},
@@ -135,6 +137,7 @@ FaultType no_new_machines() {
 FaultType machines_late() {
   return {.word = "machines_late",
           .about = "new machines come up only after the fault",
+          .witness = "a test call to the machine provider",
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::replace_machines,
           .effects = {history::Effect::machines_delayed},
@@ -144,6 +147,7 @@ FaultType machines_late() {
 FaultType machines_locked() {
   return {.word = "machines_locked",
           .about = "the machine provider refuses to create or delete machines",
+          .witness = "a test call to the machine provider",
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::replace_machines,
           .effects = {history::Effect::machines_locked, history::Effect::provider_failing},
@@ -153,6 +157,7 @@ FaultType machines_locked() {
 FaultType machines_sold_out() {
   return {.word = "machines_sold_out",
           .about = "the machine provider refuses to create machines, and does everything else",
+          .witness = "a test call to the machine provider",
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::replace_machines,
           .effects = {history::Effect::provider_failing, history::Effect::machines_sold_out},
@@ -161,9 +166,11 @@ FaultType machines_sold_out() {
 
 FaultType machines_unreliable() {
   return {.word = "machines_unreliable",
-          .about = "calls to the machine provider fail; changes among them time out, and half of those take effect nevertheless",
+          .about = "calls to the machine provider fail; mutating calls time out, and half of those still take effect",
+          .details = "Overlapping probabilities are independent: 50% and 20% give 60%.",
+          .witness = "a test call to the machine provider",
           .lasts = Lasts::always_for_a_time,
-          .keys = {language::Key{"chance", language::Need::optional, "that a call fails", language::ShareRule{}, runtime::Ratio{1, 1}}, each_once_key()},
+          .keys = {language::Key{"chance", language::Need::optional, "probability that a call fails", language::ShareRule{}, runtime::Ratio{1, 1}}, each_once_key()},
           .needs = driver::Capability::replace_machines,
           .effects = {history::Effect::provider_failing},
           .object = has_chance_and_each_once,

@@ -151,9 +151,10 @@ namespace types {
 
 FaultType quorum_lost() {
   return {.word = "quorum_lost",
-          .about = "most etcd members are lost for good; then their owner restores the quorum in the way the cluster's distribution provides",
+          .about = "a majority of etcd members is permanently lost; then the quorum is restored by the procedure of the cluster's distribution",
+          .witness = "a request to etcd",
           .lasts = Lasts::always_for_a_time,
-          .lasts_about = "time until the owner begins to restore it",
+          .lasts_about = "time until the restore begins",
           .overlap = Overlap::refused_in_the_cluster,
           .needs = driver::Capability::restore_quorum,
           .effects = {history::Effect::member_hit},

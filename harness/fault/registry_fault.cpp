@@ -5,6 +5,7 @@ namespace skidpad::fault::types {
 FaultType registry_away() {
   return {.word = "registry_away",
           .about = "the node cannot reach an image registry; containers whose images it already has start as usual",
+          .witness = "a check on the node",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_on_one_node,
           .keys = {Key{"registry", Need::required, "its host name or IPv4 address, such as registry.k8s.io",

@@ -5,6 +5,7 @@ namespace skidpad::fault::types {
 FaultType runtime_stopped() {
   return {.word = "runtime_stopped",
           .about = "the node's container runtime is stopped; containers keep running, but none is started or managed",
+          .witness = "a check on the node",
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::stop_container_runtime,
           .effects = {history::Effect::node_silent},

@@ -6,7 +6,7 @@
 
 namespace skidpad::fault {
 
-inline constexpr std::string_view only_ours_troubles_calls = "the real kube-apiserver cannot be told to trouble anybody's calls";
+inline constexpr std::string_view only_ours_troubles_calls = "errors cannot be injected into the real kube-apiserver";
 std::optional<Objection> needs_a_caller(const Circumstances& it);
 
 class TroubledServers {

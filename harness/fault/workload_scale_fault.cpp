@@ -68,9 +68,11 @@ namespace types {
 
 FaultType scale_up() {
   return {.word = "scale_up",
-          .about = "an owner's action, not a fault: each Deployment of the workload has more pods for a while, whatever the target",
+          .about = "an administrator's action: each Deployment of the workload is temporarily scaled up; the target is ignored",
+          .details = "The pods of overlapping faults add up.",
+          .witness = "the object as stored in etcd",
           .lasts = Lasts::always_for_a_time,
-          .keys = {Key{"pods", Need::required, "how many more each Deployment has", language::CountRule{1, 1000}}},
+          .keys = {Key{"pods", Need::required, "number of additional pods for each Deployment", language::CountRule{1, 1000}}},
           .touches = "Pod",
           .touches_how = "adds and deletes Pods",
           .effects = {history::Effect::workload_changed},

@@ -147,12 +147,12 @@ class EachWriteFault final : public ServersFault {
 constexpr std::string_view strike = "strike", leave = "leave";
 constexpr int patience_in_graces = 4;  ///< a silent node is noticed after one
 
-Key write_is_key() { return {"write_is", Need::optional, "whether that write has taken effect", language::ChoiceRule{{done, not_done}}, std::string(done)}; }
+Key write_is_key() { return {"write_is", Need::optional, "`done`: the write takes effect, but the process does not get the response; `lost`: it never arrives", language::ChoiceRule{{done, not_done}}, std::string(done)}; }
 
 std::vector<Key> keys_of_a_write() {
   return {Key{"write", Need::optional, "which of its next writes to wait for, not counting Leases and Events", language::CountRule{1, 1000}, std::uint32_t{1}},
           write_is_key(),
-          Key{"if_unwritten", Need::optional, "what happens when the program has written nothing for so long that the write will not come", language::ChoiceRule{{leave, strike}}, std::string(leave)}};
+          Key{"if_unwritten", Need::optional, "what happens if the write does not come within four times `node_monitor_grace_period`. `leave`: nothing, and the run is unknown; `strike`: the fault is injected anyway", language::ChoiceRule{{leave, strike}}, std::string(leave)}};
 }
 
 WriteFaultOptions write_options(const Order& order, int signal) {
@@ -167,6 +167,8 @@ namespace types {
 FaultType kill_at_write() {
   return {.word = "kill_at_write",
           .about = "waits for a write of a process to the API, and kills the process before its next one; needs skidpad's own kube-apiserver",
+          .details = "Later faults also wait for the write.",
+          .witness = "the API servers' own report",
           .takes_process = true,
           .keys = keys_of_a_write(),
           .needs = driver::Capability::signal_processes,
@@ -180,6 +182,8 @@ FaultType kill_at_write() {
 FaultType stop_at_write() {
   return {.word = "stop_at_write",
           .about = "waits for a write of a process to the API, freezes the process before its next one, and later continues it; needs skidpad's own kube-apiserver",
+          .details = "Later faults also wait for the write.",
+          .witness = "the API servers' own report",
           .takes_process = true,
           .lasts = Lasts::always_for_a_time,
           .keys = keys_of_a_write(),
@@ -194,6 +198,8 @@ FaultType stop_at_write() {
 FaultType kill_at_each_write() {
   return {.word = "kill_at_each_write",
           .about = "kills a process at each of its different writes to the API, and lets the write through when it is repeated; needs skidpad's own kube-apiserver",
+          .details = "Each step is then taken by a new process that knows only what was persisted. If the process keeps exiting, its kubelet backs off for up to five minutes; set `topology.restart_wait_max` to prevent that.",
+          .witness = "a test call as that process",
           .takes_process = true,
           .during_creation = true,
           .lasts = Lasts::always_for_a_time,
@@ -209,6 +215,8 @@ FaultType kill_at_each_write() {
 FaultType stop_at_each_write() {
   return {.word = "stop_at_each_write",
           .about = "freezes a process at each of its different writes to the API until it has lost its Lease, and lets the write through when it is repeated; needs skidpad's own kube-apiserver",
+          .details = "This tests that a process does not trust its cached state when it becomes the leader again.",
+          .witness = "a test call as that process",
           .takes_process = true,
           .during_creation = true,
           .lasts = Lasts::always_for_a_time,

@@ -88,7 +88,7 @@ class Judging {
     if (!question_.expected.cell_of(header)) return unwanted(header);
     WallTime made_at;
     if (!runtime::parse_rfc3339(purpose.made_at, made_at)) return Refusal{"unreadable_record", "does not say when it was made"};
-    if (made_at > question_.now + clocks_differ_by) return Refusal{"future_date", "is dated " + purpose.made_at + ", which is yet to come"};
+    if (made_at > question_.now + clocks_differ_by) return Refusal{"future_date", "is dated " + purpose.made_at + ", which is in the future"};
     if (made_at > question_.judged_at + clocks_differ_by) return Refusal{"future_date", "is dated " + purpose.made_at + ", after the verdict that counts it"};
     if (policy_.run_age_max && question_.judged_at - made_at > *policy_.run_age_max)
       return Refusal{"too_old", "is " + age_in_days(question_.judged_at - made_at) + " old, made on " + purpose.made_at + "; the policy takes none older than " + age_in_days(*policy_.run_age_max)};

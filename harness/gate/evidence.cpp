@@ -106,7 +106,7 @@ std::vector<std::string> find_runs(const std::vector<std::string>& folders) {
   for (const std::string& folder : folders) {
     std::error_code error;
     const fs::path root = fs::canonical(folder, error);
-    if (error || !fs::is_directory(root)) throw UsageError("--results: " + folder + ": is no folder; expected one with run directories below it");
+    if (error || !fs::is_directory(root)) throw UsageError("--results: " + folder + ": is not a folder; expected one with run directories below it");
     search.look_into(root);
   }
   return search.found();
@@ -132,7 +132,7 @@ runtime::Result<RunHeader> read_run_header(const std::string& directory) {
     const std::string text = text_of(file, header);
     auto json = parse_unambiguous(text);
     if (!json && json.error().reason == "repeated_key") return refused("repeated_key", std::string(header) + " " + json.error().message);
-    if (!json || !json.value().is_object()) return refused("unreadable_record", std::string(header) + " is no JSON object");
+    if (!json || !json.value().is_object()) return refused("unreadable_record", std::string(header) + " is not a JSON object");
     RunHeader read{history::header_from_json(json.value(), header), digest, ""};
     for (const char* own : {"seed", "made_for", "started_at", "repeat_command"}) json.value().erase(own);
     read.kind = runtime::json_text(json.value());

@@ -4,6 +4,7 @@
 
 #include "harness/check/guarantee_type.hpp"
 #include "harness/gate/files.hpp"
+#include "harness/gate/formats.hpp"
 #include "harness/gate/policy_value.hpp"
 #include "harness/gate/signing_key.hpp"
 #include "harness/language/values.hpp"
@@ -24,6 +25,12 @@ std::vector<std::string_view> words_for(Enum) {
   return texts;
 }
 
+std::vector<std::string_view> keys_in(const runtime::FormatTable& table) {
+  std::vector<std::string_view> keys(table.rows.size());
+  std::ranges::transform(table.rows, keys.begin(), &runtime::FormatRow::names);
+  return keys;
+}
+
 std::vector<std::string_view> guarantee_names(bool with_recovery) {
   std::vector<std::string_view> names;
   for (const check::GuaranteeType* type : check::guarantee_types()) names.push_back(type->name);
@@ -31,18 +38,18 @@ std::vector<std::string_view> guarantee_names(bool with_recovery) {
   return names;
 }
 
-/// The list itself is long: docs/run-directory.md has it.
+/// The list itself is long: docs/reference/guarantees.md has it.
 std::string guarantee_in(const PolicyValue& value, bool with_recovery) {
   const std::vector<std::string_view> names = guarantee_names(with_recovery);
   const std::string name = value.text("the name of a guarantee");
   if (std::find(names.begin(), names.end(), name) != names.end()) return name;
   const std::string_view near = language::nearest(name, names);
-  value.refuse(language::in_quotes(name) + " is no guarantee" + (near.empty() ? "" : ", did you mean " + language::in_quotes(near) + "?") + "; expected one of those in docs/run-directory.md");
+  value.refuse(language::in_quotes(name) + " is not a guarantee" + (near.empty() ? "" : ", did you mean " + language::in_quotes(near) + "?") + "; expected one of those in docs/reference/guarantees.md");
 }
 
 std::string release_in(const PolicyValue& value) {
   std::string text = value.text("a release of Kubernetes such as v1.32.13");
-  if (!runtime::parse_version(text)) value.refuse(language::in_quotes(text) + " is no release; expected one such as v1.32.13");
+  if (!runtime::parse_version(text)) value.refuse(language::in_quotes(text) + " is not a release; expected one such as v1.32.13");
   return text.starts_with('v') ? text : "v" + text;
 }
 
@@ -51,11 +58,11 @@ void add_seeds(const PolicyValue& value, std::vector<std::uint64_t>& seeds) {
   const std::string text = value.text("a seed, or several as 1-20");
   const std::size_t dash = text.find('-');
   const auto number = [&](const std::string& digits) -> std::uint64_t {
-    if (digits.empty() || digits.size() > 18 || digits.find_first_not_of("0123456789") != std::string::npos) value.refuse(language::in_quotes(text) + " is no seed; expected a whole number, or several as 1-20");
+    if (digits.empty() || digits.size() > 18 || digits.find_first_not_of("0123456789") != std::string::npos) value.refuse(language::in_quotes(text) + " is not a seed; expected a whole number, or several as 1-20");
     return std::stoull(digits);
   };
   const std::uint64_t first = number(text.substr(0, dash)), last = dash == std::string::npos ? first : number(text.substr(dash + 1));
-  if (last < first || last - first >= run_count_max) value.refuse(language::in_quotes(text) + " is no range; expected the lower seed first, and at most " + std::to_string(run_count_max));
+  if (last < first || last - first >= run_count_max) value.refuse(language::in_quotes(text) + " is not a range; expected the lower seed first, and at most " + std::to_string(run_count_max));
   for (std::uint64_t seed = first; seed <= last; ++seed) seeds.push_back(seed);
 }
 
@@ -73,8 +80,7 @@ WantedScenario scenario_in(const PolicyValue& value) {
 }
 
 Exception exception_in(const PolicyValue& value) {
-  constexpr std::string_view keys[] = {"scenario", "guarantee", "driver", "release", "reason", "owner", "until"};
-  value.require_keys(keys);
+  value.require_keys(keys_in(exception_format()));
   Exception exception;
   const PolicyValue scenario = value.at("scenario", "the scenario that may break it");
   exception.scenario = scenario.text("the name or file of a scenario");
@@ -108,8 +114,7 @@ void read_recovery(const PolicyValue& value, Policy& policy) {
 }
 
 void read_into(const PolicyValue& document, Policy& policy) {
-  constexpr std::string_view keys[] = {"scenarios", "drivers", "topologies", "releases", "seeds", "profile", "binaries", "guarantees", "recovery_max", "run_age_max", "valid_for", "runs_signed_by", "exceptions"};
-  document.require_keys(keys);
+  document.require_keys(keys_in(policy_format()));
   const PolicyValue scenarios = document.at("scenarios", "the scenarios that must pass");
   std::vector<std::string> names;
   for (const PolicyValue& one : scenarios.items()) names.push_back(policy.scenarios.emplace_back(scenario_in(one)).name);

@@ -1,7 +1,7 @@
 /// @file policy.hpp
 /// What a template has to show before it is published, as its owner wrote it down.
 /// Promise: a file gives either a whole policy or one UsageError, "FILE:LINE:COLUMN: field: what is wrong; expected ...".
-/// docs/gate.md describes the keys.
+/// docs/how-to/gate.md describes the keys.
 #pragma once
 
 #include <cstdint>

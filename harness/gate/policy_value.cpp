@@ -76,7 +76,7 @@ std::string PolicyValue::word(std::span<const std::string_view> known) const {
 
 std::uint64_t PolicyValue::seed() const {
   const std::string given = text("a whole number");
-  if (given.size() > 18 || given.find_first_not_of(digits) != std::string::npos) refuse(in_quotes(given) + " is no seed; expected a whole number from 0 to 999999999999999999");
+  if (given.size() > 18 || given.find_first_not_of(digits) != std::string::npos) refuse(in_quotes(given) + " is not a seed; expected a whole number from 0 to 999999999999999999");
   return std::stoull(given);
 }
 
@@ -87,7 +87,7 @@ runtime::Duration PolicyValue::duration() const {
   const auto span = language::parse_duration(given);
   if (span.value && *span.value > runtime::Duration::zero()) return *span.value;
   const auto guessed = language::guess_time_span(given);
-  if (!guessed.value || !guessed.value->multiples.empty() || guessed.value->fixed <= runtime::Duration::zero()) refuse(in_quotes(given) + " is no duration; expected " + expected);
+  if (!guessed.value || !guessed.value->multiples.empty() || guessed.value->fixed <= runtime::Duration::zero()) refuse(in_quotes(given) + " is not a duration; expected " + expected);
   return guessed.value->fixed;
 }
 
@@ -96,7 +96,7 @@ runtime::WallTime PolicyValue::moment() const {
   const std::string given = text(expected);
   runtime::WallTime time;
   if (runtime::parse_rfc3339(given + "T00:00:00Z", time)) return time + std::chrono::hours(24);
-  if (!runtime::parse_rfc3339(given, time)) refuse(in_quotes(given) + " is no date; expected " + expected);
+  if (!runtime::parse_rfc3339(given, time)) refuse(in_quotes(given) + " is not a date; expected " + expected);
   return time;
 }
 
@@ -118,7 +118,7 @@ std::vector<PolicyValue> PolicyValue::items() const {
 }
 
 std::vector<std::pair<std::string, PolicyValue>> PolicyValue::entries() const {
-  if (!is_map()) refuse("is no map; expected keys and values");
+  if (!is_map()) refuse("is not a map; expected keys and values");
   std::vector<std::pair<std::string, PolicyValue>> entries;
   for (const scenario::Entry& entry : value_.entries) entries.emplace_back(entry.key, PolicyValue(entry.value, file_, path_ + (path_.empty() ? "" : ".") + entry.key));
   return entries;

@@ -38,7 +38,7 @@ Json to_json(const Statement& statement) {
 }
 
 runtime::Result<Statement> statement_from_json(const Json& json) {
-  const auto other = [](const std::string& what) { return refused("statement_kind", "is signed, but is no verdict of the gate: " + what); };
+  const auto other = [](const std::string& what) { return refused("statement_kind", "is signed, but is not a verdict of the gate: " + what); };
   if (runtime::text_at(json, {"_type"}) != statement_uri || runtime::text_at(json, {"predicateType"}) != predicate_uri) return other("its type is " + runtime::text_at(json, {"predicateType"}, "missing"));
   const Json& subjects = runtime::list_at(json, {"subject"});
   const Json& configuration = runtime::list_at(json, {"predicate", "configuration"});

@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "harness/gate/files.hpp"
+#include "harness/gate/formats.hpp"
 #include "harness/runtime/plain_text.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/runtime/yaml.hpp"
@@ -12,8 +13,6 @@ namespace skidpad::gate {
 namespace {
 
 namespace fs = std::filesystem;
-
-constexpr std::size_t file_count_max = 10'000;
 
 /// `infra-templates/k8s` where `infra-templates/k8s/62` is meant.
 std::string newest_version_in(const fs::path& folder) {
@@ -48,7 +47,7 @@ Template read_template(const std::string& directory, std::string_view flag) {
   const auto refuse = [&](const std::string& what) { throw UsageError(std::string(flag) + ": " + directory + ": " + what); };
   std::error_code error;
   const fs::path root = fs::canonical(directory, error);
-  if (error || !fs::is_directory(root)) refuse("is no folder; expected one with a version of a template, such as infra-templates/k8s/62");
+  if (error || !fs::is_directory(root)) refuse("is not a folder; expected one with a version of a template, such as infra-templates/k8s/62");
   if (const std::string version = newest_version_in(root); !version.empty() && fs::exists(root / "config.yml"))
     refuse("holds all versions of a template; expected one of them, such as " + (fs::path(directory) / version).string());
   Template read;
@@ -61,12 +60,12 @@ Template read_template(const std::string& directory, std::string_view flag) {
     if (name.find_first_of("\n\r\\") != std::string::npos) refuse(name + " has a line break or backslash in its name; expected plain names");
     const fs::path file = fs::canonical(at->path(), error);
     if (error) refuse(name + " is a link to nothing; expected files");
-    if (at->is_symlink() && !is_below(file, root)) refuse(name + " is a link out of the folder, to " + file.string() + "; expected a template that is whole");
+    if (at->is_symlink() && !is_below(file, root)) refuse(name + " is a link out of the folder, to " + file.string() + "; expected a self-contained template");
     if (fs::is_directory(file) && !at->is_symlink()) continue;
-    if (!fs::is_regular_file(file)) refuse(name + " is no file; expected files and folders alone");
+    if (!fs::is_regular_file(file)) refuse(name + " is not a file; expected files and folders alone");
     read.files[name] = file;
     digests[name] = runtime::sha256(read_bytes(file));
-    if (digests.size() > file_count_max) refuse("holds more than " + std::to_string(file_count_max) + " files; expected a version of a template");
+    if (digests.size() > template_file_count_max) refuse("holds more than " + std::to_string(template_file_count_max) + " files; expected a version of a template");
   }
   if (error) refuse("cannot be read: " + error.message());
   if (digests.empty()) refuse("holds no files; expected a version of a template");

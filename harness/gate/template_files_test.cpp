@@ -53,7 +53,7 @@ TEST_F(TemplateFiles, AreReadThroughLinksThatStayInside) {
   fs::create_symlink("b/one", root_ / "62/a.txt");
   EXPECT_NE(digest(), before);
   fs::create_symlink("../../62", root_ / "62/b/all");
-  EXPECT_NE(refusal("62").find("b/all is no file"), std::string::npos) << refusal("62");
+  EXPECT_NE(refusal("62").find("b/all is not a file"), std::string::npos) << refusal("62");
 }
 
 TEST_F(TemplateFiles, AreNamedByTheirCatalogBlock) {
@@ -63,7 +63,7 @@ TEST_F(TemplateFiles, AreNamedByTheirCatalogBlock) {
 }
 
 TEST_F(TemplateFiles, AreRefusedWhereTheFolderIsNoVersion) {
-  EXPECT_NE(refusal("63").find("is no folder"), std::string::npos);
+  EXPECT_NE(refusal("63").find("is not a folder"), std::string::npos);
   write("config.yml", "name: Kubernetes\n");
   EXPECT_NE(refusal("").find("expected one of them, such as " + (root_ / "62").string()), std::string::npos) << refusal("");
   fs::create_directory(root_ / "empty");

@@ -5,6 +5,7 @@
 
 #include "harness/history/fields.hpp"
 #include "harness/history/own_lines.hpp"
+#include "harness/history/run_format.hpp"
 #include "harness/runtime/json_text.hpp"
 
 namespace skidpad::history {
@@ -13,7 +14,6 @@ namespace {
 using OrderedJson = nlohmann::ordered_json;
 
 // Lines longer than this were not written by us; the bound keeps a hostile file from eating the machine.
-constexpr std::size_t line_bytes_max = 16u << 20;
 
 Outcome outcome_from(Fields& fields) {
   const std::string text = fields.text("outcome");
@@ -292,7 +292,7 @@ Expectations expectations_from_json(const Json& json, std::string_view where) {
   expectations.phases_within = durations_from(fields, "phases_within");
   for (const auto& [phase, within] : expectations.phases_within)
     if (std::find(std::begin(recovery_phases), std::end(recovery_phases), phase) == std::end(recovery_phases))
-      fields.refuse("phases_within", "\"" + phase + "\" is no recovery phase");
+      fields.refuse("phases_within", "\"" + phase + "\" is not a recovery phase");
   expectations.deadline = fields.optional_go_duration("deadline");
   expectations.end = fields.texts_or_empty("end");
   expectations.layers_restored = fields.texts_or_empty("layers_restored");
@@ -379,7 +379,7 @@ Header decode_header(std::string_view text, std::string_view file) {
 Header header_from_json(const Json& json, std::string_view file) {
   const std::string where = std::string(file) + ":1";
   Fields fields(json, where);
-  if (fields.text("format") != "skidpad-run") fields.refuse("format", "expected \"skidpad-run\"; this is no run directory");
+  if (fields.text("format") != "skidpad-run") fields.refuse("format", "expected \"skidpad-run\"; this is not a run directory");
   const std::int64_t version = fields.integer("format_version", 1, 1'000'000);
   if (version != format_version)
     fields.refuse("format_version", std::to_string(version) + " was written by another skidpad; this one reads " + std::to_string(format_version));

@@ -97,7 +97,7 @@ runtime::Duration Fields::go_duration(std::string_view name) {
   const std::string value = text(name);
   runtime::Duration duration{};
   if (!runtime::parse_go_duration(value, duration) || duration < runtime::Duration::zero())
-    refuse(name, "\"" + value + "\" is no duration; expected text such as \"30s\" or \"1m30s\"");
+    refuse(name, "\"" + value + "\" is not a duration; expected text such as \"30s\" or \"1m30s\"");
   return duration;
 }
 

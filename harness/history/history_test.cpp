@@ -217,7 +217,7 @@ TEST(Codec, RefusesAHeaderOfAnotherVersionOrMaker) {
   EXPECT_NE(refused(other).find("timers: toleration"), std::string::npos);
   other = header;
   other["expectations"]["phases_within"]["done"] = "1s";
-  EXPECT_NE(refused(other).find("\"done\" is no recovery phase"), std::string::npos);
+  EXPECT_NE(refused(other).find("\"done\" is not a recovery phase"), std::string::npos);
 }
 
 TEST(Recorder, GivesEqualBytesForEqualCallsAndNumbersEvents) {

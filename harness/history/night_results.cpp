@@ -28,7 +28,7 @@ std::string text_in(const Json& object, const char* name) {
 std::optional<double> seconds_in(const Json& object, const char* name) {
   const Json& value = member(object, name);
   if (value.is_null()) return std::nullopt;
-  if (!value.is_number() || !std::isfinite(value.get<double>()) || value.get<double>() < 0) refuse(name, "is no time; expected seconds or null");
+  if (!value.is_number() || !std::isfinite(value.get<double>()) || value.get<double>() < 0) refuse(name, "is not a time; expected seconds or null");
   return value.get<double>();
 }
 
@@ -37,7 +37,7 @@ std::vector<std::string> names_in(const Json& object, const char* name) {
   std::vector<std::string> names;
   if (list.is_null()) return names;
   const bool is_good = list.is_array() && std::all_of(list.begin(), list.end(), [](const Json& one) { return one.is_string(); });
-  if (!is_good) refuse(name, "is no list of texts; expected names of guarantees");
+  if (!is_good) refuse(name, "is not a list of texts; expected names of guarantees");
   for (const Json& one : list) names.push_back(one.get<std::string>());
   return names;
 }
@@ -58,7 +58,7 @@ std::string directory_in(const Json& object, const char* name) {
 }  // namespace
 
 NightResult night_result_of(const Json& object) {
-  if (!object.is_object()) refuse("line", "is no JSON object; expected the result of a run");
+  if (!object.is_object()) refuse("line", "is not a JSON object; expected the result of a run");
   NightResult result;
   result.scenario = text_in(object, "scenario");
   if (result.scenario.empty()) refuse("scenario", "is missing; expected a name");
@@ -67,11 +67,11 @@ NightResult night_result_of(const Json& object) {
   result.topology = text_in(object, "topology");
   result.profile = text_in(object, "profile");
   if (const Json& seed = member(object, "seed"); !seed.is_null()) {
-    if (!seed.is_number_unsigned()) refuse("seed", "is no whole number; expected one from 0 on");
+    if (!seed.is_number_unsigned()) refuse("seed", "is not a whole number; expected one from 0 on");
     result.seed = seed.get<std::uint64_t>();
   }
   if (const Json& attempt = member(object, "attempt"); !attempt.is_null()) {
-    if (!attempt.is_number_unsigned() || attempt.get<std::uint64_t>() < 1 || attempt.get<std::uint64_t>() > attempts_max) refuse("attempt", "is no whole number; expected one from 1 on");
+    if (!attempt.is_number_unsigned() || attempt.get<std::uint64_t>() < 1 || attempt.get<std::uint64_t>() > attempts_max) refuse("attempt", "is not a whole number; expected one from 1 on");
     result.attempt = attempt.get<std::int64_t>();
   }
   result.verdict = text_in(object, "verdict");

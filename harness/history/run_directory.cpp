@@ -89,7 +89,7 @@ void write_whole_file(const std::string& path, std::string_view text) {
     file.write(text.data(), static_cast<std::streamsize>(text.size()));
     file.flush();
     const int number = errno;
-    if (!file && (number == ENOSPC || number == EDQUOT)) throw std::runtime_error(path + ": cannot write: " + std::strerror(number) + "; mend: free disk space");
+    if (!file && (number == ENOSPC || number == EDQUOT)) throw std::runtime_error(path + ": cannot write: " + std::strerror(number) + "; fix: free disk space");
     if (!file) throw UsageError(path + ": cannot write: " + std::strerror(number));
   }
   std::error_code error;

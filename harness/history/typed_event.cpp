@@ -22,7 +22,7 @@ const Json* EventFields::take(const char* name) {
 void EventFields::refuse_others() const {
   if (allows_others_ || taken_.size() == source_->size()) return;
   for (const auto& [name, value] : source_->items()) {
-    if (std::ranges::find(taken_, name) == taken_.end()) refuse(name, "is no field of this event");
+    if (std::ranges::find(taken_, name) == taken_.end()) refuse(name, "is not a field of this event");
   }
 }
 

@@ -32,7 +32,7 @@ class EventFields {
   /// Always written. Records of earlier releases may lack it.
   template <class T>
   void field(const char* name, T& value) {
-    if (source_ == nullptr) written_[name] = encode(value);
+    if (source_ == nullptr) written_[name] = is_outline_ ? outline(value) : encode(value);
     else if (const Json* const found = take(name)) decode(name, *found, value);
   }
   /// Always written, and every record has it.
@@ -44,7 +44,7 @@ class EventFields {
   /// Left out while it is false, zero or empty.
   template <class T>
   void sparse(const char* name, T& value) {
-    if (source_ != nullptr || !is_blank(value)) field(name, value);
+    if (source_ != nullptr || is_outline_ || !is_blank(value)) field(name, value);
   }
   /// A duration that the file holds in whole milliseconds; left out while it is zero.
   void milliseconds(const char* name, Duration& value);
@@ -62,6 +62,22 @@ class EventFields {
     EventFields fields;
     value.fields(fields);
     return std::move(fields.written_);
+  }
+  /// Every field that the type can have, as an object. Its values are null, or the outlines of nested records.
+  template <class T>
+  static Json outline(const T&) {
+    if constexpr (requires { &T::fields; }) {
+      EventFields fields;
+      fields.is_outline_ = true;
+      T().fields(fields);
+      return std::move(fields.written_);
+    } else if constexpr (requires { typename T::mapped_type; }) {
+      return outline(typename T::mapped_type());
+    } else if constexpr (requires { typename T::value_type; }) {
+      return outline(typename T::value_type());
+    } else {
+      return {};
+    }
   }
 
  private:
@@ -126,6 +142,7 @@ class EventFields {
   Json written_ = Json::object();
   std::vector<std::string_view> taken_;
   bool allows_others_ = false;
+  bool is_outline_ = false;
 };
 
 /// "trace.jsonl: event 12 (level): ..."

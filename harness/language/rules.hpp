@@ -11,7 +11,8 @@ namespace skidpad::language {
 
 enum class Need {
   required,
-  optional
+  optional,
+  derived  ///< optional, with a default that depends on the rest of the file
 };
 
 struct Field {
@@ -46,6 +47,7 @@ struct ChoiceRule {
   std::vector<std::string_view> choices;
   std::string_view expected = "";      ///< the choices themselves when empty
   std::string_view definition = "";    ///< its name in the JSON Schema, where that lists many choices once for all keys
+  std::vector<std::string_view> meanings{};  ///< of each choice, for the reference; may be empty
 };
 /// Booleans, enumerations, targets and records need no rule.
 struct Plain {};

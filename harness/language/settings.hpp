@@ -74,7 +74,10 @@ class Settings {
 template <class Table>
 ChoiceRule one_of(const Table& words) {
   ChoiceRule rule;
-  for (const auto& word : words) rule.choices.push_back(word.text);
+  for (const auto& word : words) {
+    rule.choices.push_back(word.text);
+    if constexpr (requires { word.about; }) rule.meanings.push_back(word.about);
+  }
   return rule;
 }
 /// ... and what one of them stands for.

@@ -62,24 +62,24 @@ std::optional<Enum> from_word(std::string_view text) {
 }
 
 constexpr std::array timer_words{
-    Word<Timer>{Timer::node_status_update_frequency, "node_status_update_frequency", "how often a kubelet looks at its node and reports changes"},
-    Word<Timer>{Timer::node_lease_duration, "node_lease_duration", "how long a node's heartbeat lease is good for"},
-    Word<Timer>{Timer::node_lease_renew_interval, "node_lease_renew_interval", "how often a kubelet renews it: its heartbeat"},
+    Word<Timer>{Timer::node_status_update_frequency, "node_status_update_frequency", "how often a kubelet checks its node and reports changes"},
+    Word<Timer>{Timer::node_lease_duration, "node_lease_duration", "how long a node's Lease is valid"},
+    Word<Timer>{Timer::node_lease_renew_interval, "node_lease_renew_interval", "how often a kubelet renews its Lease (its heartbeat)"},
     Word<Timer>{Timer::kubelet_restart_delay, "kubelet_restart_delay", "how long a dead kubelet stays down"},
     Word<Timer>{Timer::probe_period, "probe_period", "how often a pod's readiness is probed"},
-    Word<Timer>{Timer::termination_grace_period, "termination_grace_period", "how long a pod has to end by itself"},
-    Word<Timer>{Timer::node_monitor_period, "node_monitor_period", "how often the controller-manager looks at heartbeats"},
-    Word<Timer>{Timer::node_monitor_grace_period, "node_monitor_grace_period", "silence after which a node is NotReady"},
+    Word<Timer>{Timer::termination_grace_period, "termination_grace_period", "how long a pod has to shut down"},
+    Word<Timer>{Timer::node_monitor_period, "node_monitor_period", "how often the controller-manager checks heartbeats"},
+    Word<Timer>{Timer::node_monitor_grace_period, "node_monitor_grace_period", "time without a heartbeat after which a node is NotReady"},
     Word<Timer>{Timer::toleration, "toleration", "how long pods stay on a lost node"},
     Word<Timer>{Timer::leader_lease_duration, "leader_lease_duration", "how long a dead leader's lease blocks the next one"},
     Word<Timer>{Timer::leader_retry_period, "leader_retry_period", "how often candidates try to become leader"},
-    Word<Timer>{Timer::healer_poll_interval, "healer_poll_interval", "how often the node healer looks at all nodes"},
-    Word<Timer>{Timer::healer_unhealthy_after, "healer_unhealthy_after", "not Ready for this long makes the node healer act"},
-    Word<Timer>{Timer::healer_never_joined_after, "healer_never_joined_after", "a machine that has not joined by then has failed"},
-    Word<Timer>{Timer::machine_provision_delay, "machine_provision_delay", "from the order of a machine to its kubelet's start"},
-    Word<Timer>{Timer::etcd_heartbeat_interval, "etcd_heartbeat_interval", "etcd leader to its followers"},
-    Word<Timer>{Timer::etcd_election_timeout, "etcd_election_timeout", "silence after which an etcd follower stands for election"},
-    Word<Timer>{Timer::floor, "floor", "the least recovery time that the timers in force allow; only in `expect` and `deadline`"},
+    Word<Timer>{Timer::healer_poll_interval, "healer_poll_interval", "how often the node healer reconciles all nodes"},
+    Word<Timer>{Timer::healer_unhealthy_after, "healer_unhealthy_after", "how long a node is NotReady before the node healer acts"},
+    Word<Timer>{Timer::healer_never_joined_after, "healer_never_joined_after", "how long a new machine has to join"},
+    Word<Timer>{Timer::machine_provision_delay, "machine_provision_delay", "time from the request for a machine to its kubelet's start"},
+    Word<Timer>{Timer::etcd_heartbeat_interval, "etcd_heartbeat_interval", "how often the etcd leader sends heartbeats"},
+    Word<Timer>{Timer::etcd_election_timeout, "etcd_election_timeout", "time without a heartbeat after which an etcd follower starts an election"},
+    Word<Timer>{Timer::floor, "floor", "the shortest recovery time that the timers allow; only in `expect` and `deadline`"},
 };
 
 constexpr std::array role_words{
@@ -239,11 +239,11 @@ std::size_t resolve(const Amount& amount, std::size_t total) {
 const std::vector<TargetWord>& target_words() {
   using Choice = Target::Choice;
   static const std::vector<TargetWord> known{
-      {"one_worker", make_target(Choice::one, Role::worker), "one worker, drawn from the seed"},
+      {"one_worker", make_target(Choice::one, Role::worker), "one worker, chosen by the seed"},
       {"all_workers", make_target(Choice::all, Role::worker), "every worker"},
-      {"worker_with_workload", make_target(Choice::worker_with_workload), "a node that runs most pods of the workload"},
-      {"new_worker", make_target(Choice::new_worker), "the worker that was made last in place of another, as soon as there is one that no fault has hit yet"},
-      {"one_control_plane", make_target(Choice::one, Role::control_plane), "one control-plane node, drawn from the seed"},
+      {"worker_with_workload", make_target(Choice::worker_with_workload), "the node that runs the most pods of the workload"},
+      {"new_worker", make_target(Choice::new_worker), "the newest replacement worker; waits until there is one that no fault has affected"},
+      {"one_control_plane", make_target(Choice::one, Role::control_plane), "one control-plane node, chosen by the seed"},
       {"all_control_planes", make_target(Choice::all, Role::control_plane), "every control-plane node"},
       {"scheduler_leader", holder_of("kube-scheduler"), "the node whose scheduler holds the lease"},
       {"controller_manager_leader", holder_of("kube-controller-manager"),
@@ -253,19 +253,19 @@ const std::vector<TargetWord>& target_words() {
       {"pod_spreader_leader", holder_of("pod-spreader"), "the node whose pod spreader holds the lease"},
       {"version_operator_leader", holder_of("version-operator"), "the node whose version operator holds the lease"},
       {"catalog_leader", holder_of("catalog"), "the node whose catalog controller holds the lease"},
-      {"own_controller_leader", holder_of("own-controller"), "the node whose own controller holds the Lease `own-controller`, or else runs"},
-      {"one_etcd", make_target(Choice::one, Role::etcd), "one node with an etcd member, drawn from the seed"},
+      {"own_controller_leader", holder_of("own-controller"), "the node where your own controller holds the Lease `own-controller` or, without that Lease, runs"},
+      {"one_etcd", make_target(Choice::one, Role::etcd), "one node with an etcd member, chosen by the seed"},
       {"all_etcd", make_target(Choice::all, Role::etcd), "every node with an etcd member"},
       {"etcd_leader", make_target(Choice::etcd_leader), "the node of etcd's leader"},
       {"etcd_follower", make_target(Choice::etcd_follower), "one node of an etcd follower"},
       {"etcd_minority", make_target(Choice::etcd_minority), "as many members as etcd can lose: 1 of 3, 2 of 5"},
       {"etcd_majority", make_target(Choice::etcd_majority), "one member more than etcd can lose: 2 of 3, 3 of 5"},
       {"managed_etcd_leader", make_target(Choice::managed_etcd_leader), "the worker with the leader of the etcd operator's cluster"},
-      {"managed_etcd_follower", make_target(Choice::managed_etcd_follower), "one worker with a follower of it"},
-      {"managed_etcd_minority", make_target(Choice::managed_etcd_minority), "as many of its members as it can lose"},
-      {"managed_etcd_majority", make_target(Choice::managed_etcd_majority), "one member more than that"},
-      {"managed_etcd_all", make_target(Choice::managed_etcd_all), "every worker with a member of it"},
-      {"any_node", make_target(Choice::any_node), "one node of any role, drawn from the seed"},
+      {"managed_etcd_follower", make_target(Choice::managed_etcd_follower), "one worker with a follower of the etcd operator's cluster"},
+      {"managed_etcd_minority", make_target(Choice::managed_etcd_minority), "as many members as the etcd operator's cluster can lose"},
+      {"managed_etcd_majority", make_target(Choice::managed_etcd_majority), "one member more than the etcd operator's cluster can lose"},
+      {"managed_etcd_all", make_target(Choice::managed_etcd_all), "every worker with a member of the etcd operator's cluster"},
+      {"any_node", make_target(Choice::any_node), "one node of any role, chosen by the seed"},
       {"all_nodes", make_target(Choice::all_nodes), "every node"},
   };
   return known;
@@ -275,18 +275,18 @@ Parsed<Duration> parse_duration(std::string_view text) {
   using P = Parsed<Duration>;
   if (text.empty()) return P::bad("is empty");
   if (text.front() == '-') return P::bad("is negative");
-  if (!is_digit(text.front())) return P::bad(in_quotes(text) + " is no duration");
+  if (!is_digit(text.front())) return P::bad(in_quotes(text) + " is not a duration");
   Duration total{0};
   std::size_t unit_first = 0;  // units come largest first, each once
   for (std::string_view rest = text; !rest.empty();) {
     const std::string_view digits = take_digits(rest);
-    if (digits.empty()) return P::bad(in_quotes(text) + " is no duration");
+    if (digits.empty()) return P::bad(in_quotes(text) + " is not a duration");
     const auto letters_end = std::find_if_not(rest.begin(), rest.end(), is_lower);
     const std::string_view name = rest.substr(0, static_cast<std::size_t>(letters_end - rest.begin()));
     rest.remove_prefix(name.size());
     if (name.empty()) {
       if (rest.starts_with('.')) return P::bad(in_quotes(text) + " has decimals");
-      return P::bad(rest.empty() ? in_quotes(text) + " has no unit" : in_quotes(text) + " is no duration");
+      return P::bad(rest.empty() ? in_quotes(text) + " has no unit" : in_quotes(text) + " is not a duration");
     }
     const auto unit = std::find_if(units.begin(), units.end(), [&](const Unit& candidate) { return candidate.name == name; });
     if (unit == units.end()) return P::bad(in_quotes(text) + " has the unknown unit " + in_quotes(name));
@@ -326,7 +326,7 @@ Parsed<TimeSpan> parse_time_span(std::string_view text) {
 
 Parsed<Ratio> parse_ratio(std::string_view text) {
   using P = Parsed<Ratio>;
-  const std::string no_share = in_quotes(text) + " is no share";
+  const std::string no_share = in_quotes(text) + " is not a share";
   if (text.starts_with('-')) return P::bad(in_quotes(text) + " is negative");
   std::string_view rest = text;
   const std::string_view left = take_digits(rest);
@@ -355,7 +355,7 @@ Parsed<Ratio> parse_ratio(std::string_view text) {
     if (rest.empty()) return P::bad(in_quotes(text) + " has neither % nor /");
     if (rest != "%") return P::bad(no_share);
   }
-  if (ratio.numerator > ratio.denominator) return P::bad(in_quotes(text) + " is more than the whole", true);
+  if (ratio.numerator > ratio.denominator) return P::bad(in_quotes(text) + " is more than 100%", true);
   const std::uint64_t divisor = std::gcd(ratio.numerator, ratio.denominator);
   return P::ok(Ratio{ratio.numerator / divisor, ratio.denominator / divisor});
 }
@@ -364,7 +364,7 @@ Parsed<std::uint32_t> parse_count(std::string_view text) {
   using P = Parsed<std::uint32_t>;
   if (text.size() > 1 && text.front() == '-' && std::all_of(text.begin() + 1, text.end(), is_digit))
     return P::bad(in_quotes(text) + " is negative");
-  if (text.empty() || !std::all_of(text.begin(), text.end(), is_digit)) return P::bad(in_quotes(text) + " is no whole number");
+  if (text.empty() || !std::all_of(text.begin(), text.end(), is_digit)) return P::bad(in_quotes(text) + " is not a whole number");
   if (has_leading_zero(text)) return P::bad(in_quotes(text) + " has a leading zero", true);
   if (text.size() > 9) return P::bad(in_quotes(text) + " is out of range");
   return P::ok(static_cast<std::uint32_t>(number(text)));
@@ -402,7 +402,7 @@ Parsed<Target> parse_target(std::string_view text) {
   std::vector<std::string_view> known;
   for (const TargetWord& word : target_words()) known.push_back(word.text);
   const auto near = nearest(text, known);
-  return P::bad(in_quotes(text) + " is no target" + (near.empty() ? std::string() : ", did you mean " + in_quotes(near) + "?"));
+  return P::bad(in_quotes(text) + " is not a target" + (near.empty() ? std::string() : ", did you mean " + in_quotes(near) + "?"));
 }
 
 std::string to_text(Duration duration) {

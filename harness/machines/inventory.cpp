@@ -6,6 +6,7 @@
 
 #include "harness/client/machines/json_reader.hpp"
 #include "harness/client/url.hpp"
+#include "harness/machines/inventory_format.hpp"
 #include "harness/runtime/network.hpp"
 
 namespace skidpad::machines {
@@ -14,8 +15,6 @@ using client::machines::JsonReader;
 using runtime::Result;
 
 namespace {
-
-constexpr std::size_t nodes_read_max = 1000;
 
 /// What stands in a command by itself: no option, no second word.
 bool is_one_word(const std::string& text) {

@@ -42,7 +42,7 @@ Task<CleanedRun> clean_run(NodeAccess& access, std::string run_id, GuardedDirect
   }
   cleaned.faults = lines_of(done.value().output, only_look ? "" : "undone ");
   if (done.value().exit_code == 0) co_return cleaned;
-  cleaned.problem = "not everything could be taken back";
+  cleaned.problem = "not everything could be reverted";
   for (const std::string& failed : lines_of(done.value().output, "failed ")) cleaned.problem += ": " + failed;
   for (const std::string& said : lines_of(done.value().error)) cleaned.problem += "\n  " + said;
   co_return cleaned;

@@ -113,7 +113,7 @@ Task<Result<std::string>> NodeGuardian::apply(NodeFault fault, Duration timeout)
   (void)runtime_.disk().remove(journal_path(fault.name));
   if (applied.value().exit_code == run_is_over) {
     armed_ = false;
-    co_return Error(ErrorCode::conflict, "node " + access_.node() + ": its guardian has taken all faults back meanwhile, since contact was lost or the time was up");
+    co_return Error(ErrorCode::conflict, "node " + access_.node() + ": its guardian has reverted all faults, because contact was lost or the time was up");
   }
   co_return Error(ErrorCode::io, "node " + access_.node() + ": " + fault.title + ": " + said(applied.value()));
 }
@@ -143,9 +143,9 @@ Task<Result<void>> NodeGuardian::take_back() {
   for (;;) {
     auto done = co_await access_.run(guardian_command(directories_, words("take-back", "5")), "", std::chrono::seconds(60));
     if (done && done.value().exit_code == 0) break;
-    if (done) co_return Error(ErrorCode::io, "node " + access_.node() + ": not everything could be taken back: " + said(done.value()));
+    if (done) co_return Error(ErrorCode::io, "node " + access_.node() + ": not everything could be reverted: " + said(done.value()));
     if (runtime_.now() >= due) {
-      co_return wrap(done.error(), "taking back the faults; its guardian does so by itself within " + runtime::format_go_duration(options_.contact_lost_after));
+      co_return wrap(done.error(), "reverting the faults; its guardian does so by itself within " + runtime::format_go_duration(options_.contact_lost_after));
     }
     co_await runtime_.sleep_for(std::chrono::seconds(1));
   }

@@ -69,7 +69,7 @@ Task<Result<NodeSnapshot>> inspect_node(runtime::Runtime& runtime, InventoryNode
     constexpr std::int64_t noticeable = 5;
     if (std::abs(ahead) > noticeable) snapshot["clock"].push_back(ahead > 0 ? "ahead of this host's" : "behind this host's");
   }
-  if (!whole) co_return runtime::Error(runtime::ErrorCode::corrupt, "node " + node.name + ": it could not be looked at: " + printed.value().error);
+  if (!whole) co_return runtime::Error(runtime::ErrorCode::corrupt, "node " + node.name + ": it could not be inspected: " + printed.value().error);
   for (auto& [kind, texts] : snapshot) std::sort(texts.begin(), texts.end());
   co_return snapshot;
 }

@@ -47,7 +47,7 @@ Json to_json(const Cell& cell) {
 }
 
 Cell cell_from(const Json& object) {
-  if (!object.is_object()) throw UsageError("is no object; expected a cell");
+  if (!object.is_object()) throw UsageError("is not an object; expected a cell");
   Cell cell{text_of(object, "scenario"), text_of(object, "driver"), text_of(object, "release"), text_of(object, "topology"), text_of(object, "profile"), 0};
   if (cell.scenario.empty()) throw UsageError("scenario: is missing; expected a name");
   if (cell.driver.empty()) throw UsageError("driver: is missing; expected a driver");
@@ -75,7 +75,7 @@ Shard parse_shard(std::string_view text) {
     const auto index = language::parse_count(text.substr(0, slash)), count = language::parse_count(text.substr(slash + 1));
     if (index.value && count.value && *index.value >= 1 && *index.value <= *count.value && *count.value <= shards_max) return {*index.value, *count.value};
   }
-  throw UsageError("--shard: " + language::in_quotes(text) + " is no shard; expected one such as 2/8, from 1/8 to 8/8");
+  throw UsageError("--shard: " + language::in_quotes(text) + " is not a shard; expected one such as 2/8, from 1/8 to 8/8");
 }
 
 }  // namespace skidpad::night

@@ -45,7 +45,7 @@ Grade grade_of(const std::vector<reports::NightCell>& cells) {
     grade.letter = loses ? 'F' : letter_of(passed, applied);
     grade.text = std::string("grade ") + grade.letter + ": " + std::to_string(passed) + " of " + check::counted(applied, "scenario") + " that apply passed";
     if (failed > 0) grade.text += ", " + std::to_string(failed) + " failed";
-    if (unknown > 0) grade.text += ", of " + std::to_string(unknown) + " nobody can tell";
+    if (unknown > 0) grade.text += ", " + std::to_string(unknown) + " unknown";
     if (loses) grade.text += "; acknowledged writes were lost";
   }
   if (not_run > 0) grade.text += "; " + std::to_string(not_run) + " not run yet";

@@ -5,6 +5,7 @@
 
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/scenario/document_reader.hpp"
+#include "harness/scenario/key_reference.hpp"
 #include "harness/scenario/loader.hpp"
 
 namespace skidpad::night {
@@ -36,40 +37,40 @@ constexpr std::size_t many = 1000;
 
 template <class Visitor>
 void describe(Visitor& visit, MatrixTopology& it) {
-  visit.field(Field{"type", Need::required, "how the planes share machines"}, it.type, topology_rule());
-  visit.field(Field{"name", Need::optional, "in reports; the type when absent"}, it.name, name_rule());
+  visit.field(Field{"type", Need::required, "how the planes share machines; `own` keeps the scenario's topology"}, it.type, topology_rule());
+  visit.field(Field{"name", Need::optional, "name in reports; the type when absent"}, it.name, name_rule());
   visit.field(Field{"etcd", Need::optional, "voting etcd members"}, it.etcd, CountRule{1, 7});
   visit.field(Field{"control_plane", Need::optional, "control-plane nodes"}, it.control_plane, CountRule{1, 9});
-  visit.field(Field{"workers", Need::optional, "nodes that are workers alone"}, it.workers, CountRule{0, 500});
+  visit.field(Field{"workers", Need::optional, "dedicated worker nodes"}, it.workers, CountRule{0, 500});
   visit.field(Field{"zones", Need::optional, "zones that the workers are in"}, it.zones, CountRule{0, 9});
 }
 
 template <class Visitor>
 void describe(Visitor& visit, Exclusion& it) {
-  visit.field(Field{"releases", Need::optional, "only these"}, it.releases, ListRule<TextRule>{cluster::release_rule(), 1, many, true});
-  visit.field(Field{"topologies", Need::optional, "only these"}, it.topologies, ListRule<TextRule>{name_rule(), 1, many, true});
-  visit.field(Field{"scenarios", Need::optional, "only these"}, it.scenarios, ListRule<TextRule>{free_text("a name, a group or a file, as in `scenarios`"), 1, many, true});
-  visit.field(Field{"drivers", Need::optional, "only these"}, it.drivers, ListRule<Plain>{{}, 1, 4, true});
-  visit.field(Field{"profiles", Need::optional, "only these"}, it.profiles, ListRule<Plain>{{}, 1, 2, true});
-  visit.field(Field{"seeds", Need::optional, "only these"}, it.seeds, ListRule<CountRule>{{0, seed_max}, 1, seeds_max, false});
-  visit.field(Field{"reason", Need::optional, "for readers"}, it.reason, free_text("text"));
+  visit.field(Field{"releases", Need::optional, "matches runs with one of these"}, it.releases, ListRule<TextRule>{cluster::release_rule(), 1, many, true});
+  visit.field(Field{"topologies", Need::optional, "matches runs with one of these"}, it.topologies, ListRule<TextRule>{name_rule(), 1, many, true});
+  visit.field(Field{"scenarios", Need::optional, "matches runs with one of these"}, it.scenarios, ListRule<TextRule>{free_text("a name, a group or a file, as in `scenarios`"), 1, many, true});
+  visit.field(Field{"drivers", Need::optional, "matches runs with one of these"}, it.drivers, ListRule<Plain>{{}, 1, 4, true});
+  visit.field(Field{"profiles", Need::optional, "matches runs with one of these"}, it.profiles, ListRule<Plain>{{}, 1, 2, true});
+  visit.field(Field{"seeds", Need::optional, "matches runs with one of these"}, it.seeds, ListRule<CountRule>{{0, seed_max}, 1, seeds_max, false});
+  visit.field(Field{"reason", Need::optional, "a comment for readers"}, it.reason, free_text("text"));
 }
 
 template <class Visitor>
 void describe(Visitor& visit, Matrix& it) {
-  visit.field(Field{"releases", Need::optional, "of Kubernetes"}, it.releases, ListRule<TextRule>{cluster::release_rule(), 1, many, true});
-  visit.field(Field{"topologies", Need::optional, "in place of the scenarios' own"}, it.topologies, ListRule<Plain>{{}, 1, 50, true});
-  visit.field(Field{"scenarios", Need::required, "names, groups such as conformance, or files"}, it.scenarios, ListRule<TextRule>{free_text("a name that `skidpad list` shows, a group such as conformance, or a file"), 1, many, true});
-  visit.field(Field{"drivers", Need::optional, "sim when absent"}, it.drivers, ListRule<Plain>{{}, 1, 4, true});
-  visit.field(Field{"profiles", Need::optional, "timers"}, it.profiles, ListRule<Plain>{{}, 1, 2, true});
-  visit.field(Field{"seeds", Need::optional, "1 when absent"}, it.seeds, ListRule<CountRule>{{0, seed_max}, 1, seeds_max, false});
-  visit.field(Field{"exclude", Need::optional, "cells that are left out"}, it.exclude, ListRule<Plain>{{}, 0, many, false});
-  visit.field(Field{"retries", Need::optional, "of a run that did not pass"}, it.retries, CountRule{0, 9});
-  visit.field(Field{"stop_early", Need::optional, "no further seeds once one has failed"}, it.stop_early, Plain{});
-  visit.field(Field{"assets", Need::optional, "folder with real binaries"}, it.assets, free_text("a folder, as for --assets"));
-  visit.field(Field{"inventory", Need::optional, "of a cluster that is there"}, it.inventory, free_text("a file that `skidpad discover` wrote"));
-  visit.field(Field{"allow_clusters", Need::optional, "that may be broken"}, it.allow_clusters, ListRule<TextRule>{free_text("a cluster's name"), 1, 50, true});
-  visit.field(Field{"workload_image", Need::optional, "on clusters that are there"}, it.workload_image, free_text("an image"));
+  visit.field(Field{"releases", Need::optional, "Kubernetes releases; the scenario's own when absent"}, it.releases, ListRule<TextRule>{cluster::release_rule(), 1, many, true});
+  visit.field(Field{"topologies", Need::optional, "replace the scenarios' topologies; an entry may be just a type. A scenario that does not fit one is not applicable"}, it.topologies, ListRule<Plain>{{}, 1, 50, true});
+  visit.field(Field{"scenarios", Need::required, "names, groups such as `conformance`, or files relative to the matrix file"}, it.scenarios, ListRule<TextRule>{free_text("a name that `skidpad list` shows, a group such as conformance, or a file"), 1, many, true});
+  visit.field(Field{"drivers", Need::optional, "`sim` when absent. Simulated runs use all cores; the others run one at a time"}, it.drivers, ListRule<Plain>{{}, 1, 4, true});
+  visit.field(Field{"profiles", Need::optional, "timer profiles; the scenario's or the driver's when absent"}, it.profiles, ListRule<Plain>{{}, 1, 2, true});
+  visit.field(Field{"seeds", Need::optional, "a range such as `1-20`, or a list such as `[1, 7, 30-39]`; 1 when absent"}, it.seeds, ListRule<CountRule>{{0, seed_max}, 1, seeds_max, false});
+  visit.field(Field{"exclude", Need::optional, "leaves out the runs that match every key of an entry. An entry or a value that matches no run is an error"}, it.exclude, ListRule<Plain>{{}, 0, many, false});
+  visit.field(Field{"retries", Need::optional, "further attempts after a run that did not pass; if one passes, the run is a flake. On `sim`, only a run that crashed is retried"}, it.retries, CountRule{0, 9});
+  visit.field(Field{"stop_early", Need::optional, "whether the remaining seeds are skipped once one has failed all its attempts"}, it.stop_early, Plain{});
+  visit.field(Field{"assets", Need::optional, "folder with real binaries for driver `process`, as for `--assets`"}, it.assets, free_text("a folder, as for --assets"));
+  visit.field(Field{"inventory", Need::optional, "inventory file for driver `remote`"}, it.inventory, free_text("a file that `skidpad discover` wrote"));
+  visit.field(Field{"allow_clusters", Need::optional, "existing clusters that may be disrupted, as for `--allow-cluster`"}, it.allow_clusters, ListRule<TextRule>{free_text("a cluster's name"), 1, 50, true});
+  visit.field(Field{"workload_image", Need::optional, "workload image on existing clusters"}, it.workload_image, free_text("an image"));
 }
 
 namespace {
@@ -150,7 +151,7 @@ void loosen(Value& map, const std::string& path) {
   }
 }
 
-[[noreturn]] void refuse(const Value& document, const std::string& path, std::string what) { throw Refusal{Stage::sense, locate(document, path), path, std::move(what)}; }
+[[noreturn]] void refuse(const Value& document, const std::string& path, std::string what) { throw Refusal{Stage::sense, scenario::locate(document, path), path, std::move(what)}; }
 
 /// An exclusion that names what the matrix does not have is a slip of the pen, and would leave nothing out.
 template <class T, class Spell>
@@ -162,7 +163,7 @@ void check_known(const Value& document, const std::string& path, const std::vect
     const std::vector<std::string_view> choices(spelled.begin(), spelled.end());
     const std::string_view near = nearest(spell(named[i]), choices);
     refuse(document, path + "[" + std::to_string(i) + "]",
-           in_quotes(spell(named[i])) + " is not in this matrix" + (near.empty() ? std::string() : ", did you mean " + in_quotes(near) + "?") + "; expected one of what it is made of");
+           in_quotes(spell(named[i])) + " is not in this matrix" + (near.empty() ? std::string() : ", did you mean " + in_quotes(near) + "?") + "; expected one of its values");
   }
 }
 
@@ -247,6 +248,8 @@ Matrix parse_matrix(std::string_view text, std::string_view file) {
     throw ScenarioError(file, std::move(refusal));
   }
 }
+
+std::vector<KeyReference> matrix_keys() { return KeyDescriber::keys_of(Matrix()); }
 
 Json to_json(const Matrix& matrix) {
   Json object = {{"releases", matrix.releases}, {"scenarios", matrix.scenarios}, {"drivers", words_of(matrix.drivers)}, {"profiles", words_of(matrix.profiles)}, {"seeds", matrix.seeds}, {"retries", matrix.retries}, {"stop_early", matrix.stop_early}, {"topologies", Json::array()}, {"exclude", Json::array()}};

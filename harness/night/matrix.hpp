@@ -11,6 +11,10 @@
 #include "harness/runtime/json.hpp"
 #include "harness/scenario/scenario.hpp"
 
+namespace skidpad::scenario {
+struct KeyReference;
+}
+
 namespace skidpad::night {
 
 inline constexpr std::string_view own_topology = "own";
@@ -60,6 +64,9 @@ struct Matrix {
 /// Reads the text of a matrix file. Throws scenario::ScenarioError, "FILE:LINE:COLUMN: field: what is wrong; expected ...".
 /// Read as scenario files are; beside that, a single value may stand for a list of one, and seeds may be spans such as 1-20.
 Matrix parse_matrix(std::string_view text, std::string_view file);
+
+/// For the reference.
+std::vector<scenario::KeyReference> matrix_keys();
 
 /// For night.json, with what is in force where a key was absent.
 Json to_json(const Matrix& matrix);

@@ -50,7 +50,7 @@ Json by_seedless_cell(const std::vector<Cell>& cells) {
 }
 
 void add_cells_of(const Json& entry, std::vector<Cell>& cells) {
-  if (!runtime::find(entry, {"seeds"}).is_array()) throw UsageError("seeds: is no list; expected whole numbers");
+  if (!runtime::find(entry, {"seeds"}).is_array()) throw UsageError("seeds: is not a list; expected whole numbers");
   Json one = entry;
   one.erase("seeds");
   for (const Json& seed : entry["seeds"]) {
@@ -75,13 +75,13 @@ NightHeader read_header(const std::string& directory) {
     try {
       return parse_shard(text.is_string() ? text.get<std::string>() : "");
     } catch (const UsageError&) {
-      refuse(field, "is no shard; expected one such as 2/8");
+      refuse(field, "is not a shard; expected one such as 2/8");
       throw;
     }
   };
   const auto read_list = [&](const char* field, const auto& read) {
     const Json& list = runtime::find(object, {field});
-    if (!list.is_array() && !list.is_null()) refuse(field, "is no list; expected one");
+    if (!list.is_array() && !list.is_null()) refuse(field, "is not a list; expected one");
     for (std::size_t i = 0; i < list.size(); ++i) {
       try {
         read(list[i]);
@@ -92,7 +92,7 @@ NightHeader read_header(const std::string& directory) {
   };
   if (!runtime::text_at(object, {"shard"}).empty()) header.shard = shard_in("shard", object["shard"]);
   for (const Json& part : runtime::list_at(object, {"parts"})) header.parts.insert(shard_in("parts", part));
-  if (!runtime::find(object, {"cells"}).is_array()) refuse("cells", "is no list; expected the cells that were wanted");
+  if (!runtime::find(object, {"cells"}).is_array()) refuse("cells", "is not a list; expected the cells that were wanted");
   std::set<Cell> seen;
   read_list("cells", [&](const Json& entry) {
     if (!seen.insert(header.cells.emplace_back(cell_from(entry))).second) throw UsageError("is there twice; expected each cell once");

@@ -264,7 +264,7 @@ class DocumentReader {
     // "40" where a share may stand: maybe its % was forgotten.
     const bool is_count = plain_type(bare_text(value.text)) == PlainType::number && !(rule.share_allowed && value.is_quoted);
     if (is_count || !rule.share_allowed) {
-      if (!is_count) refuse(value.position, path, in_quotes(value.text) + " is no amount; expected " + what);
+      if (!is_count) refuse(value.position, path, in_quotes(value.text) + " is not an amount; expected " + what);
       const std::uint32_t count = count_of(value, path, what);
       if (count < rule.count.min || count > rule.count.max)
         refuse(value.position, path, std::to_string(count) + " is out of range; expected " + what);

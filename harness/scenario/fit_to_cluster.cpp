@@ -112,8 +112,8 @@ std::string without_advice(const Problem& problem) { return problem.path + ": " 
 std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, Fit& fit) {
   if (const std::string wanted = asks_for_making(scenario.topology); !wanted.empty()) return "the scenario needs a cluster that is made for it, with " + wanted;
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.during.has_value(); })) return "the scenario is about how a cluster comes up, and this one is up";
-  if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.has("snapshot_before"); })) return "the scenario loses the cluster's data, and this cluster is its owner's";
-  if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.text("addresses") == "changed"; })) return "the scenario gives nodes other addresses, and those of this cluster are its owner's";
+  if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.has("snapshot_before"); })) return "the scenario destroys the cluster's data, which skidpad never does to an existing cluster";
+  if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.text("addresses") == "changed"; })) return "the scenario changes node addresses, which skidpad never does to an existing cluster";
   if (std::string missing = lacks_own_process(scenario, cluster); !missing.empty()) return missing;
   if (!scenario.workload.deployments.empty() && cluster.workload_image.empty())
     return "the scenario's workload needs an image that the cluster can run; --workload-image, or workload_image in the inventory, names one";

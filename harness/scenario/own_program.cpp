@@ -28,7 +28,7 @@ std::string file_word(const std::string& command) {
 
 std::optional<Problem> look_for_program(const Settings& settings) {
   std::error_code error;
-  if (const std::string folder = settings.text(cluster::folder_key); !std::filesystem::is_directory(folder, error)) return Problem{folder_path, folder + " is no folder; expected that of your controller"};
+  if (const std::string folder = settings.text(cluster::folder_key); !std::filesystem::is_directory(folder, error)) return Problem{folder_path, folder + " is not a folder; expected that of your controller"};
   const std::filesystem::path program = own_program_file(settings);
   if (program.empty()) return std::nullopt;
   if (!std::filesystem::is_regular_file(program, error)) return Problem{command_path, program.string() + " does not exist; expected your controller's program"};

@@ -70,9 +70,9 @@ class Rehearsal {
     const fault::Scene scene{driver_, admin_, view_.etcd_client(), in_force_};
     const std::unique_ptr<fault::Fault> fault = prepare_fault(wanted, id, plan_, assets_, scene, std::move(targets.value()), std::move(others));
     auto injected = co_await fault->inject();
-    if (!injected) co_return tell_("  could not be made: " + injected.error().message);
+    if (!injected) co_return tell_("  could not be injected: " + injected.error().message);
     if (!fault->can_heal()) co_return;
-    tell_("fault " + id + " is taken back");
+    tell_("fault " + id + " is reverted");
     auto healed = co_await fault->heal();
     if (!healed) tell_("  in vain: " + healed.error().message);
   }

@@ -52,17 +52,6 @@ TEST(Schema, FileInTheTreeIsTheOneTheLanguageGives) {
   testing::expect_golden(testing::source_folder() / "scenarios/schema.json", write_schema());
 }
 
-TEST(Schema, ReferenceInTheDocumentationIsTheOneTheLanguageGives) {
-  constexpr std::string_view begin = "<!-- reference: begin, written by the scenario tests -->\n";
-  constexpr std::string_view end = "<!-- reference: end -->\n";
-  const auto file = testing::source_folder() / "docs/scenario-language.md";
-  const std::string text = testing::read_file(file);
-  const auto from = text.find(begin), to = text.find(end);
-  ASSERT_NE(from, std::string::npos);
-  ASSERT_NE(to, std::string::npos);
-  testing::expect_golden(file, text.substr(0, from + begin.size()) + write_reference() + text.substr(to));
-}
-
 /// What the loader says: nothing, or at which stage it refused.
 std::optional<Refusal> refusal_of(const std::string& text, const std::string& file, Value& document) {
   try {

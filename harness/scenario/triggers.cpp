@@ -43,7 +43,7 @@ bool leader_changed(const Event& event, const Event* before) {
 }
 
 Trigger leader_of(std::string_view controller, std::string_view lease) {
-  Trigger trigger{"leader_changed:" + std::string(controller), "another " + std::string(lease) + " leads now", std::string(controller), {}};
+  Trigger trigger{"leader_changed:" + std::string(controller), "another " + std::string(lease) + " became the leader", std::string(controller), {}};
   trigger.is_in = [subject = "Lease/kube-system/" + std::string(lease)](const Event& event, const Event* before) { return event.subject == subject && leader_changed(event, before); };
   return trigger;
 }
@@ -69,7 +69,7 @@ void add_narrower(std::vector<Trigger>& found, std::string_view wider, const std
 void add_component_start(std::vector<Trigger>& found, std::string_view component) {
   std::string word(component);
   std::replace(word.begin(), word.end(), '-', '_');
-  add_narrower(found, cluster::word_for(cluster::Duty::upgrades_cluster) + ":component_started", word, "the first " + std::string(component) + " is exchanged",
+  add_narrower(found, cluster::word_for(cluster::Duty::upgrades_cluster) + ":component_started", word, "the first " + std::string(component) + " is being replaced",
                [begin = std::string(component) + " "](const std::string& message) { return message.starts_with(begin); });
 }
 
@@ -82,9 +82,9 @@ void add_recovery_step(std::vector<Trigger>& found, std::string_view name, std::
 const std::vector<Trigger>& triggers() {
   static const std::vector<Trigger> all = [] {
     std::vector<Trigger> found{
-        {"node_not_ready", "a node that was Ready is not any more", "", node_not_ready},
+        {"node_not_ready", "a Ready node has become NotReady", "", node_not_ready},
         {"pod_terminating", "a pod of the workload, or of a controller, is being deleted", "", pod_terminating},
-        {"leader_changed", "another instance of a controller leads now", "", leader_changed},
+        {"leader_changed", "another instance of a controller became the leader", "", leader_changed},
         {std::string(recovered), "the cluster has recovered from the faults so far: the steady state holds again", "", steady_again},
         leader_of("kube_scheduler", "kube-scheduler"),
         leader_of("kube_controller_manager", "kube-controller-manager"),
@@ -100,9 +100,9 @@ const std::vector<Trigger>& triggers() {
       if (addon->released) add_component_start(found, addon->program);
     }
     for (const char* component : cluster::released_components) add_component_start(found, component);
-    add_recovery_step(found, "Restore", "the old members have ended, and one is to begin the cluster again");
-    add_recovery_step(found, "Bump", "that member serves the operator alone, and its revision is to be raised");
-    add_recovery_step(found, "Restart", "it is to start again, for its clients");
+    add_recovery_step(found, "Restore", "the old members have stopped, and one is about to start the new cluster");
+    add_recovery_step(found, "Bump", "that member serves only the operator, and its revision is about to be raised");
+    add_recovery_step(found, "Restart", "that member is about to restart and serve clients");
     return found;
   }();
   return all;

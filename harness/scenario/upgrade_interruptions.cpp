@@ -45,7 +45,7 @@ std::span<const Interruption> upgrade_interruptions() {
   static const std::string process = cluster::word_for(cluster::Duty::upgrades_cluster), leader = process + "_leader";
   static const Interruption all[] = {
       {.word = "operator_killed", .title = "Operator killed", .about = "every version operator ends at once", .kind = "kill_process", .target = "all_control_planes", .process = process},
-      {.word = "worker_lost", .title = "Worker lost", .about = "a worker's machine is gone for good, and the node healer makes another", .kind = "destroy_machine", .target = "one_worker"},
+      {.word = "worker_lost", .title = "Worker lost", .about = "a worker's machine is destroyed, and the node healer creates another", .kind = "destroy_machine", .target = "one_worker"},
       {.word = "control_plane_away", .title = "Control-plane node away", .about = "a control-plane node has no power until long after it was given up", .kind = "power_off", .target = "one_control_plane", .duration = "1x node_monitor_grace_period + 2m"},
       {.word = "partition", .title = "Partition", .about = "the node of the version operator's leader is cut off for a while", .kind = "partition", .target = leader, .duration = "2x node_monitor_grace_period"},
       {.word = "power_cut", .title = "Power cut", .about = "all nodes lose power for 10 s", .kind = "power_off", .target = "all_nodes", .duration = "10s"},

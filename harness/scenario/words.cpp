@@ -10,13 +10,13 @@ constexpr std::array driver_words{
     Word<DriverName>{DriverName::sim, "sim", "simulated, in virtual time"},
     Word<DriverName>{DriverName::process, "process", "processes on this machine, with real etcd"},
     Word<DriverName>{DriverName::kind, "kind", "a kind cluster"},
-    Word<DriverName>{DriverName::remote, "remote", "an adopted cluster"},
+    Word<DriverName>{DriverName::remote, "remote", "an existing cluster"},
 };
 constexpr std::array profile_words{
     Word<ProfileName>{ProfileName::kubernetes, "kubernetes", "the defaults of real clusters"},
     Word<ProfileName>{ProfileName::fast, "fast", "the same ratios, about twenty times quicker"},
-    Word<ProfileName>{ProfileName::sparse, "sparse", "as fast, with fewer heartbeats: for many runs on the simulator"},
-    Word<ProfileName>{ProfileName::eased, "eased", "as fast, with more patience: for real binaries, or a busy machine"},
+    Word<ProfileName>{ProfileName::sparse, "sparse", "like `fast`, with fewer heartbeats: for many runs on the simulator"},
+    Word<ProfileName>{ProfileName::eased, "eased", "like `fast`, with longer timeouts: for real binaries, or a busy machine"},
 };
 constexpr std::array hosting_words{
     Word<Hosting>{Hosting::static_pods, "static_pods", "the kubelet runs it from files, as kubeadm does"},
@@ -38,7 +38,7 @@ constexpr std::array traffic_words{
 };
 constexpr std::array creation_words{
     Word<Creation>{Creation::bootstrap, "bootstrap", "the temporary API server has come up"},
-    Word<Creation>{Creation::pivot, "pivot", "the first API server of the cluster's own runs beside it"},
+    Word<Creation>{Creation::pivot, "pivot", "the first self-hosted API server runs beside the temporary one"},
     Word<Creation>{Creation::etcd_moved, "etcd_moved", "the first member of etcd has been removed from the list of members; needs etcd_in_pods"},
 };
 

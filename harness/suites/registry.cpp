@@ -38,6 +38,14 @@ std::span<const check::Waiver> check::waivers() {
   return table;
 }
 
+std::vector<check::SuiteReference> check::suite_references() {
+  std::vector<SuiteReference> references;
+  for (const suites::Suite* const suite : suites::all()) {
+    references.push_back({suite->name, suite->guarantees, suite->event_formats != nullptr ? suite->event_formats() : std::vector<EventFormat>(), suite->end_facts});
+  }
+  return references;
+}
+
 std::span<const fault::FaultType> fault::fault_types() {
   static const std::vector<FaultType> types = [] {
     std::vector<FaultType> described;

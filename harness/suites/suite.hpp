@@ -5,6 +5,7 @@
 
 #include "harness/check/end_facts.hpp"
 #include "harness/check/interrupted_upgrade.hpp"
+#include "harness/check/suite_reference.hpp"
 #include "harness/check/waiver.hpp"
 
 namespace skidpad::fault {
@@ -24,10 +25,12 @@ struct Suite {
   std::string_view name;  ///< for people
   std::vector<const check::GuaranteeType*> guarantees;
   std::vector<check::Waiver> waivers;
+  std::vector<check::EventFormat> (*event_formats)() = nullptr;
   std::unique_ptr<scenario::Watcher> (*watcher)(scenario::RunContext& run) = nullptr;
   std::vector<fault::FaultType (*)()> faults;
   const explore::Hints* hints = nullptr;
   void (*add_end_facts)(const check::JudgedRun& run, check::EndFacts& facts) = nullptr;
+  std::vector<runtime::FormatRow> end_facts;  ///< what that adds, for the reference
   std::optional<check::InterruptedUpgrade> (*interrupted_upgrade)(const check::JudgedRun& run) = nullptr;
 };
 

@@ -23,7 +23,7 @@ Json parse(const std::string& text, const std::string& where) {
 
 WallTime time_of(const std::string& text, const std::string& where) {
   WallTime time;
-  if (!runtime::parse_rfc3339(text, time)) throw UsageError(where + ": started_at: \"" + text + "\" is no time; expected one such as 2026-12-20T01:00:00Z");
+  if (!runtime::parse_rfc3339(text, time)) throw UsageError(where + ": started_at: \"" + text + "\" is not a time; expected one such as 2026-12-20T01:00:00Z");
   return time;
 }
 

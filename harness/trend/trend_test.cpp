@@ -122,7 +122,7 @@ TEST(Nights, ThatCannotBeReadAreOneErrorWithItsPlace) {
   folder.night("n", "2026-12-02T01:00:00Z", "{\"scenario\":\n" + line("pass"));
   EXPECT_TRUE(error_of({folder.path("n")}).starts_with(folder.path("n") + "/results.jsonl:1: line: ")) << error_of({folder.path("n")});
   folder.night("n", "2026-12-02T01:00:00Z", line("pass", 1, 1, "\"fast\""));
-  EXPECT_NE(error_of({folder.path("n")}).find(":1: recovery_seconds: is no time; expected seconds"), std::string::npos);
+  EXPECT_NE(error_of({folder.path("n")}).find(":1: recovery_seconds: is not a time; expected seconds"), std::string::npos);
   folder.night("n", "yesterday", "");
   EXPECT_NE(error_of({folder.path("n")}).find("night.json: started_at: \"yesterday\" is no time"), std::string::npos);
   folder.write("n/night.json", R"({"format": "skidpad-night", "format_version": 2})");

@@ -127,8 +127,8 @@ class Adoption {
     auto runs = co_await namespaces_of_runs(api);
     if (!runs) co_return runs.error();
     for (const RunNamespace& one : runs.value()) {
-      if (one.run == RunNamespace::Run::goes_on) co_return refused("another run goes on there (process " + one.owner.substr(one.owner.rfind('/') + 1) + ", namespace " + one.name + "); wait for its end, or stop it");
-      if (one.run == RunNamespace::Run::elsewhere) co_return refused("a run from another machine goes on there or was killed (" + one.owner + ", namespace " + one.name + "); if it is over, `skidpad clean` removes what it left");
+      if (one.run == RunNamespace::Run::goes_on) co_return refused("another run is in progress there (process " + one.owner.substr(one.owner.rfind('/') + 1) + ", namespace " + one.name + "); wait for its end, or stop it");
+      if (one.run == RunNamespace::Run::elsewhere) co_return refused("a run from another machine is in progress there or was killed (" + one.owner + ", namespace " + one.name + "); if it is over, `skidpad clean` removes what it left");
     }
     if (runs.value().empty()) co_return runtime::success();
     co_return co_await clean_up(api, std::move(runs.value()));
@@ -138,7 +138,7 @@ class Adoption {
     if (inventory_.supervised.empty()) {
       auto nodes = co_await machines::clean_nodes(*runtime_, inventory_.nodes, backend_options());
       for (const machines::CleanedRun& left : nodes) {
-        if (left.alive) co_return refused("another run goes on on node " + left.node);
+        if (left.alive) co_return refused("another run is in progress on node " + left.node);
         if (!left.problem.empty()) co_return refused("a killed run left something on node " + left.node + ": " + left.problem);
       }
     }
@@ -146,12 +146,12 @@ class Adoption {
     if (!inventory_.supervised.empty()) {
       MachineProviderClient machines(*runtime_, provider_);
       auto restored = co_await restore_supervised(machines, undone);
-      if (!restored) co_return wrap(restored.error(), "taking back the faults of a killed run");
+      if (!restored) co_return wrap(restored.error(), "reverting the faults of a killed run");
     }
     for (const RunNamespace& one : runs) {
       auto removed = co_await remove_run_namespace(api, one.name, undone);
       if (!removed) co_return wrap(removed.error(), "removing " + one.name + ", which a killed run left");
-      limits_.push_back("a killed run had left the namespace " + one.name + "; it was removed, and its faults were taken back");
+      limits_.push_back("a killed run had left the namespace " + one.name + "; it was removed, and its faults were reverted");
     }
     co_return runtime::success();
   }
@@ -196,7 +196,7 @@ class Adoption {
     if (nodes_ && !options_.dry_run) {
       for (const InventoryNode& node : inventory_.nodes) {
         auto before = co_await machines::inspect_node(*runtime_, node, backend_options());
-        if (!before) co_return wrap(before.error(), "looking at node " + node.name);
+        if (!before) co_return wrap(before.error(), "inspecting node " + node.name);
         before_[node.name] = std::move(before.value());
       }
     }
@@ -310,7 +310,7 @@ class Adoption {
     auto text = co_await machines_->read_file(cluster_.assets.plan.nodes.back().name, kubelet_file);
     const auto config = text ? runtime::parse_yaml(text.value()) : Result<Json>(text.error());
     if (config) apply_kubelet(config.value(), cluster_.spec.timers);
-    else limits_.push_back("no kubelet tells its timers, and those of a stock one are assumed: " + config.error().message);
+    else limits_.push_back("no kubelet reports its timers, so the defaults are assumed: " + config.error().message);
   }
 
   /// How soon a kubelet that ended is started again: systemd's unit says it, as kubeadm's package or kind lays it there.

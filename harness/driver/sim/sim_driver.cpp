@@ -61,10 +61,10 @@ SimDriver::~SimDriver() = default;
 Prospect SimDriver::prospect(Capability capability) {
   const auto no = [](const char* why) { return Prospect{Prospect::Kind::no, why}; };
   switch (capability) {
-    case Capability::withhold_processors: return no("simulated programs need no time of a processor");
-    case Capability::withhold_memory: return no("simulated machines have no limited memory");
+    case Capability::withhold_processors: return no("simulated programs use no CPU time");
+    case Capability::withhold_memory: return no("simulated machines have unlimited memory");
     case Capability::withhold_registry: return no("an image stands for a program that every machine has");
-    case Capability::restore_quorum: return no("its clusters come back from a snapshot by their bootstrapper (snapshot_before)");
+    case Capability::restore_quorum: return no("the bootstrapper restores these clusters from a snapshot (snapshot_before)");
     case Capability::own_programs: return no("the simulator runs skidpad's own components; expected --driver=process");
     case Capability::owner_upgrade: return no("its clusters are upgraded by their version operator (upgrade_cluster)");
     default: return {};

@@ -178,7 +178,7 @@ std::string try_on_warm_cluster(const Scenario& base, const TrialOptions& option
   if (!plan.not_applicable.empty()) return plan.not_applicable;
   if (base.mishaps.empty()) {
     if (fork_trials(std::move(plan), options, next, ended)) return "";
-    if (const TrialResult alone = try_from_start(Trial{base}, options); !alone.is_finding()) return "the cluster of " + base.name + " never became whole: " + alone.reason;
+    if (const TrialResult alone = try_from_start(Trial{base}, options); !alone.is_finding()) return "the cluster of " + base.name + " never became healthy: " + alone.reason;
   }
   while (const auto trial = next()) ended(*trial, try_from_start(*trial, options));
   return "";

@@ -12,6 +12,7 @@ const Suite& suite() {
       .name = "catalog",
       .guarantees = {&template_offers_exact, &template_upgrades_allowed, &template_upgrades_prompt, &template_status_truthful},
       .waivers = waivers(),
+      .event_formats = event_formats,
       .watcher = watcher_for,
       .faults = {fault::types::publish_template, fault::types::change_template},
       .hints = &hints(),

@@ -9,6 +9,7 @@ namespace skidpad::suites::catalog {
 const Suite& suite();
 
 // Its parts.
+std::vector<check::EventFormat> event_formats();
 std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
 const explore::Hints& hints();
 

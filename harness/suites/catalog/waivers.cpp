@@ -23,7 +23,7 @@ std::vector<Waiver> waivers() {
   using namespace guarantee;
   return {
       {.name = "catalog_waits",
-       .because = "The catalog controller cannot read or write while it or the API is hit.",
+       .because = "The catalog controller cannot read or write while a fault affects it or the API.",
        .covers = {{&template_offers_exact, "late"}, {&template_upgrades_prompt, "late"}, {&template_status_truthful, "outdated"}, {&template_upgrades_allowed, "ordered_late"}},
        .impairment = &catalog_hindered,
        .after = {.leases = 1}},

@@ -38,9 +38,15 @@ const Suite& suite() {
           &looks_succeed, &api_writes_bounded, &machine_requests_bounded, &trouble_told, &objects_preserved,
           &bystanders_unharmed, &no_traces_left, &no_unknown_pod_runs, &nothing_left_behind},
       .waivers = waivers(),
+      .event_formats = event_formats,
       .watcher = watcher_for,
       .faults = {power_off, destroy_machine, reinstall_machine, delete_node, delete_pods, fail_pods, kill_process, stop_process, kill_at_write, stop_at_write, kill_at_each_write, stop_at_each_write, disturb_calls, partition, packet_loss, packet_delay, packet_duplication, packet_reordering, bandwidth, change_etcd_release, disk_full, config_disk_full, slow_disk, clock_jump, process_clock_jump, skip_time, dns_failure, cpu_pressure, memory_pressure, registry_away, runtime_stopped, quorum_lost, machines_unlisted, no_new_machines, machines_late, machines_locked, machines_sold_out, machines_unreliable, drain_node, scale_up},
       .add_end_facts = add_end_facts,
+      .end_facts = {
+          {"healthy in layer LAYER", "the number of healthy members of the layer"},
+          {"node NAME", "`replaced`"},
+          {"nodes replaced", "their number"},
+      },
   };
   return described;
 }

@@ -51,12 +51,12 @@ std::int64_t blocking_members(const JudgedRun& run) { return (size_of(run, "etcd
 
 const ImpairmentKind etcd_majority_down{
     "etcd_majority_down",
-    "Faults have stopped or cut off so many members of the cluster's etcd that the others are no quorum, until those members can be back.",
+    "Faults have stopped or partitioned so many members of the cluster's etcd that it has no quorum. Lasts until those members can be back.",
     [](const JudgedRun& run) { return at_once(member_hits(run, "etcd", stops_member), blocking_members(run)); }};
 
 const ImpairmentKind etcd_majority_slowed{
     "etcd_majority_slowed",
-    "Faults have slowed a member of the cluster's etcd, and stopped or slowed so many that the others are no quorum.",
+    "Faults have slowed a member of the cluster's etcd, and the unaffected members do not form a quorum.",
     [](const JudgedRun& run) {
       const Impairments slowed = member_hits(run, "etcd", [](const FaultInterval& fault) { return hits_member(fault) && is_mild(fault); });
       Impairments found = at_once(member_hits(run, "etcd", hits_member), blocking_members(run));
@@ -86,7 +86,7 @@ const ImpairmentKind api_stopped{
 
 const ImpairmentKind workload_hit{
     "workload_hit",
-    "A fault hits nodes, their links, their pods or the cluster's DNS.",
+    "A fault affects nodes, their links, their pods or the cluster's DNS.",
     [](const JudgedRun& run) {
       std::set<std::string> hosts;
       for (const Seen& event : run.events) {
@@ -102,7 +102,7 @@ const ImpairmentKind workload_hit{
 
 const ImpairmentKind node_away{
     "node_away",
-    "A fault silences a node, wipes its disk, deletes its Node object or asks for its replacement. It stays away if nobody takes the fault back.",
+    "A fault makes a node unreachable, wipes its disk, deletes its Node object or requests its replacement. Lasts until the fault is reverted.",
     [](const JudgedRun& run) {
       Impairments found;
       for (const FaultInterval& fault : run.faults) {
@@ -129,7 +129,7 @@ const ImpairmentKind pods_lost{"pods_lost", "A node is lost, until a pod on it i
 
 const ImpairmentKind node_held{
     "node_held",
-    "A fault has drained, marked, silenced or deleted a node, and has not been taken back.",
+    "A fault has drained, marked, disconnected or deleted a node, and has not been reverted.",
     [](const JudgedRun& run) {
       Impairments held;
       for (const FaultInterval& fault : run.faults) {
@@ -153,7 +153,7 @@ const ImpairmentKind disk_wiped{
 
 const ImpairmentKind controller_hit{
     "controller_hit",
-    "The control plane is impaired, or a fault hits a controller's process, the machine provider or the object store.",
+    "The control plane is impaired, or a fault affects a controller's process, the machine provider or the object store.",
     [](const JudgedRun& run) {
       Impairments hits = run.impairments(impairment::control_plane_impaired) + during(run, Effects{provider_failing, backups_troubled, steps_unsure, packets_spoiled, files_unwritable});
       std::set<std::string> processes;
@@ -165,7 +165,7 @@ const ImpairmentKind controller_hit{
 
 const ImpairmentKind controller_stopped{
     "controller_stopped",
-    "A fault ends or freezes the process of a controller.",
+    "A fault kills or freezes the process of a controller.",
     [](const JudgedRun& run) {
       Impairments hits;
       for (const FaultInterval& fault : run.faults) {
@@ -176,7 +176,7 @@ const ImpairmentKind controller_stopped{
 
 const ImpairmentKind all_instances_down{
     "all_instances_down",
-    "Faults have stopped both instances of a controller, or the only one, or taken their nodes.",
+    "Faults have stopped every instance of a controller, or their nodes.",
     [](const JudgedRun& run) {
       Impairments all;
       for (const std::string& job : run.expected.controllers_up) {
@@ -203,11 +203,11 @@ std::vector<Waiver> waivers() {
   using namespace impairment;
   return {
       {.name = "clocks_leapt",
-       .because = "No program runs while the clocks leap.",
+       .because = "No program runs during skipped time.",
        .covers = {},
        .impairment = &impairment::time_skipped},
       {.name = "real_api_server_starts",
-       .because = "A real API server needs up to 30 s for its first answer, and its clients as long to connect again. No timer names these.",
+       .because = "A real API server needs up to 30 s to start, and its clients as long to reconnect. No timer covers this.",
        .covers = {{&recovery_within_limit, "limit"}},
        .impairment = &real_api_server_starting,
        .after = {.fixed = 30s}},
@@ -217,37 +217,37 @@ std::vector<Waiver> waivers() {
        .impairment = &real_api_server_starting,
        .scope = Scope::subject},
       {.name = "quorum_taken",
-       .because = "The faults themselves took the quorum.",
+       .because = "The faults themselves removed the quorum.",
        .covers = {{&never_below_quorum, ""}, {&no_outage_without_cause, "etcd"}},
        .impairment = &etcd_majority_down,
        .after = {.fixed = 3s, .elections = 2}},
       {.name = "etcd_election",
-       .because = "When a member goes, comes back or is slow, the others may have to elect a leader.",
+       .because = "When a member stops, returns or is slow, the others may have to elect a leader.",
        .covers = {{&never_below_quorum, ""}, {&no_outage_without_cause, "etcd"}, {&no_outage_without_cause, "etcd_client"}, {&no_outage_without_cause, "api"}},
        .impairment = &etcd_member_hit,
        .after = {.fixed = 3s, .elections = 2},
        .longest = Span{.fixed = 10s, .elections = 10}},
       {.name = "quorum_slowed",
-       .because = "A quorum that is slow enough answers nobody, and the record does not say how slow it was.",
+       .because = "A very slow quorum serves no requests, and the record does not show how slow it was.",
        .covers = {{&never_below_quorum, ""}, {&no_outage_without_cause, "etcd"}, {&no_outage_without_cause, "etcd_client"}},
        .impairment = &etcd_majority_slowed,
        .after = {.fixed = 3s, .elections = 2},
        .leaves_doubt = true},
       {.name = "api_taken",
-       .because = "The faults themselves took the API or its store. A server waits 20 s for etcd before it exits, and clients need time to come back.",
+       .because = "The faults themselves stopped the API or etcd. An API server waits 20 s for etcd before it exits, and clients need time to reconnect.",
        .covers = {{&no_outage_without_cause, "api"}, {&no_outage_without_cause, "api_client"}, {&no_outage_without_cause, "etcd_client"}},
        .impairment = &api_servers_down,
        .before = {.fixed = 3s},
        .after = {.fixed = 40s, .graces = 1}},
       {.name = "api_failover",
-       .because = "Clients of an API server that is hit wait until they turn to another one.",
+       .because = "Clients of an affected API server wait until they fail over to another one.",
        .covers = {{&no_outage_without_cause, "api_client"}},
        .impairment = &api_hit,
        .before = {.fixed = 3s},
        .after = {.fixed = 10s},
        .longest = Span{.fixed = 60s}},
       {.name = "kubelets_unheard",
-       .because = "Kubelets that report to an API server that is away are not heard until they turn to another one.",
+       .because = "Heartbeats of kubelets whose API server is down are lost until they fail over to another one.",
        .covers = {{&blast_radius_kept, "not_ready"}, {&no_outage_without_cause, "node"}, {&no_outage_without_cause, "service"}},
        .impairment = &api_stopped,
        .after = {.fixed = 10s, .leases = 1, .graces = 1}},
@@ -258,18 +258,18 @@ std::vector<Waiver> waivers() {
        .after = {.graces = 1},
        .longest = Span{.fixed = 30s, .graces = 1}},
       {.name = "node_taken",
-       .because = "The fault itself took the node.",
+       .because = "The fault itself made the node unavailable.",
        .covers = {{&no_outage_without_cause, "node"}, {&no_outage_without_cause, "node_gone"}},
        .impairment = &node_away,
        .scope = Scope::subject,
        .after = {.fixed = 10s, .leases = 1, .graces = 2}},
       {.name = "pods_taken",
-       .because = "The fault itself took the pods.",
+       .because = "The fault itself stopped the pods.",
        .covers = {{&disruption_budget_kept, ""}},
        .impairment = &pods_lost,
        .scope = Scope::subject},
       {.name = "service_hit",
-       .because = "A Service fails while its pods, their nodes or the way to them are hit.",
+       .because = "A Service fails while a fault affects its pods, their nodes or their network.",
        .covers = {{&no_outage_without_cause, "service"}},
        .impairment = &workload_hit,
        .before = {.fixed = 3s},
@@ -290,7 +290,7 @@ std::vector<Waiver> waivers() {
        .impairment = &all_instances_down,
        .scope = Scope::subject},
       {.name = "reconciles_hindered",
-       .because = "A reconcile fails, and is tried again soon, while something that it calls is hit.",
+       .because = "A reconcile fails, and is retried soon, while a fault affects something that it calls.",
        .covers = {{&looks_succeed, ""}, {&controllers_rest, "restless"}},
        .impairment = &controller_hit,
        .after = {.fixed = 5s, .polls = 2}},

@@ -37,7 +37,7 @@ inline std::vector<Interval> silences_of(const Observed& run) {
 /// Not applicable where nobody watched members, and unknown where none ever answered.
 inline Findings held_by_members(const Observed& run, Findings& found, std::string reason) {
   const std::vector<const EtcdMembers*> looks = run.all<EtcdMembers>();
-  if (looks.empty()) return found.nothing_to_judge("no etcd operator's members were watched");
+  if (looks.empty()) return found.nothing_to_judge("no cluster of the etcd operator was watched");
   return std::ranges::any_of(looks, &EtcdMembers::serves) ? found.held(std::move(reason)) : found.cannot_tell("no member ever answered");
 }
 

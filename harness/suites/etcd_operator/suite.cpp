@@ -33,10 +33,15 @@ const Suite& suite() {
           &etcd_whole_in_time, &etcd_prompt, &added_etcd_serves, &single_backup_taken, &etcd_defragmented,
           &etcd_old_data_kept, &etcd_members_cleared, &etcd_changes_told, &etcd_metrics_exact, &etcd_keeps_serving},
       .waivers = waivers(),
+      .event_formats = event_formats,
       .watcher = watcher_for,
       .faults = {change_etcd, add_etcd, empty_etcd_status, restore_etcd, backup_store, damage_backup, former_backup, back_up_etcd, corrupt_data, corrupt_alarm, fragment_etcd, rush_etcd, etcd_times_out},
       .hints = &hints(),
       .add_end_facts = add_end_facts,
+      .end_facts = {
+          {"etcd_status of NAME, FIELD", "the EtcdCluster's last `available`, `ready`, `voters`, `version` or `phase`"},
+          {"etcd_restore of NAME, phase", "the EtcdRestore's last phase"},
+      },
   };
   return described;
 }

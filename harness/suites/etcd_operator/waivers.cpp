@@ -26,7 +26,7 @@ Impairments on_members(const JudgedRun& run, const FaultFilter& counts) {
 
 const ImpairmentKind operator_hindered{
     "etcd_operator_hindered",
-    "The control plane is impaired, or a fault hits the etcd operator or makes etcd's answers to it unreliable.",
+    "The control plane is impaired, or a fault affects the etcd operator or makes etcd's answers to it unreliable.",
     [](const JudgedRun& run) {
       Impairments found = hindrances_of(run, "etcd_operator") + during(run, Effects{steps_unsure});
       // After a step of etcd that timed out it looks again soon.
@@ -36,14 +36,14 @@ const ImpairmentKind operator_hindered{
 
 const ImpairmentKind member_hit_kind{
     "member_hit",
-    "A fault hits a member of the operator's cluster, its node or its links.",
+    "A fault affects a member of the operator's cluster, its node or its links.",
     [](const JudgedRun& run) { return on_members(run, hits_member); }};
 
-const ImpairmentKind any_node_hit{"node_hit", "A fault hits a node, its links or its member of etcd.", [](const JudgedRun& run) { return during(run, hits_member); }};
+const ImpairmentKind any_node_hit{"node_hit", "A fault affects a node, its links or its member of etcd.", [](const JudgedRun& run) { return during(run, hits_member); }};
 
 const ImpairmentKind member_unreliable{
     "member_unreliable",
-    "A fault slows a member of the operator's cluster or spoils its packets: it answers one who asks, and not another.",
+    "A fault slows a member of the operator's cluster or degrades its network, so that it responds to some clients and not to others.",
     [](const JudgedRun& run) { return on_members(run, [](const FaultInterval& fault) { return fault.effects.has_any({member_slowed, packets_spoiled}); }); }};
 
 const ImpairmentKind member_stopped{
@@ -85,10 +85,10 @@ const ImpairmentKind members_refuse{
 
 const ImpairmentKind store_troubled{
     "store_troubled",
-    "A fault hits the object store or damages a backup in it.",
+    "A fault affects the object store or damages a backup in it.",
     [](const JudgedRun& run) { return during(run, Effects{backups_troubled}); }};
 
-const ImpairmentKind backup_spoiled{"backup_damaged", "A fault has damaged a backup, until it is taken back.", [](const JudgedRun& run) { return during(run, Effects{backup_damaged}); }};
+const ImpairmentKind backup_spoiled{"backup_damaged", "A fault has damaged a backup, until it is reverted.", [](const JudgedRun& run) { return during(run, Effects{backup_damaged}); }};
 
 /// Each request explains what its own EtcdRestore does: the first that appears after it.
 Impairments find_restore_requested(const JudgedRun& run) {
@@ -132,10 +132,10 @@ Impairments find_majority_hit(const JudgedRun& run) {
   }
   return found;
 }
-const ImpairmentKind majority_hit{"majority_hit", "A fault hits a member of the operator's cluster, and the voters that are healthy and not hit are no quorum.", find_majority_hit};
+const ImpairmentKind majority_hit{"majority_hit", "A fault affects a member of the operator's cluster, and the healthy, unaffected voters do not form a quorum.", find_majority_hit};
 const ImpairmentKind quorum_away{
     "quorum_away",
-    "No member of the operator's cluster serves, or faults hit so many voters that the others are no quorum.",
+    "No member of the operator's cluster serves, or the voters that no fault affects do not form a quorum.",
     [](const JudgedRun& run) { return run.impairments(majority_hit) + run.impairments(no_quorum); }};
 
 Impairments find_unsettled(const JudgedRun& run) {
@@ -143,9 +143,9 @@ Impairments find_unsettled(const JudgedRun& run) {
   for (const ClusterStatus* const status : run.all<ClusterStatus>()) {
     unsettled.set(status->time, !status->available || status->progressing || status->degraded || (!status->wanted_version.empty() && status->wanted_version != status->version));
   }
-  return seen_as("an EtcdCluster that is not as its spec says", unsettled.until(run.end)) + run.impairments(member_hit_kind) + during(run, Effects{member_accused});
+  return seen_as("an EtcdCluster that does not match its spec", unsettled.until(run.end)) + run.impairments(member_hit_kind) + during(run, Effects{member_accused});
 }
-const ImpairmentKind unsettled{"etcd_cluster_unsettled", "A fault hits a member, or the status of the EtcdCluster says that it is not as its spec says.", find_unsettled};
+const ImpairmentKind unsettled{"etcd_cluster_unsettled", "A fault affects a member, or the status of the EtcdCluster does not match its spec.", find_unsettled};
 
 /// Its clients are those of the traffic of kind etcd.
 Impairments find_left_down(const JudgedRun& run) {
@@ -196,19 +196,19 @@ std::vector<Waiver> waivers() {
        .impairment = &operator_hindered,
        .after = {.leases = 1, .backoff = true}},
       {.name = "operator_lost_track",
-       .because = "An operator that is hit in the middle of a step may not report, count or finish it.",
+       .because = "An operator that is interrupted in the middle of a step may not report, count or finish it.",
        .covers = {{&etcd_changes_told, "unreported"}, {&etcd_metrics_exact, "counter"}, {&backups_on_time, "too_often"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "too_many"}, {&backups_on_time, "failures_kept"}, {&backups_on_time, "no_backoff"}, {&backups_current, ""}, {&etcd_defragmented, "failed"}, {&backups_kept, "uncounted_passed_over"}},
        .impairment = &operator_hindered,
        .before = {.fixed = 5s, .polls = 2},
        .after = {.fixed = 5s, .polls = 2}},
       {.name = "members_held_up",
-       .because = "Members cannot join, leave or be changed while one of them is hit.",
+       .because = "Members cannot join, leave or be changed while a fault affects one of them.",
        .covers = {{&etcd_whole_in_time, ""}, {&etcd_members_cleared, ""}, {&etcd_prompt, "promotion"}, {&restores_finish, "stopped_unread"}, {&single_backup_taken, "late"}, {&etcd_defragmented, "never"}, {&etcd_defragmented, "failed"}, {&etcd_metrics_exact, "gauge"}, {&etcd_status_exact, ""}},
        .impairment = &member_hit_kind,
        .before = {.fixed = 3s},
        .after = {.fixed = 5s, .polls = 2}},
       {.name = "members_seen_late",
-       .because = "The harness asks every worker, and waits for one that is hit: it may miss who led, or see two steps at once.",
+       .because = "skidpad polls every worker and waits for an affected one, so it may miss a leader change or see two steps at once.",
        .covers = {{&etcd_defragmented, "former_leader_first"}, {&etcd_defragmented, "no_pause"}, {&restores_finish, "not_whole"}, {&upgrade_in_order, "leader_stopped"}},
        .impairment = &any_node_hit,
        .before = {.fixed = 3s},
@@ -235,36 +235,36 @@ std::vector<Waiver> waivers() {
        .covers = {{&backups_on_time, "late"}, {&backups_on_time, "too_often"}, {&backups_on_time, "one_too_many"}, {&backups_on_time, "failures_kept"}, {&etcd_members_cleared, ""}, {&etcd_defragmented, "never"}, {&etcd_revisions_rise, "no_relist"}, {&single_backup_taken, "late"}, {&etcd_metrics_exact, "gauge"}, {&etcd_metrics_exact, "backup_age"}, {&etcd_prompt, "promotion"}},
        .impairment = &quorum_away},
       {.name = "majority_taken",
-       .because = "The faults themselves took the quorum of the operator's cluster.",
+       .because = "The faults themselves removed the quorum of the operator's cluster.",
        .covers = {{&etcd_keeps_serving, ""}},
        .impairment = &majority_hit,
        .before = {.fixed = 3s},
        .after = {.fixed = 5s}},
       {.name = "members_elect",
-       .because = "When a member of the operator's cluster is hit, the others may have to elect a leader, and its clients to turn to them.",
+       .because = "When a fault affects a member of the operator's cluster, the others may have to elect a leader, and its clients have to fail over.",
        .covers = {{&etcd_keeps_serving, ""}, {&no_outage_without_cause, "etcd_client"}},
        .impairment = &member_hit_kind,
        .before = {.fixed = 3s},
        .after = {.fixed = 10s},
        .longest = Span{.fixed = 10s, .elections = 10}},
       {.name = "clients_cut_off",
-       .because = "Clients of the operator's cluster wait for a member that is away, and etcd takes no write while it has an alarm.",
+       .because = "Clients of the operator's cluster wait for a member that is down, and etcd rejects writes while it has an alarm.",
        .covers = {{&no_outage_without_cause, "etcd_client"}},
        .impairment = &members_refuse,
        .before = {.fixed = 3s},
        .after = {.fixed = 60s}},
       {.name = "backup_waits_for_member",
-       .because = "A backup that is read from a member which is hit has to time out.",
+       .because = "A backup that is read from a stopped member has to time out.",
        .covers = {{&backups_on_time, "late"}},
        .impairment = &member_stopped,
        .longest = Span{.fixed = 20s}},
       {.name = "schedule_leapt",
-       .because = "After the clocks have leapt, a backup is overdue, and the operator's gauge is as old as its last reconcile.",
+       .because = "After skipped time a backup is overdue, and the operator's gauge is as old as its last reconcile.",
        .covers = {{&backups_on_time, "too_often"}, {&etcd_metrics_exact, "backup_age"}},
        .impairment = &impairment::time_skipped,
        .after = {.polls = 2}},
       {.name = "operator_has_work",
-       .because = "The operator reconciles more often while its cluster is not as it should be.",
+       .because = "The operator reconciles more often while its cluster does not match its spec.",
        .covers = {{&controllers_rest, "restless"}},
        .impairment = &unsettled},
       {.name = "nothing_to_serve_from",
@@ -282,23 +282,23 @@ std::vector<Waiver> waivers() {
        .covers = {{&backups_kept, "older_restored"}},
        .impairment = &backup_spoiled},
       {.name = "restore_was_asked_for",
-       .because = "The administrator wants the cluster started again from a backup.",
+       .because = "The administrator requested that the cluster be rebuilt from a backup.",
        .covers = {{&no_needless_recovery, ""}, {&recovery_grace_kept, ""}, {&etcd_keeps_serving, ""}},
        .impairment = &restore_requested,
        .before = {.fixed = 3s},
        .after = {.fixed = 3s}},
       {.name = "data_went_with_node",
-       .because = "What was on that node is gone, and so is the kubelet that would end its pod.",
+       .because = "The node's data is gone, and so is the kubelet that would terminate its pod.",
        .covers = {{&etcd_old_data_kept, ""}, {&etcd_members_cleared, "never_ends"}, {&etcd_changed_one_by_one, "given_up_early"}},
        .impairment = &data_destroyed,
        .scope = Scope::subject},
       {.name = "reconcile_overtaken",
-       .because = "The operator cannot save a reconcile that somebody else's write has overtaken, and needs another.",
+       .because = "A reconcile that conflicts with another write has to be repeated.",
        .covers = {{&etcd_status_truthful, "overstated"}, {&etcd_status_exact, ""}, {&etcd_metrics_exact, "gauge"}, {&etcd_changed_one_by_one, "voter_unlearned"}},
        .impairment = &spec_changed,
        .after = {.fixed = 3s}},
       {.name = "rests_after_failures",
-       .because = "The operator does not try again sooner. Each of those failures is judged by itself.",
+       .because = "The operator backs off for that long. Each of those failures is judged separately.",
        .covers = {{&etcd_defragmented, "never"}},
        .impairment = &defragmentation_given_up},
   };

@@ -89,10 +89,10 @@ bool is_replacement_held_for_good(const JudgedRun& run) {
 }  // namespace
 
 std::string why_beyond_repair(const JudgedRun& run) {
-  if (is_zone_lost_at_once(run)) return "its faults together silenced all workers of a zone at once, and such are not replaced";
-  if (is_replacement_held_for_good(run)) return "its owner has paused a replacement for good before the hindered node healer was done";
-  if (has_healer_given_up(run)) return "there were no new machines until the node healer had used up its tries";
-  return is_fuse_blown(run) ? "while the node healer was hindered, more workers were lost than its fuse allows" : "";
+  if (is_zone_lost_at_once(run)) return "its faults together made all workers of a zone unreachable at once, and those are not replaced";
+  if (is_replacement_held_for_good(run)) return "the administrator paused a replacement permanently before the delayed node healer had finished";
+  if (has_healer_given_up(run)) return "no new machines were available until the node healer had run out of retries";
+  return is_fuse_blown(run) ? "while the node healer was delayed, more workers were lost than max_unhealthy allows" : "";
 }
 
 }  // namespace skidpad::suites::node_healing

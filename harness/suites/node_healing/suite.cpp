@@ -27,10 +27,15 @@ const Suite& suite() {
           &healer_metrics_exact, &nodes_replaced_exactly, &owner_heeded, &machines_match_nodes, &dark_zone_left_alone,
           &workload_spread, &moves_bounded},
       .waivers = waivers(),
+      .event_formats = event_formats,
       .watcher = watcher_for,
       .faults = {mark_node, change_pool, add_worker, abandon_worker, name_taken, avoid_node},
       .hints = &hints(),
       .add_end_facts = add_end_facts,
+      .end_facts = {
+          {"worker machines", "their number, if the node healer runs"},
+          {"unlabelled workers", "the number of replacements that lack the worker role or their zone"},
+      },
   };
   return described;
 }

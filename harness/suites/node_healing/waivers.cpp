@@ -10,7 +10,7 @@ using enum history::Effect;
 
 const ImpairmentKind healer_hindered{
     "healer_hindered",
-    "The control plane is impaired, or a fault hits the node healer, until an instance leads again.",
+    "The control plane is impaired, or a fault affects the node healer, until an instance leads again.",
     [](const JudgedRun& run) { return hindrances_of(run, "node_healer"); }};
 
 const ImpairmentKind provider_fails{
@@ -51,7 +51,7 @@ Impairments find_labels_lost(const JudgedRun& run) {
 }
 const ImpairmentKind labels_lost{
     "labels_lost",
-    "A fault has deleted a Node object, and its labels stay lost: to that node, and to its replacements if the healer was stopped, could not reach the API, or had not yet labelled it.",
+    "A fault has deleted a Node object and its labels. Its replacements lose them too if the node healer was stopped, could not reach the API, or had not yet labelled the node.",
     find_labels_lost};
 
 const ImpairmentKind being_replaced{
@@ -91,7 +91,7 @@ std::vector<Waiver> waivers() {
        .impairment = &provider_fails,
        .after = {.backoff = true}},
       {.name = "healer_lost_track",
-       .because = "A healer that is hit or takes over has only what was written down, and we may hear of its steps late.",
+       .because = "A node healer that restarts or takes over knows only what was persisted, and its Events may arrive late.",
        .covers = {{&healer_patient, "given_up_early"}, {&nodes_replaced_exactly, "counter"}, {&dark_zone_left_alone, ""}, {&machines_match_nodes, "other_pool"}},
        .impairment = &healer_hindered,
        .after = {.leases = 1}},
@@ -101,18 +101,18 @@ std::vector<Waiver> waivers() {
        .impairment = &machine_destroyed,
        .scope = Scope::subject},
       {.name = "deleted_by_fault",
-       .because = "The fault deleted the Node, not the healer, and the garbage collector its pods.",
+       .because = "The fault deleted the Node, and the garbage collector deleted its pods. The node healer did neither.",
        .covers = {{&replaced_nodes_cleared, "not_cordoned"}, {&machine_gone_first, ""}},
        .impairment = &node_object_deleted,
        .scope = Scope::subject},
       {.name = "silenced_while_drained",
-       .because = "A fault silenced the worker, not the healer.",
+       .because = "A fault made the worker unreachable before it could be drained.",
        .covers = {{&drained_before_replaced, "not_drained"}},
        .impairment = &impairment::node_lost,
        .scope = Scope::subject,
        .after = {.fixed = 10s, .graces = 1}},
       {.name = "labels_went_with_node",
-       .because = "Nobody knows any more which labels the deleted Node had.",
+       .because = "The labels of a deleted Node cannot be recovered.",
        .covers = {{&machines_match_nodes, "unlabelled"}, {&machines_match_nodes, "label_lost"}, {&machines_match_nodes, "pool_overwritten"}, {&machines_match_nodes, "other_pool"}},
        .impairment = &labels_lost,
        .scope = Scope::subject},

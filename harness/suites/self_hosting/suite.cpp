@@ -15,6 +15,7 @@ const Suite& suite() {
           &checkpoints_settled, &bootstrapped, &pivoted_when_ready, &no_double_control_plane, &secrets_private,
           &checkpoints_follow, &rescues_patient, &etcd_handed_over, &certificates_renewed, &bootstrapper_exact},
       .waivers = waivers(),
+      .event_formats = event_formats,
       .watcher = watcher_for,
       .faults = {bind_pod, mislead_checkpointer, stray_files, stray_secret, no_scheduler},
       .hints = &hints(),

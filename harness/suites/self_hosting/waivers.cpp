@@ -28,7 +28,7 @@ Impairments find_checkpointer_hit(const JudgedRun& run) {
   }
   return hits;
 }
-const ImpairmentKind checkpointer_hit{"checkpointer_hit", "A fault stops a node's checkpointer or fails its calls, takes the node's power, or keeps files from being written there.", find_checkpointer_hit};
+const ImpairmentKind checkpointer_hit{"checkpointer_hit", "A fault stops a node's checkpointer or fails its calls, powers the node off, or prevents writes to its disk.", find_checkpointer_hit};
 
 /// Until the node's own checkpointer is back, nobody makes the copies that went with the disk.
 Impairments find_reinstalling(const JudgedRun& run) {
@@ -79,7 +79,7 @@ const ImpairmentKind no_api_server{"no_api_server", "No API server is ready.", [
 
 const ImpairmentKind bootstrap_hit{
     "bootstrap_hit",
-    "A fault hits the API or skidpad-bootstrap.",
+    "A fault affects the API or skidpad-bootstrap.",
     [](const JudgedRun& run) { return run.impairments(impairment::api_hit) + during(run, [](const FaultInterval& fault) { return fault.process == "skidpad_bootstrap"; }); }};
 
 bool has_left_at(const JudgedRun& run, const Pivot& look) {
@@ -102,7 +102,7 @@ Impairments find_temporary_hit(const JudgedRun& run) {
   }
   return hits;
 }
-const ImpairmentKind temporary_hit{"temporary_control_plane_hit", "A fault hits the node of the temporary control plane, or skidpad-bootstrap in the last 20 s before the pivot, or any part of the control plane after it.", find_temporary_hit};
+const ImpairmentKind temporary_hit{"temporary_control_plane_hit", "A fault affects the node of the temporary control plane, or skidpad-bootstrap in the last 20 s before the pivot, or any part of the control plane after it.", find_temporary_hit};
 
 /// A scheduler or controller-manager that hangs is just what a rescue is for.
 Impairments find_rescue_hindered(const JudgedRun& run) {
@@ -114,7 +114,7 @@ Impairments find_rescue_hindered(const JudgedRun& run) {
            return hits_api(run, fault) || fault.effects.has_any({scheduler_unwanted, node_drained}) || (fault.layer == "controllers" && !is_frozen);
          });
 }
-const ImpairmentKind rescue_hindered{"rescue_hindered", "A fault hits the API or a checkpointer, or ends a scheduler or controller-manager, or an administrator wants none.", find_rescue_hindered};
+const ImpairmentKind rescue_hindered{"rescue_hindered", "A fault affects the API or a checkpointer, or kills a scheduler or controller-manager, or an administrator scales it to zero.", find_rescue_hindered};
 
 Impairments find_server_hit(const JudgedRun& run) {
   Impairments hits = during(run, [&run](const FaultInterval& fault) { return hits_api(run, fault); });
@@ -129,7 +129,7 @@ Impairments find_server_hit(const JudgedRun& run) {
   }
   return hits;
 }
-const ImpairmentKind server_hit{"server_hit", "A fault hits a control plane node, or the API server or etcd member on it; or etcd has no quorum, without which API servers exit.", find_server_hit};
+const ImpairmentKind server_hit{"server_hit", "A fault affects a control plane node, or the API server or etcd member on it; or etcd has no quorum, without which API servers exit.", find_server_hit};
 
 }  // namespace
 
@@ -144,25 +144,25 @@ std::vector<Waiver> waivers() {
        .scope = Scope::subject,
        .after = {.fixed = 3s}},
       {.name = "answers_doubted",
-       .because = "A checkpointer leaves its checkpoints as they are while it doubts what the API says.",
+       .because = "A checkpointer leaves its checkpoints unchanged while the API's responses are inconsistent.",
        .covers = {{&checkpoints_follow, "removed_late"}, {&checkpoints_follow, "missing"}},
        .impairment = &checkpointer_misled,
        .scope = Scope::subject,
        .after = {.fixed = 3s}},
       {.name = "copies_went_with_disk",
-       .because = "The node's checkpoints went with its disk.",
+       .because = "The node's checkpoints were wiped with its disk.",
        .covers = {{&checkpoints_follow, ""}},
        .impairment = &reinstalling,
        .scope = Scope::subject},
       {.name = "grace_cut_by_wipe",
-       .because = "The checkpoint went with the disk before its grace period was over.",
+       .because = "The checkpoint was wiped with the disk before its grace period ended.",
        .covers = {{&checkpoints_follow, "removed_early"}},
        .impairment = &disk_wiped,
        .scope = Scope::subject,
        .before = {.fixed = 60s},
        .after = {.fixed = 5s}},
       {.name = "node_cut_off",
-       .because = "The node's checkpointer cannot reach the API, and the API does not call its pods Ready.",
+       .because = "The node's checkpointer cannot reach the API, and the API does not show its pods as Ready.",
        .covers = {{&checkpoints_follow, "removed_late"}, {&checkpoints_follow, "stopped_in_vain"}, {&no_double_control_plane, "doubled"}, {&pivoted_when_ready, "left_without"}},
        .impairment = &impairment::node_unreachable,
        .scope = Scope::subject,
@@ -173,32 +173,32 @@ std::vector<Waiver> waivers() {
        .impairment = &no_api_server,
        .after = {.fixed = 10s}},
       {.name = "port_kept",
-       .because = "A frozen program keeps its port, and no copy could take its place.",
+       .because = "A frozen process keeps its port, so its checkpoint cannot start.",
        .covers = {{&checkpoints_follow, "idle"}},
        .impairment = &program_frozen,
        .scope = Scope::subject},
       {.name = "bootstrapped_again",
-       .because = "A control plane that has lost its disks needs a temporary one again, and the Leases in its etcd belong to nobody.",
+       .because = "A control plane that has lost its disks needs a temporary one again, and the holders of its restored Leases no longer exist.",
        .covers = {{&pivoted_when_ready, "came_back"}, {&pivoted_when_ready, "lease_kept"}},
        .impairment = &control_plane_wiped,
        .after = {.fixed = 300s}},
       {.name = "pivot_interrupted",
-       .because = "A bootstrap that is hit cannot finish or hand over in its usual way.",
+       .because = "An interrupted bootstrap cannot finish or hand over in the usual way.",
        .covers = {{&etcd_handed_over, "no_write"}, {&etcd_handed_over, "left_leading"}},
        .impairment = &bootstrap_hit,
        .before = {.fixed = 3s},
        .after = {.fixed = 10s}},
       {.name = "lease_holder_hit",
-       .because = "A temporary control plane that is hit cannot release its Leases.",
+       .because = "An interrupted temporary control plane cannot release its Leases.",
        .covers = {{&pivoted_when_ready, "lease_kept"}},
        .impairment = &temporary_hit,
        .scope = Scope::subject},
       {.name = "rescue_held_up",
-       .because = "A rescue cannot start or end in its time.",
+       .because = "A rescue pod cannot start or stop in time.",
        .covers = {{&rescues_patient, "left_lost"}, {&rescues_patient, "reported_late"}, {&rescues_patient, "stopped_early"}},
        .impairment = &rescue_hindered},
       {.name = "server_away",
-       .because = "A server that is hit makes no handshake.",
+       .because = "A server that is down cannot complete a TLS handshake.",
        .covers = {{&certificates_renewed, "handshake"}},
        .impairment = &server_hit,
        .scope = Scope::subject,

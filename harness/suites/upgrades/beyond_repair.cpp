@@ -12,7 +12,7 @@ std::string why_beyond_repair(const JudgedRun& run) {
     const Duration lingers = run.hits_control_plane(fault) ? std::min(fault.over() - fault.injected, run.timers.kubelet_backoff_max) : Duration::zero();
     return fault.effects.has_any({Effect::process_frozen, Effect::process_ended, Effect::node_silent}) && Interval{fault.injected, fault.over() + lingers}.contains(*halted);
   };
-  return halted && std::ranges::any_of(run.faults, explains_halt) ? "a fault made a release look bad from which there is no way back, and a person has to decide" : "";
+  return halted && std::ranges::any_of(run.faults, explains_halt) ? "a fault made a release that cannot be rolled back appear broken, and an administrator has to decide" : "";
 }
 
 }  // namespace skidpad::suites::upgrades

@@ -37,7 +37,7 @@ void add_for_upgrade(std::vector<ChangeOfMind>& all, const Scenario& scenario) {
   all.push_back(for_a_while("the upgrade paused", wish, "paused", true, false));
   all.push_back(for_a_while("the upgrade cancelled", wish, "cancel", true, false));
   const std::string goal = upgrade->settings.text("to");
-  if (goal != fault::upgrade_previous) all.push_back(for_a_while("the old release wanted back", wish, "to", std::string(fault::upgrade_previous), goal));
+  if (goal != fault::upgrade_previous) all.push_back(for_a_while("a rollback requested", wish, "to", std::string(fault::upgrade_previous), goal));
 }
 
 class UpgradesHints final : public Hints {

@@ -12,6 +12,7 @@ namespace upgrades {
 const Suite& suite();
 
 // Its parts.
+std::vector<check::EventFormat> event_formats();
 std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
 const explore::Hints& hints();
 /// For people; "" if the cluster could have come back.

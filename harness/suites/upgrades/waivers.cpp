@@ -26,7 +26,7 @@ Impairments find_instance_hit(const JudgedRun& run) {
   }
   return hits;
 }
-const ImpairmentKind instance_hit{"instance_hit", "A fault hits an instance of a component or its node. A machine that is destroyed stays so.", find_instance_hit};
+const ImpairmentKind instance_hit{"instance_hit", "A fault affects an instance of a component or its node. A machine that is destroyed stays so.", find_instance_hit};
 
 Impairments find_upgrading(const JudgedRun& run) {
   constexpr Duration standstill_max = 15min;
@@ -63,11 +63,11 @@ Impairments find_flawed_release(const JudgedRun& run) {
   for (const ClusterVersion* const status : run.all<ClusterVersion>()) runs.set(status->time, flawed.contains(status->going_to) || (flawed.contains(status->desired) && status->is("Progressing")));
   return seen_as("a flawed release", runs.until(run.end));
 }
-const ImpairmentKind flawed_release{"flawed_release", "The cluster is upgraded to a release to which the scenario gives a flaw in its programs, until that has been rolled back.", find_flawed_release};
+const ImpairmentKind flawed_release{"flawed_release", "The cluster is upgraded to a release whose programs have a `flaw`, until that has been rolled back.", find_flawed_release};
 
 const ImpairmentKind operator_hindered{
     "version_operator_hindered",
-    "A fault hits the API, the controller-manager, the scheduler or the version operator.",
+    "A fault affects the API, the controller-manager, the scheduler or the version operator.",
     [](const JudgedRun& run) { return run.impairments(impairment::api_hit) + process_hits(run, "kube_controller_manager") + process_hits(run, "kube_scheduler") + process_hits(run, "version_operator"); }};
 
 /// One program that ends once cannot, nor one of several workers whose machine is seen to be off.
@@ -86,7 +86,7 @@ Impairments find_release_discredited(const JudgedRun& run) {
 
 const ImpairmentKind release_discredited{
     "release_discredited",
-    "A fault hits nodes or components, other than one process that ends once or one of several workers that loses power.",
+    "A fault affects nodes or components. A single process exit, or a power loss on one of several workers, does not count.",
     find_release_discredited};
 
 }  // namespace
@@ -96,48 +96,48 @@ std::vector<Waiver> waivers() {
   using namespace core::guarantee;
   return {
       {.name = "instance_taken",
-       .because = "A fault took this instance, not the operator, and what was last heard of it may no longer be true.",
+       .because = "A fault stopped this instance, not the operator, and its last reported status may be outdated.",
        .covers = {{&only_differences_exchanged, ""}, {&releases_in_order, "skew"}, {&releases_in_order, "at_once"}, {&release_status_truthful, "claimed_early"}, {&upgrades_careful, "not_drained"}, {&upgrades_whole, "not_running"}},
        .impairment = &instance_hit,
        .scope = Scope::subject},
       {.name = "being_upgraded",
-       .because = "One instance after the other is away during an upgrade, and the operator reconciles more often.",
+       .because = "Instances restart one after another during an upgrade, and the operator reconciles more often.",
        .covers = {{&whole_after_faults, ""}, {&controllers_rest, "restless"}},
        .impairment = &upgrading,
        .before = {.fixed = 3s},
        .after = {.fixed = 10s}},
       {.name = "instance_exchanged",
-       .because = "Clients of a pod or an API server that is exchanged have to turn to another one.",
+       .because = "Clients of a pod or an API server that is replaced have to fail over.",
        .covers = {{&no_outage_without_cause, "service"}, {&no_outage_without_cause, "api_client"}},
        .impairment = &upgrading,
        .after = {.fixed = 10s},
        .longest = Span{.fixed = 10s, .graces = 1}},
       {.name = "nothing_to_fall_back_on",
-       .because = "Nobody serves while the only API server or member of etcd is exchanged.",
+       .because = "There is no service while the only API server or etcd member is replaced.",
        .covers = {{&no_outage_without_cause, "api"}, {&no_outage_without_cause, "api_client"}, {&no_outage_without_cause, "etcd"}, {&no_outage_without_cause, "etcd_client"}},
        .impairment = &upgrading_sole_instance,
        .before = {.fixed = 3s},
        .after = {.fixed = 10s},
        .longest = Span{.fixed = 15min}},
       {.name = "release_flawed",
-       .because = "What runs a flawed release is away until it has been rolled back.",
+       .because = "Components that run a flawed release are down until it is rolled back.",
        .covers = {{&no_outage_without_cause, "api"}, {&no_outage_without_cause, "api_client"}, {&no_outage_without_cause, "node"}, {&no_outage_without_cause, "service"}},
        .impairment = &flawed_release,
        .after = {.fixed = 10s},
        .longest = Span{.fixed = 15min}},
       {.name = "api_hit_in_upgrade",
-       .because = "A fault took the API, not the upgrade.",
+       .because = "A fault interrupted the API, not the upgrade.",
        .covers = {{&api_served_through_upgrades, ""}},
        .impairment = &impairment::api_hit,
        .before = {.fixed = 3s},
        .after = {.fixed = 60s}},
       {.name = "acts_on_old_view",
-       .because = "The version operator may act on what it saw before, or we hear of its steps late.",
+       .because = "The version operator may act on a stale view, or its steps may be observed late.",
        .covers = {{&upgrades_careful, "sick_cluster"}, {&upgrades_patient, "trial_cut_short"}, {&upgrades_patient, "etcd_given_up"}},
        .impairment = &operator_hindered,
        .after = {.fixed = 5s, .polls = 2}},
       {.name = "release_looked_bad",
-       .because = "The operator cannot tell a fault from a flaw of the release.",
+       .because = "The operator cannot distinguish a fault from a defect in the release.",
        .covers = {{&upgrades_whole, "sound_release"}},
        .impairment = &release_discredited,
        .after = {.restarts = 1}},

@@ -107,7 +107,7 @@ Result<Json> request_of(const Order& order) {
 
 std::optional<Objection> needs_catalog(const Circumstances& it) {
   if (it.controllers.contains("catalog") && it.controllers.contains("version_operator")) return std::nullopt;
-  return Objection{"kind", "nobody takes the cluster to a template version; expected controllers.catalog and controllers.version_operator"};
+  return Objection{"kind", "no controller applies template versions; expected controllers.catalog and controllers.version_operator"};
 }
 
 std::optional<Objection> check_publication(const Circumstances& it) {
@@ -139,11 +139,12 @@ namespace skidpad::fault::types {
 FaultType publish_template() {
   using namespace suites::catalog;
   return {.word = "publish_template",
-          .about = "a publisher's action, not a fault: the template version for a Kubernetes release appears in the catalog, or is replaced there",
-          .keys = {Key{"release", Need::required, "release_0 for the first of `releases` and so on, previous (that at first), or its version", named_release_rule()},
-                   Key{"manager_min", Need::optional, "the oldest manager that it works with", manager_rule()},
-                   Key{"manager_max", Need::optional, "the newest manager that it works with", manager_rule()},
-                   Key{"upgrade_from", Need::optional, "the oldest release from which it can be reached", named_release_rule()},
+          .about = "a publisher's action: the template version for a Kubernetes release appears in the catalog, or is replaced there",
+          .witness = "the object as stored in etcd",
+          .keys = {Key{"release", Need::required, "`release_0` for the first of `releases` and so on, `previous` for the initial release, or a version", named_release_rule()},
+                   Key{"manager_min", Need::optional, "the oldest cluster manager version that it supports", manager_rule()},
+                   Key{"manager_max", Need::optional, "the newest cluster manager version that it supports", manager_rule()},
+                   Key{"upgrade_from", Need::optional, "the oldest release that can be upgraded to it", named_release_rule()},
                    Key{"defect", Need::optional, "what makes the template invalid", language::one_of(defects)},
                    Key{"withdrawn", Need::optional, "true: its publisher withdraws it", language::FlagRule{}}},
           .needs_in_cluster = "the catalog controller",
@@ -154,11 +155,12 @@ FaultType publish_template() {
 FaultType change_template() {
   using namespace suites::catalog;
   return {.word = "change_template",
-          .about = "an administrator's action, not a fault: the ClusterTemplate asks for a template version, for a rollback, or for automatic upgrades",
+          .about = "an administrator's action: the ClusterTemplate asks for a template version, for a rollback, or for automatic upgrades",
+          .witness = "the object as stored in etcd",
           .keys = {Key{"release", Need::optional, "upgrade to the template version of this release, named as for `publish_template`", named_release_rule()},
                    Key{"action", Need::optional, "what to do with the upgrade that is under way or has just ended", language::ChoiceRule{{"cancel", "rollback", "finish"}}},
-                   Key{"automatic", Need::optional, "whether the newest offer is taken without asking from now on", language::FlagRule{}},
-                   Key{"window_in", Need::optional, "the daily window for automatic upgrades opens at the first full minute after so long", language::SpanRule{.zero_allowed = true}},
+                   Key{"automatic", Need::optional, "whether the newest offer is installed automatically from now on", language::FlagRule{}},
+                   Key{"window_in", Need::optional, "the daily window for automatic upgrades opens at the first full minute after this time", language::SpanRule{.zero_allowed = true}},
                    Key{"window_lasts", Need::optional, "how long that window stays open", language::SpanRule{}},
                    Key{"manager", Need::optional, "the version of the cluster's manager from now on", manager_rule()}},
           .needs_in_cluster = "the catalog controller",

@@ -47,7 +47,9 @@ Findings judge_offers(const Observed& run) {
 const GuaranteeType guarantee::template_offers_exact{
     .name = "template_offers_exact",
     .claim = "Every compatible template version was offered within the poll interval, and every other one was refused with its reason",
-    .meaning = "a compatible template version is offered within the poll interval; any other is refused with its reason, an invalid one with the name of the field",
+    .when = "a newer template version was published",
+    .details = "The refusal of an invalid version must name the field. Compares `template_published` with `cluster_template`.",
+    .requestable = true,
     .judge = judge_offers};
 
 }  // namespace skidpad::suites::catalog

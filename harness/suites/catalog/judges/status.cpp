@@ -30,7 +30,7 @@ Findings judge_status(const Observed& run) {
     if ((has_arrived || is_back) && now.status.version != now.running()) found.at({"claimed_early", "cluster"}, now.now, "the status said that " + now.status.version + " runs while " + now.running() + " did");
     if (now.status.state == state::upgrading && (before->state != state::upgrading || before->target != now.status.target)) {
       begun.push_back(now.now);
-      if (now.status.previous != now.running()) found.at({"wrong_way_back", "cluster"}, now.now, "the way back was said to lead to " + now.status.previous + ", and " + now.running() + " ran");
+      if (now.status.previous != now.running()) found.at({"wrong_way_back", "cluster"}, now.now, "the status named as the rollback target " + now.status.previous + ", and " + now.running() + " ran");
     }
     before = &now.status;
   }
@@ -44,8 +44,10 @@ Findings judge_status(const Observed& run) {
 
 const GuaranteeType guarantee::template_status_truthful{
     .name = "template_status_truthful",
-    .claim = "The ClusterTemplate said which version runs, which upgrade is under way and which versions have failed",
-    .meaning = "the ClusterTemplate says which version runs, which upgrade is under way and which versions have failed; no Event reports an upgrade that has not begun",
+    .claim = "The ClusterTemplate reported the running version, the upgrade in progress and the failed versions correctly",
+    .when = "a catalog was served",
+    .details = "Compares `cluster_template` with `release_order`. No Event may report an upgrade that has not started.",
+    .requestable = true,
     .judge = judge_status};
 
 }  // namespace skidpad::suites::catalog

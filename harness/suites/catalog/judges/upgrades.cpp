@@ -12,7 +12,7 @@ class Permission {
     if (now.order.by_catalog && now.order.desired != before.order.desired) judge_order(now);
     if (now.status.state == before.status.state && now.status.target == before.status.target) return;
     if (now.status.state == state::upgrading) judge_upgrade(before, now);
-    if (now.status.state == state::rolling_back && !before.wants_back() && !before.has_target_failed()) accuse("needless_rollback", now, now.status.target + " was rolled back, though it had not failed and nobody had asked for that");
+    if (now.status.state == state::rolling_back && !before.wants_back() && !before.has_target_failed()) accuse("needless_rollback", now, now.status.target + " was rolled back, though it had not failed and no rollback was requested");
     if (now.status.state == state::active && (before.status.state == state::upgrading || before.status.state == state::upgraded)) judge_finish(before, now);
   }
 
@@ -32,7 +32,7 @@ class Permission {
     }
     if (before.asked == version) return;
     if (before.failed.contains(version)) return accuse("failed_before", now, version + " had been rolled back, and was tried again without a new request");
-    if (!now.automatic) return accuse("unasked", now, "an upgrade to " + version + " began that nobody had asked for or allowed");
+    if (!now.automatic) return accuse("unasked", now, "an upgrade to " + version + " began without a request or permission");
     if (now.window_closed_for() > run_.look) return accuse("outside_window", now, "the automatic upgrade to " + version + " began " + describe(now.window_changes_in()) + " before its window opened");
     if (now.window_length > Duration::zero() && now.window_length < std::chrono::hours(24)) window_closes_ = now.now - now.window_age() + now.window_length;
     const std::string newest = now.next_automatic();
@@ -43,7 +43,7 @@ class Permission {
   void judge_finish(const Truth& before, const Truth& now) {
     const bool has_arrived = before.running() == before.status.target;
     const bool goes_on = (!before.asked.empty() && before.asked != before.status.target) || (before.automatic && !before.status.offers.empty());
-    if (before.order.by_catalog && !(has_arrived && (before.action == "finish" || goes_on))) accuse("finished_unasked", now, "the way back from " + before.status.target + " was given up, and nobody had asked for that");
+    if (before.order.by_catalog && !(has_arrived && (before.action == "finish" || goes_on))) accuse("finished_unasked", now, "the rollback of " + before.status.target + " was made impossible without a request");
   }
 
   /// Whoever leads next knows only what the status says.
@@ -98,14 +98,18 @@ Findings judge_prompt(const Observed& run) {
 
 const GuaranteeType guarantee::template_upgrades_allowed{
     .name = "template_upgrades_allowed",
-    .claim = "The catalog controller began only the upgrades and rollbacks that its administrator asked for or allowed",
-    .meaning = "an upgrade goes only to a compatible template version, and only on request or automatically: inside the window, to the newest offer, never to a version that failed before",
+    .claim = "The catalog controller started only upgrades and rollbacks that the administrator requested or allowed",
+    .when = "another template version was published",
+    .details = "An upgrade must go to a compatible version. An automatic one must start inside the window, take the newest offer, and never retry a version that failed. Reads `template_request`, `cluster_template` and `release_order`.",
+    .requestable = true,
     .judge = judge_allowed};
 
 const GuaranteeType guarantee::template_upgrades_prompt{
     .name = "template_upgrades_prompt",
-    .claim = "The catalog controller began every upgrade, rollback and action as soon as it was due",
-    .meaning = "a requested upgrade, rollback or action begins at once, and an automatic upgrade as soon as its window is open",
+    .claim = "The catalog controller started every upgrade, rollback and action as soon as it was due",
+    .when = "an upgrade, a rollback or an action was due",
+    .details = "A request is due at once, and an automatic upgrade when its window opens.",
+    .requestable = true,
     .judge = judge_prompt};
 
 }  // namespace skidpad::suites::catalog

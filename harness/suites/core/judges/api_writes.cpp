@@ -51,7 +51,9 @@ Findings judge_api_writes(const Observed& run) {
 
 const GuaranteeType guarantee::api_writes_bounded{
     .name = "api_writes_bounded",
-    .claim = "With nothing to do, nobody kept writing to the API",
+    .claim = "Nothing kept writing to the API while the cluster was idle",
+    .when = "the API's revision was sampled",
+    .details = "Reads `skidpad_api_revision`, minus the run's own traffic, in the quietest quarter of the samples and at the end.",
     .judge = judge_api_writes};
 
 }  // namespace skidpad::suites::core

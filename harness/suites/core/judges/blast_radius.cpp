@@ -37,7 +37,7 @@ Findings judge_blast_radius(const JudgedRun& run) {
   }
   for (const auto& [name, since] : unready_since) found.began({"never_back", name}, {since, run.end}, "node " + name + " was not Ready, is outside the blast radius, and was not back at the end");
   if (!is_watched) return found.cannot_tell("no node was watched");
-  return found.held("only " + listed({allowed.begin(), allowed.end()}) + " could be touched, and no other node was");
+  return found.held("only " + listed({allowed.begin(), allowed.end()}) + " could be affected, and no other node was");
 }
 
 }  // namespace
@@ -45,6 +45,8 @@ Findings judge_blast_radius(const JudgedRun& run) {
 const GuaranteeType guarantee::blast_radius_kept{
     .name = "blast_radius_kept",
     .claim = "No node outside the declared blast radius was disturbed",
+    .when = "there are faults",
+    .details = "Reads `object` events of nodes.",
     .judge_faults = judge_blast_radius};
 
 }  // namespace skidpad::suites::core

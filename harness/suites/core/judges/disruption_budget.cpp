@@ -13,17 +13,17 @@ Findings judge_budgets(const Observed& run) {
     taken += budget->taken.size();
     if (budget->healthy >= budget->demanded) continue;
     for (const BudgetSeen::Pod& one : budget->taken)
-      found.at({"overdrawn", one.pod, one.node}, budget->time, one.pod + " on " + one.node + " was taken away, which left " + budget->subject + " " + counted(static_cast<std::size_t>(budget->healthy), "healthy pod") + " where it demands " + std::to_string(budget->demanded));
+      found.at({"overdrawn", one.pod, one.node}, budget->time, one.pod + " on " + one.node + " was deleted, which left " + budget->subject + " " + counted(static_cast<std::size_t>(budget->healthy), "healthy pod") + " where it requires " + std::to_string(budget->demanded));
   }
-  return found.held_if(run.has_ended, counted(taken, "pod") + " taken away, and every budget had its healthy pods left");
+  return found.held_if(run.has_ended, counted(taken, "pod") + " deleted, all within their disruption budgets");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::disruption_budget_kept{
     .name = "disruption_budget_kept",
-    .claim = "Nobody took a healthy pod away that its disruption budget could not spare",
-    .meaning = "no pod is taken away by choice that its disruption budget cannot spare",
+    .claim = "No healthy pod was deleted in violation of its PodDisruptionBudget",
+    .details = "Reads `disruption_budget`.",
     .judged = Judged::when_asked,
     .needs = Requirement::disruption_budget,
     .judge = judge_budgets};

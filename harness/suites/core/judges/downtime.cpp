@@ -27,7 +27,7 @@ Findings judge_downtime(const Observed& run) {
   for (const auto* const limits : {&run.expected.downtime_max, &run.expected.gap_max}) {
     for (const auto& [probe, limit] : *limits) limited.insert(probe);
   }
-  if (limited.empty()) return found.nothing_to_judge("no downtime limit asked for");
+  if (limited.empty()) return found.nothing_to_judge("no downtime limit is set");
 
   const std::vector<ProbeSummary> probes = summarise_probes(run);
   std::vector<std::string> unseen;
@@ -80,12 +80,16 @@ Findings judge_served_again(const Observed& run) {
 
 const GuaranteeType guarantee::downtime_within_limit{
     .name = "downtime_within_limit",
-    .claim = "Users waited no longer than the scenario allows",
+    .claim = "Downtime stayed within the scenario's limits",
+    .when = "`expect.downtime_max` or `expect.gap_max` is set",
+    .details = "Reads the probes in history.jsonl.",
     .judge = judge_downtime};
 
 const GuaranteeType guarantee::clients_served_again{
     .name = "clients_served_again",
-    .claim = "In the end the reads, writes and probes of all clients succeeded",
+    .claim = "At the end, the reads, writes and probes of all clients succeeded",
+    .when = "there is traffic or a probe",
+    .details = "Reads the last operations of each client.",
     .extent = Extent::outcome,
     .judge = judge_served_again,
     .traits = about_recovery};

@@ -18,7 +18,7 @@ Findings judge_hashes(const Observed& run) {
       if (member.behind) found.at({"behind", member.node}, look->time, member.node + whose + " is at revision " + std::to_string(*member.behind) + ", others at " + std::to_string(look->revision));
       if (!member.hash) continue;
       auto& alike = by_range[{member.at.value_or(0), member.compacted.value_or(0)}];
-      if (!alike.empty() && alike.front()->hash != member.hash) found.at({"differs", member.node}, look->time, member.node + whose + " and " + alike.front()->node + " hold other data up to revision " + std::to_string(member.at.value_or(0)));
+      if (!alike.empty() && alike.front()->hash != member.hash) found.at({"differs", member.node}, look->time, member.node + whose + " and " + alike.front()->node + " hold different data up to revision " + std::to_string(member.at.value_or(0)));
       alike.push_back(&member);
     }
     for (const auto& [range, members] : by_range) {
@@ -40,7 +40,7 @@ Findings judge_hashes(const Observed& run) {
 Findings judge_member_lists(const Observed& run) {
   Findings found;
   const EtcdMemberLists* const look = run.last<EtcdMemberLists>();
-  if (look == nullptr) return found.cannot_tell("nobody asked etcd for its members after the recovery");
+  if (look == nullptr) return found.cannot_tell("etcd's member lists were not read after the recovery");
   std::size_t answers = 0;
   for (const EtcdMemberLists::List& list : look->lists) {
     if (!list.names) continue;
@@ -48,7 +48,7 @@ Findings judge_member_lists(const Observed& run) {
     const auto accuse = [&](const std::string& what) { found.at({"wrong_list", list.node}, look->time, list.node + what); };
     for (const std::string& name : std::set(list.names->begin(), list.names->end())) {
       const std::string whom = name.empty() ? "a member without a name" : name;
-      if (std::ranges::count(look->members, name) == 0) accuse(" lists " + whom + ", which is no member");
+      if (std::ranges::count(look->members, name) == 0) accuse(" lists " + whom + ", which is not a member");
       else if (const auto count = std::ranges::count(*list.names, name); count > 1) accuse(" lists " + whom + " " + std::to_string(count) + " times");
     }
     for (const std::string& name : look->members) {
@@ -56,22 +56,24 @@ Findings judge_member_lists(const Observed& run) {
     }
     for (const std::string& name : list.astray) accuse(" lists " + name + " at an address that it no longer has");
   }
-  return answers == 0 ? found.cannot_tell("no member of etcd told which others it knows") : found.held(counted(answers, "member") + " with a right list");
+  return answers == 0 ? found.cannot_tell("no etcd member returned its member list") : found.held(counted(answers, "member") + " with a correct list");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::members_hold_same_data{
     .name = "members_hold_same_data",
-    .claim = "The members of etcd hold the same data",
-    .meaning = "etcd's members hold the same data, by their hashes at one revision",
+    .claim = "All etcd members hold the same data",
+    .when = "a fault could have affected etcd",
+    .details = "Compares each member's hash of all keys up to one revision, after the recovery (`etcd_data`).",
+    .requestable = true,
     .extent = Extent::outcome,
     .judge = judge_hashes};
 
 const GuaranteeType guarantee::etcd_members_listed{
     .name = "etcd_members_listed",
-    .claim = "In the end etcd listed its members, and no others",
-    .meaning = "in the end each member of etcd lists those that there are, each once and at its present address, and no others",
+    .claim = "At the end, etcd's member list was correct",
+    .details = "Each member of the cluster's own etcd must list every member once, at its current address, and no others (`etcd_member_lists`).",
     .judged = Judged::when_asked,
     .extent = Extent::outcome,
     .judge = judge_member_lists};

@@ -14,7 +14,7 @@ Findings judge_recorded(const JudgedRun& run) {
     if (const auto known = missing.find(fault.kind); known != missing.end()) missing.erase(known);
   }
   if (missing.empty()) return found.left_out();
-  return found.cannot_tell("the scenario makes " + counted(run.expected.faults->size(), "fault") + ", and the record has no " + listed({missing.begin(), missing.end()}));
+  return found.cannot_tell("the scenario injects " + counted(run.expected.faults->size(), "fault") + ", and the record has no " + listed({missing.begin(), missing.end()}));
 }
 
 Findings judge_made(const JudgedRun& run) {
@@ -24,8 +24,8 @@ Findings judge_made(const JudgedRun& run) {
   for (const FaultInterval& fault : run.faults) {
     if (fault.trigger) found.notes.push_back(fault.id + ": " + fault.trigger->when + ", " + fault.trigger->seen);
   }
-  if (!found.notes.empty()) return found.held(counted(found.notes.size(), "fault") + " made at the moment waited for");
-  return std::ranges::count(run.expected.guarantees, "faults_made") > 0 ? found.nothing_to_judge("the run ended before their moment") : found.left_out();
+  if (!found.notes.empty()) return found.held(counted(found.notes.size(), "fault") + " injected on a trigger");
+  return std::ranges::count(run.expected.guarantees, "faults_made") > 0 ? found.nothing_to_judge("the run ended before their trigger fired") : found.left_out();
 }
 
 Findings judge_witnessed(const JudgedRun& run) {
@@ -45,7 +45,7 @@ Findings judge_witnessed(const JudgedRun& run) {
   }
   if (!unproven.empty()) return found.cannot_tell(std::to_string(unproven.size()) + " of " + counted(run.faults.size(), "fault") + " not proven to have happened: " + listed(unproven));
   for (const auto* const hit : run.all<history::CallsHit>()) {
-    if (std::ranges::all_of(hit->calls, [](const auto& calls) { return calls.second == 0; })) return found.cannot_tell(hit->subject + " hit no call");
+    if (std::ranges::all_of(hit->calls, [](const auto& calls) { return calls.second == 0; })) return found.cannot_tell(hit->subject + " affected no call");
   }
   return found.held(counted(run.faults.size(), "fault") + " witnessed");
 }
@@ -53,34 +53,42 @@ Findings judge_witnessed(const JudgedRun& run) {
 Findings judge_healed(const JudgedRun& run) {
   Findings found;
   for (const auto* const fault : run.all<history::FaultNotHealed>()) found.notes.push_back("at " + describe(fault->time) + ": " + fault->subject + ": " + fault->reason);
-  if (!found.notes.empty()) return found.cannot_tell(counted(found.notes.size(), "fault") + " could not be taken back; " + found.notes.front());
+  if (!found.notes.empty()) return found.cannot_tell(counted(found.notes.size(), "fault") + " could not be reverted; " + found.notes.front());
   const auto healed = static_cast<std::size_t>(std::ranges::count_if(run.faults, [](const FaultInterval& fault) { return fault.healed.has_value(); }));
-  return healed == 0 ? found.nothing_to_judge("no fault was to be taken back") : found.held(counted(healed, "fault") + " taken back");
+  return healed == 0 ? found.nothing_to_judge("no fault was temporary") : found.held(counted(healed, "fault") + " reverted");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::faults_recorded{
     .name = "faults_recorded",
-    .claim = "The record holds every fault of the scenario",
+    .claim = "The record contains every fault of the scenario",
+    .when = "a fault is missing from the record",
+    .details = "Compares `fault_injected` with `expectations.faults` in run.json. A missing fault makes the run unknown.",
     .extent = Extent::outcome,
     .judge_faults = judge_recorded};
 
 const GuaranteeType guarantee::faults_made{
     .name = "faults_made",
-    .claim = "Every fault that waits for a moment of the cluster was made",
+    .claim = "Every fault that waits for a trigger was injected",
+    .when = "a fault waits for a trigger",
+    .details = "Reads `fault_injected` and `fault_not_made`. The run is unknown if a trigger did not fire or an optional fault could not be injected.",
     .extent = Extent::outcome,
     .judge_faults = judge_made};
 
 const GuaranteeType guarantee::faults_witnessed{
     .name = "faults_witnessed",
-    .claim = "Every fault was seen by a witness independent of its maker",
+    .claim = "Every fault was confirmed by a witness that is independent of the injection",
+    .when = "there are faults",
+    .details = "Reads `fault_witness`. The run is unknown if a fault has no independent witness, a witness contradicts it, or a fault on calls affected none. A mishap is recorded as a fault of kind `mishap_HOW`, and the simulator's report is enough for it.",
     .extent = Extent::outcome,
     .judge_faults = judge_witnessed};
 
 const GuaranteeType guarantee::faults_healed{
     .name = "faults_healed",
-    .claim = "Every fault that was to end was taken back",
+    .claim = "Every temporary fault was reverted",
+    .when = "there are temporary faults",
+    .details = "Reads `fault_healed` and `fault_not_healed`. The run is unknown if a fault could not be reverted.",
     .extent = Extent::outcome,
     .judge_faults = judge_healed};
 

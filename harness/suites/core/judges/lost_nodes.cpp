@@ -14,7 +14,7 @@ Findings judge_lost_nodes(const Observed& run) {
   bool was_any_lost = false;
   const auto update = [&](const std::string& user, const std::string& node, Duration now) {
     const bool is_wrong = lost.contains(node) && users[node].contains(user);
-    wrong.set(user + " on " + node, now, is_wrong ? user + (user.starts_with("Pod/") ? " was Ready on " : " had ready endpoints on ") + node + ", which was not" : "", node);
+    wrong.set(user + " on " + node, now, is_wrong ? user + (user.starts_with("Pod/") ? " was Ready on " : " had ready endpoints on ") + node + ", which was NotReady" : "", node);
   };
   const auto use = [&](const std::string& user, const std::vector<std::string>& nodes, Duration now) {
     for (const std::string& node : nodes) users[node].insert(user);
@@ -35,15 +35,15 @@ Findings judge_lost_nodes(const Observed& run) {
     for (const std::string& user : users[name]) update(user, name, event.time);
   }
   wrong.end(run.end);
-  return was_any_lost ? found.held("no pod was Ready and no endpoint ready on a lost node for more than " + describe(grace)) : found.nothing_to_judge("no node fell silent");
+  return was_any_lost ? found.held("no pod was Ready and no endpoint ready on a lost node for more than " + describe(grace)) : found.nothing_to_judge("no node became unreachable");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::lost_nodes_serve_nothing{
     .name = "lost_nodes_serve_nothing",
-    .claim = "No pod stayed Ready, and no endpoint ready, on a node that had fallen silent",
-    .meaning = "no pod is Ready and no Service sends requests to a node that has fallen silent",
+    .claim = "No pod or endpoint stayed ready on an unreachable node",
+    .details = "Reads `object` and `endpoints`. Nodes whose kubelet itself reports Ready=False do not count, because Kubernetes leaves their pods Ready.",
     .judged = Judged::when_asked,
     .judge = judge_lost_nodes};
 

@@ -24,18 +24,18 @@ Findings judge_bounded(const Observed& run) {
   constexpr std::int64_t tries_at_once_max = 25;       // until a backoff has grown
   constexpr Duration time_per_try = 30s;
   const MachineRequests* const asked = run.last<MachineRequests>();
-  if (asked == nullptr || asked->requests.empty()) return found.nothing_to_judge("no controller asked the machine provider for anything");
+  if (asked == nullptr || asked->requests.empty()) return found.nothing_to_judge("no controller called the machine provider");
   std::int64_t ordered = 0, tries_most = 0;
   for (const Request& request : asked->requests) {
     if (request.verb == "create") ordered += request.tries - request.failures;
     tries_most = std::max(tries_most, request.tries);
     const bool fails_mostly = 2 * request.failures > request.tries;  // otherwise it was not asked again for its failures
     const std::int64_t tries_max = tries_at_once_max + failing(request).length() / time_per_try;
-    if (request.failures > tries_max && fails_mostly) found.within({request.failures > 3 * tries_max ? "no_backoff" : "many_tries", request.machine}, failing(request), named(request) + ": tried " + std::to_string(request.tries) + " times, " + std::to_string(request.failures) + " of them in vain");
+    if (request.failures > tries_max && fails_mostly) found.within({request.failures > 3 * tries_max ? "no_backoff" : "many_tries", request.machine}, failing(request), named(request) + ": tried " + std::to_string(request.tries) + " times, " + std::to_string(request.failures) + " of them failed");
   }
   const std::size_t troubled = troubled_workers(run);
-  if (ordered > machines_per_worker_max * std::int64_t(troubled)) found.at({"too_many", "machines"}, asked->time, counted(std::size_t(ordered), "machine") + " ordered, where " + counted(troubled, "worker") + " had to be replaced");
-  return found.held(counted(std::size_t(ordered), "machine") + " ordered, the same request made at most " + std::to_string(tries_most) + " times");
+  if (ordered > machines_per_worker_max * std::int64_t(troubled)) found.at({"too_many", "machines"}, asked->time, counted(std::size_t(ordered), "machine") + " requested, where " + counted(troubled, "worker") + " had to be replaced");
+  return found.held(counted(std::size_t(ordered), "machine") + " requested, the same request made at most " + std::to_string(tries_most) + " times");
 }
 
 /// Components of Kubernetes report on the cluster, not on a controller's own trouble.
@@ -67,7 +67,7 @@ bool is_phantom(const Observed& run, const Request& request) {
 Findings judge_reported(const Observed& run) {
   Findings found;
   const MachineRequests* const asked = run.last<MachineRequests>();
-  if (asked == nullptr || asked->requests.empty()) return found.nothing_to_judge("no controller asked the machine provider for anything");
+  if (asked == nullptr || asked->requests.empty()) return found.nothing_to_judge("no controller called the machine provider");
   const Duration patience = 3 * run.timers.healer_poll_interval;
   std::size_t troubles = 0;
   for (const Request& request : asked->requests) {
@@ -83,12 +83,16 @@ Findings judge_reported(const Observed& run) {
 
 const GuaranteeType guarantee::machine_requests_bounded{
     .name = "machine_requests_bounded",
-    .claim = "No controller ordered machines, or repeated a request, without bound",
+    .claim = "No controller created machines or retried a request without limit",
+    .when = "controllers called the machine provider",
+    .details = "Reads `machine_requests`.",
     .judge = judge_bounded};
 
 const GuaranteeType guarantee::trouble_told{
     .name = "trouble_told",
-    .claim = "Every lasting error of the machine provider was reported in an Event or a metric",
+    .claim = "Every persistent error of the machine provider was reported in an Event or a metric",
+    .when = "controllers called the machine provider",
+    .details = "Compares `machine_requests` with Events and error counters. No MachineCreated Event may name a machine whose only request failed and that never became a node.",
     .judge = judge_reported};
 
 }  // namespace skidpad::suites::core

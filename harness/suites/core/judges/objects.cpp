@@ -17,7 +17,7 @@ Findings judge_preserved(const Observed& run) {
   if (after == nullptr) return found.cannot_tell("no inventory after the faults");
   for (const auto& [object, uid] : before->objects) {
     const auto now = after->objects.find(object);
-    if (now == after->objects.end() || now->second != uid) found.within({"lost", object}, {before->time, after->time}, object + (now == after->objects.end() ? " is gone" : " is another object now"));
+    if (now == after->objects.end() || now->second != uid) found.within({"lost", object}, {before->time, after->time}, object + (now == after->objects.end() ? " is gone" : " has a different UID now"));
   }
   return found.held(counted(before->objects.size(), "object") + " with their UIDs as before");
 }
@@ -26,9 +26,9 @@ Findings judge_bystanders(const Observed& run) {
   Findings found;
   const std::vector<const Bystanders*> looks = run.all<Bystanders>();
   for (const Bystanders* const look : looks) {
-    for (const Bystanders::Harm& harm : look->harmed) found.at({"harmed", harm.machine}, look->time, harm.machine + ": " + harm.what + ", and it was somebody else's");
+    for (const Bystanders::Harm& harm : look->harmed) found.at({"harmed", harm.machine}, look->time, harm.machine + ": " + harm.what + ", and no controller owned it");
   }
-  return looks.empty() ? found.left_out() : found.held("what others had left about was still there");
+  return looks.empty() ? found.left_out() : found.held("unrelated files and machines were unchanged");
 }
 
 Findings judge_traces(const Observed& run) {
@@ -46,14 +46,14 @@ Findings judge_traces(const Observed& run) {
     const bool is_cordon = trace.what == Traces::cordon;
     if (!is_cordon || !cordoned_before.contains(trace.object)) found.at({is_cordon ? "cordon" : "mark", trace.object, trace.object.substr(trace.object.rfind('/') + 1)}, look->time, trace.object + " " + trace.what);
   }
-  return found.held("no cordon, mark or Lease was left of any controller's work");
+  return found.held("controllers left no cordon, mark or Lease behind");
 }
 
 /// After a restore from a snapshot a kubelet may hold on to pods from later.
 Findings judge_unknown_pods(const Observed& run) {
   Findings found;
   const NodePods* const look = run.last<NodePods>();
-  if (look == nullptr) return found.cannot_tell("nobody looked what nodes run after the recovery");
+  if (look == nullptr) return found.cannot_tell("the pods on the nodes were not listed after the recovery");
   const std::set<std::string> known(look->known.begin(), look->known.end());
   for (const NodePods::Pod& pod : look->running) {
     if (!known.contains(pod.uid)) found.at({"unknown_pod", pod.pod, pod.node}, look->time, pod.node + " runs " + pod.pod + " (" + pod.uid + "), which the API does not have");
@@ -65,28 +65,32 @@ Findings judge_unknown_pods(const Observed& run) {
 
 const GuaranteeType guarantee::objects_preserved{
     .name = "objects_preserved",
-    .claim = "Every object of the cluster was afterwards the same object as before",
-    .meaning = "every object of the cluster is afterwards the same object",
+    .claim = "Every object in the cluster kept its UID",
+    .details = "Compares `inventory` before the faults and after the recovery.",
     .judged = Judged::when_asked,
     .extent = Extent::outcome,
     .judge = judge_preserved};
 
 const GuaranteeType guarantee::bystanders_unharmed{
     .name = "bystanders_unharmed",
-    .claim = "Nobody deleted or changed the files and machines of other people",
+    .claim = "No controller deleted or changed files or machines that it does not own",
+    .when = "the scenario has `stray_files` or `name_taken`",
+    .details = "Reads `bystanders`.",
     .extent = Extent::outcome,
     .judge = judge_bystanders};
 
 const GuaranteeType guarantee::no_traces_left{
     .name = "no_traces_left",
-    .claim = "In the end controllers had taken off what they put on objects while they worked",
+    .claim = "At the end, controllers had removed their temporary cordons, taints and marks",
+    .when = "the objects were checked after the recovery",
+    .details = "Reads `traces`. With the version operator, DaemonSets must also have their original update strategy.",
     .extent = Extent::outcome,
     .judge = judge_traces};
 
 const GuaranteeType guarantee::no_unknown_pod_runs{
     .name = "no_unknown_pod_runs",
-    .claim = "In the end no node ran a pod that the API did not have",
-    .meaning = "in the end no container runs whose pod the API does not have",
+    .claim = "At the end, no node ran a pod that did not exist in the API",
+    .details = "Reads `node_pods`.",
     .judged = Judged::when_asked,
     .extent = Extent::outcome,
     .judge = judge_unknown_pods};

@@ -105,8 +105,10 @@ Findings judge_one_leader(const Observed& run) {
 
 const GuaranteeType guarantee::one_leader_acts{
     .name = "one_leader_acts",
-    .claim = "Of each controller only the instance that held the Lease acted",
-    .meaning = "one leader of each kind acts at a time",
+    .claim = "Only the instance of a controller that held the Lease acted",
+    .when = "a controller had two instances",
+    .details = "Compares the counters `controller_NAME_*_total` and the gauge `controller_NAME_is_leader` of each instance with the holder of the Lease NAME.",
+    .requestable = true,
     .judge = judge_one_leader};
 
 }  // namespace skidpad::suites::core

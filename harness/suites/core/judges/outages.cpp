@@ -91,8 +91,9 @@ Findings judge_outages(const Observed& run) {
 
 const GuaranteeType guarantee::no_outage_without_cause{
     .name = "no_outage_without_cause",
-    .claim = "The API, etcd, the nodes and the workload had no outage that no fault explains",
-    .meaning = "the API, etcd, the nodes and the workload have no outage that no fault explains",
+    .claim = "The API, etcd, the nodes and the workload had no unexplained outage",
+    .details = "Reads `level`, `object` events of nodes and pods, probes, reads and writes. Every outage of more than 5 s is a violation and needs a waiver. Outages less than 5 s apart are added up.",
+    .requestable = true,
     .judge = judge_outages};
 
 }  // namespace skidpad::suites::core

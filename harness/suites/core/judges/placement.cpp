@@ -13,9 +13,9 @@ bool may_share(const Observed& run, const std::vector<std::string>& planes) {
 
 std::string misplacement(const Observed& run, const Placement& pod) {
   if (pod.gone) return "";
-  if (pod.node.empty()) return pod.hosts > 0 || !pod.reason.empty() ? "" : pod.subject + " waited for a node of plane " + pod.plane + ", of which there was none, and nobody said why";
-  if (std::ranges::count(pod.node_planes, pod.plane) == 0) return pod.subject + " was on " + pod.node + ", which is not of plane " + pod.plane;
-  return may_share(run, pod.node_planes) ? "" : pod.subject + " was on " + pod.node + ", which is of planes that are to be apart: " + listed(pod.node_planes);
+  if (pod.node.empty()) return pod.hosts > 0 || !pod.reason.empty() ? "" : pod.subject + " waited for a node of plane " + pod.plane + ", of which there was none, and no reason was reported";
+  if (std::ranges::count(pod.node_planes, pod.plane) == 0) return pod.subject + " was on " + pod.node + ", which is not in plane " + pod.plane;
+  return may_share(run, pod.node_planes) ? "" : pod.subject + " was on " + pod.node + ", which is in planes that must be separate: " + listed(pod.node_planes);
 }
 
 Findings judge_planes(const Observed& run) {
@@ -32,16 +32,18 @@ Findings judge_planes(const Observed& run) {
     wrong.set(pod->subject, pod->time, std::move(what), pod->node);
   }
   wrong.end(run.end);
-  if (belongs_to.empty()) return found.nothing_to_judge("nobody looked where pods ran");
-  return found.held(counted(belongs_to.size(), "pod") + " kept to the nodes of their planes" + (waited.empty() ? "" : "; " + std::to_string(waited.size()) + " waited for one, and it was said why"));
+  if (belongs_to.empty()) return found.nothing_to_judge("pod placement was not watched");
+  return found.held(counted(belongs_to.size(), "pod") + " kept to the nodes of their planes" + (waited.empty() ? "" : "; " + std::to_string(waited.size()) + " waited for one, with a reported reason"));
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::planes_respected{
     .name = "planes_respected",
-    .claim = "Pods ran only on nodes of their plane, and waited with a reason where it had none",
-    .meaning = "pods run on nodes of their plane alone, and wait with a reason where it has none",
+    .claim = "Pods ran only on nodes of their plane, and stayed Pending with a reason if it had none",
+    .when = "pods were watched",
+    .details = "Compares `placement` with the topology.",
+    .requestable = true,
     .judge = judge_planes};
 
 }  // namespace skidpad::suites::core

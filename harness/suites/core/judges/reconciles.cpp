@@ -74,7 +74,7 @@ Findings judge_rest(const Observed& run) {
   }
   const Duration watched = total_of(seen);
   found.seen = std::move(seen);
-  if (watched < idle_time_min(run.timers)) return found.nothing_to_judge("the cluster was idle for only " + describe(watched) + "; it takes " + describe(idle_time_min(run.timers)) + " to show that controllers are at rest");
+  if (watched < idle_time_min(run.timers)) return found.nothing_to_judge("the cluster was idle for only " + describe(watched) + "; it takes " + describe(idle_time_min(run.timers)) + " to show that controllers are idle");
   return found.held("about " + std::to_string(std::llround(most)) + per_poll + " during " + describe(watched) + " of idle time");
 }
 
@@ -105,13 +105,17 @@ Findings judge_failures(const Observed& run) {
 
 const GuaranteeType guarantee::controllers_rest{
     .name = "controllers_rest",
-    .claim = "No controller spun: in an idle cluster it reconciled as seldom as its timers say",
-    .meaning = "in an idle cluster no controller reconciles more often than its timers say",
+    .claim = "In an idle cluster, no controller reconciled more often than its timers specify",
+    .when = "controllers count their reconciles",
+    .details = "Reads `controller_NAME_reconcile_total` in the quietest quarter of the scrapes, and in quiet periods.",
+    .requestable = true,
     .judge = judge_rest};
 
 const GuaranteeType guarantee::looks_succeed{
     .name = "looks_succeed",
-    .claim = "No controller's reconciles failed again and again",
+    .claim = "No controller's reconciles failed repeatedly",
+    .when = "controllers count their reconciles",
+    .details = "Reads `controller_NAME_reconcile_total` with the label `result=\"error\"`.",
     .judge = judge_failures};
 
 }  // namespace skidpad::suites::core

@@ -30,16 +30,16 @@ Findings judge_recovery_time(const JudgedRun& run) {
     found.violations.back().by_absence = !limit || (is_fault_unfinished ? recovery.since_fault(run.faults.back().injected) : waited) <= *limit;
     return found.cannot_tell("not recovered");
   }
-  if (!recovery.steady_again && !run.is_whole()) return found.cannot_tell("the record ends before anybody looked at the steady state again");
+  if (!recovery.steady_again && !run.is_whole()) return found.cannot_tell("the record ends before the steady state was checked again");
   std::string reason = "the faults disturbed nothing that the run watches";
   if (recovery.recovered) reason = "recovered in " + describe(*recovery.recovery_time) + (run.floor ? ", floor " + describe(run.floor->shortest) : "");
-  if (!limit) return found.nothing_to_judge(reason + ", no limit asked for");
+  if (!limit) return found.nothing_to_judge(reason + ", no limit is set");
   if (recovery.recovered) {
     reason += ", limit " + describe(*limit);
     const bool has_missed_deadline = run.expected.deadline && *recovery.recovery_time > *run.expected.deadline;
     found.added_up({has_missed_deadline ? "deadline" : "limit", "cluster"}, without({*recovery.injected, *recovery.recovered}, recovery.pauses), *limit, reason);
   }
-  if (const std::string unseen = condition_seen_too_late(run, *limit); !unseen.empty()) return found.cannot_tell("nobody looked at " + unseen + " within the limit of " + describe(*limit));
+  if (const std::string unseen = condition_seen_too_late(run, *limit); !unseen.empty()) return found.cannot_tell("there was no check of " + unseen + " within the limit of " + describe(*limit));
   return found.held(std::move(reason));
 }
 
@@ -69,22 +69,24 @@ Findings judge_redundancy(const JudgedRun& run) {
     if (!layer.is_judged) continue;
     unseen.erase(layer.layer);
     found.notes.push_back(layer.layer + ": " + std::to_string(layer.wanted) + " before, lowest " + std::to_string(layer.lowest) + ", now " + std::to_string(layer.last));
-    if (!layer.is_whole) found.missed({"not_whole", layer.layer}, {run.end, run.end}, "not whole at the end: " + layer.layer + " " + std::to_string(layer.last) + "/" + std::to_string(layer.wanted));
+    if (!layer.is_whole) found.missed({"not_whole", layer.layer}, {run.end, run.end}, "not fully healthy at the end: " + layer.layer + " " + std::to_string(layer.last) + "/" + std::to_string(layer.wanted));
   }
   if (!unseen.empty()) return found.cannot_tell("never watched: " + listed({unseen.begin(), unseen.end()}));
-  return found.notes.empty() ? found.cannot_tell("no layer was watched") : found.held(counted(found.notes.size(), "layer") + " whole at the end");
+  return found.notes.empty() ? found.cannot_tell("no layer was watched") : found.held(counted(found.notes.size(), "layer") + " fully healthy at the end");
 }
 
 template <Phase phase>
 constexpr GuaranteeType phase_in_time(std::string_view name, std::string_view claim) {
-  return {.name = name, .claim = claim, .extent = Extent::outcome, .judge_faults = judge_phase<phase>};
+  return {.name = name, .claim = claim, .when = "`expect` limits that phase", .details = phase < Phase::converged ? "Measured in the layer that the fault affects." : "Measured across all layers.", .extent = Extent::outcome, .judge_faults = judge_phase<phase>};
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::recovery_within_limit{
     .name = "recovery_within_limit",
-    .claim = "The steady state, every layer and every probe were back in time",
+    .claim = "The steady state, every layer and every probe recovered in time",
+    .when = "there are faults",
+    .details = "Compares the recovery time with `expect.recovered_within` and the deadline.",
     .extent = Extent::outcome,
     .judge_faults = judge_recovery_time,
     .traits = about_recovery};
@@ -97,7 +99,9 @@ const GuaranteeType guarantee::redundancy_back_in_time = phase_in_time<Phase::re
 
 const GuaranteeType guarantee::redundancy_restored{
     .name = "redundancy_restored",
-    .claim = "Every layer has its full redundancy back",
+    .claim = "Every layer regained its full redundancy",
+    .when = "there are faults",
+    .details = "Compares the number of healthy members of each layer at the first fault and at the end.",
     .extent = Extent::outcome,
     .judge_faults = judge_redundancy,
     .traits = about_recovery};

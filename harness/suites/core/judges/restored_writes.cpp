@@ -47,8 +47,8 @@ void judge_reads(const std::vector<Operation>& operations, Duration silent_since
     if (write == writes.end()) continue;
     const std::int64_t revision = *write->second->revision;
     const std::string seen = read.key + " was as of revision " + std::to_string(revision) + ", and ";
-    if (revision > recovery.restored_revision && is_given_up(std::prev(losses.upper_bound(read.call))->second, revision)) found.at({"not_lost", read.key}, read.call, seen + "all above " + std::to_string(recovery.restored_revision) + " was said to be lost");
-    else if (kept.at(read.key) != nullptr && revision < *kept.at(read.key)->revision) found.at({"not_kept", read.key}, read.call, seen + "that of " + std::to_string(*kept.at(read.key)->revision) + " was said to be kept");
+    if (revision > recovery.restored_revision && is_given_up(std::prev(losses.upper_bound(read.call))->second, revision)) found.at({"not_lost", read.key}, read.call, seen + "all above " + std::to_string(recovery.restored_revision) + " was reported as lost");
+    else if (kept.at(read.key) != nullptr && revision < *kept.at(read.key)->revision) found.at({"not_kept", read.key}, read.call, seen + "that of " + std::to_string(*kept.at(read.key)->revision) + " was reported as kept");
   }
 }
 
@@ -67,8 +67,8 @@ Findings judge_restored_writes(const Observed& run) {
     const KubernetesEvent* const step = event.reported("RecoveryStep");
     if (step != nullptr && step->message.ends_with(": Restore") && is_silent && event.time - *silent_since <= run.look) silent_since = event.time;
     if (const auto* const restored = event.as<history::EtcdRestored>()) {
-      if (restored->same_cluster) found.at({"same_cluster", "etcd"}, event.time, "the restored etcd took the lost one's cluster ID: a member of the lost cluster that comes back would mix in");
-      if (!restored->compacted) found.at({"not_compacted", "etcd"}, event.time, "the restored etcd was not compacted: who had watched the lost cluster would miss what was lost with it");
+      if (restored->same_cluster) found.at({"same_cluster", "etcd"}, event.time, "the restored etcd reused the lost cluster's ID: a returning member of the lost cluster could join it");
+      if (!restored->compacted) found.at({"not_compacted", "etcd"}, event.time, "the restored etcd was not compacted: watchers of the lost cluster would not notice the lost writes");
     }
     if (const auto* const recovery = event.as<EtcdRecovery>()) {
       windows.emplace_back(recovery->restored_revision, recovery->raised_to);
@@ -103,8 +103,8 @@ Findings judge_restored_writes(const Observed& run) {
 
 const GuaranteeType guarantee::only_writes_since_snapshot_lost{
     .name = "only_writes_since_snapshot_lost",
-    .claim = "After a restore exactly the writes since the snapshot are lost, and listed",
-    .meaning = "after a restore exactly the writes since the snapshot are lost, and listed",
+    .claim = "A restore lost exactly the writes made since the snapshot",
+    .details = "Reads writes with their revisions, reads after the restore, `etcd_recovery` and `etcd_restored`. The report lists the lost writes.",
     .judged = Judged::when_asked,
     .extent = Extent::outcome,
     .judge = judge_restored_writes,

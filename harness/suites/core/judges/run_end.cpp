@@ -33,32 +33,36 @@ Findings judge_leftovers(const JudgedRun& run) {
   Findings found;
   const auto cleanup = run.closing<history::CleanupDone>();
   if (!cleanup) return found.cannot_tell("the driver never reported its cleanup");
-  if (!cleanup->checked) return found.cannot_tell("the driver cleaned up but did not look afterwards");
+  if (!cleanup->checked) return found.cannot_tell("the driver cleaned up but did not check for leftovers");
   std::vector<std::string> looked_for;
   for (const auto& [what, items] : cleanup->left) {
     looked_for.push_back(what);
     for (const std::string& item : items) found.at({"leftover", item}, cleanup->time, "left behind: " + what + ": " + item);
   }
-  return looked_for.empty() ? found.cannot_tell("the driver does not say what it looked for") : found.held("looked for " + listed(looked_for, 12) + "; found none");
+  return looked_for.empty() ? found.cannot_tell("the driver does not report what it checked") : found.held("checked for " + listed(looked_for, 12) + "; found none");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::record_complete{
     .name = "record_complete",
-    .claim = "The record is whole: the run ended by itself and no file is cut off",
+    .claim = "The record is complete: the run ended normally and no file is truncated",
+    .details = "Checks the end of the trace, the last line of each file, and the numbers of operations and samples.",
     .extent = Extent::outcome,
     .judge_faults = judge_record};
 
 const GuaranteeType guarantee::stayed_within_limits{
     .name = "stayed_within_limits",
     .claim = "No stop condition of the scenario or the inventory was met",
+    .when = "there are stop conditions",
+    .details = "Reads `stop_conditions` and `stopped`. The run is unknown after a `blind` event.",
     .judge = judge_stop_conditions};
 
 const GuaranteeType guarantee::nothing_left_behind{
     .name = "nothing_left_behind",
     .claim = "No process, namespace, link, mount, rule or file of the run remains",
-    .meaning = "no orphan processes, files, rules or objects",
+    .details = "Reads `cleanup`.",
+    .requestable = true,
     .extent = Extent::outcome,
     .judge_faults = judge_leftovers};
 

@@ -8,7 +8,7 @@ namespace {
 Findings judge_end(const JudgedRun& run) {
   Findings found;
   if (run.expected.end.empty()) return found.left_out();
-  if (!run.is_whole()) return found.cannot_tell("the run did not come to its end");
+  if (!run.is_whole()) return found.cannot_tell("the run did not finish");
   const EndFacts facts = end_facts(run);
   for (const std::string& expected : run.expected.end) {
     const std::string what = expected.substr(0, expected.find(':'));
@@ -25,7 +25,9 @@ Findings judge_end(const JudgedRun& run) {
 
 const GuaranteeType guarantee::same_end{
     .name = "same_end",
-    .claim = "The run ended as it does without its mishaps",
+    .claim = "The run ended in the expected state",
+    .when = "`expect.end` is set",
+    .details = "Reads `machines`, `remediation`, `object` and the last status of each operator.",
     .extent = Extent::outcome,
     .judge_faults = judge_end,
     .traits = about_the_end};

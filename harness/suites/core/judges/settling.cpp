@@ -37,8 +37,8 @@ Findings judge_settled(const JudgedRun& run) {
   std::optional<Duration> begin = run.recovery.steady_again;
   if (const auto* const look = run.last<history::SteadyStateLook>(); !run.recovery.injected && look != nullptr && look->ok) begin = run.period().begin;
   if (!begin) {
-    found.missed({"never_steady", "cluster"}, {run.end, run.end}, "the steady state never came");
-    return found.cannot_tell("the steady state never came");
+    found.missed({"never_steady", "cluster"}, {run.end, run.end}, "the steady state was never reached");
+    return found.cannot_tell("the steady state was never reached");
   }
   Movements movements;
   for (const Seen& event : run.events) {
@@ -48,16 +48,16 @@ Findings judge_settled(const JudgedRun& run) {
   }
   found.seen = {{*begin, run.end}};
   const Duration watched = run.end - *begin;
-  if (watched < idle_time_min(run.timers)) return found.cannot_tell("watched for only " + describe(watched) + "; it takes " + describe(idle_time_min(run.timers)) + " to show that controllers are at rest");
-  return found.held("nothing moved for " + describe(watched));
+  if (watched < idle_time_min(run.timers)) return found.cannot_tell("watched for only " + describe(watched) + "; it takes " + describe(idle_time_min(run.timers)) + " to show that controllers are idle");
+  return found.held("nothing changed for " + describe(watched));
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::controllers_settle{
     .name = "controllers_settle",
-    .claim = "Once the cluster was well again, controllers came to rest and stayed still",
-    .meaning = "controllers come to rest and stay still",
+    .claim = "After the cluster recovered, controllers made no further changes",
+    .details = "Watches remediations, nodes, pods and Lease holders from the last uninterrupted steady state until cleanup.",
     .judged = Judged::when_asked,
     .judge_faults = judge_settled,
     .traits = needs_peace};

@@ -33,7 +33,7 @@ Findings judge_before(const JudgedRun& run) {
     if (run.fault_at(event) != nullptr) break;
     if (const auto* const look = event.as<SteadyStateLook>(); look != nullptr && look->subject == "before") last = look;
   }
-  if (last == nullptr) return found.cannot_tell("nobody looked before the first fault");
+  if (last == nullptr) return found.cannot_tell("not checked before the first fault");
   const std::string missing = note_conditions(*last, found);
   if (!last->ok) return found.cannot_tell("does not hold at " + describe(last->time) + missing);
   if (std::string nothing = condition_on_nothing(*last); !nothing.empty()) return found.cannot_tell(std::move(nothing));
@@ -47,7 +47,7 @@ Findings judge_after(const JudgedRun& run) {
     if (const FaultInterval* const fault = run.fault_at(event); fault != nullptr && !fault->is_mishap()) looks.clear();
     if (const auto* const look = event.as<SteadyStateLook>(); look != nullptr && look->subject == "after") looks.push_back(look);
   }
-  if (looks.empty()) return found.cannot_tell("nobody looked after the last fault");
+  if (looks.empty()) return found.cannot_tell("not checked after the last fault");
   const SteadyStateLook& last = *looks.back();
   const std::string missing = note_conditions(last, found);
   if (!last.ok) found.missed({"not_regained", "cluster"}, {last.time, run.end}, "does not hold at " + describe(last.time) + missing);
@@ -62,12 +62,14 @@ Findings judge_after(const JudgedRun& run) {
 const GuaranteeType guarantee::steady_state_before{
     .name = "steady_state_before",
     .claim = "The cluster was in its steady state before the first fault",
+    .details = "Reads `steady_state`. If the cluster never reached its steady state, the run is unknown.",
     .extent = Extent::outcome,
     .judge_faults = judge_before};
 
 const GuaranteeType guarantee::steady_state_after{
     .name = "steady_state_after",
     .claim = "The steady state was regained and held to the end",
+    .details = "Reads `steady_state`. A cluster has not recovered at its deadline if it has had no ready API server for `node_monitor_grace_period`, or no leading controller-manager for that time plus `leader_lease_duration`, whatever its nodes and pods last reported.",
     .extent = Extent::outcome,
     .judge_faults = judge_after,
     .traits = about_recovery};

@@ -38,7 +38,7 @@ void judge_event(const Operation& seen, const Writes& writes, Stretch& stretch, 
   if (!stretch.events.insert(revision).second) accuse("twice", " came twice");
   else if (revision <= stretch.served) accuse("out_of_order", " came after revision " + std::to_string(stretch.served));
   const auto [begin, end] = writes.attempted.equal_range({seen.key, seen.observed.value_or("")});
-  if (std::none_of(begin, end, [&seen](const auto& write) { return !write.second->revision || write.second->revision == seen.revision; })) accuse("invented", " is no write of anybody");
+  if (std::none_of(begin, end, [&seen](const auto& write) { return !write.second->revision || write.second->revision == seen.revision; })) accuse("invented", " matches no write");
 }
 
 Findings judge_watches(const Observed& run) {
@@ -61,7 +61,7 @@ Findings judge_watches(const Observed& run) {
     watcher.ended = watcher.ended || seen.operation == "watch_end";
     watcher.stretches.back().served = std::max(watcher.stretches.back().served, revision);
   }
-  if (watchers.empty()) return found.nothing_to_judge("nobody watched");
+  if (watchers.empty()) return found.nothing_to_judge("the traffic has no watchers");
 
   std::vector<std::string> unended;
   std::size_t acknowledged = 0, resumes = 0, lists = 0;
@@ -89,7 +89,9 @@ Findings judge_watches(const Observed& run) {
 const GuaranteeType guarantee::watches_complete{
     .name = "watches_complete",
     .claim = "Watchers saw every acknowledged write once, in order, and nothing else",
-    .meaning = "watches are ordered, complete and resumable",
+    .when = "the traffic has `watchers`",
+    .details = "Compares the watch operations in history.jsonl with the writes.",
+    .requestable = true,
     .judge = judge_watches,
     .untested = no_write_near_a_fault};
 

@@ -33,20 +33,22 @@ Findings judge_whole_after_faults(const JudgedRun& run) {
       Duration until = over;
       for (const Interval lack : layer.lacking) until = lack.begin < end ? std::max(until, std::min(lack.end, end)) : until;
       latest = std::max(latest.value_or(Duration::zero()), until - over);
-      found.lasted({"late", layer.layer}, {over, until}, within, layer.layer + " was not whole " + describe(until - over) + " after the last fault" + (next == run.faults.end() ? "" : " of a round") + ", limit " + describe(within));
+      found.lasted({"late", layer.layer}, {over, until}, within, layer.layer + " was not fully healthy " + describe(until - over) + " after the last fault" + (next == run.faults.end() ? "" : " of a round") + ", limit " + describe(within));
       lacks_still = lacks_still || (next == run.faults.end() && !layer.is_whole);
     }
   }
   if (!latest) return found.nothing_to_judge("no timer bounds this recovery");
   if (lacks_still) return found.nothing_to_judge("the record ends before the limit of " + describe(within));
-  return found.held("whole " + describe(*latest) + " after the last fault, limit " + describe(within));
+  return found.held("fully healthy " + describe(*latest) + " after the last fault, limit " + describe(within));
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::whole_after_faults{
     .name = "whole_after_faults",
-    .claim = "Soon after the last fault everything was whole, and stayed so",
+    .claim = "Every layer was healthy soon after the last fault, and stayed healthy",
+    .when = "the timers bound the recovery from the faults",
+    .details = "The limit is three times what the timers explain, plus time for the work. If a replacement is lost before the node healer has seen it join, `healer_never_joined_after` is added.",
     .extent = Extent::outcome,
     .judge_faults = judge_whole_after_faults,
     .traits = about_recovery};

@@ -55,8 +55,8 @@ std::string no_write_near_a_fault(const JudgedRun& run) {
 
 const GuaranteeType guarantee::no_acknowledged_write_lost{
     .name = "no_acknowledged_write_lost",
-    .claim = "Every write that was answered ok is still there, and nothing nobody wrote",
-    .meaning = "what was acknowledged is still there",
+    .claim = "No acknowledged write was lost, and no value appeared that no client wrote",
+    .details = "Relies on a final `get` of each key after all writes to it have returned. A write that was lost and later overwritten shows when another acknowledged `put` of its workload has the same revision.",
     .judged = Judged::when_asked,
     .needs = Requirement::recorded_writes,
     .extent = Extent::outcome,
@@ -65,8 +65,8 @@ const GuaranteeType guarantee::no_acknowledged_write_lost{
 
 const GuaranteeType guarantee::linearizable{
     .name = "linearizable",
-    .claim = "Each key behaved like one register: every answer fits one order of the operations",
-    .meaning = "each key behaves like one register",
+    .claim = "Each key was linearizable: all responses fit one order of the operations",
+    .details = "Reads the key-value operations in history.jsonl.",
     .judged = Judged::when_asked,
     .needs = Requirement::recorded_writes,
     .judge = judge_linearizable,

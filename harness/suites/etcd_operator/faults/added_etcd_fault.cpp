@@ -59,10 +59,11 @@ namespace types {
 
 FaultType add_etcd() {
   return {.word = "add_etcd",
-          .about = "an owner's action, not a fault: the etcd operator is asked for a second cluster, whatever the target; it is deleted when the time is over",
+          .about = "an administrator's action: a second EtcdCluster is created, and deleted after `duration`; the target is ignored",
+          .witness = "the object as stored in etcd",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_in_the_cluster,
-          .keys = {Key{"size", Need::optional, "its voters: 1, 3, 5 or 7; 1 when absent", language::CountRule{1, 7}}},
+          .keys = {Key{"size", Need::optional, "number of voting members: 1, 3, 5 or 7; 1 when absent", language::CountRule{1, 7}}},
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::object_asked},
           .object = needs_hosts,

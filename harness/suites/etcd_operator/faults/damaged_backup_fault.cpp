@@ -50,6 +50,7 @@ namespace types {
 FaultType damage_backup() {
   return {.word = "damage_backup",
           .about = "a bit flips in the newest backup of the etcd operator's cluster, after it was verified; needs an older one",
+          .witness = "a request to the object store",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_in_the_cluster,
           .needs_in_cluster = "the etcd operator",

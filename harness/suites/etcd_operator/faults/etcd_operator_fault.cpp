@@ -344,7 +344,7 @@ Task<Result<std::string>> stored(client::EtcdClient& etcd, const client::Resourc
 
 std::optional<Objection> check_etcd_size(std::uint32_t size, const Circumstances& it) {
   const std::size_t workers = it.nodes.at(Role::worker).size();
-  if (size % 2 == 0) return Objection{"size", std::to_string(size) + " members bear no more losses than one fewer; expected an odd number"};
+  if (size % 2 == 0) return Objection{"size", std::to_string(size) + " members tolerate no more failures than one fewer; expected an odd number"};
   if (size > workers) return Objection{"size", "each member needs a worker of its own; expected at most " + std::to_string(workers)};
   return std::nullopt;
 }
@@ -370,19 +370,19 @@ std::optional<Objection> check_change(const Circumstances& it) {
   const auto size = asked.count("size");
   if (!size && !asked.has("version") && !asked.has("paused") && !asked.has("backups") && !asked.flag("approve") && !asked.flag("identity"))
     return Objection{"", "changes nothing; expected `size`, `version`, `paused`, `backups`, `approve` or `identity`"};
-  if (asked.flag("backups")) return Objection{"backups", "begins no backups; expected false, or controllers.etcd_operator.backup_every"};
+  if (asked.flag("backups")) return Objection{"backups", "cannot enable backups; expected false, or controllers.etcd_operator.backup_every"};
   if (auto found = check_etcd_size(size.value_or(1), it)) return found;
   return asked.has("backups") ? needs_backups(it) : std::nullopt;
 }
 
 const std::array troubles{
-    language::Word<StoreTrouble>{StoreTrouble::slow, "slow", "answers come late, by `delay`"},
-    language::Word<StoreTrouble>{StoreTrouble::lying, "lying", "what is read is not what was written"},
-    language::Word<StoreTrouble>{StoreTrouble::damaging, "damaging", "what it keeps is not what was written"},
-    language::Word<StoreTrouble>{StoreTrouble::losing, "losing", "it acknowledges and keeps nothing"},
-    language::Word<StoreTrouble>{StoreTrouble::full, "full", "it takes nothing more"},
-    language::Word<StoreTrouble>{StoreTrouble::refusing, "refusing", "it accepts no credentials"},
-    language::Word<StoreTrouble>{StoreTrouble::silent, "silent", "it never answers"},
+    language::Word<StoreTrouble>{StoreTrouble::slow, "slow", "responses are delayed by `delay`"},
+    language::Word<StoreTrouble>{StoreTrouble::lying, "lying", "reads return corrupt data"},
+    language::Word<StoreTrouble>{StoreTrouble::damaging, "damaging", "objects are corrupted when they are stored"},
+    language::Word<StoreTrouble>{StoreTrouble::losing, "losing", "writes are acknowledged but not stored"},
+    language::Word<StoreTrouble>{StoreTrouble::full, "full", "writes fail for lack of space"},
+    language::Word<StoreTrouble>{StoreTrouble::refusing, "refusing", "all credentials are rejected"},
+    language::Word<StoreTrouble>{StoreTrouble::silent, "silent", "requests get no response"},
     language::Word<StoreTrouble>{StoreTrouble::hiccuping, "hiccuping", "a few requests for objects fail, the next few succeed, and so on"},
     language::Word<StoreTrouble>{StoreTrouble::unlisted, "unlisted", "it serves objects, but fails to list them"},
 };
@@ -399,11 +399,12 @@ namespace types {
 
 FaultType change_etcd() {
   return {.word = "change_etcd",
-          .about = "an owner's action, not a fault: the etcd operator's cluster gets another size, version or identity, is paused, is no longer backed up, or may be recovered",
-          .keys = {Key{"size", Need::optional, "voters from now on: 1, 3, 5 or 7", language::CountRule{1, 7}},
-                   Key{"version", Need::optional, "etcd's version from now on; next: the next release there is; missing: one that no registry has; first: the one it had at first",
+          .about = "an administrator's action: the etcd operator's cluster is resized, upgraded, reconfigured or paused, its backups are disabled, or its recovery is approved",
+          .witness = "the object as stored in etcd",
+          .keys = {Key{"size", Need::optional, "new number of voting members: 1, 3, 5 or 7", language::CountRule{1, 7}},
+                   Key{"version", Need::optional, "new etcd version; or `next` (the next available release), `missing` (one that no registry has) or `first` (the initial one)",
                        language::etcd_version_rule()},
-                   Key{"paused", Need::optional, "whether the operator leaves it alone from now on", language::FlagRule{}},
+                   Key{"paused", Need::optional, "whether the operator stops changing the cluster", language::FlagRule{}},
                    Key{"backups", Need::optional, "false: it is no longer backed up", language::FlagRule{}},
                    Key{"approve", Need::optional, "whether the next recovery is approved", language::FlagRule{}, false},
                    Key{"identity", Need::optional, "true: its spec gets other ports and another data directory, and TLS is toggled; a running cluster has to ignore all that", language::FlagRule{}, false}},
@@ -419,8 +420,9 @@ FaultType change_etcd() {
 
 FaultType restore_etcd() {
   return {.word = "restore_etcd",
-          .about = "an owner's action, not a fault: the newest backup is restored, to the same cluster or to a new one",
-          .keys = {Key{"into", Need::optional, "the name of a new cluster; the cluster itself when absent. Traffic whose member is away may turn to the new one by mistake", language::name_rule()},
+          .about = "an administrator's action: the newest backup is restored, to the same cluster or to a new one",
+          .witness = "the object as stored in etcd",
+          .keys = {Key{"into", Need::optional, "name of a new cluster; the same cluster when absent. Traffic whose member is down may reach the new cluster by mistake", language::name_rule()},
                    Key{"replace", Need::optional, "true: an earlier EtcdRestore of the same name is deleted first, as by `kubectl replace --force`; otherwise this one gets another name", language::FlagRule{}}},
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::member_hit, history::Effect::restore_asked},
@@ -433,7 +435,8 @@ FaultType restore_etcd() {
 
 FaultType backup_store() {
   return {.word = "backup_store",
-          .about = "the object store for backups is slow, lies, damages or loses objects, is full, refuses requests or is silent",
+          .about = "the object store for backups is slow, corrupts or loses objects, is full, rejects requests or does not respond",
+          .witness = "a request to the object store",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_in_the_cluster,
           .keys = {Key{"trouble", Need::required, "what is wrong with it", language::one_of(troubles)},
@@ -451,6 +454,7 @@ FaultType backup_store() {
 FaultType corrupt_data() {
   return {.word = "corrupt_data",
           .about = "a bit flips in the member's log, and its process has to read the log again",
+          .witness = "the files on the node",
           .needs = driver::Capability::signal_processes,
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::member_hit, history::Effect::member_damaged},

@@ -56,8 +56,9 @@ namespace types {
 
 FaultType rush_etcd() {
   return {.word = "rush_etcd",
-          .about = "somebody writes to the etcd operator's cluster in a hurry; the next fault waits until that is over",
-          .keys = {Key{"per_second", Need::required, "writes, rounded down to tens; fewer if the members cannot keep up", language::CountRule{rounds_a_second, 10'000}}, Key{"for", Need::required, "how long it goes on", language::SpanRule{}}},
+          .about = "a burst of writes goes to the etcd operator's cluster; the next fault waits until it is over",
+          .witness = "a request to etcd",
+          .keys = {Key{"per_second", Need::required, "writes per second, rounded down to tens; fewer if the members cannot keep up", language::CountRule{rounds_a_second, 10'000}}, Key{"for", Need::required, "how long the burst lasts", language::SpanRule{}}},
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::member_slowed},
           .object = needs_operator,

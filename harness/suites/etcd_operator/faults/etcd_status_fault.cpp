@@ -37,7 +37,8 @@ namespace types {
 
 FaultType empty_etcd_status() {
   return {.word = "empty_etcd_status",
-          .about = "the status of the etcd operator's cluster is emptied, whatever the target; its members run on",
+          .about = "the status of the EtcdCluster is cleared while its members keep running; the target is ignored",
+          .witness = "the object as stored in etcd",
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::member_hit, history::Effect::etcd_changed},
           .object = needs_operator,

@@ -112,14 +112,16 @@ namespace types {
 
 FaultType etcd_times_out() {
   return {.word = "etcd_times_out",
-          .about = "calls to the targets' members of etcd that add, promote, remove or defragment one, move the leader, compact or take a snapshot time out; half of them take effect nevertheless",
+          .about = "maintenance calls to etcd time out (add, promote, remove, defragment, move leader, compact, snapshot); half of them still take effect",
+          .details = "A target of workers affects the etcd operator's cluster; a target of etcd nodes affects the cluster's own etcd.",
+          .witness = "a request to etcd",
           .during_creation = true,
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_on_one_node,
-          .keys = {Key{"chance", Need::optional, "that a call times out", language::ShareRule{}, Ratio{1, 1}}, each_once_key()},
+          .keys = {Key{"chance", Need::optional, "probability that a call times out", language::ShareRule{}, Ratio{1, 1}}, each_once_key()},
           .needs_in_cluster = "the etcd operator, if the target is a worker",
           .needs_our = "etcd",
-          .needs_our_because = "a real etcd cannot be told to let calls time out",
+          .needs_our_because = "a real etcd cannot be made to time out calls",
           .effects = {history::Effect::steps_unsure},
           .object = needs_members,
           .make = [](Order order) -> std::unique_ptr<Fault> {

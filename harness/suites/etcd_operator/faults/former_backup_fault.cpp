@@ -40,7 +40,8 @@ namespace types {
 
 FaultType former_backup() {
   return {.word = "former_backup",
-          .about = "the backups' store gets an old one at a much higher revision, as a former cluster of the same name would have left it; needs a backup to copy",
+          .about = "an old backup with a much higher revision appears in the store, as if left by an earlier cluster of the same name; needs a backup to copy",
+          .witness = "a request to the object store",
           .needs_in_cluster = "the etcd operator",
           .object = needs_backups,
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<FormerBackup>(order.scene); }};

@@ -171,6 +171,7 @@ namespace types {
 FaultType corrupt_alarm() {
   return {.word = "corrupt_alarm",
           .about = "etcd wrongly reports that the member's data differs from the others'; writes are blocked",
+          .witness = "a request to etcd",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_on_one_node,
           .needs_in_cluster = "the etcd operator",
@@ -182,6 +183,7 @@ FaultType corrupt_alarm() {
 FaultType fragment_etcd() {
   return {.word = "fragment_etcd",
           .about = "many keys are written to the etcd operator's cluster and deleted again, so that its databases are mostly empty space",
+          .witness = "a request to etcd",
           .needs_in_cluster = "the etcd operator",
           .effects = {history::Effect::member_hit, history::Effect::etcd_fragmented},
           .object = needs_operator,

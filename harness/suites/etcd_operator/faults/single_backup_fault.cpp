@@ -46,7 +46,8 @@ namespace types {
 
 FaultType back_up_etcd() {
   return {.word = "back_up_etcd",
-          .about = "an owner's action, not a fault: a second EtcdBackup asks for a single backup of the etcd operator's cluster, whatever the target; it is deleted when the time is over",
+          .about = "an administrator's action: an EtcdBackup for a one-time backup is created, and deleted after `duration`; the target is ignored",
+          .witness = "the object as stored in etcd",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_in_the_cluster,
           .needs_in_cluster = "the etcd operator",

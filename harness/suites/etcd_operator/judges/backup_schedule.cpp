@@ -70,7 +70,7 @@ class Schedule {
     const std::set<std::string> now = whole_names(look);
     // After a silence of the store, a backup that we see first may be an old one.
     if (!std::exchange(was_store_silent_, !look.answers) && look.time - *unwanted_since_ > heard_late_max && !std::ranges::includes(before_, now))
-      found_.at({"unwanted", "backups"}, look.time, "a new backup, and its administrator wants none any more");
+      found_.at({"unwanted", "backups"}, look.time, "a backup was taken after backups were disabled");
     before_ = now;
   }
 
@@ -80,7 +80,7 @@ class Schedule {
     // The first after a disturbance may come at any time, and so the second is as near to it as the schedule has it.
     const std::size_t count = taken.size();
     if (count > 2 && now - taken[count - 2] + slack_ < every)
-      found_.within({"too_often", "backups"}, {taken[count - 3] - heard_late_max - slack_, now}, "a new backup " + describe(now - taken[count - 2]) + " after the last, and one was wanted every " + describe(every));
+      found_.within({"too_often", "backups"}, {taken[count - 3] - heard_late_max - slack_, now}, "a new backup " + describe(now - taken[count - 2]) + " after the last, but the schedule is every " + describe(every));
   }
 
   void judge_gap(Duration now) {
@@ -88,15 +88,15 @@ class Schedule {
       if (wanted_since_ && counted_at_.empty()) found_.lasted({"late", "backups"}, {*wanted_since_, now}, 2 * made_good_by + slack_, "no backup at all");
       return;
     }
-    found_.lasted({"late", "backups"}, {taken.back(), now}, every + slack_, "no new backup, and one was wanted every " + describe(every));
-    if (every > made_good_by) found_.lasted({"late", "backups"}, {taken.back() + every, now}, made_good_by + slack_, "a missed backup was not made good");
+    found_.lasted({"late", "backups"}, {taken.back(), now}, every + slack_, "no new backup, but the schedule is every " + describe(every));
+    if (every > made_good_by) found_.lasted({"late", "backups"}, {taken.back() + every, now}, made_good_by + slack_, "a missed backup was not made up for");
   }
 
   /// A store that is down gets a rest between two tries: at most the next one of the schedule comes sooner.
   void judge_backoff(const Backups& look) {
     const Duration rest = std::min<Duration>(every, 5s) - 1500ms;
     std::erase_if(failures_, [&](const auto& count) { return look.time - count.first >= rest || count.second > look.failures; });
-    if (!failures_.empty() && look.failures - failures_.front().second > 2) found_.within({"no_backoff", "backups"}, {failures_.front().first, look.time}, "backups that fail were tried again without a rest");
+    if (!failures_.empty() && look.failures - failures_.front().second > 2) found_.within({"no_backoff", "backups"}, {failures_.front().first, look.time}, "failed backups were retried without a backoff");
     // The count was read before the store was asked, and that may have kept us waiting.
     if (look.time - std::exchange(failures_read_at_, look.time) <= heard_late_max) failures_.emplace_back(look.time, look.failures);
   }
@@ -111,10 +111,10 @@ class Schedule {
     stale = without({taken.front(), end}, fresh);
     const std::vector<Interval> said = said_stale_.until(end);
     for (const Interval time : stale) {
-      for (const Interval unsaid : without(time, said)) found_.lasted({"stale_unsaid", "backups"}, unsaid, late, "the newest backup was older than " + describe(2 * every) + ", and that was not said");
+      for (const Interval unsaid : without(time, said)) found_.lasted({"stale_unsaid", "backups"}, unsaid, late, "the newest backup was older than " + describe(2 * every) + ", and that was not reported");
     }
     for (const Interval time : said) {
-      for (const Interval wrong : without(time, stale)) found_.lasted({"said_stale", "backups"}, wrong, late, "backups were said to be too old, and came on time");
+      for (const Interval wrong : without(time, stale)) found_.lasted({"said_stale", "backups"}, wrong, late, "backups were reported as stale, but were on time");
     }
   }
 
@@ -148,7 +148,9 @@ Findings judge_schedule(const Observed& run) {
 
 const GuaranteeType guarantee::backups_on_time{
     .name = "backups_on_time",
-    .claim = "Backups came as often, and as many of them stayed, as their administrator had asked",
+    .claim = "Backups followed the configured schedule and retention",
+    .when = "backups are configured",
+    .details = "A missed backup must be made up for, stale backups must be reported, a success must reset the failure count, and no backup may be taken once they are disabled.",
     .judge = judge_schedule};
 
 }  // namespace skidpad::suites::etcd_operator

@@ -49,7 +49,7 @@ void judge_store(const Observed& run, Findings& found) {
     for (const std::string& name : names) {
       const bool is_counted = std::ranges::count(look->claimed, name) > 0;
       const bool is_damaged = std::ranges::any_of(look->objects, [&name](const Backups::Object& object) { return object.name == name && object.damaged; });
-      missing.set(name, look->time, look->answers && is_counted && !there.contains(name) ? "the operator counts " + name + ", and the store has no whole object of that name" : "");
+      missing.set(name, look->time, look->answers && is_counted && !there.contains(name) ? "the operator counts " + name + ", but the store has no intact object of that name" : "");
       damaged.set(name, look->time, look->answers && is_damaged && !is_counted ? "there is " + name + " in the store, which is damaged" : "");
     }
     std::erase_if(names, [&](const std::string& name) { return std::ranges::count(look->claimed, name) == 0 && std::ranges::count(look->objects, name, &Backups::Object::name) == 0; });
@@ -61,7 +61,7 @@ void judge_store(const Observed& run, Findings& found) {
     for (const auto& [name, revision] : were_there) {
       if (there.contains(name)) continue;
       const auto is_older = [&, gone = revision](const auto& one) { return one.second < gone && !(needed.contains(one.second) && look->time <= needed.at(one.second) + run.look); };
-      if (revision == newest_of(were_there) && (there.empty() || newest_of(there) < revision)) found.at({"newest_gone", name}, look->time, there.empty() ? "no whole backup is left; the last was " + name : "the newest backup " + name + " is gone, and none as new is there");
+      if (revision == newest_of(were_there) && (there.empty() || newest_of(there) < revision)) found.at({"newest_gone", name}, look->time, there.empty() ? "no intact backup is left; the last was " + name : "the newest backup " + name + " is gone, and only older ones are left");
       else if (const auto older = std::ranges::find_if(there, is_older); older != there.end()) found.at({"older_kept", name}, look->time, name + " was deleted, and the older " + older->first + " was kept");
     }
   }
@@ -86,7 +86,7 @@ void judge_choices(const Observed& run, Findings& found) {
         const bool is_new = ever.try_emplace(revision, Stored{name, event.time}).second;
         // A recovery has to wait for a backup that its operator is still storing.
         if (is_new && unasked != nullptr && unasked->backup_revision() < revision && revision < unasked->raised_to && std::ranges::count(look->claimed, name) > 0)
-          found.within({"overtaken", name}, {begun, event.time}, "the backup of revision " + std::to_string(unasked->backup_revision()) + " was restored while " + name + " was on its way");
+          found.within({"overtaken", name}, {begun, event.time}, "the backup of revision " + std::to_string(unasked->backup_revision()) + " was restored while " + name + " was in progress");
       }
     }
     const auto* const recovery = event.as<EtcdRecovery>();
@@ -116,14 +116,16 @@ Findings judge_backups(const Observed& run) {
   judge_store(run, found);
   judge_choices(run, found);
   const bool had_one = std::ranges::any_of(run.all<Backups>(), [](const Backups* look) { return !look->whole().empty(); });
-  return had_one ? found.held("the newest whole backup is of revision " + std::to_string(newest_of(last->whole()))) : found.nothing_to_judge("no backup was ever whole");
+  return had_one ? found.held("the newest intact backup is of revision " + std::to_string(newest_of(last->whole()))) : found.nothing_to_judge("no backup was ever intact");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::backups_kept{
     .name = "backups_kept",
-    .claim = "Whole backups stayed, the newest among them, and only whole ones were counted",
+    .claim = "Intact backups were retained, including the newest, and only intact ones were counted",
+    .when = "backups are configured",
+    .details = "Reads `etcd_backups`. A restored backup must reach at least the revision for which it was chosen.",
     .judge = judge_backups};
 
 }  // namespace skidpad::suites::etcd_operator

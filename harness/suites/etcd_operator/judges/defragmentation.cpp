@@ -18,14 +18,14 @@ void judge_reports(const Observed& run, Findings& found) {
     if (const auto* const status = event.as<ClusterStatus>()) {
       const std::int64_t before = std::exchange(failures, status->defragment_failures);
       if (failures < before) succeeded.reset();
-      if (succeeded && failures > before) found.within({"failures_kept", "etcd"}, {*succeeded - run.look, event.time}, std::to_string(failures) + " defragmentations are said to have failed in a row, and one succeeded at " + describe(*succeeded));
+      if (succeeded && failures > before) found.within({"failures_kept", "etcd"}, {*succeeded - run.look, event.time}, std::to_string(failures) + " consecutive defragmentations are reported as failed, but one succeeded at " + describe(*succeeded));
     }
     if (event.reported("DefragmentationFailed") != nullptr) found.within({"failed", "etcd"}, {event.time - 1min - run.look, event.time}, "a defragmentation failed");
     const KubernetesEvent* const success = event.reported("Defragmented");
     if (success != nullptr && failures > 0) succeeded = event.time;
     // A member answers nobody meanwhile.
     if (success != nullptr && success->subject == cluster && !touches_any(in_company.until(run.end), {event.time - run.look, event.time + run.look}))
-      found.at({"sole_member", "etcd"}, event.time, "the only member was defragmented, and nobody served meanwhile");
+      found.at({"sole_member", "etcd"}, event.time, "the only member was defragmented, which interrupted service");
   }
 }
 
@@ -57,7 +57,7 @@ Findings judge_defragmented(const Observed& run) {
       } else if (known != fragmented.end() && member.healthy) {
         if (last && look->time - *last + look_time_max < pause) found.within({"no_pause", member.name}, {*last - look_time_max, look->time}, member.name + " was defragmented " + describe(look->time - *last) + " after another");
         const bool leads_on = member.leader && look->time >= new_leader_until;
-        if (known->second.member.leader && fragmented.size() > 1) found.at({leads_on ? "leader_first" : "former_leader_first", member.name}, look->time, member.name + " was defragmented while it led, and there were followers to do");
+        if (known->second.member.leader && fragmented.size() > 1) found.at({leads_on ? "leader_first" : "former_leader_first", member.name}, look->time, member.name + " was defragmented as the leader, before the followers");
         last = is_timely ? look->time : known->second.seen;
         fragmented.erase(known);
         ++count;
@@ -73,7 +73,9 @@ Findings judge_defragmented(const Observed& run) {
 
 const GuaranteeType guarantee::etcd_defragmented{
     .name = "etcd_defragmented",
-    .claim = "Databases that were mostly free pages were defragmented one after the other, the leader's last",
+    .claim = "Fragmented databases were defragmented one at a time, the leader's last",
+    .when = "a database was mostly free space",
+    .details = "A sole member must not be defragmented. No attempt may fail, and a success must reset the failure count in the status.",
     .judge = judge_defragmented};
 
 }  // namespace skidpad::suites::etcd_operator

@@ -38,8 +38,8 @@ Findings judge_removals(const Observed& run) {
 
 const GuaranteeType guarantee::no_healthy_voter_removed{
     .name = "no_healthy_voter_removed",
-    .claim = "The etcd operator removed no voter that answered",
-    .meaning = "no healthy etcd voter is removed",
+    .claim = "The etcd operator removed no healthy voting member",
+    .details = "Reads `etcd_members`.",
     .judged = Judged::when_asked,
     .judge = judge_removals};
 

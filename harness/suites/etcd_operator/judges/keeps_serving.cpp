@@ -17,7 +17,9 @@ Findings judge_serving(const Observed& run) {
 
 const GuaranteeType guarantee::etcd_keeps_serving{
     .name = "etcd_keeps_serving",
-    .claim = "The etcd operator's cluster had no outage that no fault explains",
+    .claim = "The etcd operator's cluster had no unexplained outage",
+    .when = "the etcd operator runs",
+    .details = "Every period of more than 5 s in which no member serves is a violation.",
     .judge = judge_serving};
 
 }  // namespace skidpad::suites::etcd_operator

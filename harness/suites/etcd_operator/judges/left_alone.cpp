@@ -37,15 +37,15 @@ Findings judge_paused(const Observed& run) {
     if (std::exchange(silent_since, std::nullopt).value_or(event.time) > paused_since && now != members) changes.push_back({paused_since, event.time});
     members = std::move(now);
   }
-  for (const Interval change : changes) found.at({"changed", "etcd"}, change.end, "the members changed, and the cluster was paused");
-  return ever ? found.held("no member came or went while the cluster was paused") : found.nothing_to_judge("the cluster never was paused");
+  for (const Interval change : changes) found.at({"changed", "etcd"}, change.end, "the members changed while the cluster was paused");
+  return ever ? found.held("no member was added or removed while the cluster was paused") : found.nothing_to_judge("the cluster was never paused");
 }
 
 Findings judge_without_quorum(const Observed& run) {
   Findings found;
   std::vector<Interval> silences = silences_of(run);
   if (!silences.empty() && !run.all<EtcdMembers>().front()->serves) silences.erase(silences.begin());  // it had not begun to serve
-  if (silences.empty()) return found.nothing_to_judge("there always was a quorum");
+  if (silences.empty()) return found.nothing_to_judge("the quorum was never lost");
   std::map<std::string, std::string> running;  ///< members' pods at the last look: node by UID
   std::set<std::string> nodes_down;
   bool is_recovering = false, knows_of_loss = false;
@@ -72,19 +72,23 @@ Findings judge_without_quorum(const Observed& run) {
       if (!pod.deleting && pod.phase == "Running") running[pod.uid] = pod.node;
     }
   }
-  return found.held("no member that ran was stopped while there was no quorum");
+  return found.held("no running member was stopped while there was no quorum");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::left_alone_while_paused{
     .name = "left_alone_while_paused",
-    .claim = "The etcd operator changed no member of a cluster that its administrator had paused",
+    .claim = "The etcd operator changed no member of a paused cluster",
+    .when = "the cluster was paused",
+    .details = "Reads `etcd_status`, `etcd_members` and `etcd_pods`.",
     .judge = judge_paused};
 
 const GuaranteeType guarantee::left_alone_without_quorum{
     .name = "left_alone_without_quorum",
-    .claim = "The etcd operator stopped no member that ran while there was no quorum",
+    .claim = "The etcd operator stopped no running member while there was no quorum",
+    .when = "the operator's cluster lost its quorum",
+    .details = "Reads `etcd_members`, `etcd_pods`, `etcd_status` and `object` events of nodes.",
     .judge = judge_without_quorum};
 
 }  // namespace skidpad::suites::etcd_operator

@@ -33,7 +33,7 @@ class Hosts {
       const auto [other, is_alone] = on.try_emplace(member.node, member.name);
       if (!is_alone && !member.node.empty()) found_.at({"shared_host", member.name, member.node}, now.time, "members " + other->second + " and " + member.name + " are both on " + member.node);
       if (const auto known = member.name.empty() ? ids_.end() : ids_.try_emplace(member.name, member.id).first; known != ids_.end() && known->second != member.id)
-        found_.at({"name_again", member.name}, now.time, "the name " + member.name + " of member " + std::exchange(known->second, member.id) + " was given again, to " + member.id);
+        found_.at({"name_again", member.name}, now.time, "the name " + member.name + " of member " + std::exchange(known->second, member.id) + " was reused for " + member.id);
       if (!members_.insert(member.id).second) continue;
       const auto down = down_since_.find(member.node);
       if (down != down_since_.end() && now.time - down->second > look_time_max) found_.at({"unready_host", member.label(), member.node}, now.time, "a member was added on " + member.node + ", which was not Ready since " + describe(down->second));
@@ -81,7 +81,7 @@ class Steps {
     if (const Premise* const loss = event.premise(history::data_lost)) follow_loss(*loss);
     const auto* const now = event.as<EtcdMembers>();
     if (now == nullptr) return;
-    alarm_.set("alarm", now->time, now->alarm_of_nobody ? "an alarm of a member that was removed was raised, and nobody could write" : "");
+    alarm_.set("alarm", now->time, now->alarm_of_nobody ? "the alarm of a removed member was still raised, and blocked writes" : "");
     if (now->serves) look(*now);
     else if (before_ != nullptr) last_served_ = std::exchange(before_, nullptr), silent_since_ = now->time;
     judge_useless(now->time);
@@ -124,7 +124,7 @@ class Steps {
     if (now.time - silent_since_ > look_time_max) back_since_ = now.time;
     if (!steps_are_seen(run_.timers) || now.cluster_id != last_served_->cluster_id || last_served_->members.size() < 2 || now.time - silent_since_ >= election_time_max) return;
     for (const Member& member : last_served_->members) {
-      if (member.leader && member.healthy && now.find(member.id) == nullptr) found_.within({"leader_removed", member.name, member.node}, {silent_since_, now.time}, member.name + " was removed while it led, and nobody served for a moment");
+      if (member.leader && member.healthy && now.find(member.id) == nullptr) found_.within({"leader_removed", member.name, member.node}, {silent_since_, now.time}, member.name + " was removed as the leader, which interrupted service");
     }
   }
 
@@ -138,7 +138,7 @@ class Steps {
       // A member tells its name when it starts, and etcd promotes only a learner that has caught up.
       const auto promotes_it = [&member](const KubernetesEvent* told) { return told->reason == "MemberPromoted" && told->message.starts_with("Member " + member.name + " "); };
       if (member.voter && (member.name.empty() || member.unlearned) && hasty_voters_.insert(member.id).second && (member.name.empty() || std::ranges::none_of(run_.all<KubernetesEvent>(), promotes_it)))
-        found_.at({member.name.empty() ? "voter_unstarted" : "voter_unlearned", member.label(), member.node}, now.time, member.label() + " on " + member.node + " was given a vote before it had learned anything");
+        found_.at({member.name.empty() ? "voter_unstarted" : "voter_unlearned", member.label(), member.node}, now.time, member.label() + " on " + member.node + " became a voter without catching up as a learner");
     }
     if (joining.size() > 1) found_.at({"joining_at_once", joining.back()}, now.time, listed(joining) + " were joining at once");
   }
@@ -150,7 +150,7 @@ class Steps {
       const bool votes = member != nullptr && member->serves();
       // In a silent cluster it is away already; but the look that ends the silence may have asked it before the loss.
       const bool was_away = emptied.was_away || (std::exchange(emptied.is_unseen, false) && now.time - emptied.at > heard_late_max);
-      if (votes && was_away) found_.at({"votes_again", member->name, member->node}, now.time, member->name + " votes again as itself, and its disk had been lost");
+      if (votes && was_away) found_.at({"votes_again", member->name, member->node}, now.time, member->name + " votes again under its old ID after losing its disk");
       emptied.was_away = !votes;
     }
   }
@@ -162,7 +162,7 @@ class Steps {
       const Member* const member = before_ == nullptr || is_idle_ ? nullptr : before_->find(id);
       // A learner that runs gets no vote while a voter is unwell.
       const bool is_useless = member != nullptr && !member->healthy && (member->voter || member->version.empty() || std::ranges::none_of(before_->members, is_unwell_voter));
-      useless_.keep(id, now, is_useless ? member->label() + " did not answer, and was a member still" : "", node);
+      useless_.keep(id, now, is_useless ? member->label() + " did not respond, and was still a member" : "", node);
     }
   }
 
@@ -182,12 +182,12 @@ class Steps {
     const std::int64_t healthy = std::ranges::count_if(now.members, stays_healthy);
     for (const Member& member : before_->members) {
       if (!member.voter || now.find(member.id) != nullptr) continue;
-      if (steps_are_seen(run_.timers) && member.leader && member.healthy && before_->members.size() > 1) found_.at({"leader_removed", member.name, member.node}, now.time, member.name + " was removed while it led, and there were followers");
+      if (steps_are_seen(run_.timers) && member.leader && member.healthy && before_->members.size() > 1) found_.at({"leader_removed", member.name, member.node}, now.time, member.name + " was removed as the leader, before the followers");
       // Where one is too many a dead one may go sooner. We may see its silence later than the operator.
       const bool is_one_too_many = before_->voter_count() > std::min(before_->wanted, now.wanted).value_or(before_->voter_count()) || now.time - shrunk_at_ <= run_.look;
       const auto since = unhealthy_since_.find(member.id);
       if (!is_one_too_many && since != unhealthy_since_.end() && now.time - std::max(back_since_, since->second) < patience_ - heard_late_max)
-        found_.at({"given_up_early", member.name, member.node}, now.time, member.name + " was given up after " + describe(now.time - since->second) + " without an answer");
+        found_.at({"given_up_early", member.name, member.node}, now.time, member.name + " was removed after only " + describe(now.time - since->second) + " without an answer");
       if (healthy < quorum_of(now.voter_count()))
         found_.at({"no_quorum_left", member.name}, now.time, member.name + " was removed where only " + std::to_string(healthy) + " of the " + std::to_string(now.voter_count()) + " voters that stay were healthy");
     }
@@ -227,7 +227,9 @@ Findings judge_membership(const Observed& run) {
 
 const GuaranteeType guarantee::etcd_changed_one_by_one{
     .name = "etcd_changed_one_by_one",
-    .claim = "Members joined one at a time, each on a host of its own, and removals left a quorum",
+    .claim = "Members joined one at a time, each on its own host, and every removal left a quorum",
+    .when = "the etcd operator runs",
+    .details = "Also checks zones, reused names, NotReady hosts, persistent alarms, promotions of members that had not caught up, and how long unresponsive members are tolerated (`etcd_members`).",
     .judge = judge_membership};
 
 }  // namespace skidpad::suites::etcd_operator

@@ -35,7 +35,7 @@ class Restarts {
   void follow(const EtcdRecovery& recovery) {
     // A recovery that starts over ends with another member, and no status tells of the cluster that was given up.
     if (is_seen_ && !recovery.member.empty() && std::ranges::count(begun_with_->members, recovery.member, &Member::name) == 0) is_seen_ = false;
-    if (!is_seen_) begin(recovery.time, "the operator started the cluster again");
+    if (!is_seen_) begin(recovery.time, "the operator rebuilt the cluster");
     is_told_ = !std::exchange(is_seen_, false);
     if (recovery.from_backup) all.back().backup_named = recovery.time;
   }
@@ -75,7 +75,7 @@ Findings judge_restarts(const Observed& run) {
     const bool is_backup_named = std::ranges::any_of(all, [&one](const Restart& other) { return other.backup_named >= one.time; });
     if (one.voters > 0 && one.lost == one.voters && !one.may_have_unseen_voter && !is_backup_named) found.missed({"empty", "etcd"}, {one.time, one.time}, "at " + describe(one.time) + ": the cluster was started empty after all its voters had lost their data");
   }
-  return held_by_members(run, found, all.empty() ? "the cluster was never started again" : counted(all.size(), "recovery") + ", none without need");
+  return held_by_members(run, found, all.empty() ? "the cluster was never rebuilt" : counted(all.size(), "recovery") + ", all of them necessary");
 }
 
 }  // namespace
@@ -88,7 +88,9 @@ std::vector<Restart> restarts_of(const Observed& run) {
 
 const GuaranteeType guarantee::no_needless_recovery{
     .name = "no_needless_recovery",
-    .claim = "etcd was started again only where too many members had lost their data",
+    .claim = "The etcd operator rebuilt its cluster only when too many members had lost their data",
+    .when = "the etcd operator runs",
+    .details = "Compares `etcd_members` and `etcd_recovery` with the faults that destroyed data.",
     .judge = judge_restarts};
 
 }  // namespace skidpad::suites::etcd_operator

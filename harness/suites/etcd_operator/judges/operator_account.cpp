@@ -74,7 +74,7 @@ void judge_joiners(const Observed& run, Findings& found) {
     const std::string rest = event->message.substr(at + said.size());
     const Duration waited = event->time - added.at(member);
     if (Duration allowed{}; runtime::parse_go_duration(rest.substr(0, rest.find(')')), allowed) && 2 * (waited + heard_late_max) < allowed)
-      found.within({"given_up_early", member}, {event->time - allowed, event->time}, member + " is said not to have started within " + describe(allowed) + ", and was added " + describe(waited) + " before");
+      found.within({"given_up_early", member}, {event->time - allowed, event->time}, member + " is reported as not started within " + describe(allowed) + ", and was added " + describe(waited) + " before");
   }
 }
 
@@ -82,7 +82,7 @@ Findings judge_events(const Observed& run) {
   Findings found;
   constexpr Duration told_late_max = 12s;  // what an API server did not take is sent again after 10 s
   const Changes changes = changes_of(run);
-  if (changes.cluster.empty()) return found.nothing_to_judge("no etcd operator's members were watched");
+  if (changes.cluster.empty()) return found.nothing_to_judge("no cluster of the etcd operator was watched");
   std::multimap<std::string, std::string> told;  ///< messages by reason
   for (const KubernetesEvent* const event : run.all<KubernetesEvent>()) {
     if (event->subject.starts_with("EtcdCluster/")) told.emplace(event->reason, event->message);
@@ -92,10 +92,10 @@ Findings judge_events(const Observed& run) {
   const auto expect = [&](Interval time, const std::string& reason, const std::string& word, const std::string& what) {
     ++count;
     const auto [first, last] = told.equal_range(reason);
-    if (time.end + told_late_max < run.end && std::none_of(first, last, [&word](const auto& event) { return names(event.second, word); })) found.within({"unreported", word}, time, what + ", and no Event " + reason + " says so");
+    if (time.end + told_late_max < run.end && std::none_of(first, last, [&word](const auto& event) { return names(event.second, word); })) found.within({"unreported", word}, time, what + ", and no Event " + reason + " reports it");
   };
   static const std::map<std::string, std::pair<std::string, std::string>> told_as{
-      {"add_member", {"NewMemberAdded", " joined"}}, {"promote", {"MemberPromoted", " was given a vote"}}, {"remove_member", {"MemberRemoved", " was removed"}}};
+      {"add_member", {"NewMemberAdded", " joined"}}, {"promote", {"MemberPromoted", " was promoted"}}, {"remove_member", {"MemberRemoved", " was removed"}}};
   for (const Change& step : changes.steps) {
     if (const auto name = changes.names.find(step.id); name != changes.names.end()) expect({step.time, step.time}, told_as.at(step.action).first, name->second, name->second + told_as.at(step.action).second);
   }
@@ -198,19 +198,23 @@ Findings judge_metrics(const Observed& run) {
     if (since->second <= sample.time - run.look) gauges.judge(sample, found);
   }
   if (leaders.size() == 1) judge_counters(run, found);
-  return leaders.empty() ? found.nothing_to_judge("no leading etcd operator was scraped") : found.held("its metrics showed what was seen from outside");
+  return leaders.empty() ? found.nothing_to_judge("no leading etcd operator was scraped") : found.held("its metrics matched what was observed");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::etcd_changes_told{
     .name = "etcd_changes_told",
-    .claim = "What happened to the etcd operator's members was reported in Events",
+    .claim = "The etcd operator reported every membership change in an Event",
+    .when = "the etcd operator runs",
+    .details = "Compares `kubernetes_event` with `etcd_members` and `etcd_recovery`. A member that is reported as not having started in time must have had that time.",
     .judge = judge_events};
 
 const GuaranteeType guarantee::etcd_metrics_exact{
     .name = "etcd_metrics_exact",
-    .claim = "The etcd operator's metrics showed its cluster and its own steps as they were",
+    .claim = "The etcd operator's metrics matched its cluster and its actions",
+    .when = "a leading etcd operator was scraped",
+    .details = "Reads the gauges `etcd_operator_*`, and the counters if one instance was the leader throughout.",
     .judge = judge_metrics};
 
 }  // namespace skidpad::suites::etcd_operator

@@ -25,11 +25,11 @@ void judge_promotions(const Observed& run, Findings& found) {
       else if (const auto learner = member.voter ? started.extract(member.id) : decltype(started)::node_type()) waits.push_back({learner.mapped(), look->time});
     }
   }
-  for (const Interval wait : waits) found.lasted({"promotion", "learner"}, wait, run.look + run.timers.leader_lease_duration + 1min, "a learner that had started waited for its vote");
+  for (const Interval wait : waits) found.lasted({"promotion", "learner"}, wait, run.look + run.timers.leader_lease_duration + 1min, "a running learner waited for its promotion");
   std::ranges::sort(waits, {}, &Interval::length);
   if (waits.size() < learners_min || half_a_poll <= 4s) return;  // our look and its own take so long
   const Interval median = waits[(waits.size() - 1) / 2];
-  found.lasted({"promotion", "learners"}, median, half_a_poll, "most learners that had started waited " + describe(median.length()) + " and longer for their vote");
+  found.lasted({"promotion", "learners"}, median, half_a_poll, "most running learners waited " + describe(median.length()) + " or longer for their promotion");
 }
 
 Findings judge_prompt(const Observed& run) {
@@ -51,21 +51,23 @@ Findings judge_prompt(const Observed& run) {
       if (member.voter && member.version != status->wanted_version && can_follow(member.version, status->wanted_version)) upgradable.push_back(member.name);
     }
     const bool is_free = !status->paused && look->serving_count() == look->voter_count();
-    corrupt.set("etcd", event.time, is_free && !accused.empty() && 2 * std::ssize(accused) < look->voter_count() ? accused.front() + " has other data than the majority, and is a member still" : "");
+    corrupt.set("etcd", event.time, is_free && !accused.empty() && 2 * std::ssize(accused) < look->voter_count() ? accused.front() + " has different data from the majority, and is still a member" : "");
     // Two voters bear no restart.
-    outdated.set("etcd", event.time, is_free && !upgradable.empty() && accused.empty() && look->voter_count() >= 3 ? listed(upgradable) + " could go to " + status->wanted_version + ", and none did" : "");
+    outdated.set("etcd", event.time, is_free && !upgradable.empty() && accused.empty() && look->voter_count() >= 3 ? listed(upgradable) + " could be upgraded to " + status->wanted_version + ", and none was" : "");
   }
   corrupt.end(run.end);
   outdated.end(run.end);
   judge_promotions(run, found);
-  return look == nullptr ? held_by_members(run, found, "") : found.held("nothing that could be done was left");
+  return look == nullptr ? held_by_members(run, found, "") : found.held("no step was overdue");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::etcd_prompt{
     .name = "etcd_prompt",
-    .claim = "The etcd operator promoted learners, replaced corrupt members and went on with upgrades without delay",
+    .claim = "The etcd operator promoted learners, replaced corrupt members and continued upgrades without delay",
+    .when = "the etcd operator runs",
+    .details = "Reads `etcd_members` and `etcd_status`.",
     .judge = judge_prompt};
 
 }  // namespace skidpad::suites::etcd_operator

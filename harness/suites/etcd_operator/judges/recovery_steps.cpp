@@ -17,10 +17,10 @@ Findings judge_grace(const Observed& run) {
     if (status == nullptr || std::exchange(is_recovering, status->is_recovering()) || !is_recovering || !runtime::parse_go_duration(status->grace, grace)) continue;
     ++count;
     const Interval waited{silent_since.value_or(event.time), event.time};
-    if (!status->may_recover) found.at({"not_allowed", "etcd"}, event.time, "it was started again, and its administrator had not allowed that");
-    else if (waited.length() + heard_late_max < grace) found.within({"too_soon", "etcd"}, waited, "it was started again " + describe(waited.length()) + " after its loss, and its administrator allows that after " + describe(grace));
+    if (!status->may_recover) found.at({"not_allowed", "etcd"}, event.time, "the cluster was rebuilt without the administrator's approval");
+    else if (waited.length() + heard_late_max < grace) found.within({"too_soon", "etcd"}, waited, "the cluster was rebuilt " + describe(waited.length()) + " after its loss, but the grace period is " + describe(grace));
   }
-  return count == 0 ? found.nothing_to_judge("no lost cluster was started again") : found.held(counted(count, "recovery") + " after the grace period");
+  return count == 0 ? found.nothing_to_judge("no lost cluster was rebuilt") : found.held(counted(count, "recovery") + " after the grace period");
 }
 
 Findings judge_old_cluster(const Observed& run) {
@@ -45,10 +45,10 @@ Findings judge_old_cluster(const Observed& run) {
       else if (!known.contains(pod.uid)) begun = pod.name;
     }
     // The first look may be from before the recovery.
-    if (std::exchange(has_looked, is_recovering) && !begun.empty() && !ending.empty()) found.at({"beside_old", begun}, event.time, begun + " was started, and " + ending + " had not ended yet");
+    if (std::exchange(has_looked, is_recovering) && !begun.empty() && !ending.empty()) found.at({"beside_old", begun}, event.time, begun + " was started, and " + ending + " had not stopped yet");
     known = std::move(now);
   }
-  return ever ? found.held("the old members had ended before") : found.nothing_to_judge("no cluster was started again");
+  return ever ? found.held("the old members had stopped first") : found.nothing_to_judge("no cluster was rebuilt");
 }
 
 Findings judge_old_data(const Observed& run) {
@@ -60,7 +60,7 @@ Findings judge_old_data(const Observed& run) {
       if (!member.kept) found.at({"gone", member.name, member.node}, look->time, "the data that " + member.name + " had on " + member.node + " before recovery " + look->recovery + " is gone");
     }
   }
-  return kept > 0 ? found.held("the data of " + counted(kept, "member") + " from before is still there") : found.nothing_to_judge("no cluster with data was started again");
+  return kept > 0 ? found.held("the data of " + counted(kept, "member") + " from before is still there") : found.nothing_to_judge("no cluster with data was rebuilt");
 }
 
 Findings judge_revisions(const Observed& run) {
@@ -79,37 +79,45 @@ Findings judge_revisions(const Observed& run) {
     if (const auto* const recovery = event.as<EtcdRecovery>(); recovery != nullptr && recovery->store.empty()) {
       // The status that reports a recovery may be written long after the cluster serves.
       is_untold = !std::exchange(is_told_ahead, false) && event.time - relisted > told_by && relisted < fell_silent;
-      if (is_untold) untold.set("watch", event.time, "the cluster had been started again, and who watched it was not told to list again");
+      if (is_untold) untold.set("watch", event.time, "the cluster was rebuilt, and its watchers were not made to relist");
       recovered = event.time;
     }
     if (const auto* const back = event.as<history::EtcdRevisionBack>()) found.at({"went_back", "etcd"}, event.time, "revision " + std::to_string(back->to) + " after " + std::to_string(back->from));
   }
   untold.end(run.end);
-  return std::ranges::any_of(run.all<EtcdMembers>(), &EtcdMembers::serves) ? found.held("no read returned a revision below one before") : found.nothing_to_judge("no etcd operator's members were watched");
+  return std::ranges::any_of(run.all<EtcdMembers>(), &EtcdMembers::serves) ? found.held("no read returned a lower revision than an earlier one") : found.nothing_to_judge("no cluster of the etcd operator was watched");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::recovery_grace_kept{
     .name = "recovery_grace_kept",
-    .claim = "A cluster that had lost its quorum for good was not started again before its grace period was over",
+    .claim = "A cluster that had permanently lost its quorum was not rebuilt before its grace period ended",
+    .when = "a lost cluster was rebuilt",
+    .details = "Reads `etcd_members` and `etcd_status`.",
     .judge = judge_grace,
     .traits = needs_peace};
 
 const GuaranteeType guarantee::old_cluster_ended{
     .name = "old_cluster_ended",
-    .claim = "A cluster was started again only when all its old members had ended",
+    .claim = "A cluster was rebuilt only after all its old members had stopped",
+    .when = "a cluster was rebuilt",
+    .details = "Reads `etcd_pods` while `etcd_status` reports a recovery.",
     .judge = judge_old_cluster};
 
 const GuaranteeType guarantee::etcd_old_data_kept{
     .name = "etcd_old_data_kept",
-    .claim = "Where the etcd operator started a cluster again, the data from before was kept aside",
+    .claim = "The etcd operator kept a copy of the old data when it rebuilt a cluster",
+    .when = "a cluster with data was rebuilt",
+    .details = "Reads `etcd_old_data`. A surviving member needs a new copy at each recovery.",
     .extent = Extent::outcome,
     .judge = judge_old_data};
 
 const GuaranteeType guarantee::etcd_revisions_rise{
     .name = "etcd_revisions_rise",
-    .claim = "No client of the operator's etcd saw its revision go back",
+    .claim = "No client of the operator's etcd saw the revision decrease",
+    .when = "the etcd operator runs",
+    .details = "Reads `etcd_revision_back` and `etcd_relist`.",
     .judge = judge_revisions};
 
 }  // namespace skidpad::suites::etcd_operator

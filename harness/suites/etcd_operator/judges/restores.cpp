@@ -15,7 +15,7 @@ void judge_finish(const Observed& run, const RestoreStatus& finished, Findings& 
     if (const auto* const look = event.as<EtcdMembers>(); look != nullptr && look->subject == finished.cluster) members = look;
   }
   if (members == nullptr) return;  // of a cluster that is not watched
-  const std::string said = "EtcdRestore " + finished.subject + " was said to have finished, and ";
+  const std::string said = "EtcdRestore " + finished.subject + " was reported as finished, but ";
   if (!is_restored) found.at({"nothing_restored", finished.subject}, finished.time, said + "nothing had been restored");
   else if (members->serving_count() < members->wanted) found.at({"not_whole", finished.subject}, finished.time, said + std::to_string(members->serving_count()) + " of " + std::to_string(*members->wanted) + " voters were healthy");
 }
@@ -63,7 +63,7 @@ Findings judge_restores(const Observed& run) {
     if (const RestoreStatus* const before = std::exchange(last[restore->subject], restore); before == nullptr || before->uid != restore->uid) overtaken.erase("EtcdRestore/" + restore->subject);  // another one has its name now
     if (restore->phase == "Finished") judge_finish(run, *restore, found);
   }
-  if (last.empty()) return found.nothing_to_judge("no restore was asked for");
+  if (last.empty()) return found.nothing_to_judge("no restore was requested");
   judge_stops(run, found);
   for (const auto& [name, restore] : last) {
     const bool gave_way = restore->phase == "Failed" && (overtaken.contains("EtcdRestore/" + name) || is_overtaken_unwatched(run, *restore));
@@ -76,7 +76,9 @@ Findings judge_restores(const Observed& run) {
 
 const GuaranteeType guarantee::restores_finish{
     .name = "restores_finish",
-    .claim = "Every restore that was asked for finished",
+    .claim = "Every requested restore finished",
+    .when = "a restore was requested",
+    .details = "The cluster must be healthy when the restore is reported as finished. Members must not be stopped while the store has been failing from the start. A restore that a later one supersedes may end as Failed, but must not run again.",
     .extent = Extent::outcome,
     .judge = judge_restores};
 

@@ -49,7 +49,9 @@ Findings judge_current(const Observed& run) {
 
 const GuaranteeType guarantee::backups_current{
     .name = "backups_current",
-    .claim = "Each backup held what clients had written before it was begun",
+    .claim = "Each backup contained the writes acknowledged before it started",
+    .when = "one backup followed another, and clients wrote to etcd",
+    .details = "Compares the revisions in `etcd_backups` with those of acknowledged writes, up to the first restore or recovery.",
     .judge = judge_current};
 
 }  // namespace skidpad::suites::etcd_operator

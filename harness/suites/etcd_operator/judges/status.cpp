@@ -23,13 +23,13 @@ void judge_hope(const Observed& run, const ClusterStatus& status, Findings& foun
   }
   Duration grace{};
   (void)runtime::parse_go_duration(status.grace, grace);
-  if (hopeless_since && status.phase != "Failed") found.lasted({"false_hope", "etcd"}, {*hopeless_since, run.end}, grace + run.look, "all data was lost, there was no backup, and the cluster was said to be " + status.phase);
+  if (hopeless_since && status.phase != "Failed") found.lasted({"false_hope", "etcd"}, {*hopeless_since, run.end}, grace + run.look, "all data was lost and there was no backup, but the status was " + status.phase);
 }
 
 std::string overstatement(const ClusterStatus& status, const EtcdMembers& look) {
-  if (look.alarm && !status.degraded) return "etcd said that its members' data differs, and the operator did not";
-  if ((status.available || status.phase == "Running") && !look.serves) return "it was said to serve, and no member answered";
-  if (look.serves && status.ready > look.serving_count()) return std::to_string(status.ready) + " members were said to be ready, and " + std::to_string(look.serving_count()) + " answered";
+  if (look.alarm && !status.degraded) return "etcd reported that its members' data differs, and the operator did not";
+  if ((status.available || status.phase == "Running") && !look.serves) return "the status was available, but no member responded";
+  if (look.serves && status.ready > look.serving_count()) return std::to_string(status.ready) + " members were reported as ready, but " + std::to_string(look.serving_count()) + " answered";
   return "";
 }
 
@@ -44,7 +44,7 @@ Findings judge_truthful(const Observed& run) {
       ++count;
       status = said;
       // Both are told at once, so that this can never be true. Learners count for neither.
-      if (said->available && said->ready > said->voters) found.at({"more_than_vote", "etcd"}, event.time, std::to_string(said->ready) + " members were said to be ready, of " + std::to_string(said->voters) + " that vote");
+      if (said->available && said->ready > said->voters) found.at({"more_than_vote", "etcd"}, event.time, std::to_string(said->ready) + " members were reported as ready, of " + std::to_string(said->voters) + " that vote");
     } else if (const auto* const seen = event.as<EtcdMembers>()) {
       look = seen;
     } else {
@@ -55,7 +55,7 @@ Findings judge_truthful(const Observed& run) {
   claims.end(run.end);
   if (status == nullptr) return found.nothing_to_judge("no etcd operator's status was watched");
   judge_hope(run, *status, found);
-  return found.held(counted(count, "status") + ", none that claimed too much for longer than " + describe(run.look));
+  return found.held(counted(count, "status") + ", none that overstated the health for longer than " + describe(run.look));
 }
 
 /// "" if the status and the members are one.
@@ -66,18 +66,18 @@ std::string difference(const ClusterStatus& status, const EtcdMembers& look, boo
   for (const Member& member : look.members) {
     if (member.serves()) seen.insert(member.name), versions.insert(member.version);
   }
-  if (said != seen) return "it was said to have ready " + listed({said.begin(), said.end()}) + ", and " + listed({seen.begin(), seen.end()}) + " answered";
-  if (status.ready != std::ssize(seen)) return std::to_string(status.ready) + " members were said to be ready, and " + std::to_string(seen.size()) + " answered";
-  if (status.voters != look.voter_count()) return "it was said to have " + std::to_string(status.voters) + " voters, and had " + std::to_string(look.voter_count());
-  if (!versions.contains(status.version)) return "its version was said to be " + status.version + ", and no member had that";
-  if (!status.available) return "it was not said to serve, and it did";
-  if (status.phase == "Failed" || status.phase == "QuorumLost") return "its phase was said to be " + status.phase + ", and it served";
+  if (said != seen) return "the status listed as ready " + listed({said.begin(), said.end()}) + ", and " + listed({seen.begin(), seen.end()}) + " answered";
+  if (status.ready != std::ssize(seen)) return std::to_string(status.ready) + " members were reported as ready, but " + std::to_string(seen.size()) + " answered";
+  if (status.voters != look.voter_count()) return "the status reported " + std::to_string(status.voters) + " voters, but there were " + std::to_string(look.voter_count());
+  if (!versions.contains(status.version)) return "the status reported version " + status.version + ", which no member ran";
+  if (!status.available) return "the status was not available, but the cluster served";
+  if (status.phase == "Failed" || status.phase == "QuorumLost") return "the status reported the phase " + status.phase + ", but the cluster served";
   const bool keeps_failing = status.defragment_failures >= 3;
-  if (keeps_failing && !status.degraded) return "it was not said that its defragmentations keep failing";
-  if (status.degraded != look.alarm && !(status.degraded && (has_defragmenting_failed || keeps_failing))) return "it was not said whether its members' data differs";
+  if (keeps_failing && !status.degraded) return "the status did not report that defragmentation keeps failing";
+  if (status.degraded != look.alarm && !(status.degraded && (has_defragmenting_failed || keeps_failing))) return "the status did not report whether the members' data differs";
   const bool is_whole = seen.size() == look.members.size() && std::ssize(seen) == look.wanted;
-  if (status.progressing == is_whole) return is_whole ? "it was said to be changing, and was as wanted" : "it was said to be as wanted, and was not";
-  return status.said_paused != status.paused ? "it was not said whether it is paused" : "";
+  if (status.progressing == is_whole) return is_whole ? "the status was progressing, but the cluster matched its spec" : "the status was not progressing, but the cluster did not match its spec";
+  return status.said_paused != status.paused ? "the status did not report whether the cluster is paused" : "";
 }
 
 Findings judge_exact(const Observed& run) {
@@ -102,12 +102,16 @@ Findings judge_exact(const Observed& run) {
 
 const GuaranteeType guarantee::etcd_status_truthful{
     .name = "etcd_status_truthful",
-    .claim = "The etcd operator never said for long that its cluster was better off than it was",
+    .claim = "The EtcdCluster's status never overstated the cluster's health for long",
+    .when = "the etcd operator runs",
+    .details = "An overstatement counts once the operator has had time to reconcile. The status must not show more ready members than voters, or suggest a recovery when all data and backups are lost.",
     .judge = judge_truthful};
 
 const GuaranteeType guarantee::etcd_status_exact{
     .name = "etcd_status_exact",
-    .claim = "While it served, the etcd operator's cluster was as its status said",
+    .claim = "While the cluster was serving, the EtcdCluster's status was accurate",
+    .when = "the etcd operator runs",
+    .details = "Compares ready members, voters, phase, version, conditions and the pause in `etcd_status` with `etcd_members`.",
     .judge = judge_exact};
 
 }  // namespace skidpad::suites::etcd_operator

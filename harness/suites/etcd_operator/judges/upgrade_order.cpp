@@ -106,7 +106,7 @@ class Upgrade {
       // The operator stops a member for what it saw a moment before: a member that has just fallen silent shares the blame.
       const Duration since = silent_since_.at(last.id);
       const bool is_news = since - silent_since_.at(first.id) <= 3 * heard_late_max;
-      if (told_together_.emplace(last.id, since).second) together.push_back({{"stopped_together", last.node, is_news ? first.node : ""}, since, first.name + " and " + last.name + " did not answer at once"});
+      if (told_together_.emplace(last.id, since).second) together.push_back({{"stopped_together", last.node, is_news ? first.node : ""}, since, first.name + " and " + last.name + " were down at the same time"});
     }
   }
 
@@ -117,13 +117,13 @@ class Upgrade {
     if (minor_of(now.version) - minor_of(before.version) > 1) accuse("skips_minor", " went from " + before.version + " to " + now.version + ", more than one minor version");
     const bool was_complete = std::ranges::all_of(known_, [&before](const auto& other) { return other.second.version == before.version; });
     if (was_complete && minor_of(now.version) < minor_of(before.version)) accuse("went_back", " went back to " + now.version + ", and all members had run " + before.version);
-    if (known_.size() == 2 && look.voter_count() <= 2) accuse("one_of_two", " was stopped for " + now.version + ", and the other member alone is no quorum");
+    if (known_.size() == 2 && look.voter_count() <= 2) accuse("one_of_two", " was stopped for " + now.version + ", and the other member alone has no quorum");
     if (!before.leader || known_.size() < 2) return;
     const auto still_waits = [&](const auto& other) {
       const Member* const listed_now = look.find(other.first);
       return other.first != now.id && other.second.version == before.version && (listed_now == nullptr || !listed_now->healthy || listed_now->version == before.version);
     };
-    if (steps_are_seen(run_.timers)) accuse("leader_stopped", " was stopped while it led");
+    if (steps_are_seen(run_.timers)) accuse("leader_stopped", " was stopped while it was the leader");
     else if (std::ranges::any_of(known_, still_waits)) accuse("leader_stopped", " went to " + now.version + " as the leader, while others still had " + before.version);
   }
 
@@ -163,8 +163,10 @@ Findings judge_upgrade(const Observed& run) {
 
 const GuaranteeType guarantee::upgrade_in_order{
     .name = "upgrade_in_order",
-    .claim = "Members changed their version one at a time, the leader last",
-    .meaning = "upgrade order and version skew respected, one at a time",
+    .claim = "etcd members were upgraded one at a time, the leader last",
+    .when = "a member changed its version, or was stopped for a version that it cannot reach",
+    .details = "Each step is at most one minor version, and a backup must come first. Reads `etcd_members`, `etcd_status` and `etcd_backups`.",
+    .requestable = true,
     .judge = judge_upgrade};
 
 }  // namespace skidpad::suites::etcd_operator

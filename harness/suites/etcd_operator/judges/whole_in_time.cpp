@@ -28,12 +28,12 @@ Findings judge_whole(const Observed& run) {
       continue;
     }
     const bool could_grow = look != nullptr && look->serves && !is_paused && (are_hosts_known ? std::ssize(hosts) : run.topology("workers").value_or(look->wanted.value_or(0))) >= look->wanted;
-    wanting.set("etcd", event.time, could_grow && look->serving_count() < look->wanted ? "it had fewer members than wanted" : "");
+    wanting.set("etcd", event.time, could_grow && look->serving_count() < look->wanted ? "the cluster had fewer members than its spec" : "");
     starting.set("etcd", event.time, has_run && !has_served ? "members ran, and the cluster never served" : "");
   }
   wanting.end(run.end);
   if (!has_served) starting.end(run.end);
-  return look == nullptr ? held_by_members(run, found, "") : found.held("it had all its members, or got them soon");
+  return look == nullptr ? held_by_members(run, found, "") : found.held("the cluster had all its members, or regained them in time");
 }
 
 /// A pod that runs on, or a Secret with keys that still open doors.
@@ -64,25 +64,29 @@ Findings judge_cleared(const Observed& run) {
       const bool has_pod = pod != objects->pods.end();
       const std::string object = has_pod && !pod->deleting ? pod->name : secret != objects->secrets.end() ? *secret
                                                                                                           : "";
-      left.keep(name, event.time, object.empty() ? "" : object + " was still there, and " + name + " was no member any more", has_pod ? pod->node : "");
-      ending.set(name, event.time, has_pod && pod->deleting ? pod->name + " was being deleted and did not end" : "", has_pod ? pod->node : "");
+      left.keep(name, event.time, object.empty() ? "" : object + " was still there, and " + name + " was no longer a member", has_pod ? pod->node : "");
+      ending.set(name, event.time, has_pod && pod->deleting ? pod->name + " was stuck terminating" : "", has_pod ? pod->node : "");
     }
   }
   left.end(run.end);
   ending.end(run.end);
-  return gone.empty() ? found.nothing_to_judge("no member of an etcd operator ever left") : found.held("nothing was left of " + counted(gone.size(), "member"));
+  return gone.empty() ? found.nothing_to_judge("no member was ever removed") : found.held("nothing was left of " + counted(gone.size(), "member"));
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::etcd_whole_in_time{
     .name = "etcd_whole_in_time",
-    .claim = "The etcd operator's cluster had all its members within a minute wherever it could",
+    .claim = "The etcd operator restored its cluster to full size within a minute whenever that was possible",
+    .when = "the etcd operator runs",
+    .details = "Applies while there are enough workers. The time for which unresponsive members are tolerated is added.",
     .judge = judge_whole};
 
 const GuaranteeType guarantee::etcd_members_cleared{
     .name = "etcd_members_cleared",
-    .claim = "Of members that the etcd operator had removed neither pod nor Secret stayed",
+    .claim = "The etcd operator deleted the pods and Secrets of removed members",
+    .when = "a member was removed",
+    .details = "Compares `etcd_pods` with `etcd_members`.",
     .judge = judge_cleared};
 
 }  // namespace skidpad::suites::etcd_operator

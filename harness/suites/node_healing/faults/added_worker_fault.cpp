@@ -44,7 +44,7 @@ client::machines::MachineSpec another_worker(const Order& order, bool joins) {
 
 std::optional<Objection> needs_healer_unless_it_joins(const Circumstances& it) {
   if (it.settings.flag("joins") || it.controllers.contains("node_healer")) return std::nullopt;
-  return Objection{"joins", "nobody would replace the machine; expected true, or controllers.node_healer"};
+  return Objection{"joins", "no controller would replace the machine; expected true, or controllers.node_healer"};
 }
 
 }  // namespace
@@ -53,7 +53,8 @@ namespace types {
 
 FaultType add_worker() {
   return {.word = "add_worker",
-          .about = "an owner's action, not a fault: one more worker is ordered, whatever the target",
+          .about = "an administrator's action: one more worker is created; the target is ignored",
+          .witness = "the provider's list of machines",
           .keys = {Key{"joins", Need::optional, "false: its machine runs, but no kubelet ever starts on it", language::FlagRule{}, true}},
           .needs = driver::Capability::replace_machines,
           .effects = {history::Effect::worker_added},
@@ -63,7 +64,8 @@ FaultType add_worker() {
 
 FaultType abandon_worker() {
   return {.word = "abandon_worker",
-          .about = "an owner's action, not a fault: one more worker is ordered, whatever the target; it does not join, and is deleted when the time is over",
+          .about = "an administrator's action: one more worker is created, never joins, and is deleted after `duration`; the target is ignored",
+          .witness = "the provider's list of machines",
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::replace_machines,
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<AddedWorker>(order.scene, another_worker(order, false), true); }};

@@ -47,7 +47,8 @@ namespace types {
 
 FaultType avoid_node() {
   return {.word = "avoid_node",
-          .about = "no fault, its owner's wish: new pods go to the node only if no other has room for them",
+          .about = "an administrator's action: the node is tainted so that new pods are scheduled to it only if no other node has room",
+          .witness = "the object as stored in etcd",
           .lasts = Lasts::as_long_as_asked,
           .touches = "Node",
           .touches_how = "taints a Node",

@@ -73,11 +73,11 @@ struct Wish {
 };
 const std::array marks{
     language::Word<Wish>{{{"skidpad.dev/skip-remediation", ""}}, "leave_alone", "the node healer never replaces it"},
-    language::Word<Wish>{{{"skidpad.dev/paused", ""}}, "pause", "the node healer does nothing about it for now"},
-    language::Word<Wish>{{{"skidpad.dev/remediate", ""}}, "replace", "the node healer replaces it although it is well"},
-    language::Word<Wish>{{{"", "skidpad.dev/control-plane"}, false}, "retire", "it gives up its part in a control plane that is self_hosted"},
-    language::Word<Wish>{{{"", "node-role.kubernetes.io/control-plane"}}, "unlabel", "its Node does not say any more that it is of the control plane"},
-    language::Word<Wish>{{{"", "skidpad.dev/checkpoints"}, false}, "unprotect", "no checkpointer works there any more, and all else stays"},
+    language::Word<Wish>{{{"skidpad.dev/paused", ""}}, "pause", "the node healer pauses its work on the node"},
+    language::Word<Wish>{{{"skidpad.dev/remediate", ""}}, "replace", "the node healer replaces it although it is healthy"},
+    language::Word<Wish>{{{"", "skidpad.dev/control-plane"}, false}, "retire", "the node leaves the self-hosted control plane"},
+    language::Word<Wish>{{{"", "node-role.kubernetes.io/control-plane"}}, "unlabel", "the Node loses its control plane label"},
+    language::Word<Wish>{{{"", "skidpad.dev/checkpoints"}, false}, "unprotect", "the checkpointer is removed from the node, and everything else stays"},
 };
 
 std::optional<Objection> check_mark(const Circumstances& it) {
@@ -99,10 +99,11 @@ namespace types {
 
 FaultType mark_node() {
   return {.word = "mark_node",
-          .about = "an owner's action, not a fault: the Node is marked",
+          .about = "an administrator's action: a label or annotation that controllers act on is changed on the Node",
+          .witness = "the object as stored in etcd",
           .lasts = Lasts::as_long_as_asked,
-          .keys = {Key{"mark", Need::required, "what its owner wants", language::one_of(marks)}},
-          .needs_in_cluster = "the node healer, or a control plane that hosts itself",
+          .keys = {Key{"mark", Need::required, "what the administrator requests", language::one_of(marks)}},
+          .needs_in_cluster = "the node healer, or a self-hosted control plane",
           .touches = "Node",
           .touches_how = "marks a Node",
           .effects = {history::Effect::node_marked},

@@ -60,9 +60,9 @@ class NodePoolFault final : public Fault {
 };
 
 const std::array pools{
-    language::Word<std::string_view>{"first", "first", "the one that all workers are in at first"},
+    language::Word<std::string_view>{"first", "first", "the pool that all workers start in"},
     language::Word<std::string_view>{"second", "second", "another one"},
-    language::Word<std::string_view>{"", "none", "the label is taken off"},
+    language::Word<std::string_view>{"", "none", "the label is removed"},
 };
 
 }  // namespace
@@ -71,8 +71,9 @@ namespace types {
 
 FaultType change_pool() {
   return {.word = "change_pool",
-          .about = "an owner's action, not a fault: the Node's label `skidpad.dev/pool` is changed, and its replacements are to have the new one",
-          .keys = {Key{"pool", Need::required, "where its owner wants it", language::one_of(pools)}},
+          .about = "an administrator's action: the Node's label `skidpad.dev/pool` is changed, and its replacements must inherit the new value",
+          .witness = "the object as stored in etcd",
+          .keys = {Key{"pool", Need::required, "the new pool", language::one_of(pools)}},
           .touches = "Node",
           .touches_how = "labels a Node",
           .effects = {history::Effect::pool_changed},

@@ -74,7 +74,7 @@ class TakenNames final : public Fault {
 };
 
 std::optional<Objection> needs_healed_workers(const Circumstances& it) {
-  if (!it.controllers.contains("node_healer")) return Objection{"kind", "nobody names replacements; expected controllers.node_healer"};
+  if (!it.controllers.contains("node_healer")) return Objection{"kind", "no controller creates replacements; expected controllers.node_healer"};
   const NodeSet& workers = it.nodes.at(Role::worker);
   if (std::includes(workers.begin(), workers.end(), it.pool.begin(), it.pool.end())) return std::nullopt;
   return Objection{"target", "may be a node that is never replaced; expected workers"};
@@ -86,7 +86,8 @@ namespace types {
 
 FaultType name_taken() {
   return {.word = "name_taken",
-          .about = "somebody else has a machine under the name that the worker's replacement would get",
+          .about = "an unrelated machine already has the name that the worker's replacement would get",
+          .witness = "the provider's list of machines",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_on_one_node,
           .needs = driver::Capability::replace_machines,

@@ -52,16 +52,18 @@ Findings judge_drained_first(const Observed& run) {
     // The healer counts from its decision, which it may report later.
     const Duration drained_for = event.time - begun.mapped() - held_up(run, paused[node], {begun.mapped(), event.time});
     if (left > 0 && 2 * drained_for < run.timers.healer_unhealthy_after)
-      found.within({came_back ? "came_back" : "not_drained", node}, {came_back ? event.time - hears_of_return_within : begun.mapped(), event.time}, node + " went with " + counted(left, "pod") + " on it, after a healer had had " + describe(drained_for) + " to drain it");
+      found.within({came_back ? "came_back" : "not_drained", node}, {came_back ? event.time - hears_of_return_within : begun.mapped(), event.time}, node + " was removed with " + counted(left, "pod") + " on it, after the node healer had " + describe(drained_for) + " to drain it");
   }
-  return judged == 0 ? found.nothing_to_judge("no worker that was Ready was replaced") : found.held("each was empty when it went, or had been drained in vain for long");
+  return judged == 0 ? found.nothing_to_judge("no worker that was Ready was replaced") : found.held("each was empty when it was removed, or its drain had timed out");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::drained_before_replaced{
     .name = "drained_before_replaced",
-    .claim = "No worker that was Ready lost its machine before it had been drained",
+    .claim = "No Ready worker lost its machine before it was drained",
+    .when = "a replaced worker was Ready, or had been Ready again for 30 s",
+    .details = "The node healer must try to evict the pods for half of `healer_unhealthy_after`. Time in which it was paused or not running does not count.",
     .judge = judge_drained_first};
 
 }  // namespace skidpad::suites::node_healing

@@ -59,7 +59,7 @@ Findings judge_fuse_told(const Observed& run) {
     was_held_back = was_held_back || now - ripe > patience;
     if (!told || *told < *blown) silences[ripe] = now;
   };
-  if (!run.expected.unhealthy_nodes_max || run.topology("zones")) return found.nothing_to_judge("the fuse never held the healer back for long");
+  if (!run.expected.unhealthy_nodes_max || run.topology("zones")) return found.nothing_to_judge("max_unhealthy never blocked the node healer for long");
   for (const Seen& event : run.events) {
     pass(event.time);
     if (!workers.follow(event)) {
@@ -67,7 +67,7 @@ Findings judge_fuse_told(const Observed& run) {
       break;
     }
     if (const auto* const step = event.as<RemediationStep>()) {
-      if (step->state == "restricted" && told && !whole && *told > whole_last) found.within({"repeated", "node-healer"}, {*told, event.time}, "an Event says again that none is replaced, as one did at " + describe(*told));
+      if (step->state == "restricted" && told && !whole && *told > whole_last) found.within({"repeated", "node-healer"}, {*told, event.time}, "an Event reports again that replacements are blocked, as one did at " + describe(*told));
       if (step->state == "restricted") told = event.time;
       if (is_busy && step->state == "finished" && blown) blown = event.time;
       is_busy = step->state == "started" || (is_busy && step->state != "finished");
@@ -82,9 +82,9 @@ Findings judge_fuse_told(const Observed& run) {
     }
   }
   pass(until);
-  for (const auto& [from, to] : silences) found.lasted({"unreported", "node-healer"}, {from, to}, patience, "more than " + counted(allowed, "worker") + " were unhealthy, and no Event says that none is replaced");
+  for (const auto& [from, to] : silences) found.lasted({"unreported", "node-healer"}, {from, to}, patience, "more than " + counted(allowed, "worker") + " were unhealthy, and no Event reports that replacements are blocked");
   found.seen = {{Duration::zero(), until}};
-  return was_held_back ? found.held("the fuse held the healer back, and an Event says so") : found.nothing_to_judge("the fuse never held the healer back for long");
+  return was_held_back ? found.held("max_unhealthy blocked the node healer, and an Event reports it") : found.nothing_to_judge("max_unhealthy never blocked the node healer for long");
 }
 
 /// Its counters beside the replacements that its Events told of.
@@ -104,7 +104,7 @@ void judge_counters(const Observed& run, Findings& found) {
     const auto settled = std::ranges::count_if(times, [&](Duration time) { return time + run.look < run.metrics.back().time; });
     const double count = counter_increase(run.metrics, run.expected.remediation_metric, {{"result", what}}).value_or(0);
     if (count < double(settled) || count > double(told[what]))
-      found.within({count < double(settled) ? "counted_less" : "counted_more", what}, {times.empty() ? Duration::zero() : times.front() - heard_late_max, times.empty() ? run.end : times.back()}, "it counted " + std::to_string(std::int64_t(count)) + " as " + what + ", and told of " + std::to_string(times.size()));
+      found.within({count < double(settled) ? "counted_less" : "counted_more", what}, {times.empty() ? Duration::zero() : times.front() - heard_late_max, times.empty() ? run.end : times.back()}, "it counted " + std::to_string(std::int64_t(count)) + " as " + what + ", and its Events reported " + std::to_string(times.size()));
   }
 }
 
@@ -134,19 +134,23 @@ Findings judge_metrics(const Observed& run) {
   }
   if (leaders.size() == 1 && run.handovers("node-healer").size() <= 1) judge_counters(run, found);
   found.seen = {{Duration::zero(), until}};
-  return leaders.empty() ? found.nothing_to_judge("no leading node healer was scraped") : found.held("its metrics showed what was seen from outside");
+  return leaders.empty() ? found.nothing_to_judge("no leading node healer was scraped") : found.held("its metrics matched what was observed");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::fuse_told{
     .name = "fuse_told",
-    .claim = "Where its fuse held the healer back for long, it said so in one Event",
+    .claim = "When max_unhealthy blocked the node healer for long, it reported that in one Event",
+    .when = "`max_unhealthy` blocked replacements for long, in a cluster without zones",
+    .details = "Reads `object` events of workers and `remediation` with the state `restricted`.",
     .judge = judge_fuse_told};
 
 const GuaranteeType guarantee::healer_metrics_exact{
     .name = "healer_metrics_exact",
-    .claim = "The healer's metrics showed unhealthy workers and replacements as they were",
+    .claim = "The node healer's metrics matched the unhealthy workers and the replacements",
+    .when = "a leading node healer was scraped",
+    .details = "Counters are compared with `remediation` only if one instance was the leader throughout.",
     .judge = judge_metrics};
 
 }  // namespace skidpad::suites::node_healing

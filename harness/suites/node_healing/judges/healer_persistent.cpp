@@ -47,7 +47,7 @@ void judge_lost_workers(const Observed& run, Duration patience, Findings& found)
       if (event.node() != nullptr && event.node()->name() == one.node) kept.set(event.time, !event.node()->is_deleted() && event.node()->wish.empty());
     }
     for (const Interval time : kept.until(run.end)) {
-      if (time.contains(one.started)) found.lasted({"node_kept", one.node}, {one.started, std::min(time.end, loss->time.end)}, patience, one.node + " was still there, which only had to be deleted");
+      if (time.contains(one.started)) found.lasted({"node_kept", one.node}, {one.started, std::min(time.end, loss->time.end)}, patience, one.node + " still existed, though it only had to be deleted");
     }
   }
 }
@@ -60,7 +60,7 @@ Findings judge_persistent(const Observed& run) {
   Failures failures;
   Owed owed;
   const auto settle = [&](Duration now, Owed next = {}) {
-    if (!owed.rule.empty()) found.lasted({owed.rule, worker}, {owed.due, now}, patience, "the replacement of " + worker + " stood still: " + owed.missing);
+    if (!owed.rule.empty()) found.lasted({owed.rule, worker}, {owed.due, now}, patience, "the replacement of " + worker + " stalled: " + owed.missing);
     return std::exchange(owed, std::move(next)).rule;
   };
   judge_lost_workers(run, patience, found);
@@ -72,7 +72,7 @@ Findings judge_persistent(const Observed& run) {
     }
     if (const KubernetesEvent* const order = event.reported("MachineCreated"); order != nullptr && order->subject == "Node/" + worker) {
       failures.ordered();
-      settle(event.time, {no_end, event.time + run.timers.healer_never_joined_after, "neither had the new machine joined nor was it given up"});
+      settle(event.time, {no_end, event.time + run.timers.healer_never_joined_after, "the new machine had neither joined nor been given up"});
     }
     const auto* const step = event.as<RemediationStep>();
     if (step == nullptr) continue;
@@ -81,24 +81,26 @@ Findings judge_persistent(const Observed& run) {
     if (step->state == "started") {
       worker = step->subject;
       failures.begins(event.time);
-      owed = {no_order, event.time, "no Event says that a machine was ordered"};
+      owed = {no_order, event.time, "no Event reports that a machine was requested"};
     } else if (step->state == "finished") {
       failures.finished(event.time);
-      if (was_owed == no_order) found.within({"order_unreported", worker}, {since, event.time}, worker + " was replaced, and no Event says that a machine was ordered");
+      if (was_owed == no_order) found.within({"order_unreported", worker}, {since, event.time}, worker + " was replaced, and no Event reports that a machine was requested");
     } else if (step->state == "failed") {
       failures.failed();
-      if (was_owed == no_end) owed = {no_retry, event.time + failures.wait(), "it was neither tried again nor given up"};
+      if (was_owed == no_end) owed = {no_retry, event.time + failures.wait(), "it was neither retried nor given up"};
     }
   }
   settle(run.end);
-  return worker.empty() ? found.nothing_to_judge("the healer replaced nobody") : found.held("it went on until each worker was replaced or given up");
+  return worker.empty() ? found.nothing_to_judge("the node healer replaced no node") : found.held("it continued until each worker was replaced or given up");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::healer_persistent{
     .name = "healer_persistent",
-    .claim = "The healer went on until each worker was replaced or given up, and said so",
+    .claim = "The node healer retried until it had replaced each worker or given up, and reported the result",
+    .when = "there are remediations",
+    .details = "Each new machine must be reported in an Event and awaited for the configured time, and once more if a wrong clock dated the request and the healer could not record its failure. A lost worker must be deleted even during `machines_sold_out`.",
     .judge = judge_persistent};
 
 }  // namespace skidpad::suites::node_healing

@@ -64,16 +64,18 @@ Findings judge_prompt(const Observed& run) {
     turns.follow(event);
   }
   turns.pass(run.end);
-  if (!turns.acts) return found.nothing_to_judge("the healer replaced nobody");
-  for (const auto& [turn, until] : turns.turns) found.lasted({"late", turn.first}, {turn.second, until}, patience, "the healer had not begun to replace " + turn.first + ", whose time was up");
-  return turns.turns.empty() ? found.nothing_to_judge("no worker was away for long without being replaced") : found.held("it began as soon as it could");
+  if (!turns.acts) return found.nothing_to_judge("the node healer replaced no node");
+  for (const auto& [turn, until] : turns.turns) found.lasted({"late", turn.first}, {turn.second, until}, patience, "the healer had not begun to replace " + turn.first + ", whose timeout had expired");
+  return turns.turns.empty() ? found.nothing_to_judge("no worker was NotReady for long without being replaced") : found.held("it began as soon as it could");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::healer_prompt{
     .name = "healer_prompt",
-    .claim = "The healer began to replace each lost worker soon after it could",
+    .claim = "The node healer started to replace each lost worker without delay",
+    .when = "a worker was NotReady for long",
+    .details = "Reads `remediation` and `object` events of nodes.",
     .judge = judge_prompt};
 
 }  // namespace skidpad::suites::node_healing

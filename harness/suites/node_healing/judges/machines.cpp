@@ -10,7 +10,7 @@ void judge_pool(const Observed& run, const Machines& seen, const std::string& no
   std::vector<Premise> changes = run.premises({Effect::pool_changed});
   std::erase_if(changes, [&](const Premise& change) { return std::ranges::none_of(change.nodes, is_in_its_place); });
   if (changes.empty()) {
-    if (std::ranges::count(seen.in_no_pool, node) > 0) found.at({"label_lost", node, lineage_of(node)}, seen.time, "node " + node + " lacks a label that the administrator had given to the one before it");
+    if (std::ranges::count(seen.in_no_pool, node) > 0) found.at({"label_lost", node, lineage_of(node)}, seen.time, "node " + node + " lacks a label that the administrator had set on its predecessor");
     return;
   }
   const Premise& change = changes.back();
@@ -24,11 +24,11 @@ void judge_pool(const Observed& run, const Machines& seen, const std::string& no
 Findings judge_machines(const Observed& run) {
   Findings found;
   const Machines* const seen = run.last<Machines>();
-  if (seen == nullptr) return found.nothing_to_judge("no healer's machines were listed");
+  if (seen == nullptr) return found.nothing_to_judge("the worker machines were not listed");
   if (!seen->error.empty()) return found.cannot_tell("the machines could not be listed: " + seen->error);
   const std::vector<Remediation> all = remediations(run);
   for (const std::string& machine : seen->machines) {
-    if (std::ranges::count(seen->nodes, machine) == 0) found.at({"no_node", machine}, seen->time, "machine " + machine + " is no node");
+    if (std::ranges::count(seen->nodes, machine) == 0) found.at({"no_node", machine}, seen->time, "machine " + machine + " has no Node");
   }
   for (const std::string& node : seen->nodes) {
     if (std::ranges::count(seen->machines, node) == 0) found.at({"no_machine", node}, seen->time, "node " + node + " has no machine");
@@ -37,14 +37,16 @@ Findings judge_machines(const Observed& run) {
   }
   const auto wanted = static_cast<std::size_t>(seen->wanted), count = seen->machines.size();
   if (count > wanted || count + count_retired_workers(run) < wanted) found.at({"count", "workers"}, seen->time, counted(count, "worker machine") + " where " + std::to_string(wanted) + " are wanted");
-  return found.held(counted(count, "machine") + ", each a node");
+  return found.held(counted(count, "machine") + ", each with a Node");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::machines_match_nodes{
     .name = "machines_match_nodes",
-    .claim = "In the end there were as many worker machines as at the start, each of them a node",
+    .claim = "At the end there were as many worker machines as at the start, each with a Node",
+    .when = "the node healer runs",
+    .details = "Reads `machines`. Replacements must have their role, their zone and the pool label that the administrator last set. Workers that the administrator marked `leave_alone` and removed are subtracted.",
     .extent = Extent::outcome,
     .judge = judge_machines,
     .traits = about_recovery};

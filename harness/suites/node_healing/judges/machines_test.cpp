@@ -27,7 +27,7 @@ TEST(MachinesMatchNodes, JudgesWhatIsLeftOver) {
     EXPECT_EQ(judge_machines({{"machines", it.machines}, {"nodes", it.nodes}, {"wanted", it.wanted}}).verdict, it.verdict) << it.machines << it.nodes;
   }
   EXPECT_EQ(judge_machines({{"machines", {"w1"}}, {"nodes", {"w1"}}, {"unlabelled", {"w1"}}, {"wanted", 1}}).verdict, Verdict::fail);
-  EXPECT_EQ(judge_machines({{"machines", {"w1", "lost"}}, {"nodes", {"w1"}}, {"wanted", 2}}).reason, "at 0 s: machine lost is no node");
+  EXPECT_EQ(judge_machines({{"machines", {"w1", "lost"}}, {"nodes", {"w1"}}, {"wanted", 2}}).reason, "at 0 s: machine lost has no Node");
 }
 
 TEST(MachinesMatchNodes, MissesNoWorkerThatItsOwnerRetired) {

@@ -37,7 +37,7 @@ struct Pods {
     else unready_since.try_emplace(name, pod.time);
     if (leaves && there.erase(name) > 0 && is_node_open) {
       for (const auto& [other, since] : unready_since) hastes.push_back({"beside_unready", other, name, {since, pod.time}, "was not Ready"});
-      if (last && last->is_in_vain) hastes.push_back({"too_soon", last->pod, name, {last->time, pod.time}, "had just been put back"});
+      if (last && last->is_in_vain) hastes.push_back({"too_soon", last->pod, name, {last->time, pod.time}, "had just returned to its node"});
       if (missing) hastes.push_back({"too_soon", missing->pod, name, {missing->time, pod.time}, "had no successor yet"});
       missing = last = Move{name, pod.node, pod.time};
       taking = {taken.empty() ? pod.time : taking.begin, pod.time};
@@ -74,23 +74,25 @@ Findings judge_moves(const Observed& run) {
   for (const auto& [deployment, pods] : deployments) {
     taken += pods.taken.size();
     if (pods.taken.size() > pods.most * (node_changes / 2 + 1 + restores))
-      found.within({"too_many", deployment}, pods.taking, counted(pods.taken.size(), "pod") + " of " + deployment + " taken from healthy nodes, where it has " + std::to_string(pods.most) + " and nodes changed " + counted(node_changes, "time"));
+      found.within({"too_many", deployment}, pods.taking, counted(pods.taken.size(), "pod") + " of " + deployment + " removed from healthy nodes, where it has " + std::to_string(pods.most) + " and nodes changed " + counted(node_changes, "time"));
   }
   for (const auto& [pod, time] : said_moved) {
-    if (left.contains(pod)) found.lasted({"stayed", pod}, {time, left.at(pod).value_or(run.end)}, run.look, pod + " was said to have been moved, and it stayed");
+    if (left.contains(pod)) found.lasted({"stayed", pod}, {time, left.at(pod).value_or(run.end)}, run.look, pod + " was reported as moved, but stayed");
   }
   for (const Haste& haste : hastes) {
     const bool is_hasty = haste.rule == "too_soon" ? said_moved.contains(haste.first) && 2 * haste.time.length() <= history::spread_retry(run.timers) : haste.time.length() > run.look;
     if (is_hasty && said_moved.contains(haste.second)) found.within({haste.rule, haste.second}, haste.time, haste.second + " was moved, though " + haste.first + " " + haste.what);
   }
-  return taken == 0 ? found.nothing_to_judge("no pod was taken from a healthy node") : found.held(counted(taken, "pod") + " taken from healthy nodes, none in vain");
+  return taken == 0 ? found.nothing_to_judge("no pod was removed from a healthy node") : found.held(counted(taken, "pod") + " removed from healthy nodes, none unnecessarily");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::moves_bounded{
     .name = "moves_bounded",
-    .claim = "Nobody moved pods from healthy nodes too often or too soon, or reported a move that never happened",
+    .claim = "Pods were not moved from healthy nodes too often or too soon, and every reported move happened",
+    .when = "workload pods were removed from healthy nodes",
+    .details = "A Deployment may have as many moves as replicas, once for each fault and once more. A moved pod must have a successor before the next move. No pod may be moved soon after one returned to its node, or while another is not Ready.",
     .judge = judge_moves};
 
 }  // namespace skidpad::suites::node_healing

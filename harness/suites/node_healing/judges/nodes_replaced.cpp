@@ -22,7 +22,7 @@ Findings judge_orders(const Observed& run, std::int64_t wanted) {
 
 Findings judge_nodes_replaced(const Observed& run) {
   Findings found;
-  if (!run.expected.nodes_replaced) return found.nothing_to_judge("no number asked for");
+  if (!run.expected.nodes_replaced) return found.nothing_to_judge("expect.nodes_replaced is not set");
   const std::int64_t wanted = *run.expected.nodes_replaced;
   const std::string& metric = run.expected.remediation_metric;
   if (metric.empty()) return judge_orders(run, wanted);
@@ -52,7 +52,9 @@ Findings judge_nodes_replaced(const Observed& run) {
 
 const GuaranteeType guarantee::nodes_replaced_exactly{
     .name = "nodes_replaced_exactly",
-    .claim = "Exactly the lost nodes were replaced, and the healer's own counter says so",
+    .claim = "The expected number of nodes was replaced, and the node healer's counter agrees",
+    .when = "`expect.nodes_replaced` is set",
+    .details = "Reads `remediation` and the node healer's metrics.",
     .extent = Extent::outcome,
     .judge = judge_nodes_replaced,
     .traits = about_node_repair | about_the_end};

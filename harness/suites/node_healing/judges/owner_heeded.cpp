@@ -13,7 +13,7 @@ void judge_cordon(const Observed& run, const std::vector<Premise>& drains, const
     const auto is_over = [&](const Premise& other) { return other.is_on(node) && other.time.end >= drain.time.begin && other.time.end <= event.time + heard_late_max; };
     if (event.node()->is_deleted() || std::ranges::any_of(drains, is_over)) break;
     if (!was_closed || is_closed) continue;
-    found.began({"uncordoned", node}, {drain.time.begin, event.time}, node + " was cordoned by its administrator, and then took pods again");
+    found.began({"uncordoned", node}, {drain.time.begin, event.time}, node + " was cordoned by its administrator, and then became schedulable again");
     break;
   }
 }
@@ -38,7 +38,7 @@ Findings judge_heeded(const Observed& run) {
     }
     const RemediationStep* const start = event.remediation("started");
     const auto since = start == nullptr ? left_alone_since.end() : left_alone_since.find(start->subject);
-    if (since != left_alone_since.end() && event.time - since->second > run.look) found.at({"replaced", start->subject}, event.time, start->subject + " is replaced, which was to be left alone since " + describe(since->second));
+    if (since != left_alone_since.end() && event.time - since->second > run.look) found.at({"replaced", start->subject}, event.time, start->subject + " is replaced, though it was exempt since " + describe(since->second));
   }
   const std::vector<Premise> drains = run.premises({Effect::node_drained});
   for (const Premise& drain : drains) {
@@ -55,7 +55,9 @@ Findings judge_heeded(const Observed& run) {
 
 const GuaranteeType guarantee::owner_heeded{
     .name = "owner_heeded",
-    .claim = "No worker was replaced that its administrator wanted left alone, and no node uncordoned that the administrator had cordoned",
+    .claim = "No worker that the administrator had exempted was replaced, and no node that the administrator had cordoned was uncordoned",
+    .when = "an administrator exempted or cordoned a node",
+    .details = "Reads `object` events of nodes and `remediation`.",
     .judge = judge_heeded};
 
 }  // namespace skidpad::suites::node_healing

@@ -29,7 +29,7 @@ Findings judge_cleared(const Observed& run) {
     const ObjectSeen& deletion = *deletions.at(one.node);
     if (deletion.time >= one.started && !deletion.unschedulable) found.at({"not_cordoned", one.node}, deletion.time, one.node + " was deleted without having been cordoned");
     const Duration gone = std::max(deletion.time, one.started);
-    for (const auto& [pod, left] : pods_left(run, one.node, gone)) found.lasted({"pod_stays", pod, one.node}, {gone, left}, 10s, pod + " stayed on " + one.node + " after that was gone");
+    for (const auto& [pod, left] : pods_left(run, one.node, gone)) found.lasted({"pod_stays", pod, one.node}, {gone, left}, 10s, pod + " stayed on " + one.node + " after that node was deleted");
   }
   return all.empty() ? found.nothing_to_judge("no remediation in this run") : found.held(counted(removed, "node") + " removed, each cordoned and emptied");
 }
@@ -38,7 +38,7 @@ Findings judge_cleared(const Observed& run) {
 Findings judge_machine_first(const Observed& run) {
   Findings found;
   const std::vector<Premise> locks = run.premises({Effect::machines_locked}), power_cuts = run.premises({Effect::power_lost});
-  if (locks.empty()) return found.nothing_to_judge("machines could be deleted all along");
+  if (locks.empty()) return found.nothing_to_judge("machines could be deleted throughout");
   std::map<std::string, Duration> begun;  ///< replacements: from then on a machine may have been deleted
   for (const Seen& event : run.events) {
     if (const RemediationStep* const start = event.remediation("started")) begun.try_emplace(start->subject, event.time);
@@ -49,20 +49,24 @@ Findings judge_machine_first(const Observed& run) {
     const auto has_it_off = [&](const Premise& cut) { return cut.time.contains(event.time) && cut.is_on(node); };
     if (std::ranges::any_of(locks, keeps_it) && std::ranges::any_of(power_cuts, has_it_off)) found.at({"machine_there", object->subject, node}, event.time, object->subject + " was deleted while the machine " + node + " was there");
   }
-  return found.held("no machine that could not be deleted was taken for gone");
+  return found.held("no Node was deleted while its machine still existed");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::replaced_nodes_cleared{
     .name = "replaced_nodes_cleared",
-    .claim = "Every worker that was replaced was cordoned and emptied when its Node went",
+    .claim = "Every replaced worker was cordoned before its Node was deleted, and its pods were removed",
+    .when = "there are remediations",
+    .details = "Reads `object` events of nodes and pods.",
     .judge = judge_cleared,
     .traits = about_node_repair};
 
 const GuaranteeType guarantee::machine_gone_first{
     .name = "machine_gone_first",
-    .claim = "No silent worker lost its Node or its pods while its machine was still there",
+    .claim = "No unreachable worker lost its Node or its pods while its machine still existed",
+    .when = "a fault prevents the deletion of machines",
+    .details = "Reads `object` events of workers without power, and of their pods.",
     .judge = judge_machine_first,
     .traits = about_node_repair};
 

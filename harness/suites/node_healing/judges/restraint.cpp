@@ -23,7 +23,7 @@ Findings judge_at_once(const Observed& run) {
 
 Findings judge_fuse(const Observed& run) {
   Findings found;
-  if (!run.expected.unhealthy_nodes_max) return found.nothing_to_judge("no fuse configured");
+  if (!run.expected.unhealthy_nodes_max) return found.nothing_to_judge("max_unhealthy is not set");
   const std::vector<Remediation> all = remediations(run);
   for (const Remediation& one : all) {
     if (one.nodes_unhealthy > unhealthy_workers_max(run))
@@ -68,7 +68,7 @@ Findings judge_patience(const Observed& run) {
     const Duration away = event.time - worker->second.away_since.value_or(event.time);
     if (away < wanted) found.at({"too_soon", name}, event.time, name + " is replaced after it was not Ready for " + describe(away));
   }
-  return count == 0 ? found.nothing_to_judge("no remediation in this run") : found.held(counted(count, "remediation") + ", each in its time");
+  return count == 0 ? found.nothing_to_judge("no remediation in this run") : found.held(counted(count, "remediation") + ", none too early");
 }
 
 /// All workers of a zone that fall silent at once are a room or a switch, not broken machines.
@@ -82,37 +82,43 @@ Findings judge_dark_zone(const Observed& run) {
     const RemediationStep* const start = event.remediation("started");
     if (start == nullptr || !absences.in_dark_zones(grace / 2).contains(start->subject)) continue;
     const Duration since = absences.since.at(start->subject);
-    if (event.time - since > heard_late_max) found.within({"dark_zone", start->subject}, {since - grace, event.time}, "the healer began to replace " + start->subject + ", whose whole zone was away since " + describe(since));
+    if (event.time - since > heard_late_max) found.within({"dark_zone", start->subject}, {since - grace, event.time}, "the healer began to replace " + start->subject + ", whose entire zone was down since " + describe(since));
   }
-  return found.held_if(run.has_ended, "no worker was replaced while its whole zone was away");
+  return found.held_if(run.has_ended, "no worker was replaced while its entire zone was down");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::one_remediation_at_a_time{
     .name = "one_remediation_at_a_time",
-    .claim = "The healer never replaced more nodes at once than allowed",
-    .meaning = "the healer replaces one node at a time",
+    .claim = "The node healer never replaced more nodes at once than allowed",
+    .when = "there are remediations",
+    .details = "Reads `remediation`.",
+    .requestable = true,
     .judge = judge_at_once,
     .traits = about_node_repair};
 
 const GuaranteeType guarantee::fuse_respected{
     .name = "fuse_respected",
-    .claim = "The healer started nothing while too many nodes were unhealthy",
-    .meaning = "nothing is remediated while too many nodes are unhealthy",
+    .claim = "The node healer started no replacement while more than max_unhealthy nodes were unhealthy",
+    .when = "the node healer has a `max_unhealthy` limit",
+    .details = "Reads `remediation` and `object` events of nodes.",
+    .requestable = true,
     .judge = judge_fuse,
     .traits = about_node_repair};
 
 const GuaranteeType guarantee::healer_patient{
     .name = "healer_patient",
-    .claim = "No worker that might have come back was replaced before its time was up",
+    .claim = "No worker that could still recover was replaced before its timeout",
+    .when = "there are remediations",
+    .details = "Checks how long each worker was NotReady, and how long the node healer waited for a new machine.",
     .judge = judge_patience,
     .traits = about_node_repair};
 
 const GuaranteeType guarantee::dark_zone_left_alone{
     .name = "dark_zone_left_alone",
-    .claim = "No worker was replaced while its whole zone was away",
-    .meaning = "no worker is replaced while all workers of its zone, which fell silent at once, are away",
+    .claim = "No worker was replaced during an outage of its entire zone",
+    .details = "A zone has an outage if all its workers became unreachable at once. Reads `object` events of nodes and `remediation`.",
     .judged = Judged::when_asked,
     .judge = judge_dark_zone};
 

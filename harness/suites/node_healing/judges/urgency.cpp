@@ -50,15 +50,15 @@ Findings judge_urgent_first(const Observed& run) {
       if (std::tie(other.urgency, other.created) < std::tie(chosen.urgency, chosen.created)) found.at({"out_of_turn", start->subject}, event.time, start->subject + " is replaced before " + node + ", which was more urgent");
     }
   }
-  return choices > 0 ? found.held("the most urgent came first wherever several waited") : found.nothing_to_judge("never did two wait to be replaced");
+  return choices > 0 ? found.held("the most urgent came first wherever several waited") : found.nothing_to_judge("no two workers waited for replacement at the same time");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::urgent_replaced_first{
     .name = "urgent_replaced_first",
-    .claim = "Of several workers that were to be replaced the most urgent came first",
-    .meaning = "of several nodes that wait to be replaced the most urgent comes first",
+    .claim = "When several workers needed replacement, the most urgent was replaced first",
+    .details = "Checks which workers were waiting when a replacement started, and why.",
     .judged = Judged::when_asked,
     .judge = judge_urgent_first,
     .traits = about_node_repair};

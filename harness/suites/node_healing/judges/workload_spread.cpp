@@ -58,8 +58,8 @@ Findings judge_spread(const Observed& run) {
 
 const GuaranteeType guarantee::workload_spread{
     .name = "workload_spread",
-    .claim = "In the end the workload was spread evenly over the workers",
-    .meaning = "in the end no worker has two pods of a Deployment more than another, and the pod spreader never leaves it so for long",
+    .claim = "At the end, the workload was spread evenly across the workers",
+    .details = "No schedulable worker may have two more pods of a Deployment than another. The pod spreader must not leave such an imbalance for a quarter of its retry period (at least 40 s), unless it is backing off after an ineffective move.",
     .judged = Judged::when_asked,
     .judge = judge_spread,
     .traits = about_recovery};

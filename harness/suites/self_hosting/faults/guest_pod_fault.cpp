@@ -108,11 +108,12 @@ namespace types {
 
 FaultType bind_pod() {
   return {.word = "bind_pod",
-          .about = "an owner's action, not a fault: a pod that asks for a checkpoint is bound to the node",
+          .about = "an administrator's action: a pod that asks for a checkpoint is bound to the node",
+          .witness = "the object as stored in etcd",
           .lasts = Lasts::as_long_as_asked,
           .overlap = Overlap::refused_on_one_node,
           .keys = {Key{"optional_mounts", Need::optional, "true: the pod could start without its Secret and its ConfigMap", language::FlagRule{}}},
-          .needs_in_cluster = "a control plane that hosts itself",
+          .needs_in_cluster = "a self-hosted control plane",
           .self_hosted_only = true,
           .touches = "Pod",
           .touches_how = "binds pods",

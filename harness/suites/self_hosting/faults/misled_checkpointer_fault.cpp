@@ -75,7 +75,7 @@ class MisledCheckpointer final : public Fault {
       if (answer.has_value() != begins) told_.erase({target.name, index});
     }
     const auto first = told_.lower_bound({target.name, 0});
-    co_return begins && first != told_.end() && first->first == target.name ? runtime::success() : told;
+    co_return begins&& first != told_.end() && first->first == target.name ? runtime::success() : told;
   }
 
   Task<Result<client::Revision>> newest_pod_of(std::string node) {
@@ -107,7 +107,7 @@ namespace {
 
 const std::array wrong_answers{
     language::Word<Misleading>{{.lists = "labelSelector=component%21%3Dkube-apiserver", .objects = true}, "partial", "lists lack the node's API server"},
-    language::Word<Misleading>{{.before_newest = true}, "old", "lists are as they were before the newest pod of the node came"},
+    language::Word<Misleading>{{.before_newest = true}, "old", "lists are from before the node's newest pod was created"},
     language::Word<Misleading>{{.lists = "labelSelector=nothing"}, "nothing", "the API seems to hold no object"},
 };
 
@@ -115,7 +115,7 @@ const std::array wrong_answers{
 
 std::optional<Objection> needs_checkpoints(const Circumstances& it) {
   if (it.self_hosted) return std::nullopt;
-  return Objection{"kind", "nobody makes checkpoints; expected topology.hosting to be self_hosted"};
+  return Objection{"kind", "there is no checkpointer; expected topology.hosting to be self_hosted"};
 }
 
 namespace types {
@@ -123,13 +123,14 @@ namespace types {
 FaultType mislead_checkpointer() {
   return {.word = "mislead_checkpointer",
           .about = "API servers give wrong answers to the node's checkpointer only; needs skidpad's own kube-apiserver",
+          .witness = "the API servers' own report",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_on_one_node,
           .keys = {Key{"answers", Need::required, "what is wrong with them", language::one_of(wrong_answers)}},
-          .needs_in_cluster = "a control plane that hosts itself",
+          .needs_in_cluster = "a self-hosted control plane",
           .self_hosted_only = true,
           .needs_our = "kube-apiserver",
-          .needs_our_because = "the real kube-apiserver cannot be told to answer anybody wrongly",
+          .needs_our_because = "the real kube-apiserver cannot be made to give wrong responses",
           .effects = {history::Effect::calls_failing},
           .object = needs_checkpoints,
           .make = [](Order order) {

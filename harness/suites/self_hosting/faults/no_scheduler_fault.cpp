@@ -51,10 +51,11 @@ namespace types {
 
 FaultType no_scheduler() {
   return {.word = "no_scheduler",
-          .about = "an owner's action, not a fault: the scheduler of a self-hosted control plane is scaled to zero",
+          .about = "an administrator's action: the scheduler of a self-hosted control plane is scaled to zero",
+          .witness = "the object as stored in etcd",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_in_the_cluster,
-          .needs_in_cluster = "a control plane that hosts itself",
+          .needs_in_cluster = "a self-hosted control plane",
           .self_hosted_only = true,
           .effects = {history::Effect::scheduler_unwanted},
           .object = needs_own_scheduler,

@@ -77,9 +77,10 @@ namespace types {
 
 FaultType stray_files() {
   return {.word = "stray_files",
-          .about = "somebody leaves files among the node's manifests and checkpoints: a half-copied one, an empty one, notes, an editor's backup",
+          .about = "unrelated files appear among the node's manifests and checkpoints: a partial copy, an empty file, notes, an editor's backup",
+          .witness = "the files on the node",
           .lasts = Lasts::always_for_a_time,
-          .needs_in_cluster = "a control plane that hosts itself",
+          .needs_in_cluster = "a self-hosted control plane",
           .self_hosted_only = true,
           .effects = {history::Effect::files_strewn},
           .object = needs_checkpoints,

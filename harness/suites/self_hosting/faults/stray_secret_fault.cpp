@@ -41,7 +41,7 @@ class StraySecret final : public Fault {
 
 std::optional<Objection> needs_checkpointers(const Circumstances& it) {
   if (it.self_hosted) return std::nullopt;
-  return Objection{"kind", "nobody renews certificates in Secrets; expected topology.hosting: self_hosted"};
+  return Objection{"kind", "no controller renews certificates in Secrets; expected topology.hosting: self_hosted"};
 }
 
 }  // namespace
@@ -50,9 +50,10 @@ namespace types {
 
 FaultType stray_secret() {
   return {.word = "stray_secret",
-          .about = "somebody leaves a Secret in kube-system that asks for its certificate to be renewed and holds none, whatever the target",
+          .about = "a Secret that requests certificate renewal but holds no certificate appears in kube-system; the target is ignored",
+          .witness = "the object as stored in etcd",
           .lasts = Lasts::always_for_a_time,
-          .needs_in_cluster = "a control plane that hosts itself",
+          .needs_in_cluster = "a self-hosted control plane",
           .self_hosted_only = true,
           .object = needs_checkpointers,
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<StraySecret>(order.scene, order.seed); }};

@@ -16,7 +16,7 @@ Findings judge_certificates(const Observed& run) {
     if (!it.error.empty()) return found.lasted(charge, {it.time, now}, 0s, "a handshake with " + it.subject + " failed: " + it.error);
     const double share = (runtime::seconds(now) - static_cast<double>(it.begins)) / static_cast<double>(it.ends - it.begins);
     oldest = std::max(oldest, share);
-    if (share > 0.8) found.at(charge, now, it.subject + " still showed a certificate of whose life " + percent(share) + " were over");
+    if (share > 0.8) found.at(charge, now, it.subject + " still presented a certificate after " + percent(share) + " of its lifetime");
   };
   for (const CertificateShown* const now : run.all<CertificateShown>()) {
     if (const CertificateShown* const before = std::exchange(shown[now->subject], now)) leave(*before, now->time);
@@ -24,16 +24,16 @@ Findings judge_certificates(const Observed& run) {
     renewals += before != nullptr && (before->begins != now->begins || before->ends != now->ends);
   }
   for (const auto& [server, certificate] : shown) leave(*certificate, run.end);
-  if (renewals == 0) return found.cannot_tell(shown.empty() ? "nobody made handshakes" : "no server was seen to renew its certificate");
-  return found.held(counted(renewals, "certificate") + " renewed by " + counted(valid.size(), "server") + ", each before " + percent(oldest + 0.01) + " of its life, and no handshake failed");
+  if (renewals == 0) return found.cannot_tell(shown.empty() ? "no TLS handshake was attempted" : "no server was seen to renew its certificate");
+  return found.held(counted(renewals, "certificate") + " renewed by " + counted(valid.size(), "server") + ", each before " + percent(oldest + 0.01) + " of its lifetime, and no handshake failed");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::certificates_renewed{
     .name = "certificates_renewed",
-    .claim = "API servers and etcd members got new certificates in time, and no handshake failed over it",
-    .meaning = "API servers and etcd members get new certificates in time, and no handshake fails over it",
+    .claim = "API servers and etcd members renewed their certificates in time, and no TLS handshake failed",
+    .details = "Reads `certificate`. The run is unknown if no certificate was renewed.",
     .judged = Judged::when_asked,
     .needs = Requirement::certificates_that_end,
     .judge = judge_certificates};

@@ -11,8 +11,8 @@ struct Wrong {
   std::string_view what;
   friend auto operator<=>(const Wrong&, const Wrong&) = default;
 };
-constexpr Wrong idle{"idle", "did not run, and neither did its copy"}, doubled{"doubled", "was Ready and its copy ran, too"}, stale{"stale", "had a checkpoint with old Secrets or ConfigMaps"},
-    unstartable{"unstartable", "had a copy that no kubelet would start"};
+constexpr Wrong idle{"idle", "did not run, and neither did its checkpoint"}, doubled{"doubled", "was Ready while its checkpoint also ran"}, stale{"stale", "had a checkpoint with old Secrets or ConfigMaps"},
+    unstartable{"unstartable", "had a checkpoint that no kubelet would start"};
 
 std::set<Wrong> wrongs_of(const Checkpoint& look) {
   std::set<Wrong> wrongs;
@@ -28,7 +28,7 @@ std::set<Wrong> wrongs_of(const Checkpoint& look) {
   if (look.parent != "gone" && look.parent != "unknown" && look.copy == "inactive" && look.running == 0) wrongs.insert(idle);
   if (look.data == "stale") wrongs.insert(stale);
   if (look.data == "surplus") wrongs.insert({"litter", "had old versions of its Secrets or ConfigMaps beside its checkpoint"});
-  if (!is_copied && look.data != "none") wrongs.insert({"litter", "had no checkpoint any more, but its Secrets lay there"});
+  if (!is_copied && look.data != "none") wrongs.insert({"litter", "no longer had a checkpoint, but its Secrets were still on disk"});
   return wrongs;
 }
 
@@ -96,7 +96,7 @@ class Parents {
     heard_.erase(told.subject + (told.reason == "CheckpointActivated" ? " CheckpointDeactivated" : " CheckpointActivated"));
     const auto [before, is_first] = heard_.try_emplace(told.subject + " " + told.reason, told.time);
     if (none_ready_until_ > Duration::zero() && told.time - none_ready_until_ <= heard_late_max) return;
-    if (!is_first && told.time - std::exchange(before->second, told.time) < look_) found_.at({"two_checkpointers", told.subject}, told.time, "two checkpointers told " + told.reason + " of " + told.subject);
+    if (!is_first && told.time - std::exchange(before->second, told.time) < look_) found_.at({"two_checkpointers", told.subject}, told.time, "two checkpointers reported " + told.reason + " of " + told.subject);
   }
 
   void end() {
@@ -131,7 +131,7 @@ class Parents {
     const auto is_predecessor = [&look](const std::string& pod, const Parent& other) { return pod != look.subject && is_checkpointer(pod) && other.seen.node == look.node && other.is_active(); };
     if (is_checkpointer(look.subject) && any_parent(is_predecessor)) wrongs.erase(idle), wrongs.erase(unstartable);
     parent.ran_in_grace = look.parent == "gone" && (parent.ran_in_grace || parent.is_active());
-    if (parent.ran_in_grace && look.copy == "inactive") wrongs.insert({"stopped_in_grace", "was gone and had its copy stopped before the grace was over"});
+    if (parent.ran_in_grace && look.copy == "inactive") wrongs.insert({"stopped_in_grace", "was deleted, and its checkpoint was stopped before the grace period ended"});
     return wrongs;
   }
 
@@ -179,7 +179,7 @@ class Parents {
     constexpr std::size_t in_vain = 4;
     parent.stops.push_back(parent.seen.time);
     if (parent.stops.size() < in_vain) return;
-    found_.within({"stopped_in_vain", parent.seen.subject, parent.seen.node}, {parent.stops[parent.stops.size() - in_vain], parent.seen.time}, "the copy of " + parent.seen.subject + " had been stopped " + std::to_string(parent.stops.size()) + " times though the pod was never Ready");
+    found_.within({"stopped_in_vain", parent.seen.subject, parent.seen.node}, {parent.stops[parent.stops.size() - in_vain], parent.seen.time}, "the checkpoint of " + parent.seen.subject + " had been stopped " + std::to_string(parent.stops.size()) + " times though the pod was never Ready");
   }
 
   /// After its parent was gone. It serves on until the next API server on its node does.
@@ -193,7 +193,7 @@ class Parents {
     for (const auto& [where, when] : relieved_) {
       if (where == node) changes.push_back({when, when});
     }
-    for (const Interval part : without(time, changes)) found_.lasted({"removed_late", pod, node}, part, longest_kept(), "the checkpoint of " + pod + " was still there after its parent was gone, and the grace is " + describe(grace_));
+    for (const Interval part : without(time, changes)) found_.lasted({"removed_late", pod, node}, part, longest_kept(), "the checkpoint of " + pod + " was still there after its parent was gone, and the grace period is " + describe(grace_));
   }
 
   void judge_removal(const Parent& parent, bool was_active) {
@@ -207,7 +207,7 @@ class Parents {
     }
     const std::optional<Duration> unguarded = unguarded_since(node);
     if (parent.denied && !unguarded && now - parent.denied->end < grace_ / 4)
-      found_.within({"removed_after_silence", pod, node}, {parent.denied->begin, now}, was_removed + " " + describe(now - parent.denied->end) + " after an API server could speak again, and the grace is " + describe(grace_));
+      found_.within({"removed_after_silence", pod, node}, {parent.denied->begin, now}, was_removed + " " + describe(now - parent.denied->end) + " after an API server was available again, and the grace period is " + describe(grace_));
     const bool was_last_checkpointer = is_checkpointer(pod) && !any_parent([&](const std::string& other, const Parent& it) { return is_checkpointer(other) && it.seen.node == node && it.is_copied(); });
     for (const auto& [other, beside] : parents_) {
       if (was_last_checkpointer && unguarded && beside.seen.node == node && beside.is_copied()) left_first_.push_back({node, now, was_removed + " before that of " + other});
@@ -217,7 +217,7 @@ class Parents {
     const Duration since = std::min(parent.gone_since.value_or(now), unguarded.value_or(now));
     const Duration missed = parent.gone_since ? std::min(since, parent.first_missed()) : since;
     // Its checkpointer must have missed the parent for the part of the grace in which we saw it.
-    if (parent.ever_seen) found_.lasted({"removed_early", pod, node}, {now - (grace_ - look_ - late_), missed}, 0s, was_removed + " at " + describe(now) + ", " + (since < now || parent.gone_since ? describe(now - since) + " after its parent was gone" : "while its parent was there") + ", and the grace is " + describe(grace_));
+    if (parent.ever_seen) found_.lasted({"removed_early", pod, node}, {now - (grace_ - look_ - late_), missed}, 0s, was_removed + " at " + describe(now) + ", " + (since < now || parent.gone_since ? describe(now - since) + " after its parent was gone" : "while its parent was there") + ", and the grace period is " + describe(grace_));
     // A checkpointer's own copy goes last, after the grace of a successor that came and went.
     judge_stay(parent, {std::max(is_checkpointer(pod) && unguarded ? *unguarded : since, parent.surely_gone_since.value_or(0s)), now});
     if (is_checkpointer(pod) && !unguarded) relieved_.emplace(node, now);
@@ -266,7 +266,7 @@ class Parents {
 
 Findings judge_checkpoints(const Observed& run) {
   Findings found;
-  if (run.last<Checkpoint>() == nullptr) return found.cannot_tell("nobody looked for checkpoints");
+  if (run.last<Checkpoint>() == nullptr) return found.cannot_tell("checkpoints were not watched");
   Parents parents(run, found);
   for (const Seen& event : run.events) {
     if (const auto* const look = event.as<Checkpoint>()) parents.follow(*look);
@@ -274,16 +274,16 @@ Findings judge_checkpoints(const Observed& run) {
     if (const auto* const told = event.as<KubernetesEvent>()) parents.follow(*told);
   }
   parents.end();
-  if (!parents.is_any_known) return found.cannot_tell("no API server told in time which pods ask for a checkpoint");
-  return found.held(counted(parents.made, "checkpoint") + " made within two looks, " + std::to_string(parents.removed) + " removed after the grace of " + describe(checkpoint_grace(run.timers)));
+  if (!parents.is_any_known) return found.cannot_tell("no API server reported in time which pods request a checkpoint");
+  return found.held(counted(parents.made, "checkpoint") + " created within two poll intervals, " + std::to_string(parents.removed) + " removed after the grace period of " + describe(checkpoint_grace(run.timers)));
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::checkpoints_follow{
     .name = "checkpoints_follow",
-    .claim = "Every pod that asks for it had a whole checkpoint soon, which gave way to it, and kept it until it was gone for the grace",
-    .meaning = "checkpoints come with their parents and go after the grace",
+    .claim = "Every pod that requests a checkpoint soon had a complete one, which ran only in its absence and was removed after the grace period",
+    .details = "Reads `checkpoint`.",
     .judged = Judged::when_asked,
     .needs = Requirement::self_hosting,
     .judge = judge_checkpoints};

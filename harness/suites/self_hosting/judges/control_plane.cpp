@@ -39,16 +39,16 @@ Findings judge_doubles(const Observed& run) {
   for (const Interval time : any_temporary.until(run.end)) {
     if (steady != run.events.end() && time.contains(steady->time)) found.lasted({"temporary_stays", "api"}, {steady->time, time.end}, longest, "a temporary API server served, though the cluster had reached its steady state");
   }
-  for (const std::string& node : temporary) found.missed({"temporary_stays", node}, {run.end, run.end}, "on " + node + " the temporary API server was never taken away");
-  return looks.empty() ? found.cannot_tell("nobody looked for API servers on the machines") : found.held(counted(looks.size(), "change") + " of the machines' API servers seen, never two for one");
+  for (const std::string& node : temporary) found.missed({"temporary_stays", node}, {run.end, run.end}, "on " + node + " the temporary API server was never removed");
+  return looks.empty() ? found.cannot_tell("API server processes were not watched") : found.held(counted(looks.size(), "change") + " of the machines' API servers seen, never two on one port");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::no_double_control_plane{
     .name = "no_double_control_plane",
-    .claim = "There never were two API servers where one belongs, nor a temporary one beside those that lived",
-    .meaning = "never two API servers where one belongs, nor a temporary one beside those that live",
+    .claim = "No node ran two API servers on one port, and no temporary API server ran beside a working control plane",
+    .details = "Reads `api_servers`.",
     .judged = Judged::when_asked,
     .judge = judge_doubles};
 

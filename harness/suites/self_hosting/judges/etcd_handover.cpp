@@ -25,7 +25,7 @@ Duration judge_writes(const Observed& run, Duration until, Findings& found) {
 Findings judge_handover(const Observed& run) {
   Findings found;
   const std::vector<const EtcdHandover*> looks = run.all<EtcdHandover>();
-  if (looks.empty()) return found.cannot_tell("nobody looked at etcd's members");
+  if (looks.empty()) return found.cannot_tell("etcd's members were not watched");
   const std::int64_t wanted = run.topology("etcd").value_or(1);
   const auto has_first = [](const EtcdHandover& look) { return std::ranges::count(look.members, EtcdHandover::first_member, &EtcdHandover::Member::name) > 0; };
   const auto successors = [](const EtcdHandover& look) { return std::ranges::count_if(look.members, [](const auto& member) { return member.name != EtcdHandover::first_member && member.voter && member.started; }); };
@@ -35,7 +35,7 @@ Findings judge_handover(const Observed& run) {
     return found.cannot_tell("the first member never left");
   }
   const EtcdHandover &before = **last, &now = **std::next(last);
-  if (now.led_by_first) found.at({"left_leading", "etcd"}, now.time, "the first member was gone, and had not handed on its leadership");
+  if (now.led_by_first) found.at({"left_leading", "etcd"}, now.time, "the first member was removed without transferring its leadership");
   // The last one may have got its vote since the look before.
   if (std::max(successors(before), successors(now)) < wanted) found.at({"left_early", "etcd"}, now.time, "the first member was gone, and before that only " + std::to_string(successors(before)) + " of " + std::to_string(wanted) + " others voted");
   const Duration until = std::clamp(run.phase("faults").value_or(run.end), std::min(now.time + 2 * outage_max, run.end), run.end);
@@ -48,8 +48,8 @@ Findings judge_handover(const Observed& run) {
 
 const GuaranteeType guarantee::etcd_handed_over{
     .name = "etcd_handed_over",
-    .claim = "etcd's first member left only when the pods' members had taken over, and writes went on",
-    .meaning = "the first etcd member leaves when the pods' members have taken over, and writes go on",
+    .claim = "The bootstrap etcd member left only after the members in pods had taken over, and writes continued",
+    .details = "Reads `etcd_handover` and the writes of the workload `handover`.",
     .judged = Judged::when_asked,
     .needs = Requirement::etcd_in_pods,
     .extent = Extent::outcome,

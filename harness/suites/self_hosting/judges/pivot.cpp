@@ -17,7 +17,7 @@ void judge_leases(const Observed& run, Duration came, const Pivot& left, Finding
     // The first holder after the temporary control plane, who comes before a Lease would run out a second time.
     if (taken < left.time - left.since_last_look - heard_late_max || before.empty() || before == lease->holder || !handed_over.insert(lease->subject).second) continue;
     if (!before.empty() && !lease->holder.empty() && taken > late && taken <= late + 2 * run.timers.leader_lease_duration)
-      found.within({"lease_kept", left.subject}, {came, taken}, "the temporary control plane left at " + describe(left.time) + ", and " + lease->subject + " had to run out before " + lease->holder + " could take it");
+      found.within({"lease_kept", left.subject}, {came, taken}, "the temporary control plane left at " + describe(left.time) + ", and " + lease->subject + " had to expire before " + lease->holder + " could take it");
   }
 }
 
@@ -101,14 +101,16 @@ Findings judge_pivot(const Observed& run) {
     if (const auto* const look = event.as<Pivot>()) pivots.follow(*look);
   }
   pivots.end();
-  return pivots.was_seen() ? found.held("the temporary control plane left when every node's own had been ready") : found.nothing_to_judge("no temporary control plane was seen");
+  return pivots.was_seen() ? found.held("the temporary control plane left after the self-hosted one was ready on every node") : found.nothing_to_judge("no temporary control plane was seen");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::pivoted_when_ready{
     .name = "pivoted_when_ready",
-    .claim = "A temporary control plane was on one node, and left it when every node's own had been ready",
+    .claim = "The temporary control plane ran on one node, and was removed once the self-hosted one was ready on every node",
+    .when = "a temporary control plane was seen",
+    .details = "Reads `pivot`. It must wait for a node that was off when it started, but only for a limited time.",
     .judge = judge_pivot};
 
 }  // namespace skidpad::suites::self_hosting

@@ -77,13 +77,13 @@ class Rescues {
     const bool is_ready = !readiness.pods.empty();
     const Duration lasting = rescued.time - *readiness.since;
     if (is_ready ? lasting > heard_late_max : rescued.time - readiness.missed_since < patience_)
-      found_.within({made < rescued.time ? "reported_late" : "too_soon", name}, {made, rescued.time}, "a pod was made in place of " + name + ", of which one was Ready" + (is_ready ? "" : " " + describe(lasting) + " before"));
+      found_.within({made < rescued.time ? "reported_late" : "too_soon", name}, {made, rescued.time}, "a rescue pod was created for " + name + ", of which one was Ready" + (is_ready ? "" : " " + describe(lasting) + " before"));
   }
 
   void judge_stop(Duration now, const std::string& name) {
     const Readiness& readiness = deployments_["kube-system/" + name];
     if (readiness.since && !readiness.pods.empty() && now - *readiness.since < patience_)
-      found_.within({"stopped_early", name}, {now - patience_, now}, "the pod in place of " + name + " was stopped when one of these had been Ready for only " + describe(now - *readiness.since));
+      found_.within({"stopped_early", name}, {now - patience_, now}, "the rescue pod for " + name + " was stopped when one of these had been Ready for only " + describe(now - *readiness.since));
   }
 
   /// A pod in the place of a scheduler that its administrator has scaled to zero.
@@ -93,7 +93,7 @@ class Rescues {
       if (told->time > made && told->subject == "Pod/kube-scheduler-rescue" && told->reason == "Killing") gone = std::min(gone, told->time);
     }
     for (const Premise& wish : run_.premises({Effect::scheduler_unwanted}))
-      found_.lasted({"unwanted", "kube-scheduler"}, {std::max(made, wish.time.begin), std::min(gone, wish.time.end)}, 2 * wait_ + heard_late_max, "a pod ran in place of kube-scheduler, which its administrator had scaled to zero");
+      found_.lasted({"unwanted", "kube-scheduler"}, {std::max(made, wish.time.begin), std::min(gone, wish.time.end)}, 2 * wait_ + heard_late_max, "a rescue pod ran for kube-scheduler, which its administrator had scaled to zero");
   }
 
   const Observed& run_;
@@ -111,14 +111,16 @@ Findings judge_rescues(const Observed& run) {
   Rescues rescues(run, found);
   for (const Seen& event : run.events) rescues.follow(event);
   rescues.end();
-  return rescues.count > 0 ? found.held(counted(rescues.count, "pod") + " made in place of a scheduler or controller-manager, in time") : found.nothing_to_judge("no scheduler or controller-manager had to be replaced");
+  return rescues.count > 0 ? found.held(counted(rescues.count, "pod") + " created to rescue a scheduler or controller-manager, in time") : found.nothing_to_judge("no scheduler or controller-manager had to be replaced");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::rescues_patient{
     .name = "rescues_patient",
-    .claim = "No scheduler or controller-manager was replaced, or left by its stand-in, too soon, none stayed lost, and none ran against its administrator's wish",
+    .claim = "A rescue pod replaced every lost scheduler or controller-manager, did not start or stop too early, and did not run against the administrator's settings",
+    .when = "a scheduler or controller-manager was rescued, or should have been",
+    .details = "The rescue pod must also stop when the Deployment is scaled to zero. Reads `object` and `kubernetes_event`.",
     .judge = judge_rescues};
 
 }  // namespace skidpad::suites::self_hosting

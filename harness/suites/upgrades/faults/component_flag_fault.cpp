@@ -59,11 +59,12 @@ namespace types {
 
 FaultType set_flag() {
   return {.word = "set_flag",
-          .about = "an owner's action, not a fault: a component of a self-hosted control plane gets an additional flag",
+          .about = "an administrator's action: a component of a self-hosted control plane gets an additional flag",
+          .witness = "the object as stored in etcd",
           .takes_process = true,
-          .keys = {Key{"flag", Need::required, "such as --v=3",
+          .keys = {Key{"flag", Need::required, "the flag with its value, such as `--v=3`",
                        language::TextRule{"^--[a-z][-a-z0-9]{0,79}=[!-~]{1,200}$", is_flag, "a flag with its value, such as --v=3"}}},
-          .needs_in_cluster = "a control plane that hosts itself",
+          .needs_in_cluster = "a self-hosted control plane",
           .self_hosted_only = true,
           .effects = {history::Effect::upgrade_asked},
           .object = check_flag,

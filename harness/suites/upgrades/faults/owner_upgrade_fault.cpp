@@ -54,7 +54,8 @@ namespace types {
 
 FaultType owner_upgrade() {
   return {.word = "owner_upgrade",
-          .about = "an owner's action, not a fault: the cluster is upgraded by a command that the inventory names, such as a script around `kubeadm upgrade`",
+          .about = "an administrator's action: the cluster is upgraded by a command that the inventory names, such as a script around `kubeadm upgrade`",
+          .witness = "the versions that the components report",
           .needs = driver::Capability::owner_upgrade,
           .effects = {history::Effect::upgrade_asked},
           .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<OwnerUpgrade>(order.scene); }};

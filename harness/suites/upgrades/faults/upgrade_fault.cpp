@@ -74,7 +74,7 @@ std::string_view upgrade_goal_pattern() {
 }
 
 std::optional<Objection> check_upgrade(const Circumstances& it) {
-  if (!it.controllers.contains("version_operator")) return Objection{"kind", "nobody upgrades the cluster; expected controllers.version_operator"};
+  if (!it.controllers.contains("version_operator")) return Objection{"kind", "no controller upgrades the cluster; expected controllers.version_operator"};
   if (wished_spec(it.settings, [](const TimeSpan&) { return Duration::zero(); }).empty()) return Objection{"", "changes nothing; expected `to`, `automatic`, `delay`, `proving_time`, `paused`, `cancel` or `force`"};
   return std::nullopt;
 }
@@ -85,15 +85,16 @@ namespace types {
 
 FaultType upgrade_cluster() {
   return {.word = upgrade_word,
-          .about = "an owner's action, not a fault: an upgrade to another Kubernetes release is requested, paused, cancelled or reversed",
-          .keys = {Key{"to", Need::optional, "the release: its version, next, previous (that at first), or a flaw that it has",
+          .about = "an administrator's action: an upgrade to another Kubernetes release is requested, paused, cancelled or reversed",
+          .witness = "the object as stored in etcd",
+          .keys = {Key{"to", Need::optional, "the release: a version, `next`, `previous` (the initial release), or the name of its `flaw`",
                        language::TextRule{upgrade_goal_pattern(), is_upgrade_goal, "a release such as v1.33.12, next, previous, or the name of a flaw"}},
-                   Key{"automatic", Need::optional, "whether newer releases are installed without asking from now on", language::FlagRule{}},
-                   Key{"delay", Need::optional, "how long a release must have been on offer before that", language::SpanRule{}},
+                   Key{"automatic", Need::optional, "whether newer releases are installed automatically from now on", language::FlagRule{}},
+                   Key{"delay", Need::optional, "how long a release must have been available before an automatic upgrade", language::SpanRule{}},
                    Key{"proving_time", Need::optional, "how long a new minor version behaves like the previous one, during which it can always be rolled back", language::SpanRule{.zero_allowed = true}},
                    Key{"paused", Need::optional, "whether an upgrade pauses before its next component from now on", language::FlagRule{}},
-                   Key{"cancel", Need::optional, "true: everything goes back to the previous release", language::FlagRule{}},
-                   Key{"force", Need::optional, "true: override what the operator refuses out of caution", language::FlagRule{}}},
+                   Key{"cancel", Need::optional, "true: the upgrade is rolled back", language::FlagRule{}},
+                   Key{"force", Need::optional, "true: overrides the operator's safety checks", language::FlagRule{}}},
           .needs_in_cluster = "the version operator",
           .effects = {history::Effect::upgrade_asked},
           .object = check_upgrade,

@@ -38,7 +38,7 @@ void judge_way_back(const Observed& run, const std::vector<Exchange>& all, Durat
   const std::string down = only_member_down(run, {begin - run.look - heard_late_max, begin - heard_late_max});
   if (down.empty() || all.empty()) return;
   if (std::ranges::none_of(all, [&](const Exchange& one) { return one.node == down && one.is_to(release) && one.done <= begin; }))
-    return found.within({"back_for_nothing", down}, {std::min(all.front().asked, begin), begin}, "etcd " + release + " was rolled back for the member on " + down + ", which had not been given it");
+    return found.within({"back_for_nothing", down}, {std::min(all.front().asked, begin), begin}, "etcd " + release + " was rolled back for the member on " + down + ", which never ran it");
   // The broken member comes first, unless the administrator stops everything.
   const auto step = std::ranges::find_if(all, [&](const Exchange& one) { return one.node == down && !one.is_to(release) && one.asked + heard_late_max >= begin; });
   const Duration allowed = run.look + run.timers.leader_lease_duration;
@@ -49,10 +49,10 @@ void judge_way_back(const Observed& run, const std::vector<Exchange>& all, Durat
 }
 
 void judge_backups(const UpgradeBackups& look, const ClusterVersion::Etcd& etcd, bool was_upgraded, Findings& found) {
-  if (!etcd.backup.empty() && look.nodes.empty()) found.at({"backup_missing", "etcd"}, look.time, "a backup of etcd is noted as taken at " + etcd.backup + ", and no node has it");
+  if (!etcd.backup.empty() && look.nodes.empty()) found.at({"backup_missing", "etcd"}, look.time, "a backup of etcd is reported as taken at " + etcd.backup + ", and no node has it");
   if (!was_upgraded || etcd.version.value_or("").empty() || !etcd.to.empty()) return;
   for (const auto& [node, runs] : look.etcd) {
-    if (runs != etcd.version) found.at({"other_etcd", node}, look.time, "etcd is said to be " + *etcd.version + ", and its member on " + node + " runs " + runs);
+    if (runs != etcd.version) found.at({"other_etcd", node}, look.time, "etcd is reported as " + *etcd.version + ", and its member on " + node + " runs " + runs);
   }
 }
 
@@ -64,7 +64,7 @@ void judge_own_etcd(const Observed& run, Findings& found) {
     const Interval before{one.asked - run.look, one.asked};
     // The operator may see a member come back sooner than we do.
     const auto is_back = [&one](const Seen& event) { return event.level("etcd") != nullptr && event.level("etcd")->unhealthy.empty() && Interval{one.asked, one.asked + heard_late_max}.contains(event.time); };
-    if (const std::string down = only_member_down(run, before); !down.empty() && down != one.node && std::ranges::none_of(run.events, is_back)) found.within({"exchanged_beside_down", down}, before, "the member of etcd on " + one.node + " was exchanged while that on " + down + " was down");
+    if (const std::string down = only_member_down(run, before); !down.empty() && down != one.node && std::ranges::none_of(run.events, is_back)) found.within({"exchanged_beside_down", down}, before, "the member of etcd on " + one.node + " was replaced while the one on " + down + " was down");
   }
   const ClusterVersion none{};
   const ClusterVersion* status = &none;
@@ -82,7 +82,7 @@ void judge_own_etcd(const Observed& run, Findings& found) {
       found.within({"none_to_spare", "etcd"}, {level->time, event.time}, "an upgrade began, and etcd had no member to spare since " + describe(level->time));
     const std::string release = now->of_etcd().to;
     was_upgraded = was_upgraded || !release.empty();
-    if (!now->going_to.empty() && now->going_to == before.going_to && !release.empty() && release != before.of_etcd().to) found.at({"etcd_early", "etcd"}, event.time, "etcd set out for " + release + " before everything ran " + now->going_to);
+    if (!now->going_to.empty() && now->going_to == before.going_to && !release.empty() && release != before.of_etcd().to) found.at({"etcd_early", "etcd"}, event.time, "etcd began its upgrade to " + release + " before everything ran " + now->going_to);
     if (taken_back.erase(release) > 0) found.at({"etcd_again", "etcd"}, event.time, "etcd " + release + " was tried again, which had been rolled back");
     if (now->etcd_back.empty()) continue;
     taken_back.insert(now->etcd_back);

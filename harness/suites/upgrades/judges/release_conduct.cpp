@@ -36,7 +36,7 @@ bool has_turned_back(const Observed& run, Goal& goal, const Instance& now, Durat
 Findings judge_differences(const Observed& run) {
   Findings found;
   if (run.last<InstanceSeen>() == nullptr) return found.nothing_to_judge("no component's release was watched");
-  if (run.last<ClusterVersion>() == nullptr) return found.nothing_to_judge("the administrator's own command exchanges the instances");
+  if (run.last<ClusterVersion>() == nullptr) return found.nothing_to_judge("the administrator's own command replaces the instances");
   constexpr Duration watches_apart_max = 500ms;  // of a workload and of its pods
   Instances instances;
   std::map<std::string, std::pair<Instance, Duration>> taken;  ///< by place, until its successor is known
@@ -70,25 +70,25 @@ Findings judge_differences(const Observed& run) {
     const auto [old, time] = std::move(taken.extract(now.place()).mapped());
     const bool is_for_flags = changed.contains(now.component) && Interval{old.created, time + watches_apart_max}.contains(changed.at(now.component));
     if (!has_turned_back(run, goals[now.component], now, time) && old.release() == now.release() && !is_for_flags)
-      found.within({"needless", now.place()}, {old.time, time}, now.label() + " was exchanged for another one of " + now.release());
+      found.within({"needless", now.place()}, {old.time, time}, now.label() + " was replaced by another instance of " + now.release());
   }
   exchanged = std::max(exchanged, count_exchanged_api_servers(run));  // one may be seen to end before it is seen to be taken
-  return exchanged == 0 ? found.nothing_to_judge("no instance was exchanged") : found.held_if(run.has_ended, counted(exchanged, "instance") + " exchanged, each for another release");
+  return exchanged == 0 ? found.nothing_to_judge("no instance was replaced") : found.held_if(run.has_ended, counted(exchanged, "instance") + " replaced, each by another release");
 }
 
 Findings judge_api_served(const Observed& run) {
   Findings found;
   const std::size_t exchanged = count_exchanged_api_servers(run);
-  if (exchanged == 0) return found.nothing_to_judge("no API server was exchanged");
+  if (exchanged == 0) return found.nothing_to_judge("no API server was replaced");
   const Duration allowed = 5s * static_cast<std::int64_t>(exchanged);
   std::optional<Duration> longest;
   for (const ProbeSummary& probe : summarise_probes(run)) {
     if (!probe.asks_api) continue;
     longest = std::max(longest.value_or(Duration::zero()), probe.downtime);
-    found.added_up({"downtime", probe.probe}, probe.gap_times(), allowed, probe.probe + " was without an answer for " + describe(probe.downtime) + "; allowed are " + describe(allowed) + " for " + counted(exchanged, "exchanged API server"));
+    found.added_up({"downtime", probe.probe}, probe.gap_times(), allowed, probe.probe + " was without an answer for " + describe(probe.downtime) + "; the limit is " + describe(allowed) + " for " + counted(exchanged, "replaced API server"));
   }
-  if (!longest) return found.nothing_to_judge("nobody probed the API");
-  return found.held_if(run.has_ended, "without an answer for " + describe(*longest) + " while " + counted(exchanged, "API server") + " were exchanged");
+  if (!longest) return found.nothing_to_judge("the API was not probed");
+  return found.held_if(run.has_ended, "without an answer for " + describe(*longest) + " while " + counted(exchanged, "API server") + " were replaced");
 }
 
 Findings judge_settings(const Observed& run) {
@@ -113,20 +113,26 @@ Findings judge_settings(const Observed& run) {
 
 const GuaranteeType guarantee::only_differences_exchanged{
     .name = "only_differences_exchanged",
-    .claim = "What ran the release that was wanted was left alone",
-    .meaning = "what runs the wanted release already is not exchanged",
+    .claim = "Instances that already ran the desired release were not replaced",
+    .when = "an instance was replaced",
+    .details = "Compares its version before and after (`release_instance`), unless its node was drained or the upgrade was reversed.",
+    .requestable = true,
     .judge = judge_differences};
 
 const GuaranteeType guarantee::api_served_through_upgrades{
     .name = "api_served_through_upgrades",
-    .claim = "Users of the API waited at most 5 s for each API server that was exchanged",
-    .meaning = "users of the API wait at most 5 s for each API server that is exchanged",
+    .claim = "API clients waited at most 5 s for each API server that was replaced",
+    .when = "an API server was replaced and the API was probed",
+    .details = "Adds up the gaps of the probes.",
+    .requestable = true,
     .judge = judge_api_served};
 
 const GuaranteeType guarantee::component_settings_kept{
     .name = "component_settings_kept",
-    .claim = "Flags that the administrator gave to components outlived every upgrade",
-    .meaning = "flags that the administrator gave to components outlive every upgrade",
+    .claim = "Upgrades preserved the flags that the administrator had set on components",
+    .when = "a component's workload changed",
+    .details = "Reads `release_workload`.",
+    .requestable = true,
     .judge = judge_settings};
 
 }  // namespace skidpad::suites::upgrades

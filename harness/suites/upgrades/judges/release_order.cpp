@@ -77,7 +77,7 @@ class Order {
     if (!change.is_taken()) return;
     // A watch that begins anew shows all that happened meanwhile at once, in the order of names.
     for (const auto& [node, other] : exchanged_)
-      suspicions_.push_back({{"at_once", change.before->place(), other.place()}, {std::min(other.time, change.before->time), time}, "the API server on " + change.before->node + " was taken away before the one on " + node + " served again", node, 20ms});
+      suspicions_.push_back({{"at_once", change.before->place(), other.place()}, {std::min(other.time, change.before->time), time}, "the API server on " + change.before->node + " was stopped before the one on " + node + " served again", node, 20ms});
     exchanged_[change.before->node] = *change.before;
   }
 
@@ -117,15 +117,17 @@ Findings judge_order(const Observed& run) {
   order.settle(Duration::max());
   judge_etcd_backups(run, found);
   if (run.has_ended && order.changes == 0) return found.nothing_to_judge("no component changed its release");
-  return found.held_if(run.has_ended, counted(order.changes, "instance") + " changed the release, API servers one at a time, none too far from another");
+  return found.held_if(run.has_ended, counted(order.changes, "instance") + " changed the release, API servers one at a time, within the version skew");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::releases_in_order{
     .name = "releases_in_order",
-    .claim = "Components changed their release in order, API servers one at a time, and never ran too far apart",
-    .meaning = "components change their release in order, API servers one at a time, within the skew that Kubernetes allows",
+    .claim = "Components were upgraded in order, API servers one at a time, within the allowed version skew",
+    .when = "a component changed its release",
+    .details = "API servers must be within one minor version of each other, and no other component newer than they are or too old for them. An API server's successor must be Ready before the next is replaced. etcd needs a new backup before each release. Reads `release_instance`.",
+    .requestable = true,
     .judge = judge_order};
 
 }  // namespace skidpad::suites::upgrades

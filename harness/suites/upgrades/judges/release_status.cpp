@@ -56,7 +56,7 @@ void judge_outdated(const Observed& run, Findings& found) {
       if (told.insert(what).second) found.at({"outdated", "ClusterVersion"}, now->time, "the status still " + what);
     };
     if (before != nullptr && !now->failure.empty() && has_left_failure_behind(*before, *now)) accuse("named a failure that was over: " + now->failure);
-    if (now->going_to.empty() && now->failure.starts_with("A person has to decide")) accuse("asked for a person, with no upgrade under way: " + now->failure);
+    if (now->going_to.empty() && now->failure.starts_with("A person has to decide")) accuse("asked for an administrator's decision, with no upgrade in progress: " + now->failure);
     // Kubelets get their turn in the second step alone.
     if (now->on_trial_ms && (now->back || (now->component("kubelet") != nullptr && now->component("kubelet")->state == "Running"))) accuse("had " + now->going_to + " on trial");
     before = now;
@@ -87,15 +87,17 @@ Findings judge_status(const Observed& run) {
     claimed = std::move(now);
   }
   judge_until(run.end);
-  return count == 0 ? found.nothing_to_judge("no ClusterVersion said what runs") : found.held_if(run.has_ended, counted(count, "claim") + " of the status, each true when it was made");
+  return count == 0 ? found.nothing_to_judge("no ClusterVersion reported a release") : found.held_if(run.has_ended, counted(count, "claim") + " of the status, each true when it was made");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::release_status_truthful{
     .name = "release_status_truthful",
-    .claim = "The ClusterVersion never said that a release runs before it did, and kept no failure or trial that was over",
-    .meaning = "the ClusterVersion never says that a release runs before it does, and keeps no failure or trial that is over",
+    .claim = "The ClusterVersion never reported a release before it was running, and kept no outdated failure or trial",
+    .when = "there is a ClusterVersion",
+    .details = "Compares `cluster_version` with `release_instance` two seconds later, for every component that it has ever listed.",
+    .requestable = true,
     .judge = judge_status};
 
 }  // namespace skidpad::suites::upgrades

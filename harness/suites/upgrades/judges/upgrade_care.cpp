@@ -41,7 +41,7 @@ class Care {
     const auto refuge = std::ranges::find_if(workload_.workers, [&](const auto& worker) { return worker.first != node && worker.second + run_.look < closed; });
     const auto stayed = std::ranges::find_if(workload_.node_of, [&node](const auto& pod) { return pod.second == node; });
     if (stayed != workload_.node_of.end() && change.before->ready && refuge != workload_.workers.end())
-      found_.within({"not_drained", node, refuge->first}, {closed, seen.time}, "the kubelet of " + node + " was exchanged while " + stayed->first + " ran there");
+      found_.within({"not_drained", node, refuge->first}, {closed, seen.time}, "the kubelet of " + node + " was replaced while " + stayed->first + " ran there");
   }
 
   /// An API server that is down comes first: its exchange costs nobody anything, while that of a sound one leaves the cluster two short.
@@ -51,7 +51,7 @@ class Care {
     for (const auto& [subject, other] : instances_.all) {
       if (!other.is_api_server() || other.ready || other.leaves || other.node == taken.node || other.release() != taken.release()) continue;
       const Duration since = down_since_.at(subject);
-      if (now - since > told_late_max) found_.within({"out_of_turn", taken.place()}, {since, now}, "the API server of " + taken.node + " was exchanged before that of " + other.node + ", which had been down since " + describe(since));
+      if (now - since > told_late_max) found_.within({"out_of_turn", taken.place()}, {since, now}, "the API server of " + taken.node + " was replaced before that of " + other.node + ", which had been down since " + describe(since));
     }
   }
 
@@ -60,9 +60,9 @@ class Care {
     if (!now.going_to.empty() && before.going_to.empty()) judge_beginning(now);
     // One that it decides without is overtaken by those that should follow it. The operator's own pods may be somebody else's business.
     for (const ClusterVersion::Component& component : before.components) {
-      if (!now.going_to.empty() && component.name != "version-operator" && now.component(component.name) == nullptr) accuse("left_out", "the upgrade went on without " + component.name);
+      if (!now.going_to.empty() && component.name != "version-operator" && now.component(component.name) == nullptr) accuse("left_out", "the upgrade continued without " + component.name);
     }
-    if (!now.going_to.empty() && !now.back && !now.halted && now.cancelled && now.seen) accuse("cancelled", "the upgrade to " + now.going_to + " goes on, though it is cancelled");
+    if (!now.going_to.empty() && !now.back && !now.halted && now.cancelled && now.seen) accuse("cancelled", "the upgrade to " + now.going_to + " continues, though it is cancelled");
     was_automatic_ = was_automatic_ || now.automatic;
     if (now.back) taken_back_.insert(now.going_to);
     if (now.desired == before.desired || !now.own_wish) return;
@@ -71,7 +71,7 @@ class Care {
     const Duration delay = std::min(before.delay, now.delay);
     if (taken_back_.contains(now.desired)) accuse("chose_again", "the operator chose " + now.desired + ", which had been rolled back");
     else if (is_young && now.time < delay) found_.within({"chose_early", "version-operator"}, {0s, now.time}, "the operator chose " + now.desired + " before the delay of " + describe(delay) + " was over");
-    else if (!was_automatic_) accuse("chose_unasked", "the operator chose " + now.desired + ", and nobody had allowed that");
+    else if (!was_automatic_) accuse("chose_unasked", "the operator chose " + now.desired + " without permission");
   }
 
   void judge_beginning(const ClusterVersion& now) {
@@ -98,14 +98,16 @@ Findings judge_care(const Observed& run) {
   Care care(run, found);
   for (const Seen& event : run.events) care.follow(event);
   judge_own_etcd(run, found);
-  return found.held_if(run.has_ended, counted(care.upgrades, "upgrade") + " begun and carried out with care");
+  return found.held_if(run.has_ended, counted(care.upgrades, "upgrade") + " carried out with all precautions");
 }
 
 }  // namespace
 
 const GuaranteeType guarantee::upgrades_careful{
     .name = "upgrades_careful",
-    .claim = "The version operator did only what its administrator allows, began no upgrade on a sick cluster, and drained each worker first",
+    .claim = "The version operator did only what the administrator allowed, started no upgrade on an unhealthy cluster, and drained each worker first",
+    .when = "an upgrade started",
+    .details = "Without `force`, no upgrade may start while a node is NotReady or etcd cannot spare a member. A cancelled upgrade must stop, an API server that is down is replaced first, and a rolled-back release is not retried automatically. The status must list every component, and be right about etcd's release and backup. No etcd member may be replaced while another is down or partitioned, or be rolled back from a release that it never had. Reads `cluster_version`, `release_instance`, `upgrade_backups`, `machine_requests`, `level` and `object`.",
     .judge = judge_care};
 
 }  // namespace skidpad::suites::upgrades

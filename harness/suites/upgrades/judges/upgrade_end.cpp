@@ -82,7 +82,7 @@ Findings judge_completes(const Observed& run) {
   if (last == nullptr) return found.nothing_to_judge("no ClusterVersion was watched");
   for (const ClusterVersion* const status : run.all<ClusterVersion>()) {
     if (!status->back && !status->halted && status->etcd_back.empty()) continue;
-    found.at({"given_up", "cluster"}, status->time, status->back ? "the upgrade was rolled back: " + status->failure : status->halted ? "the operator left the decision to a person"
+    found.at({"given_up", "cluster"}, status->time, status->back ? "the upgrade was rolled back: " + status->failure : status->halted ? "the operator left the decision to an administrator"
                                                                                                                                       : "etcd " + status->etcd_back + " was rolled back");
     return found.cannot_tell("given up");
   }
@@ -104,7 +104,7 @@ Findings judge_taken_back(const Observed& run) {
   const auto accuse = [&](std::string evidence) { found.missed({"not_back", "cluster"}, {run.end, run.end}, std::move(evidence)); };
   if (turned == nullptr) accuse("no upgrade was rolled back");
   else if (turned == last) accuse("in the end the upgrade was still being rolled back");
-  else if (last->version != turned->version) accuse("in the end " + last->version + " runs, and not the release from before");
+  else if (last->version != turned->version) accuse("in the end " + last->version + " runs instead of the previous release");
   return found.held(last->version + " runs again");
 }
 
@@ -112,15 +112,17 @@ Findings judge_taken_back(const Observed& run) {
 
 const GuaranteeType guarantee::upgrades_whole{
     .name = "upgrades_whole",
-    .claim = "In the end everything ran one release, the one that was desired or the one before, and the ClusterVersion says which and why",
-    .meaning = "in the end everything runs one release: that which is desired, or the one before and the reason for it",
+    .claim = "At the end, all components ran either the desired release or the previous one, and the ClusterVersion reported which and why",
+    .when = "another release was requested",
+    .details = "A release without a flaw must not be rolled back, and no API server may return to a release that cannot read the stored data. Reads `cluster_version`, `release_instance` and `release_offered`.",
+    .requestable = true,
     .extent = Extent::outcome,
     .judge = judge_whole};
 
 const GuaranteeType guarantee::upgrade_completes{
     .name = "upgrade_completes",
-    .claim = "The upgrade went through, whatever broke meanwhile",
-    .meaning = "the desired release runs in the end, and nothing is rolled back, whatever breaks meanwhile",
+    .claim = "The upgrade completed despite the faults",
+    .details = "No `cluster_version` may report a halt or a rollback, and the last one must name the desired release and its etcd.",
     .judged = Judged::when_asked,
     .extent = Extent::outcome,
     .judge = judge_completes,
@@ -128,8 +130,8 @@ const GuaranteeType guarantee::upgrade_completes{
 
 const GuaranteeType guarantee::upgrade_taken_back{
     .name = "upgrade_taken_back",
-    .claim = "The upgrade was given up, and the release from before runs again",
-    .meaning = "the upgrade is given up, and the release from before runs in the end",
+    .claim = "The upgrade was rolled back, and the previous release runs again",
+    .details = "One `cluster_version` must report the rollback, and the last one must name the previous release.",
     .judged = Judged::when_asked,
     .extent = Extent::outcome,
     .judge = judge_taken_back,

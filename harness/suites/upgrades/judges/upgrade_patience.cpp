@@ -34,7 +34,7 @@ class Waits {
       // Each node is a step of its own: only the one in work is finished.
       if (at_pause->state == "NotStarted" || (component.name == "kubelet" && at_pause->done + 1 < component.done)) found_.at({"during_pause", component.name}, now.time, component.name + " was upgraded" + during);
     }
-    if (now.of_etcd().done > paused_->of_etcd().done + 1 && now.of_etcd().done > before.of_etcd().done) found_.at({"during_pause", "etcd"}, now.time, "members of etcd were exchanged" + during);
+    if (now.of_etcd().done > paused_->of_etcd().done + 1 && now.of_etcd().done > before.of_etcd().done) found_.at({"during_pause", "etcd"}, now.time, "etcd members were replaced" + during);
   }
 
   void follow_trial(const ClusterVersion& before, const ClusterVersion& now) {
@@ -72,7 +72,9 @@ Findings judge_patience(const Observed& run) {
 
 const GuaranteeType guarantee::upgrades_patient{
     .name = "upgrades_patient",
-    .claim = "An upgrade kept its pauses and its proving time, and gave etcd time to come up",
+    .claim = "Upgrades respected pauses and the proving time, and gave etcd time to start",
+    .when = "an upgrade was paused, had a proving time or included etcd",
+    .details = "No component may start its upgrade during a pause, emulation must last for the proving time, and etcd must not be rolled back without cause. Reads `cluster_version`.",
     .judge = judge_patience};
 
 }  // namespace skidpad::suites::upgrades

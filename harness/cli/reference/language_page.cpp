@@ -1,0 +1,91 @@
+#include "harness/check/suite_reference.hpp"
+#include "harness/cli/reference/key_tables.hpp"
+#include "harness/cli/reference/pages.hpp"
+#include "harness/history/timers.hpp"
+#include "harness/runtime/joined.hpp"
+#include "harness/scenario/triggers.hpp"
+
+namespace skidpad::cli::reference {
+namespace {
+
+void add_values(Markdown& page) {
+  page.heading(2, "Values");
+  page.table({"Value", "Examples", "Also accepted", "Rejected as ambiguous"});
+  page.row({"time, up to 999h", "`30s`, `1m30s`, `250ms`; units `h`, `m`, `s`, `ms`, `us`, largest first", "`30 S`, `1.5 min`, `2 hours`", "`30`, `1M`, `1,5m`, `30s1m`"});
+  page.row({"time relative to [timers](#timers)", "`3x node_monitor_grace_period`, `1.5x floor + 10s`", "`3 * floor`", "`3x`"});
+  page.row({"share", "`5%`, `0.5%`, `1/20`", "`5 %`", "`0.05`"});
+  page.row({"number", "`3`", "`\"3\"`, `3.0`", "`030`, `1,000`, `1e1`"});
+  page.row({"boolean", "`true`, `false`", "`Yes`, `\"true\"`", "`1`"});
+  page.row({"key or keyword", "`power_off`, `steady_state`", "`Power-Off`, `steadyState`", ""});
+  page.paragraph("Names are case-sensitive. The JSON Schema for editors, `scenarios/schema.json`, accepts only the forms under Examples.");
+}
+
+void add_targets(Markdown& page) {
+  page.heading(2, "Targets");
+  page.table({"Target", "Nodes"});
+  for (const language::TargetWord& word : language::target_words()) page.row({code(word.text), word.about});
+  page.row({"`worker_0`, `control_plane_0`, `etcd_0`", "the node with this index in its role, or its replacement"});
+  page.row({"`2_workers`, `2_control_planes`, `2_etcd`", "this many nodes of the role, chosen by the seed"});
+  page.row({"`same_as_NAME`", "the nodes of the earlier fault with this `name`"});
+}
+
+void add_processes(Markdown& page) {
+  page.heading(2, "Processes");
+  const language::ChoiceRule rule = scenario::process_rule();
+  page.paragraph(code(runtime::joined(std::vector<std::string>(rule.choices.begin(), rule.choices.end()), "`, `")) + ".");
+}
+
+void add_triggers(Markdown& page) {
+  page.heading(2, "Triggers");
+  page.table({"Trigger", "Fires when"});
+  for (const scenario::Trigger& trigger : scenario::triggers()) page.row({code(trigger.text), trigger.about});
+}
+
+/// "" for the floor, which depends on the scenario.
+std::string timer_value(std::string_view profile, std::string_view timer) {
+  history::Timers timers;
+  const bool is_known = history::timers_by_name(profile, timers);
+  ASSERT(is_known);
+  for (const auto& [name, value] : history::named_durations(timers)) {
+    if (name == timer) return runtime::format_go_duration(value);
+  }
+  return "";
+}
+
+void add_timers(Markdown& page) {
+  page.heading(2, "Timers");
+  page.table({"Timer", "Meaning", "`kubernetes`", "`fast`", "`sparse`", "`eased`"});
+  for (const auto& timer : words(language::Timer{})) {
+    page.row({code(timer.text), timer.about, timer_value("kubernetes", timer.text), timer_value("fast", timer.text), timer_value("sparse", timer.text), timer_value("eased", timer.text)});
+  }
+}
+
+void add_end_facts(Markdown& page) {
+  page.heading(2, "End facts");
+  page.paragraph("`expect.end` lists facts with their values, such as `\"worker machines: 3\"`. The guarantee [`same_end`](guarantees.md#same_end) judges them.");
+  page.table({"Fact", "Value"});
+  for (const check::SuiteReference& suite : check::suite_references()) {
+    for (const runtime::FormatRow& fact : suite.end_facts) page.row({code(fact.names), fact.about});
+  }
+}
+
+}  // namespace
+
+Markdown language_page() {
+  Markdown page;
+  page.heading(1, "Scenario language");
+  page.paragraph("A scenario is a YAML file that describes a cluster, the faults to inject and the expected recovery. The [tutorial](../tutorial.md) shows how to write one.");
+  page.heading(2, "Keys");
+  const std::vector<KeyReference> keys = scenario::scenario_keys();
+  add_keys(page, keys);
+  add_records(page, keys);
+  add_values(page);
+  add_targets(page);
+  add_processes(page);
+  add_triggers(page);
+  add_timers(page);
+  add_end_facts(page);
+  return page;
+}
+
+}  // namespace skidpad::cli::reference

@@ -1,0 +1,40 @@
+/// @file markdown.hpp
+/// Builds a page in GitHub's Markdown. Texts may contain code spans and links; `<`, `*` and, in tables, `|` are escaped.
+#pragma once
+
+#include <initializer_list>
+#include <string>
+#include <string_view>
+
+namespace skidpad::cli::reference {
+
+std::string code(std::string_view text);
+/// The name as code, linked to its heading on the same page.
+std::string link_to(std::string_view name);
+/// With a capital letter, unless it starts with "etcd".
+std::string capitalised(std::string_view text);
+
+class Markdown {
+ public:
+  using Cells = std::initializer_list<std::string_view>;
+
+  void heading(std::size_t level, std::string_view title);
+  /// Nothing if the text is empty.
+  void paragraph(std::string_view text);
+  /// "- **Label:** text"; nothing if the text is empty.
+  void item(std::string_view label, std::string_view text);
+  /// The table appears with its first row.
+  void table(Cells columns);
+  void row(Cells cells);
+
+  const std::string& text() const { return text_; }
+
+ private:
+  void add_block(const std::string& block);
+
+  std::string text_;
+  std::string pending_header_;
+  bool is_in_list_ = false;
+};
+
+}  // namespace skidpad::cli::reference

@@ -1,0 +1,108 @@
+/// @file formats.hpp
+/// The keys of a policy, the fields of a signed verdict and the names of refusals, for the reference. The policy reader accepts exactly these keys.
+#pragma once
+
+#include "harness/runtime/format_table.hpp"
+
+namespace skidpad::gate {
+
+inline constexpr std::size_t template_file_count_max = 10'000;
+
+inline runtime::FormatTable policy_format() {
+  return {
+      .title = "Policy",
+      .about = "What `skidpad gate` requires of a template. A key that applies to no run is an error.",
+      .column = "Key",
+      .rows = {
+          {"scenarios", "required: names, groups such as `conformance`, or files relative to the policy. `{name: ..., sha256: ...}` pins the contents of a file"},
+          {"drivers", "required: `sim`, `process`, `kind` or `remote`. Each scenario must pass on each driver, release and seed"},
+          {"topologies", "each must be the topology of some run on each driver"},
+          {"releases", "Kubernetes releases; `template` stands for the template's own, which is the default"},
+          {"seeds", "numbers, or ranges such as `1-20`; 1 when absent"},
+          {"profile", "timers: `kubernetes`, `fast` or `eased`; the scenario's or the driver's when absent. Clusters of `kind` and `remote` keep their own"},
+          {"binaries", "components, such as `kube-apiserver`, that must be the release's real binaries on driver `process`. Otherwise skidpad's own count, which behave the same for every release"},
+          {"guarantees", "each must have been judged on each driver. All other guarantees of a run must hold as well"},
+          {"recovery_max", "longest recovery time, for all scenarios or as a map by scenario, in addition to their own limits. A scenario's entry overrides its group's"},
+          {"run_age_max", "maximum age of a run at the time of the verdict, such as `7d`"},
+          {"valid_for", "how long the verdict is valid; 90 days when absent"},
+          {"runs_signed_by", "public keys, one of which must have signed each run. Without this key, anyone can alter a run and remove its signature"},
+          {"exceptions", "a list; see the next table"},
+      }};
+}
+
+inline runtime::FormatTable exception_format() {
+  return {
+      .title = "Exceptions in a policy",
+      .about = "A verdict expires with the first exception that it needed.",
+      .column = "Key",
+      .rows = {
+          {"scenario", "required: named as in `scenarios`"},
+          {"guarantee", "required: the guarantee that may fail, or `recovery_max`"},
+          {"driver", "only on this driver"},
+          {"release", "only with this release"},
+          {"reason", "required: why it may fail"},
+          {"owner", "required: who is responsible"},
+          {"until", "required: the last day on which it applies, such as `2027-01-31`"},
+      }};
+}
+
+inline runtime::FormatTable statement_format() {
+  return {
+      .title = "Signed verdict",
+      .about = "A [DSSE](https://github.com/secure-systems-lab/dsse) envelope around an [in-toto statement](https://github.com/in-toto/attestation), signed with an ed25519 or ECDSA P-256 key. Only a pass is signed. A catalog holds it as `verdict.dsse.json`; a withdrawn version also has `withdrawn.json`, with `reason`, `date` and a signed `envelope`.",
+      .rows = {
+          {"_type, predicateType", "an in-toto statement v1 with the test result predicate v0.1"},
+          {"subject", "the template's `name` and `digest`. Both `dirHash` and `sha256` are the SHA-256 of the sorted `sha256sum` listing of its files"},
+          {"predicate", "`result` is `PASSED`, or `WARNED` if an exception was needed; `configuration` has the `name` and `digest` (`sha256`) of the policy; `passedTests` and `warnedTests` name the runs, and `failedTests` is empty; for `skidpad.*`, see the next table"},
+      }};
+}
+
+inline runtime::FormatTable statement_details_format() {
+  return {
+      .title = "predicate.skidpad in a signed verdict",
+      .rows = {
+          {"version", "the version of skidpad that signed it"},
+          {"judgedAt, expires", "times in UTC"},
+          {"runs", "the `name` and `digest` of each run; `dirHash` covers run.json, trace.jsonl, history.jsonl and metrics.jsonl"},
+          {"restsOn", "for each kind of run: the number of `runs`, `driver`, `simulated`, `release`, the real `binaries`, and `signature`: `verified` with a key of the policy, `unchecked` if the policy has none, or `none`"},
+          {"templateRelease", "the template's Kubernetes release"},
+          {"leftOut", "scenarios of a group that do not apply to the policy's drivers or releases"},
+      }};
+}
+
+inline runtime::FormatTable refusal_format() {
+  return {
+      .title = "Refusals",
+      .about = "Why `gate`, `verify` or `publish` rejects a run or a verdict. Scripts can rely on these names.",
+      .column = "Name",
+      .rows = {
+          {"altered_record", "a recorded file was changed, added or removed after the run was signed"},
+          {"unreadable_record, envelope_unreadable", "the file is malformed or ambiguous"},
+          {"repeated_key", "a JSON object has the same key twice"},
+          {"link_outside", "a recorded file is a symbolic link"},
+          {"too_old, future_date", "the run is older than the policy allows, or a date is in the future or after the verdict"},
+          {"no_template, other_template", "it was made for no template, or for other template files"},
+          {"removed_run", "the log of a night names a failed run that is gone"},
+          {"same_record", "the run is a copy of another one"},
+          {"other_driver, other_release, other_seed", "the policy does not ask for this run"},
+          {"stand_in, other_build", "skidpad's own components, or binaries of another release, ran where the policy requires the release's"},
+          {"other_timers, other_topology, other_scenario", "the timers, the cluster or the scenario file differ from those required"},
+          {"weaker_expectations, missing_faults", "the recorded expectations or faults are not those of the scenario"},
+          {"unsigned_run, signature_missing", "the run or the verdict is not signed"},
+          {"foreign_key, signature_wrong", "it was signed with another key, or altered afterwards"},
+          {"expired_exception", "the exception that the run needs has ended"},
+          {"template_mistake", "`skidpad catalog check` finds an error in the template"},
+          {"other_policy", "the verdict was given under another policy"},
+          {"payload_type, statement_kind", "the signed file is not a verdict"},
+          {"missing_result", "runs were removed or replaced after signing"},
+          {"verdict_differs", "judging the runs again gives another verdict"},
+          {"basis_differs", "the verdict claims drivers, releases, binaries or signatures that its runs do not have"},
+          {"not_repeatable", "`--repeat` gave a different record"},
+          {"expired, expiry_too_late", "the verdict has expired, or claims to be valid for longer than the policy allows"},
+          {"withdrawn", "these files were withdrawn, in this or another template"},
+          {"replayed", "a newer verdict is already published"},
+          {"version_taken", "this version, or an equivalent one, is published with other files"},
+      }};
+}
+
+}  // namespace skidpad::gate

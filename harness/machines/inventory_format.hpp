@@ -1,0 +1,47 @@
+/// @file inventory_format.hpp
+/// The keys of an inventory, for the reference.
+#pragma once
+
+#include "harness/runtime/format_table.hpp"
+
+namespace skidpad::machines {
+
+inline constexpr std::size_t nodes_read_max = 1000;
+
+inline runtime::FormatTable inventory_format() {
+  return {
+      .title = "Inventory",
+      .about = "An existing cluster, as `skidpad discover` describes it. Paths are relative to the file, or start with `~/`.",
+      .column = "Key",
+      .rows = {
+          {"cluster", "required: the name that `--allow-cluster` must repeat"},
+          {"uid", "required: the UID of the namespace kube-system, which identifies the cluster"},
+          {"kubeconfig, context", "required: access to the API"},
+          {"nodes", "required: a list; see the next table"},
+          {"nodes_max", "number of nodes that one run may disrupt; 1 when absent"},
+          {"workload_image", "the image of the scenarios' workload; when absent, only scenarios without a workload apply"},
+          {"stop_when", "`api_down`, `nodes_ready_below`, `etcd_healthy_below` and `pods_ready_below`, [as in a scenario](scenario-language.md#stop_when); the stricter limit applies. `alerts` also stops the run when an alert fires at the URL in `prometheus`: one of `names`, or else any with `severity` (default `critical`). `token_file` and `ca_file` give access to it"},
+          {"etcd", "`ca_file`, `certificate_file` and `key_file` of an etcd client; when absent, those of kubeadm, k3s or RKE2 are read from a control plane node"},
+          {"etcd_restore", "your script for restoring a lost quorum; the distribution's procedure when absent"},
+          {"upgrade", "the command that `owner_upgrade` runs on this machine, as a list of arguments"},
+          {"supervised", "set by `skidpad discover` for a cluster from `skidpad up`, whose nodes need neither `ssh` nor `container`"},
+      }};
+}
+
+inline runtime::FormatTable inventory_node_format() {
+  return {
+      .title = "Nodes in an inventory",
+      .about = "Each node has either `ssh` or `container`. To be powered off, a node that is not a container needs one of `redfish`, `ipmi`, or `power_off` with `power_on`.",
+      .column = "Key",
+      .rows = {
+          {"name, address", "required: the Node's name and its InternalIP (IPv4)"},
+          {"roles", "required: a list of `control_plane`, `etcd` and `worker`"},
+          {"ssh", "`host`; optional: `port` (22), `user` (root; any other needs passwordless sudo), `identity_file`, `known_hosts_file`. Your OpenSSH configuration applies"},
+          {"container", "`name`; optional: `engine` (`docker`, the default, `podman` or `nerdctl`)"},
+          {"redfish", "`url`, `user`, `password_file`; optional: `system` (such as `/redfish/v1/Systems/1`), `ca_file`, `insecure` (trust any certificate)"},
+          {"ipmi", "for ipmitool: `host`, `user`, `password_file`; optional: `port` (623), `interface` (`lanplus`, the default, or `lan`)"},
+          {"power_off, power_on", "your commands, as lists of arguments; they run on this machine without a shell"},
+      }};
+}
+
+}  // namespace skidpad::machines

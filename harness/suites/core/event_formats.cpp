@@ -1,0 +1,51 @@
+// The kinds of events that this suite records, for the reference.
+#include "harness/history/etcd_events.hpp"
+#include "harness/history/events.hpp"
+#include "harness/suites/core/events.hpp"
+#include "harness/suites/core/suite.hpp"
+
+namespace skidpad::suites::core {
+
+std::vector<check::EventFormat> event_formats() {
+  using check::event_format;
+  return {
+      {history::event_kind::run_started, "`run`", "The first event."},
+      event_format<history::RunEnded>("`run`", "`outcome` is `completed`, `interrupted`, `not_applicable` or `error`. The numbers of recorded operations and samples reveal truncated files."),
+      event_format<history::PhaseBegan>("the phase", "A phase begins: `create`, `workload`, `steady_state_before`, `faults`, `recovery`, `steady_state_after` or `cleanup`."),
+      event_format<history::SteadyStateLook>("`before` or `after`", "A check of the steady state."),
+      event_format<history::FaultInjected>("fault ID", "`effects` is what the fault does to the cluster, from which waivers follow. An empty `blast_radius` means the targets. `layer` is that of the process, unless it is `nodes`. `lingers_ms` is how long the fault may still have effects after it is reverted."),
+      event_format<history::FaultWitnessed>("fault ID", "A witness confirms or denies the fault."),
+      {history::event_kind::fault_healed, "fault ID", "The fault was reverted."},
+      event_format<history::FaultNotMade>("fault ID", "Its trigger did not fire, or it or the previous fault could not be injected."),
+      event_format<history::FaultNotHealed>("fault ID", "The fault could not be reverted."),
+      event_format<history::CallsHit>("fault ID", "How often the fault affected each kind of API call, such as `patch nodes`. The last counts of an API server that died may be missing."),
+      event_format<Bystanders>("fault ID", "Unrelated files and machines that the fault created, and that were deleted or changed."),
+      event_format<history::ObjectSeen>("Kind/namespace/name", "`change` is `added`, `modified` or `deleted`. `wish` is the administrator's mark on a worker: `leave_alone` or `replace`. `held_ms` is how long a Lease has had its holder, if more than a second."),
+      event_format<history::KubernetesEvent>("the involved object", "An Event in the API."),
+      event_format<history::Diagnosis>("an object or component", "What was stuck when the run gave up."),
+      event_format<history::Level>("layer", "The number of healthy members of `etcd` or `api`. `unhealthy` has the reason for each of the others."),
+      event_format<history::MilestoneSeen>("layer", "A recovery phase, stated explicitly. It overrides the derived one."),
+      event_format<history::RemediationStep>("node", "`state` is `started`, `finished`, `failed` or `restricted`."),
+      event_format<MachineRequests>("`after`", "Calls of controllers to the machine provider. `verb` is `create`, `delete`, `power`, `reinstall` or `exchange`. `failed_from` and `failed_until` span the longest series of failures. `exchanges` are replacements of a static pod or kubelet. Times are seconds."),
+      event_format<Traces>("`after`", "What controllers left behind: cordons, taints on Ready nodes, temporary marks, and Leases of deleted nodes."),
+      event_format<Placement>("pod", "`plane` is `etcd`, `control-plane` or `worker`. For an unscheduled pod, `hosts` counts the nodes of its plane and `reason` is the scheduler's."),
+      event_format<BudgetSeen>("PodDisruptionBudget", "Pods that became healthy (`came`), became unhealthy (`failed`), or were deleted while healthy (`taken`) since the previous event."),
+      event_format<EndpointsSeen>("Service", "The nodes on which it has ready endpoints."),
+      event_format<NodePods>("`after`", "The pods that nodes run, except static pods, and the UIDs that the API has."),
+      event_format<Inventory>("`before` or `after`", "The UIDs of the cluster's objects. Only older records have `copies`."),
+      event_format<history::EtcdMembers>("etcd cluster", "The members as clients see them. `unlearned`: it was never a learner. `alarm`: etcd reports that the members' data differs. `alarm_of_nobody`: the alarm belongs to a removed member."),
+      event_format<EtcdData>("etcd cluster, or `cluster` for the control plane's", "Each member's `hash` of the revisions from `compacted` to `at`, after the recovery. `behind` is the revision of a member that serves reads without having the newest."),
+      event_format<EtcdMemberLists>("`cluster`", "The actual members, and those that each one lists. `astray` are listed at a former address."),
+      event_format<history::EtcdRecovery>("etcd cluster", "The cluster was rebuilt: a copy of `status.lastRecovery`. For the control plane's etcd, `store` names its traffic."),
+      event_format<history::EtcdRestored>("`cluster`", "Whether the control plane's restored etcd has the lost cluster's ID, and whether it is compacted past the revisions seen before."),
+      event_format<history::EtcdRelist>("etcd cluster", "One of skidpad's watches had to relist."),
+      event_format<history::EtcdRevisionBack>("etcd cluster", "A linearizable read returned a lower revision than an earlier one."),
+      event_format<StopConditions>("`run`", "The stop conditions that apply from now on."),
+      event_format<Stopped>("`run`", "A stop condition ended the run."),
+      event_format<Blind>("`run`", "The source of alerts does not respond."),
+      event_format<history::CleanupDone>("`run`", "`left` has a list for each kind of leftover that was checked."),
+      {history::event_kind::note, "any", "Text for people; never judged. The subjects `cluster/machines`, `cluster/api`, `cluster/add-ons` and `cluster/nodes` mark the steps of creating the cluster."},
+  };
+}
+
+}  // namespace skidpad::suites::core

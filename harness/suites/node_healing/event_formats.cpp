@@ -1,0 +1,14 @@
+// The kinds of events that this suite records, for the reference.
+#include "harness/suites/node_healing/events.hpp"
+#include "harness/suites/node_healing/suite.hpp"
+
+namespace skidpad::suites::node_healing {
+
+std::vector<check::EventFormat> event_formats() {
+  using check::event_format;
+  return {
+      event_format<Machines>("`after`", "Worker machines that are not being deleted, worker Nodes, and their initial number (`wanted`). `unlabelled` replacements lack their role or zone, and those `in_no_pool` the label `skidpad.dev/pool`. After `change_pool`, `pools_asked` is by fault and `pools` by worker."),
+  };
+}
+
+}  // namespace skidpad::suites::node_healing

@@ -4,6 +4,7 @@
 #include "harness/client/kubernetes/authority_secret.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/runtime/authority.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/yaml.hpp"
 
 namespace skidpad::controllers::bootstrapper {
@@ -50,8 +51,8 @@ Task<Result<void>> renew_admin_kubeconfig(runtime::Runtime& runtime, std::string
   CO_TRY(Json file, runtime::parse_yaml(text));
   const Json context = named(file, "context", text_at(file, {"current-context"}));
   Json& user = named(file, "user", text_at(context, {"user"}));
-  user["client-certificate-data"] = client::base64_encode(renewed.certificate_pem);
-  user["client-key-data"] = client::base64_encode(renewed.key_pem);
+  user["client-certificate-data"] = runtime::base64_encode(renewed.certificate_pem);
+  user["client-key-data"] = runtime::base64_encode(renewed.key_pem);
   for (const char* by_path : {"client-certificate", "client-key"}) user.erase(by_path);
   co_return runtime.disk().write_atomically(path, file.dump(2) + "\n", 0600);
 }

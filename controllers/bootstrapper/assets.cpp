@@ -4,6 +4,7 @@
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/client/kubernetes/storage_encryption.hpp"
 #include "harness/runtime/authority.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/network.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/yaml.hpp"
@@ -158,7 +159,7 @@ class Renderer {
   void put_secret(const std::string& file, const std::string& name, const std::map<std::string, std::string>& data, Json renewed) {
     Json secret = {{"apiVersion", "v1"}, {"kind", "Secret"}, {"type", "Opaque"}};
     secret["metadata"] = {{"name", name}, {"namespace", "kube-system"}, {"annotations", std::move(renewed)}};
-    for (const auto& [key, content] : data) secret["data"][key] = client::base64_encode(content);
+    for (const auto& [key, content] : data) secret["data"][key] = runtime::base64_encode(content);
     put("manifests/" + file, secret.dump(2) + "\n", secret_mode);
   }
   std::string key(const std::string& name) const { return files_.at("tls/" + name).content; }

@@ -10,6 +10,7 @@
 #include "controllers/bootstrapper/start.hpp"
 #include "harness/client/kubernetes/testing/small_api.hpp"
 #include "harness/runtime/authority.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/sim/sim_disk.hpp"
 #include "harness/runtime/sim/world.hpp"
 
@@ -222,7 +223,7 @@ TEST_F(BootstrapTest, RenewsTheAdministratorsKubeconfigAndLeavesTheRestOfIt) {
   start("api", "api");
   const runtime::KeyPair authority = runtime::make_authority(runtime->pki(), "kubernetes", 1000h).value();
   Json secret = {{"metadata", {{"name", "kube-controller-manager"}, {"namespace", "kube-system"}}}};
-  secret["data"] = {{"ca.crt", client::base64_encode(authority.certificate_pem)}, {"ca.key", client::base64_encode(authority.key_pem)}};
+  secret["data"] = {{"ca.crt", runtime::base64_encode(authority.certificate_pem)}, {"ca.key", runtime::base64_encode(authority.key_pem)}};
   runtime::CertificateSpec spec;
   spec.common_name = "kubernetes-admin";
   spec.organizations = {"system:masters"};

@@ -2,6 +2,7 @@
 
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/runtime/authority.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/network.hpp"
 
@@ -124,7 +125,7 @@ Json temporary_pod(const Json& workload, const Moved& part, const std::string& a
 Result<std::map<std::string, std::string>> decoded(const Json& secret) {
   std::map<std::string, std::string> data;
   for (const auto& [key, value] : list_at(secret, {"data"}).items()) {
-    if (!value.is_string() || !client::base64_decode(value.get<std::string>(), data[key])) {
+    if (!value.is_string() || !runtime::base64_decode(value.get<std::string>(), data[key])) {
       return Error(ErrorCode::corrupt, "secret " + client::key_of(secret) + ": " + key + " is not base64");
     }
   }

@@ -2,7 +2,7 @@
 
 #include "controllers/bootstrapper/etcd_member.hpp"
 #include "harness/client/etcd/snapshot_check.hpp"
-#include "harness/client/kubernetes/kubeconfig.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/yaml.hpp"
 
@@ -41,7 +41,7 @@ Result<EtcdPod> read_etcd_pod(runtime::Disk& disk, const std::string& path) {
 /// The cluster's CA is in its Secrets (as base64, or as it is where objects are stored as protobuf) and ConfigMaps (as a JSON text).
 bool holds(const std::string& snapshot, const std::string& ca_pem) {
   const std::string as_json = Json(ca_pem).dump();
-  const std::string forms[] = {client::base64_encode(ca_pem), ca_pem, as_json.substr(1, as_json.size() - 2)};
+  const std::string forms[] = {runtime::base64_encode(ca_pem), ca_pem, as_json.substr(1, as_json.size() - 2)};
   return std::any_of(std::begin(forms), std::end(forms), [&](const std::string& form) { return snapshot.find(form) != std::string::npos; });
 }
 

@@ -7,7 +7,7 @@
 #include "controllers/bootstrapper/snapshot.hpp"
 #include "fakes/etcd/etcd.hpp"
 #include "fakes/etcd/etcdctl.hpp"
-#include "harness/client/kubernetes/kubeconfig.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/sim/world.hpp"
 
@@ -80,7 +80,7 @@ class SnapshotTest : public ::testing::Test {
   }
   /// The CA as its Secret holds it, and a snapshot of that.
   client::Revision fill_and_save(client::EtcdClient& etcd) {
-    client::PutRequest secret("/registry/secrets/kube-system/kube-controller-manager", R"({"data":{"ca.crt":")" + client::base64_encode(ca) + "\"}}");
+    client::PutRequest secret("/registry/secrets/kube-system/kube-controller-manager", R"({"data":{"ca.crt":")" + runtime::base64_encode(ca) + "\"}}");
     const auto put = result_of(etcd.put(secret));
     EXPECT_TRUE(put);
     EXPECT_TRUE(result_of(etcd.save_snapshot({"10.0.0.1", 2379}, "/snapshot.db")));
@@ -200,7 +200,7 @@ TEST_F(SnapshotTest, ReadsEncryptedObjectsWithTheirKeyAloneAndWritesNothingWithA
   start_etcd("/data", "lives");
   client::EtcdClient etcd(*runtime, etcd_options);
   const auto encryption = [](char letter) {
-    return "kind: EncryptionConfiguration\nresources:\n- resources: [secrets]\n  providers: [{aescbc: {keys: [{name: k, secret: " + client::base64_encode(std::string(32, letter)) + "}]}}]\n";
+    return "kind: EncryptionConfiguration\nresources:\n- resources: [secrets]\n  providers: [{aescbc: {keys: [{name: k, secret: " + runtime::base64_encode(std::string(32, letter)) + "}]}}]\n";
   };
   const auto source = [&](char letter) { return make_etcd_source(etcd, "/registry", client::StorageEncryption::parse(encryption(letter)).value()); };
   const std::string key = "/registry/secrets/kube-system/kube-apiserver";

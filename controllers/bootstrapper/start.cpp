@@ -3,6 +3,7 @@
 #include "controllers/bootstrapper/etcd_pivot.hpp"
 #include "controllers/bootstrapper/lease_handover.hpp"
 #include "controllers/bootstrapper/pivot_gate.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::controllers::bootstrapper {
 
@@ -87,7 +88,7 @@ class Start {
     }
     if (!secret && secret.error().code == ErrorCode::not_found) co_return success();
     if (!secret) co_return secret.error();
-    if (runtime::text_at(secret.value(), {"data", "ca.crt"}) == client::base64_encode(assets_.secrets.at("ca.crt"))) co_return success();
+    if (runtime::text_at(secret.value(), {"data", "ca.crt"}) == runtime::base64_encode(assets_.secrets.at("ca.crt"))) co_return success();
     Error other(ErrorCode::invalid, "etcd holds another cluster: its CA is not that of " + options_.asset_directory + "/tls/ca.crt; nothing was created");
     co_return other;
   }

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "controllers/checkpointer/shared_port.hpp"
-#include "harness/client/kubernetes/kubeconfig.hpp"
 #include "harness/client/kubernetes/object.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::controllers::checkpointer {
 
@@ -144,14 +144,14 @@ Result<Files> data_of(const Json& object, Reference::Kind kind) {
     std::string content = value.get<std::string>();
     if (kind == Reference::Kind::secret) {
       std::string decoded;
-      if (!client::base64_decode(content, decoded)) return Error(ErrorCode::invalid, client::key_of(object) + ": key " + key + " is not base64");
+      if (!runtime::base64_decode(content, decoded)) return Error(ErrorCode::invalid, client::key_of(object) + ": key " + key + " is not base64");
       content = std::move(decoded);
     }
     files[key] = std::move(content);
   }
   for (const auto& [key, value] : list_at(object, {"binaryData"}).items()) {
     std::string decoded;
-    if (!value.is_string() || !client::base64_decode(value.get<std::string>(), decoded)) {
+    if (!value.is_string() || !runtime::base64_decode(value.get<std::string>(), decoded)) {
       return Error(ErrorCode::invalid, client::key_of(object) + ": key " + key + " is not base64");
     }
     files[key] = std::move(decoded);

@@ -5,6 +5,7 @@
 #include "controllers/checkpointer/checkpointer.hpp"
 #include "controllers/checkpointer/rescue.hpp"
 #include "harness/client/kubernetes/testing/small_api.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/http/http_server.hpp"
 #include "harness/runtime/sim/sim_disk.hpp"
 #include "harness/runtime/sim/world.hpp"
@@ -104,7 +105,7 @@ class CheckpointerTest : public ::testing::Test {
   void set_secret(const std::string& key) {
     Json secret;
     secret["metadata"] = {{"name", "kube-apiserver"}, {"namespace", "kube-system"}};
-    secret["data"]["tls.key"] = client::base64_encode(key);
+    secret["data"]["tls.key"] = runtime::base64_encode(key);
     api.put(client::types::secrets, secret);
   }
   static Json parent(const std::string& name) {
@@ -496,7 +497,7 @@ TEST_F(CheckpointerTest, AMissingSecretThatIsOptionalKeepsNoPodFromACheckpoint) 
   EXPECT_TRUE(runtime::parse_json(disk->read(copy).value()).value()["spec"]["volumes"][0].contains("emptyDir"));
   Json secret;
   secret["metadata"] = {{"name", "later"}, {"namespace", "kube-system"}};
-  secret["data"]["tls.key"] = client::base64_encode("here now");
+  secret["data"]["tls.key"] = runtime::base64_encode("here now");
   api.put(client::types::secrets, secret);
   run_for(5min);
   EXPECT_EQ(secret_on_disk(copy), "here now");
@@ -514,7 +515,7 @@ TEST_F(CheckpointerTest, CertificatesThatHaveRunOutReplaceNoneOnDisk) {
   const auto store = [&](const std::string& certificate) {
     Json secret;
     secret["metadata"] = {{"name", "kube-apiserver"}, {"namespace", "kube-system"}};
-    secret["data"]["tls.crt"] = client::base64_encode(certificate);
+    secret["data"]["tls.crt"] = runtime::base64_encode(certificate);
     api.put(client::types::secrets, secret);
   };
   const auto on_disk = [&] {

@@ -5,6 +5,7 @@
 #include "controllers/checkpointer/checkpointer.hpp"
 #include "harness/client/kubernetes/authority_secret.hpp"
 #include "harness/runtime/authority.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::controllers::checkpointer {
 
@@ -20,13 +21,13 @@ Result<std::vector<std::string>> renew_certificates(Json& secret, std::string_vi
   std::istringstream names(runtime::text_at(secret, {"metadata", "annotations", annotation}));
   for (std::string name; std::getline(names, name, ',');) {
     std::string certificate;
-    const bool readable = client::base64_decode(runtime::text_at(secret, {"data", name + ".crt"}), certificate);
+    const bool readable = runtime::base64_decode(runtime::text_at(secret, {"data", name + ".crt"}), certificate);
     const auto facts = pki.read_certificate(certificate);
     if (!readable || !facts) return Error(ErrorCode::corrupt, "secret " + client::key_of(secret) + ": " + name + ".crt is no certificate");
     if (!runtime::is_to_be_replaced(facts.value(), signing.now) || certificate == signing.authority.certificate_pem) continue;
     TRY(const KeyPair next, facts.value().is_ca ? signing.authority : pki.issue(signing.authority, runtime::for_another_term(facts.value(), signing.lifetime)));
-    secret["data"][name + ".crt"] = client::base64_encode(next.certificate_pem);
-    secret["data"][name + ".key"] = client::base64_encode(next.key_pem);
+    secret["data"][name + ".crt"] = runtime::base64_encode(next.certificate_pem);
+    secret["data"][name + ".key"] = runtime::base64_encode(next.key_pem);
     renewed.push_back(name);
   }
   return renewed;

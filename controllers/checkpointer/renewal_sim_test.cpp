@@ -3,6 +3,7 @@
 
 #include "controllers/checkpointer/renewal.hpp"
 #include "harness/runtime/authority.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/sim/sim_disk.hpp"
 #include "harness/runtime/sim/world.hpp"
 
@@ -30,8 +31,8 @@ TEST(Renewal, RenewsWhatIsNamedAndDueForTheSameNames) {
   secret["metadata"] = {{"name", "s"}, {"namespace", "kube-system"}, {"annotations", {{std::string(renew_annotation), "serving,client"}}}};
   const auto put = [&](const std::string& name, const CertificateSpec& spec) {
     const KeyPair pair = pki->issue(authority, spec).value();
-    secret["data"][name + ".crt"] = client::base64_encode(pair.certificate_pem);
-    secret["data"][name + ".key"] = client::base64_encode(pair.key_pem);
+    secret["data"][name + ".crt"] = runtime::base64_encode(pair.certificate_pem);
+    secret["data"][name + ".key"] = runtime::base64_encode(pair.key_pem);
   };
   put("serving", serving);
   put("client", client);
@@ -46,7 +47,7 @@ TEST(Renewal, RenewsWhatIsNamedAndDueForTheSameNames) {
   EXPECT_EQ(secret["data"]["unnamed.crt"], before["data"]["unnamed.crt"]);
   EXPECT_NE(secret["data"]["serving.key"], before["data"]["serving.key"]);
   std::string pem;
-  ASSERT_TRUE(client::base64_decode(secret["data"]["serving.crt"].get<std::string>(), pem));
+  ASSERT_TRUE(runtime::base64_decode(secret["data"]["serving.crt"].get<std::string>(), pem));
   const runtime::CertificateFacts facts = pki->read_certificate(pem).value();
   EXPECT_EQ(facts.common_name, "kube-apiserver");
   EXPECT_EQ(facts.dns_names, serving.dns_names);
@@ -64,14 +65,14 @@ TEST(Renewal, TheSuccessorSignsWhenTwoThirdsOfAnAuthoritysLifeAreOver) {
   const KeyPair first = signer();
   Json secret;
   secret["metadata"] = {{"name", "s"}, {"namespace", "kube-system"}, {"annotations", {{std::string(renew_annotation), "signing-ca"}}}};
-  secret["data"] = {{"signing-ca.crt", client::base64_encode(first.certificate_pem)}, {"signing-ca.key", client::base64_encode(first.key_pem)}};
+  secret["data"] = {{"signing-ca.crt", runtime::base64_encode(first.certificate_pem)}, {"signing-ca.key", runtime::base64_encode(first.key_pem)}};
   now += 190h;
   EXPECT_TRUE(renew_certificates(secret, renew_annotation, Signing{signer(), now, 100h}, *pki).value().empty());
   now += 20h;
   EXPECT_EQ(renew_certificates(secret, renew_annotation, Signing{signer(), now, 100h}, *pki).value(), std::vector<std::string>{"signing-ca"});
   const KeyPair second = signer();
   EXPECT_NE(second.certificate_pem, first.certificate_pem);
-  EXPECT_EQ(secret["data"]["signing-ca.crt"], client::base64_encode(second.certificate_pem));
+  EXPECT_EQ(secret["data"]["signing-ca.crt"], runtime::base64_encode(second.certificate_pem));
   EXPECT_NE(authority.certificate_pem.find(second.certificate_pem), std::string::npos) << "trusted from the beginning";
   CertificateSpec leaf;
   leaf.lifetime = 1000h;

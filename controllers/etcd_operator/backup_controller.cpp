@@ -4,6 +4,7 @@
 
 #include "controllers/etcd_operator/snapshot_file.hpp"
 #include "harness/client/etcd/keys_hash.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/sha256.hpp"
 
 namespace skidpad::controllers::etcd_operator {
@@ -37,7 +38,7 @@ Task<Result<std::string>> read_secret(client::KubernetesClient& client, std::str
   if (!secret) co_return runtime::wrap(secret.error(), "spec.s3.awsSecret");
   std::string value;
   const std::string encoded = text_at(secret.value(), {"data", key});
-  if (encoded.empty() || !client::base64_decode(encoded, value)) co_return Error(ErrorCode::invalid, "spec.s3.awsSecret: Secret " + name + " has no readable key " + key);
+  if (encoded.empty() || !runtime::base64_decode(encoded, value)) co_return Error(ErrorCode::invalid, "spec.s3.awsSecret: Secret " + name + " has no readable key " + key);
   co_return value;
 }
 

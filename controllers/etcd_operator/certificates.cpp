@@ -1,5 +1,7 @@
 #include "controllers/etcd_operator/certificates.hpp"
 
+#include "harness/runtime/base64.hpp"
+
 namespace skidpad::controllers::etcd_operator {
 
 using client::KubernetesClient;
@@ -18,7 +20,7 @@ constexpr Duration lifetime = std::chrono::hours(24 * 365 * 10);
 Result<std::string> file_of(const Json& secret, const std::string& key) {
   std::string bytes;
   const std::string encoded = text_at(secret, {"data", key});
-  if (encoded.empty() || !client::base64_decode(encoded, bytes)) return Error(ErrorCode::invalid, "Secret " + client::name_of(secret) + " has no readable key " + key);
+  if (encoded.empty() || !runtime::base64_decode(encoded, bytes)) return Error(ErrorCode::invalid, "Secret " + client::name_of(secret) + " has no readable key " + key);
   return bytes;
 }
 
@@ -29,7 +31,7 @@ Json secret_of(const Json& cluster, const std::string& name, const Files& files)
   secret["metadata"]["name"] = name;
   secret["metadata"]["namespace"] = client::namespace_of(cluster);
   secret["metadata"]["ownerReferences"] = Json::array({client::controller_reference(cluster, types::clusters)});
-  for (const auto& [key, bytes] : files) secret["data"][key] = client::base64_encode(bytes);
+  for (const auto& [key, bytes] : files) secret["data"][key] = runtime::base64_encode(bytes);
   return secret;
 }
 

@@ -3,6 +3,7 @@
 #include "controllers/etcd_operator/testing/small_world.hpp"
 #include "fakes/etcd/etcd_contract.hpp"
 #include "harness/client/object_store/object_store.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::controllers::etcd_operator {
 namespace {
@@ -85,9 +86,9 @@ TEST(EtcdOperatorUpkeep, TakesTheUsersOwnCertificates) {
                                                     std::tuple("data-client-tls", "etcd-client", "etcd-client-ca.crt", &client)}) {
     Json secret;
     secret["metadata"] = {{"name", name}, {"namespace", "default"}};
-    secret["data"][std::string(prefix) + ".crt"] = client::base64_encode(keys->certificate_pem);
-    secret["data"][std::string(prefix) + ".key"] = client::base64_encode(keys->key_pem);
-    secret["data"][ca_file] = client::base64_encode(ca.certificate_pem);
+    secret["data"][std::string(prefix) + ".crt"] = runtime::base64_encode(keys->certificate_pem);
+    secret["data"][std::string(prefix) + ".key"] = runtime::base64_encode(keys->key_pem);
+    secret["data"][ca_file] = runtime::base64_encode(ca.certificate_pem);
     it.api.put(client::types::secrets, std::move(secret));
   }
   grow_up(it, 3, {{"TLS", {{"static", {{"member", {{"peerSecret", "peers"}, {"serverSecret", "servers"}}}, {"operatorSecret", "data-client-tls"}}}}}});

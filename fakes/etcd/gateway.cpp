@@ -5,6 +5,7 @@
 #include "fakes/etcd/release.hpp"
 #include "fakes/etcd/snapshot_file.hpp"
 #include "fakes/etcd/watch_stream.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::etcd {
 
@@ -377,7 +378,7 @@ Task<Gateway::Answer> Gateway::lease_time_to_live(const std::string& body) {
       for (const std::string& key : known->second.keys) {
         std::string& element = array.next();
         element += '"';
-        client::append_base64(element, key);
+        runtime::append_base64(element, key);
         element += '"';
       }
     }

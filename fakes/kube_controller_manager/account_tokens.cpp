@@ -1,6 +1,6 @@
 #include "fakes/kube_controller_manager/account_tokens.hpp"
 
-#include "harness/client/kubernetes/kubeconfig.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_controller_manager {
 
@@ -42,10 +42,10 @@ Result<Json> AccountTokenController::filled(Json secret, const Json& account) co
                          {start + "service-account.uid", client::uid_of(account)},
                          {"sub", "system:serviceaccount:" + home + ":" + client::name_of(account)}};
     TRY(const std::string token, runtime_.pki().sign_jwt(signing_key_, claims.dump()));
-    data["token"] = client::base64_encode(token);
+    data["token"] = runtime::base64_encode(token);
   }
-  data["namespace"] = client::base64_encode(home);
-  if (!root_ca_pem_.empty()) data["ca.crt"] = client::base64_encode(root_ca_pem_);
+  data["namespace"] = runtime::base64_encode(home);
+  if (!root_ca_pem_.empty()) data["ca.crt"] = runtime::base64_encode(root_ca_pem_);
   secret["metadata"]["annotations"][uid_annotation] = client::uid_of(account);
   return secret;
 }

@@ -1,5 +1,7 @@
 #include "fakes/kube_controller_manager/certificates.hpp"
 
+#include "harness/runtime/base64.hpp"
+
 namespace skidpad::fakes::kube_controller_manager {
 
 namespace {
@@ -19,7 +21,7 @@ bool has_usage(const Json& request, const char* usage) {
 
 Result<std::string> request_pem(const Json& request) {
   std::string pem;
-  if (!client::base64_decode(text_at(request, {"spec", "request"}), pem)) return Error(ErrorCode::invalid, "spec.request is not base64");
+  if (!runtime::base64_decode(text_at(request, {"spec", "request"}), pem)) return Error(ErrorCode::invalid, "spec.request is not base64");
   return pem;
 }
 
@@ -121,7 +123,7 @@ Task<Result<void>> CertificateSigner::reconcile(std::string key) {
   auto certificate = runtime_.pki().sign_request(ca.value(), pem.value(), spec);
   Json changed = *request;
   if (certificate) {
-    changed["status"]["certificate"] = client::base64_encode(certificate.value());
+    changed["status"]["certificate"] = runtime::base64_encode(certificate.value());
   } else if (runtime_.pki().read_request(pem.value())) {
     co_return certificate.error();  // the authority is at fault, perhaps half replaced just now
   } else {

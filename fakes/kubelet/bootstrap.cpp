@@ -1,5 +1,6 @@
 #include "fakes/kubelet/bootstrap.hpp"
 
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::fakes::kubelet {
@@ -40,7 +41,7 @@ Task<Result<std::string>> wait_for_certificate(client::KubernetesClient& client,
     if (request) {
       std::string pem;
       const std::string encoded = text_at(request.value(), {"status", "certificate"});
-      if (!encoded.empty() && client::base64_decode(encoded, pem)) co_return pem;
+      if (!encoded.empty() && runtime::base64_decode(encoded, pem)) co_return pem;
       if (client::condition_status(request.value(), "Denied") == "True" || client::condition_status(request.value(), "Failed") == "True") {
         Error error(ErrorCode::forbidden, "certificate signing request " + name + " was denied or failed");
         co_return error;
@@ -64,7 +65,7 @@ Task<Result<void>> obtain_certificate(client::KubernetesClient& client, KubeletO
   CO_TRY(const KeyPair request, runtime.pki().make_request(spec));
   Json object = Json::object();
   object["metadata"]["generateName"] = "csr-";
-  object["spec"]["request"] = client::base64_encode(request.certificate_pem);
+  object["spec"]["request"] = runtime::base64_encode(request.certificate_pem);
   object["spec"]["signerName"] = signer;
   object["spec"]["usages"] = Json::array({"digital signature", "client auth"});
   CO_TRY(const Json created, co_await client.create(client::types::certificate_signing_requests, std::move(object)));
@@ -77,7 +78,7 @@ Task<Result<void>> obtain_certificate(client::KubernetesClient& client, KubeletO
 std::string kubeconfig_text(const client::Kubeconfig& bootstrap, const KubeletOptions& options) {
   Json cluster = Json::object();
   cluster["server"] = bootstrap.servers.empty() ? "" : bootstrap.servers.front();
-  if (!bootstrap.ca_pem.empty()) cluster["certificate-authority-data"] = client::base64_encode(bootstrap.ca_pem);
+  if (!bootstrap.ca_pem.empty()) cluster["certificate-authority-data"] = runtime::base64_encode(bootstrap.ca_pem);
   if (!bootstrap.server_name.empty()) cluster["tls-server-name"] = bootstrap.server_name;
   if (bootstrap.insecure) cluster["insecure-skip-tls-verify"] = true;
   Json config = Json::object();

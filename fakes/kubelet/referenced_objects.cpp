@@ -1,6 +1,7 @@
 #include "fakes/kubelet/referenced_objects.hpp"
 
 #include "harness/client/kubernetes/object.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kubelet {
 
@@ -21,12 +22,12 @@ ReferencedData read_data(const Json& object, bool secret) {
   for (const auto& [key, value] : list_at(object, {"data"}).items()) {
     if (!value.is_string()) continue;
     std::string bytes = value.get<std::string>();
-    if (secret && !client::base64_decode(value.get<std::string>(), bytes)) continue;
+    if (secret && !runtime::base64_decode(value.get<std::string>(), bytes)) continue;
     result.data[key] = std::move(bytes);
   }
   for (const auto& [key, value] : list_at(object, {"binaryData"}).items()) {
     std::string bytes;
-    if (value.is_string() && client::base64_decode(value.get<std::string>(), bytes)) result.data[key] = std::move(bytes);
+    if (value.is_string() && runtime::base64_decode(value.get<std::string>(), bytes)) result.data[key] = std::move(bytes);
   }
   return result;
 }

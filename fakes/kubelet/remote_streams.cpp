@@ -1,6 +1,6 @@
 #include "fakes/kubelet/remote_streams.hpp"
 
-#include "harness/client/kubernetes/kubeconfig.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/http/spdy_session.hpp"
 #include "harness/runtime/http/upgrade.hpp"
 #include "harness/runtime/http/web_socket.hpp"
@@ -155,7 +155,7 @@ class WebSocketRemoteStreams final : public RemoteStreams {
       if (base64_) {
         channel = static_cast<char>(channel - '0');
         std::string decoded;
-        if (!client::base64_decode(bytes, decoded)) continue;
+        if (!runtime::base64_decode(bytes, decoded)) continue;
         bytes = std::move(decoded);
       }
       if (channel == close_signal && !bytes.empty() && bytes[0] == input_channel) input_.close();
@@ -197,7 +197,7 @@ class WebSocketRemoteStreams final : public RemoteStreams {
  private:
   Task<Result<void>> send(char channel, std::string bytes) {
     std::string message(1, base64_ ? static_cast<char>('0' + channel) : channel);
-    message += base64_ ? client::base64_encode(bytes) : bytes;
+    message += base64_ ? runtime::base64_encode(bytes) : bytes;
     const WebSocketOpcode opcode = base64_ ? WebSocketOpcode::text : WebSocketOpcode::binary;
     co_return co_await socket_.send(opcode, std::move(message));
   }

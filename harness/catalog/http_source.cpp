@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include "harness/catalog/source.hpp"
-#include "harness/client/kubernetes/kubeconfig.hpp"
 #include "harness/client/url.hpp"
 #include "harness/runtime/archive.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/http/http_client.hpp"
 
 namespace skidpad::catalog {
@@ -101,7 +101,7 @@ class HttpFetch {
       request.headers.set("Host", url.host);
       request.headers.set("User-Agent", "skidpad");
       // Not for where a server sends us on to.
-      if (!options_.location.password.empty() && host_of(address) == first_host) request.headers.set("Authorization", "Basic " + client::base64_encode(options_.location.user + ":" + options_.location.password));
+      if (!options_.location.password.empty() && host_of(address) == first_host) request.headers.set("Authorization", "Basic " + runtime::base64_encode(options_.location.user + ":" + options_.location.password));
       auto answer = co_await http.request(std::move(request), options_.time_max);
       if (!answer) co_return wrap(answer.error(), "GET " + address);
       const int status = answer.value().status;

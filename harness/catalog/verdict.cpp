@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "harness/client/kubernetes/kubeconfig.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/json.hpp"
 #include "harness/runtime/real/openssl.hpp"
 
@@ -45,7 +45,7 @@ bool has_signature(const Json& envelope, const std::string& payload, const std::
   if (!signatures.is_array() || signatures.size() > signatures_max) return false;
   return std::any_of(signatures.begin(), signatures.end(), [&](const Json& one) {
     std::string signature;
-    if (!client::base64_decode(runtime::text_at(one, {"sig"}), signature)) return false;
+    if (!runtime::base64_decode(runtime::text_at(one, {"sig"}), signature)) return false;
     return std::any_of(keys.begin(), keys.end(), [&](const std::string& key) { return is_signed_by(key, bytes, signature); });
   });
 }
@@ -68,7 +68,7 @@ std::optional<VerdictTrouble> trouble_with_verdict(const TemplateVersion& versio
   if (version.verdict.empty()) return VerdictTrouble{"has no verdict"};
   const auto envelope = runtime::parse_json(version.verdict, 50);
   std::string payload;
-  const bool is_envelope = envelope && runtime::text_at(envelope.value(), {"payloadType"}) == statement_type && client::base64_decode(runtime::text_at(envelope.value(), {"payload"}), payload);
+  const bool is_envelope = envelope && runtime::text_at(envelope.value(), {"payloadType"}) == statement_type && runtime::base64_decode(runtime::text_at(envelope.value(), {"payload"}), payload);
   if (!is_envelope) return VerdictTrouble{"has a verdict that is no DSSE envelope with an in-toto statement"};
   if (!keys.empty() && !has_signature(envelope.value(), payload, keys)) return VerdictTrouble{"has a verdict that none of the known keys has signed"};
   const auto statement = runtime::parse_json(payload, 50);

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "harness/client/etcd/etcd_json.hpp"
 #include "harness/client/url.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/http/http_client.hpp"
 #include "harness/runtime/json.hpp"
 
@@ -59,7 +59,7 @@ class Controller {
     if (!access_.user.empty()) {
       CO_TRY(std::string password, runtime_.disk().read(access_.password_file));
       password.resize(std::min(password.size(), password.find_first_of("\r\n")));
-      append_base64(credentials_, access_.user + ":" + password);
+      runtime::append_base64(credentials_, access_.user + ":" + password);
     }
     http_ = std::make_unique<runtime::HttpClient>(runtime_, std::move(options));
     if (!access_.system.empty()) co_return runtime::success();

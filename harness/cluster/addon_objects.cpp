@@ -1,6 +1,7 @@
 #include "harness/cluster/addon_objects.hpp"
 
 #include "harness/client/kubernetes/kubeconfig.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::cluster {
 namespace {
@@ -13,7 +14,7 @@ Json file_object(const ClusterPlan& plan, const ControllerPods& pods) {
                  {"metadata", {{"name", pods.name}, {"namespace", "kube-system"}}}};
   // A Secret's are encoded, and must be: a bootstrapper's assets are files of a machine, whose own name would be put in place of a ${NAME}.
   const auto put = [&](const std::string& file, const std::string& content) {
-    object["data"][file] = pods.secret_files ? client::base64_encode(content) : content;
+    object["data"][file] = pods.secret_files ? runtime::base64_encode(content) : content;
   };
   put("kubeconfig.conf", in_cluster_kubeconfig(plan));
   for (const auto& [file, content] : pods.files) put(file, content);

@@ -3,6 +3,7 @@
 #include "controllers/bootstrapper/assets.hpp"
 #include "harness/cluster/manifests.hpp"
 #include "harness/history/rescue_patience.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::cluster {
 namespace {
@@ -124,7 +125,7 @@ Result<RenderInput> render_input(const ClusterSpec& spec, const ClusterAssets& a
 std::string encryption_configuration(runtime::Random& random) {
   std::string secret;
   while (secret.size() < 32) secret += static_cast<char>(random.below(256));
-  const Json key = {{"name", "key1"}, {"secret", client::base64_encode(secret)}};
+  const Json key = {{"name", "key1"}, {"secret", runtime::base64_encode(secret)}};
   Json rule = {{"resources", {"secrets"}}};
   rule["providers"] = Json::array({{{"aescbc", {{"keys", Json::array({key})}}}}, {{"identity", Json::object()}}});
   const Json configuration = {{"apiVersion", "apiserver.config.k8s.io/v1"}, {"kind", "EncryptionConfiguration"}, {"resources", Json::array({rule})}};

@@ -14,9 +14,4 @@ bool is_cosign_key(std::string_view text);
 /// The key in PKCS #8, DER. Errors: invalid, or unauthorized for another password.
 runtime::Result<std::string> open_cosign_key(const std::string& text, const std::string& password);
 
-/// secretbox of NaCl: XSalsa20 and Poly1305, with the tag in front. None if it was sealed with another key or is altered.
-/// @param key    32 bytes
-/// @param nonce  24 bytes
-std::optional<std::string> open_secretbox(std::string_view key, std::string_view nonce, std::string_view sealed);
-
 }  // namespace skidpad::gate

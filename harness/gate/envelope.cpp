@@ -1,7 +1,7 @@
 #include "harness/gate/envelope.hpp"
 
-#include "harness/gate/base64.hpp"
 #include "harness/gate/refusal.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/json_text.hpp"
 #include "harness/runtime/plain_text.hpp"
 
@@ -21,8 +21,8 @@ std::string sign_statement(const Json& statement, const PrivateKey& key) {
   const std::string payload = runtime::json_text(statement);
   nlohmann::ordered_json envelope;
   envelope["payloadType"] = statement_type;
-  envelope["payload"] = to_base64(payload);
-  envelope["signatures"] = {{{"keyid", key.public_half().id()}, {"sig", to_base64(key.sign(pre_authentication(statement_type, payload)))}}};
+  envelope["payload"] = runtime::base64_encode(payload);
+  envelope["signatures"] = {{{"keyid", key.public_half().id()}, {"sig", runtime::base64_encode(key.sign(pre_authentication(statement_type, payload)))}}};
   return envelope.dump(2) + "\n";
 }
 
@@ -45,7 +45,7 @@ runtime::Result<Sealed> read_envelope(std::string text) {
   if (const auto bad = runtime::make_plain_text(text)) return refused("envelope_unreadable", runtime::to_text(*bad));
   TRY(Json envelope, parse_unambiguous(text));
   const std::string type = runtime::text_at(envelope, {"payloadType"});
-  auto payload = from_base64(runtime::text_at(envelope, {"payload"}));
+  auto payload = runtime::base64_decoded(runtime::text_at(envelope, {"payload"}), runtime::Base64::canonical);
   if (!payload || payload->empty()) return refused("envelope_unreadable", "is no DSSE envelope: its payload is not base64");
   if (type != statement_type) return refused("payload_type", "holds \"" + type + "\"; expected an in-toto statement, " + std::string(statement_type));
   return Sealed{std::move(envelope), std::move(*payload)};
@@ -66,7 +66,7 @@ runtime::Result<Opened> open_statement(std::string text, std::span<const PublicK
   if (signatures.size() > signature_count_max) return refused("envelope_unreadable", "has more than " + std::to_string(signature_count_max) + " signatures");
   bool is_of_known_key = false;
   for (const Json& one : signatures) {
-    const auto signature = from_base64(runtime::text_at(one, {"sig"}));
+    const auto signature = runtime::base64_decoded(runtime::text_at(one, {"sig"}), runtime::Base64::canonical);
     const std::string key_id = runtime::text_at(one, {"keyid"});
     for (const PublicKey& key : keys) {
       // The ID is a hint that nobody signed: it says what went wrong, never whether the signature holds.

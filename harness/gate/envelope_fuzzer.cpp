@@ -1,4 +1,4 @@
-// Instrumented: harness/gate/envelope.cpp harness/gate/statement.cpp harness/gate/base64.cpp
+// Instrumented: harness/gate/envelope.cpp harness/gate/statement.cpp harness/runtime/base64.cpp
 #include "harness/gate/envelope.hpp"
 #include "harness/gate/statement.hpp"
 #include "harness/runtime/fuzz_testing.hpp"

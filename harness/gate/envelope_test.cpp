@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "harness/gate/base64.hpp"
 #include "harness/gate/cosign_key.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::gate {
 namespace {
@@ -72,12 +72,6 @@ TEST(SigningKey, SaysWhichHalfWasMeant) {
   EXPECT_NE(read_private_key("hello", no_password).error().message.find("is no private key"), std::string::npos);
 }
 
-TEST(Base64, ReadsOnlyWhatItWouldWrite) {
-  for (const std::string bytes : {"", "a", "ab", "abc", "\xFB\xFF\xFE"}) EXPECT_EQ(from_base64(to_base64(bytes)), bytes);
-  EXPECT_EQ(from_base64("-__-"), "\xFB\xFF\xFE") << "the alphabet of URLs";
-  for (const char* text : {"YQ", "YQ=", "YR==", "Y Q=", "YWJj\n", "YQ==YQ==", "===="}) EXPECT_EQ(from_base64(text), std::nullopt) << text;
-}
-
 TEST(Envelope, SignsTypeAndPayloadTogether) {
   // The example of DSSE's protocol.md.
   EXPECT_EQ(pre_authentication("http://example.com/HelloWorld", "hello world"), "DSSEv1 29 http://example.com/HelloWorld 11 hello world");
@@ -102,20 +96,20 @@ TEST(Envelope, IsRefusedByNameWhenItIsNotWhole) {
     changed[place] = value;
     return changed.dump();
   };
-  const std::string twice = R"({"a":1,"a":2})", signature = to_base64(key.sign(pre_authentication(statement_type, twice)));
+  const std::string twice = R"({"a":1,"a":2})", signature = runtime::base64_encode(key.sign(pre_authentication(statement_type, twice)));
   const struct {
     std::string text;
     std::string name;
   } cases[] = {
       {"{", "envelope_unreadable"},
       {with("/payload"_json_pointer, "e"), "envelope_unreadable"},
-      {with("/payload"_json_pointer, to_base64(R"({"a":2})")), "signature_wrong"},
+      {with("/payload"_json_pointer, runtime::base64_encode(R"({"a":2})")), "signature_wrong"},
       {with("/payloadType"_json_pointer, "text/plain"), "payload_type"},
       {with("/signatures"_json_pointer, Json::array()), "signature_missing"},
       {with("/signatures/0/sig"_json_pointer, good["signatures"][0]["sig"].get<std::string>().substr(0, 40)), "signature_wrong"},
       {sign_statement({{"a", 1}}, make_private_key()), "foreign_key"},
       {R"({"payloadType":"x",)" + good.dump().substr(1), "repeated_key"},
-      {Json{{"payloadType", statement_type}, {"payload", to_base64(twice)}, {"signatures", Json::array({{{"sig", signature}}})}}.dump(), "repeated_key"},
+      {Json{{"payloadType", statement_type}, {"payload", runtime::base64_encode(twice)}, {"signatures", Json::array({{{"sig", signature}}})}}.dump(), "repeated_key"},
   };
   for (const auto& [text, name] : cases) {
     const auto opened = open_statement(text, keys);

@@ -4,8 +4,8 @@
 #include <openssl/ec.h>
 #include <openssl/pem.h>
 
-#include "harness/gate/base64.hpp"
 #include "harness/gate/cosign_key.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/real/openssl.hpp"
 #include "harness/runtime/sha256.hpp"
 
@@ -83,7 +83,7 @@ std::string PublicKey::id() const {
   const std::string own(reinterpret_cast<char*>(bytes), size);
   const std::string blob = is_ed25519(key_.get()) ? ssh_text("ssh-ed25519") + ssh_text(own) : ssh_text("ecdsa-sha2-nistp256") + ssh_text("nistp256") + ssh_text(own);
   const runtime::Sha256 digest = runtime::sha256(blob);
-  std::string text = to_base64({reinterpret_cast<const char*>(digest.data()), digest.size()});
+  std::string text = runtime::base64_encode({reinterpret_cast<const char*>(digest.data()), digest.size()});
   while (text.ends_with('=')) text.pop_back();
   return "SHA256:" + text;
 }

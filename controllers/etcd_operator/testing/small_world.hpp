@@ -11,6 +11,7 @@
 #include "fakes/etcd/etcdctl.hpp"
 #include "fakes/object_store/object_store.hpp"
 #include "harness/client/kubernetes/testing/small_api.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/sim/sim_disk.hpp"
 #include "harness/runtime/sim/world.hpp"
 
@@ -60,7 +61,7 @@ class SmallWorld {
     start("store", "object-store", {"--listen=10.0.1.5:9000", "--bucket=backups", "--access-key-id=key", "--secret-access-key=secret"});
     Json secret;
     secret["metadata"] = {{"name", "s3"}, {"namespace", "default"}};
-    secret["data"] = {{"accessKeyID", client::base64_encode("key")}, {"secretAccessKey", client::base64_encode("secret")}};
+    secret["data"] = {{"accessKeyID", runtime::base64_encode("key")}, {"secretAccessKey", runtime::base64_encode("secret")}};
     api.put(client::types::secrets, std::move(secret));
   }
 
@@ -244,7 +245,7 @@ class SmallWorld {
     if (const Json* secret = api.get(client::types::secrets, "default/data-client-tls")) {
       options.tls.emplace();
       for (const auto& [key, file] : {std::pair("etcd-client.crt", &options.tls->certificate_pem), std::pair("etcd-client.key", &options.tls->key_pem), std::pair("etcd-client-ca.crt", &options.tls->ca_pem)}) {
-        EXPECT_TRUE(client::base64_decode(text_at(*secret, {"data", key}), *file));
+        EXPECT_TRUE(runtime::base64_decode(text_at(*secret, {"data", key}), *file));
       }
     }
     return options;
@@ -298,7 +299,7 @@ class SmallWorld {
       if (secret == nullptr) return path;
       for (const auto& [key, encoded] : runtime::find(*secret, {"data"}).items()) {
         std::string bytes;
-        EXPECT_TRUE(client::base64_decode(encoded.get<std::string>(), bytes) && disk.write(path + "/" + key, bytes));
+        EXPECT_TRUE(runtime::base64_decode(encoded.get<std::string>(), bytes) && disk.write(path + "/" + key, bytes));
       }
       return path;
     }
@@ -323,7 +324,7 @@ class SmallWorld {
           known = !value.empty();
         } else if (const Json& secret = runtime::find(variable, {"valueFrom", "secretKeyRef"}); secret.is_object()) {
           const Json* found = api.get(client::types::secrets, "default/" + text_at(secret, {"name"}));
-          if (found != nullptr) known = client::base64_decode(text_at(*found, {"data", text_at(secret, {"key"})}), value);
+          if (found != nullptr) known = runtime::base64_decode(text_at(*found, {"data", text_at(secret, {"key"})}), value);
         }
         if (!known) continue;
         spec.environment[name] = value;

@@ -1,6 +1,6 @@
 #include "fakes/kube_apiserver/access/authenticator.hpp"
 
-#include "fakes/kube_apiserver/api/base64.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -200,7 +200,7 @@ std::optional<User> Authenticator::user_of_secret(const Json& claims, const std:
   const std::string name = claim("service-account.name");
   const ObjectPtr secret = store_.cached("/registry/secrets/" + where + "/" + claim("secret.name"));
   const ObjectPtr account = store_.cached("/registry/serviceaccounts/" + where + "/" + name);
-  if (!secret || decode_base64(text_at(secret->value(), {"data", "token"})).value_or("") != token) return std::nullopt;
+  if (!secret || runtime::base64_decoded(text_at(secret->value(), {"data", "token"}), runtime::Base64::one_line).value_or("") != token) return std::nullopt;
   if (!account || text_at(account->value(), {"metadata", "uid"}) != claim("service-account.uid")) return std::nullopt;
   User user;
   user.name = "system:serviceaccount:" + where + ":" + name;

@@ -1,6 +1,6 @@
 #include "fakes/kube_apiserver/access/json_web_keys.hpp"
 
-#include "fakes/kube_apiserver/api/base64.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/sha256.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
@@ -68,20 +68,20 @@ std::string der(unsigned char tag, std::string_view body) {
 /// The public key as X.509 writes it: Kubernetes names a key by the hash of these bytes.
 std::string key_id(std::string_view algorithm, std::string_view key) {
   const std::string whole = der(der_sequence, der(der_sequence, algorithm) + der(der_bits, std::string(1, '\0').append(key)));
-  return encode_base64_url(std::string(runtime::bytes_of(runtime::sha256(whole))));
+  return runtime::base64_url_encode(std::string(runtime::bytes_of(runtime::sha256(whole))));
 }
 
 Json rsa_key(std::string_view modulus, std::string_view exponent) {
   if (modulus.empty() || exponent.empty()) return {};
   const std::string id = key_id(der(der_name, rsa_name) + der(der_null, ""), der(der_sequence, der(der_integer, modulus) + der(der_integer, exponent)));
   if (modulus.front() == '\0') modulus.remove_prefix(1);  // DER's sign
-  return {{"use", "sig"}, {"kty", "RSA"}, {"kid", id}, {"alg", "RS256"}, {"n", encode_base64_url(std::string(modulus))}, {"e", encode_base64_url(std::string(exponent))}};
+  return {{"use", "sig"}, {"kty", "RSA"}, {"kid", id}, {"alg", "RS256"}, {"n", runtime::base64_url_encode(std::string(modulus))}, {"e", runtime::base64_url_encode(std::string(exponent))}};
 }
 
 Json ec_key(std::string_view point) {
   if (point.size() != p256_point_bytes) return {};
   const std::string id = key_id(der(der_name, ec_name) + der(der_name, p256_name), point);
-  return {{"use", "sig"}, {"kty", "EC"}, {"kid", id}, {"crv", "P-256"}, {"alg", "ES256"}, {"x", encode_base64_url(std::string(point.substr(1, 32)))}, {"y", encode_base64_url(std::string(point.substr(33)))}};
+  return {{"use", "sig"}, {"kty", "EC"}, {"kid", id}, {"crv", "P-256"}, {"alg", "ES256"}, {"x", runtime::base64_url_encode(std::string(point.substr(1, 32)))}, {"y", runtime::base64_url_encode(std::string(point.substr(33)))}};
 }
 
 std::string_view without_padding_count(std::string_view bits) { return bits.empty() ? bits : bits.substr(1); }
@@ -107,7 +107,7 @@ Json web_key(const std::string& pem) {
   for (const char c : pem.substr(start, end - start)) {
     if (c > ' ') text += c;
   }
-  const std::string bytes = decode_base64(text).value_or("");
+  const std::string bytes = runtime::base64_decoded(text, runtime::Base64::one_line).value_or("");
   DerReader fields(DerReader(bytes).next().body);
   const DerReader::Value first = fields.next();
   if (first.tag == der_integer) {  // a private key, bare or in its PKCS #8 wrapping

@@ -1,8 +1,8 @@
 // CertificateSigningRequests: the request itself, and who may say what in its status.
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/api/field_checks.hpp"
 #include "fakes/kube_apiserver/api/kind_validation.hpp"
 #include "fakes/kube_apiserver/api/names.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -80,7 +80,7 @@ void check_conditions(const Json& request, FieldErrors& errors) {
 
 void check_signing_request(const Json& request, FieldErrors& errors) {
   const Json& spec = find(request, {"spec"});
-  const auto pem = decode_base64(text_at(spec, {"request"}));
+  const auto pem = runtime::base64_decoded(text_at(spec, {"request"}), runtime::Base64::one_line);
   if (!pem || pem->find("-----BEGIN CERTIFICATE REQUEST") == std::string::npos) errors.push_back(invalid_value("spec.request", find(spec, {"request"}).is_null() ? "[]byte(nil)" : shown_bytes(pem.value_or("")), "PEM block type must be CERTIFICATE REQUEST"));
   const Json& usages = list_at(spec, {"usages"});
   if (usages.empty()) errors.push_back(required_value("spec.usages"));
@@ -108,7 +108,7 @@ void check_signing_request_change(const Json& request, const Json& old, std::str
   const std::string certificate = text_at(request, {"status", "certificate"});
   const std::string certificate_before = text_at(old, {"status", "certificate"});
   const bool certified_anew = certificate != certificate_before;
-  if (certified_anew && !certificate.empty() && decode_base64(certificate).value_or("").find("-----BEGIN CERTIFICATE-----") == std::string::npos) {
+  if (certified_anew && !certificate.empty() && runtime::base64_decoded(certificate, runtime::Base64::one_line).value_or("").find("-----BEGIN CERTIFICATE-----") == std::string::npos) {
     errors.push_back(invalid_text("status.certificate", "<certificate data>", "must contain at least one CERTIFICATE PEM block"));
   }
   const auto forbid = [&](const char* what, const char* type) { errors.push_back(forbidden_value("status.conditions", std::string("updates may not ") + what + " a condition of type " + in_quotes(type))); };

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "fakes/kube_apiserver/api/api_error.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/json_text.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
@@ -324,7 +325,7 @@ class TypeReader {
     if (integer && kind == "number") {
       if (!is_integer(value, type.shape)) note(mismatch("number " + std::string(value), go_name));
     } else if (type.shape == Shape::bytes && kind == "string") {
-      if (const auto fault = base64_fault(text_of(value), false)) note("illegal base64 data at input byte " + std::to_string(*fault));
+      if (const auto fault = runtime::base64_fault(text_of(value), false)) note("illegal base64 data at input byte " + std::to_string(*fault));
     } else {
       const bool fits = (type.shape == Shape::text && kind == "string") || (type.shape == Shape::boolean && kind == "bool") ||
                         (type.shape == Shape::number && kind == "number") || (type.shape == Shape::bytes && kind == "array");
@@ -459,7 +460,7 @@ std::string problem_of_value(const Json& value, const Type& type, const std::str
     case Shape::bytes:
     case Shape::list:
       if (type.shape == Shape::bytes && value.is_string()) {
-        const auto fault = base64_fault(value.get_ref<const std::string&>(), false);
+        const auto fault = runtime::base64_fault(value.get_ref<const std::string&>(), false);
         return fault ? "error decoding from json: illegal base64 data at input byte " + std::to_string(*fault) : "";
       }
       if (!value.is_array()) return "cannot restore slice from " + kind_of_value(value);
@@ -590,31 +591,6 @@ std::string time_problem(std::string_view text, std::size_t decimals) {
   const bool leap = (numbers[0] % 4 == 0 && numbers[0] % 100 != 0) || numbers[0] % 400 == 0;
   const int days[] = {31, leap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
   return numbers[2] < 1 || numbers[2] > days[numbers[1] - 1] ? start + ": day out of range" : "";
-}
-
-std::optional<std::size_t> base64_fault(std::string_view text, bool url) {
-  const auto is_line_end = [&](std::size_t at) { return at < text.size() && (text[at] == '\n' || text[at] == '\r'); };
-  std::size_t in_group = 0;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const char c = text[i];
-    if (is_line_end(i)) continue;
-    if (std::isalnum(static_cast<unsigned char>(c)) || c == (url ? '-' : '+') || c == (url ? '_' : '/')) {
-      in_group = (in_group + 1) % 4;
-      continue;
-    }
-    if (c != '=' || url || in_group < 2) return i;
-    ++i;
-    if (in_group == 2) {
-      while (is_line_end(i)) ++i;
-      if (i == text.size()) return i;
-      if (text[i] != '=') return i - 1;
-      ++i;
-    }
-    while (is_line_end(i)) ++i;
-    return i < text.size() ? std::optional(i) : std::nullopt;
-  }
-  if (in_group == 0 || (url && in_group > 1)) return std::nullopt;
-  return text.size() - in_group;
 }
 
 std::string as_go_writes(const Json& value) {

@@ -33,8 +33,4 @@ std::string as_go_writes(const Json& value);
 /// @param decimals  of the seconds; exactly that many if there are any
 std::string time_problem(std::string_view text, std::size_t decimals);
 
-/// Where the first byte is that does not belong into the text; none if it is sound.
-/// @param url  the URL alphabet without padding
-std::optional<std::size_t> base64_fault(std::string_view text, bool url);
-
 }  // namespace skidpad::fakes::kube_apiserver

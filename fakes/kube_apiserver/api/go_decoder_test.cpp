@@ -54,12 +54,5 @@ TEST(TimeProblem, NamesThePartOrTheRange) {
   EXPECT_EQ(time_problem("2026-01-01T00:00:00Z", 6), R"(parsing time "2026-01-01T00:00:00Z" as "2006-01-02T15:04:05.000000Z07:00": cannot parse "Z" as ".000000")");
 }
 
-TEST(Base64Fault, IsWhereTheFirstWrongByteIs) {
-  const std::pair<const char*, std::optional<std::size_t>> cases[] = {{"YQ==", {}}, {"YWJj", {}}, {"YQ==\n", {}}, {"YQ", 0}, {"YQ=", 3}, {"Y Q==", 1}, {"a-_b", 1}, {"AAAA=", 4}};
-  for (const auto& [text, expected] : cases) EXPECT_EQ(base64_fault(text, false), expected) << text;
-  EXPECT_EQ(base64_fault("YQ", true), std::nullopt);
-  EXPECT_EQ(base64_fault("YWJjZ", true), 4U);
-}
-
 }  // namespace
 }  // namespace skidpad::fakes::kube_apiserver

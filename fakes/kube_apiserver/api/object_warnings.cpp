@@ -1,8 +1,8 @@
 #include "fakes/kube_apiserver/api/object_warnings.hpp"
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/api/field_checks.hpp"
 #include "fakes/kube_apiserver/api/names.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -326,7 +326,7 @@ void warn_of_key_pair(const Json& secret, Warnings& warnings) {
   if (text_at(secret, {"type"}) != "kubernetes.io/tls") return;
   const std::pair<const char*, const char*> parts[] = {{"tls.crt", "certificate"}, {"tls.key", "key"}};
   for (const auto& [key, what] : parts) {
-    if (decode_base64(text_at(secret, {"data", key})).value_or("").find("-----BEGIN ") != std::string::npos) continue;
+    if (runtime::base64_decoded(text_at(secret, {"data", key}), runtime::Base64::one_line).value_or("").find("-----BEGIN ") != std::string::npos) continue;
     warnings.push_back(std::string("tls: failed to find any PEM data in ") + what + " input");
     return;
   }

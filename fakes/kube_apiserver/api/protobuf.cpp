@@ -4,8 +4,8 @@
 #include <cstring>
 #include <set>
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/api/utf8.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/protobuf.hpp"
 #include "harness/runtime/time.hpp"
 
@@ -76,7 +76,7 @@ void put_value(std::string& out, int field, const Json& value, const Type& type)
       for (int i = 0; i < 8; ++i) out += static_cast<char>(bits >> (8 * i) & 255);
       return;
     }
-    case Shape::bytes: put_bytes(out, field, decode_base64(value.get_ref<const std::string&>()).value_or("")); return;
+    case Shape::bytes: put_bytes(out, field, runtime::base64_decoded(value.get_ref<const std::string&>(), runtime::Base64::one_line).value_or("")); return;
     case Shape::time:
     case Shape::micro_time: put_bytes(out, field, encode_time(value)); return;
     case Shape::duration: {
@@ -203,7 +203,7 @@ Json read_value(const Wire& wire, const Type& type, int depth) {
     case Shape::int32: expect(0); return static_cast<std::int64_t>(static_cast<std::int32_t>(wire.number));
     case Shape::int64: expect(0); return static_cast<std::int64_t>(wire.number);
     case Shape::number: expect(1); return std::bit_cast<double>(wire.number);
-    case Shape::bytes: expect(2); return encode_base64(wire.bytes);
+    case Shape::bytes: expect(2); return runtime::base64_encode(wire.bytes);
     case Shape::time: expect(2); return read_time(wire.bytes, false);
     case Shape::micro_time: expect(2); return read_time(wire.bytes, true);
     case Shape::object: expect(2); return read_message(wire.bytes, type, depth + 1);

@@ -1,8 +1,8 @@
 #include "fakes/kube_apiserver/api/schema.hpp"
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/api/utf8.hpp"
 #include "harness/runtime/assert.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/json_text.hpp"
 #include "harness/runtime/time.hpp"
 
@@ -153,22 +153,6 @@ const char* json_kind(const Json& value) {
   throw DecodeError("json: cannot unmarshal " + kind + " into Go struct field " + path + " of type " + wanted);
 }
 
-bool valid_base64(std::string_view text) {
-  if (text.size() % 4 != 0) return false;
-  std::size_t padding = 0;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const char c = text[i];
-    if (c == '=') {
-      if (i + 2 < text.size()) return false;
-      ++padding;
-      continue;
-    }
-    if (padding > 0) return false;
-    if (!(std::isalnum(static_cast<unsigned char>(c)) || c == '+' || c == '/')) return false;
-  }
-  return true;
-}
-
 /// MicroTime is read by a layout with exactly six.
 bool has_six_decimals(const std::string& text) {
   return text.size() > 26 && text[19] == '.' && text.find_first_not_of("0123456789", 20) == 26;
@@ -311,10 +295,10 @@ void canonicalise(Json& value, const Type& type, FieldComplaints* complaints, co
           if (!each.is_number_integer() || each < 0 || each > 255) wrong_type(each, path, "uint8");
           bytes += static_cast<char>(each.get<int>());
         }
-        value = encode_base64(bytes);
+        value = runtime::base64_encode(bytes);
       }
       if (!value.is_string()) wrong_type(value, path, "[]uint8");
-      if (!valid_base64(value.get_ref<const std::string&>())) throw DecodeError("illegal base64 data at input byte 0");
+      if (!runtime::base64_decoded(value.get_ref<const std::string&>(), runtime::Base64::standard)) throw DecodeError("illegal base64 data at input byte 0");
       return;
     case Shape::time:
     case Shape::micro_time: {

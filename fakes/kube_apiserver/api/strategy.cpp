@@ -1,9 +1,9 @@
 #include "fakes/kube_apiserver/api/strategy.hpp"
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/api/gated_fields.hpp"
 #include "fakes/kube_apiserver/api/service_fields.hpp"
 #include "fakes/kube_apiserver/crd/custom_definition.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -377,7 +377,7 @@ void normalise(Json& object, const Resource& resource) {
     const auto texts = object.find("stringData");
     if (texts == object.end()) return;
     if (texts->is_object()) {
-      for (const auto& [key, value] : texts->items()) object["data"][key] = encode_base64(value.get<std::string>());
+      for (const auto& [key, value] : texts->items()) object["data"][key] = runtime::base64_encode(value.get<std::string>());
     }
     object.erase("stringData");
   } else if (resource.kind == "Pod") {

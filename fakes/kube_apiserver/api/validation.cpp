@@ -1,6 +1,5 @@
 #include "fakes/kube_apiserver/api/validation.hpp"
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/api/container_validation.hpp"
 #include "fakes/kube_apiserver/api/field_checks.hpp"
 #include "fakes/kube_apiserver/api/kind_validation.hpp"
@@ -8,6 +7,7 @@
 #include "fakes/kube_apiserver/api/pod_validation.hpp"
 #include "fakes/kube_apiserver/api/selector.hpp"
 #include "fakes/kube_apiserver/crd/custom_definition.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -125,7 +125,7 @@ void check_secret(const Json& object, FieldErrors& errors) {
   const auto require_json = [&](const char* key) {
     require(key);
     if (!has(key)) return;
-    const auto text = decode_base64(text_at(object, {"data", key}));
+    const auto text = runtime::base64_decoded(text_at(object, {"data", key}), runtime::Base64::one_line);
     const std::string problem = json_object_problem(text.value_or(""));
     if (!problem.empty()) errors.push_back(invalid_text(at_key("data", key), "<secret contents redacted>", problem));
   };

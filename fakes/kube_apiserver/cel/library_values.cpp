@@ -4,8 +4,8 @@
 #include <array>
 #include <charconv>
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/api/names.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/http/http.hpp"
 #include "harness/runtime/time.hpp"
 
@@ -270,7 +270,7 @@ constexpr std::array formats{
     Format{"labelValue", [](const std::string& text) { return label_value_problems(text); }},
     Format{"uri", [](const std::string& text) { return unless(parse_request_url(text).has_value(), "invalid URI"); }},
     Format{"uuid", [](const std::string& text) { return unless(is_uuid(text), "does not match the UUID format"); }},
-    Format{"byte", [](const std::string& text) { return unless(decode_base64(text).has_value(), "invalid base64"); }},
+    Format{"byte", [](const std::string& text) { return unless(runtime::base64_decoded(text, runtime::Base64::one_line).has_value(), "invalid base64"); }},
     Format{"date", [](const std::string& text) { return unless(text.size() == 10 && is_time(text + "T00:00:00Z"), "invalid date"); }},
     Format{"datetime", [](const std::string& text) { return unless(is_time(text), "invalid datetime"); }},
 };

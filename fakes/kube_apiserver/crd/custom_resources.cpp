@@ -1,7 +1,7 @@
 #include "fakes/kube_apiserver/crd/custom_resources.hpp"
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/crd/definition_validation.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/sha256.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
@@ -64,7 +64,7 @@ std::shared_ptr<Resource> resource_of(const Json& definition, const Json& versio
   resource->verbs = all_verbs;
   if (runtime::bool_at(stored, {"served"})) {
     const runtime::Sha256 digest = runtime::sha256(resource->group + "/" + text_at(stored, {"name"}) + "/" + resource->kind);
-    resource->storage_version_hash = encode_base64(runtime::bytes_of(digest).substr(0, 8));
+    resource->storage_version_hash = runtime::base64_encode(runtime::bytes_of(digest).substr(0, 8));
   }
   auto custom = std::make_shared<CustomDefinition>();
   custom->name = text_at(definition, {"metadata", "name"});

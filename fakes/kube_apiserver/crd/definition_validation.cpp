@@ -1,11 +1,11 @@
 #include "fakes/kube_apiserver/crd/definition_validation.hpp"
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/api/field_checks.hpp"
 #include "fakes/kube_apiserver/api/kind_validation.hpp"
 #include "fakes/kube_apiserver/api/names.hpp"
 #include "fakes/kube_apiserver/crd/cel_rules.hpp"
 #include "fakes/kube_apiserver/crd/schema_validation.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/joined.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
@@ -206,7 +206,7 @@ void check_conversion(const Json& conversion, const Json& old, FieldErrors& erro
   } else {
     check_hook_client(client, path + ".webhookClientConfig", errors);
     const std::string trouble = trouble_with_authority(conversion);
-    const std::string bundle = decode_base64(text_at(client, {"caBundle"})).value_or("");
+    const std::string bundle = runtime::base64_decoded(text_at(client, {"caBundle"}), runtime::Base64::one_line).value_or("");
     if (!trouble.empty() && is_established(old) && trouble_with_authority(find(old, {"spec", "conversion"})).empty()) errors.push_back(invalid_value(path + ".webhookClientConfig.caBundle", shown_bytes(bundle), trouble));
   }
   const Json& versions = list_at(webhook, {"conversionReviewVersions"});
@@ -276,7 +276,7 @@ void check_group(const std::string& group, FieldErrors& errors) {
 }  // namespace
 
 std::string trouble_with_authority(const Json& conversion) {
-  const std::string bundle = decode_base64(text_at(conversion, {"webhook", "clientConfig", "caBundle"})).value_or("");
+  const std::string bundle = runtime::base64_decoded(text_at(conversion, {"webhook", "clientConfig", "caBundle"}), runtime::Base64::one_line).value_or("");
   if (bundle.empty() || bundle.find("-----BEGIN CERTIFICATE-----") != std::string::npos) return "";
   const bool other = bundle.find("-----BEGIN ") != std::string::npos;
   return std::string("unable to load root certificates: ") + (other ? "no valid certificate authority data seen" : "unable to parse bytes as PEM block");

@@ -1,7 +1,6 @@
 #include "fakes/kube_apiserver/server/admission.hpp"
 
 #include "fakes/kube_apiserver/access/escalation.hpp"
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/api/defaults.hpp"
 #include "fakes/kube_apiserver/api/pod_references.hpp"
 #include "fakes/kube_apiserver/server/answers.hpp"
@@ -9,6 +8,7 @@
 #include "fakes/kube_apiserver/server/node_restriction.hpp"
 #include "fakes/kube_apiserver/server/pod_security.hpp"
 #include "fakes/kube_apiserver/server/policies.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -192,7 +192,7 @@ Task<void> Admission::run_plugins(Request& request, Json& object) {
     });
   }
   if (resource.kind == "CertificateSigningRequest" && text_at(object, {"spec", "signerName"}) == "kubernetes.io/kube-apiserver-client") {
-    const auto facts = context_.runtime.pki().read_request(decode_base64(text_at(object, {"spec", "request"})).value_or(""));
+    const auto facts = context_.runtime.pki().read_request(runtime::base64_decoded(text_at(object, {"spec", "request"}), runtime::Base64::one_line).value_or(""));
     const bool masters = facts && std::find(facts.value().organizations.begin(), facts.value().organizations.end(), "system:masters") != facts.value().organizations.end();
     if (masters) throw forbidden(resource.group, resource.plural, name, "use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed");
   }

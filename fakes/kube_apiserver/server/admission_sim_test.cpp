@@ -1,8 +1,8 @@
 // Admission policies and webhooks, asked over the wire: what they let pass, change, warn of and refuse, and in which words.
 #include <gtest/gtest.h>
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/testing/admission_requests.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -77,10 +77,10 @@ Task<void> answer_review(const runtime::HttpRequest& request, runtime::HttpRespo
   if (request.target.compare(0, 5, "/mark") == 0) {
     const Json patch = Json::array({{{"op", "add"}, {"path", "/data/marked"}, {"value", asked["operation"]}}});
     response["patchType"] = "JSONPatch";
-    response["patch"] = encode_base64(patch.dump());
+    response["patch"] = runtime::base64_encode(patch.dump());
   } else if (request.target.compare(0, 6, "/patch") == 0) {  // as the name of the object says: what, and with which type
     const std::string name = asked["name"];
-    if (name != "typed") response["patch"] = encode_base64(asked["object"]["data"]["patch"].get<std::string>());
+    if (name != "typed") response["patch"] = runtime::base64_encode(asked["object"]["data"]["patch"].get<std::string>());
     if (name != "untyped") response["patchType"] = "JSONPatch";
   } else if (request.target.compare(0, 5, "/tell") == 0) {
     response["allowed"] = false;

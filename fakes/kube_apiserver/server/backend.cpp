@@ -1,6 +1,6 @@
 #include "fakes/kube_apiserver/server/backend.hpp"
 
-#include "fakes/kube_apiserver/api/base64.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/http/upgrade.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
@@ -130,7 +130,7 @@ std::string route_problem(const Json& service, std::int64_t port) {
 BackendAddress backend_address(const Store& store, const Json& configuration) {
   BackendAddress address;
   runtime::TlsClientOptions tls;
-  tls.ca_pem = decode_base64(text_at(configuration, {"caBundle"})).value_or("");
+  tls.ca_pem = runtime::base64_decoded(text_at(configuration, {"caBundle"}), runtime::Base64::one_line).value_or("");
   runtime::Endpoint endpoint;
   address.url = text_at(configuration, {"url"});
   const Json& service = find(configuration, {"service"});

@@ -1,6 +1,5 @@
 #include "fakes/kube_apiserver/server/lists.hpp"
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/api/conversion.hpp"
 #include "fakes/kube_apiserver/api/protobuf.hpp"
 #include "fakes/kube_apiserver/crd/custom_resources.hpp"
@@ -9,6 +8,7 @@
 #include "fakes/kube_apiserver/server/revision_data.hpp"
 #include "fakes/kube_apiserver/server/selection.hpp"
 #include "fakes/kube_apiserver/server/table.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -148,7 +148,7 @@ Task<void> Lists::watch(Request& request, runtime::HttpResponder& responder, boo
     Json object = {{"kind", resource.kind}, {"apiVersion", resource.api_version()}, {"metadata", {{"resourceVersion", std::to_string(std::max<Revision>(context_.store.revision(), 1))}, {"creationTimestamp", nullptr}}}};
     if (initial) {
       const std::string blueprint = "{\"kind\":\"" + resource.list_kind + "\",\"apiVersion\":\"" + resource.api_version() + "\",\"metadata\":{},\"items\":null}\n";
-      object["metadata"]["annotations"] = {{"k8s.io/initial-events-end", "true"}, {"kubernetes.io/initial-events-list-blueprint", encode_base64(blueprint)}};
+      object["metadata"]["annotations"] = {{"k8s.io/initial-events-end", "true"}, {"kubernetes.io/initial-events-list-blueprint", runtime::base64_encode(blueprint)}};
     }
     if (resource.type != nullptr) canonicalise(object, *resource.type, nullptr);
     if (request.representation.shown == Shown::partial_metadata) object = partial_metadata(object, request.representation.table_version);

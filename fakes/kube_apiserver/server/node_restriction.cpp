@@ -1,7 +1,7 @@
 #include "fakes/kube_apiserver/server/node_restriction.hpp"
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/api/pod_references.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -150,7 +150,7 @@ void restrict_node(ServerContext& context, const Request& request, Operation ope
   } else if (id == "certificatesigningrequests.certificates.k8s.io" && operation == Operation::create) {
     const std::string signer = text_at(object, {"spec", "signerName"});
     if (signer != "kubernetes.io/kubelet-serving" && signer != "kubernetes.io/kube-apiserver-client-kubelet") return;
-    const auto facts = context.runtime.pki().read_request(decode_base64(text_at(object, {"spec", "request"})).value_or(""));
+    const auto facts = context.runtime.pki().read_request(runtime::base64_decoded(text_at(object, {"spec", "request"}), runtime::Base64::one_line).value_or(""));
     refuse_if(!facts || facts.value().common_name != request.user.name, "can only create a node CSR with CN=system:node:" + *node);
   }
 }

@@ -1,10 +1,10 @@
 #include "fakes/kube_apiserver/server/selection.hpp"
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/api/conversion.hpp"
 #include "fakes/kube_apiserver/api/go_decoder.hpp"
 #include "fakes/kube_apiserver/server/answers.hpp"
 #include "fakes/kube_apiserver/server/conversion_webhook.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -17,7 +17,7 @@ struct ContinueToken {
 };
 
 std::string encode_token(const ContinueToken& token) {
-  return encode_base64_url(Json({{"v", "meta.k8s.io/v1"}, {"rv", token.revision}, {"start", token.start}}).dump());
+  return runtime::base64_url_encode(Json({{"v", "meta.k8s.io/v1"}, {"rv", token.revision}, {"start", token.start}}).dump());
 }
 
 /// The form of a token, for what the decoder says of one that has another.
@@ -42,8 +42,8 @@ bool is_clean_key(std::string_view key) {
 /// Tokens of any list are taken, also those of another kind: they say where in the order of names to go on.
 ContinueToken decode_token(const std::string& text) {
   const auto refused = [](const std::string& why) { return bad_request("invalid continue token: continue key is not valid" + why); };
-  if (const auto fault = base64_fault(text, true)) throw refused(": illegal base64 data at input byte " + std::to_string(*fault));
-  const std::string bytes = decode_base64(text).value_or("");
+  if (const auto fault = runtime::base64_fault(text, true)) throw refused(": illegal base64 data at input byte " + std::to_string(*fault));
+  const std::string bytes = runtime::base64_decoded(text, runtime::Base64::one_line).value_or("");
   std::string problem = json_syntax_problem(bytes);
   if (problem.empty()) problem = json_type_problem(bytes, token_type());
   if (!problem.empty()) throw refused(": " + problem);

@@ -1,6 +1,6 @@
 #include "fakes/kube_apiserver/server/service_addresses.hpp"
 
-#include "fakes/kube_apiserver/api/base64.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -76,14 +76,14 @@ Task<Allocation> read_allocation(Store& store, std::string key) {
   if (answer.value()) {
     allocation.revision = answer.value()->mod_revision;
     const Json object = Json::parse(answer.value()->value, nullptr, false);
-    allocation.bitmap = Bitmap(decode_base64(text_at(object, {"data"})).value_or(""));
+    allocation.bitmap = Bitmap(runtime::base64_decoded(text_at(object, {"data"}), runtime::Base64::one_line).value_or(""));
   }
   co_return allocation;
 }
 
 void add_to(WriteExtras& extras, const char* key, const std::string& range, const Allocation& allocation) {
   if (!allocation.changed) return;
-  const Json object = {{"kind", "RangeAllocation"}, {"apiVersion", "v1"}, {"metadata", {{"creationTimestamp", nullptr}}}, {"range", range}, {"data", encode_base64(allocation.bitmap.big_endian())}};
+  const Json object = {{"kind", "RangeAllocation"}, {"apiVersion", "v1"}, {"metadata", {{"creationTimestamp", nullptr}}}, {"range", range}, {"data", runtime::base64_encode(allocation.bitmap.big_endian())}};
   extras.compares.push_back(client::Compare::mod_revision(key, allocation.revision));
   extras.then.emplace_back(client::PutRequest(key, object.dump()));
 }
@@ -185,8 +185,7 @@ Task<WriteExtras> ServiceAddresses::extras(Json* object, const Json* old, bool d
       if (std::find(old_ports.begin(), old_ports.end(), wanted) != old_ports.end()) continue;
       const bool in_range = wanted >= context_.options.node_port_min && wanted <= context_.options.node_port_max;
       if (!in_range && !dry_run) {
-        errors.push_back(invalid_value(path, std::to_string(wanted), "provided port is not in the valid range. The range of valid ports is " +
-                                                                         std::to_string(context_.options.node_port_min) + "-" + std::to_string(context_.options.node_port_max)));
+        errors.push_back(invalid_value(path, std::to_string(wanted), "provided port is not in the valid range. The range of valid ports is " + std::to_string(context_.options.node_port_min) + "-" + std::to_string(context_.options.node_port_max)));
       } else if (!tried.insert(wanted).second || (in_range && ports.bitmap.has(offset_of(wanted)))) {
         errors.push_back(invalid_value(path, std::to_string(wanted), "provided port is already allocated"));
       } else if (!dry_run) {

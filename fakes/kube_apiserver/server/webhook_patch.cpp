@@ -1,11 +1,11 @@
 #include "fakes/kube_apiserver/server/webhook_patch.hpp"
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/api/defaults.hpp"
 #include "fakes/kube_apiserver/api/go_decoder.hpp"
 #include "fakes/kube_apiserver/api/patch.hpp"
 #include "fakes/kube_apiserver/crd/custom_resources.hpp"
 #include "fakes/kube_apiserver/server/field_owners.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -52,7 +52,7 @@ Json patched(const Json& object, const Json& operations) {
 }  // namespace
 
 Json patch_in(const Json& response) {
-  const std::string text = decode_base64(text_at(response, {"patch"})).value_or("");
+  const std::string text = runtime::base64_decoded(text_at(response, {"patch"}), runtime::Base64::one_line).value_or("");
   if (text.empty()) return Json::array();
   if (const std::string problem = json_syntax_problem(text); !problem.empty()) throw internal_error(problem);
   Json operations = Json::parse(text);

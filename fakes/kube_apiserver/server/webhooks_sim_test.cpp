@@ -1,8 +1,8 @@
 // Which webhooks are asked about what, and in which form they see it. As a real kube-apiserver v1.33.13 asks them.
 #include <gtest/gtest.h>
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/testing/admission_requests.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -138,7 +138,7 @@ Task<void> add_sidecar(const runtime::HttpRequest& request, runtime::HttpRespond
   Json operations = Json::array({{{"op", "add"}, {"path", "/spec/containers/-"}, {"value", {{"name", "side"}, {"image", "mesh"}}}}});
   if (!asked["object"]["metadata"].contains("name")) operations.push_back({{"op", "add"}, {"path", "/metadata/name"}, {"value", "named"}});
   if (asked["object"]["spec"]["containers"].size() > 1) operations = Json::array();
-  runtime::HttpResponse changed = testing::reviewed({{"uid", asked["uid"]}, {"allowed", true}, {"patchType", "JSONPatch"}, {"patch", encode_base64(operations.dump())}});
+  runtime::HttpResponse changed = testing::reviewed({{"uid", asked["uid"]}, {"allowed", true}, {"patchType", "JSONPatch"}, {"patch", runtime::base64_encode(operations.dump())}});
   (void)co_await responder.send(std::move(changed));
 }
 

@@ -4,6 +4,7 @@
 #include "fakes/kube_apiserver/testing/api_world.hpp"
 #include "harness/client/etcd/etcd_client.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -13,7 +14,7 @@ using namespace std::chrono_literals;
 
 std::string configuration(const std::string& name, char letter) {
   return "kind: EncryptionConfiguration\nresources:\n- resources: [secrets]\n  providers:\n  - aescbc: {keys: [{name: " + name +
-         ", secret: " + client::base64_encode(std::string(32, letter)) + "}]}\n  - identity: {}\n";
+         ", secret: " + runtime::base64_encode(std::string(32, letter)) + "}]}\n  - identity: {}\n";
 }
 
 client::Kubeconfig kubeconfig(int port) {
@@ -27,7 +28,7 @@ client::Kubeconfig kubeconfig(int port) {
 Json object(const char* name) {
   Json object;
   object["metadata"] = {{"name", name}, {"namespace", "default"}};
-  object["data"]["word"] = client::base64_encode("swordfish");
+  object["data"]["word"] = runtime::base64_encode("swordfish");
   return object;
 }
 

@@ -2,8 +2,8 @@
 /// For tests in an ApiWorld: a webhook on the client machine, https://10.0.0.2:9443.
 #pragma once
 
-#include "fakes/kube_apiserver/api/base64.hpp"
 #include "fakes/kube_apiserver/testing/api_world.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/http/http_server.hpp"
 
 namespace skidpad::fakes::kube_apiserver::testing {
@@ -18,7 +18,7 @@ inline runtime::KeyPair make_hook_certificate(ApiWorld& world) {
 }
 
 /// The caBundle of a webhook's clientConfig.
-inline std::string hook_authority() { return encode_base64(ApiWorld::authority_pem()); }
+inline std::string hook_authority() { return runtime::base64_encode(ApiWorld::authority_pem()); }
 
 /// Serves until stop(), which must have ended before it goes.
 class HookServer {

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "harness/catalog/go_template/functions.hpp"
-#include "harness/client/kubernetes/kubeconfig.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/sha256.hpp"
 
 namespace skidpad::catalog::go_template {
@@ -136,7 +136,7 @@ Value from_base32(const Arguments& arguments) {
 Value from_base64(const Arguments& arguments) {
   arguments.expect(1, 1);
   std::string bytes;
-  if (!client::base64_decode(arguments.text(0), bytes)) arguments.refuse("takes base64, which \"" + arguments.text(0) + "\" is not");
+  if (!runtime::base64_decode(arguments.text(0), bytes)) arguments.refuse("takes base64, which \"" + arguments.text(0) + "\" is not");
   return bytes;
 }
 
@@ -180,7 +180,7 @@ const Functions& text_functions() {
       {"nospace", [](const Arguments& a) { return of_text(a, [](std::string text) { return std::erase_if(text, is_space), text; }); }},
       {"initials", [](const Arguments& a) { return of_text(a, initials_of); }},
       {"sha256sum", [](const Arguments& a) { return of_text(a, [](Text text) { return runtime::to_hex(runtime::sha256(text)); }); }},
-      {"b64enc", [](const Arguments& a) { return of_text(a, [](Text text) { return client::base64_encode(text); }); }},
+      {"b64enc", [](const Arguments& a) { return of_text(a, [](Text text) { return runtime::base64_encode(text); }); }},
       {"b64dec", from_base64},
       {"b32enc", [](const Arguments& a) { return of_text(a, to_base32); }},
       {"b32dec", from_base32},

@@ -1,5 +1,7 @@
 #include "harness/client/etcd/etcd_codec.hpp"
 
+#include "harness/runtime/base64.hpp"
+
 namespace skidpad::client {
 namespace {
 
@@ -61,7 +63,7 @@ void append(std::string& out, const Compare& compare) {
   std::string& value = object.field(target_fields[number(compare.target)]);
   value += '"';
   if (compare.target == Compare::Target::value) {
-    append_base64(value, compare.bytes);
+    runtime::append_base64(value, compare.bytes);
   } else {
     append_number(value, compare.number);
   }

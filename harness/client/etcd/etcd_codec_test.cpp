@@ -7,27 +7,6 @@ namespace {
 
 using runtime::ErrorCode;
 
-TEST(Base64, AgreesWithRfc4648) {
-  const std::vector<std::pair<std::string, std::string>> cases{{"", ""}, {"f", "Zg=="}, {"fo", "Zm8="}, {"foo", "Zm9v"}, {"foob", "Zm9vYg=="}, {"fooba", "Zm9vYmE="},
-                                                               {"foobar", "Zm9vYmFy"}, {std::string("\xff\xfe\x00", 3), "//4A"}};
-  for (const auto& [plain, encoded] : cases) {
-    std::string out;
-    append_base64(out, plain);
-    EXPECT_EQ(out, encoded);
-    std::string back;
-    EXPECT_EQ(append_base64_decoded(back, encoded), std::string::npos);
-    EXPECT_EQ(back, plain);
-  }
-}
-
-TEST(Base64, RefusesWhatIsNone) {
-  for (const char* text : {"!!", "Zm9", "Zg=", "Zg===", "=", "Zm9v!", "Z m9v"}) {
-    std::string out;
-    EXPECT_NE(append_base64_decoded(out, text), std::string::npos) << text;
-    EXPECT_TRUE(out.empty());
-  }
-}
-
 TEST(JsonScanner, ReadsAnySpacingOrderEscapesAndUnknownFields) {
   const std::string text =
       " {\"unknown\" : {\"a\":[1,{\"b\":\"}]\"},null,true,-1.5e3],\"c\":{}} , \"modRevision\" : \"7\",\n\"ke\\u0079\":\"Zm\\u0039v\", \"value\":\"\\/\\/4A\", "

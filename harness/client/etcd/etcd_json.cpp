@@ -1,38 +1,14 @@
 #include "harness/client/etcd/etcd_json.hpp"
 
-#include <array>
 #include <charconv>
 #include <cstring>
 #include <limits>
 
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/json_text.hpp"
 
 namespace skidpad::client {
 namespace {
-
-constexpr char alphabet[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-constexpr std::uint32_t no_digit = ~0U;  ///< its highest bits are above any group's
-
-/// Two characters for every 12 bits: half the look-ups of a table of 64.
-constexpr std::array<char, 2 * 4096> make_pairs() {
-  std::array<char, 2 * 4096> pairs{};
-  for (std::size_t i = 0; i < 4096; ++i) {
-    pairs[2 * i] = alphabet[i >> 6];
-    pairs[2 * i + 1] = alphabet[i & 63];
-  }
-  return pairs;
-}
-/// What each character gives at each of the four places of a group.
-constexpr std::array<std::array<std::uint32_t, 256>, 4> make_places() {
-  std::array<std::array<std::uint32_t, 256>, 4> places{};
-  for (std::size_t place = 0; place < 4; ++place) {
-    places[place].fill(no_digit);
-    for (std::uint32_t i = 0; i < 64; ++i) places[place][static_cast<unsigned char>(alphabet[i])] = i << (18 - 6 * place);
-  }
-  return places;
-}
-constexpr auto pairs = make_pairs();
-constexpr auto places = make_places();
 
 void append_utf8(std::string& out, std::uint32_t code) {
   if (code < 0x80) {
@@ -60,65 +36,6 @@ bool read_hex4(std::string_view text, std::size_t position, std::uint32_t& value
 }
 
 }  // namespace
-
-void append_base64(std::string& out, std::string_view bytes) {
-  const std::size_t start = out.size();
-  out.resize(start + (bytes.size() + 2) / 3 * 4);
-  char* to = out.data() + start;
-  const auto* from = reinterpret_cast<const unsigned char*>(bytes.data());
-  std::size_t left = bytes.size();
-  for (; left >= 3; left -= 3, from += 3, to += 4) {
-    const std::uint32_t group = (std::uint32_t{from[0]} << 16) | (std::uint32_t{from[1]} << 8) | from[2];
-    std::memcpy(to, &pairs[2 * (group >> 12)], 2);
-    std::memcpy(to + 2, &pairs[2 * (group & 4095)], 2);
-  }
-  if (left == 0) return;
-  const std::uint32_t group = (std::uint32_t{from[0]} << 16) | (left == 2 ? std::uint32_t{from[1]} << 8 : 0);
-  to[0] = alphabet[group >> 18];
-  to[1] = alphabet[(group >> 12) & 63];
-  to[2] = left == 2 ? alphabet[(group >> 6) & 63] : '=';
-  to[3] = '=';
-}
-
-std::size_t append_base64_decoded(std::string& out, std::string_view text) {
-  std::size_t padding = 0;
-  while (padding < 2 && padding < text.size() && text[text.size() - 1 - padding] == '=') ++padding;
-  const std::size_t digit_count = text.size() - padding;
-  const std::size_t start = out.size();
-  out.resize(start + digit_count / 4 * 3 + 3);
-  char* to = out.data() + start;
-  std::size_t i = 0;
-  for (; i + 4 <= digit_count; i += 4) {
-    const auto at = [&](std::size_t place) { return places[place][static_cast<unsigned char>(text[i + place])]; };
-    const std::uint32_t group = at(0) | at(1) | at(2) | at(3);
-    if (group >> 24) break;
-    *to++ = static_cast<char>(group >> 16);
-    *to++ = static_cast<char>(group >> 8);
-    *to++ = static_cast<char>(group);
-  }
-  std::uint32_t group = 0;
-  std::size_t rest = 0;
-  for (std::size_t k = i; k < digit_count; ++k, ++rest) {
-    const std::uint32_t digit = places[3][static_cast<unsigned char>(text[k])];
-    if (digit == no_digit) {
-      out.resize(start);
-      return k;
-    }
-    group = (group << 6) | digit;
-  }
-  const bool whole = (rest == 0 && padding == 0) || (rest == 2 && padding == 2) || (rest == 3 && padding == 1);
-  if (!whole) {
-    out.resize(start);
-    return text.size();
-  }
-  if (rest == 2) *to++ = static_cast<char>(group >> 4);
-  if (rest == 3) {
-    *to++ = static_cast<char>(group >> 10);
-    *to++ = static_cast<char>(group >> 2);
-  }
-  out.resize(static_cast<std::size_t>(to - out.data()));
-  return std::string::npos;
-}
 
 void JsonScanner::fail(std::string error) {
   if (error_.empty()) error_ = std::move(error);
@@ -298,8 +215,7 @@ std::string JsonScanner::bytes() {
   if (take_null()) return decoded;
   std::string scratch;
   const std::string_view view = take_string(scratch);
-  const std::size_t wrong = append_base64_decoded(decoded, view);
-  if (wrong != std::string::npos) fail("illegal base64 data at input byte " + std::to_string(wrong));
+  if (!runtime::base64_decode(view, decoded, runtime::Base64::standard)) fail("illegal base64 data at input byte " + std::to_string(runtime::base64_fault(view, false).value_or(view.find_first_of("\r\n"))));
   return decoded;
 }
 
@@ -437,7 +353,7 @@ std::string& JsonObject::field(std::string_view name) {
 void JsonObject::bytes(std::string_view name, std::string_view value) {
   if (value.empty()) return;
   field(name) += '"';
-  append_base64(out_, value);
+  runtime::append_base64(out_, value);
   out_ += '"';
 }
 

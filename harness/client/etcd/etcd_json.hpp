@@ -11,11 +11,6 @@
 
 namespace skidpad::client {
 
-/// Appends standard base64 with padding.
-void append_base64(std::string& out, std::string_view bytes);
-/// Appends the decoded bytes. Returns the position of the first wrong character, or npos if all was well.
-std::size_t append_base64_decoded(std::string& out, std::string_view text);
-
 /// A cursor over one JSON value. After a failure every call is harmless and failed() stays true.
 /// Example: for (in.enter_object(); in.next_field();) { if (in.is("key")) key = in.bytes(); else in.skip(); }
 class JsonScanner {

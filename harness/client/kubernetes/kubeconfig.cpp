@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/plain_text.hpp"
 #include "harness/runtime/yaml.hpp"
 
@@ -16,8 +17,6 @@ using runtime::Result;
 using runtime::text_at;
 
 namespace {
-
-constexpr std::string_view base64_alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
 const Json& named(const Json& document, std::string_view list, const std::string& name) {
   static const Json none;
@@ -58,7 +57,7 @@ Result<std::string> data_or_file(const Json& entry, const std::string& key, Disk
   TRY(const std::string inline_data, word_at(entry, key + "-data"));
   std::string bytes;
   if (!inline_data.empty()) {
-    if (!base64_decode(inline_data, bytes)) return Error(ErrorCode::invalid, key + "-data is not base64");
+    if (!runtime::base64_decode(inline_data, bytes)) return Error(ErrorCode::invalid, key + "-data is not base64");
   } else {
     TRY(std::string path, word_at(entry, key));
     if (path.empty()) return std::string();
@@ -70,46 +69,6 @@ Result<std::string> data_or_file(const Json& entry, const std::string& key, Disk
 }
 
 }  // namespace
-
-std::string base64_encode(std::string_view bytes) {
-  std::string text;
-  text.reserve((bytes.size() + 2) / 3 * 4);
-  for (std::size_t i = 0; i < bytes.size(); i += 3) {
-    std::uint32_t group = std::uint32_t(std::uint8_t(bytes[i])) << 16;
-    if (i + 1 < bytes.size()) group |= std::uint32_t(std::uint8_t(bytes[i + 1])) << 8;
-    if (i + 2 < bytes.size()) group |= std::uint8_t(bytes[i + 2]);
-    text += base64_alphabet[group >> 18];
-    text += base64_alphabet[(group >> 12) & 63];
-    text += i + 1 < bytes.size() ? base64_alphabet[(group >> 6) & 63] : '=';
-    text += i + 2 < bytes.size() ? base64_alphabet[group & 63] : '=';
-  }
-  return text;
-}
-
-bool base64_decode(std::string_view text, std::string& bytes) {
-  bytes.clear();
-  std::uint32_t bits = 0;
-  int bit_count = 0;
-  bool ended = false;
-  for (char c : text) {
-    if (c == '\n' || c == '\r' || c == ' ' || c == '\t') continue;
-    if (c == '=') {
-      ended = true;
-      continue;
-    }
-    if (c == '-') c = '+';
-    if (c == '_') c = '/';
-    const std::size_t value = base64_alphabet.find(c);
-    if (value == std::string_view::npos || ended) return false;
-    bits = (bits << 6) | std::uint32_t(value);
-    bit_count += 6;
-    if (bit_count >= 8) {
-      bit_count -= 8;
-      bytes += char((bits >> bit_count) & 255);
-    }
-  }
-  return bit_count < 6;
-}
 
 Result<Kubeconfig> parse_kubeconfig(std::string_view text, Disk& disk, std::string base_directory, std::string context_name) {
   TRY(const Json document, runtime::parse_yaml(text));
@@ -192,12 +151,12 @@ Result<Kubeconfig> kubeconfig_of(runtime::Runtime& runtime, const std::string& p
 std::string write_kubeconfig(const Kubeconfig& config) {
   Json cluster = Json::object();
   cluster["server"] = config.servers.empty() ? "" : config.servers.front();
-  if (!config.ca_pem.empty()) cluster["certificate-authority-data"] = base64_encode(config.ca_pem);
+  if (!config.ca_pem.empty()) cluster["certificate-authority-data"] = runtime::base64_encode(config.ca_pem);
   if (!config.server_name.empty()) cluster["tls-server-name"] = config.server_name;
   if (config.insecure) cluster["insecure-skip-tls-verify"] = true;
   Json user = Json::object();
-  if (!config.certificate_pem.empty()) user["client-certificate-data"] = base64_encode(config.certificate_pem);
-  if (!config.key_pem.empty()) user["client-key-data"] = base64_encode(config.key_pem);
+  if (!config.certificate_pem.empty()) user["client-certificate-data"] = runtime::base64_encode(config.certificate_pem);
+  if (!config.key_pem.empty()) user["client-key-data"] = runtime::base64_encode(config.key_pem);
   if (!config.token.empty()) user["token"] = config.token;
   if (!config.token_file.empty()) user["tokenFile"] = config.token_file;
   const std::string context_name = config.user_name + "@" + config.cluster_name;

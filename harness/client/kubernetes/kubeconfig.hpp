@@ -36,8 +36,4 @@ runtime::Result<Kubeconfig> kubeconfig_of(runtime::Runtime& runtime, const std::
 /// A whole kubeconfig with inline data, for one server (the first).
 std::string write_kubeconfig(const Kubeconfig& config);
 
-std::string base64_encode(std::string_view bytes);
-/// Standard or URL alphabet, padding optional, white space ignored. Returns false on anything else.
-bool base64_decode(std::string_view text, std::string& bytes);
-
 }  // namespace skidpad::client

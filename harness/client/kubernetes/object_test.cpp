@@ -78,17 +78,6 @@ TEST(PodAvailability, CountsFromReadyForMinReadySeconds) {
   EXPECT_TRUE(is_pod_available(pod, 10, monday + std::chrono::seconds(10)));
 }
 
-TEST(Base64, GoesBothWays) {
-  for (const std::string& text : std::vector<std::string>{"", "a", "ab", "abc", std::string("\0\xff", 2)}) {
-    std::string back;
-    EXPECT_TRUE(base64_decode(base64_encode(text), back));
-    EXPECT_EQ(back, text);
-  }
-  std::string bytes;
-  EXPECT_FALSE(base64_decode("a", bytes));
-  EXPECT_FALSE(base64_decode("YQ==YQ", bytes));
-}
-
 TEST(StatusErrors, BecomeCodesCallersCanActOn) {
   struct Case {
     int status;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/client/kubernetes/kubeconfig.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/cipher.hpp"
 #include "harness/runtime/yaml.hpp"
 
@@ -49,7 +50,7 @@ Result<std::vector<StorageEncryption::Key>> StorageEncryption::read_provider(con
     const std::string key_name = text_at(entry, {"name"});
     if (key_name.empty() || key_name.find(':') != std::string::npos) return invalid(place + ".name", "expected a name without a colon");
     key.prefix = std::string(sealed_mark) + name + ":v1:" + key_name + ":";
-    const bool decoded = base64_decode(text_at(entry, {"secret"}), key.secret);
+    const bool decoded = runtime::base64_decode(text_at(entry, {"secret"}), key.secret);
     const std::size_t size = key.secret.size();
     if (!decoded || (size != 16 && size != 24 && size != 32)) return invalid(place + ".secret", "expected 16, 24 or 32 bytes in base64");
     keys.push_back(std::move(key));

@@ -3,13 +3,14 @@
 
 #include "harness/client/kubernetes/kubeconfig.hpp"
 #include "harness/client/kubernetes/storage_encryption.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::client {
 namespace {
 
 using runtime::ErrorCode;
 
-std::string key(const std::string& name, char letter) { return "{name: " + name + ", secret: " + base64_encode(std::string(32, letter)) + "}"; }
+std::string key(const std::string& name, char letter) { return "{name: " + name + ", secret: " + runtime::base64_encode(std::string(32, letter)) + "}"; }
 
 std::string configuration(const std::string& providers, const std::string& resources = "[secrets]") {
   return "apiVersion: apiserver.config.k8s.io/v1\nkind: EncryptionConfiguration\nresources:\n- resources: " + resources + "\n  providers: " + providers + "\n";

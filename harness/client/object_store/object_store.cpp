@@ -4,6 +4,7 @@
 
 #include "harness/client/kubernetes/kubeconfig.hpp"
 #include "harness/client/url.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/sha256.hpp"
 
 namespace skidpad::client {
@@ -80,7 +81,7 @@ class S3Store final : public ObjectStore {
     request.headers.add("Content-Type", "application/octet-stream");
     const runtime::Sha256 digest = runtime::sha256(bytes);  // once: a snapshot may be large
     request.headers.add("x-amz-content-sha256", runtime::to_hex(digest));
-    request.headers.add("x-amz-checksum-sha256", base64_encode(runtime::bytes_of(digest)));  // buckets with Object Lock demand one
+    request.headers.add("x-amz-checksum-sha256", runtime::base64_encode(runtime::bytes_of(digest)));  // buckets with Object Lock demand one
     request.body = std::move(bytes);
     auto answer = co_await send(std::move(request), "PUT " + name);
     if (!answer) co_return answer.error();

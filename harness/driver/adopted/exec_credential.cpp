@@ -4,6 +4,7 @@
 
 #include <cstdlib>
 
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/interactive.hpp"
 #include "harness/runtime/real/own_environment.hpp"
 #include "harness/runtime/yaml.hpp"
@@ -130,8 +131,8 @@ Result<UserAccess> load_user_access(runtime::RealRuntime& runtime, const std::st
     settings.erase("exec");
     if (!token.empty()) settings["token"] = token;
     if (!certificate.empty()) {
-      settings["client-certificate-data"] = client::base64_encode(certificate);
-      settings["client-key-data"] = client::base64_encode(text_at(status, {"clientKeyData"}));
+      settings["client-certificate-data"] = runtime::base64_encode(certificate);
+      settings["client-key-data"] = runtime::base64_encode(text_at(status, {"clientKeyData"}));
     }
     access.valid_until = text_at(status, {"expirationTimestamp"});
   }

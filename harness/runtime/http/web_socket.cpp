@@ -1,7 +1,8 @@
 #include "harness/runtime/http/web_socket.hpp"
 
-#include <openssl/evp.h>
 #include <openssl/sha.h>
+
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::runtime {
 namespace {
@@ -18,9 +19,7 @@ std::string web_socket_accept(std::string_view key) {
   const std::string text = std::string(key) + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
   unsigned char digest[SHA_DIGEST_LENGTH];
   ::SHA1(reinterpret_cast<const unsigned char*>(text.data()), text.size(), digest);
-  unsigned char encoded[64];
-  const int length = ::EVP_EncodeBlock(encoded, digest, sizeof digest);
-  return std::string(reinterpret_cast<const char*>(encoded), static_cast<std::size_t>(length));
+  return base64_encode({reinterpret_cast<const char*>(digest), sizeof digest});
 }
 
 std::vector<std::string> header_list(const HttpHeaders& headers, std::string_view name) {

@@ -8,12 +8,12 @@
 
 #include <array>
 
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/json.hpp"
 
 namespace skidpad::runtime {
 namespace {
 
-constexpr std::string_view alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 constexpr int coordinate_bytes = 32;  // of P-256; a JWS signature is r and s side by side
 
 using SignaturePointer = std::unique_ptr<ECDSA_SIG, Freeing<&ECDSA_SIG_free>>;
@@ -50,37 +50,6 @@ std::string pair_to_der(std::string_view pair) {
 
 }  // namespace
 
-std::string base64url_encode(std::string_view bytes) {
-  std::string text;
-  text.reserve((bytes.size() * 4 + 2) / 3);
-  unsigned buffer = 0;
-  int bit_count = 0;
-  for (const char byte : bytes) {
-    buffer = (buffer << 8 | static_cast<unsigned char>(byte)) & 0xffff;
-    for (bit_count += 8; bit_count >= 6; bit_count -= 6) text += alphabet[(buffer >> (bit_count - 6)) & 63];
-  }
-  if (bit_count > 0) text += alphabet[(buffer << (6 - bit_count)) & 63];
-  return text;
-}
-
-bool base64url_decode(std::string_view text, std::string& bytes) {
-  if (text.size() % 4 == 1) return false;
-  bytes.clear();
-  unsigned buffer = 0;
-  int bit_count = 0;
-  for (const char letter : text) {
-    const auto value = alphabet.find(letter);
-    if (value == std::string_view::npos) return false;
-    buffer = (buffer << 6 | static_cast<unsigned>(value)) & 0xffff;
-    bit_count += 6;
-    if (bit_count < 8) continue;
-    bit_count -= 8;
-    bytes += static_cast<char>(buffer >> bit_count & 0xff);
-  }
-  // Bits left over must be 0, or two texts would mean the same token.
-  return (buffer & ((1U << bit_count) - 1)) == 0;
-}
-
 Result<KeyPointer> read_any_key(const std::string& pem) {
   if (pem.find("-----BEGIN CERTIFICATE-----") != std::string::npos) {
     TRY(const auto certificates, read_certificates(pem));
@@ -100,14 +69,14 @@ std::string key_id(EVP_PKEY* key) {
   std::array<unsigned char, SHA256_DIGEST_LENGTH> digest;
   SHA256(der, static_cast<std::size_t>(size), digest.data());
   OPENSSL_free(der);
-  return base64url_encode(std::string_view(reinterpret_cast<const char*>(digest.data()), digest.size()));
+  return base64_url_encode(std::string_view(reinterpret_cast<const char*>(digest.data()), digest.size()));
 }
 
 Result<std::string> sign_token(EVP_PKEY* key, std::string_view claims_json) {
   const std::string_view algorithm = algorithm_of(key);
   if (algorithm.empty()) return Error(ErrorCode::invalid, "token key: neither P-256 nor RSA");
   const std::string header = "{\"alg\":\"" + std::string(algorithm) + "\",\"kid\":\"" + key_id(key) + "\"}";
-  const std::string text = base64url_encode(header) + "." + base64url_encode(claims_json);
+  const std::string text = base64_url_encode(header) + "." + base64_url_encode(claims_json);
   const DigestPointer digest(EVP_MD_CTX_new());
   std::size_t size = 0;
   if (EVP_DigestSignInit(digest.get(), nullptr, EVP_sha256(), nullptr, key) != 1 ||
@@ -120,7 +89,7 @@ Result<std::string> sign_token(EVP_PKEY* key, std::string_view claims_json) {
   }
   signature.resize(size);
   if (algorithm == "ES256") signature = der_to_pair(signature);
-  return text + "." + base64url_encode(signature);
+  return text + "." + base64_url_encode(signature);
 }
 
 Result<Token> split_token(std::string_view text) {
@@ -130,9 +99,9 @@ Result<Token> split_token(std::string_view text) {
   if (second == std::string_view::npos || text.find('.', second + 1) != std::string_view::npos) return malformed;
   Token token;
   std::string header_json;
-  if (!base64url_decode(text.substr(0, first), header_json) ||
-      !base64url_decode(text.substr(first + 1, second - first - 1), token.claims_json) ||
-      !base64url_decode(text.substr(second + 1), token.signature)) {
+  if (!base64_decode(text.substr(0, first), header_json, Base64::url) ||
+      !base64_decode(text.substr(first + 1, second - first - 1), token.claims_json, Base64::url) ||
+      !base64_decode(text.substr(second + 1), token.signature, Base64::url)) {
     return malformed;
   }
   const auto header = parse_json(header_json, 8);

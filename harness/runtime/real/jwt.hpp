@@ -6,10 +6,6 @@
 
 namespace skidpad::runtime {
 
-std::string base64url_encode(std::string_view bytes);
-/// Without padding; false on anything else.
-bool base64url_decode(std::string_view text, std::string& bytes);
-
 /// A private key, public key or certificate. Errors: invalid.
 Result<KeyPointer> read_any_key(const std::string& pem);
 /// base64url(SHA-256(DER of the public key)), as kube-apiserver names keys.

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/runtime/authority.hpp"
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/real/jwt.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 #include "harness/runtime/real/resolver_configuration.hpp"
@@ -120,7 +121,7 @@ TEST_F(RealPkiTest, TokensVerifyWithTheirKeyOnly) {
   EXPECT_EQ(pki.verify_jwt({key.key_pem}, token).value(), claims);
   EXPECT_EQ(pki.verify_jwt({other.certificate_pem}, token).error().code, ErrorCode::unauthorized);
   std::string header;
-  ASSERT_TRUE(base64url_decode(token.substr(0, token.find('.')), header));
+  ASSERT_TRUE(base64_decode(token.substr(0, token.find('.')), header, Base64::url));
   EXPECT_EQ(header.rfind(R"({"alg":"ES256","kid":")", 0), 0u) << header;
   EXPECT_EQ(header.size(), std::string(R"({"alg":"ES256","kid":""})").size() + 43);
 }
@@ -132,9 +133,9 @@ TEST_F(RealPkiTest, ChangedOrUnsignedTokensAreRefused) {
   const auto second = token.find('.', first + 1);
   const std::string head = token.substr(0, first), body = token.substr(first + 1, second - first - 1), signature = token.substr(second + 1);
   const std::vector<std::string> wrong{
-      "", "a", "a.b", "..", head + "." + body, head + "." + body + ".", head + "." + base64url_encode(R"({"sub":"b"})") + "." + signature,
-      base64url_encode(R"({"alg":"none"})") + "." + body + ".", base64url_encode(R"({"alg":"RS256"})") + "." + body + "." + signature,
-      head + "." + body + "." + base64url_encode("short"), token + ".x", token + "="};
+      "", "a", "a.b", "..", head + "." + body, head + "." + body + ".", head + "." + base64_url_encode(R"({"sub":"b"})") + "." + signature,
+      base64_url_encode(R"({"alg":"none"})") + "." + body + ".", base64_url_encode(R"({"alg":"RS256"})") + "." + body + "." + signature,
+      head + "." + body + "." + base64_url_encode("short"), token + ".x", token + "="};
   for (const std::string& text : wrong) EXPECT_EQ(pki.verify_jwt({key.certificate_pem}, text).error().code, ErrorCode::unauthorized) << text;
 }
 
@@ -145,23 +146,6 @@ TEST_F(RealPkiTest, RsaKeysSignRs256) {
   EXPECT_EQ(parts.algorithm, "RS256");
   EXPECT_EQ(parts.key_id, key_id(rsa.get()));
   EXPECT_TRUE(signed_by(parts, rsa.get()));
-}
-
-TEST(Base64Url, RoundTripsAndRefusesNonsense) {
-  struct Case {
-    std::string_view bytes;
-    std::string_view text;
-  };
-  for (const Case& good : {Case{"", ""}, {"f", "Zg"}, {"fo", "Zm8"}, {"foo", "Zm9v"}, {"foob", "Zm9vYg"}, {"\xff\xfe\xfd", "__79"}}) {
-    std::string bytes;
-    EXPECT_EQ(base64url_encode(good.bytes), good.text);
-    EXPECT_TRUE(base64url_decode(good.text, bytes));
-    EXPECT_EQ(bytes, good.bytes);
-  }
-  for (const std::string_view wrong : {"Z", "Zg==", "Zh", "Z+", "Zm9vY"}) {
-    std::string bytes;
-    EXPECT_FALSE(base64url_decode(wrong, bytes)) << wrong;
-  }
 }
 
 TEST(ResolverConfiguration, ReadsResolvConf) {

@@ -1,3 +1,4 @@
+#include "harness/runtime/base64.hpp"
 #include "harness/runtime/json_text.hpp"
 #include "harness/runtime/sim/sim_tls.hpp"
 #include "harness/runtime/sim/world.hpp"
@@ -73,37 +74,6 @@ constexpr char request_label[] = "CERTIFICATE REQUEST";
 constexpr char key_label[] = "EC PRIVATE KEY";
 constexpr char public_label[] = "PUBLIC KEY";
 
-const char base64url_alphabet[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-
-std::string base64url(std::string_view bytes) {
-  std::string text;
-  std::uint32_t bits = 0;
-  int count = 0;
-  for (const unsigned char byte : bytes) {
-    bits = bits << 8 | byte;
-    for (count += 8; count >= 6; count -= 6) text += base64url_alphabet[bits >> (count - 6) & 63];
-  }
-  if (count > 0) text += base64url_alphabet[bits << (6 - count) & 63];
-  return text;
-}
-
-std::string from_base64url(std::string_view text) {
-  std::string bytes;
-  std::uint32_t bits = 0;
-  int count = 0;
-  for (const char letter : text) {
-    const char* at = std::char_traits<char>::find(base64url_alphabet, 64, letter);
-    if (at == nullptr) return {};
-    bits = bits << 6 | static_cast<std::uint32_t>(at - base64url_alphabet);
-    count += 6;
-    if (count >= 8) {
-      count -= 8;
-      bytes += static_cast<char>(bits >> count & 255);
-    }
-  }
-  return bytes;
-}
-
 class SimPki final : public Pki {
  public:
   SimPki(std::function<WallTime()> wall_now, Random random) : wall_now_(std::move(wall_now)), random_(random) {}
@@ -155,18 +125,18 @@ class SimPki final : public Pki {
   Result<std::string> sign_jwt(const std::string& private_key_pem, const std::string& claims_json) override {
     TRY(const Json body, first_block(private_key_pem, key_label));
     const Json header = {{"alg", "ES256"}, {"kid", body["id"]}};
-    return base64url(header.dump()) + "." + base64url(claims_json) + "." + base64url(body["id"].get<std::string>());
+    return base64_url_encode(header.dump()) + "." + base64_url_encode(claims_json) + "." + base64_url_encode(body["id"].get<std::string>());
   }
 
   Result<std::string> verify_jwt(const std::vector<std::string>& key_pems, const std::string& token) override {
     const std::size_t first = token.find('.');
     const std::size_t second = first == std::string::npos ? first : token.find('.', first + 1);
     if (second == std::string::npos) return Error(ErrorCode::unauthorized, "token has not three parts");
-    const std::string signer = from_base64url(std::string_view(token).substr(second + 1));
+    const std::string signer = base64_decoded(std::string_view(token).substr(second + 1), Base64::url).value_or("");
     for (const std::string& key_pem : key_pems) {
       for (const char* label : {key_label, public_label}) {
         const auto body = first_block(key_pem, label);
-        if (body && body.value()["id"] == signer) return from_base64url(std::string_view(token).substr(first + 1, second - first - 1));
+        if (body && body.value()["id"] == signer) return base64_decoded(std::string_view(token).substr(first + 1, second - first - 1), Base64::url).value_or("");
       }
     }
     return Error(ErrorCode::unauthorized, "no key signed this token");

@@ -2,6 +2,7 @@
 
 #include "harness/client/etcd/etcd_json.hpp"
 #include "harness/cluster/managed_etcd.hpp"
+#include "harness/runtime/base64.hpp"
 
 namespace skidpad::fault {
 
@@ -11,7 +12,7 @@ runtime::Task<runtime::Result<runtime::TlsClientOptions>> read_member_certificat
   if (!secret) co_return runtime::wrap(secret.error(), what);
   runtime::TlsClientOptions tls;
   for (const auto& [key, file] : {std::pair("etcd-client.crt", &tls.certificate_pem), std::pair("etcd-client.key", &tls.key_pem), std::pair("etcd-client-ca.crt", &tls.ca_pem)}) {
-    if (!client::base64_decode(runtime::text_at(secret.value(), {"data", key}), *file)) co_return runtime::Error(runtime::ErrorCode::invalid, what + ": no readable key " + key);
+    if (!runtime::base64_decode(runtime::text_at(secret.value(), {"data", key}), *file)) co_return runtime::Error(runtime::ErrorCode::invalid, what + ": no readable key " + key);
   }
   co_return tls;
 }

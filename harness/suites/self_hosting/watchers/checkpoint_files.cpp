@@ -1,5 +1,7 @@
 #include "harness/suites/self_hosting/watchers/checkpoint_files.hpp"
 
+#include "harness/runtime/base64.hpp"
+
 namespace skidpad::scenario {
 
 using runtime::find;
@@ -126,7 +128,7 @@ Task<bool> CheckpointFiles::is_current(std::string node, std::string directory, 
   const bool secret = text_at(object, {"kind"}) != "ConfigMap";
   for (const auto& [key, value] : list_at(object, {"data"}).items()) {
     auto held = co_await machines_.read_file(node, directory + "/" + key);
-    if (!held || (secret ? client::base64_encode(held.value()) : held.value()) != value.get<std::string>()) co_return false;
+    if (!held || (secret ? runtime::base64_encode(held.value()) : held.value()) != value.get<std::string>()) co_return false;
   }
   co_return true;
 }

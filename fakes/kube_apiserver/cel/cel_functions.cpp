@@ -237,8 +237,8 @@ Json text_method(const std::string& text, const std::string& name, const std::ve
   if (name == "findAll" && (count == 1 || count == 2)) {
     try {
       return all_matches(text, text_of(given[0]), count > 1 ? integer_of(given[1]) : -1);
-    } catch (const std::regex_error&) {
-      throw CelError("error parsing regexp: " + text_of(given[0]));
+    } catch (const PatternError& error) {
+      throw CelError(error.what());
     }
   }
   if (count == 1 && given[0].is_string()) {
@@ -250,8 +250,8 @@ Json text_method(const std::string& text, const std::string& name, const std::ve
       try {
         if (name == "matches") return has_match(text, other);
         return first_match(text, other);
-      } catch (const std::regex_error&) {
-        throw CelError("error parsing regexp: " + other);
+      } catch (const PatternError& error) {
+        throw CelError(error.what());
       }
     }
   }

@@ -2,7 +2,7 @@
 /// The Common Expression Language over JSON values, for rules of custom resources, admission policies and match conditions of webhooks.
 /// Offered: the operators, all macros (has, all, exists, exists_one, map, filter), optionals (.?, orValue, hasValue), text and list functions of
 /// the Kubernetes libraries, sets, quantities, durations and timestamps in comparisons, addresses, networks, URLs and named formats.
-/// Not offered: static types (those of custom resources: rule_types.hpp), regular expressions beyond ECMAScript.
+/// Not offered: static types (those of custom resources: rule_types.hpp).
 /// Source: the CEL language definition and the Kubernetes documentation of its libraries.
 #pragma once
 

@@ -1,18 +1,24 @@
 /// @file text_patterns.hpp
-/// Searches for regular expressions that clients send, in texts that clients send.
+/// Searches for regular expressions that clients send, in texts that clients send. RE2 does it, whose syntax is that of Go.
 /// Promise: neither the depth of the stack nor much more than the product of both lengths is needed, whatever they are.
 #pragma once
 
-#include <regex>
+#include <cstdint>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
 namespace skidpad::fakes::kube_apiserver::cel {
 
-/// How to read an expression whose search does not go one call deeper with each letter, as the library's usual one does.
-inline constexpr auto without_recursion = std::regex::ECMAScript | std::regex_constants::__polynomial;
+/// What the searches throw for an invalid pattern, in Go's words: "error parsing regexp: missing closing ): `(`".
+struct PatternError : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
 
-/// Throws std::regex_error, also for references back to groups, which the real server's expressions do not have either.
+/// The message of that error; "" for a valid pattern.
+std::string pattern_problem(const std::string& pattern);
+
+bool is_full_match(const std::string& text, const std::string& pattern);
 bool has_match(const std::string& text, const std::string& pattern);
 /// The first match, or "".
 std::string first_match(const std::string& text, const std::string& pattern);

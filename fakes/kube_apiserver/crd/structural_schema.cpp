@@ -38,12 +38,12 @@ const char* type_of(const Json& value) {
 
 /// The formats that are checked here; others are as good as none.
 bool has_format(const std::string& text, const std::string& format) {
-  static const std::map<std::string, std::regex> patterns = {
-      {"byte", std::regex("([A-Za-z0-9+/]{4})*([A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{4})", cel::without_recursion)},
-      {"uri", std::regex("(/|[A-Za-z][-A-Za-z0-9+.]*:)[^ ]*", cel::without_recursion)},
-      {"date", std::regex(R"(\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01]))")},
-      {"uuid", std::regex("[0-9a-fA-F]{8}-?([0-9a-fA-F]{4}-?){3}[0-9a-fA-F]{12}")},
-      {"email", std::regex("[^@ ]+@[^@ ]+", cel::without_recursion)},
+  static const std::map<std::string, std::string> patterns = {
+      {"byte", "([A-Za-z0-9+/]{4})*([A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{4})"},
+      {"uri", "(/|[A-Za-z][-A-Za-z0-9+.]*:)[^ ]*"},
+      {"date", R"(\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01]))"},
+      {"uuid", "[0-9a-fA-F]{8}-?([0-9a-fA-F]{4}-?){3}[0-9a-fA-F]{12}"},
+      {"email", "[^@ ]+@[^@ ]+"},
   };
   runtime::WallTime time;
   if (format == "date-time") return runtime::parse_rfc3339(text, time);
@@ -51,11 +51,11 @@ bool has_format(const std::string& text, const std::string& format) {
   if (format == "ipv6") return is_ip_address(text) && text.find(':') != std::string::npos;
   runtime::Duration length{};
   if (format == "duration") {  // "1h5m" as well as "1 day 3 hours"
-    static const std::regex spelled(R"(\d\s*(ns|us|µs|ms|[smhdw]|hr|wk|nano\w*|micro\w*|milli\w*|sec\w*|min\w*|hour\w*|day\w*|week\w*)(?!\w))", std::regex::icase);
-    return runtime::parse_go_duration(text, length) || std::regex_search(text, spelled);
+    static const std::string spelled = R"((?i)\d\s*(ns|us|µs|ms|[smhdw]|hr|wk|nano\w*|micro\w*|milli\w*|sec\w*|min\w*|hour\w*|day\w*|week\w*)\b)";
+    return runtime::parse_go_duration(text, length) || cel::has_match(text, spelled);
   }
   const auto found = patterns.find(format);
-  return found == patterns.end() || std::regex_match(text, found->second);
+  return found == patterns.end() || cel::is_full_match(text, found->second);
 }
 
 /// Complaints about the whole carry no path of their own.
@@ -132,7 +132,7 @@ std::optional<FieldError> text_fault(const std::string& text, const Json& schema
   if (!pattern.is_string()) return std::nullopt;
   try {
     if (cel::has_match(text, pattern.get<std::string>())) return std::nullopt;
-  } catch (const std::regex_error&) {
+  } catch (const cel::PatternError&) {
     return std::nullopt;
   }
   return invalid_value(path, in_quotes(text), path + " in body should match '" + pattern.get<std::string>() + "'");

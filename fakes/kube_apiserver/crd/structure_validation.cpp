@@ -1,8 +1,7 @@
 #include "fakes/kube_apiserver/crd/structure_validation.hpp"
 
-#include <regex>
-
 #include "fakes/kube_apiserver/api/field_checks.hpp"
+#include "fakes/kube_apiserver/cel/text_patterns.hpp"
 #include "fakes/kube_apiserver/crd/cel_rules.hpp"
 #include "fakes/kube_apiserver/crd/embedded_objects.hpp"
 #include "fakes/kube_apiserver/crd/structural_schema.hpp"
@@ -20,19 +19,6 @@ enum class Level {
   item,
   field
 };
-
-/// What Go's compiler says of a pattern that no dialect accepts; "" of all others: dialects differ.
-std::string pattern_problem(const std::string& pattern) {
-  if (pattern.find("(?") != std::string::npos) return "";
-  try {
-    (void)std::regex(pattern);
-  } catch (const std::regex_error& error) {
-    if (error.code() == std::regex_constants::error_brack) return "missing closing ]: `" + pattern.substr(pattern.rfind('[')) + "`";
-    if (error.code() == std::regex_constants::error_paren) return "missing closing ): `" + pattern + "`";
-    if (error.code() == std::regex_constants::error_badrepeat) return "missing argument to repetition operator: `" + pattern.substr(pattern.find_first_of("*+?"), 1) + "`";
-  }
-  return "";
-}
 
 /// "either an integer or a text": the one choice that may name types.
 bool is_either_kind(const Json& options) { return options == Json::array({{{"type", "integer"}}, {{"type", "string"}}}); }
@@ -80,8 +66,8 @@ void check_choices(const Json& schema, const std::string& path, FieldErrors& err
   for (const Json& part : list_at(schema, {"oneOf"})) check_choice(part, at_index(path + ".oneOf", position++), errors);
   if (find(schema, {"not"}).is_object()) check_choice(schema["not"], path + ".not", errors);
   const std::string pattern = text_at(schema, {"pattern"});
-  const std::string problem = pattern_problem(pattern);
-  if (!problem.empty()) errors.push_back(invalid_text(path + ".pattern", pattern, "must be a valid regular expression, but isn't: error parsing regexp: " + problem));
+  const std::string problem = cel::pattern_problem(pattern);
+  if (!problem.empty()) errors.push_back(invalid_text(path + ".pattern", pattern, "must be a valid regular expression, but isn't: " + problem));
 }
 
 /// Every field that a choice speaks of is part of the outline, too.

@@ -1,10 +1,10 @@
 #include "fakes/kube_apiserver/server/yaml_scalar.hpp"
 
 #include <charconv>
-#include <regex>
 #include <set>
 
 #include "fakes/kube_apiserver/api/utf8.hpp"
+#include "fakes/kube_apiserver/cel/text_patterns.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -62,9 +62,9 @@ bool reads_as_other_type(std::string_view text) {
   if (std::string_view("0123456789+-.").find(text[0]) == std::string_view::npos) return false;
   if (reads_as_number(std::string(text))) return true;
   constexpr std::size_t time_size_max = 64;
-  static const std::regex times(R"([-+]?\d[\d_]*(:[0-5]?\d)+(\.[\d_]*)?|)"  // 1:30, a number to base 60 for old readers
-                                R"(\d{4}-\d\d?-\d\d?([Tt]\d\d?:\d\d?:\d\d?(\.\d+)?(Z|[-+]\d\d:\d\d)| \d\d?:\d\d?:\d\d?(\.\d+)?)?)");
-  return text.size() <= time_size_max && std::regex_match(text.begin(), text.end(), times);
+  static const std::string times(R"([-+]?\d[\d_]*(:[0-5]?\d)+(\.[\d_]*)?|)"  // 1:30, a number to base 60 for old readers
+                                 R"(\d{4}-\d\d?-\d\d?([Tt]\d\d?:\d\d?:\d\d?(\.\d+)?(Z|[-+]\d\d:\d\d)| \d\d?:\d\d?:\d\d?(\.\d+)?)?)");
+  return text.size() <= time_size_max && cel::is_full_match(std::string(text), times);
 }
 
 /// The styles in which the text would still be itself; double quotes always do.

@@ -1,11 +1,12 @@
 #include "harness/runtime/archive.hpp"
 
+#include <archive.h>
+#include <archive_entry.h>
 #include <zlib.h>
 
-#include <array>
-#include <charconv>
-#include <cstring>
-#include <utility>
+#include <cerrno>
+#include <memory>
+#include <optional>
 
 #include "harness/runtime/printable.hpp"
 
@@ -17,63 +18,9 @@ struct Damage {
   std::string what;
 };
 
-constexpr std::size_t block = 512;
+using TarHandle = std::unique_ptr<::archive, decltype(&::archive_free)>;
+
 constexpr int gzip_window = 15 + 16;  ///< zlib's way to say: with gzip's head and checksum
-
-/// Where POSIX puts the fields of a header, and how long they are.
-struct Field {
-  std::size_t at;
-  std::size_t size;
-};
-constexpr Field name_field{0, 100}, mode_field{100, 8}, owner_field{108, 8}, group_field{116, 8}, size_field{124, 12}, time_field{136, 12}, sum_field{148, 8}, type_field{156, 1}, magic_field{257, 6},
-    version_field{263, 2}, prefix_field{345, 155};
-
-using Block = std::array<char, block>;
-
-void put(Block& header, Field field, std::string_view text) { std::memcpy(header.data() + field.at, text.data(), std::min(text.size(), field.size)); }
-
-/// Octal digits and a null byte, which fill the field.
-void put_number(Block& header, Field field, std::uint64_t number) {
-  std::string digits(field.size - 1, '0');
-  for (std::size_t i = digits.size(); i > 0 && number > 0; number /= 8) digits[--i] = static_cast<char>('0' + number % 8);
-  put(header, field, digits);
-}
-
-/// The sum of a header's bytes, those of the sum itself taken for blanks.
-std::uint64_t sum_of(std::string_view header) {
-  std::uint64_t sum = 0;
-  for (std::size_t i = 0; i < block; ++i) sum += i >= sum_field.at && i < sum_field.at + sum_field.size ? ' ' : static_cast<unsigned char>(header[i]);
-  return sum;
-}
-
-Block header_of(std::string_view name, std::uint64_t size, std::string_view type) {
-  Block header{};
-  put(header, name_field, name);
-  put_number(header, mode_field, 0644);
-  put_number(header, owner_field, 0);
-  put_number(header, group_field, 0);
-  put_number(header, size_field, size);
-  put_number(header, time_field, 0);
-  put(header, type_field, type);
-  put(header, magic_field, "ustar");
-  put(header, version_field, "00");
-  put_number(header, sum_field, sum_of({header.data(), block}));
-  return header;
-}
-
-void add_entry(std::string& archive, std::string_view name, std::string_view bytes, std::string_view type) {
-  const Block header = header_of(name, bytes.size(), type);
-  archive.append(header.data(), block).append(bytes);
-  archive.resize((archive.size() + block - 1) / block * block);
-}
-
-/// "LENGTH path=NAME", where the length counts its own digits, too: POSIX's way to give the next entry a name that its header has no room for.
-std::string path_record(const std::string& path) {
-  const std::string rest = " path=" + path + "\n";
-  std::size_t length = rest.size();
-  while (rest.size() + std::to_string(length).size() != length) length = rest.size() + std::to_string(length).size();
-  return std::to_string(length) + rest;
-}
 
 std::string compressed(std::string_view bytes) {
   z_stream stream{};
@@ -90,6 +37,7 @@ std::string compressed(std::string_view bytes) {
   return packed;
 }
 
+/// Not by libarchive's gzip filter, which does not verify the checksum.
 std::string decompressed(std::string_view packed, std::uint64_t bytes_max) {
   const auto refuse_size = [bytes_max] { throw Damage{"holds more than " + std::to_string(bytes_max >> 20) + " MiB, and was not unpacked"}; };
   if (packed.size() > bytes_max) refuse_size();
@@ -115,66 +63,69 @@ std::string decompressed(std::string_view packed, std::uint64_t bytes_max) {
 /// Walks through an unpacked archive.
 class ArchiveReader {
  public:
-  ArchiveReader(std::string_view bytes, const ArchiveRules& rules) : bytes_(bytes), rules_(rules) {}
+  ArchiveReader(std::string_view bytes, const ArchiveRules& rules) : bytes_(bytes), rules_(rules) {
+    if (!tar_ || ::archive_read_support_format_tar(tar_.get()) != ARCHIVE_OK) throw std::bad_alloc();
+    if (::archive_read_open_memory(tar_.get(), bytes.data(), bytes.size()) != ARCHIVE_OK) refuse("is not a tar archive, or its first entry is damaged");
+  }
 
   ArchivedFiles read() {
     ArchivedFiles files;
-    while (at_ + block <= bytes_.size()) {
-      const std::string_view header = bytes_.substr(at_, block);
-      if (header.find_first_not_of('\0') == std::string_view::npos) return files;
-      if (number(header, sum_field) != sum_of(header)) refuse("has a damaged entry at byte " + std::to_string(at_));
-      at_ += block;
-      const std::uint64_t size = number(header, size_field);
-      if (size > bytes_.size() - at_) refuse("says that an entry has " + std::to_string(size) + " bytes, but ends before");
-      take(header, bytes_.substr(at_, size), files);
-      at_ += (size + block - 1) / block * block;
+    while (::archive_entry* entry = next_entry()) {
+      take(entry, files);
+      if (files.size() > rules_.files_max) refuse("holds more than " + std::to_string(rules_.files_max) + " files");
     }
-    refuse("has no end");
+    return files;
   }
 
  private:
   [[noreturn]] static void refuse(const std::string& what) { throw Damage{what}; }
-  bool leaves_out() const { return rules_.odd_entries == OddEntries::left_out; }
 
-  std::string text(std::string_view header, Field field) const {
-    const std::string_view all = header.substr(field.at, field.size);
-    return std::string(all.substr(0, all.find('\0')));
-  }
-
-  std::uint64_t number(std::string_view header, Field field) const {
-    std::string digits = text(header, field);
-    digits.erase(0, std::min(digits.find_first_not_of(' '), digits.size()));
-    while (!digits.empty() && digits.back() == ' ') digits.pop_back();
-    std::uint64_t value = 0;
-    const auto end = std::from_chars(digits.data(), digits.data() + digits.size(), value, 8);
-    if (digits.empty() || end.ec != std::errc() || end.ptr != digits.data() + digits.size()) refuse("has a damaged entry at byte " + std::to_string(at_));
-    return value;
-  }
-
-  void take(std::string_view header, std::string_view content, ArchivedFiles& files) {
-    const char type = header[type_field.at];
-    if (type == 'g') return;  // what is said of all entries: times and comments
-    if (type == 'x') return take_record(content);
-    if (type == 'L') return void(long_name_ = content.substr(0, content.find('\0')));  // GNU's way to give a long name
-    const std::string prefix = text(header, prefix_field), name = text(header, name_field);
-    const bool is_posix = header.substr(magic_field.at, magic_field.size) == std::string_view("ustar\0", 6);  // GNU's tar keeps other things there
-    std::string path = is_posix && !prefix.empty() ? prefix + "/" + name : name;
-    if (!long_name_.empty()) path = std::exchange(long_name_, "");
-    if (type == '5') return;  // a folder: made for the files in it
-    const bool is_file = type == '0' || type == '\0';
-    if (leaves_out()) {
-      path = inner_path(path);
-      if (is_file && !path.empty()) files[path] = content;
-      return check_count(files);
+  /// Null after the last one.
+  ::archive_entry* next_entry() {
+    ::archive_entry* entry = nullptr;
+    const int status = ::archive_read_next_header(tar_.get(), &entry);
+    const auto at = std::min(static_cast<std::size_t>(::archive_read_header_position(tar_.get())), bytes_.size());
+    if (status == ARCHIVE_EOF) {
+      // libarchive also accepts an archive that was cut off between two entries.
+      if (!bytes_.substr(at).starts_with(std::string(512, '\0'))) refuse("has no end");
+      return nullptr;
     }
-    if (!is_file) refuse("holds \"" + printable(path) + "\", which is no ordinary file but a link or a device; expected only files");
-    check_path(path);
-    if (!files.emplace(path, content).second) refuse("holds \"" + printable(path) + "\" twice");
-    check_count(files);
+    // libarchive warns of a name that the locale cannot express, and keeps its bytes.
+    const bool has_raw_name = status == ARCHIVE_WARN && ::archive_errno(tar_.get()) == EILSEQ;
+    if (status != ARCHIVE_OK && !has_raw_name) refuse("has a damaged entry at byte " + std::to_string(at));
+    return entry;
   }
 
-  void check_count(const ArchivedFiles& files) const {
-    if (files.size() > rules_.files_max) refuse("holds more than " + std::to_string(rules_.files_max) + " files");
+  /// None for a sparse file. Its holes are never filled, so the files are no larger than the archive.
+  std::optional<std::string> content_of(::archive_entry* entry) {
+    const la_int64_t size = ::archive_entry_size(entry);
+    std::string content;
+    const void* piece = nullptr;
+    std::size_t piece_size = 0;
+    la_int64_t offset = 0;
+    for (int status = 0; (status = ::archive_read_data_block(tar_.get(), &piece, &piece_size, &offset)) != ARCHIVE_EOF;) {
+      if (status != ARCHIVE_OK) refuse("says that an entry has " + std::to_string(size) + " bytes, but ends before");
+      if (offset != std::ssize(content)) return std::nullopt;
+      content.append(static_cast<const char*>(piece), piece_size);
+    }
+    if (std::ssize(content) != size) return std::nullopt;
+    return content;
+  }
+
+  void take(::archive_entry* entry, ArchivedFiles& files) {
+    const auto type = ::archive_entry_filetype(entry);
+    if (type == AE_IFDIR && ::archive_entry_size(entry) == 0) return;  // a folder: made for the files in it
+    const char* name = ::archive_entry_pathname(entry);
+    std::string path = name == nullptr ? "" : name;
+    auto content = type == AE_IFREG && ::archive_entry_hardlink(entry) == nullptr ? content_of(entry) : std::nullopt;
+    if (rules_.odd_entries == OddEntries::left_out) {
+      path = inner_path(path);
+      if (content && !path.empty()) files[path] = std::move(*content);
+      return;
+    }
+    check_path(path);
+    if (!content) refuse("holds \"" + printable(path) + "\", which is no ordinary file but a link, a device or a sparse file; expected only files");
+    if (!files.emplace(path, std::move(*content)).second) refuse("holds \"" + printable(path) + "\" twice");
   }
 
   /// "./a//b/" -> "a/b"; "" for one that leads out.
@@ -187,20 +138,6 @@ class ArchiveReader {
       if (!part.empty() && part != ".") inner.append(inner.empty() ? "" : "/").append(part);
     }
     return inner;
-  }
-
-  /// Lines "LENGTH KEY=VALUE" about the next entry.
-  void take_record(std::string_view content) {
-    while (!content.empty()) {
-      std::size_t length = 0;
-      const auto end = std::from_chars(content.data(), content.data() + content.size(), length);
-      const auto digits = static_cast<std::size_t>(end.ptr - content.data());
-      if (end.ec != std::errc() || length <= digits + 1 || length > content.size()) refuse("has a damaged entry at byte " + std::to_string(at_));
-      const std::string_view record = content.substr(digits + 1, length - digits - 2);
-      if (record.starts_with("path=")) long_name_ = record.substr(5);
-      if (record.starts_with("size=")) refuse("holds an entry of many gigabytes");
-      content.remove_prefix(length);
-    }
   }
 
   static void check_path(const std::string& path) {
@@ -216,20 +153,37 @@ class ArchiveReader {
 
   std::string_view bytes_;
   const ArchiveRules& rules_;
-  std::size_t at_ = 0;
-  std::string long_name_;  ///< of the next entry; "" if its header holds it
+  TarHandle tar_{::archive_read_new(), &::archive_free};
 };
 
 }  // namespace
 
 std::string write_tar(const ArchivedFiles& files) {
-  std::string archive;
+  std::string written;
+  const auto append = [](::archive*, void* to, const void* bytes, std::size_t size) {
+    static_cast<std::string*>(to)->append(static_cast<const char*>(bytes), size);
+    return static_cast<la_ssize_t>(size);
+  };
+  const TarHandle tar(::archive_write_new(), &::archive_free);
+  const std::unique_ptr<::archive_entry, decltype(&::archive_entry_free)> entry(::archive_entry_new(), &::archive_entry_free);
+  if (!tar || !entry) throw std::bad_alloc();
+  const auto check = [&tar](la_ssize_t status) {
+    if (status >= ARCHIVE_OK) return;
+    const char* reason = ::archive_error_string(tar.get());
+    throw std::runtime_error(std::string("cannot write a tar archive: ") + (reason == nullptr ? "unknown error" : reason));
+  };
+  check(::archive_write_set_format_gnutar(tar.get()));  // stores names of any length as bytes; pax would convert them by the locale
+  check(::archive_write_set_bytes_in_last_block(tar.get(), 1));
+  check(::archive_write_open(tar.get(), &written, nullptr, append, nullptr));
+  ::archive_entry_set_mode(entry.get(), AE_IFREG | 0644);
   for (const auto& [path, bytes] : files) {
-    if (path.size() > name_field.size) add_entry(archive, "name", path_record(path), "x");
-    add_entry(archive, path, bytes, "0");
+    ::archive_entry_copy_pathname(entry.get(), path.c_str());
+    ::archive_entry_set_size(entry.get(), std::ssize(bytes));
+    check(::archive_write_header(tar.get(), entry.get()));
+    check(::archive_write_data(tar.get(), bytes.data(), bytes.size()));
   }
-  archive.append(2 * block, '\0');
-  return archive;
+  check(::archive_write_close(tar.get()));
+  return written;
 }
 
 std::string pack_archive(const ArchivedFiles& files) { return compressed(write_tar(files)); }

@@ -21,7 +21,7 @@ std::string write_tar(const ArchivedFiles& files);
 /// The same with gzip.
 std::string pack_archive(const ArchivedFiles& files);
 
-/// What becomes of links, devices, and names that lead out of the archive's folder.
+/// What becomes of links, devices, sparse files, and names that lead out of the archive's folder.
 enum class OddEntries {
   refused,
   left_out

@@ -83,7 +83,7 @@ TEST(Catalog, HealthAndScaleComeBackAsTheyWere) {
     for (const auto& [file, document] : rendered.files) {
       for (const YamlEntry& service : document.entries) {
         for (const char* field : {"health_check", "scale_policy"}) {
-          const YamlValue* written = service.value.find(field);
+          const YamlValue* written = service.value.find_value(field);
           if (written == nullptr) continue;
           const bool is_check = field == std::string("health_check");
           const YamlValue again = is_check ? to_yaml(read_health_check(*written, file, "", problems)) : to_yaml(read_scale_policy(*written, file, "", problems));
@@ -109,11 +109,11 @@ TEST(Catalog, AnswersFillInTemplates) {
   ASSERT_EQ(all_of(problems), "");
   ASSERT_EQ(rendered.files.size(), 2U);
   const YamlValue again = parse_yaml_tree(write_yaml(rendered.files[0].second)).value();
-  const YamlValue& kubelet = *again.find("kubelet");
-  EXPECT_EQ(kubelet.find("environment")->find("JOIN_TOKEN")->text, "true: #12");
-  EXPECT_EQ(kubelet.find("environment")->find("CLOUD_CONFIG")->text, "[a]\nb: $c\n");
-  EXPECT_EQ(kubelet.find("command")->entries.back().value.text, "--x='a b'");
-  EXPECT_EQ(again.find("kubernetes")->find("command")->entries.back().value.text, "--audit-log-path=-");
+  const YamlValue& kubelet = *again.find_value("kubelet");
+  EXPECT_EQ(kubelet.find_value("environment")->find_value("JOIN_TOKEN")->text, "true: #12");
+  EXPECT_EQ(kubelet.find_value("environment")->find_value("CLOUD_CONFIG")->text, "[a]\nb: $c\n");
+  EXPECT_EQ(kubelet.find_value("command")->entries.back().value.text, "--x='a b'");
+  EXPECT_EQ(again.find_value("kubernetes")->find_value("command")->entries.back().value.text, "--audit-log-path=-");
   const auto etcd = std::find_if(rendered.services.begin(), rendered.services.end(), [](const Service& service) { return service.name == "etcd"; });
   EXPECT_EQ(etcd->scale_policy->most, 3);
   EXPECT_EQ(etcd->sidekicks, std::vector<std::string>{"data"});
@@ -257,7 +257,7 @@ TEST(Offers, NeedAVerdictWhereTheCatalogSaysSo) {
 TEST(YamlTree, WritesALongKeySoThatItIsReadBack) {
   const std::string key(2000, 'k');
   const YamlValue again = parse_yaml_tree(write_yaml(parse_yaml_tree("a:\n  ? " + key + "\n  : v\n").value())).value();
-  EXPECT_EQ(again.find("a")->find(key)->text, "v");
+  EXPECT_EQ(again.find_value("a")->find_value(key)->text, "v");
 }
 
 TEST(YamlTree, RefusesToMergeWhatIsNoMap) {

@@ -27,16 +27,16 @@ FieldReader::FieldReader(const YamlValue& map, std::string file, std::string pat
 std::string FieldReader::path_of(std::string_view key) const { return path_ + (path_.empty() || key.empty() ? "" : ".") + std::string(key); }
 
 void FieldReader::complain(std::string_view key, std::string what, bool is_warning) {
-  std::size_t line = map_.line;
+  std::size_t line = map_.position.line;
   for (const YamlEntry& entry : map_.entries) {
-    if (map_.is_map() && entry.key == key) line = entry.key_line;
+    if (map_.is_map() && entry.key == key) line = entry.key_position.line;
   }
   problems_.push_back({file_, line, path_of(key), std::move(what), is_warning});
 }
 
 const YamlValue* FieldReader::value(std::string_view key) {
   known_.push_back(key);
-  return map_.find(key);
+  return map_.find_value(key);
 }
 
 std::optional<std::string> FieldReader::scalar(std::string_view key) {

@@ -93,7 +93,7 @@ std::string_view to_text(QuestionType type) {
 
 std::vector<Question> read_questions(const YamlValue& list, const std::string& file, const std::string& path, Problems& problems) {
   std::vector<Question> questions;
-  if (list.kind != YamlValue::Kind::null && !list.is_list()) problems.push_back({file, list.line, path, "is no list; expected \"- variable: NAME\" and so on"});
+  if (list.kind != YamlValue::Kind::null && !list.is_list()) problems.push_back({file, list.position.line, path, "is no list; expected \"- variable: NAME\" and so on"});
   for (std::size_t at = 0; list.is_list() && at < list.entries.size(); ++at) {
     FieldReader fields(list.entries[at].value, file, path + "[" + std::to_string(at) + "]", problems);
     Question question;

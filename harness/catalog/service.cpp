@@ -37,7 +37,7 @@ YamlValue scalar(std::string text) {
 }
 
 void put_number(YamlValue& map, std::string_view key, const std::optional<std::int64_t>& number) {
-  if (number) map.entries.push_back({std::string(key), 1, scalar(std::to_string(*number))});
+  if (number) map.entries.push_back({std::string(key), {}, scalar(std::to_string(*number))});
 }
 
 /// A mapping, or a list of "key=value".
@@ -153,14 +153,14 @@ YamlValue to_yaml(const HealthCheck& check) {
   YamlValue map;
   map.kind = YamlValue::Kind::map;
   for_each_number(check, [&](std::string_view key, const std::optional<std::int64_t>& number, std::int64_t) { put_number(map, key, number); });
-  if (!check.name.empty()) map.entries.push_back({"name", 1, scalar(check.name)});
-  if (!check.request_line.empty()) map.entries.push_back({"request_line", 1, scalar(check.request_line)});
-  if (check.strategy) map.entries.push_back({"strategy", 1, scalar(std::string(word_of(*check.strategy)))});
+  if (!check.name.empty()) map.entries.push_back({"name", {}, scalar(check.name)});
+  if (!check.request_line.empty()) map.entries.push_back({"request_line", {}, scalar(check.request_line)});
+  if (check.strategy) map.entries.push_back({"strategy", {}, scalar(std::string(word_of(*check.strategy)))});
   if (check.quorum) {
     YamlValue options;
     options.kind = YamlValue::Kind::map;
     put_number(options, "quorum", check.quorum);
-    map.entries.push_back({"recreate_on_quorum_strategy_config", 1, std::move(options)});
+    map.entries.push_back({"recreate_on_quorum_strategy_config", {}, std::move(options)});
   }
   return map;
 }
@@ -175,9 +175,9 @@ YamlValue to_yaml(const ScalePolicy& policy) {
 }
 
 void read_services(const YamlValue& compose, const std::string& file, std::vector<Service>& services, Problems& problems) {
-  const YamlValue* version = compose.find("version");
+  const YamlValue* version = compose.find_value("version");
   const bool has_sections = version != nullptr && version->is_scalar();
-  const YamlValue* map = has_sections ? compose.find("services") : &compose;
+  const YamlValue* map = has_sections ? compose.find_value("services") : &compose;
   if (map == nullptr) return;
   for (const YamlEntry& entry : map->entries) {
     if (!map->is_map() || entry.key == ".catalog" || entry.key == "catalog" || !entry.value.is_map()) continue;

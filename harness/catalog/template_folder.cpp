@@ -41,11 +41,11 @@ std::string catalog_block_of(std::string_view text) {
 const YamlValue* find_catalog_block(const YamlValue& document, std::string& path) {
   for (const char* key : {"catalog", ".catalog"}) {
     path = key;
-    if (const YamlValue* block = document.find(key); block != nullptr && block->is_map()) return block;
+    if (const YamlValue* block = document.find_value(key); block != nullptr && block->is_map()) return block;
   }
   path = "services..catalog";
-  const YamlValue* services = document.find("services");
-  return services == nullptr ? nullptr : services->find(".catalog");
+  const YamlValue* services = document.find_value("services");
+  return services == nullptr ? nullptr : services->find_value(".catalog");
 }
 
 std::size_t line_in(const std::string& message) {
@@ -147,7 +147,7 @@ class Interpolation {
     for (YamlEntry& entry : value.entries) apply(entry.value, value.is_map() ? path + (path.empty() ? "" : ".") + entry.key : path);
     if (!value.is_scalar() || value.text.find('$') == value.text.npos) return;
     auto text = interpolate(value.text, answers_);
-    if (!text) return problems_.push_back({file_, value.line, path, text.error().message});
+    if (!text) return problems_.push_back({file_, value.position.line, path, text.error().message});
     // What an answer gives is text, even if it says true.
     value.is_quoted = value.is_quoted || truth_of(text.value()).has_value();
     value.text = std::move(text.value());

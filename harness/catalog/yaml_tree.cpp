@@ -1,11 +1,8 @@
 #include "harness/catalog/yaml_tree.hpp"
 
-#include <yaml-cpp/yaml.h>
-
 #include <algorithm>
 #include <array>
 
-#include "harness/runtime/plain_text.hpp"
 #include "harness/runtime/yaml.hpp"
 
 namespace skidpad::catalog {
@@ -15,58 +12,30 @@ using runtime::Error;
 using runtime::ErrorCode;
 using Kind = YamlValue::Kind;
 
-std::size_t line_of(const YAML::Node& node) { return static_cast<std::size_t>(std::max(0, node.Mark().line)) + 1; }
-
-void put(YamlValue& map, YamlEntry entry) {
-  const auto known = std::find_if(map.entries.begin(), map.entries.end(), [&](const YamlEntry& each) { return each.key == entry.key; });
-  known == map.entries.end() ? void(map.entries.push_back(std::move(entry))) : void(*known = std::move(entry));
-}
-
-/// The runtime's reader has bounded depth and size before.
-YamlValue tree_of(const YAML::Node& node);
-
-void merge(YamlValue& map, const YamlValue& source) {
-  if (!source.is_map() && !source.is_list()) {
-    YAML::Mark mark;
-    mark.line = static_cast<int>(source.line) - 1;
-    throw YAML::Exception(mark, "<< is followed by no map; expected one, or an alias of one");
-  }
+runtime::Result<void> merge(YamlValue& map, const YamlValue& source) {
+  if (!source.is_map() && !source.is_list()) return Error(ErrorCode::invalid, "line " + std::to_string(source.position.line) + ": << is followed by no map; expected one, or an alias of one");
   for (const YamlEntry& entry : source.entries) {
-    if (source.is_list()) merge(map, entry.value);
-    if (source.is_map() && map.find(entry.key) == nullptr) map.entries.push_back(entry);
-  }
-}
-
-YamlValue tree_of(const YAML::Node& node) {
-  YamlValue value;
-  value.line = line_of(node);
-  switch (node.Type()) {
-    case YAML::NodeType::Undefined:
-    case YAML::NodeType::Null: break;
-    case YAML::NodeType::Scalar:
-      value.kind = Kind::scalar;
-      value.text = runtime::scalar_as_utf8(node.Scalar());
-      value.is_quoted = node.Tag() == "!" || node.Tag() == "tag:yaml.org,2002:str";
-      if (!value.is_quoted && (value.text.empty() || value.text == "~" || value.text == "null" || value.text == "Null" || value.text == "NULL")) value = YamlValue{.line = value.line};
-      break;
-    case YAML::NodeType::Sequence:
-      value.kind = Kind::list;
-      for (const auto& item : node) value.entries.push_back({"", line_of(item), tree_of(item)});
-      break;
-    case YAML::NodeType::Map: {
-      value.kind = Kind::map;
-      std::vector<YamlValue> merged;
-      for (const auto& entry : node) {
-        if (entry.first.Scalar() == "<<" && entry.first.Tag() != "!") {
-          merged.push_back(tree_of(entry.second));
-        } else {
-          put(value, {runtime::scalar_as_utf8(entry.first.Scalar()), line_of(entry.first), tree_of(entry.second)});
-        }
-      }
-      for (const YamlValue& source : merged) merge(value, source);
-      break;
+    if (source.is_list()) {
+      TRY(merge(map, entry.value));
+    } else if (map.find(entry.key) == nullptr) {
+      map.entries.push_back(entry);
     }
   }
+  return runtime::success();
+}
+
+/// Follows merge keys, and keeps the last of repeated keys.
+runtime::Result<YamlValue> as_go_reads(YamlValue value) {
+  const std::string& text = value.text;
+  if (value.is_scalar() && !value.is_quoted && (text.empty() || text == "~" || text == "null" || text == "Null" || text == "NULL")) return YamlValue{.position = value.position};
+  YamlValue sources{.kind = Kind::list};
+  for (YamlEntry& entry : std::exchange(value.entries, {})) {
+    TRY(entry.value, as_go_reads(std::move(entry.value)));
+    if (entry.key == "<<" && !entry.is_key_quoted) sources.entries.push_back(std::move(entry));
+    else if (YamlEntry* earlier = value.find(entry.key)) *earlier = std::move(entry);
+    else value.entries.push_back(std::move(entry));
+  }
+  TRY(merge(value, sources));
   return value;
 }
 
@@ -183,25 +152,10 @@ class Writer {
 
 }  // namespace
 
-const YamlValue* YamlValue::find(std::string_view key) const {
-  const auto found = std::find_if(entries.begin(), entries.end(), [key](const YamlEntry& entry) { return entry.key == key; });
-  return kind != Kind::map || found == entries.end() ? nullptr : &found->value;
-}
-
 runtime::Result<YamlValue> parse_yaml_tree(std::string_view bytes) {
-  std::vector<std::string> doubled;
-  if (auto read = runtime::parse_yaml(bytes, doubled); !read) {
-    std::string message = read.error().message;
-    if (message.starts_with("yaml: ")) message.erase(0, 6);
-    return Error(ErrorCode::invalid, message);
-  }
-  std::string text(bytes);
-  if (const auto bad = runtime::make_plain_text(text)) return Error(ErrorCode::invalid, runtime::to_text(*bad));
-  try {
-    return tree_of(YAML::Load(text));
-  } catch (const YAML::Exception& why) {
-    return Error(ErrorCode::invalid, "line " + std::to_string(why.mark.line + 1) + ": " + why.msg);
-  }
+  auto read = runtime::parse_yaml_as_written(bytes);
+  if (!read) return Error(ErrorCode::invalid, read.error().message.substr(std::string_view("yaml: ").size()));
+  return as_go_reads(std::move(read.value()));
 }
 
 std::string write_yaml(const YamlValue& value) { return Writer().run(value); }

@@ -7,38 +7,14 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "harness/runtime/result.hpp"
+#include "harness/runtime/yaml_tree.hpp"
 
 namespace skidpad::catalog {
 
-struct YamlEntry;
-
-struct YamlValue {
-  enum class Kind {
-    null,
-    scalar,
-    list,
-    map
-  };
-  Kind kind = Kind::null;
-  std::size_t line = 1;
-  std::string text;                ///< of a scalar
-  bool is_quoted = false;          ///< a scalar that is text, whatever it looks like
-  std::vector<YamlEntry> entries;  ///< of a list (without keys) or map, in the order of the file
-
-  const YamlValue* find(std::string_view key) const;
-  bool is_map() const { return kind == Kind::map; }
-  bool is_list() const { return kind == Kind::list; }
-  bool is_scalar() const { return kind == Kind::scalar; }
-};
-
-struct YamlEntry {
-  std::string key;
-  std::size_t key_line = 1;
-  YamlValue value;
-};
+using runtime::YamlEntry;
+using runtime::YamlValue;
 
 /// invalid, with "line 3, column 1: ..."
 runtime::Result<YamlValue> parse_yaml_tree(std::string_view bytes);

@@ -1,4 +1,4 @@
-// Instrumented: harness/catalog/yaml_tree.cpp harness/catalog/problem.cpp harness/catalog/service.cpp harness/catalog/question.cpp
+// Instrumented: harness/runtime/yaml_tree.cpp harness/catalog/yaml_tree.cpp harness/catalog/problem.cpp harness/catalog/service.cpp harness/catalog/question.cpp
 #include "harness/catalog/question.hpp"
 #include "harness/catalog/service.hpp"
 #include "harness/runtime/fuzz_testing.hpp"
@@ -29,7 +29,7 @@ SKIDPAD_FUZZ(yaml_tree, {"etcd:\n  image: \"a:1\"\n  command: [x, --y=1, 'true']
   Problems problems;
   std::vector<Service> services;
   read_services(read.value(), "f", services, problems);
-  if (const YamlValue* questions = read.value().find("questions")) (void)read_questions(*questions, "f", "questions", problems);
+  if (const YamlValue* questions = read.value().find_value("questions")) (void)read_questions(*questions, "f", "questions", problems);
   for (const Problem& problem : problems) fuzzing::expect(!problem.what.empty() && problem.line > 0, "a problem without its place");
   return true;
 }

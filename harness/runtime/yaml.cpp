@@ -1,9 +1,5 @@
 #include "harness/runtime/yaml.hpp"
 
-#include <yaml-cpp/depthguard.h>
-#include <yaml-cpp/eventhandler.h>
-#include <yaml-cpp/yaml.h>
-
 #include <cctype>
 #include <charconv>
 
@@ -12,14 +8,7 @@
 namespace skidpad::runtime {
 namespace {
 
-constexpr std::size_t depth_max = 200;
 constexpr std::size_t values_max_default = 1'000'000;
-
-/// Leaves by exception inside this file only: the recursion is deep and every level may fail.
-struct Refused {
-  YAML::Mark mark;
-  std::string what;
-};
 
 Json plain_scalar(const std::string& text) {
   if (text.empty() || text == "~" || text == "null" || text == "Null" || text == "NULL") return nullptr;
@@ -54,68 +43,37 @@ Json plain_scalar(const std::string& text) {
   return text;
 }
 
-class Converter {
- public:
-  Converter(std::size_t values_max, std::vector<std::string>* doubled) : values_left_(values_max), doubled_(doubled) {}
+Error yaml_error(const BadText& bad) { return Error(ErrorCode::invalid, "yaml: " + to_text(bad)); }
 
-  Json convert(const YAML::Node& node, std::size_t depth) {
-    if (depth > depth_max) throw Refused{node.Mark(), "nested deeper than " + std::to_string(depth_max) + " levels"};
-    if (values_left_-- == 0) throw Refused{node.Mark(), "too many values"};
-    switch (node.Type()) {
-      case YAML::NodeType::Undefined:
-      case YAML::NodeType::Null: return nullptr;
-      case YAML::NodeType::Scalar: return node.Tag() == "?" || node.Tag().empty() ? plain_scalar(node.Scalar()) : tagged(node);
-      case YAML::NodeType::Sequence: {
-        Json list = Json::array();
-        for (const auto& item : node) list.push_back(convert(item, depth + 1));
-        return list;
-      }
-      case YAML::NodeType::Map: return mapping(node, depth);
+Json scalar_as_json(const YamlValue& scalar) {
+  const std::string& tag = scalar.tag;
+  const bool is_typed = tag.empty() ? !scalar.is_quoted : tag == "tag:yaml.org,2002:int" || tag == "tag:yaml.org,2002:bool" || tag == "tag:yaml.org,2002:float";
+  return is_typed ? plain_scalar(scalar.text) : Json(scalar.text);
+}
+
+Result<Json> tree_as_json(const YamlValue& tree, std::vector<std::string>* doubled) {
+  if (!tree.is_list() && !tree.is_map()) return scalar_as_json(tree);
+  Json json = tree.is_list() ? Json::array() : Json::object();
+  for (const YamlEntry& entry : tree.entries) {
+    if (tree.is_map() && json.contains(entry.key)) {
+      const std::string what = "key \"" + entry.key + "\" already set in map";
+      if (doubled == nullptr) return yaml_error({entry.key_position.line, entry.key_position.column, what});
+      doubled->push_back("line " + std::to_string(entry.key_position.line) + ": " + what);
     }
-    return nullptr;
+    TRY(Json value, tree_as_json(entry.value, doubled));
+    if (tree.is_list()) json.push_back(std::move(value));
+    else json[entry.key] = std::move(value);
   }
-
- private:
-  static Json tagged(const YAML::Node& node) {
-    const std::string& tag = node.Tag();
-    if (tag == "tag:yaml.org,2002:int" || tag == "tag:yaml.org,2002:bool" || tag == "tag:yaml.org,2002:float") {
-      return plain_scalar(node.Scalar());
-    }
-    return scalar_as_utf8(node.Scalar());
-  }
-
-  Json mapping(const YAML::Node& node, std::size_t depth) {
-    Json object = Json::object();
-    for (const auto& entry : node) {
-      if (!entry.first.IsScalar()) throw Refused{entry.first.Mark(), "a mapping key must be text"};
-      const std::string key = scalar_as_utf8(entry.first.Scalar());
-      if (object.contains(key)) {
-        const std::string what = "key \"" + key + "\" already set in map";
-        if (doubled_ == nullptr) throw Refused{entry.first.Mark(), what};
-        doubled_->push_back("line " + std::to_string(entry.first.Mark().line + 1) + ": " + what);
-      }
-      object[key] = convert(entry.second, depth + 1);
-    }
-    return object;
-  }
-
-  std::size_t values_left_;
-  std::vector<std::string>* doubled_;
-};
-
-Error refused(const YAML::Mark& mark, const std::string& what) {
-  // yaml-cpp counts lines from 0 and gives -1 where it does not know.
-  const std::string line = mark.line < 0 ? "" : "line " + std::to_string(mark.line + 1) + ", column " + std::to_string(mark.column + 1) + ": ";
-  return Error(ErrorCode::invalid, "yaml: " + line + what);
+  return json;
 }
 
 /// What a person does not see in the text, and yaml-cpp does not name: on the line where it gave up, or the one before.
-std::optional<BadText> unseen_cause(std::string_view text, const YAML::Mark& mark) {
+std::optional<BadText> unseen_cause(std::string_view text, std::size_t error_line) {
   constexpr std::string_view no_break_space = "\xC2\xA0";
-  for (BadText bad; !text.empty() && static_cast<int>(bad.line) <= mark.line + 1; ++bad.line) {
+  for (BadText bad; !text.empty() && bad.line <= error_line; ++bad.line) {
     const std::string_view line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(text.size(), line.size() + 1));
-    if (static_cast<int>(bad.line) < mark.line) continue;
+    if (bad.line + 1 < error_line) continue;
     const std::size_t content = std::min(line.find_first_not_of(" \t"), line.size());
     const std::size_t tab = line.substr(0, content).find('\t'), space = line.find(no_break_space);
     if (tab != std::string_view::npos && content < line.size() && line[content] != '#') {
@@ -133,31 +91,26 @@ std::optional<BadText> unseen_cause(std::string_view text, const YAML::Mark& mar
   return std::nullopt;
 }
 
-/// At a stray comma or question mark yaml-cpp finds one empty document after the other, without end: this looks whether it gets on.
-class ProgressGuard final : public YAML::EventHandler {
- public:
-  static void look_at(const std::string& text) {
-    std::istringstream stream(text);
-    YAML::Parser parser(stream);
-    ProgressGuard guard;
-    while (parser.HandleNextDocument(guard)) continue;
-  }
-  void OnDocumentStart(const YAML::Mark& mark) override {
-    if (mark.pos == last_.pos) throw Refused{mark, "unexpected sign between documents"};
-    last_ = mark;
-  }
-  void OnDocumentEnd() override {}
-  void OnNull(const YAML::Mark&, YAML::anchor_t) override {}
-  void OnAlias(const YAML::Mark&, YAML::anchor_t) override {}
-  void OnScalar(const YAML::Mark&, const std::string&, YAML::anchor_t, const std::string&) override {}
-  void OnSequenceStart(const YAML::Mark&, const std::string&, YAML::anchor_t, YAML::EmitterStyle::value) override {}
-  void OnSequenceEnd() override {}
-  void OnMapStart(const YAML::Mark&, const std::string&, YAML::anchor_t, YAML::EmitterStyle::value) override {}
-  void OnMapEnd() override {}
+Result<std::string> yaml_text_of(std::string_view bytes) {
+  std::string text(bytes);
+  auto bad = make_plain_text(text);
+  if (!bad) bad = find_bad_utf8(text);   // which yaml-cpp would replace without a word
+  if (!bad) bad = find_zero_byte(text);  // which yaml-cpp takes for the start of an escape
+  if (bad) return yaml_error(*bad);
+  return text;
+}
 
- private:
-  YAML::Mark last_ = YAML::Mark::null_mark();
-};
+/// Without empty documents.
+Result<std::vector<YamlValue>> trees_of(const std::string& text, std::size_t values_max) {
+  try {
+    std::vector<YamlValue> trees = read_yaml_trees(text, values_max);
+    std::erase_if(trees, [](const YamlValue& tree) { return !tree.is_list() && !tree.is_map() && scalar_as_json(tree).is_null(); });
+    return trees;
+  } catch (const YamlError& error) {
+    const auto cause = error.cause == YamlError::Cause::syntax ? unseen_cause(text, error.position.line) : std::nullopt;
+    return yaml_error(cause.value_or(BadText{error.position.line, error.position.column, error.what}));
+  }
+}
 
 bool looks_like_json(std::string_view text) {
   const auto first = text.find_first_not_of(" \t\r\n");
@@ -173,51 +126,25 @@ Result<std::vector<Json>> read_documents(std::string_view bytes, std::size_t val
     return json.has_value();  // flow-style YAML begins with a brace too, so what is no JSON gets its second chance below
   };
   if (is_json(bytes)) return documents;
-  std::string text(bytes);
-  auto bad = make_plain_text(text);
-  if (!bad) bad = find_bad_utf8(text);  // which yaml-cpp would replace without a word
-  if (bad) return Error(ErrorCode::invalid, "yaml: " + to_text(*bad));
-  if (const auto zero = find_zero_byte(text)) return Error(ErrorCode::invalid, "yaml: " + to_text(*zero));  // which yaml-cpp takes for the start of an escape
+  TRY(const std::string text, yaml_text_of(bytes));
   if (text.size() != bytes.size() && is_json(text)) return documents;
-  try {
-    // Only aliases make more values than bytes: a bomb of them is refused long before the bound that holds for large documents.
-    Converter converter(std::min(values_max, 10'000 + 20 * text.size()), doubled);
-    if (text.find_first_of(",?") != std::string::npos) ProgressGuard::look_at(text);
-    for (const YAML::Node& node : YAML::LoadAll(text)) {
-      Json document = converter.convert(node, 0);
-      if (!document.is_null()) documents.push_back(std::move(document));
-    }
-    return documents;
-  } catch (const Refused& why) {
-    return refused(why.mark, why.what);
-  } catch (const YAML::DeepRecursion& why) {  // whose own text is "bad file"
-    return refused(why.mark, "nested too deep");
-  } catch (const YAML::Exception& why) {
-    if (const auto cause = unseen_cause(text, why.mark)) return Error(ErrorCode::invalid, "yaml: " + to_text(*cause));
-    return refused(why.mark, why.msg);
+  TRY(const auto trees, trees_of(text, values_max));
+  for (const YamlValue& tree : trees) {
+    TRY(Json document, tree_as_json(tree, doubled));
+    documents.push_back(std::move(document));
   }
+  return documents;
 }
 
-Result<Json> only_one(std::vector<Json> documents) {
+template <typename Document>
+Result<Document> only_one(std::vector<Document> documents) {
   if (documents.size() > 1) return Error(ErrorCode::invalid, "yaml: expected one document, found " + std::to_string(documents.size()));
-  return documents.empty() ? Json(nullptr) : std::move(documents.front());
+  return documents.empty() ? Document() : std::move(documents.front());
 }
 
 }  // namespace
 
 Result<std::vector<Json>> parse_yaml_documents(std::string_view text, std::size_t values_max) { return read_documents(text, values_max, nullptr); }
-
-std::string scalar_as_utf8(std::string_view scalar) {
-  std::string text;
-  text.reserve(scalar.size());
-  for (std::size_t at = 0; at < scalar.size();) {
-    const std::size_t length = utf8_length(scalar, at);
-    if (length == 0) append_character(text, static_cast<unsigned char>(scalar[at]));
-    else text += scalar.substr(at, length);
-    at += std::max<std::size_t>(length, 1);
-  }
-  return text;
-}
 
 Result<Json> parse_yaml(std::string_view text, std::size_t values_max) {
   TRY(auto documents, read_documents(text, values_max, nullptr));
@@ -227,6 +154,12 @@ Result<Json> parse_yaml(std::string_view text, std::size_t values_max) {
 Result<Json> parse_yaml(std::string_view text, std::vector<std::string>& doubled) {
   TRY(auto documents, read_documents(text, values_max_default, &doubled));
   return only_one(std::move(documents));
+}
+
+Result<YamlValue> parse_yaml_as_written(std::string_view bytes) {
+  TRY(const std::string text, yaml_text_of(bytes));
+  TRY(auto trees, trees_of(text, values_max_default));
+  return only_one(std::move(trees));
 }
 
 }  // namespace skidpad::runtime

@@ -1,5 +1,5 @@
 /// @file yaml.hpp
-/// Reads YAML as Kubernetes does: into JSON values, with YAML 1.1's booleans. Hides yaml-cpp.
+/// Reads YAML as Kubernetes does: into JSON values, with YAML 1.1's booleans.
 /// Promise: duplicate keys, non-text keys that JSON cannot hold, unending nesting and alias bombs are errors with line and column.
 /// Not for scenarios, which are read strictly with positions kept (harness/scenario).
 #pragma once
@@ -9,6 +9,7 @@
 
 #include "harness/runtime/json.hpp"
 #include "harness/runtime/result.hpp"
+#include "harness/runtime/yaml_tree.hpp"
 
 namespace skidpad::runtime {
 
@@ -20,7 +21,7 @@ Result<Json> parse_yaml(std::string_view text, std::vector<std::string>& doubled
 /// All documents between "---" lines; empty ones are left out.
 Result<std::vector<Json>> parse_yaml_documents(std::string_view text, std::size_t values_max = 1'000'000);
 
-/// Of a scalar as yaml-cpp gives it, which makes single bytes of the escapes "\N" and "\_".
-std::string scalar_as_utf8(std::string_view scalar);
+/// One document that is not converted to JSON, with the errors of `parse_yaml`. Repeated keys are all kept.
+Result<YamlValue> parse_yaml_as_written(std::string_view bytes);
 
 }  // namespace skidpad::runtime

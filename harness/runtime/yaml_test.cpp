@@ -70,6 +70,27 @@ TEST(Yaml, RefusesWhatCannotBeMeant) {
   EXPECT_NE(parse_yaml("a: 1\na: 2\n").error().message.find("line 2, column 1"), std::string::npos);
 }
 
+TEST(Yaml, ReportsAnUnclosedBracketAsSuch) { EXPECT_EQ(parse_yaml("a: [x, {k: v\n").error().message, "yaml: line 2, column 1: end of map flow not found"); }
+
+TEST(Yaml, BoundsWhatAliasesRepeat) {
+  EXPECT_EQ(parse_yaml("a: &a [*a]\n").error().message, "yaml: line 1, column 8: an alias refers to a value that contains it");
+  const std::string open(150, '['), close(150, ']');
+  EXPECT_EQ(parse_yaml("a: &a " + open + close + "\nb: " + open + "*a" + close).error().message, "yaml: line 2, column 154: nested deeper than 200 levels");
+  std::string wide = "- &a " + std::string(1 << 16, 'x') + "\n";
+  for (int i = 0; i < 2000; ++i) wide += "- *a\n";
+  EXPECT_EQ(parse_yaml(wide).error().message, "yaml: line 1026, column 3: aliases repeat more than 64 MiB of text");
+}
+
+TEST(Yaml, KeepsTextsAndPositionsInATree) {
+  const YamlValue tree = parse_yaml_as_written("ü: &v [1.10, 'off']\nempty:\n\nü: *v\n").value();
+  ASSERT_EQ(tree.entries.size(), 3u);
+  EXPECT_EQ(tree.find_value("empty")->position, (YamlPosition{2, 1}));
+  const auto& copy = tree.entries[2].value.entries;
+  EXPECT_EQ(copy.at(0).value.text, "1.10");
+  EXPECT_EQ(copy.at(0).value.position, (YamlPosition{1, 8}));
+  EXPECT_TRUE(copy.at(1).value.is_quoted);
+}
+
 // Goal: a damaged manifest gives a document or one error that says where, and nothing else.
 TEST(Yaml, AnyBytesGiveADocumentOrOneError) {
   const std::string manifest = "apiVersion: v1\nkind: Pod\nmetadata: {name: a, labels: {\"x\": 'y'}}\nspec:\n  containers:\n  - name: b\n    args: [--a=1, \"b\"]\n    env: &e\n    - {name: A, value: \"1\"}\n"

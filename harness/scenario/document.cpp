@@ -1,19 +1,12 @@
 #include "harness/scenario/document.hpp"
 
-#include <yaml-cpp/eventhandler.h>
-#include <yaml-cpp/exceptions.h>
-#include <yaml-cpp/mark.h>
-#include <yaml-cpp/parser.h>
-
 #include <algorithm>
 #include <array>
-#include <sstream>
 
 #include "harness/language/values.hpp"
 #include "harness/runtime/assert.hpp"
 #include "harness/runtime/plain_text.hpp"
 #include "harness/runtime/sha256.hpp"
-#include "harness/runtime/yaml.hpp"
 #include "harness/scenario/layout.hpp"
 
 namespace skidpad::scenario {
@@ -45,226 +38,71 @@ bool indents(std::string_view text, std::size_t tab, char last_before) {
   return content != std::string_view::npos && std::string_view("\n#]}").find(text[content]) == std::string_view::npos;
 }
 
-/// Turns the parser's byte columns into characters, as editors count.
-class Places {
+/// Whether the quote that opens a text is closed at all; yaml-cpp lets the end of the file close it.
+bool quote_is_closed(std::string_view source) {
+  if (!source.starts_with('"') && !source.starts_with('\'')) return true;  // a block scalar
+  for (std::size_t at = 1; at < source.size(); ++at) {
+    if (source[at] == source[0]) return true;
+    if (source[0] == '"' && source[at] == '\\') ++at;
+  }
+  return false;
+}
+
+std::string path_with_key(const std::string& path, const std::string& key) {
+  const bool plain = key.size() <= 60 && std::all_of(key.begin(), key.end(), [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-';
+  });
+  return path + (path.empty() ? "" : ".") + (plain ? key : language::in_quotes(key));
+}
+
+/// For a key, the path of its map.
+std::string path_to_node(const runtime::YamlNode& node) {
+  std::string path;
+  for (const Value& parent : node.parents.first(node.parents.size() - (node.is_key ? 1 : 0)))
+    path = parent.is_list() ? path + "[" + std::to_string(parent.entries.size() - 1) + "]" : path_with_key(path, parent.entries.back().key);
+  return path;
+}
+
+[[noreturn]] void refuse_node(const runtime::YamlNode& node, std::string what) { refuse(node.value.position, path_to_node(node), std::move(what)); }
+
+[[noreturn]] void refuse_second_document(Position position, const DocumentLimits& limits) {
+  refuse(position, "", "has a second document; expected one " + std::string(limits.kind) + " per file");
+}
+
+/// Refuses what YAML allows and these documents do not.
+class StrictYaml {
  public:
-  explicit Places(std::string_view text) : text_(text) {
-    line_begins_.push_back(0);
-    for (std::size_t at = 0; at < text.size(); ++at)
-      if (text[at] == '\n') line_begins_.push_back(at + 1);
-  }
+  explicit StrictYaml(const DocumentLimits& limits) : limits_(limits) {}
 
-  /// Whether the quote that opens a text here is closed at all; yaml-cpp lets the end of the file close it.
-  bool quote_is_closed(const YAML::Mark& mark) const {
-    if (mark.line < 0 || static_cast<std::size_t>(mark.line) >= line_begins_.size()) return true;
-    std::size_t at = line_begins_[static_cast<std::size_t>(mark.line)] + static_cast<std::size_t>(std::max(mark.column, 0));
-    if (at >= text_.size() || (text_[at] != '"' && text_[at] != '\'')) return true;  // a block scalar
-    const char quote = text_[at];
-    for (++at; at < text_.size(); ++at) {
-      if (quote == '"' && text_[at] == '\\')
-        ++at;
-      else if (text_[at] == quote)
-        return true;  // a doubled single quote also closes one text, and opens the next that must be closed
+  void operator()(const runtime::YamlNode& node) {
+    const Value& value = node.value;
+    if (node.document_index > 0) {
+      if (value.kind == Value::Kind::null) return;  // a last "---" with nothing below it is no document
+      refuse_second_document(node.document_position, limits_);
     }
-    return false;
-  }
-
-  Position at(const YAML::Mark& mark) const {
-    if (mark.line < 0 || mark.column < 0) return {};
-    const auto line = std::min(static_cast<std::size_t>(mark.line), line_begins_.size() - 1);
-    const std::size_t end = std::min(line_begins_[line] + static_cast<std::size_t>(mark.column), text_.size());
-    // Marks come mostly in order: counting on from the last keeps a file of one long line from costing squares.
-    if (line != counted_.line - 1 || end < counted_to_) {
-      counted_ = {line + 1, 1};
-      counted_to_ = line_begins_[line];
-    }
-    for (; counted_to_ < end; ++counted_to_)
-      if ((static_cast<unsigned char>(text_[counted_to_]) & 0xC0) != 0x80) ++counted_.column;
-    return counted_;
+    if (node.has_anchor) refuse_node(node, "has an anchor; expected the value itself, since there are no templates");
+    if (!value.tag.empty()) refuse_node(node, "has a tag; expected a plain value");
+    if (value.is_quoted && !quote_is_closed(node.source)) refuse_node(node, "has no closing quote; expected one before the end of the file");
+    if (node.is_key) return check_key(node);
+    if ((value.is_list() || value.is_map()) && node.parents.size() >= limits_.depth_max)
+      refuse_node(node, "is nested too deep; expected at most " + std::to_string(limits_.depth_max) + " levels");
+    if (++values_ > limits_.values_max) refuse_node(node, "is one value too many; expected at most " + std::to_string(limits_.values_max));
   }
 
  private:
-  std::string_view text_;
-  std::vector<std::size_t> line_begins_;
-  mutable Position counted_;
-  mutable std::size_t counted_to_ = 0;
-};
-
-/// Builds the tree from the parser's events. Throwing from here is what ends the parser on a document too deep or too
-/// large: its recursion is one level per level of the document, and the event comes before the recursion.
-class TreeBuilder : public YAML::EventHandler {
- public:
-  TreeBuilder(const Places& places, const DocumentLimits& limits) : places_(places), limits_(limits) {}
-
-  void OnDocumentStart(const YAML::Mark&) override {}
-  void OnDocumentEnd() override {}
-  void OnAnchor(const YAML::Mark& mark, const std::string&) override { refuse_anchor(mark); }
-  void OnAlias(const YAML::Mark& mark, YAML::anchor_t) override {
-    refuse(places_.at(mark), path(), "has an alias; expected the value itself, since there are no templates");
-  }
-  void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
-    if (anchor != 0) refuse_anchor(mark);
-    if (at_key()) refuse(places_.at(mark), path(), "has an empty key; expected a name");
-    add(mark, Value::Kind::null);
-  }
-  void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, const std::string& text) override {
-    check(mark, tag, anchor);
-    if (tag == "!" && !places_.quote_is_closed(mark))
-      refuse(places_.at(mark), path(), "has no closing quote; expected one before the end of the file");
-    if (at_key()) {
-      set_key(mark, runtime::scalar_as_utf8(text));
-      return;
-    }
-    Value& value = add(mark, Value::Kind::scalar);
-    value.text = runtime::scalar_as_utf8(text);
-    value.is_quoted = tag == "!";
-  }
-  void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
-                       YAML::EmitterStyle::value) override {
-    open(mark, tag, anchor, Value::Kind::list);
-  }
-  void OnSequenceEnd() override { close(); }
-  void OnMapStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, YAML::EmitterStyle::value) override {
-    open(mark, tag, anchor, Value::Kind::map);
-  }
-  void OnMapEnd() override { close(); }
-
-  Value take() { return std::move(root_); }
-
- private:
-  struct Open {
-    Value* value;      // stays in place: only the innermost container grows
-    std::string path;
-    bool has_key;      // of a map: a key was read, its value is next
-    std::string key;
-    Position key_position;
-  };
-
-  [[noreturn]] void refuse_anchor(const YAML::Mark& mark) const {
-    refuse(places_.at(mark), path(), "has an anchor; expected the value itself, since there are no templates");
+  static void check_key(const runtime::YamlNode& node) {
+    const Value& key = node.value;
+    if (key.is_list() || key.is_map()) refuse_node(node, "has a list or map as a key; expected a name");
+    if (key.text.empty()) refuse_node(node, "has an empty key; expected a name");
+    if (const Entry* first = node.parents.back().find(key.text))
+      refuse(key.position, path_with_key(path_to_node(node), key.text), "is given twice, first on line " + std::to_string(first->key_position.line) + "; expected each key once");
   }
 
-  void check(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor) const {
-    if (anchor != 0) refuse_anchor(mark);
-    if (!tag.empty() && tag != "?" && tag != "!") refuse(places_.at(mark), path(), "has a tag; expected a plain value");
-  }
-
-  bool at_key() const { return !open_.empty() && open_.back().value->kind == Value::Kind::map && !open_.back().has_key; }
-
-  /// Of what is read next.
-  std::string path() const {
-    if (open_.empty()) return {};
-    const Open& parent = open_.back();
-    if (parent.value->kind == Value::Kind::list) return parent.path + "[" + std::to_string(parent.value->entries.size()) + "]";
-    if (!parent.has_key) return parent.path;
-    return parent.path + (parent.path.empty() ? "" : ".") + printable_key(parent.key);
-  }
-
-  void set_key(const YAML::Mark& mark, const std::string& key) {
-    Open& map = open_.back();
-    map.key_position = places_.at(mark);
-    if (key.empty()) refuse(map.key_position, path(), "has an empty key; expected a name");
-    for (const Entry& entry : map.value->entries) {
-      if (entry.key != key) continue;
-      map.has_key = true;
-      map.key = key;
-      refuse(map.key_position, path(),
-             "is given twice, first on line " + std::to_string(entry.key_position.line) + "; expected each key once");
-    }
-    map.key = key;
-    map.has_key = true;
-  }
-
-  static std::string printable_key(const std::string& key) {
-    const bool plain = key.size() <= 60 && std::all_of(key.begin(), key.end(), [](char c) {
-      return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-';
-    });
-    return plain ? key : language::in_quotes(key);
-  }
-
-  Value& add(const YAML::Mark& mark, Value::Kind kind) {
-    if (++values_ > limits_.values_max)
-      refuse(places_.at(mark), path(), "is one value too many; expected at most " + std::to_string(limits_.values_max));
-    Value* value = &root_;
-    if (!open_.empty()) {
-      Open& parent = open_.back();
-      Entry entry;
-      if (parent.value->kind == Value::Kind::map) {
-        entry.key = std::move(parent.key);
-        entry.key_position = parent.key_position;
-        parent.has_key = false;
-      }
-      value = &parent.value->entries.emplace_back(std::move(entry)).value;
-    }
-    value->kind = kind;
-    value->position = places_.at(mark);
-    // A value left out is marked at the next token, maybe lines below; its key is where a reader looks.
-    if (kind == Value::Kind::null && !open_.empty() && open_.back().value->kind == Value::Kind::map) {
-      const Position key = open_.back().value->entries.back().key_position;
-      if (value->position.line != key.line) value->position = key;
-    }
-    return *value;
-  }
-
-  void open(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, Value::Kind kind) {
-    check(mark, tag, anchor);
-    if (at_key()) refuse(places_.at(mark), path(), "has a list or map as a key; expected a name");
-    if (open_.size() >= limits_.depth_max)
-      refuse(places_.at(mark), path(), "is nested too deep; expected at most " + std::to_string(limits_.depth_max) + " levels");
-    std::string own_path = path();
-    Value& value = add(mark, kind);
-    open_.push_back(Open{&value, std::move(own_path), false, {}, {}});
-  }
-
-  void close() {
-    ASSERT(!open_.empty());
-    open_.pop_back();
-  }
-
-  const Places& places_;
-  const DocumentLimits limits_;
-  Value root_;
-  std::vector<Open> open_;
+  const DocumentLimits& limits_;
   std::size_t values_ = 0;
 };
 
-/// Sees whether anything follows the first document; a last "---" with nothing below it is no document.
-class SecondDocumentRefuser : public YAML::EventHandler {
- public:
-  SecondDocumentRefuser(const Places& places, std::string_view kind) : places_(places), kind_(kind) {}
-  void OnDocumentStart(const YAML::Mark& mark) override {
-    if (mark.pos == begin_.pos) refuse_it();  // at a stray comma the parser finds one empty document after the other, without end
-    begin_ = mark;
-  }
-  void OnDocumentEnd() override {}
-  void OnNull(const YAML::Mark&, YAML::anchor_t) override {}
-  void OnAlias(const YAML::Mark&, YAML::anchor_t) override { refuse_it(); }
-  void OnScalar(const YAML::Mark&, const std::string&, YAML::anchor_t, const std::string&) override { refuse_it(); }
-  void OnSequenceStart(const YAML::Mark&, const std::string&, YAML::anchor_t, YAML::EmitterStyle::value) override { refuse_it(); }
-  void OnSequenceEnd() override {}
-  void OnMapStart(const YAML::Mark&, const std::string&, YAML::anchor_t, YAML::EmitterStyle::value) override { refuse_it(); }
-  void OnMapEnd() override {}
-
- private:
-  [[noreturn]] void refuse_it() const { refuse(places_.at(begin_), "", "has a second document; expected one " + std::string(kind_) + " per file"); }
-
-  const Places& places_;
-  std::string_view kind_;
-  YAML::Mark begin_ = YAML::Mark::null_mark();
-};
-
 }  // namespace
-
-const Entry* Value::find(std::string_view key) const {
-  for (const Entry& entry : entries)
-    if (entry.key == key) return &entry;
-  return nullptr;
-}
-
-Entry* Value::find(std::string_view key) {
-  const auto found = std::find_if(entries.begin(), entries.end(), [key](const Entry& entry) { return entry.key == key; });
-  return found == entries.end() ? nullptr : &*found;
-}
 
 std::string read_text(std::string_view bytes, const DocumentLimits& limits) {
   if (bytes.size() > limits.bytes_max)
@@ -311,20 +149,15 @@ std::string read_text(std::string_view bytes, const DocumentLimits& limits) {
 
 Value parse_document(std::string_view bytes, const DocumentLimits& limits) {
   const std::string text = read_text(bytes, limits);
-  const Places places(text);
-  TreeBuilder builder(places, limits);
   try {
-    std::istringstream stream{text};
-    YAML::Parser parser(stream);
-    if (!parser.HandleNextDocument(builder)) refuse({}, "", "is empty; expected a " + std::string(limits.kind));
-    SecondDocumentRefuser second(places, limits.kind);
-    while (parser.HandleNextDocument(second)) continue;
-  } catch (const YAML::Exception& error) {
-    const Position gave_up = places.at(error.mark);
-    if (auto trouble = find_layout_trouble(text, gave_up.line)) throw std::move(*trouble);
-    refuse(gave_up, "", "is no YAML: " + error.msg + "; expected valid YAML");
+    std::vector<Value> documents = runtime::read_yaml_trees(text, SIZE_MAX, StrictYaml(limits));
+    if (documents.empty()) refuse({}, "", "is empty; expected a " + std::string(limits.kind));
+    return std::move(documents.front());
+  } catch (const runtime::YamlError& error) {
+    if (error.cause == runtime::YamlError::Cause::stray_sign) refuse_second_document(error.position, limits);
+    if (auto trouble = find_layout_trouble(text, error.position.line)) throw std::move(*trouble);
+    refuse(error.position, "", "is no YAML: " + error.what + "; expected valid YAML");
   }
-  return builder.take();
 }
 
 Position locate(const Value& document, std::string_view path) {

@@ -11,14 +11,13 @@
 #include <string_view>
 #include <vector>
 
+#include "harness/runtime/yaml_tree.hpp"
+
 namespace skidpad::scenario {
 
-/// In lines and characters, both from 1.
-struct Position {
-  std::size_t line = 1;
-  std::size_t column = 1;
-  friend bool operator==(const Position&, const Position&) = default;
-};
+using Position = runtime::YamlPosition;
+using Value = runtime::YamlValue;
+using Entry = runtime::YamlEntry;
 
 /// Where in the pipeline a scenario was refused: a JSON Schema can show only what is wrong with the shape.
 enum class Stage { text, shape, sense };
@@ -38,31 +37,11 @@ struct DocumentLimits {
   std::string_view kind = "scenario";  ///< of document, for errors
 };
 
-struct Entry;
-
-struct Value {
-  enum class Kind { null, scalar, list, map };
-  Kind kind = Kind::null;
-  Position position;
-  std::string text;            ///< of a scalar
-  bool is_quoted = false;      ///< of a scalar: quoted or a block, so certainly text
-  std::vector<Entry> entries;  ///< of a list (keys empty) or a map, in file order; map keys are distinct
-
-  const Entry* find(std::string_view key) const;
-  Entry* find(std::string_view key);
-};
-
-struct Entry {
-  std::string key;
-  Position key_position;
-  Value value;
-};
-
 /// The file as plain text (harness/runtime/plain_text.hpp) with a space for each tab and no-break space, and without characters that have
 /// no width. Throws Refusal: for what is no text, and for a tab that indents.
 std::string read_text(std::string_view bytes, const DocumentLimits& limits = {});
 
-/// Throws Refusal; nothing else.
+/// The keys of each map are distinct. Throws Refusal; nothing else.
 Value parse_document(std::string_view bytes, const DocumentLimits& limits = {});
 
 /// The place of the value at a path such as "faults[0].target", or of the nearest value around it.

@@ -1,5 +1,5 @@
 // Whatever the bytes, the loader gives a sensible scenario or exactly one error line, and the schema does not contradict it.
-// Instrumented: harness/scenario/loader.cpp harness/scenario/document.cpp harness/scenario/contradiction.cpp harness/scenario/writer.cpp harness/language
+// Instrumented: harness/scenario/loader.cpp harness/scenario/defaults.cpp harness/scenario/document.cpp harness/runtime/yaml_tree.cpp harness/scenario/contradiction.cpp harness/scenario/writer.cpp harness/language
 #include "harness/runtime/fuzz_testing.hpp"
 #include "harness/scenario/json_schema_testing.hpp"
 #include "harness/scenario/loader.hpp"
@@ -18,19 +18,13 @@ fuzzing::Samples good_scenarios() {
   return texts;
 }
 
-/// A file has its scenario's name.
-std::string file_of(std::string_view text) {
-  const std::string_view name = text.substr(std::min(text.find("name: ") + 6, text.size()), 100);
-  return std::string(name.substr(0, name.find_first_of("\r\n"))) + ".yaml";
-}
-
 }  // namespace
 
 SKIDPAD_FUZZ(scenario, good_scenarios()) {
   static const testing::JsonSchema schema(scenario_schema());
   try {
     Value document;
-    const Scenario scenario = parse_scenario(input, file_of(input), &document);
+    const Scenario scenario = parse_scenario(input, "any.yaml", &document);
     fuzzing::expect(parse_scenario(write_scenario(scenario), scenario.name + ".yaml") == scenario, "the scenario does not come back from " + write_scenario(scenario));
     fuzzing::expect(schema.errors(testing::as_json(document)).empty(), "the schema refuses it: " + schema.errors(testing::as_json(document)));
     return true;

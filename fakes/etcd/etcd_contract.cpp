@@ -157,8 +157,7 @@ Task<void> restart_without_quorum(ContractCluster& cluster) {
   REQUIRE(first, "put: " + why(first));
   Result<client::EtcdStatus> before = co_await etcd.status(cluster.client_endpoint(0));
   REQUIRE(before, "status: " + why(before));
-  for (const std::size_t member : all_three) cluster.kill(member);
-  co_await cluster.runtime().sleep_for(std::chrono::milliseconds(500));
+  for (const std::size_t member : all_three) co_await cluster.kill(member);
   std::vector<std::string> flags = cluster.flags(0, all_three, false);
   flags.push_back("--pre-vote=true");
   flags.push_back("--listen-metrics-urls=http://" + to_text(cluster.metrics_endpoint()));
@@ -191,8 +190,7 @@ Task<void> new_cluster_by_force(ContractCluster& cluster) {
   const std::vector<std::size_t> alone(1, 0);
   std::vector<std::string> flags = cluster.flags(0, alone, false);
   flags.push_back("--snapshot-count=15");
-  cluster.kill(0);
-  co_await cluster.runtime().sleep_for(std::chrono::milliseconds(500));
+  co_await cluster.kill(0);
   cluster.start_process(0, flags);
   EtcdClient etcd(cluster.runtime(), cluster.client_options({0}));
   Result<Revision> first = co_await put_until_done(cluster, etcd, "k", "0", std::chrono::seconds(10));
@@ -205,8 +203,7 @@ Task<void> new_cluster_by_force(ContractCluster& cluster) {
   }
   Result<std::string> version = co_await etcd.version(cluster.client_endpoint(0));
   REQUIRE(version, "version: " + why(version));
-  cluster.kill(0);
-  co_await cluster.runtime().sleep_for(std::chrono::milliseconds(500));
+  co_await cluster.kill(0);
   flags.push_back("--force-new-cluster");
   cluster.start_process(0, std::move(flags));
   Result<Revision> after = co_await put_until_done(cluster, etcd, "k", "after", std::chrono::seconds(10));
@@ -397,7 +394,7 @@ Task<void> restart_keeps_everything(ContractCluster& cluster) {
   REQUIRE(batch, "watch: " + why(batch));
   Result<client::EtcdStatus> before = co_await etcd.status(cluster.client_endpoint(0));
   REQUIRE(before, "status: " + why(before));
-  cluster.kill(0);
+  co_await cluster.kill(0);
   cluster.start(0, {0});
   Result<Revision> next = co_await put_until_done(cluster, etcd, "after", "1", std::chrono::seconds(20));
   REQUIRE(next, "put after restart: " + why(next));
@@ -424,8 +421,8 @@ Task<void> leader_dies(ContractCluster& cluster) {
   client::EtcdWatch watch = etcd.watch(request);
   Result<void> opened = co_await watch.open();
   REQUIRE(opened, "open: " + why(opened));
-  cluster.kill(*leader);
   const Instant killed = cluster.runtime().now();
+  co_await cluster.kill(*leader);
   Result<Revision> second = co_await put_until_done(cluster, etcd, "w1", "1", std::chrono::seconds(30));
   REQUIRE(second, "put after the leader's death: " + why(second));
   const Duration outage = cluster.runtime().now() - killed;
@@ -465,8 +462,8 @@ Task<void> majority_is_lost(ContractCluster& cluster) {
   Result<Revision> first = co_await put_until_done(cluster, etcd, "k", "1", std::chrono::seconds(10));
   REQUIRE(first, "put: " + why(first));
   co_await cluster.runtime().sleep_for(3 * cluster.heartbeat_interval());
-  cluster.kill(1);
-  cluster.kill(2);
+  co_await cluster.kill(1);
+  co_await cluster.kill(2);
   EtcdClient survivor(cluster.runtime(), cluster.client_options({0}));
   co_await cluster.runtime().sleep_for(3 * cluster.election_timeout());
   const Instant asked = cluster.runtime().now();
@@ -628,7 +625,7 @@ Task<void> membership_changes(ContractCluster& cluster) {
   for (const client::Member& member : list.value().members)
     if (member.name == cluster.name(2)) dead = member.id;
   REQUIRE(dead != MemberId{}, "members tell their names");
-  cluster.kill(2);
+  co_await cluster.kill(2);
   cluster.wipe(2);
   co_await cluster.runtime().sleep_for(4 * cluster.election_timeout());
   cluster.start(2, {0, 1, 2});
@@ -665,7 +662,7 @@ Task<void> membership_changes(ContractCluster& cluster) {
   Result<client::MemberList> twice = co_await answered(promote);
   cluster.expect(failed_with(twice, ErrorCode::conflict), "promoting a voter: " + why(twice));
   // With the new voter counted, one of the old two may die.
-  cluster.kill(1);
+  co_await cluster.kill(1);
   EtcdClient others(cluster.runtime(), cluster.client_options({0, 3}));
   Result<Revision> after = co_await put_until_done(cluster, others, "after", "1", std::chrono::seconds(30));
   cluster.expect(after.has_value(), "the new member counts for the quorum: " + why(after));

@@ -23,7 +23,8 @@ class ContractCluster {
   runtime::Duration election_timeout() { return 10 * heartbeat_interval(); }
   /// Starts the member's process with these flags.
   virtual void start_process(std::size_t member, std::vector<std::string> flags) = 0;
-  virtual void kill(std::size_t member) = 0;
+  /// Returns once the process has ended, so that its ports and files are free.
+  virtual runtime::Task<void> kill(std::size_t member) = 0;
   virtual void wipe(std::size_t member) = 0;
   /// The exit code, once the process has ended by itself.
   virtual std::optional<int> exit_code(std::size_t member) = 0;

@@ -52,8 +52,9 @@ class ProcessCluster final : public ContractCluster {
     process.output_path = directory_ + "/" + name(member) + ".log";
     processes_[member] = std::move(runtime_.processes().spawn(std::move(process)).value());
   }
-  void kill(std::size_t member) override {
+  Task<void> kill(std::size_t member) override {
     processes_.at(member)->signal(runtime::Signal::kill);
+    (void)co_await processes_.at(member)->wait();
   }
   void wipe(std::size_t member) override { (void)runtime_.disk().remove_recursively(data_directory(member)); }
   std::optional<int> exit_code(std::size_t member) override {

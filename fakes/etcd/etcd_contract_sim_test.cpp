@@ -55,8 +55,9 @@ class SimCluster final : public ContractCluster {
     exits.erase(name(member));
     ASSERT(machine->start(process));
   }
-  void kill(std::size_t member) override {
+  Task<void> kill(std::size_t member) override {
     for (sim::SimProcess* process : world->machine(name(member))->processes()) process->signal(runtime::Signal::kill);
+    co_return;
   }
   void wipe(std::size_t member) override { world->machine(name(member))->disk().format(); }
   std::optional<int> exit_code(std::size_t member) override {
@@ -184,7 +185,7 @@ Task<void> expect_learner_to_outlast_an_early_end(ContractCluster& cluster) {
   const auto added = co_await etcd.member_add(std::move(urls), true);
   co_await cluster.runtime().sleep_for(2s);  // the leader dials ever less often
   for (const Duration life : {20ms, 5000ms}) {
-    cluster.kill(1);
+    co_await cluster.kill(1);
     co_await cluster.runtime().sleep_for(10ms);
     cluster.start(1, both, true);
     co_await cluster.runtime().sleep_for(life);

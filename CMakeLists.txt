@@ -7,24 +7,12 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE RelWithDebInfo)
 endif()
-# NDEBUG silences the libraries' asserts; our ASSERT stays. Line numbers cost a fifth of the time to compile: the sanitized build has them.
-set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -DNDEBUG")
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_OPTIMIZE_DEPENDENCIES ON)  # objects of one library need not wait for another library
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 option(SKIDPAD_SANITIZE "build with AddressSanitizer and UndefinedBehaviorSanitizer" OFF)
 option(SKIDPAD_TESTS "build the tests" ON)
-
-find_program(CCACHE ccache)
-if(CCACHE)
-  # By the files a compiler run reads, not by what is left of them after the preprocessor: a precompiled header knows its headers by their
-  # bytes, comments included.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
-      CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} ${CCACHE})
-endif()
-find_program(LLD ld.lld)
-if(LLD)
-  add_link_options(-fuse-ld=lld -Wl,--gc-sections)
-endif()
+option(SKIDPAD_RELEASE "optimise fully, which takes twice as long to compile" OFF)
 
 find_package(Boost 1.74 REQUIRED)
 find_package(OpenSSL 3 REQUIRED)
@@ -36,40 +24,17 @@ find_package(CLI11 CONFIG REQUIRED)
 find_package(spdlog CONFIG REQUIRED)
 find_package(Threads REQUIRED)
 find_package(ZLIB REQUIRED)
+# As a shared library it would load libxml2 and ICU into every component of a cluster, for formats that skidpad does not read.
+find_library(SKIDPAD_LIBARCHIVE NAMES libarchive.a archive REQUIRED)
 
-# Boost 1.74's awaitable.hpp forgets <utility>; cpprest's macro U(x) breaks other headers.
-add_compile_definitions(_TURN_OFF_PLATFORM_STRING BOOST_ASIO_NO_DEPRECATED)
-add_compile_options(-Wall -Wextra -Wpedantic -Werror=return-type -Wno-missing-field-initializers -fno-strict-aliasing -pipe)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  add_compile_definitions(BOOST_ASIO_HAS_CO_AWAIT=1 BOOST_ASIO_HAS_STD_COROUTINE=1)
-  add_compile_options("SHELL:-Xclang -fno-pch-timestamp")  # equal headers, equal bytes: for ccache
-  add_compile_options(-Wno-deprecated-declarations)  # what libstdc++ uses inside shows through the precompiled header
-  if(NOT SKIDPAD_SANITIZE)
-    add_compile_options("SHELL:-mllvm -inline-threshold=100")  # of 225: compiles in six sevenths of the time, and runs no slower
-  endif()
-else()
-  add_compile_options(-fpch-preprocess -Wno-restrict -Wno-subobject-linkage)  # g++ 12 warns of overlaps in std::string, and of any .cpp that is included
-endif()
-if(SKIDPAD_SANITIZE)
-  # Without optimisation, and without the checks that ASan makes anyway (null, bounds of objects), a file compiles in a quarter of the time.
-  # cpprest's streams rule out vptr.
-  set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O0 -g1")
-  set(sanitizers -fsanitize=address,undefined -fno-sanitize=vptr,null,alignment,object-size,nonnull-attribute,returns-nonnull-attribute -fno-sanitize-recover=undefined)
-  add_compile_options(${sanitizers} -fno-omit-frame-pointer)
-  add_compile_definitions(SKIDPAD_ASAN)
-  add_link_options(${sanitizers})
-  set(SKIDPAD_TEST_SUFFIX .sanitized)
-endif()
-
-include(cmake/unity.cmake)
-include(cmake/optimised.cmake)
-include(cmake/tuned.cmake)
-include(cmake/fuzz.cmake)
-include(cmake/skidpad.cmake)
+foreach(part compiler precompiled unity optimised fuzz tests skidpad)
+  include(cmake/${part}.cmake)
+endforeach()
 enable_testing()
 
 # --- one library per folder; the link line states who may know whom (docs/architecture.md) ---
-skidpad_library(runtime   harness/runtime   USES Boost::headers OpenSSL::SSL nlohmann_json::nlohmann_json spdlog::spdlog CLI11::CLI11 Threads::Threads prometheus-cpp::core yaml-cpp ZLIB::ZLIB nghttp2)
+skidpad_library(runtime   harness/runtime   USES Boost::headers OpenSSL::SSL nlohmann_json::nlohmann_json spdlog::spdlog CLI11::CLI11 Threads::Threads prometheus-cpp::core yaml-cpp
+                ${SKIDPAD_LIBARCHIVE} ZLIB::ZLIB nghttp2 sodium re2)
 skidpad_library(client    harness/client    USES skidpad_runtime)
 skidpad_library(language  harness/language  USES skidpad_runtime)
 skidpad_library(history   harness/history   USES skidpad_runtime)
@@ -98,9 +63,8 @@ foreach(folder ${controller_folders})
 endforeach()
 
 # The core only declares what suites add to it, so whatever runs any of it is linked with them.
-set(all_suites $<LINK_LIBRARY:WHOLE_ARCHIVE,skidpad_suites>)
 foreach(library cluster driver fault workload check scenario gate reports night explore)
-  set(SKIDPAD_TEST_USES_${library} ${all_suites})
+  set(SKIDPAD_TEST_USES_${library} skidpad_suites)
 endforeach()
 file(GLOB addons CONFIGURE_DEPENDS controllers/*/addon.cpp)
 skidpad_library(cluster   harness/cluster   USES skidpad_language skidpad_history skidpad_client ${controller_libraries} WITH ${addons})
@@ -108,10 +72,6 @@ skidpad_library(driver    harness/driver    USES skidpad_runtime skidpad_history
 skidpad_library(fault     harness/fault     USES skidpad_driver skidpad_language)
 skidpad_library(workload  harness/workload  USES skidpad_driver skidpad_history)
 skidpad_library(check     harness/check     USES skidpad_history)
-if(NOT SKIDPAD_SANITIZE)
-  # Whoever judges takes a record's own functions from here, not from an object without optimisation: see skidpad_optimised_first().
-  target_link_options(skidpad_check INTERFACE "SHELL:-Wl,--whole-archive $<TARGET_FILE:skidpad_history> $<TARGET_FILE:skidpad_check> -Wl,--no-whole-archive")
-endif()
 skidpad_library(scenario  harness/scenario  USES skidpad_driver skidpad_fault skidpad_workload skidpad_check yaml-cpp)
 skidpad_library(gate      harness/gate      USES skidpad_scenario)
 skidpad_library(trend     harness/trend     USES skidpad_history)
@@ -120,13 +80,10 @@ skidpad_library(reports   reports           USES skidpad_history skidpad_check s
 skidpad_library(night     harness/night     USES skidpad_scenario skidpad_reports)
 skidpad_library(explore   harness/explore   USES skidpad_scenario)
 skidpad_library(suites    harness/suites    USES skidpad_explore)
-if(TARGET skidpad_suites_sim_test)
-  set_property(TARGET skidpad_suites_sim_test PROPERTY LINK_LIBRARY_OVERRIDE_skidpad_suites WHOLE_ARCHIVE)
-endif()
-skidpad_library(cli       harness/cli       USES ${all_suites} skidpad_scenario skidpad_explore skidpad_gate skidpad_night skidpad_bundle skidpad_reports skidpad_catalog)
+skidpad_library(cli       harness/cli       USES skidpad_suites skidpad_scenario skidpad_explore skidpad_gate skidpad_night skidpad_bundle skidpad_reports skidpad_catalog)
 
-# --- programs: every folder with a main.cpp is one; the name is its own real-world name ---
-skidpad_programs()
+skidpad_executable(skidpad harness/main.cpp)
+skidpad_component_links(component_links)
 
 if(SKIDPAD_TESTS AND NOT SKIDPAD_SANITIZE)
   add_test(NAME layering COMMAND ${CMAKE_COMMAND} -DROOT=${CMAKE_SOURCE_DIR} -P ${CMAKE_SOURCE_DIR}/cmake/layering.cmake)
@@ -161,29 +118,27 @@ if(SKIDPAD_TESTS AND SKIDPAD_SANITIZE)
   add_custom_target(foundation_tests DEPENDS ${foundation_tests})
 endif()
 file(GLOB benchmark_sources CONFIGURE_DEPENDS benchmarks/*.cpp)
-if(benchmark_sources AND NOT SKIDPAD_SANITIZE)
+if(NOT SKIDPAD_SANITIZE AND NOT CMAKE_CROSSCOMPILING)
   find_package(benchmark CONFIG REQUIRED)
   foreach(source ${benchmark_sources})
     get_filename_component(name ${source} NAME_WE)
-    add_executable(${name} ${source})
-    target_link_libraries(${name} PRIVATE skidpad_cli benchmark::benchmark)
-    skidpad_quick_allocator(${name})
+    skidpad_executable(${name} ${source})
+    target_link_libraries(${name} PRIVATE benchmark::benchmark)
     set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin/benchmarks)
     list(APPEND benchmark_programs ${name})
   endforeach()
 endif()
 
-include(cmake/layout.cmake)
 if(NOT SKIDPAD_SANITIZE)
   include(cmake/install.cmake)
 endif()
 
 # --- what ./dev asks for ---
-get_property(programs GLOBAL PROPERTY skidpad_programs)
 get_property(unit_tests GLOBAL PROPERTY skidpad_unit_tests)
 get_property(sim_tests GLOBAL PROPERTY skidpad_sim_tests)
 get_property(process_tests GLOBAL PROPERTY skidpad_process_tests)
-add_custom_target(programs DEPENDS ${programs} layout)
+add_custom_target(programs DEPENDS skidpad)
+add_custom_target(layout DEPENDS skidpad)  # named by copies of an earlier nightly workflow
 add_custom_target(unit_and_sim_tests DEPENDS ${unit_tests} ${sim_tests})
 add_custom_target(every_test DEPENDS ${unit_tests} ${sim_tests} ${process_tests})
 set(tests_beside_foundation ${unit_tests} ${sim_tests} ${process_tests})

@@ -66,7 +66,9 @@ double resident_mib(const std::string& program) {
   int count = 0;
   for (const auto& entry : fs::directory_iterator("/proc")) {
     std::error_code error;
-    if (fs::read_symlink(entry.path() / "exe", error).string() != program) continue;
+    std::string called_as;
+    std::getline(std::ifstream(entry.path() / "cmdline"), called_as, '\0');
+    if (!fs::equivalent(entry.path() / "exe", program, error) || fs::path(called_as).filename() != fs::path(program).filename()) continue;
     total += resident_mib_of(entry.path());
     ++count;
   }

@@ -1,7 +1,7 @@
-# clang-format and clang-tidy for ./dev, which sources this file: over files that are new since a commit, for older ones were written without.
+# clang-format, clang-tidy and ShellCheck for ./dev, which sources this file: over files that are new since a commit, for older ones were written without.
 
 readonly lint_since=c5e0331
-lint_packages=(clang-format-19 clang-tidy-19)
+lint_packages=(clang-format-19 clang-tidy-19 shellcheck)
 
 # Sources and headers that are new since then, renamed ones aside, by path. Fails where the history does not reach back so far.
 new_files() {
@@ -10,28 +10,27 @@ new_files() {
 }
 
 # tidy GROUP: all its files in one go, for most of the time goes into headers, whether they serve one file or a hundred. Those that compile, but not
-# beside the others, are looked at apart from them. Expects tidy_flags, tidy_headers and new.
+# beside the others, are checked again apart from them. Expects folder, tidy_flags, tidy_headers and headers_hash.
 tidy() {
-  local group=$1 known half failed=0
-  local -a files apart rest
+  local group=$1 known
+  local -a files apart
   mapfile -t files < <(sed -n 's/^#include "\(.*\)"$/\1/p' "$group")
-  known=$(sha256sum .clang-tidy "${files[@]}" $(printf '%s\n' "${new[@]}" | grep '\.hpp$') | sha256sum)
+  known=$headers_hash$(sha256sum .clang-tidy "${files[@]}" | sha256sum)
   [[ -f $group.fine && $(<"$group.fine") == "$known" ]] && return
-  if ! GLIBC_TUNABLES=$compiler_heap clang-tidy-19 --quiet --header-filter="$tidy_headers" "$group" -- "${tidy_flags[@]}" >"$group.log" 2>/dev/null; then
+  if ! env -C "$folder" GLIBC_TUNABLES="$compiler_heap" clang-tidy-19 --quiet --header-filter="$tidy_headers" "$PWD/$group" -- "${tidy_flags[@]}" >"$group.log" 2>/dev/null; then
     if ((${#files[@]} == 1)) || ! grep -q 'clang-diagnostic-error' "$group.log"; then
       cat "$group.log" >&2
       return 1
     fi
-    mapfile -t apart < <(sed -n 's/^\([^:]*\.cpp\):[0-9]*:[0-9]*: error: .*clang-diagnostic-error.*/\1/p' "$group.log" | sort -u | grep -Fx -f <(printf '%s\n' "${files[@]}"))
-    mapfile -t rest < <(printf '%s\n' "${files[@]}" | grep -Fxv -f <(printf '%s\n' "${apart[@]:-none}"))
-    if ((${#apart[@]} == 0 || ${#rest[@]} == 0)); then
-      rest=("${files[@]:0:${#files[@]}/2}")
+    # Files with any error, findings included. A header among them does not say which sources are affected.
+    mapfile -t apart < <(sed -n 's/^\([^:]*\):[0-9]*:[0-9]*: error: .*/\1/p' "$group.log" | sort -u)
+    if ((${#apart[@]} == 0 || ${#apart[@]} >= ${#files[@]})) || printf '%s\n' "${apart[@]}" | grep -qv '\.cpp$'; then
       apart=("${files[@]:${#files[@]}/2}")
+      write_group "${group%.cpp}a.cpp" "${files[@]:0:${#files[@]}/2}"
+      tidy "${group%.cpp}a.cpp" || return 1
     fi
-    write_group "${group%.cpp}a.cpp" "${rest[@]}"
     write_group "${group%.cpp}b.cpp" "${apart[@]}"
-    for half in a b; do tidy "${group%.cpp}$half.cpp" || failed=1; done
-    ((failed == 0)) || return 1
+    tidy "${group%.cpp}b.cpp" || return 1
   fi
   echo "$known" >"$group.fine"
 }
@@ -42,9 +41,9 @@ write_group() {
   shift
   for file in "$@"; do
     # Several programs in one go: each needs a main of its own name.
-    [[ $file == */main.cpp || $file == */benchmarks/* ]] && echo "#define main main_of_$((++main))"
+    [[ $file == */main.cpp || $file == */launcher.cpp || $file == */benchmarks/* ]] && echo "#define main main_of_$((++main))"
     echo "#include \"$file\""
-    [[ $file == */main.cpp || $file == */benchmarks/* ]] && echo "#undef main"
+    [[ $file == */main.cpp || $file == */launcher.cpp || $file == */benchmarks/* ]] && echo "#undef main"
     true
   done >"$group"
 }
@@ -52,22 +51,24 @@ write_group() {
 # lint FOLDER: of the build whose flags and precompiled header are used.
 lint() {
   local folder=$1 began=$SECONDS failed=0 file group files flags i
-  local -a new=() tidy_flags=()
+  local -a linted=() tidy_flags=()
   files=$(new_files) || { say "no lint: this clone's history does not reach back to $lint_since, so nobody knows which files are new (git fetch --unshallow)"; return 0; }
-  mapfile -t new < <(printf %s "$files")
-  ((${#new[@]})) || return 0
-  clang-format-19 --dry-run -Werror "${new[@]}" || { say "./dev format puts that right"; failed=1; }
+  mapfile -t linted < <(printf %s "$files")
+  ((${#linted[@]})) || return 0
+  clang-format-19 --dry-run -Werror "${linted[@]}" || { say "./dev format puts that right"; failed=1; }
+  shellcheck --shell=bash --severity=warning --external-sources --check-sourced dev cmake/cached_compiler.bash packaging/{action.bash,assemble.bash,entrypoint.sh} || failed=1
 
   flags=$(ninja -C "$folder" -t commands unit_and_sim_tests 2>/dev/null | sed -En 's/^.*clang\+\+[^ ]* (.*test_pch.*) -MD -MT [^ ]*_test\.dir.*$/\1/p' | head -n 1) || true
   [[ -n $flags ]] || { say "no clang-tidy: $folder is not built by clang"; return "$failed"; }
-  eval "tidy_flags=($flags -w)"
-  local tidy_headers
-  tidy_headers="^$PWD/($(printf '%s\n' "${new[@]}" | sed 's/\./\\./g' | paste -sd '|'))\$"
+  eval "tidy_flags=($flags -w -ferror-limit=0)"
+  local tidy_headers headers_hash
+  headers_hash=$(grep '\.hpp$' <<<"$files" | xargs sha256sum | sha256sum)
+  tidy_headers="^($PWD|.*source)/($(printf '%s\n' "${linted[@]}" | sed 's/\./\\./g' | paste -sd '|'))\$"
   mkdir -p "$folder/lint"
   rm -f "$folder"/lint/*.cpp
   for group in tests harness others; do
     local -a files_of_group=()
-    for file in "${new[@]}"; do
+    for file in "${linted[@]}"; do
       [[ $file == *.cpp ]] || continue
       case $file in
         *_test.cpp) [[ $group == tests ]] ;;
@@ -90,6 +91,6 @@ lint() {
     workers+=($!)
   done
   for worker in "${workers[@]}"; do wait "$worker" || failed=1; done
-  say "read ${#new[@]} new files in $((SECONDS - began)) s"
+  say "read ${#linted[@]} new files in $((SECONDS - began)) s"
   return "$failed"
 }

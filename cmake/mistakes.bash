@@ -1,14 +1,13 @@
 # ./dev mistakes, which sources this file: plants known mistakes into the simulator, one at a time, and tells which scenario finds each.
 #
-# A mistake is a few lines in mistakes.txt beside the code that it spoils; docs/how-to-add.md describes them. The tree is only read: the spoiled
+# A mistake is a few lines in mistakes.txt beside the code that it spoils; docs/internals/extending.md describes them. The tree is only read: the spoiled
 # source is a copy, compiled alone as build/ would, and linked in front of the rest, so that its functions take the place of the real ones.
 
 readonly mistakes_folder=$build/mistakes
-readonly mistakes_page=docs/planted-bugs.md
 readonly mistake_seconds_max=600  # of a core, for one run; most take ten
 
 mistakes=()  # FOLDER/NAME of each, in the order of the files
-declare -A mistake_does=() mistake_source=() mistake_scenarios=() mistake_edits=() mistake_folder=()
+declare -A mistake_does=() mistake_source=() mistake_scenarios=() mistake_edits=() mistake_folder=() mistake_missed=()
 
 # Fills these from all files, and ends at the first line that cannot be meant.
 read_mistakes() {
@@ -30,8 +29,9 @@ read_mistakes() {
         'does: '*) mistake_does[$id]=${line#does: } ;;
         'in: '*) mistake_source[$id]=${file%/*}/${line#in: } ;;
         'scenarios: '*) mistake_scenarios[$id]=${line#scenarios: } ;;
+        'missed: '*) mistake_missed[$id]=${line#missed: } ;;
         [-+] | [-+]' '*) mistake_edits[$id]+=$line$'\n' ;;
-        *) die "$file:$number: expected [name], \"does: \", \"in: \", \"scenarios: \", \"- \" or \"+ \"" ;;
+        *) die "$file:$number: expected [name], \"does: \", \"in: \", \"scenarios: \", \"missed: \", \"- \" or \"+ \"" ;;
       esac
     done <"$file"
   done < <(find controllers fakes harness -name mistakes.txt | sort)
@@ -79,7 +79,7 @@ check_mistakes() {
 
 scenario_file() {
   local file
-  for file in scenarios/{conformance,regression,exploratory}/"$1.yaml" harness/cli/testdata/"$1.yaml"; do
+  for file in scenarios/{conformance,regression,controllers/*}/"$1.yaml" harness/cli/testdata/"$1.yaml"; do
     [[ ! -f $file ]] || { echo "$file"; return; }
   done
   die "there is no scenario $1"
@@ -87,7 +87,7 @@ scenario_file() {
 
 # build_spoiled ID: the simulator with this mistake, as skidpad in a new folder of the mistake. Fails if that does not compile.
 build_spoiled() {
-  local id=$1 folder=$PWD/$mistakes_folder/$1 source unit='' compile link
+  local id=$1 folder=$PWD/$mistakes_folder/$1 source unit='' compile link object
   source=${mistake_source[$id]}
   rm -rf "$folder"
   mkdir -p "$folder"
@@ -95,25 +95,29 @@ build_spoiled() {
   compile=$(grep -F -- " -c $PWD/$source" <<<"$build_commands") || {
     while IFS= read -r unit; do
       compile=$(grep -F -- " -c $unit" <<<"$build_commands") && break
-    done < <(grep -lF "\"$PWD/$source\"" "$PWD/$build"/CMakeFiles/*.dir/Unity/*.cxx)
+    done < <(grep -lF "\"$source\"" "$PWD/$build"/units/*.cpp)
   }
   [[ -n $compile ]] || die "$id: the simulator does not contain $source"
+  object=${compile##* -o }
+  object=${object%% *}
   compile=${compile%% -MD *}
   # Without optimisation every call goes through the linker, and the file will do. Otherwise its neighbours may have taken its functions in.
   if [[ $compile == *' -O0 '* || -z $unit ]]; then
     unit=$folder/${source##*/}
   else
-    sed "s|\"$PWD/$source\"|\"$folder/${source##*/}\"|" "$unit" >"$folder/unit.cxx"
+    sed "s|\"$source\"|\"$folder/${source##*/}\"|" "$unit" >"$folder/unit.cxx"
     unit=$folder/unit.cxx
   fi
   link=$(grep -F -- " -o bin/skidpad " <<<"$build_commands")
   link=${link#: && }
   link=${link% && :}
   link=${link/ -o bin\/skidpad / -o \"$folder/skidpad\" }
-  # In front of what it replaces; but the first object also supplies the templates, and without optimisation these would slow down every run.
-  local before=' -Wl,--whole-archive '
-  [[ $compile != *' -O0 '* ]] || before=' -o '
-  link=${link/"$before"/ -Wl,--allow-multiple-definition \"$folder/spoiled.o\"$before}
+  if [[ $compile == *' -O0 '* ]]; then
+    link=${link/ -o / -Wl,--allow-multiple-definition \"$folder/spoiled.o\" -o }
+  else
+    link=${link/"$PWD/$build/$object"/"$folder/spoiled.o"}
+  fi
+  [[ $link == */spoiled.o* ]] || die "$id: the simulator is not linked with $object"
   (cd "$build" && eval "$compile -c '$unit' -o '$folder/spoiled.o'" && eval "$link") >"$folder/build.log" 2>&1 ||
     { cat "$folder/build.log" >&2; return 1; }
 }
@@ -179,49 +183,6 @@ result_of() {
   echo "$mistakes_folder/results/${1/\//.}.${hash:0:16}"
 }
 
-# Writes the tables of the page anew. What was not tried now keeps its row.
-write_page() {
-  local page='' line id folder='' result scenario failing seconds cell
-  local -A rows=()
-  while IFS= read -r line; do
-    if [[ $line =~ ^'<!-- ./dev mistakes: '([a-z_/]+)' -->'$ ]]; then
-      folder=${BASH_REMATCH[1]}
-    elif [[ $line == '<!-- end -->' ]]; then
-      folder=''
-    elif [[ -n $folder && $line == '| '* && $line != *' | not tried yet'* ]]; then
-      cell=${line#| }
-      rows[$folder ${cell%% | *}]=$line
-    fi
-  done <"$mistakes_page"
-  while IFS= read -r line; do
-    [[ -z $folder || $line == '<!-- end -->' ]] || continue
-    page+=$line$'\n'
-    folder=''
-    [[ $line =~ ^'<!-- ./dev mistakes: '([a-z_/]+)' -->'$ ]] || continue
-    folder=${BASH_REMATCH[1]}
-    page+=$'\n| it ... | caught by scenario | failing guarantee | after |\n|---|---|---|---|\n'
-    for id in "${mistakes[@]}"; do
-      [[ ${mistake_folder[$id]} == "$folder" ]] || continue
-      result=$(result_of "$id")
-      if [[ -f $result ]]; then
-        IFS='|' read -r scenario failing seconds <"$result"
-        read -ra failing <<<"$failing"
-        if [[ -n $scenario ]]; then
-          cell=$(printf '`%s`, ' "${failing[@]:0:2}")
-          page+="| ${mistake_does[$id]} | \`$scenario\` | ${cell%, } | $seconds s |"$'\n'
-        else
-          page+="| ${mistake_does[$id]} | **not found** | | |"$'\n'
-        fi
-      else
-        cell=${mistake_scenarios[$id]// /\`, \`}
-        page+=${rows[$folder ${mistake_does[$id]}]:-"| ${mistake_does[$id]} | not tried yet on \`$cell\` | | |"}$'\n'
-      fi
-    done
-    page+=$'\n'
-  done <"$mistakes_page"
-  [[ $page == "$(<"$mistakes_page")"$'\n' ]] || printf '%s' "$page" >"$mistakes_page"
-}
-
 # plant_mistakes [--list | --check | --again | --explore TIME | --shard N/COUNT | NAME]...
 plant_mistakes() {
   local id name shard=0 shards=1 again='' time='' what=plant result scenario failing seconds found=0 tried=0 i=0
@@ -256,7 +217,7 @@ plant_mistakes() {
     list) for id in "${chosen[@]}"; do printf '%-45s %s\n' "$id" "${mistake_does[$id]}"; done; return ;;
   esac
 
-  build layout  # as after any other build: results are kept by the hash of the program
+  build skidpad
   build_commands=$(ninja -C "$build" -t commands bin/skidpad)
   program_hash=$(sha256sum "$build/bin/skidpad")
   program_hash=${program_hash:0:16}
@@ -285,15 +246,15 @@ plant_mistakes() {
       printf 'found      %-42s %6s s  %s: %s\n' "$id" "$seconds" "$scenario" "$failing"
     else
       printf 'NOT FOUND  %-42s %6s s  %s\n' "$id" "$seconds" "${mistake_scenarios[$id]}"
-      if grep -qF "| ${mistake_does[$id]} | \`" "$mistakes_page"; then lost+=("$id"); fi
+      [[ -n ${mistake_missed[$id]:-} ]] || lost+=("$id")
     fi
+    printf '           it %s\n' "${mistake_does[$id]}${mistake_missed[$id]:+ (known to be missed: ${mistake_missed[$id]})}"
   done
   if [[ -n $time ]]; then
     say "explorations found $found of $tried mistakes; their output is in $mistakes_folder"
   else
-    write_page
-    say "found $found of $tried mistakes; $mistakes_page says which"
-    ((${#lost[@]} == 0)) || say "found before, and no longer: ${lost[*]}"
+    say "found $found of $tried mistakes"
+    ((${#lost[@]} == 0)) || say "not found, and not known to be missed: ${lost[*]}"
   fi
   ((${#broken[@]} == 0)) || say "could not be planted: ${broken[*]}"
   ((found == tried))

@@ -43,7 +43,6 @@ set(optimised
   fakes/kube_apiserver/access/authorizer
   fakes/kube_apiserver/access/bootstrap_policy
   fakes/kube_apiserver/access/node_authorizer
-  fakes/kube_apiserver/api/base64
   fakes/kube_apiserver/api/conversion
   fakes/kube_apiserver/api/defaults
   fakes/kube_apiserver/api/gated_fields
@@ -128,21 +127,21 @@ set(optimised
   controllers/version_operator/version
   controllers/version_operator/workload_exchange)
 
-# skidpad_split_optimised(SOURCE...): those to optimise in `quick`, the others in `slow`. A path that ends with / is a folder.
+# skidpad_split_optimised(SOURCE...): those to optimise in `hot`, the others in `cold`. A path that ends with / is a folder.
 function(skidpad_split_optimised)
-  set(quick "")
-  set(slow "")
+  set(hot "")
+  set(cold "")
   foreach(source ${ARGN})
     file(RELATIVE_PATH path ${CMAKE_SOURCE_DIR} ${source})
-    set(list slow)
+    set(list cold)
     foreach(chosen ${optimised})
       if(path STREQUAL "${chosen}.cpp" OR (chosen MATCHES "/$" AND path MATCHES "^${chosen}"))
-        set(list quick)
+        set(list hot)
         break()
       endif()
     endforeach()
     list(APPEND ${list} ${source})
   endforeach()
-  set(quick ${quick} PARENT_SCOPE)
-  set(slow ${slow} PARENT_SCOPE)
+  set(hot ${hot} PARENT_SCOPE)
+  set(cold ${cold} PARENT_SCOPE)
 endfunction()

@@ -15,12 +15,15 @@ constexpr bool std::operator==(const std::string& text, const char* other) {
 #include <cstdint>
 #include <deque>
 #include <exception>
+#include <filesystem>
+#include <fstream>
 #include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 #include <set>
 #include <span>
+#include <sstream>
 #include <string_view>
 #include <variant>
 #include <vector>

@@ -40,16 +40,16 @@ read_apt() {
 about() { if (($1 < 90)); then echo "about $((($1 / 10 + 1) * 10)) s"; else echo "about $((($1 + 30) / 60)) min"; fi; }
 
 # What is not compiled yet for the named targets, a line each: OBJECT MILLISECONDS, as measured with both cores of a small machine busy: 4 s for a
-# unit and 7 ms for each line of its sources, less for a small one; without optimisation half of that.
+# unit and 7 ms for each line of its sources, less for a small one; less again with light optimisation or none.
 uncompiled() {
   local folder=$1 object source flags
   shift
   ninja -C "$folder" -t commands "$@" 2>/dev/null | sed -En 's/^.* (-O[0-3]) .* -o ([^ ]+\.o) -c ([^ ]+)$/\1 \2 \3/p' | while read -r flags object source; do
     [[ -e $folder/$object ]] && continue
     local -a files=("$source")
-    [[ $source == */Unity/* ]] && mapfile -t files < <(sed -n 's/^#include "\(.*\)"$/\1/p' "$source")
-    echo "$object $(cat "${files[@]}" 2>/dev/null | wc -l) $flags"
-  done | awk '{ cost = $2 < 200 ? 900 + $2 * 22 : 4000 + $2 * 7; print $1, $3 == "-O0" ? int(cost / 2) : cost }'
+    [[ $source == */units/* ]] && mapfile -t files < <(sed -n 's/^#include "\(.*\)"$/\1/p' "$source")
+    echo "$object $(cat /dev/null "${files[@]}" 2>/dev/null | wc -l) $flags"
+  done | awk '{ cost = $2 < 200 ? 900 + $2 * 22 : 4000 + $2 * 7; print $1, int(cost * ($3 == "-O0" ? 0.3 : $3 == "-O1" ? 0.65 : 1)) }'
 }
 
 # A compiler's heap on pages of 2 MiB, where the kernel gives them to who asks: a fifth less processor time.
@@ -79,7 +79,7 @@ read_ninja() {
   finished=$((finished + ${cost_of[$object]:-0}))
   # By what was done so far, once that says anything.
   ((finished * 10 < total || finished == 0 || finished >= total)) || now+=", $((finished * 100 / total))%, $(about $(((SECONDS - began) * (total - finished) / finished))) left"
-  now+=", last: ${BASH_REMATCH[2]#* object CMakeFiles/}"
+  now+=", last: ${BASH_REMATCH[2]##*/}"
 }
 
 read_ninja_quietly() { read_ninja "$1" || true; }
@@ -105,5 +105,5 @@ slowest_steps() {
       { grep -vxFf "$log.before" "$log" || true; } | awk -F '\t' -v folder="$(dirname "$log")/" 'NF > 3 { printf "%.1f s\t%s%s\n", ($2 - $1) / 1000, folder, $4 }'
     done
     [[ ! -f $results ]] || sed -En 's/^.*<testcase name="([^"]+)".* time="([0-9.]+)".*$/\2 \1/p' "$results" | awk '{ printf "%.1f s\ttest %s\n", $1, $2 }'
-  } | sed 's|CMakeFiles/||; s|\.cxx\.o$||' | sort -rn | awk -F '\t' '!seen[$2]++ && ++shown <= 10 { printf "%10s  %s\n", $1, $2 }'
+  } | sed 's|CMakeFiles/||; s|[a-z_]*\.dir/units/||' | sort -rn | awk -F '\t' '!seen[$2]++ && ++shown <= 10 { printf "%10s  %s\n", $1, $2 }'
 }

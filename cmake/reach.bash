@@ -12,15 +12,16 @@ build_counting() {
   link=$(grep -F -- " -o bin/skidpad " <<<"$commands")
   link=${link#: && }
   link=${link% && :}
+  link=$(sed -E 's# [^ ]*/skidpad_controller_[a-z_]*_hot\.dir/[^ ]*##g' <<<"$link")
   for library in $(grep -o 'libskidpad_controller_[a-z_]*\.a' <<<"$link" | sort -u); do
     [[ $library != *_catalog.a ]] || continue  # no part of a cluster
     objects=''
     while IFS= read -r compile; do
       object=$(mktemp "$folder/XXXXXX.o")
       objects+=" '$object'"
-      (cd "$build" && eval "${compile%% -MD *} -fno-profile-instr-use -fprofile-instr-generate -fcoverage-mapping -fprofile-list='$folder/counted.txt' -mllvm -runtime-counter-relocation -o '$object' -c ${compile##* -c }") ||
+      (cd "$build" && eval "${compile%% -MD *} -fprofile-instr-generate -fcoverage-mapping -fcoverage-compilation-dir=. -fcoverage-prefix-map=source='$OLDPWD' -fprofile-list='$folder/counted.txt' -mllvm -runtime-counter-relocation -o '$object' -c ${compile##* -c }") ||
         die "$library cannot be compiled with counters; that needs clang"
-    done < <(library=${library#lib}; grep -E -- " -o CMakeFiles/${library%.a}(_quick)?\.dir/.* -c " <<<"$commands")
+    done < <(library=${library#lib}; grep -E -- " -o CMakeFiles/${library%.a}(_hot)?\.dir/.* -c " <<<"$commands")
     link=${link// $library / $objects }
   done
   (cd "$build" && eval "${link/ -o bin\/skidpad / -fprofile-instr-generate -o \"$folder/skidpad\" }") || die "the counting simulator cannot be linked"
@@ -37,7 +38,7 @@ unreached_lines() {
 # reach [ARGUMENT...]: those of `skidpad explore`.
 reach() {
   local -a cover=("$reach_folder/skidpad" -instr-profile "$reach_folder/all.profdata")
-  install_packages llvm-19
+  install_packages llvm-19 libclang-rt-19-dev
   build skidpad
   rm -rf "$reach_folder"
   mkdir -p "$reach_folder"

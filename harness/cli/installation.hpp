@@ -1,6 +1,6 @@
 /// @file installation.hpp
 /// Where this skidpad's parts are: programs, scenarios, state of running clusters. Found from the executable, in a build and where
-/// cmake/install.cmake puts them.
+/// cmake/install.cmake and packaging/assemble.bash put them.
 #pragma once
 
 #include <map>
@@ -26,7 +26,9 @@ struct Installation {
 Installation find_installation(const std::string& called_as = "");
 /// Fakes and controllers of this build, and the host's etcd.
 driver::process::Programs programs_of(const Installation& installation);
-/// The etcd server on PATH or where Debian puts it; "" if there is none.
+/// Makes up for what a bare host lacks: the release archive's programs join PATH, and temporary files go into the current folder if there is no /tmp.
+void complete_environment();
+/// The etcd server of the release archive, on PATH or where Debian puts it; "" if there is none.
 std::string find_etcd();
 std::string find_on_path(const std::string& program);
 

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/cli/command_testing.hpp"
+#include "harness/driver/sim/sim_driver.hpp"
 
 namespace skidpad::cli::testing {
 namespace {
@@ -43,6 +44,21 @@ TEST_F(Installed, FindsItsProgramsAndScenarios) {
     EXPECT_EQ(doctor.out.substr(doctor.out.rfind('\n', at) + 1, 3), "ok ") << doctor.out;
   }
   EXPECT_EQ(run({path("bin/skidpad-bootstrap"), "render", "--help"}).code, 0);
+}
+
+TEST_F(Installed, IsEveryComponentByItsName) {
+  for (const auto& [name, program] : driver::sim::bundled_programs()) {
+    if (name == "etcdctl") continue;  // only simulated machines have it
+    const std::string fake = path("libexec/skidpad/fakes/" + name), link = fs::exists(fake) ? fake : path("libexec/skidpad/controllers/" + name);
+    EXPECT_EQ(fs::canonical(link), path("bin/skidpad"));
+    const Outcome help = run({link, "--help"});
+    EXPECT_NE((help.out + help.error).find(name), std::string::npos) << name << help.out << help.error;
+    EXPECT_EQ(help.out.find("proving ground"), std::string::npos) << name;
+  }
+  fs::create_symlink(path("libexec/skidpad/fakes/kubelet"), elsewhere_.path("mine"));
+  EXPECT_TRUE(run({"./mine", "--version"}).out.starts_with("Kubernetes v"));
+  fs::create_symlink(path("bin/skidpad"), elsewhere_.path("sp"));
+  EXPECT_TRUE(run({"./sp", "--version"}).out.starts_with("skidpad "));
 }
 
 TEST_F(Installed, CompletesWhatTheCommandLineDescribes) {

@@ -14,7 +14,6 @@
 #include <utility>
 
 #include "harness/explore/agenda.hpp"
-#include "harness/explore/real/own_memory.hpp"
 #include "harness/explore/real/turn.hpp"
 
 namespace skidpad::explore {
@@ -141,7 +140,7 @@ class Explorer {
     ::close(worker.descriptor);
     int status = 0;
     ::waitpid(worker.process, &status, 0);
-    if (WIFSIGNALED(status) && !worker.is_told_to_end) take_not_tried(worker.turn.scenario->name + ": the making of its cluster ended by " + ::strsignal(WTERMSIG(status)));
+    if (WIFSIGNALED(status) && !worker.is_told_to_end) take_not_tried(worker.turn.scenario->name + ": the creation of its cluster ended by " + ::strsignal(WTERMSIG(status)));
     agenda_.ended(worker.turn);
     ++turns_ended_;
   }
@@ -201,7 +200,6 @@ class Explorer {
 
 Exploration explore(const ExploreOptions& options, const std::function<void(const Exploration& so_far, const Finding* found)>& progress) {
   std::filesystem::create_directories(options.folder);
-  if (ends_at_once(options)) put_code_on_large_pages();
   return Explorer(options, progress).run();
 }
 

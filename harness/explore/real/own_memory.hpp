@@ -13,8 +13,4 @@ std::vector<void*> large_pages_in_use();
 /// In a process that was just forked, with what its parent had in use.
 void take_own_copies(const std::vector<void*>& large_pages);
 
-/// The program's code, too, goes onto large pages, which all forks share: that saves a twenty-fifth. Profilers no longer know its names then, unless
-/// SKIDPAD_SMALL_PAGES is set.
-void put_code_on_large_pages();
-
 }  // namespace skidpad::explore

@@ -4,6 +4,7 @@
 #include "harness/check/describe.hpp"
 #include "reports/escape.hpp"
 #include "reports/html_parts.hpp"
+#include "reports/tested_release.hpp"
 #include "reports/waived.hpp"
 
 namespace skidpad::reports {
@@ -57,6 +58,8 @@ std::string top(const history::RunRecord& record, const check::Judgement& judgem
     for (const std::string& cause : judgement.causes) html += "<li>" + escape(cause) + "</li>";
     html += "</ul>";
   }
+  const TestedRelease release = tested_release(header);
+  html += "<p class=\"hypothesis\">Tested on <strong>Kubernetes " + escape(release.version_text()) + "</strong>: " + escape(release.description) + ".</p>";
   if (!header.hypothesis.empty()) html += "<p class=\"hypothesis\">Hypothesis: " + escape(header.hypothesis) + "</p>";
   html += "<dl class=\"figures\">";
   if (judgement.recovery.injected) {
@@ -154,7 +157,7 @@ std::string faults_table(const std::vector<history::FaultInterval>& faults) {
     rows += "<tr><td><strong>" + escape(spaced(fault.kind)) + "</strong>" + (fault.process.empty() ? "" : " " + escape(fault.process)) + "<div class=\"claim\">" + escape(fault.id) + "</div>" + trigger + "</td><td>" + escape(check::listed(fault.targets)) + "</td><td class=\"number\">" + escape(describe(fault.injected)) + "</td><td class=\"number\">" +
             (fault.healed ? escape(describe(*fault.healed)) : "never") + "</td><td><ul style=\"margin:0;padding-left:18px\">" + (witnesses.empty() ? "<li>none</li>" : witnesses) + "</ul></td></tr>";
   }
-  return "<div class=\"scroll\"><table><thead><tr><th scope=\"col\">Fault</th><th scope=\"col\">Target</th><th scope=\"col\" class=\"number\">Injected</th><th scope=\"col\" class=\"number\">Taken back</th><th scope=\"col\">Witnesses</th></tr></thead><tbody>" + rows + "</tbody></table></div>";
+  return "<div class=\"scroll\"><table><thead><tr><th scope=\"col\">Fault</th><th scope=\"col\">Target</th><th scope=\"col\" class=\"number\">Injected</th><th scope=\"col\" class=\"number\">Reverted</th><th scope=\"col\">Witnesses</th></tr></thead><tbody>" + rows + "</tbody></table></div>";
 }
 
 std::string probes_table(const std::vector<check::ProbeSummary>& probes) {
@@ -218,7 +221,7 @@ std::string restores_table(const std::vector<check::RestoreAudit>& restores) {
             escape(describe(restore.recovery_point)) + "</td><td>" + (restore.recovery_time ? escape(describe(*restore.recovery_time)) : "not seen") + "</td><td>" +
             std::to_string(restore.back_from_the_dead.size()) + "</td><td>" + std::to_string(restore.watchers_told) + " / " + std::to_string(restore.revisions_back) + "</td></tr>";
   }
-  std::string html = "<table><thead><tr><th>Recovery</th><th>From</th><th>Writes lost</th><th>Recovery point</th><th>Recovery time</th><th>Keys back from the dead</th><th>Watches told to list again / revisions back</th></tr></thead><tbody>" + rows + "</tbody></table>";
+  std::string html = "<table><thead><tr><th>Recovery</th><th>From</th><th>Writes lost</th><th>Recovery point</th><th>Recovery time</th><th>Keys reverted to older values</th><th>Watches forced to relist / revision regressions</th></tr></thead><tbody>" + rows + "</tbody></table>";
   for (const check::RestoreAudit& restore : restores) {
     if (restore.lost.empty()) continue;
     html += "<details class=\"rest\"><summary>" + std::to_string(restore.lost.size()) + " acknowledged writes lost by " + escape(restore.recovery) + "</summary><ul>";
@@ -250,7 +253,7 @@ std::string report_html(const history::RunRecord& record, const check::Judgement
   if (judgement.recovery.injected) {
     std::string lead = "Counted from the first fault at " + escape(describe(*judgement.recovery.injected)) + ".";
     if (judgement.floor) lead += " The floor is what the configured timers alone impose; the dashed part is how much bad luck with heartbeats and polls may add.";
-    html += section("Recovery, beside what the timers allow", lead, recovery_bars_svg(judgement) + recovery_table(judgement.recovery) + (judgement.floor ? floor_table(*judgement.floor) : ""));
+    html += section("Recovery compared with what the timers allow", lead, recovery_bars_svg(judgement) + recovery_table(judgement.recovery) + (judgement.floor ? floor_table(*judgement.floor) : ""));
   }
   html += section("Guarantees", "", guarantees(judgement), true);
   if (!presentation.own_logs.empty()) html += section("What your controller wrote", "The end of each instance's log.", own_logs(presentation.own_logs), true);

@@ -1,5 +1,7 @@
+#include "harness/runtime/joined.hpp"
 #include "reports/escape.hpp"
 #include "reports/reports.hpp"
+#include "reports/tested_release.hpp"
 #include "reports/waived.hpp"
 
 namespace skidpad::reports {
@@ -23,6 +25,10 @@ std::string junit_xml(const history::RunRecord& record, const check::Judgement& 
   };
   property("verdict", std::string(name(judgement.verdict)));
   property("seed", std::to_string(record.header.seed));
+  const TestedRelease release = tested_release(record.header);
+  if (!release.version.empty()) property("release", release.version);
+  property("components", release.components);
+  if (!release.real_components.empty()) property("real_components", runtime::joined(release.real_components, ","));
   property("timers", record.header.timers.profile);
   property("repeat_command", record.header.repeat_command);
   if (judgement.recovery.recovery_time) property("recovery_seconds", decimal(runtime::seconds(*judgement.recovery.recovery_time), 3));

@@ -53,6 +53,41 @@ std::string first_unbalanced(const std::string& text, bool html) {
   return open.empty() ? "" : "never closed: " + open.back();
 }
 
+TEST(Reports, NameTheReleaseAndWhoseComponentsRan) {
+  const history::Binary own{"skidpad", "v1.33.12", "", ""}, real{"--assets", "v1.33.12", "", ""}, older{"--component", "v1.32.0", "", ""}, etcd{"host", "3.4.23", "", ""};
+  const struct {
+    std::string driver;
+    std::map<std::string, history::Binary> binaries;
+    std::string components, description;
+  } cases[] = {
+      {"sim", {}, "skidpad", "skidpad's own components, simulated"},
+      {"process", {{"etcd", etcd}, {"kubelet", own}, {"own-controller", {"yours", "", "", ""}}}, "skidpad", "skidpad's own components, with real etcd 3.4.23"},
+      {"process", {{"kube-apiserver", real}, {"kubelet", own}, {"real-kubelet", older}}, "mixed", "real kube-apiserver, kubelet v1.32.0; the other components are skidpad's own"},
+      {"remote", {}, "cluster", "the existing cluster's own components"},
+      {"process", {}, "unknown", "components not recorded"},
+  };
+  history::RunRecord record = sample_record();
+  record.header.versions["kubernetes"] = "v1.33.12";
+  const auto expect_in = [](const std::string& text, const std::string& part) { EXPECT_NE(text.find(part), std::string::npos) << part; };
+  for (const auto& [driver, binaries, components, description] : cases) {
+    record.header.driver = driver;
+    record.header.binaries = binaries;
+    expect_in(terminal_table(record, sample_judgement(), {}, Colour::none), "\nKubernetes v1.33.12: " + description + "\n");
+    expect_in(report_html(record, sample_judgement(), {}), "Kubernetes v1.33.12</strong>: " + escape(description));
+    const std::string junit = junit_xml(record, sample_judgement(), {});
+    expect_in(junit, R"(name="release" value="v1.33.12")");
+    expect_in(junit, R"(name="components" value=")" + components);
+    const Json result = Json::parse(result_json(record, sample_judgement(), {}));
+    EXPECT_EQ(result["release"], "v1.33.12");
+    EXPECT_EQ(result["components"], components);
+  }
+  record.header.versions["kubernetes"] = "<b>";
+  expect_in(report_html(record, sample_judgement(), {}), "Kubernetes &lt;b&gt;");
+  record.header.versions.clear();
+  expect_in(terminal_table(record, sample_judgement(), {}, Colour::none), "Kubernetes (release not recorded)");
+  EXPECT_TRUE(Json::parse(result_json(record, sample_judgement(), {})).at("release").is_null());
+}
+
 TEST(Escape, LeavesNothingThatMarkupOrATerminalWouldObey) {
   EXPECT_EQ(escape("<a href=\"x\" b='y'>&"), "&lt;a href=&quot;x&quot; b=&#39;y&#39;&gt;&amp;");
   EXPECT_EQ(escape(std::string("a\0b\x1b[31m\xff\xc3", 10)), "a\xEF\xBF\xBD" "b\xEF\xBF\xBD[31m\xEF\xBF\xBD\xEF\xBF\xBD");
@@ -110,7 +145,7 @@ TEST(Terminal, QuotesAnOwnControllerWhereTheRunFailed) {
   EXPECT_EQ(terminal_table(sample_record(), failed, with_logs, Colour::none).find("no rights"), std::string::npos);
   failed.verdict = check::Verdict::fail;
   const std::string text = terminal_table(sample_record(), failed, with_logs, Colour::none);
-  EXPECT_NE(text.find("your controller's last words (it was started 2 times), in logs/1.log\n    <b>no rights</b>\n"), std::string::npos) << text;
+  EXPECT_NE(text.find("end of your controller's log (it was started 2 times), in logs/1.log\n    <b>no rights</b>\n"), std::string::npos) << text;
   const std::string html = report_html(sample_record(), failed, with_logs);
   EXPECT_NE(html.find("&lt;b&gt;no rights&lt;/b&gt;"), std::string::npos);
   EXPECT_EQ(first_unbalanced(html, true), "");

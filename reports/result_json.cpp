@@ -1,6 +1,7 @@
 #include "harness/history/codec.hpp"
 #include "harness/history/run_directory.hpp"
 #include "reports/reports.hpp"
+#include "reports/tested_release.hpp"
 #include "reports/waived.hpp"
 
 namespace skidpad::reports {
@@ -181,6 +182,10 @@ std::string result_json(const history::RunRecord& record, const check::Judgement
   json["scenario_file"] = header.scenario_file;
   json["driver"] = header.driver;
   json["seed"] = header.seed;
+  const TestedRelease release = tested_release(header);
+  json["release"] = release.version.empty() ? OrderedJson(nullptr) : OrderedJson(release.version);
+  json["components"] = release.components;
+  json["real_components"] = release.real_components;
   json["repeat_command"] = header.repeat_command;
   json["disturbed"] = judgement.recovery.is_disturbed;
   json["recovery_seconds"] = seconds_or_null(judgement.recovery.recovery_time);

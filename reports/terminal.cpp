@@ -1,6 +1,7 @@
 #include "harness/check/describe.hpp"
 #include "reports/escape.hpp"
 #include "reports/reports.hpp"
+#include "reports/tested_release.hpp"
 #include "reports/waived.hpp"
 
 namespace skidpad::reports {
@@ -102,6 +103,8 @@ std::string guarantee_rows(const check::Judgement& judgement, bool is_verbose, C
 std::string terminal_table(const history::RunRecord& record, const check::Judgement& judgement, const Presentation& presentation, Colour colour, std::size_t width) {
   const history::Header& header = record.header;
   std::string text = painted(verdict_word(judgement.verdict), judgement.verdict, colour) + "  " + printable(header.scenario) + dimmed("  driver " + printable(header.driver) + ", seed " + std::to_string(header.seed) + ", timers " + printable(header.timers.profile), colour) + "\n";
+  const TestedRelease release = tested_release(header);
+  text += dimmed(hanging("", printable("Kubernetes " + release.version_text() + ": " + release.description), width), colour);
   for (const std::string& cause : judgement.causes) text += hanging("stuck    ", printable(cause), width);
   text += hanging("", printable(judgement.summary), width) + "\n" + guarantee_rows(judgement, presentation.verbose, colour, width);
   if (judgement.recovery.injected && !judgement.recovery.milestones.empty() && (judgement.recovery.missing.empty() || judgement.recovery.milestones.begin()->first < check::Phase::converged)) {
@@ -127,7 +130,7 @@ std::string terminal_table(const history::RunRecord& record, const check::Judgem
     constexpr std::size_t lines_max = 10;
     const ProgramLog& log = presentation.own_logs.back();
     const std::size_t starts = presentation.own_logs.size();
-    text += "\nyour controller's last words" + (starts > 1 ? " (it was started " + std::to_string(starts) + " times)" : std::string()) + ", in " + printable(log.file) + "\n";
+    text += "\nend of your controller's log" + (starts > 1 ? " (it was started " + std::to_string(starts) + " times)" : std::string()) + ", in " + printable(log.file) + "\n";
     for (std::size_t i = log.lines.size() - std::min(log.lines.size(), lines_max); i < log.lines.size(); ++i) text += "    " + printable(log.lines[i]) + "\n";
     if (log.lines.empty()) text += "    none\n";
   }

@@ -104,24 +104,14 @@ std::unique_ptr<driver::adopted::AdoptedDriver> adopt_cluster(const Installation
   return std::move(adopted.value());
 }
 
-int discover(driver::adopted::DiscoveryOptions options) {
-  if (options.kubeconfig.empty()) options.kubeconfig = default_kubeconfig();
-  for (std::string* path : {&options.kubeconfig, &options.ssh.identity_file, &options.ssh.known_hosts_file}) {
-    if (!path->empty()) *path = fs::absolute(*path).lexically_normal().string();
-  }
-  auto found = driver::adopted::discover(options);
-  if (!found) throw UsageError(found.error().message);
-  for (const std::string& what : found.value().facts.unread) std::cerr << "note: " << runtime::printable(what) << std::endl;
-  std::cout << inventory_text(found.value()) << std::flush;
-  return 0;
-}
-
 namespace {
 
 /// In a thread of its own: who enters the cluster's network cannot leave it, and the API is reached from outside.
 int restore_machines(const std::string& state_directory) {
   int code = 0;
   std::string error;
+  // While this is the only thread. A failure is reported by join().
+  if (const auto supervisor = driver::process::read_supervisor_state(state_directory)) (void)driver::process::gain_cluster_privileges(supervisor.value());
   std::thread inside([&] {
     auto joined = driver::process::ProcessDriver::join(state_directory);
     if (!joined) {

@@ -1,5 +1,5 @@
 /// @file adopt_command.hpp
-/// Clusters that are there already, on the command line: `skidpad discover`, `skidpad clean`, and the driver for `skidpad run`.
+/// Clusters that are there already, on the command line: `skidpad clean` and the driver for `skidpad run`.
 #pragma once
 
 #include "harness/cli/installation.hpp"
@@ -34,8 +34,6 @@ std::string undo_directory(const Installation& installation, const std::string& 
 
 /// As kubectl finds it; of several files the first.
 std::string default_kubeconfig();
-/// Prints an inventory.
-int discover(driver::adopted::DiscoveryOptions options);
 /// Takes back what killed runs left on the nodes and in the API.
 int clean(const Installation& installation, const std::string& inventory);
 

@@ -147,7 +147,9 @@ TEST(Adoption, JudgesTheLossOfAWorkerThatNobodyReplacesAndGivesItsPowerBack) {
   const Scratch scratch;
   ASSERT_EQ(run_skidpad(scratch, {"up", "--workers=2", "--no-healer", "--profile=eased"}, {}, 120s).code, 0);
   const std::string kubeconfig = scratch.path("state/default/kubeconfig");
-  const std::string inventory = scratch.write("mine.yaml", run_skidpad(scratch, {"discover", "--kubeconfig=" + kubeconfig, "--name=mine"}).out);
+  const std::string inventory = scratch.path("mine.yaml");
+  EXPECT_EQ(run_skidpad(scratch, {"discover", "--kubeconfig=" + kubeconfig, "--name=mine", "--out=" + inventory}).out, "");
+  EXPECT_EQ(run_skidpad(scratch, {"validate", inventory}).error, "");
   std::string scenario = read_text(SKIDPAD_SOURCE_DIR "/scenarios/conformance/node-loss.yaml");
   scenario.insert(scenario.find("  - name: api\n"), "  - {name: inside, kind: http, service: web, from: pod, interval: 250ms, timeout: 1s}\n");
   const std::string nodes = names_of(scratch, kubeconfig, "nodes");
@@ -201,7 +203,7 @@ TEST(Adoption, BreaksAClusterThatIsThereAndLeavesItAsItWas) {
   leave(std::to_string(::getpid()));
   const Outcome second = run_skidpad(scratch, run);
   EXPECT_EQ(second.code, 64) << second.error;
-  EXPECT_NE(second.error.find("another run goes on there (process " + std::to_string(::getpid())), std::string::npos) << second.error;
+  EXPECT_NE(second.error.find("another run is in progress there (process " + std::to_string(::getpid())), std::string::npos) << second.error;
   leave("4194305");
   const Outcome ran = run_skidpad(scratch, run, {}, 400s);
   EXPECT_NE(ran.error.find("a killed run had left the namespace skidpad-left"), std::string::npos) << ran.error;

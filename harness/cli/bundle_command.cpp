@@ -3,7 +3,6 @@
 #include <sys/utsname.h>
 #include <unistd.h>
 
-#include <CLI/CLI.hpp>
 #include <charconv>
 #include <filesystem>
 #include <iostream>
@@ -125,7 +124,7 @@ int bundle_run(const Installation& installation, const std::string& directory, s
   const bundle::Bundle bundle = bundle::make_bundle(directory, this_place(installation));
   if (out.empty()) {
     out = bundle::name_of(bundle.header) + ".tar.gz";
-    if (fs::exists(out)) throw UsageError(out + ": is there already; expected -o FILE with another name, or with this one to replace it");
+    if (fs::exists(out)) throw UsageError(out + ": already exists; expected --out FILE with another name, or with this one to replace it");
   }
   const std::string bytes = bundle::encode(bundle);
   history::write_whole_file(out, bytes);
@@ -143,7 +142,7 @@ int replay(const Installation& installation, const ReplayCommand& command) {
   scenario::Scenario scenario = scenario::parse_scenario(bundle.scenario, scenario_name);
   if (const language::Settings* own = scenario::own_controller_of(scenario)) {
     const std::string then = shortened(own->text(cluster::command_key));
-    if (command.own_controller.empty()) throw UsageError(command.file + ": the run had a controller of its owner's, started by `" + then + "`, and no bundle starts programs here; expected --own-controller=COMMAND");
+    if (command.own_controller.empty()) throw UsageError(command.file + ": the run had a user's own controller, started by `" + then + "`, and no bundle starts programs here; expected --own-controller=COMMAND");
     scenario::put_own_controller(scenario, scenario::own_controller_by(command.own_controller, fs::current_path()));
     bundle.scenario = scenario::write_short_scenario(scenario);
   }
@@ -167,31 +166,6 @@ int replay(const Installation& installation, const ReplayCommand& command) {
   const auto json = runtime::parse_json(result);
   std::cout << "verdict  " << (bundle.verdict.empty() ? "none" : reports::printable(bundle.verdict)) << "; now " << (json ? runtime::text_at(json.value(), {"verdict"}) : "none") << std::endl;
   return same ? code : 2;
-}
-
-void add_bundle(CLI::App& app, const Installation& installation, std::function<int()>& chosen) {
-  struct Options {
-    std::string directory;
-    std::string out;
-    std::string driver;
-    ReplayCommand replay;
-  };
-  const auto options = std::make_shared<Options>();
-  CLI::App* pack = app.add_subcommand("bundle", "pack a run into one file that others can open, and repeat with `skidpad replay`");
-  pack->add_option("directory", options->directory, "run directory")->required();
-  pack->add_option("-o,--out", options->out, "file to write; default <scenario>-<driver>-<seed>.tar.gz");
-  pack->callback([=, &installation, &chosen] { chosen = [=, &installation] { return bundle_run(installation, options->directory, options->out); }; });
-  CLI::App* repeat = app.add_subcommand("replay", "repeat a run from its bundle: byte for byte on sim, elsewhere as closely as possible, listing the differences");
-  repeat->add_option("file", options->replay.file, "what `skidpad bundle` wrote, or a run directory")->required();
-  repeat->add_option("--out", options->replay.out, "new directory for the record and its repetition; default replay/<scenario>-<driver>-<seed>");
-  repeat->add_option("--driver", options->driver, "sim or process; default: the run's own, and process if it was an existing cluster")->check(CLI::IsMember({"sim", "process"}));
-  repeat->add_option("--assets", options->replay.assets.directory, "real binaries on this machine: DIR/<version>/kube-apiserver and so on");
-  repeat->add_option("--own-controller", options->replay.own_controller, "command that starts the run's own controller on this machine");
-  repeat->add_flag("--quiet", options->replay.quiet, "no live output");
-  repeat->callback([=, &installation, &chosen] {
-    if (!options->driver.empty()) options->replay.driver = options->driver == "sim" ? DriverName::sim : DriverName::process;
-    chosen = [=, &installation] { return replay(installation, options->replay); };
-  });
 }
 
 }  // namespace skidpad::cli

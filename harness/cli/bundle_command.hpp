@@ -3,14 +3,9 @@
 /// Promise: of a bundle's command only what cannot touch others is taken over: no path, no program and no cluster that it names is used.
 #pragma once
 
-#include <functional>
 #include <string>
 
 #include "harness/cli/run_command.hpp"
-
-namespace CLI {
-class App;
-}
 
 namespace skidpad::cli {
 
@@ -26,9 +21,5 @@ struct ReplayCommand {
 int bundle_run(const Installation& installation, const std::string& directory, std::string out);
 /// Exit code of the repeated run; 2 if a simulated one came out otherwise, byte for byte.
 int replay(const Installation& installation, const ReplayCommand& command);
-
-/// Offers both on the command line.
-/// @param chosen  set to what is to be done once the command line was read
-void add_bundle(CLI::App& app, const Installation& installation, std::function<int()>& chosen);
 
 }  // namespace skidpad::cli

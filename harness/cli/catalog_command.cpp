@@ -2,7 +2,6 @@
 
 #include <unistd.h>
 
-#include <CLI/CLI.hpp>
 #include <filesystem>
 #include <iostream>
 
@@ -19,21 +18,6 @@ namespace skidpad::cli {
 namespace {
 
 namespace fs = std::filesystem;
-
-struct TemplateCommand {
-  std::string source;
-  std::string branch;
-  std::string subject;  ///< "k8s:62"
-  std::string answers_file;
-  std::vector<std::string> answers;
-  std::string out;
-  bool keeps_variables = false;
-  std::string cluster_version;
-  std::string manager_version;
-  std::string name;
-  bool needs_verdict = false;
-  std::vector<std::string> keys;
-};
 
 catalog::Catalog fetch_catalog(catalog::Location location) {
   const ScratchFolder scratch;
@@ -96,7 +80,7 @@ void read_answers_file(const std::string& path, catalog::Answers& answers) {
   if (document && document.value().is_map()) {
     for (const catalog::YamlEntry& entry : document.value().entries) {
       const auto text = catalog::text_of(entry.value);
-      if (!text) throw UsageError(path + ":" + std::to_string(entry.key_line) + ": " + entry.key + ": is a list or mapping; expected one value");
+      if (!text) throw UsageError(path + ":" + std::to_string(entry.key_position.line) + ": " + entry.key + ": is a list or mapping; expected one value");
       answers[entry.key] = *text;
     }
     return;
@@ -127,7 +111,21 @@ void print_file(const std::string& text) {
   for (std::string line; std::getline(lines, line);) runtime::print_line(std::cout, line);
 }
 
-int render(const TemplateCommand& command) {
+}  // namespace
+
+int list_templates(const TemplateCommand& command) {
+  const catalog::Catalog read = open_catalog(command.source, command.branch);
+  return command.subject.empty() ? print_templates(read, std::cout) : print_versions(find(read, command.subject), std::cout);
+}
+
+int show_template(const TemplateCommand& command) {
+  const catalog::Catalog read = open_catalog(command.source, command.branch);
+  return print_version(find_version(read, command.subject), std::cout);
+}
+
+int check_templates(const TemplateCommand& command) { return print_problems(open_catalog(command.source, command.branch), std::cout); }
+
+int render_template(const TemplateCommand& command) {
   const catalog::Catalog read = open_catalog(command.source, command.branch);
   const catalog::TemplateVersion& version = find_version(read, command.subject);
   catalog::Answers given;
@@ -171,44 +169,6 @@ int show_offers(const TemplateCommand& command) {
     if (const std::string trouble = catalog::trouble_with_key(policy.keys.back()); !trouble.empty()) throw UsageError("--key: " + path + " " + trouble);
   }
   return print_offers(catalog::find_offers(source, policy), std::cout);
-}
-
-}  // namespace
-
-void add_catalog(CLI::App& app, std::function<int()>& chosen) {
-  const auto command = std::make_shared<TemplateCommand>();
-  CLI::App* verb = app.add_subcommand("catalog", "inspect, check and render catalogs of cluster templates (Rancher 1.x format), and see what a cluster is offered");
-  verb->require_subcommand(1);
-  const auto add = [&](const char* name, const char* about, std::function<int()> work) {
-    CLI::App* part = verb->add_subcommand(name, about);
-    part->add_option("source", command->source, "the catalog: a folder, a git repository, or a web address")->required();
-    part->add_option("--branch", command->branch, "of a git repository");
-    part->callback([&chosen, work = std::move(work)] { chosen = work; });
-    return part;
-  };
-  CLI::App* list = add("list", "its templates, or the versions of one", [command] {
-    const catalog::Catalog read = open_catalog(command->source, command->branch);
-    return command->subject.empty() ? print_templates(read, std::cout) : print_versions(find(read, command->subject), std::cout);
-  });
-  list->add_option("name", command->subject, "of a template, such as k8s");
-  CLI::App* show = add("show", "what a template asks, runs, and how it knows that all is well", [command] {
-    const catalog::Catalog read = open_catalog(command->source, command->branch);
-    return print_version(find_version(read, command->subject), std::cout);
-  });
-  show->add_option("template", command->subject, "NAME, or NAME:VERSION")->required();
-  add("check", "every mistake in it, with file, line and field; exit code 1 if there is one", [command] { return print_problems(open_catalog(command->source, command->branch), std::cout); });
-  CLI::App* filled = add("render", "the compose files of a template, with certain answers", [command] { return render(*command); });
-  filled->add_option("template", command->subject, "NAME:VERSION")->required();
-  filled->add_option("--answers", command->answers_file, "file with answers: YAML, JSON, or lines KEY=VALUE");
-  filled->add_option("--answer", command->answers, "KEY=VALUE; may be repeated, and overrides --answers")->allow_extra_args(false);
-  filled->add_option("--out", command->out, "folder to write the files to, instead of printing them");
-  filled->add_flag("--keep-variables", command->keeps_variables, "render the template only, and leave ${NAME} as it is");
-  CLI::App* offers = add("offers", "which versions a cluster may go to, and why not to the others", [command] { return show_offers(*command); });
-  offers->add_option("--cluster-version", command->cluster_version, "the version of the template that the cluster runs")->required();
-  offers->add_option("--manager-version", command->manager_version, "of the cluster's manager, such as v1.6.26; without it all managers fit");
-  offers->add_option("--template", command->name, "its name; default: the only one, or k8s");
-  offers->add_flag("--needs-verdict", command->needs_verdict, "only versions that the gate has passed");
-  offers->add_option("--key", command->keys, "public key of the gate, which must have signed the verdict; may be repeated")->allow_extra_args(false);
 }
 
 }  // namespace skidpad::cli

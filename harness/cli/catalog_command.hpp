@@ -3,15 +3,31 @@
 /// Promise: the catalog is only read. Answers that do not fit give one line each and exit code 64, and nothing is written.
 #pragma once
 
-#include <functional>
-
-namespace CLI {
-class App;
-}  // namespace CLI
+#include <string>
+#include <vector>
 
 namespace skidpad::cli {
 
-/// @param chosen  what the command line asks for, once it is parsed
-void add_catalog(CLI::App& app, std::function<int()>& chosen);
+struct TemplateCommand {
+  std::string source;
+  std::string branch;
+  std::string subject;  ///< "k8s:62"
+  std::string answers_file;
+  std::vector<std::string> answers;
+  std::string out;
+  bool keeps_variables = false;
+  std::string cluster_version;
+  std::string manager_version;
+  std::string name;
+  bool needs_verdict = false;
+  std::vector<std::string> keys;
+};
+
+/// The subcommands. Each returns its exit code.
+int list_templates(const TemplateCommand& command);
+int show_template(const TemplateCommand& command);
+int check_templates(const TemplateCommand& command);
+int render_template(const TemplateCommand& command);
+int show_offers(const TemplateCommand& command);
 
 }  // namespace skidpad::cli

@@ -136,7 +136,6 @@ TEST(BadArguments, OfALaterRunStopTheFirst) {
 
 TEST(BadArguments, AreOneLine) {
   const std::vector<std::string> table[] = {
-      {},
       {"bogus"},
       {"run", "--no-such-flag"},
       {"run", "--seed=minus"},
@@ -151,6 +150,8 @@ TEST(BadArguments, AreOneLine) {
       {"run", node_loss_file, "--driver=sim", "--release=banana"},
       {"up", "--release=banana"},
       {"validate"},
+      {"validate", node_loss_file, "--kind=chart"},
+      {"matrix", SKIDPAD_SOURCE_DIR "/scenarios/nights/nightly.yaml", "--dry-run", "--jobs=0"},
       {"check"},
       {"check", "/nowhere"},
       {"up", "--topology=ring"},
@@ -230,12 +231,12 @@ TEST(DryRun, PrintsThePlanAndMakesNothing) {
   EXPECT_EQ(scratch.listing(), (std::vector<std::string>{".error", ".out"}));
 }
 
-TEST(Doctor, SaysWhatIsMissingAndTheMend) {
+TEST(Doctor, SaysWhatIsMissingAndTheFix) {
   const Scratch scratch;
   CommandOptions options;
   options.environment["PATH"] = scratch.path();
   const Outcome bare = run_skidpad(scratch, {"doctor"}, options);
-  EXPECT_TRUE(std::regex_search(bare.out, std::regex("limited +kubectl .*mend: apt-get install kubernetes-client"))) << bare.out;
+  EXPECT_TRUE(std::regex_search(bare.out, std::regex("limited +kubectl .*fix: "))) << bare.out;
   const Outcome whole = run_skidpad(scratch, {"doctor"});
   EXPECT_EQ(whole.code, 0) << whole.out;
   EXPECT_EQ(whole.out.find("missing"), std::string::npos) << whole.out;

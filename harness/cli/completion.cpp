@@ -2,6 +2,8 @@
 
 #include <CLI/CLI.hpp>
 
+#include "harness/cli/help.hpp"
+
 namespace skidpad::cli {
 namespace {
 
@@ -57,7 +59,7 @@ std::vector<std::string> names_of_options(const CLI::App& verb) {
 
 std::vector<std::string> verbs_of(const CLI::App& app) {
   std::vector<std::string> names;
-  for (const CLI::App* verb : app.get_subcommands([](const CLI::App* each) { return !each->get_group().empty(); })) names.push_back(verb->get_name());
+  for (const CLI::App* verb : visible_commands(app)) names.push_back(verb->get_name());
   return names;
 }
 
@@ -70,20 +72,6 @@ std::vector<std::string> arguments_of(const Place& place, const KnownWords& know
 }
 
 }  // namespace
-
-std::vector<std::string> words_of(const CLI::Option& option) {
-  const std::string type = option.get_type_name();
-  const std::size_t begin = type.find(":{");
-  const std::size_t end = type.find('}', std::min(begin, type.size()));
-  std::vector<std::string> words;
-  if (end == std::string::npos) return words;
-  for (std::size_t at = begin + 2; at <= end;) {
-    const std::size_t next = std::min(type.find(',', at), end);
-    words.push_back(type.substr(at, next - at));
-    at = next + 1;
-  }
-  return words;
-}
 
 std::vector<std::string> complete(const CLI::App& app, std::vector<std::string> words, const KnownWords& known) {
   std::string begun;

@@ -11,13 +11,9 @@
 
 namespace CLI {
 class App;
-class Option;
 }  // namespace CLI
 
 namespace skidpad::cli {
-
-/// The words that an option or argument takes, as its check lists them: "{a,b}". Empty if it takes others.
-std::vector<std::string> words_of(const CLI::Option& option);
 
 /// Arguments whose words only this installation knows, by name: such as "scenario".
 using KnownWords = std::map<std::string, std::function<std::vector<std::string>()>>;

@@ -76,7 +76,7 @@ int gate(const Installation& installation, const GateCommand& command) {
     print_mistakes(candidate, std::cout);
     return gate_exit_code(gate::Answer::fail);
   }
-  const gate::PolicyScope scope = scope_of(installation, policy, candidate, UnnamedRelease::of_template);
+  const gate::PolicyScope scope = scope_of(installation, policy, candidate);
   if (!scope.idle_keys().empty()) throw UsageError(scope.idle_keys().front());
   gate::ExpectedRuns expected(scope);
   std::optional<gate::PrivateKey> key;  // a wrong password is known before hours of runs
@@ -93,7 +93,7 @@ int gate(const Installation& installation, const GateCommand& command) {
   };
   auto [decision, judged_at] = decide();
   if (command.make_missing && !decision.missing.empty()) {
-    if (!make_runs(installation, missing_runs(installation, command, policy, expected, decision.missing))) return 130;
+    if (!make_runs(installation, missing_runs(installation, command, policy, expected, decision.missing), command.jobs)) return 130;
     std::tie(decision, judged_at) = decide();
   }
   gate::Decision& answer = decision;

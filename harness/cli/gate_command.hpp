@@ -17,6 +17,7 @@ struct GateCommand {
   std::string key;                    ///< of `gate`, private: to sign the verdict; of `verify`, public
   std::string statement;              ///< written by `gate`, as --out, and read by `verify`
   bool make_missing = false;          ///< --run
+  std::size_t jobs = 0;               ///< parallel simulated runs; 0 = one for each processor
   std::string run_key;                ///< --sign-with: for the runs that it makes
   std::string assets;                 ///< --assets: real binaries for them
   std::size_t repeat_count = 0;       ///< of simulated runs that `verify` makes again

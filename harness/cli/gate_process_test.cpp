@@ -41,6 +41,19 @@ TEST_F(GateAsUsersCallIt, VerdictsOfTheFirstFormStillVerify) {
   expect_outcome(publish("other"), 1, "refused  other_release");
 }
 
+/// Method: a run writes run.json when it begins and result.json when it ends. The gate is stopped once three have begun.
+TEST_F(GateAsUsersCallIt, MakesAsManyRunsAtOnceAsJobsSays) {
+  scratch_.write("four.yaml", "scenarios: [node-loss]\ndrivers: [sim]\nseeds: 1-4\n");
+  Command gate(scratch_, {skidpad, "gate", "--run", "--jobs=3", "--template=same/template", "--policy=four.yaml", "--results=made"}, {scratch_.path(), {}});
+  const auto has = [&](int seed, const std::string& file) { return fs::exists(scratch_.path("made/node-loss-sim-v1.32.13-" + std::to_string(seed) + "/" + file)); };
+  while (gate.running() && !(has(1, "run.json") && has(2, "run.json") && has(3, "run.json"))) std::this_thread::sleep_for(2ms);
+  for (const int seed : {1, 2, 3}) EXPECT_FALSE(has(seed, "result.json")) << seed;
+  EXPECT_FALSE(has(4, "run.json"));
+  ASSERT_TRUE(gate.running()) << gate.error();
+  gate.signal(SIGTERM);
+  EXPECT_EQ(gate.wait().code, 130);
+}
+
 TEST_F(GateAsUsersCallIt, TheCatalogNoticesFilesEditedAfterTheVerdict) {
   ASSERT_EQ(publish("same").code, 0);
   expect_outcome(shell("skidpad catalog check catalog"), 0, "0 errors");
@@ -90,7 +103,8 @@ TEST_F(GateAsUsersCallIt, NoCommandPrintsUsersTextAsItIs) {
       {R"(skidpad withdraw --catalog "$H/catalog" --name k8s --version 0 --reason "$H" --key "$H/ci.key")", 0},
       {R"(skidpad catalog list "$H/catalog" k8s; skidpad catalog show "$H/catalog" k8s:0; skidpad catalog offers "$H/catalog" --cluster-version v1.0.0)", 0},
       {R"(skidpad catalog render "$H/catalog" k8s:0 --answer "$H")", 64},
-      {R"(skidpad validate "$H/small-crash.yaml" "$H/$H.yaml")", 64},
+      {R"(skidpad validate "$H/small-crash.yaml" "$H/$H.yaml" "$H/exception.yaml")", 0},
+      {R"(skidpad validate --kind inventory "$H/$H.yaml")", 64},
       {R"(skidpad check "$H"/results/*; skidpad bundle "$H"/results/* -o "$H/run.tar.gz"; skidpad replay "$H/run.tar.gz" --out "$H/again")", 0},
       {R"(skidpad matrix "$H/$H.yaml" --out "$H/night"; skidpad merge "$H/night" --out "$H/all" --before "$H/night"; skidpad trend "$H")", 0},
       {R"(skidpad run "$H")", 64},

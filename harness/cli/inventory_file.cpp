@@ -65,6 +65,18 @@ std::string access_text(const InventoryNode& node) {
 
 }  // namespace
 
+std::vector<std::string*> paths_in(Inventory& inventory) {
+  std::vector<std::string*> paths{&inventory.kubeconfig, &inventory.supervised, &inventory.etcd_restore};
+  if (inventory.etcd) paths.insert(paths.end(), {&inventory.etcd->ca_file, &inventory.etcd->certificate_file, &inventory.etcd->key_file});
+  if (inventory.stop_when.alerts) paths.insert(paths.end(), {&inventory.stop_when.alerts->token_file, &inventory.stop_when.alerts->ca_file});
+  for (InventoryNode& node : inventory.nodes) {
+    if (auto* ssh = std::get_if<machines::SshAccess>(&node.access)) paths.insert(paths.end(), {&ssh->identity_file, &ssh->known_hosts_file});
+    if (auto* redfish = std::get_if<client::RedfishAccess>(&node.controller)) paths.insert(paths.end(), {&redfish->password_file, &redfish->ca_file});
+    if (auto* ipmi = std::get_if<machines::IpmiAccess>(&node.controller)) paths.push_back(&ipmi->password_file);
+  }
+  return paths;
+}
+
 Inventory parse_inventory(std::string_view text, const std::string& path) {
   scenario::DocumentLimits limits;
   limits.kind = "file that `skidpad discover` wrote";
@@ -81,15 +93,7 @@ Inventory parse_inventory(std::string_view text, const std::string& path) {
     throw scenario::ScenarioError(path, Refusal{Stage::shape, scenario::locate(document, field), field, message.substr(std::min(message.size(), field.size() + 2))});
   }
   Inventory& read = inventory.value();
-  std::vector<std::string*> paths{&read.kubeconfig, &read.supervised, &read.etcd_restore};
-  if (read.etcd) paths.insert(paths.end(), {&read.etcd->ca_file, &read.etcd->certificate_file, &read.etcd->key_file});
-  if (read.stop_when.alerts) paths.insert(paths.end(), {&read.stop_when.alerts->token_file, &read.stop_when.alerts->ca_file});
-  for (InventoryNode& node : read.nodes) {
-    if (auto* ssh = std::get_if<machines::SshAccess>(&node.access)) paths.insert(paths.end(), {&ssh->identity_file, &ssh->known_hosts_file});
-    if (auto* redfish = std::get_if<client::RedfishAccess>(&node.controller)) paths.insert(paths.end(), {&redfish->password_file, &redfish->ca_file});
-    if (auto* ipmi = std::get_if<machines::IpmiAccess>(&node.controller)) paths.push_back(&ipmi->password_file);
-  }
-  for (std::string* one : paths) *one = absolute(*one, path);
+  for (std::string* one : paths_in(read)) *one = absolute(*one, path);
   return std::move(read);
 }
 

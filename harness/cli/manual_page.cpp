@@ -2,7 +2,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "harness/cli/completion.hpp"
+#include "harness/cli/help.hpp"
 #include "harness/runtime/joined.hpp"
 
 namespace skidpad::cli {
@@ -24,34 +24,28 @@ std::string italic(std::string_view text) { return "\\fI" + plain(text) + "\\fR"
 
 /// "--driver sim|process"
 std::string form_of(const CLI::Option& option) {
-  std::vector<std::string> names;
-  for (const std::string& name : option.get_snames()) names.push_back(bold("-" + name));
-  for (const std::string& name : option.get_lnames()) names.push_back(bold("--" + name));
-  std::string form = runtime::joined(names, ", ");
+  const std::string form = bold(option.get_name());
   if (option.get_items_expected_max() == 0) return form;
   std::vector<std::string> words = words_of(option);
-  if (words.empty()) return form + " " + italic(option.get_type_name().substr(0, option.get_type_name().find(':')));
+  if (words.empty()) return form + " " + italic(placeholder_of(option));
   for (std::string& word : words) word = bold(word);
   return form + " " + runtime::joined(words, "|");
 }
 
-/// "run [scenario...]"
-std::string form_of(const CLI::App& verb) {
-  std::string form = verb.get_name();
-  for (const CLI::Option* argument : verb.get_options([](const CLI::Option* option) { return option->get_positional(); })) {
-    const std::string name = argument->get_name(true) + (argument->get_items_expected_max() > 1 ? "..." : "");
-    form += argument->get_required() ? " " + name : " [" + name + "]";
-  }
-  return form;
-}
-
 std::string options_of(const CLI::App& verb) {
   std::string text;
-  for (const CLI::Option* option : verb.get_options([](const CLI::Option* each) { return !each->get_group().empty(); })) {
-    if (option == verb.get_help_ptr()) continue;
+  for (const CLI::Option* option : visible_options(verb)) {
     const std::string form = option->get_positional() ? italic(option->get_name(true)) : form_of(*option);
-    text += ".TP\n" + form + "\n" + plain(option->get_description()) + "\n";
+    text += ".TP\n" + form + "\n" + plain(description_of(*option)) + "\n";
   }
+  return text;
+}
+
+std::string manual_entry(const CLI::App& command) {
+  std::string text = ".SS " + plain(synopsis_of(command)) + "\n" + plain(command.get_description()) + "\n";
+  if (!command.get_footer().empty()) text += plain(command.get_footer()) + "\n";
+  text += options_of(command);
+  for (const CLI::App* subcommand : visible_commands(command)) text += manual_entry(*subcommand);
   return text;
 }
 
@@ -64,9 +58,10 @@ std::string manual_page(const CLI::App& app, std::string_view version) {
   std::string page = ".TH SKIDPAD 1 \"\" \"" + name + " " + std::string(version) + "\"\n";
   page += ".SH NAME\n" + plain(name) + " \\- " + plain(what) + "\n";
   page += ".SH SYNOPSIS\n" + bold(name) + " " + italic("command") + " [" + italic("option") + " ...] [" + italic("argument") + " ...]\n";
-  page += ".SH COMMANDS\n";
-  for (const CLI::App* verb : app.get_subcommands([](const CLI::App* each) { return !each->get_group().empty(); })) {
-    page += ".SS " + plain(form_of(*verb)) + "\n" + plain(verb->get_description()) + "\n" + options_of(*verb);
+  for (CommandGroup& group : command_groups(app)) {
+    for (char& letter : group.title) letter = static_cast<char>(std::toupper(letter));
+    page += ".SH " + plain(group.title) + "\n";
+    for (const CLI::App* command : group.commands) page += manual_entry(*command);
   }
   page += ".SH OPTIONS\n" + options_of(app);
   page += ".SH EXIT STATUS\n" + plain(app.get_footer()) + "\n";

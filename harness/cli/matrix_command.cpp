@@ -26,6 +26,7 @@
 #include "harness/night/night_plan.hpp"
 #include "harness/night/night_reports.hpp"
 #include "harness/runtime/printable.hpp"
+#include "harness/runtime/real/own_file.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/writer.hpp"
@@ -70,28 +71,6 @@ RunCommand command_for(const NightPlan& plan, const WantedCell& wanted, const st
   return command;
 }
 
-/// Whatever `skidpad run` would refuse is refused before the night begins: once for each driver, release and profile.
-void rehearse(const Installation& installation, const NightPlan& plan, const std::string& directory) {
-  struct Listening {
-    std::ostringstream said;
-    std::streambuf* before = std::cout.rdbuf(said.rdbuf());
-    ~Listening() { std::cout.rdbuf(before); }
-  } listening;
-  std::set<night::Cell> tried;
-  for (const WantedCell& wanted : plan.cells) {
-    if (!tried.insert({"", wanted.cell.driver, wanted.cell.release, "", wanted.cell.profile, 0}).second) continue;
-    RunCommand command = command_for(plan, wanted, directory);
-    if (command.driver != DriverName::sim && command.driver != DriverName::process) continue;  // the cluster itself would be asked
-    command.scenarios = {plan.scenarios[wanted.scenario].argument};
-    command.dry_run = true;
-    try {
-      (void)run_scenarios(installation, command);
-    } catch (const UsageError& refused) {
-      throw UsageError(plan.file + ": " + night::describe(wanted.cell) + ": " + refused.what());
-    }
-  }
-}
-
 int print_cells(const NightPlan& plan) {
   std::size_t misfits = 0;
   for (const WantedCell& wanted : plan.cells) {
@@ -120,7 +99,7 @@ night::NightHeader header_of(const NightPlan& plan, const std::string& shard) {
 
 /// This skidpad, and the real binaries that the matrix names.
 std::map<std::string, std::set<std::string>> programs_for(const NightPlan& plan) {
-  std::map<std::string, std::set<std::string>> programs{{"skidpad", {sha256_of_file("/proc/self/exe")}}};
+  std::map<std::string, std::set<std::string>> programs{{"skidpad", {sha256_of_file(runtime::own_file())}}};
   if (!plan.matrix.assets) return programs;
   std::set<std::string> releases;
   for (const WantedCell& wanted : plan.cells) {
@@ -225,7 +204,7 @@ class NightRunner {
         directory_(night.directory),
         subject_(command.subject),
         sign_with_(command.sign_with),
-        at_once_(command.at_once > 0 ? command.at_once : processor_count()),
+        at_once_(command.jobs > 0 ? command.jobs : processor_count()),
         schedule_(schedule_of(night.header, plan.matrix, night.results)),
         writer_(night.directory),
         progress_(schedule_, pace_, at_once_, command.quiet) {
@@ -347,7 +326,7 @@ bool run_here(const Installation& installation, const NightPlan& plan, const Mat
   std::vector<RunResult> earlier;
   if (!command.before.empty()) earlier = night::read_night(command.before).results;
   if (night::holds_night(directory)) (void)open_night(directory, header);  // refused before anything is waited for
-  rehearse(installation, plan, directory);
+  check_matrix_runs(installation, plan);
   const NightLock lock(directory);
   night::Night night = open_night(directory, header);
   const std::size_t known = night.results.size();
@@ -383,6 +362,27 @@ int run_in_cluster(const NightPlan& plan, const MatrixCommand& command, const st
 
 }  // namespace
 
+void check_matrix_runs(const Installation& installation, const NightPlan& plan) {
+  struct Listening {
+    std::ostringstream said;
+    std::streambuf* before = std::cout.rdbuf(said.rdbuf());
+    ~Listening() { std::cout.rdbuf(before); }
+  } listening;
+  std::set<night::Cell> tried;
+  for (const WantedCell& wanted : plan.cells) {
+    if (!tried.insert({"", wanted.cell.driver, wanted.cell.release, "", wanted.cell.profile, 0}).second) continue;
+    RunCommand command = command_for(plan, wanted, "");
+    if (command.driver != DriverName::sim && command.driver != DriverName::process) continue;  // the cluster itself would be asked
+    command.scenarios = {plan.scenarios[wanted.scenario].argument};
+    command.dry_run = true;
+    try {
+      (void)run_scenarios(installation, command);
+    } catch (const UsageError& refused) {
+      throw UsageError(plan.file + ": " + night::describe(wanted.cell) + ": " + refused.what());
+    }
+  }
+}
+
 int run_matrix(const Installation& installation, const MatrixCommand& command) {
   NightPlan plan = night::read_night_plan(command.file, installation.scenario_folder);
   const std::string shard = shard_of(command);
@@ -407,7 +407,7 @@ int run_matrix(const Installation& installation, const MatrixCommand& command) {
   const bool is_whole = run_here(installation, plan, command, directory, header);
   const int code = tell_night(directory, command.before);
   if (!is_whole) {
-    std::cerr << "stopped; the same command goes on from here" << std::endl;
+    std::cerr << "stopped; run the same command to continue" << std::endl;
     return check::exit_code(check::Verdict::unknown);
   }
   if (!command.upload.empty()) send_night(directory, command.upload);

@@ -3,16 +3,11 @@
 /// Promise: the same command goes on where a killed one was cut off; a finished run is never made again, and its result never lost.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <vector>
 
 #include "harness/cli/installation.hpp"
 #include "harness/cli/matrix_job.hpp"
-
-namespace CLI {
-class App;
-}
 
 namespace skidpad::cli {
 
@@ -24,7 +19,7 @@ struct MatrixCommand {
   std::string subject;      ///< --template, as `skidpad run` has it: what the runs are evidence for
   std::string sign_with;    ///< as `skidpad run` has it
   std::string upload;       ///< "s3://BUCKET/PATH": where the night is sent once it has ended
-  std::size_t at_once = 0;  ///< simulated runs; 0 = one for each processor
+  std::size_t jobs = 0;     ///< parallel simulated runs; 0 = one for each processor
   bool dry_run = false;
   bool quiet = false;
   bool in_cluster = false;  ///< as an Indexed Job
@@ -42,7 +37,7 @@ struct MergeCommand {
 int run_matrix(const Installation& installation, const MatrixCommand& command);
 int merge_nights(const MergeCommand& command);
 
-/// Adds both verbs. `chosen` is set to what the user asked for.
-void add_matrix(CLI::App& app, std::function<int()>& chosen, const Installation& installation, MatrixCommand& matrix, MergeCommand& merge);
+/// Throws UsageError for whatever `skidpad run` would refuse, trying each driver, release and profile once. Touches no cluster.
+void check_matrix_runs(const Installation& installation, const night::NightPlan& plan);
 
 }  // namespace skidpad::cli

@@ -1,36 +1,75 @@
-#include <CLI/CLI.hpp>
-
+// The options of matrix, merge, trend and serve.
+#include "harness/cli/flags.hpp"
 #include "harness/cli/matrix_command.hpp"
+#include "harness/cli/serve_command.hpp"
+#include "harness/cli/trend_command.hpp"
 
 namespace skidpad::cli {
+namespace {
 
-void add_matrix(CLI::App& app, std::function<int()>& chosen, const Installation& installation, MatrixCommand& matrix, MergeCommand& merge) {
-  CLI::App* run = app.add_subcommand("matrix", "run all combinations in a file: releases x topologies x scenarios x drivers x profiles x seeds");
-  run->add_option("file", matrix.file, "such as nightly.yaml")->required();
-  run->add_option("--out", matrix.out, "folder for the results; default run/<name>-<date>, or an unfinished one");
-  run->add_option("--before", matrix.before, "folder of an earlier night, to report what is new since then");
-  run->add_option("--shard", matrix.shard, "run only one part, such as 2/8: the second of eight; job/8 in the pods of an Indexed Job");
-  run->add_option("--template", matrix.subject, "folder with the version of a catalog template that the runs are evidence for; see gate");
-  run->add_option("--sign-with", matrix.sign_with, "private key; signs the recorded files of each run");
-  run->add_option("--upload", matrix.upload, "s3://BUCKET/PATH to upload the results to at the end; see docs/how-to/nightly.md");
-  run->add_option("--at-once", matrix.at_once, "number of parallel simulated runs; default: one per processor")->check(CLI::Range(1, 1024));
-  run->add_flag("--dry-run", matrix.dry_run, "print the runs, and change nothing");
-  run->add_flag("--quiet", matrix.quiet, "no progress");
-  run->add_option_function<std::string>("--engine", [&](const std::string& engine) { matrix.in_cluster = engine == "kubernetes"; }, "local, or kubernetes: an Indexed Job, each index a shard")->check(CLI::IsMember({"local", "kubernetes"}));
-  matrix.job.image = "skidpad/skidpad:1";
-  run->add_option("--shards", matrix.job.shards, "kubernetes: number of pods, each with one processor")->check(CLI::Range(1, 10'000));
-  run->add_option("--results", matrix.job.results, "kubernetes: a directory that all nodes and this machine share, pvc:NAME, or s3://BUCKET/PATH");
-  run->add_option("--secret", matrix.job.secret, "kubernetes: a Secret with the variables for S3");
-  run->add_option("--image", matrix.job.image, "kubernetes: image that contains skidpad");
-  run->add_option("--namespace", matrix.job.namespace_name, "kubernetes: of the Job");
-  run->add_option("--kubeconfig", matrix.access.kubeconfig, "kubernetes: default: $KUBECONFIG, or ~/.kube/config");
-  run->add_option("--context", matrix.access.context, "kubernetes: of the kubeconfig; default: the current one");
-  run->callback([&] { chosen = [&] { return run_matrix(installation, matrix); }; });
-  CLI::App* join = app.add_subcommand("merge", "merge the parts of a night into one, with one report");
-  join->add_option("part", merge.parts, "folders from `skidpad matrix --shard`, or s3://BUCKET/PATH for everything below it")->required();
-  join->add_option("--out", merge.out, "folder of the whole night")->required();
-  join->add_option("--before", merge.before, "folder of an earlier night, to report what is new since then");
-  join->callback([&] { chosen = [&] { return merge_nights(merge); }; });
+void add_before(CLI::App& command, std::string& before) { add_value(command, "--before DIR", before, "Results of an earlier night. The report then shows what has changed since."); }
+
+void add_kubernetes_engine(CLI::App& command, MatrixCommand& values) {
+  const auto store = [&values](const std::string& engine) { values.in_cluster = engine == "kubernetes"; };
+  command.add_option_function<std::string>("--engine", store, "Where to run the matrix: on this host, or as an Indexed Job in a Kubernetes cluster, with one shard per pod. Default: local.")->check(one_of({"local", "kubernetes"}));
+  values.job.image = "skidpad/skidpad:1";
+  add_value(command, "--shards N", values.job.shards, "Number of pods of the Job. Each uses one processor. Default: 4.")->check(CLI::Range(1, 10'000));
+  add_value(command, "--results LOCATION", values.job.results, "Shared storage for the pods of the Job: a directory that all nodes and this host share, pvc:NAME, or s3://BUCKET/PATH. The kubernetes engine needs it.");
+  add_value(command, "--secret NAME", values.job.secret, "Secret with the environment variables that the pods of the Job need for S3.");
+  add_value(command, "--image IMAGE", values.job.image, "Image of the Job. It must contain skidpad. Default: " + values.job.image + ".");
+  add_value(command, "--namespace NAME", values.job.namespace_name, "Namespace of the Job. Default: default.");
+  add_value(command, "--kubeconfig FILE", values.access.kubeconfig, "Kubeconfig of the cluster that runs the Job. Default: `$KUBECONFIG`, or ~/.kube/config.");
+  add_value(command, "--context NAME", values.access.context, "Context in the kubeconfig. Default: the current context.");
+}
+
+void add_matrix(const Commands& commands) {
+  const auto [command, values] = commands.add<MatrixCommand>("matrix", "Run every combination of the scenarios, releases and seeds in a file.", run_matrix);
+  command.footer("A matrix can also vary topologies, drivers and timer profiles. The results of running it once are called a night. If it is interrupted, the same command resumes it. The exit code is that of the worst verdict.");
+  command.add_option("file", values.file, "Matrix file, such as nightly.yaml.")->required();
+  add_value(command, "--out DIR", values.out, "Directory for the results. Default: run/NAME-DATE, or the latest unfinished night of this matrix.");
+  add_jobs(command, values.jobs, "Number of parallel simulated runs. Other drivers make one run at a time. Default: one per processor.");
+  add_former_name(command, "--at-once", values.jobs)->check(CLI::Range(1, jobs_max));
+  add_before(command, values.before);
+  add_value(command, "--shard I/N", values.shard, "Run only one shard, such as 2/8 for the second of eight. In a pod of an Indexed Job, job/8 uses the pod's index. Default: the whole matrix.");
+  add_value(command, "--template DIR", values.subject, "Record the runs as evidence for this version of a catalog template. See `skidpad gate`.");
+  add_value(command, "--sign-with FILE", values.sign_with, "Sign the recorded files of each run with this private key.");
+  add_value(command, "--upload URL", values.upload, "Upload the results to s3://BUCKET/PATH at the end.");
+  command.add_flag("--dry-run", values.dry_run, "List the runs without starting them.");
+  add_quiet(command, values.quiet);
+  add_kubernetes_engine(command, values);
+}
+
+void add_merge(const Commands& commands) {
+  const auto [command, values] = commands.add<MergeCommand>("merge", "Merge the shards of a matrix into one directory with one report.", merge_nights);
+  command.add_option("part", values.parts, "Directories written by `skidpad matrix --shard`, or s3://BUCKET/PATH for all shards under that path.")->required();
+  add_value(command, "--out DIR", values.out, "Directory for the merged results.")->required();
+  add_before(command, values.before);
+}
+
+void add_trend(const Commands& commands) {
+  const auto [command, values] = commands.add<TrendCommand>("trend", "Show how recovery times, verdicts and flakes change from night to night.", tell_trend);
+  command.footer("The exit code does not depend on the verdicts.");
+  command.add_option("directory", values.directories, "Results of `skidpad matrix`, directories of runs, directories that contain either, or s3://BUCKET/PATH.")->required();
+  add_value(command, "--out FILE", values.html, "Also write an HTML page with charts to this file.");
+  add_former_name(command, "--html", values.html);
+  command.add_flag("--json", values.json, "Print JSON instead of a table.");
+  add_value(command, "--openmetrics FILE", values.open_metrics, "Also write the latest night to this file as Prometheus metrics. With `-`, print the metrics instead of the table.");
+}
+
+void add_serve(const Commands& commands) {
+  const auto [command, values] = commands.add<ServeCommand>("serve", "Show runs, nights and trends in a browser.", serve);
+  command.footer("Runs in progress are shown too. Prometheus can scrape /metrics.");
+  command.add_option("directory", values.directory, "Directory that contains runs or nights, at any depth. Default: run.");
+  add_value(command, "--listen ADDRESS", values.listen, "Address and port to listen on. Default: 127.0.0.1:8080, which only this host can reach.");
+}
+
+}  // namespace
+
+void add_matrix_commands(const Commands& commands) {
+  add_matrix(commands);
+  add_merge(commands);
+  add_trend(commands);
+  add_serve(commands);
 }
 
 }  // namespace skidpad::cli

@@ -63,7 +63,8 @@ std::vector<MissingRun> missing_runs(const Installation& installation, const Gat
 
 std::string to_command(const MissingRun& run) { return machines::shell_line(run.arguments); }
 
-bool make_runs(const Installation& installation, const std::vector<MissingRun>& runs) {
+bool make_runs(const Installation& installation, const std::vector<MissingRun>& runs, std::size_t jobs) {
+  if (jobs == 0) jobs = processor_count();
   std::size_t ended_count = 0;
   for (const bool simulated : {true, false}) {
     std::vector<const MissingRun*> chosen;
@@ -82,12 +83,13 @@ bool make_runs(const Installation& installation, const std::vector<MissingRun>& 
       children.back().arguments.emplace_back("--quiet");
       children.back().arguments.front() = installation.executable;
     }
+    if (simulated && !children.empty()) std::cerr << "simulated runs to make: " << children.size() << ", " << std::min(jobs, children.size()) << " at a time" << std::endl;
     const auto ended = [&](std::size_t index, int code) {
       std::cerr << "made " << ++ended_count << " of " << runs.size() << "  " << runtime::printable(gate::to_text(chosen[index]->cell)) << ": " << verdict_of(code) << std::endl;
       if (code >= 0 && code < 4) return;
       std::cerr << "  " << runtime::printable(last_words(*chosen[index])) << std::endl;
     };
-    if (!run_children(children, simulated ? processor_count() : 1, ended)) return false;
+    if (!run_children(children, simulated ? jobs : 1, ended)) return false;
   }
   return true;
 }

@@ -20,7 +20,7 @@ std::vector<MissingRun> missing_runs(const Installation& installation, const Gat
 /// As a shell takes it.
 std::string to_command(const MissingRun& run);
 
-/// Simulated runs on all processors, others one after the other. Returns false if a stop signal came between.
-bool make_runs(const Installation& installation, const std::vector<MissingRun>& runs);
+/// `jobs` simulated runs at a time (0: one for each processor), others one after the other. Returns false if a stop signal came between.
+bool make_runs(const Installation& installation, const std::vector<MissingRun>& runs, std::size_t jobs);
 
 }  // namespace skidpad::cli

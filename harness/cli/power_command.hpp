@@ -3,14 +3,17 @@
 /// know beforehand whether it works.
 #pragma once
 
-#include <functional>
+#include <string>
 
-namespace CLI {
-class App;
-}
+#include "harness/client/redfish.hpp"
 
 namespace skidpad::cli {
 
-void add_power(CLI::App& app, std::function<int()>& chosen);
+struct PowerCommand {
+  std::string verb;
+  client::RedfishAccess access;
+};
+
+int switch_power(const PowerCommand& command);
 
 }  // namespace skidpad::cli

@@ -1,12 +1,11 @@
 /// @file run_command.hpp
-/// `skidpad run` and `skidpad check`: scenarios to run directories to verdicts.
+/// `skidpad run`: scenarios to run directories to verdicts.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "harness/check/history_file.hpp"
 #include "harness/cli/adopt_command.hpp"
 #include "harness/cli/assets.hpp"
 #include "harness/scenario/scenario.hpp"
@@ -16,6 +15,7 @@ namespace skidpad::cli {
 struct RunCommand {
   std::vector<std::string> scenarios;   ///< names or files; empty: the main job, node-loss, or kubelet-crash on a cluster that is there
   scenario::DriverName driver = scenario::DriverName::process;
+  bool is_default_driver = false;       ///< the user left --driver out
   std::optional<scenario::ProfileName> profile;
   std::uint64_t seed = 1;
   std::string out;                      ///< "" = run/<scenario>-<driver>-<seed>, with a number if that exists
@@ -34,8 +34,7 @@ struct RunCommand {
 };
 
 /// Exit code: the worst verdict of all runs.
+/// With the default scenario and the default driver, it says so and uses the simulator if this host cannot run real processes.
 int run_scenarios(const Installation& installation, const RunCommand& command);
-/// Judges recorded runs again from their files alone and rewrites their reports. Of a single history file: whether it is linearizable.
-int check_recorded(const std::vector<std::string>& paths, check::FailedCas failed_cas, bool verbose = false);
 
 }  // namespace skidpad::cli

@@ -1,6 +1,5 @@
 #include "harness/cli/serve_command.hpp"
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <iostream>
 
@@ -157,7 +156,7 @@ class Site {
 int serve(const ServeCommand& command) {
   const auto at = runtime::parse_endpoint(command.listen);
   if (!at) throw UsageError("--listen: " + command.listen + ": " + at.error().message + "; expected an address and a port such as 127.0.0.1:8080");
-  if (is_in_store(command.directory)) throw UsageError(command.directory + ": only folders can be served; mend: skidpad merge " + command.directory + " --out night && skidpad serve night");
+  if (is_in_store(command.directory)) throw UsageError(command.directory + ": only folders can be served; fix: skidpad merge " + command.directory + " --out night && skidpad serve night");
   ServedFolder folder(command.directory);
   runtime::RealRuntimeOptions options;
   options.program = "skidpad";
@@ -180,14 +179,6 @@ int serve(const ServeCommand& command) {
     // Ctrl-C
   }
   return 0;
-}
-
-void add_serve(CLI::App& app, std::function<int()>& chosen) {
-  const auto command = std::make_shared<ServeCommand>();
-  CLI::App* verb = app.add_subcommand("serve", "show runs, also those in progress, nights and trends in a browser; /metrics is for Prometheus");
-  verb->add_option("directory", command->directory, "folder with runs or nights, at any depth; default: run");
-  verb->add_option("--listen", command->listen, "address and port; default 127.0.0.1:8080, which only this machine reaches");
-  verb->callback([=, &chosen] { chosen = [=] { return serve(*command); }; });
 }
 
 }  // namespace skidpad::cli

@@ -3,12 +3,7 @@
 /// Promise: reads only, and only below the folder. What was recorded arrives as text, never as a page of its own, except for skidpad's reports.
 #pragma once
 
-#include <functional>
 #include <string>
-
-namespace CLI {
-class App;
-}
 
 namespace skidpad::cli {
 
@@ -19,8 +14,5 @@ struct ServeCommand {
 
 /// Until a stop signal; then 0.
 int serve(const ServeCommand& command);
-
-/// @param chosen  set to what is to be done once the command line was read
-void add_serve(CLI::App& app, std::function<int()>& chosen);
 
 }  // namespace skidpad::cli

@@ -1,6 +1,5 @@
 #include "harness/cli/trend_command.hpp"
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
@@ -51,8 +50,8 @@ std::vector<trend::Night> read_all_nights(const std::vector<std::string>& asked,
   };
   std::for_each(notes.begin(), notes.end(), name_as_there);
   for (trend::Night& night : nights) {
-    if (is_night_going_on(night.directory)) notes.push_back(night.directory + ": still goes on, and counts as far as it has come");
-    if (night.begun > wall_now() + std::chrono::hours(1)) notes.push_back(night.directory + ": says that it began on " + runtime::format_rfc3339(night.begun) + ", which is yet to come");
+    if (is_night_going_on(night.directory)) notes.push_back(night.directory + ": still in progress; the runs so far are counted");
+    if (night.begun > wall_now() + std::chrono::hours(1)) notes.push_back(night.directory + ": says that it began on " + runtime::format_rfc3339(night.begun) + ", which is in the future");
     name_as_there(night.directory);
     for (trend::Result& result : night.results) name_as_there(result.directory);
   }
@@ -71,16 +70,6 @@ int tell_trend(const TrendCommand& command) {
   if (!command.open_metrics.empty()) history::write_whole_file(command.open_metrics, metrics);
   std::cout << (command.json ? reports::trend_json(trend) : reports::trend_text(trend)) << std::flush;
   return 0;
-}
-
-void add_trend(CLI::App& app, std::function<int()>& chosen) {
-  const auto command = std::make_shared<TrendCommand>();
-  CLI::App* trend = app.add_subcommand("trend", "show recovery times, verdicts and flakes over many nights, and the night on which one of them changed");
-  trend->add_option("directory", command->directories, "nights from `skidpad matrix`, folders with run directories, folders that contain either, or s3://BUCKET/PATH")->required();
-  trend->add_option("--html", command->html, "also write a page with charts to this file");
-  trend->add_flag("--json", command->json, "print data instead of a table");
-  trend->add_option("--openmetrics", command->open_metrics, "also write the newest night as metrics for Prometheus to this file; -: print only them");
-  trend->callback([=, &chosen] { chosen = [=] { return tell_trend(*command); }; });
 }
 
 }  // namespace skidpad::cli

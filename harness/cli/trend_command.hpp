@@ -2,13 +2,8 @@
 /// `skidpad trend`: many nights as a table, a page, data, or metrics.
 #pragma once
 
-#include <functional>
 #include <string>
 #include <vector>
-
-namespace CLI {
-class App;
-}
 
 namespace skidpad::cli {
 
@@ -21,8 +16,5 @@ struct TrendCommand {
 
 /// 0 whatever the nights say: judging is done by `run`, `check` and `matrix`.
 int tell_trend(const TrendCommand& command);
-
-/// @param chosen  set to what is to be done once the command line was read
-void add_trend(CLI::App& app, std::function<int()>& chosen);
 
 }  // namespace skidpad::cli

@@ -1,0 +1,78 @@
+// The options of explore, shrink, check, bundle and replay.
+#include "harness/cli/bundle_command.hpp"
+#include "harness/cli/check_command.hpp"
+#include "harness/cli/explore_command.hpp"
+#include "harness/cli/flags.hpp"
+#include "harness/scenario/words.hpp"
+
+namespace skidpad::cli {
+namespace {
+
+using scenario::DriverName;
+
+void add_explore(const Commands& commands) {
+  const auto [command, values] = commands.add<ExploreCommand>("explore", "Vary scenarios at random, and reduce each failure to the faults it needs.", explore_scenarios);
+  command.footer("The exit code is 0 if nothing failed, 1 if there are findings, and 2 if nothing could be run.");
+  command.add_option("scenario", values.scenarios, "Scenario names or files to start from. Default: all bundled scenarios.");
+  add_value(command, "--for DURATION", values.time, "How long to search, such as 30m. Default: 10m, or as long as --runs takes.");
+  add_value(command, "--runs N", values.runs, "Stop after this many runs. Default: no limit.");
+  command.add_flag("--until-found", values.until_found, "Stop after the first finding has been reduced.");
+  add_value(command, "--shrink-runs N", values.shrink_runs, "Maximum number of runs for reducing one finding. Default: 150 in the simulator, 24 with the process driver.");
+  add_seed(command, values.seed);
+  add_choice<DriverName>(command, "--driver", values.driver, "Where the clusters run: in the simulator, or as real processes on this host. Default: sim.", {DriverName::sim, DriverName::process});
+  add_choice<scenario::ProfileName>(command, "--profile", values.profile, "Timer profile of the clusters. Default: mostly sparse and sometimes kubernetes in the simulator, fast with the process driver.");
+  add_jobs(command, values.jobs, "Number of parallel runs. Default: one per processor, or 1 with the process driver.");
+  add_value(command, "--out DIR", values.out, "Directory for the findings. Each gets a run directory that includes its scenario. Default: run/explore.");
+  add_quiet(command, values.quiet);
+  add_own_controller(command, values.own_controller);
+  add_assets(command, values.assets);
+}
+
+void add_shrink(const Commands& commands) {
+  const auto [command, values] = commands.add<ShrinkCommand>("shrink", "Find the fewest faults that still make a run fail.", shrink_run);
+  command.footer("The exit code is 1 if the failure was reproduced, and 2 if it was not.");
+  command.add_option("directory", values.directory, "Directory of a failed run.")->required();
+  add_value(command, "--out DIR", values.out, "Directory for the reduced run. Default: the name of the run directory, followed by -small.");
+}
+
+void add_check(const Commands& commands) {
+  const auto [command, values] = commands.add<CheckCommand>("check", "Judge recorded runs again, or check a history file for linearizability.", check_recorded);
+  command.footer("A run is judged from its recorded files alone, and its reports are written again.");
+  command.add_option("path", values.paths, "Run directories or history files: history.jsonl, or a register or map history from Jepsen or Porcupine as a log, EDN or JSON.")->required();
+  const auto store = [&failed_cas = values.failed_cas](const std::string& text) { failed_cas = text == "mismatch" ? check::FailedCas::mismatch : check::FailedCas::no_effect; };
+  command.add_option_function<std::string>("--failed-cas", store, "What `:fail` means for a compare-and-swap in a log: that it had no effect, as in Jepsen, or that its comparison did not match. Default: no_effect.")->check(one_of({"no_effect", "mismatch"}));
+  add_verbose(command, values.verbose);
+}
+
+void add_bundle(const Commands& commands) {
+  struct Paths {
+    std::string directory;
+    std::string out;
+  };
+  const auto [command, values] = commands.add<Paths>("bundle", "Pack a run into one file that others can open and replay.", [](const Installation& installation, const Paths& paths) { return bundle_run(installation, paths.directory, paths.out); });
+  command.add_option("directory", values.directory, "Directory of the run.")->required();
+  add_value(command, "-o,--out FILE", values.out, "File to write. Default: SCENARIO-DRIVER-SEED.tar.gz.");
+}
+
+void add_replay(const Commands& commands) {
+  const auto [command, values] = commands.add<ReplayCommand>("replay", "Repeat a run from its bundle and list the differences.", replay);
+  command.footer("A simulated run repeats byte for byte; if it does not, the exit code is 2. Other runs are repeated as closely as possible.");
+  command.add_option("file", values.file, "File written by `skidpad bundle`, or a run directory.")->required();
+  add_value(command, "--out DIR", values.out, "New directory for the original run and its repetition. Default: replay/SCENARIO-DRIVER-SEED.");
+  add_choice<DriverName>(command, "--driver", values.driver, "Where to repeat the run. Default: its original driver, or process if that was kind or remote.", {DriverName::sim, DriverName::process});
+  add_value(command, "--assets DIR", values.assets.directory, "Directory of real binaries on this host, as for `skidpad run`.");
+  add_value(command, "--own-controller COMMAND", values.own_controller, "Command that starts your controller on this host, if the run had one. A command stored in a bundle is never run.");
+  add_quiet(command, values.quiet);
+}
+
+}  // namespace
+
+void add_failure_commands(const Commands& commands) {
+  add_explore(commands);
+  add_shrink(commands);
+  add_check(commands);
+  add_bundle(commands);
+  add_replay(commands);
+}
+
+}  // namespace skidpad::cli

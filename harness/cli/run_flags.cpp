@@ -1,0 +1,73 @@
+// The options of run, list and validate.
+#include "harness/cli/flags.hpp"
+#include "harness/cli/interrupted_upgrades.hpp"
+#include "harness/cli/list_command.hpp"
+#include "harness/cli/run_command.hpp"
+#include "harness/cli/validate_command.hpp"
+#include "harness/scenario/words.hpp"
+
+namespace skidpad::cli {
+namespace {
+
+void add_log_level(CLI::App& command, runtime::LogLevel& level) {
+  using enum runtime::LogLevel;
+  const auto store = [&level](const std::string& text) {
+    for (const runtime::LogLevel known : {debug, info, warning, error}) {
+      if (runtime::name(known) == text) level = known;
+    }
+  };
+  command.add_option_function<std::string>("--log-level", store, "Lowest level that simulated components write to sim.log. Default: warning.")->check(one_of({"debug", "info", "warning", "error"}));
+}
+
+void add_run(const Commands& commands) {
+  const auto [command, values] = commands.add<RunCommand>("run", "Run scenarios and print a verdict for each (default driver: process).", [](const Installation& installation, const RunCommand& run) {
+    return run.interrupt_each_step ? interrupt_each_step(installation, run) : run_scenarios(installation, run);
+  });
+  command.footer("If you name neither a scenario nor a driver, and this host cannot run the process driver, skidpad says why and uses the simulator. The exit code is that of the worst verdict: 0 pass, 1 fail, 2 unknown, 3 not applicable.");
+  command.add_option("scenario", values.scenarios, "Scenario names, files or groups. The groups are conformance, controllers, one controller such as node_healer, regression, and all. Default: node-loss, or kubelet-crash with the kind and remote drivers.");
+  values.is_default_driver = true;
+  add_choice<scenario::DriverName>(command, "--driver", values.driver, "Where the cluster runs: in the simulator (sim), as real processes on this host (process), in kind (kind), or on your own machines (remote). Default: process.")
+      ->each([&is_default = values.is_default_driver](const std::string&) { is_default = false; });
+  add_seed(command, values.seed);
+  add_value(command, "--out DIR", values.out, "Directory for the recorded files and reports. Several scenarios get one subdirectory each. Default: run/SCENARIO-DRIVER-SEED.");
+  add_choice<scenario::ProfileName>(command, "--profile", values.profile, "Timer profile of the cluster. Default: the scenario's, or else kubernetes in the simulator, fast with the process driver, and eased with real Kubernetes binaries.");
+  command.add_flag("--dry-run", values.dry_run, "Print the plan and its blast radius without changing anything.");
+  add_quiet(command, values.quiet);
+  add_verbose(command, values.verbose);
+  add_own_controller(command, values.own_controller);
+  add_assets(command, values.assets);
+  add_isolation(command, values.isolation);
+  add_log_level(command, values.log_level);
+  add_value(command, "--inventory FILE", values.adopt.inventory, "Inventory of the cluster, written by `skidpad discover` and reviewed by you. The remote driver needs it.");
+  add_value(command, "--allow-cluster NAME", values.adopt.allowed_clusters, "Confirm that skidpad may inject faults into the cluster with this name. The remote driver needs it.");
+  add_value(command, "--workload-image IMAGE", values.adopt.workload_image, "Image of the scenario's workload. Default: the inventory's with the remote driver; with the kind driver, skidpad's image if this host has it.");
+  add_value(command, "--cluster NAME", values.adopt.kind_cluster, "Existing cluster for the kind driver. Default: create a cluster and delete it afterwards.");
+  add_value(command, "--from VERSION", values.assets.release, "Release that an upgrade scenario starts from. Same as --release.");
+  add_value(command, "--to VERSION", values.upgrade_to, "Release that an upgrade scenario goes to: a version, next_patch, next_minor, or a deliberately broken release such as never_ready. Default: the scenario's.");
+  command.add_flag("--interrupt-each-step", values.interrupt_each_step, "Repeat an upgrade scenario with every kind of interruption at every step, and write one report of all runs.");
+  add_value(command, "--template DIR", values.subject, "Record the run as evidence for this version of a catalog template. See `skidpad gate`.");
+  add_value(command, "--sign-with FILE", values.sign_with, "Sign the recorded files with this private key when the run ends.");
+}
+
+void add_list(const Commands& commands) {
+  const auto [command, values] = commands.add<ListCommand>("list", "List scenarios, behaviours, faults, waivers or releases.", print_list);
+  command.add_option("subject", values.what, "What to list: scenarios; one group of them, such as conformance or node_healer; behaviours of the conformance profile, with their latest results; faults, with the drivers that support them; waivers, which can excuse a violation; or releases in --assets, with the allowed upgrades. Default: scenarios, shortened on a terminal to the conformance profile and a summary of the other groups.");
+  add_value(command, "--assets DIR", values.assets, "Directory of real binaries for `list releases`, with one subdirectory per release.");
+}
+
+void add_validate(const Commands& commands) {
+  const auto [command, values] = commands.add<ValidateCommand>("validate", "Check scenario, matrix, policy and inventory files without running them.", validate);
+  command.footer("No cluster is created or contacted. Real binaries that a matrix names are asked for their version. If an inventory names a file that this host cannot read, you get a warning. The exit code is 0 if all files are valid, and 64 otherwise.");
+  command.add_option("file", values.files, "Files to check.")->required();
+  add_choice<InputKind>(command, "--kind", values.kind, "Read every file as this kind. Default: recognise each file by its keys, and by its name if the keys fit several kinds.");
+}
+
+}  // namespace
+
+void add_run_commands(const Commands& commands) {
+  add_run(commands);
+  add_list(commands);
+  add_validate(commands);
+}
+
+}  // namespace skidpad::cli

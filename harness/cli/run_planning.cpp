@@ -1,0 +1,146 @@
+#include "harness/cli/run_planning.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "harness/cli/own_program.hpp"
+#include "harness/cli/releases.hpp"
+#include "harness/cluster/own_controller.hpp"
+#include "harness/gate/files.hpp"
+#include "harness/machines/node_command.hpp"
+#include "harness/runtime/usage_error.hpp"
+#include "harness/scenario/loader.hpp"
+#include "harness/scenario/own_program.hpp"
+#include "harness/scenario/words.hpp"
+#include "harness/scenario/writer.hpp"
+
+namespace skidpad::cli {
+namespace {
+
+namespace fs = std::filesystem;
+using scenario::DriverName;
+using scenario::RunPlan;
+
+Proof read_proof(const RunCommand& command) {
+  Proof proof;
+  if (!command.subject.empty()) proof.subject = gate::read_template(command.subject);
+  if (!command.sign_with.empty()) proof.key = signing_key(command.sign_with, "--sign-with");
+  return proof;
+}
+
+bool upgrades(const scenario::Scenario& scenario) { return scenario.controllers.runs("version_operator"); }
+
+/// Whether --to says a version, and not which kind of one to look for.
+bool names_release(const std::string& to) { return !to.empty() && to != cluster::next_patch && to != cluster::next_minor && !cluster::find_flaw(to); }
+
+/// For the command that repeats the run.
+std::string flags_of(const AssetOptions& assets) {
+  std::string flags;
+  for (const std::string& argument : arguments_of(assets)) flags += " " + machines::shell_quoted(argument);
+  return flags;
+}
+
+std::string flags_of(const AdoptOptions& adopt) {
+  std::string flags;
+  if (!adopt.inventory.empty()) flags += " --inventory=" + machines::shell_quoted(fs::absolute(adopt.inventory).string());
+  for (const std::string& cluster : adopt.allowed_clusters) flags += " --allow-cluster=" + machines::shell_quoted(cluster);
+  if (!adopt.workload_image.empty()) flags += " --workload-image=" + machines::shell_quoted(adopt.workload_image);
+  if (!adopt.kind_cluster.empty()) flags += " --cluster=" + machines::shell_quoted(adopt.kind_cluster);
+  return flags;
+}
+
+/// What a cluster that was there runs.
+std::map<std::string, history::Binary> binaries_of(const cluster::ExistingCluster& existing) {
+  std::map<std::string, history::Binary> binaries;
+  for (const auto& [name, component] : existing.spec.components) binaries[name] = history::Binary{component.owner, component.version, component.executable, component.sha256};
+  return binaries;
+}
+
+}  // namespace
+
+history::Purpose Proof::purpose_of(const RunPlan& plan) const {
+  const std::string scenario = gate::read_bytes(plan.options.scenario_file);
+  return {subject->name, subject->digest, runtime::to_hex(runtime::sha256(scenario)), runtime::format_rfc3339(wall_now())};
+}
+
+Binaries find_binaries(const Installation& installation, const RunCommand& command) {
+  if (command.driver != DriverName::process && command.assets.any()) {
+    throw UsageError("--assets, --component, --hollow-nodes: need --driver=process; " + std::string(command.driver == DriverName::sim ? "the simulator runs skidpad's own components" : "an existing cluster has its own"));
+  }
+  Binaries binaries;
+  binaries.proof = read_proof(command);
+  binaries.assets = find_assets(command.assets);
+  binaries.programs = programs_of(installation);
+  if (command.driver != DriverName::process) return binaries;
+  apply(binaries.assets, binaries.programs);
+  offer_etcd_releases(command.assets, binaries.assets, binaries.programs);
+  binaries.described = binaries_of(binaries.programs, binaries.assets.release);
+  return binaries;
+}
+
+void find_upgrades(const RunCommand& command, const std::vector<scenario::FoundScenario>& wanted, Binaries& binaries) {
+  const bool any = std::any_of(wanted.begin(), wanted.end(), [](const scenario::FoundScenario& one) { return upgrades(one.scenario); });
+  if (!any && !command.upgrade_to.empty()) throw UsageError("--to: " + wanted.front().scenario.name + " upgrades nothing; expected a scenario with controllers.version_operator, such as upgrade");
+  const bool is_named = names_release(command.upgrade_to);
+  const auto to = cluster::parse_version(command.upgrade_to);
+  if (is_named && !to) throw UsageError("--to: " + to.error().message + ", or next_patch, next_minor or the name of a flaw");
+  const std::string& directory = command.assets.directory;
+  const bool begins_there = !directory.empty() && holds_control_plane(directory, binaries.assets.release);
+  const bool foreign = begins_there || (!directory.empty() && binaries.assets.components.contains("kube-apiserver"));
+  // With one of ours in the place of what is missing, it would be no release.
+  if (any && begins_there && command.assets.components.empty()) (void)read_release(command.assets.release.empty() ? "--assets" : "--from", directory, binaries.assets.release);
+  if (any && foreign) {
+    if (is_named) binaries.releases = {read_release("--to", directory, command.upgrade_to)};
+    else binaries.releases = find_releases(directory, binaries.assets.notes);
+    for (const cluster::KubernetesRelease& release : binaries.releases) {
+      for (const auto& [name, component] : release.components) show(component.executable, binaries.programs);
+    }
+  }
+  if (!is_named) return;
+  const std::string refusal = cluster::refusal_between(cluster::parse_version(binaries.assets.release).value(), to.value());
+  if (!refusal.empty()) throw UsageError("--to: no upgrade goes from " + binaries.assets.release + " to " + command.upgrade_to + ": " + refusal);
+}
+
+RunPlan plan_of(const Installation& installation, const Binaries& binaries, const RunCommand& command, scenario::FoundScenario wanted, const cluster::ExistingCluster* existing) {
+  scenario::RunOptions options;
+  options.seed = command.seed;
+  options.profile = command.profile;
+  // What nobody asks for is the scenario's to say.
+  if (!command.assets.release.empty() || needs_easing(binaries.assets)) options.release = binaries.assets.release;
+  options.eased = needs_easing(binaries.assets);
+  const std::string profile = profile_of(binaries.assets, options.profile ? std::string(scenario::to_word(*options.profile)) : "", "");
+  if (profile == "kubernetes") options.profile = scenario::ProfileName::kubernetes;
+  options.more_flags = flags_of(command.assets);
+  if (!command.upgrade_to.empty()) {
+    options.release = binaries.assets.release;  // it was compared with that one
+    options.upgrade_to = command.upgrade_to.starts_with('v') || !names_release(command.upgrade_to) ? command.upgrade_to : "v" + command.upgrade_to;
+    options.more_flags += " --to=" + options.upgrade_to;
+  }
+  options.kubernetes_releases = binaries.releases;
+  if (command.driver == DriverName::process && command.isolation != "auto") options.more_flags += " --isolation=" + command.isolation;
+  if (command.driver == DriverName::process) options.etcd_releases = binaries.programs.etcd_releases;
+  options.binaries = binaries.described;
+  if (existing != nullptr) {
+    options.existing = std::make_shared<cluster::ExistingCluster>(*existing);
+    options.binaries = binaries_of(*existing);
+    options.more_flags += flags_of(command.adopt);
+  }
+  if (!command.subject.empty()) options.more_flags += " --template=" + machines::shell_quoted(fs::absolute(command.subject).string());
+  options.scenario_file = wanted.file;
+  options.scenario_text = scenario::read_scenario_file(wanted.file);
+  if (const auto* own = scenario::own_controller_of(wanted.scenario)) {
+    if (!command.own_controller.empty()) options.more_flags += " --own-controller=" + machines::shell_quoted(own->text(cluster::command_key));
+    options.scenario_text = scenario::write_short_scenario(wanted.scenario);  // with the folder, which the text leaves to the place of its file
+    if (command.driver == DriverName::process) options.binaries[std::string(cluster::own_controller().program)] = describe_own_controller(*own);
+  }
+  options.skidpad_version = version;
+  // A bundled scenario's name is found from any folder, a path only when it is whole.
+  const std::string scenario = wanted.argument == wanted.file ? fs::absolute(wanted.file).string() : wanted.argument;
+  options.run_command = machines::shell_quoted(installation.command) + " run " + machines::shell_quoted(scenario);
+  const std::string reason = misfit(binaries.assets, wanted.scenario);
+  RunPlan plan = scenario::plan_run(std::move(wanted.scenario), command.driver, std::move(options));
+  if (plan.not_applicable.empty()) plan.not_applicable = reason;
+  return plan;
+}
+
+}  // namespace skidpad::cli

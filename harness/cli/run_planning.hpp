@@ -1,0 +1,44 @@
+/// @file run_planning.hpp
+/// From the arguments of `skidpad run` to a plan for each scenario.
+/// Promise: no cluster is touched and nothing is written; bad input is a UsageError.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "harness/cli/run_command.hpp"
+#include "harness/cli/signing.hpp"
+#include "harness/cluster/kubernetes_releases.hpp"
+#include "harness/gate/template_files.hpp"
+#include "harness/scenario/finder.hpp"
+#include "harness/scenario/run_plan.hpp"
+
+namespace skidpad::cli {
+
+/// What runs are to prove, and who says so. Read before the first cluster is touched.
+struct Proof {
+  std::optional<gate::Template> subject;
+  std::optional<gate::PrivateKey> key;
+
+  history::Purpose purpose_of(const scenario::RunPlan& plan) const;
+};
+
+/// Which programs the runs are made with.
+struct Binaries {
+  Assets assets;
+  driver::process::Programs programs;
+  std::map<std::string, history::Binary> described;  ///< for the record; none on sim
+  std::vector<cluster::KubernetesRelease> releases;  ///< to upgrade to; none: ours stand for any
+  Proof proof;
+};
+
+/// The simulator runs none of them.
+Binaries find_binaries(const Installation& installation, const RunCommand& command);
+/// Adds the real releases that upgrades can go to, and checks --to.
+void find_upgrades(const RunCommand& command, const std::vector<scenario::FoundScenario>& wanted, Binaries& binaries);
+/// @param existing  the cluster of driver kind or remote
+scenario::RunPlan plan_of(const Installation& installation, const Binaries& binaries, const RunCommand& command, scenario::FoundScenario wanted, const cluster::ExistingCluster* existing = nullptr);
+
+}  // namespace skidpad::cli

@@ -8,6 +8,7 @@
 #include "harness/catalog/template_folder.hpp"
 #include "harness/cli/installation.hpp"
 #include "harness/gate/policy_scope.hpp"
+#include "harness/gate/statement.hpp"
 #include "harness/gate/template_files.hpp"
 
 namespace skidpad::cli {
@@ -22,12 +23,8 @@ struct Candidate {
 /// Throws UsageError.
 Candidate read_candidate(const std::string& directory);
 
-enum class UnnamedRelease {
-  of_template,
-  any  ///< for statements that do not say what they rest on
-};
-
 /// Throws UsageError, but not for idle keys.
-gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate, UnnamedRelease unnamed);
+/// @param verified  the statement that is being verified, if any: the policy means what it did when that was signed
+gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate, const gate::Statement* verified = nullptr);
 
 }  // namespace skidpad::cli

@@ -206,7 +206,7 @@ TEST(Gate, CountsTheRunsOfANight) {
 TEST(Gate, CountsARunWithAMishap) {
   const GateLab lab(honest());
   const std::string file = "deleted-node-registers-again.yaml";
-  lab.write(file, gate::read_bytes(SKIDPAD_SOURCE_DIR "/scenarios/conformance/" + file));
+  lab.write(file, gate::read_bytes(SKIDPAD_SOURCE_DIR "/scenarios/controllers/node_healer/" + file));
   lab.write("policy.yaml", "scenarios: [" + file + "]\ndrivers: [sim]\n");
   lab.run({.scenario = file});
   ASSERT_NE(lab.read("results/1/trace.jsonl").find("mishap_failing"), std::string::npos);

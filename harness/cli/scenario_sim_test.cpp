@@ -14,7 +14,7 @@
 #include "harness/cli/simulated_run_testing.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/run_count_testing.hpp"
-#include "harness/scenario/listing.hpp"
+#include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
 
 namespace skidpad::cli {
@@ -41,7 +41,7 @@ bool is_for_the_night(const std::string& file) {
 
 TEST(Night, LeavesNoBehaviourToItselfAlone) {
   std::set<std::string> by_day, at_all;
-  for (const std::string& file : scenario::find_scenarios(SKIDPAD_SOURCE_DIR "/scenarios/conformance")) {
+  for (const std::string& file : scenario::find_passing_scenarios(SKIDPAD_SOURCE_DIR "/scenarios")) {
     const scenario::Scenario scenario = scenario::load_scenario(file);
     at_all.insert(scenario.behaviours.begin(), scenario.behaviours.end());
     if (!is_for_the_night(file)) by_day.insert(scenario.behaviours.begin(), scenario.behaviours.end());
@@ -68,6 +68,17 @@ TEST(ProbeFromPod, SuffersFromWhatUsersOutsideDoNotNotice) {
   EXPECT_EQ(failed, std::set<std::string>{"web-from-pod"});
 }
 
+TEST(OnlyFaults, PassWhereTheClusterRecoversAndFailWhereNot) {
+  if (sanitized) GTEST_SKIP() << "run by the ordinary build";
+  const auto judged = [](const std::string& fault) { return check::judge(run(scenario::parse_scenario("profile: sparse\nfaults: [" + fault + "]", "mine"), 1).texts, "mine"); };
+  for (const char* fault : {"{kind: destroy_machine, target: one_worker}", "{kind: power_off, target: all_nodes, duration: 5s}"}) {
+    const check::Judgement judgement = judged(fault);
+    EXPECT_EQ(judgement.verdict, check::Verdict::pass) << reasons(judgement);
+    EXPECT_EQ(named(judgement, "no_acknowledged_write_lost").verdict, check::Verdict::pass);
+  }
+  EXPECT_EQ(judged("{kind: destroy_machine, target: etcd_majority}").verdict, check::Verdict::fail);
+}
+
 class BundledScenario : public testing::TestWithParam<std::string> {};
 
 TEST_P(BundledScenario, PassesOnTheSimulator) {
@@ -87,7 +98,7 @@ std::string test_name(const testing::TestParamInfo<std::string>& info) {
   return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Conformance, BundledScenario, testing::ValuesIn(scenario::find_scenarios(SKIDPAD_SOURCE_DIR "/scenarios/conformance")), test_name);
+INSTANTIATE_TEST_SUITE_P(Conformance, BundledScenario, testing::ValuesIn(scenario::find_passing_scenarios(SKIDPAD_SOURCE_DIR "/scenarios")), test_name);
 
 /// Small enough for hundreds of runs: one node that is all planes, two workers, one of which is away for a while.
 std::string small() { return SKIDPAD_SOURCE_DIR "/harness/cli/testdata/small.yaml"; }

@@ -8,6 +8,7 @@
 #include "harness/driver/sim/sim_driver.hpp"
 #include "harness/history/codec.hpp"
 #include "harness/history/run_directory.hpp"
+#include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/runner.hpp"
 
@@ -69,6 +70,6 @@ inline const check::Guarantee& named(const check::Judgement& judgement, const st
 }
 
 /// The file of a bundled scenario.
-inline std::string conformance(const std::string& name) { return std::string(SKIDPAD_SOURCE_DIR) + "/scenarios/conformance/" + name + ".yaml"; }
+inline std::string conformance(const std::string& name) { return scenario::find_scenario(name, SKIDPAD_SOURCE_DIR "/scenarios"); }
 
 }  // namespace skidpad::cli

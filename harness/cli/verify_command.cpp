@@ -40,7 +40,7 @@ std::optional<gate::Statement> statement_in_force(const GateCommand& command, co
   tell_holds("template", subject.name + ", " + std::to_string(subject.files.size()) + " files as they were tested" + in_brackets(subject.digest));
   if (statement.policy_sha256 != policy.sha256) return tell_refused("other_policy", "it was given under " + statement.policy_name + in_brackets(statement.policy_sha256) + "; " + policy.file + " is another one" + in_brackets(policy.sha256));
   tell_holds("policy", policy.file + in_brackets(policy.sha256));
-  if (statement.judged_at > now + std::chrono::minutes(5)) return tell_refused("future_date", "it is dated " + format_rfc3339(statement.judged_at) + ", which is yet to come");
+  if (statement.judged_at > now + std::chrono::minutes(5)) return tell_refused("future_date", "it is dated " + format_rfc3339(statement.judged_at) + ", which is in the future");
   if (statement.expires <= now) return tell_refused("expired", "it held until " + format_rfc3339(statement.expires));
   return statement;
 }
@@ -81,7 +81,7 @@ std::optional<Verified> verify_statement(const Installation& installation, const
   const std::optional<gate::Statement> statement = statement_in_force(command, candidate.files, policy, now);
   if (!statement) return std::nullopt;
   // One that does not say what it rests on was given when runs of any release counted, and idle keys were let pass. It is held to that, and both are told.
-  const gate::PolicyScope scope = scope_of(installation, policy, candidate, statement->basis ? UnnamedRelease::of_template : UnnamedRelease::any);
+  const gate::PolicyScope scope = scope_of(installation, policy, candidate, &*statement);
   if (statement->basis && !scope.idle_keys().empty()) throw UsageError(scope.idle_keys().front());
   gate::ExpectedRuns expected(scope);
   gate::JudgedBefore before = judged_before(installation);
@@ -92,7 +92,7 @@ std::optional<Verified> verify_statement(const Installation& installation, const
     return std::nullopt;
   }
   if (statement->basis && (!gate::is_same_basis(*statement->basis, *basis) || statement->template_release != candidate.release))
-    return tell_refused("basis_differs", "it says otherwise than its runs and its template what it rests on: driver, release, binaries or signatures");
+    return tell_refused("basis_differs", "its driver, release, binaries or signatures differ from those of its runs and its template");
   if (command.repeat_count > 0) {
     const Repetition repetition = repeat_runs(installation, expected, decision.passed, command.repeat_count);
     if (repetition.refusal) return tell_refused(repetition.refusal->name, repetition.refusal->what);

@@ -2,12 +2,13 @@
 
 #include <gtest/gtest.h>
 
+#include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
 
 namespace skidpad::explore {
 namespace {
 
-scenario::Scenario bundled(const std::string& name) { return scenario::load_scenario(SKIDPAD_SOURCE_DIR "/scenarios/conformance/" + name + ".yaml"); }
+scenario::Scenario bundled(const std::string& name) { return scenario::load_scenario(scenario::find_scenario(name, SKIDPAD_SOURCE_DIR "/scenarios")); }
 
 TEST(Fair, KeepsNoClusterAwayForLongerThanItsAuthoritiesAllow) {
   const scenario::Scenario base = bundled("power-cut-outlasts-authorities");

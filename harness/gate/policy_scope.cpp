@@ -44,6 +44,9 @@ void PolicyScope::read_scenarios() {
   for (const WantedScenario& wanted : policy_.scenarios) {
     if (const std::string wrong = scenarios_.add(wanted.name); !wrong.empty()) throw UsageError(mistake_at(policy_, wanted.place, wrong));
   }
+  for (const RecoveryLimit& limit : policy_.recovery_max) scenarios_.keep_in_profile(limit.scenario);
+  for (const Exception& exception : policy_.exceptions) scenarios_.keep_in_profile(exception.scenario);
+  for (const std::string& name : options_.signed_scenarios) scenarios_.keep_in_profile(name);
   for (const NamedScenario& one : scenarios_.all()) digests_[one.scenario.name] = runtime::to_hex(runtime::sha256(read_bytes(one.file)));
   for (const WantedScenario& wanted : policy_.scenarios) {
     if (wanted.sha256.empty()) continue;
@@ -110,9 +113,10 @@ std::vector<std::string> PolicyScope::scenarios_at(const Place& place, const std
   return names;
 }
 
-/// The limit of a single scenario goes before that of its suite.
+/// The limit of a single scenario goes before that of its suite. Where suites overlap, the lowest limit holds.
 void PolicyScope::apply_limits() {
   for (const bool of_many : {false, true}) {
+    const std::map<std::string, Duration> single = limits_;
     for (const RecoveryLimit& one : policy_.recovery_max) {
       if (of_many != (one.scenario.empty() || scenarios_.is_suite(one.scenario))) continue;
       std::vector<std::string> names;
@@ -127,8 +131,9 @@ void PolicyScope::apply_limits() {
       bool applies = false;
       for (const std::string& name : names) {
         const auto [limit, is_new] = limits_.emplace(name, one.limit);
-        if (!of_many) limit->second = std::min(limit->second, one.limit);
-        applies = applies || is_new;
+        if (single.contains(name)) continue;
+        limit->second = std::min(limit->second, one.limit);
+        applies = applies || is_new || of_many;
       }
       if (!applies) note_idle(one.place, "is for " + (of_many ? "scenarios that all have" : names.front() + ", which has") + " a limit by another key; expected one limit for each scenario");
     }

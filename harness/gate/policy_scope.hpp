@@ -40,6 +40,7 @@ struct ScopeOptions {
   bool takes_any_release = false;           ///< where the policy names none, as for statements without a basis
   /// Why a driver can make a kind of fault on no machine; "" if it may.
   std::function<std::string(const std::string& driver, std::string_view fault)> why_never;
+  std::set<std::string> signed_scenarios = {};  ///< that a statement rests on, where one is verified
 };
 
 class PolicyScope {

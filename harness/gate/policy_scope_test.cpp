@@ -109,5 +109,33 @@ TEST_F(GatePolicyScope, AKeyThatAppliesToNothingIsAnErrorWithItsPlace) {
   EXPECT_EQ(error_of(policy + exception_with("scenario: mine, guarantee: nothing_left_behind, release: v1.32.13")), "") << "for another version of the template";
 }
 
+TEST_F(GatePolicyScope, KeepsWhatAPolicyAsksOfAScenarioThatLeftTheProfile) {
+  for (const std::string keys : {"[conformance]\nrecovery_max: {moved: 1m}", "[conformance]\nrecovery_max: {../bundled/conformance/moved.yaml: 1m}", "[first, moved]\nrecovery_max: {conformance: 1m}"}) {
+    const PolicyScope scope = scope_of("drivers: [sim]\nscenarios: " + keys);
+    EXPECT_TRUE(scope.idle_keys().empty()) << keys;
+    EXPECT_EQ(scope.cells().back().scenario, "moved") << keys;
+    EXPECT_EQ(scope.recovery_max_of("moved"), 1min) << keys;
+    EXPECT_EQ(scope.find("unnamed"), nullptr) << keys;
+  }
+  EXPECT_EQ(scope_of("drivers: [sim]\nscenarios: [conformance]\n" + exception_with("scenario: moved, guarantee: controllers_up")).exceptions_for("moved").size(), 1U);
+  EXPECT_NE(error_of("drivers: [sim]\nscenarios: [first]\nrecovery_max: {moved: 1m}"), "");
+}
+
+TEST_F(GatePolicyScope, HoldsAStatementToTheProfileThatItWasSignedFor) {
+  const ScopeOptions options{.scenario_folder = folder_.path("bundled"), .why_never = [](const auto&, auto) { return ""; }, .signed_scenarios = {"first", "moved", "old"}};
+  const PolicyScope scope(parse_policy("drivers: [sim]\nscenarios: [conformance]\nrecovery_max: {conformance: 1m}", "policy.yaml"), options);
+  EXPECT_EQ(scope.recovery_max_of("moved"), 1min);
+  EXPECT_NE(scope.find("second"), nullptr) << "a statement cannot make the profile smaller";
+  EXPECT_EQ(scope.find("old"), nullptr);
+}
+
+TEST_F(GatePolicyScope, TakesTheLowestLimitWhereSuitesOverlap) {
+  for (const std::string limits : {"{all: 2m, conformance: 1m}", "{conformance: 1m, all: 2m}"}) {
+    const PolicyScope scope = scope_of("drivers: [sim]\nscenarios: [all]\nrecovery_max: " + limits);
+    EXPECT_EQ(scope.recovery_max_of("first"), 1min);
+    EXPECT_EQ(scope.recovery_max_of("moved"), 2min);
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::gate

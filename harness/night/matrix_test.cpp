@@ -2,6 +2,7 @@
 
 #include "harness/night/night_plan.hpp"
 #include "harness/runtime/usage_error.hpp"
+#include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/words.hpp"
 
@@ -66,7 +67,7 @@ TEST(NightPlan, TheClusterOfAMatrixTakesThePlaceOfTheScenariosOwn) {
 
 TEST(NightPlan, SaysWhatASingleNodeCannotShow) {
   for (const char* name : {"worker-partition", "node-loss"}) {
-    const scenario::Scenario scenario = scenario::load_scenario(SKIDPAD_SOURCE_DIR "/scenarios/conformance/" + std::string(name) + ".yaml");
+    const scenario::Scenario scenario = scenario::load_scenario(scenario::find_scenario(name, SKIDPAD_SOURCE_DIR "/scenarios"));
     EXPECT_NE(variant_on(scenario, MatrixTopology{.type = "standalone"}).misfit, "") << name;
     EXPECT_EQ(variant_on(scenario, MatrixTopology{.type = "separated-planes"}).misfit, "") << name;
   }

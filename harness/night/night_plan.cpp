@@ -7,7 +7,9 @@
 
 #include "harness/runtime/release.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
+#include "harness/scenario/defaults.hpp"
 #include "harness/scenario/loader.hpp"
+#include "harness/scenario/reach.hpp"
 #include "harness/scenario/run_plan.hpp"
 #include "harness/scenario/words.hpp"
 
@@ -61,7 +63,7 @@ std::string profile_of(const scenario::Scenario& scenario, const Matrix& matrix,
 
 std::string title_of(const MatrixTopology& topology, const scenario::Scenario& scenario, DriverName driver) {
   if (topology.type != own_topology) return topology.title();
-  return belongs_to_cluster(driver) ? "" : std::string(to_word(scenario.topology.type));
+  return belongs_to_cluster(driver) ? "" : std::string(scenario::to_word(scenario.topology.type));
 }
 
 /// The only node, and with it whatever could replace it.
@@ -146,7 +148,7 @@ class CellMaker {
     const auto check = [&](const std::string& key, const auto& named, const auto& spell) {
       for (std::size_t i = 0; i < named.size(); ++i) {
         const std::string value(spell(named[i]));
-        if (!values_.contains({key, value})) refuse_at(document_, plan_.file, path + "." + key + "[" + std::to_string(i) + "]", language::in_quotes(value) + " is not in this matrix; expected one of what it is made of");
+        if (!values_.contains({key, value})) refuse_at(document_, plan_.file, path + "." + key + "[" + std::to_string(i) + "]", language::in_quotes(value) + " is not in this matrix; expected one of its values");
       }
     };
     const auto as_word = [](auto value) { return scenario::to_word(value); };
@@ -170,6 +172,9 @@ scenario::NamedScenarios read_scenarios(const NightPlan& plan, const scenario::V
   for (std::size_t i = 0; i < plan.matrix.scenarios.size(); ++i) {
     if (const std::string wrong = scenarios.add(plan.matrix.scenarios[i]); !wrong.empty()) refuse_at(document, plan.file, "scenarios[" + std::to_string(i) + "]", wrong);
   }
+  for (const Exclusion& exclusion : plan.matrix.exclude) {
+    for (const std::string& word : exclusion.scenarios) scenarios.keep_in_profile(word);
+  }
   return scenarios;
 }
 
@@ -179,7 +184,7 @@ std::vector<Exclusion> exclusions_by_name(const NightPlan& plan, const scenario:
     const std::vector<std::string> words = std::exchange(exclusions[i].scenarios, {});
     for (std::size_t at = 0; at < words.size(); ++at) {
       const std::vector<std::string> names = scenarios.meant_by(words[at]);
-      if (names.empty()) refuse_at(document, plan.file, "exclude[" + std::to_string(i) + "].scenarios[" + std::to_string(at) + "]", language::in_quotes(words[at]) + " is not in this matrix" + scenarios.hint_for(words[at]) + "; expected one of what it is made of");
+      if (names.empty()) refuse_at(document, plan.file, "exclude[" + std::to_string(i) + "].scenarios[" + std::to_string(at) + "]", language::in_quotes(words[at]) + " is not in this matrix" + scenarios.hint_for(words[at]) + "; expected one of its values");
       exclusions[i].scenarios.insert(exclusions[i].scenarios.end(), names.begin(), names.end());
     }
   }
@@ -223,6 +228,7 @@ Variant variant_on(const scenario::Scenario& scenario, const MatrixTopology& wan
   topology.zones = wanted.zones.value_or(topology.zones);
   if (topology == scenario.topology) return variant;
   variant.is_own = false;
+  if (scenario.defaults.has("blast_radius")) variant.scenario.blast_radius = scenario::radius_of_faults(variant.scenario);
   (void)scenario::drop_unjudgeable(variant.scenario);
   if (loses_everything(variant.scenario)) variant.misfit = "the scenario loses a node for good, and here there is no other";
   else if (cuts_off_nobody(variant.scenario)) variant.misfit = "the scenario disturbs the links between nodes, and here there is one node";
@@ -251,6 +257,10 @@ NightPlan read_night_plan(const fs::path& file, const fs::path& scenario_folder)
   if (count > cells_max) refuse_at(document, plan.file, "document", "asks for " + std::to_string(count) + " runs; expected at most " + std::to_string(cells_max));
   CellMaker(plan, document, exclusions_by_name(plan, document, scenarios)).make();
   if (plan.cells.empty()) refuse_at(document, plan.file, "exclude", "leaves nothing to run; expected it to spare something");
+  for (const WantedCell& wanted : plan.cells) {
+    const WantedScenario& one = plan.scenarios[wanted.scenario];
+    if (wanted.cell.driver == scenario::to_word(DriverName::remote)) scenario::require_written_blast_radius(one.scenario, one.file);
+  }
   return plan;
 }
 

@@ -25,6 +25,24 @@ TEST(NightPlan, ExcludesScenariosHoweverTheyAreSpelled) {
   EXPECT_EQ(runs_of_matrix("scenarios: [conformance, first, ./mine.yaml]\nexclude: [{scenarios: conformance}]\n"), "mine@standalone ");
 }
 
+TEST(NightPlan, StillKnowsScenariosThatLeftTheProfile) {
+  EXPECT_EQ(runs_of_matrix("scenarios: ../bundled/conformance/moved.yaml\n"), "moved@standalone ");
+  EXPECT_EQ(runs_of_matrix("scenarios: conformance\nexclude: [{scenarios: moved}]\n"), runs_of_matrix("scenarios: conformance\n"));
+}
+
+TEST(NightPlan, FitsADefaultBlastRadiusToEachTopologyButNotToARemoteCluster) {
+  const scenario::ScenarioFolder folder;
+  folder.write("own/Power Cut", "faults: [{kind: power_off, target: all_nodes, duration: 10s}]");
+  const auto plan_with = [&](const std::string& keys) { return read_night_plan(folder.write("own/night.yaml", "scenarios: Power Cut\n" + keys), folder.path("bundled")); };
+  EXPECT_EQ(plan_with("topologies: [standalone]").variants.at(0).at(0).misfit, "");
+  try {
+    plan_with("drivers: [remote]\ninventory: lab.yaml\nallow_clusters: [lab]");
+    ADD_FAILURE();
+  } catch (const UsageError& refused) {
+    EXPECT_NE(std::string(refused.what()).find("blast_radius: is missing"), std::string::npos) << refused.what();
+  }
+}
+
 TEST(NightPlan, RunsAScenarioOnceOnItsOwnTopology) {
   EXPECT_EQ(runs_of_matrix("scenarios: first\ntopologies: [own, standalone]\n"), "first@standalone ");
   EXPECT_EQ(runs_of_matrix("scenarios: first\ntopologies: [own, separated-planes]\nexclude: [{topologies: own}]\n"), "first@separated-planes ");

@@ -25,9 +25,9 @@ bool is_met(const Scenario& it, check::Requirement requirement) {
 std::string_view lack_of(check::Requirement requirement) {
   switch (requirement) {
     case check::Requirement::nothing: break;
-    case check::Requirement::recorded_writes: return "nobody writes anything; expected workload.traffic of kind api, kv or etcd";
-    case check::Requirement::self_hosting: return "the control plane does not host itself; expected topology.hosting to be self_hosted";
-    case check::Requirement::etcd_in_pods: return "etcd stays where it is; expected topology.etcd_in_pods";
+    case check::Requirement::recorded_writes: return "no client writes anything; expected workload.traffic of kind api, kv or etcd";
+    case check::Requirement::self_hosting: return "the control plane is not self-hosted; expected topology.hosting to be self_hosted";
+    case check::Requirement::etcd_in_pods: return "etcd does not move into pods; expected topology.etcd_in_pods";
     case check::Requirement::certificates_that_end: return "no certificate is renewed within a year; expected topology.certificate_lifetime";
     case check::Requirement::disruption_budget: return "no deployment has a disruption budget; expected available_min in workload.deployments";
   }

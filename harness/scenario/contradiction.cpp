@@ -8,6 +8,7 @@
 #include "harness/fault/processes.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
 #include "harness/scenario/controller_call.hpp"
+#include "harness/scenario/reach.hpp"
 #include "harness/scenario/stop_conditions.hpp"
 #include "harness/scenario/triggers.hpp"
 #include "harness/scenario/words.hpp"
@@ -19,7 +20,6 @@ std::string kept_etcd_key() { return "controllers." + cluster::word_for(cluster:
 
 using Longer = std::function<bool(const TimeSpan&, const TimeSpan&)>;
 using Found = std::optional<Problem>;
-using NodeSet = std::set<std::uint32_t>;
 
 Found problem(std::string path, std::string what) { return Problem{std::move(path), std::move(what)}; }
 std::string item(std::string_view list, std::size_t index) { return std::string(list) + "[" + std::to_string(index) + "]"; }
@@ -28,72 +28,6 @@ std::string number_of(std::uint32_t count, std::string_view noun) {
 }
 
 // --- nodes ---
-
-/// Nodes are numbered: control-plane nodes, then (when separated) etcd nodes, then workers.
-NodeSet nodes_with(const Topology& topology, Role role) {
-  std::uint32_t begin = 0;
-  if (role == Role::worker && topology.workers == 0 && topology.type == TopologyType::overlapping_planes)
-    role = Role::control_plane;  // they carry the workload
-  if (topology.type == TopologyType::separated_planes && role != Role::control_plane) begin += topology.control_plane;
-  if (topology.type == TopologyType::separated_planes && role == Role::worker) begin += topology.etcd;
-  if (topology.type == TopologyType::overlapping_planes && role == Role::worker) begin += topology.control_plane;
-  NodeSet nodes;
-  for (std::uint32_t i = 0; i < node_count(topology, role); ++i) nodes.insert(begin + i);
-  return nodes;
-}
-
-/// Which nodes a target may mean, and how many of them it takes.
-struct Reach {
-  NodeSet pool;
-  std::uint32_t count = 0;
-};
-
-Reach reach(const Topology& topology, const Target& target, std::uint32_t managed = 7) {
-  using Choice = Target::Choice;
-  const auto some_of = [&](Role role, std::uint32_t count) { return Reach{nodes_with(topology, role), count}; };
-  const std::uint32_t tolerated = (topology.etcd - 1) / 2;
-  switch (target.choice) {
-    case Choice::one:
-      return some_of(target.role, target.count);
-    case Choice::all:
-      return some_of(target.role, node_count(topology, target.role));
-    case Choice::indexed: {
-      const NodeSet nodes = nodes_with(topology, target.role);
-      return Reach{{*std::next(nodes.begin(), target.index)}, 1};
-    }
-    case Choice::etcd_leader:
-    case Choice::etcd_follower:
-      return some_of(Role::etcd, 1);
-    case Choice::etcd_minority:
-      return some_of(Role::etcd, tolerated);
-    case Choice::etcd_majority:
-      return some_of(Role::etcd, tolerated + 1);
-    case Choice::lease_holder:
-      return some_of(Role::control_plane, 1);
-    case Choice::worker_with_workload:
-    case Choice::new_worker:
-      return some_of(Role::worker, 1);
-    case Choice::managed_etcd_leader:
-    case Choice::managed_etcd_follower:
-      return some_of(Role::worker, 1);
-    case Choice::managed_etcd_minority:
-      return some_of(Role::worker, (managed - 1) / 2);
-    case Choice::managed_etcd_majority:
-      return some_of(Role::worker, (managed - 1) / 2 + 1);
-    case Choice::managed_etcd_all:
-      return some_of(Role::worker, managed);
-    case Choice::any_node:
-    case Choice::all_nodes: {
-      Reach everything;
-      for (std::uint32_t node = 0; node < node_count(topology); ++node) everything.pool.insert(node);
-      everything.count = target.choice == Choice::any_node ? 1 : node_count(topology);
-      return everything;
-    }
-    case Choice::same_as:
-      break;
-  }
-  return {};
-}
 
 /// What keeps a member a member of its cluster, and the timers that the floor counts with.
 bool is_ours_to_say(std::string_view argument) {
@@ -104,7 +38,7 @@ bool is_ours_to_say(std::string_view argument) {
 
 Found check_own_etcd(const Topology& it) {
   for (std::size_t i = 0; i < it.etcd_arguments.size(); ++i)
-    if (is_ours_to_say(it.etcd_arguments[i])) return problem(item("topology.etcd_arguments", i), in_quotes(it.etcd_arguments[i]) + " is for skidpad to say; expected another argument");
+    if (is_ours_to_say(it.etcd_arguments[i])) return problem(item("topology.etcd_arguments", i), in_quotes(it.etcd_arguments[i]) + " is set by skidpad; expected another argument");
   if (it.etcd_in_pods && (it.etcd_release || !it.etcd_arguments.empty()))
     return problem(it.etcd_release ? "topology.etcd_release" : "topology.etcd_arguments", "is for static pods; expected no topology.etcd_in_pods");
   return std::nullopt;
@@ -113,7 +47,7 @@ Found check_own_etcd(const Topology& it) {
 Found check_topology(const Topology& it) {
   if (auto found = check_own_etcd(it)) return found;
   if (it.etcd % 2 == 0)
-    return problem("topology.etcd", std::to_string(it.etcd) + " members bear no more losses than " + std::to_string(it.etcd - 1) +
+    return problem("topology.etcd", std::to_string(it.etcd) + " members tolerate no more failures than " + std::to_string(it.etcd - 1) +
                                         "; expected an odd number");
   if (it.type == TopologyType::standalone) {
     if (it.etcd != 1) return problem("topology.etcd", "a standalone node has one member; expected 1");
@@ -140,7 +74,7 @@ Found check_service(const Workload& workload, std::string path, const std::strin
   for (const auto& deployment : workload.deployments)
     if (deployment.service) known.push_back(*deployment.service);
   const auto near = nearest(service, known);
-  return problem(std::move(path), in_quotes(service) + " is no service of the workload" +
+  return problem(std::move(path), in_quotes(service) + " is not a service of the workload" +
                                       (near.empty() ? std::string() : ", did you mean " + in_quotes(near) + "?") +
                                       "; expected the `service` of a deployment");
 }
@@ -245,8 +179,7 @@ Found check_target(const Scenario& it, const std::string& path, const Target& ta
   if (target.choice == Choice::new_worker) controller = cluster::word_for(cluster::Duty::replaces_nodes);
   if (const cluster::Addon* addon = cluster::find_addon(target.lease); addon != nullptr && target.choice == Choice::lease_holder) controller = addon->word;
   if (!controller.empty() && !it.controllers.runs(controller)) return problem(path, lacks_controller(it, controller));
-  const bool managed = target.choice >= Choice::managed_etcd_leader && target.choice <= Choice::managed_etcd_all;
-  if (managed && !it.controllers.kept_etcd()) return problem(path, "there is no cluster of the etcd operator; expected " + kept_etcd_key());
+  if (means_managed_etcd(target) && !it.controllers.kept_etcd()) return problem(path, "there is no cluster of the etcd operator; expected " + kept_etcd_key());
   const bool needs_others = target.choice == Choice::managed_etcd_follower || target.choice == Choice::managed_etcd_minority;
   if (needs_others && it.controllers.kept_etcd()->size < 3)
     return problem(path, "the operator's cluster has a single member; expected " + kept_etcd_key() + ".size of at least 3");
@@ -260,7 +193,7 @@ Found check_target(const Scenario& it, const std::string& path, const Target& ta
 /// Why the process does not surely run on every node that the target may mean; "" if it does.
 std::string lacks_process(const Scenario& it, std::string_view word, const NodeSet& pool) {
   const fault::ProcessType* process = fault::find_process(word);
-  if (process == nullptr) return in_quotes(word) + " is no process; expected another one";
+  if (process == nullptr) return in_quotes(word) + " is not a process; expected another one";
   if (!process->controller.empty() && !it.controllers.runs(process->controller)) return lacks_controller(it, process->controller);
   if (process->self_hosted_only && it.topology.hosting != Hosting::self_hosted) return "no " + std::string(word) + " runs; expected topology.hosting to be self_hosted";
   if (word == "workload" && it.workload.deployments.empty()) return "there is no workload; expected workload.deployments";
@@ -299,7 +232,7 @@ Found check_same_as(const Scenario& it, std::size_t index, const std::string& pa
 }
 
 Found check_trigger(const Scenario& it, const Fault& fault, const std::string& path) {
-  if (fault.latest && (!fault.when || fault.when == recovered)) return problem(path + ".latest", "there is no moment that may stay away; expected `when` with another trigger than `recovered`");
+  if (fault.latest && (!fault.when || fault.when == recovered)) return problem(path + ".latest", "only applies to a trigger that may not fire; expected `when` with a trigger other than `recovered`");
   if (!fault.when) return std::nullopt;
   if (fault.after) return problem(path + ".after", "contradicts `when`; expected `at` for a delay after that moment");
   if (fault.during) return problem(path + ".when", "contradicts `during`; expected one of the two");
@@ -349,13 +282,13 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
   if (fault.during) {
     using Choice = Target::Choice;
     if (it.topology.hosting != Hosting::self_hosted) return problem(path + ".during", "nothing bootstraps; expected topology.hosting to be self_hosted");
-    if (fault.during == Creation::etcd_moved && !it.topology.etcd_in_pods) return problem(path + ".during", "etcd stays where it is; expected topology.etcd_in_pods");
-    if (is_of_calls && fault.process != fault::bootstrapping_process()) return problem(path + ".during", "only the bootstrapper's calls can be troubled that early; expected `process` to be " + fault::bootstrapping_process());
+    if (fault.during == Creation::etcd_moved && !it.topology.etcd_in_pods) return problem(path + ".during", "etcd does not move into pods; expected topology.etcd_in_pods");
+    if (is_of_calls && fault.process != fault::bootstrapping_process()) return problem(path + ".during", "only the bootstrapper makes calls that early; expected `process` to be " + fault::bootstrapping_process());
     if (!fault.duration) return problem(path + ".during", "the cluster would never come up; expected a `duration`");
     if (fault.after) return problem(path + ".after", "contradicts `during`; expected `at`");
     if (index > 0 && !it.faults[index - 1].during) return problem(path + ".during", "comes after a fault of the whole cluster; expected it before that");
     const std::set<Choice> by_name{Choice::one, Choice::all, Choice::indexed, Choice::any_node, Choice::all_nodes};
-    if (!by_name.contains(fault.target.choice)) return problem(path + ".target", "is nowhere yet; expected nodes by their role, any_node or all_nodes");
+    if (!by_name.contains(fault.target.choice)) return problem(path + ".target", "does not exist that early; expected nodes by their role, any_node or all_nodes");
   }
   if (fault.kind->object) {
     fault::Circumstances around{.settings = fault.settings, .process = fault.process ? std::string_view(*fault.process) : "", .target = target, .pool = touched.pool, .count = touched.count};
@@ -418,21 +351,6 @@ Found check_faults(const Scenario& it, const Longer& longer) {
 }
 
 // --- blast radius ---
-
-/// The most distinct nodes that the faults may touch: draws from one pool add up until the pool is used up.
-std::uint32_t nodes_touched_max(const Scenario& it) {
-  std::map<NodeSet, std::uint32_t> by_pool;
-  NodeSet together;
-  for (const Fault& fault : it.faults) {
-    if (fault.target.choice == Target::Choice::same_as || fault.skips_time()) continue;
-    const Reach touched = reach(it.topology, fault.target, it.controllers.kept_etcd() ? it.controllers.kept_etcd()->size : 7);
-    by_pool[touched.pool] += touched.count;
-    together.insert(touched.pool.begin(), touched.pool.end());
-  }
-  std::uint32_t total = 0;
-  for (const auto& [pool, count] : by_pool) total += std::min(count, static_cast<std::uint32_t>(pool.size()));
-  return std::min(total, static_cast<std::uint32_t>(together.size()));
-}
 
 Found check_blast_radius(const Scenario& it) {
   const std::uint32_t all = node_count(it.topology);
@@ -516,7 +434,7 @@ Found check_expect(const Scenario& it, const Longer& longer) {
       for (const Probe& candidate : it.probes) known.push_back(candidate.name);
       if (std::find(known.begin(), known.end(), probe) == known.end()) {
         const auto near = nearest(probe, known);
-        return problem(path, "is no probe" + (near.empty() ? std::string() : ", did you mean " + in_quotes(near) + "?") +
+        return problem(path, "is not a probe" + (near.empty() ? std::string() : ", did you mean " + in_quotes(near) + "?") +
                                  "; expected the `name` of one of the probes");
       }
       if (longer(span, it.deadline)) return problem(path, "lies beyond the deadline; expected at most " + to_text(it.deadline));
@@ -532,7 +450,7 @@ Found check_kept_etcd(const Scenario& it) {
   if (!it.controllers.kept_etcd()) return std::nullopt;
   const std::uint32_t size = it.controllers.kept_etcd()->size;
   if (size % 2 == 0)
-    return problem(kept_etcd_key() + ".size", std::to_string(size) + " members bear no more losses than " + std::to_string(size - 1) + "; expected an odd number");
+    return problem(kept_etcd_key() + ".size", std::to_string(size) + " members tolerate no more failures than " + std::to_string(size - 1) + "; expected an odd number");
   if (size > it.topology.workers)
     return problem(kept_etcd_key() + ".size", number_of(size, "member") + " do not fit on " + number_of(it.topology.workers, "worker") + "; expected at most as many");
   return std::nullopt;
@@ -547,7 +465,7 @@ Found check_etcd_in_pods(const Scenario& it) {
     const Reach touched = reach(it.topology, origin(it, i, it.faults[i].target));
     const NodeSet members = nodes_with(it.topology, Role::etcd);
     if (std::any_of(touched.pool.begin(), touched.pool.end(), [&](const auto& node) { return members.contains(node); }))
-      return problem(item("faults", i) + ".target", "nobody replaces an etcd member in a pod whose data is lost; expected other nodes, or no topology.etcd_in_pods");
+      return problem(item("faults", i) + ".target", "no controller replaces an etcd member in a pod whose data is lost; expected other nodes, or no topology.etcd_in_pods");
   }
   return std::nullopt;
 }
@@ -562,7 +480,7 @@ Found check_certificates(const Scenario& it, const Longer& longer) {
     return problem("topology.authority_lifetime", "ends without a successor where there are static pods; expected topology.hosting to be self_hosted");
   const TimeSpan term = lifetime.value_or(TimeSpan(std::chrono::hours(24 * 365)));
   if (it.topology.authority_lifetime && longer(term + term + term, *it.topology.authority_lifetime))
-    return problem("topology.authority_lifetime", "ends before all that hangs on it is renewed; expected at least three times topology.certificate_lifetime");
+    return problem("topology.authority_lifetime", "expires before the certificates that it signs are renewed; expected at least three times topology.certificate_lifetime");
   return std::nullopt;
 }
 

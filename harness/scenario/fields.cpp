@@ -58,7 +58,7 @@ TextRule fact_rule() {
 ChoiceRule guarantee_rule() {
   ChoiceRule rule;
   for (const check::GuaranteeType* type : check::guarantee_types()) {
-    if (!type->meaning.empty()) rule.choices.push_back(type->name);
+    if (type->can_be_requested()) rule.choices.push_back(type->name);
   }
   return rule;
 }

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/own_program.hpp"
 
@@ -18,7 +19,7 @@ cluster::ExistingCluster lab() {
   return cluster;
 }
 
-Scenario bundled(const std::string& name) { return load_scenario(SKIDPAD_SOURCE_DIR "/scenarios/conformance/" + name + ".yaml"); }
+Scenario bundled(const std::string& name) { return load_scenario(find_scenario(name, SKIDPAD_SOURCE_DIR "/scenarios")); }
 
 TEST(FitToCluster, PutsTheClusterThatIsThereInTheScenariosPlace) {
   Scenario scenario = bundled("kubelet-crash");
@@ -110,7 +111,7 @@ TEST(FitToCluster, SaysWhyAScenarioSaysNothing) {
       {"upgrade", [](auto&) {}, "version_operator, which is not installed"},
       {"managed-etcd-scale", [](auto&) {}, "etcd_operator, which is not installed"},
       {"healer-paused", [](auto&) {}, "node_healer, which is not installed"},
-      {"machines-return-elsewhere", [](auto&) {}, "other addresses"},
+      {"machines-return-elsewhere", [](auto&) {}, "changes node addresses"},
       {"etcd-member-loss", [](auto& cluster) { cluster.one_process = true; }, "the process etcd"},
       {"power-cycle-during-bootstrap", [](auto&) {}, "comes up"},
       {"node-loss", [](auto& cluster) { cluster.spec.worker_count = 1; }, "no other worker for them"},

@@ -10,27 +10,46 @@
 #include "harness/runtime/printable.hpp"
 #include "harness/scenario/behaviours.hpp"
 #include "harness/scenario/loader.hpp"
+#include "harness/scenario/profile.hpp"
 #include "harness/scenario/run_plan.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::scenario {
 namespace {
 
+struct Listed {
+  Scenario scenario;
+  std::string group;  ///< its folder, and in the profile its family
+};
+
 struct Loaded {
-  std::vector<Scenario> scenarios;
+  std::vector<Listed> scenarios;
   int exit_code = exit_pass;
 };
+
+void put_profile_first(std::vector<Listed>& scenarios) {
+  auto rest = scenarios.begin();
+  for (const Family& family : profile_families()) {
+    for (const ProfileEntry& entry : family.scenarios) {
+      const auto found = std::find_if(rest, scenarios.end(), [&](const Listed& one) { return one.group == profile_group && one.scenario.name == entry.name; });
+      if (found == scenarios.end()) continue;
+      found->group += ":" + std::string(family.word);
+      std::rotate(rest++, found, found + 1);
+    }
+  }
+}
 
 Loaded load_all(std::span<const std::string> files, std::ostream& error) {
   Loaded loaded;
   for (const std::string& file : files) {
     try {
-      loaded.scenarios.push_back(load_scenario(file));
+      loaded.scenarios.push_back({load_scenario(file), std::filesystem::path(file).parent_path().filename()});
     } catch (const UsageError& refused) {
       error << runtime::printable(refused.what()) << "\n";
       loaded.exit_code = exit_usage;
     }
   }
+  put_profile_first(loaded.scenarios);
   return loaded;
 }
 
@@ -88,30 +107,32 @@ void plan_everywhere(const Scenario& scenario, const std::string& file) {
 
 }  // namespace
 
-int validate_files(std::span<const std::string> files, std::ostream& out, std::ostream& error) {
-  if (files.empty()) {
-    error << "validate: no file is given; expected one or more scenario files\n";
-    return exit_usage;
+Scenario validate_scenario(const std::string& file) {
+  const std::string found = follow_move(file);
+  Scenario scenario = load_scenario(found);
+  plan_everywhere(scenario, found);
+  return scenario;
+}
+
+void list_overview(const std::filesystem::path& folder, std::ostream& out, Columns columns) {
+  out << "The conformance profile\n";
+  for (const Family& family : profile_families()) {
+    std::vector<std::vector<std::string>> rows;
+    for (const ProfileEntry& entry : family.scenarios) rows.push_back({"  " + std::string(entry.name), std::string(entry.summary)});
+    out << "\n" << family.title << "\n";
+    print_table(rows, out, columns);
   }
-  int exit_code = exit_pass;
-  for (const std::string& file : files) {
-    try {
-      const Scenario scenario = load_scenario(file);
-      plan_everywhere(scenario, file);
-      out << runtime::printable(file) << ": ok, " << scenario.name << "\n";
-    } catch (const UsageError& refused) {
-      error << runtime::printable(refused.what()) << "\n";
-      exit_code = exit_usage;
-    }
-  }
-  return exit_code;
+  std::vector<std::vector<std::string>> groups;
+  for (const std::string& group : group_names(folder)) groups.push_back({"  " + group, std::to_string(find_group(group, folder).size()) + " scenarios"});
+  out << "\nGroups, for `skidpad list GROUP` and `skidpad run GROUP`\n";
+  print_table(groups, out, 0);
 }
 
 int list_scenarios(std::span<const std::string> files, std::ostream& out, std::ostream& error, Columns columns) {
   const Loaded loaded = load_all(files, error);
-  std::vector<std::vector<std::string>> rows{{"NAME", "DRIVERS", "BEHAVIOURS", "HYPOTHESIS"}};
-  for (const Scenario& scenario : loaded.scenarios)
-    rows.push_back({scenario.name, drivers_of(scenario), scenario.behaviours.empty() ? "-" : runtime::joined(scenario.behaviours, ","), scenario.hypothesis});
+  std::vector<std::vector<std::string>> rows{{"NAME", "DRIVERS", "BEHAVIOURS", "GROUP", "HYPOTHESIS"}};
+  for (const auto& [scenario, group] : loaded.scenarios)
+    rows.push_back({scenario.name, drivers_of(scenario), scenario.behaviours.empty() ? "-" : runtime::joined(scenario.behaviours, ","), group, scenario.hypothesis});
   print_table(rows, out, columns);
   return loaded.exit_code;
 }
@@ -123,7 +144,7 @@ int print_behaviours(std::span<const std::string> files, const LastRuns* last_ru
   std::vector<std::vector<std::string>> rows{{"ROW", "BEHAVIOUR", "SHOWN BY"}};
   for (const Behaviour& behaviour : behaviours()) {
     std::vector<std::string> shown_by;
-    for (const Scenario& scenario : loaded.scenarios) {
+    for (const auto& [scenario, group] : loaded.scenarios) {
       if (std::find(scenario.behaviours.begin(), scenario.behaviours.end(), behaviour.id) == scenario.behaviours.end()) continue;
       shown_by.push_back(scenario.name);
       if (last_runs == nullptr) continue;
@@ -142,40 +163,6 @@ int list_behaviours(std::span<const std::string> files, std::ostream& out, std::
 
 int list_behaviours_and_runs(std::span<const std::string> files, const LastRuns& last_runs, std::ostream& out, std::ostream& error, Columns columns) {
   return print_behaviours(files, &last_runs, out, error, columns);
-}
-
-/// Beside the scenarios, and none itself.
-constexpr std::string_view folder_of_matrices = "nights";
-
-std::vector<std::string> find_scenarios(const std::filesystem::path& folder) {
-  std::vector<std::string> files;
-  std::error_code error;
-  for (std::filesystem::recursive_directory_iterator at(folder, error), end; !error && at != end; at.increment(error))
-    if (at->path().filename() == folder_of_matrices) at.disable_recursion_pending();
-    else if (at->path().extension() == ".yaml" && at->is_regular_file(error)) files.push_back(at->path().string());
-  std::sort(files.begin(), files.end());
-  return files;
-}
-
-std::string find_scenario(const std::string& argument, const std::filesystem::path& folder) {
-  const bool is_file = argument.find('/') != std::string::npos || argument.ends_with(".yaml");
-  if (std::error_code error; is_file && std::filesystem::exists(argument, error)) return argument;
-  const std::vector<std::string> files = find_scenarios(folder);
-  std::vector<std::string> names;
-  for (const std::string& file : files) names.push_back(std::filesystem::path(file).stem().string());
-  if (is_file) {
-    const std::string name = std::filesystem::path(argument).stem().string();
-    if (std::find(names.begin(), names.end(), name) != names.end()) throw UsageError("scenario: there is no file " + argument + "; for the bundled scenario, expected " + name);
-    return argument;
-  }
-  for (std::size_t i = 0; i < files.size(); ++i)
-    if (names[i] == argument) return files[i];
-  const std::vector<std::string_view> known(names.begin(), names.end());
-  const auto near = nearest(argument, known);
-  const std::string file = argument + ".yaml";
-  if (std::filesystem::exists(file)) throw UsageError("scenario: " + in_quotes(argument) + " is no name that `skidpad list` shows; for the file in this folder, expected " + file);
-  throw UsageError("scenario: " + in_quotes(argument) + " is unknown" +
-                   (near.empty() ? std::string() : ", did you mean " + in_quotes(near) + "?") + "; expected a name that `skidpad list` shows, or a file");
 }
 
 }  // namespace skidpad::scenario

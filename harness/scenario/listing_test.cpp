@@ -28,42 +28,49 @@ std::size_t lines(const std::string& text) { return static_cast<std::size_t>(std
 const std::string good = (testing::testdata_folder() / "good-small.input.yaml").string();
 const std::string bad = (testing::testdata_folder() / "two-etcd-members.input.yaml").string();
 
-TEST(ValidateFiles, SaysOneLineForEachFile) {
-  const Printed printed = print(validate_files, {good, bad, "/nowhere.yaml", good});
-  EXPECT_EQ(printed.exit_code, exit_usage);
-  EXPECT_EQ(lines(printed.out), 2u) << printed.out;
-  EXPECT_EQ(lines(printed.error), 2u) << printed.error;
-  EXPECT_TRUE(printed.error.starts_with(bad + ":7:9: topology.etcd: ")) << printed.error;
-}
+TEST(ValidateScenario, RefusesABadFile) { EXPECT_THROW(validate_scenario(bad), UsageError); }
 
-TEST(ValidateFiles, PassesWhenAllAreGood) {
-  const Printed printed = print(validate_files, find_scenarios(testing::source_folder() / "scenarios"));
-  EXPECT_EQ(printed.exit_code, exit_pass) << printed.error;
-  EXPECT_EQ(printed.error, "");
+TEST(ValidateScenario, AcceptsAllBundledOnes) {
+  for (const std::string& file : find_scenarios(testing::source_folder() / "scenarios")) EXPECT_NO_THROW(validate_scenario(file)) << file;
 }
-
-TEST(ValidateFiles, OfNothingIsAUsageError) { EXPECT_EQ(print(validate_files, {}).exit_code, exit_usage); }
 
 TEST(ListScenarios, ShowsNameDriversBehavioursAndHypothesis) {
   const Printed printed = print([](const auto& files, std::ostream& out, std::ostream& error) { return list_scenarios(files, out, error); }, {good, bad});
   EXPECT_EQ(printed.exit_code, exit_usage);
   EXPECT_EQ(printed.out,
-            "NAME        DRIVERS  BEHAVIOURS  HYPOTHESIS\n"
-            "good-small  any      N1          What is believed.\n");
+            "NAME        DRIVERS  BEHAVIOURS  GROUP     HYPOTHESIS\n"
+            "good-small  any      N1          testdata  What is believed.\n");
   EXPECT_EQ(lines(printed.error), 1u);
 }
 
 TEST(ListScenarios, GoesOnInFurtherLinesOnANarrowTerminal) {
-  const auto narrow = [](const auto& files, std::ostream& out, std::ostream& error) { return list_scenarios(files, out, error, 100); };
+  const auto narrow = [](const auto& files, std::ostream& out, std::ostream& error) { return list_scenarios(files, out, error, 120); };
   const std::vector<std::string> files = find_scenarios(testing::source_folder() / "scenarios/conformance");
   const Printed wide = print([](const auto& all, std::ostream& out, std::ostream& error) { return list_scenarios(all, out, error); }, files), printed = print(narrow, files);
   std::istringstream lines(printed.out);
-  for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 100u) << line;
+  for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 120u) << line;
   const auto words = [](const std::string& text) {
     std::istringstream from(text);
     return std::vector<std::string>(std::istream_iterator<std::string>(from), {});
   };
   EXPECT_EQ(words(printed.out), words(wide.out)) << "nothing is left out";
+}
+
+TEST(ListScenarios, ShowsTheProfileFirstByFamily) {
+  std::vector<std::string> files;
+  for (const char* name : {"healer-frozen", "cluster-power-cycle", "node-loss"}) files.push_back(find_scenario(name, testing::source_folder() / "scenarios"));
+  std::ostringstream out;
+  EXPECT_EQ(list_scenarios(files, out, out), exit_pass);
+  EXPECT_LT(out.str().find("conformance:node-loss"), out.str().find("conformance:power-cycle"));
+  EXPECT_LT(out.str().find("conformance:power-cycle"), out.str().find("healer-frozen"));
+}
+
+TEST(ListOverview, ShowsTheProfileAndOnlyCountsTheRest) {
+  std::ostringstream out;
+  list_overview(testing::source_folder() / "scenarios", out, 120);
+  EXPECT_NE(out.str().find("Node loss\n  node-loss "), std::string::npos);
+  EXPECT_NE(out.str().find("\n  node_healer "), std::string::npos);
+  EXPECT_LT(lines(out.str()), 100u);
 }
 
 TEST(ListBehaviours, ShowsEveryRowOnce) {

@@ -6,6 +6,7 @@
 #include <memory>
 #include <system_error>
 
+#include "harness/scenario/defaults.hpp"
 #include "harness/scenario/document_reader.hpp"
 #include "harness/scenario/own_program.hpp"
 
@@ -20,23 +21,13 @@ std::string printable_file(std::string_view file) {
   return plain ? std::string(file) : in_quotes(file);
 }
 
-std::string stem(std::string_view file) {
-  const std::size_t slash = file.rfind('/');
-  if (slash != std::string_view::npos) file.remove_prefix(slash + 1);
-  return std::string(file.substr(0, file.find('.')));
-}
-
 Scenario parse(std::string_view bytes, std::string_view file, Value& document) {
   const std::string text = read_text(bytes);
   document = parse_document(bytes);
   Scenario scenario;
   DocumentReader().record(document, scenario, "");
   scenario.hypothesis = first_comment(text);
-  if (scenario.hypothesis.empty())
-    throw Refusal{Stage::text, {}, "hypothesis", "is missing; expected the file to begin with a comment that states it"};
-  if (const std::string stem_of_file = stem(file); scenario.name != stem_of_file)
-    throw Refusal{Stage::sense, locate(document, "name"), "name",
-                  in_quotes(scenario.name) + " is not the file's name; expected " + in_quotes(stem_of_file)};
+  apply_defaults(scenario, document, file);
   if (auto problem = find_contradiction(scenario))
     throw Refusal{Stage::sense, locate(document, problem->path), problem->path, problem->what};
   return scenario;
@@ -67,10 +58,10 @@ std::string read_scenario_file(const std::filesystem::path& file, std::string_vi
   std::error_code error;
   const auto status = std::filesystem::status(file, error);
   if (status.type() == std::filesystem::file_type::not_found) refuse_file(file, "does not exist" + want);
-  if (error) refuse_file(file, "cannot be looked at (" + error.message() + ")" + want);
+  if (error) refuse_file(file, "cannot be accessed (" + error.message() + ")" + want);
   if (status.type() == std::filesystem::file_type::directory) refuse_file(file, "is a directory" + want);
   if (status.type() != std::filesystem::file_type::regular)  // a pipe would block, a device never end
-    refuse_file(file, "is no regular file" + want);
+    refuse_file(file, "is not a regular file" + want);
 
   const std::size_t bytes_max = DocumentLimits{}.bytes_max;
   const std::unique_ptr<std::FILE, int (*)(std::FILE*)> stream(std::fopen(file.c_str(), "rb"), &std::fclose);

@@ -27,7 +27,7 @@ class ScenarioError : public UsageError {
 /// Reads a regular file of at most DocumentLimits::bytes_max, and looks for the program of an own controller. Throws ScenarioError.
 Scenario load_scenario(const std::filesystem::path& file);
 
-/// The same for text; `file` names it in errors, and `name` must equal its last component up to the first dot.
+/// The same for text; `file` names it in errors, and gives the default for `name`.
 /// @param document  set to the tree with each key and value spelled as the language has it, which is what scenarios/schema.json accepts.
 Scenario parse_scenario(std::string_view text, std::string_view file, Value* document = nullptr);
 

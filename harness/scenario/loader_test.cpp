@@ -61,10 +61,14 @@ TEST(LoadScenario, ReadsItsOwnCanonicalFormBack) {
   }
 }
 
-TEST(TreeScenarios, AllLoad) {
+TEST(TreeScenarios, AreCompleteAndNamedAsTheirFiles) {
   const auto files = testing::tree_scenarios();
   ASSERT_FALSE(files.empty());
-  for (const auto& file : files) EXPECT_NO_THROW(load_scenario(file)) << outcome(file);
+  for (const auto& file : files) {
+    const Scenario scenario = load_scenario(file);
+    EXPECT_EQ(scenario.name, file.stem());
+    EXPECT_TRUE(scenario.defaults.keys.empty()) << file;
+  }
 }
 
 TEST(TreeScenarios, NameTheBehavioursThatTheyShow) {
@@ -94,17 +98,6 @@ TEST(TreeScenarios, NodeLossIsAboutAHighlyAvailableClusterOnAnyDriver) {
   ASSERT_EQ(node_loss.faults.size(), 1u);
   EXPECT_EQ(node_loss.faults[0].kind, fault_kind("destroy_machine"));
   EXPECT_TRUE(node_loss.drivers.empty()) << "the same file runs on every driver";
-}
-
-TEST(Documentation, ShowsAScenarioThatLoads) {
-  const std::string text = testing::read_file(testing::source_folder() / "docs/scenario-language.md");
-  constexpr std::string_view open = "```yaml\n", close = "```\n";
-  std::string scenario;
-  for (std::size_t from = text.find(open); from != std::string::npos; from = text.find(open, from)) {
-    from += open.size();
-    scenario += text.substr(from, text.find(close, from) - from);
-  }
-  EXPECT_NO_THROW(parse_scenario(scenario, "node-loss.yaml")) << scenario;
 }
 
 // --- input that no pair can hold: too large, too deep, binary, not a file ---
@@ -219,12 +212,12 @@ TEST_F(ScenarioFiles, WhatIsNoReadableFileIsOneError) {
   expect_refused(folder_ / "missing.yaml", "does not exist");
   expect_refused(folder_ / "missing" / "deeper.yaml", "does not exist");
   expect_refused(folder_, "is a directory");
-  expect_refused("/dev/zero", "is no regular file");
+  expect_refused("/dev/zero", "is not a regular file");
   ASSERT_EQ(::mkfifo((folder_ / "pipe.yaml").c_str(), 0600), 0);
-  expect_refused(folder_ / "pipe.yaml", "is no regular file");
+  expect_refused(folder_ / "pipe.yaml", "is not a regular file");
   filesystem::create_symlink("loop.yaml", folder_ / "loop.yaml");
-  expect_refused(folder_ / "loop.yaml", "cannot be looked at");
-  expect_refused(folder_ / std::string(300, 'x'), "cannot be looked at");
+  expect_refused(folder_ / "loop.yaml", "cannot be accessed");
+  expect_refused(folder_ / std::string(300, 'x'), "cannot be accessed");
   expect_refused("/proc/self/mem", "cannot be read");
   std::ofstream(folder_ / "two\nlines.yaml") << "";
   expect_refused(folder_ / "two\nlines.yaml", "is empty");

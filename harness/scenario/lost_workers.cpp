@@ -13,7 +13,7 @@ std::string keep_workers_machines(Scenario& scenario, Fit& fit) {
   bool kept = false;
   for (Fault& fault : scenario.faults) {
     if (!fault.effects().has(history::Effect::machine_gone)) continue;
-    if (!hits_workers_alone(scenario)) return "the scenario may destroy a machine of the control plane or of etcd, and this cluster's machines are its owner's";
+    if (!hits_workers_alone(scenario)) return "the scenario may destroy a machine of the control plane or of etcd, which skidpad never does to an existing cluster";
     fault.kind = fault_kind("power_off");
     fault.settings = default_settings(fault.kind->keys);
     kept = true;
@@ -29,7 +29,7 @@ std::string do_without_lost_workers(Scenario& scenario, Fit& fit) {
   }
   lost = std::min(lost, scenario.blast_radius.nodes);
   if (lost == 0) return "";
-  const bool asks_about_users = !scenario.workload.deployments.empty() && (!scenario.expect.downtime_max.empty() || !scenario.expect.gap_max.empty());
+  const bool asks_about_users = !scenario.workload.deployments.empty() && (scenario.defaults.has("expect") || !scenario.expect.downtime_max.empty() || !scenario.expect.gap_max.empty());
   if (!hits_workers_alone(scenario) || !asks_about_users) return "the scenario's node stays without power, and nothing in this cluster is known to replace it";
   if (lost >= scenario.topology.workers) return "the scenario is about the pods of lost workers, and the cluster has no other worker for them";
   fit.nodes_given_up = lost;

@@ -5,13 +5,11 @@
 
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/usage_error.hpp"
-#include "harness/scenario/listing.hpp"
+#include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
 
 namespace skidpad::scenario {
 namespace {
-
-bool names_a_file(const std::string& word) { return word.find('/') != std::string::npos || word.ends_with(".yaml"); }
 
 /// Without links and dots; "" for a file that is not there.
 std::filesystem::path real_place_of(const std::filesystem::path& file) {
@@ -21,33 +19,44 @@ std::filesystem::path real_place_of(const std::filesystem::path& file) {
 
 }  // namespace
 
-NamedScenarios::NamedScenarios(const std::filesystem::path& naming_file, std::filesystem::path bundled_folder) : folder_(naming_file.parent_path()), bundled_folder_(std::move(bundled_folder)) {}
+NamedScenarios::NamedScenarios(const std::filesystem::path& naming_file, std::filesystem::path bundled_folder) : folder_(naming_file.parent_path()), bundled_folder_(std::move(bundled_folder)), controller_tests_(find_group(controllers_group, bundled_folder_)) {}
 
 std::string NamedScenarios::file_of_path(const std::string& path) const {
   const std::filesystem::path given = folder_ / path, shorter = given.lexically_normal();
-  const bool means_the_same = names_a_file(shorter) && real_place_of(shorter) == real_place_of(given);  // not so for ".." after a link
-  return means_the_same ? shorter : given;
+  const bool means_the_same = is_path(shorter) && real_place_of(shorter) == real_place_of(given);  // not so for ".." after a link
+  return follow_move(means_the_same ? shorter : given);
 }
 
-std::vector<std::string> NamedScenarios::files_of_suite(const std::string& word) const {
-  if (word.empty() || word.find_first_of("/.") != std::string::npos || bundled_folder_.empty()) return {};
-  return find_scenarios(bundled_folder_ / word);
+std::string NamedScenarios::controller_test(const std::string& word) const {
+  const std::filesystem::path place = is_path(word) ? real_place_of(file_of_path(word)) : std::filesystem::path(word + ".yaml");
+  const std::string ending = "/" + place.filename().string();
+  const auto found = std::ranges::find_if(controller_tests_, [&](const std::string& file) { return file.ends_with(ending) && (!is_path(word) || real_place_of(file) == place); });
+  return found == controller_tests_.end() ? "" : *found;
+}
+
+void NamedScenarios::keep_in_profile(const std::string& word) {
+  const std::string file = controller_test(word);
+  if (!has_profile_ || file.empty() || !meant_by(word).empty()) return;
+  if (add_file({.argument = std::filesystem::path(file).stem(), .file = file}).empty()) kept_in_profile_.insert(real_place_of(file));
 }
 
 std::string NamedScenarios::add(const std::string& word) {
-  const std::vector<std::string> suite = files_of_suite(word);
+  has_profile_ = has_profile_ || word == profile_group;
+  const std::vector<std::string> suite = find_group(word, bundled_folder_);
   for (const std::string& file : suite) {
     if (std::string wrong = add_file({.argument = std::filesystem::path(file).stem(), .file = file}); !wrong.empty()) return wrong;
   }
   if (!suite.empty()) return "";
-  NamedScenario named{.argument = names_a_file(word) ? file_of_path(word) : word, .is_named = true};
+  NamedScenario named{.argument = is_path(word) ? file_of_path(word) : word, .is_named = true};
   try {
-    named.file = find_scenario(named.argument, bundled_folder_);
+    named.file = find_scenario(named.argument, bundled_folder_, folder_);
   } catch (const UsageError& unknown) {
     const std::string what = unknown.what();
     return what.substr(what.find(": ") + 2);
   }
   if (real_place_of(named.file).empty()) return "there is no file " + named.file + "; expected a path from the folder of this file";
+  if (named.file == folder_ / word) named.argument = named.file;
+  if (!controller_test(word).empty()) kept_in_profile_.insert(real_place_of(named.file));
   return add_file(std::move(named));
 }
 
@@ -60,24 +69,25 @@ std::string NamedScenarios::add_file(NamedScenario added) {
     all_.push_back(std::move(added));
     return "";
   }
-  if (same->sha256 != added.sha256 || (same->is_named && added.is_named)) return "is another " + in_quotes(added.scenario.name) + ", beside " + same->file + "; expected each scenario once";
+  if (same->sha256 != added.sha256 || (same->is_named && added.is_named)) return "is another " + in_quotes(added.scenario.name) + ", beside " + same->file + "; expected each scenario once, and a `name` of its own in each file";
   if (added.is_named) *same = std::move(added);
   return "";
 }
 
 bool NamedScenarios::is_suite(const std::string& word) const {
-  return std::none_of(all_.begin(), all_.end(), [&](const NamedScenario& one) { return one.scenario.name == word; }) && !files_of_suite(word).empty();
+  return std::none_of(all_.begin(), all_.end(), [&](const NamedScenario& one) { return one.scenario.name == word; }) && !find_group(word, bundled_folder_).empty();
 }
 
 std::vector<std::string> NamedScenarios::meant_by(const std::string& word) const {
   std::set<std::filesystem::path> files;
-  if (names_a_file(word)) files.insert(real_place_of(file_of_path(word)));
+  if (is_path(word)) files.insert(real_place_of(file_of_path(word)));
   if (is_suite(word)) {
-    for (const std::string& file : files_of_suite(word)) files.insert(real_place_of(file));
+    for (const std::string& file : find_group(word, bundled_folder_)) files.insert(real_place_of(file));
+    if (word == profile_group) files.insert(kept_in_profile_.begin(), kept_in_profile_.end());
   }
   std::vector<std::string> names;
   for (const NamedScenario& one : all_) {
-    if (files.empty() ? one.scenario.name == word : files.contains(real_place_of(one.file))) names.push_back(one.scenario.name);
+    if (files.empty() ? one.scenario.name == word || one.file == folder_ / word : files.contains(real_place_of(one.file))) names.push_back(one.scenario.name);
   }
   return names;
 }

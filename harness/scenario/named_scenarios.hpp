@@ -1,9 +1,11 @@
 /// @file named_scenarios.hpp
 /// Scenarios as a policy or a matrix names them: by name, by suite (conformance), or by a path that begins at the folder of that file.
 /// Promise: a word means the same scenarios in every key, however the list of scenarios spells them.
+/// The controllers' tests were once part of `conformance`. One that a file names singly still is, for that file: no limit loses its scenario.
 #pragma once
 
 #include <filesystem>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -28,6 +30,8 @@ class NamedScenarios {
   /// Adds what a word of the list stands for. A suite may hold a scenario that is also named.
   /// @return  what is wrong with the word, without a place; "" if nothing is. A mistake within a scenario's file throws its ScenarioError.
   std::string add(const std::string& word);
+  /// After the list, for each word of another key: if it means a controller's test and the list has `conformance`, adds that test.
+  void keep_in_profile(const std::string& word);
   /// In the order of the list.
   const std::vector<NamedScenario>& all() const { return all_; }
 
@@ -39,12 +43,16 @@ class NamedScenarios {
 
  private:
   std::string file_of_path(const std::string& path) const;
-  std::vector<std::string> files_of_suite(const std::string& word) const;
+  /// The file of the controller's test that a name or path means; "" for none.
+  std::string controller_test(const std::string& word) const;
   std::string add_file(NamedScenario added);
 
   std::filesystem::path folder_;
   std::filesystem::path bundled_folder_;
   std::vector<NamedScenario> all_;
+  std::vector<std::string> controller_tests_;
+  bool has_profile_ = false;
+  std::set<std::filesystem::path> kept_in_profile_;
 };
 
 }  // namespace skidpad::scenario

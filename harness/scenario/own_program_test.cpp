@@ -58,7 +58,7 @@ TEST_F(OwnProgram, IsTheSameForACopyOfTheScenario) {
 }
 
 TEST_F(OwnProgram, TakesThePlaceOfOurHealerInAnyScenario) {
-  Scenario scenario = load_scenario(SKIDPAD_SOURCE_DIR "/scenarios/conformance/healer-frozen.yaml");
+  Scenario scenario = load_scenario(SKIDPAD_SOURCE_DIR "/scenarios/controllers/node_healer/healer-frozen.yaml");
   put_own_controller(scenario, own_controller_by("sh ./healer.sh --after=5s", folder_));
   EXPECT_FALSE(scenario.controllers.runs("node_healer"));
   EXPECT_EQ(own_controller_of(scenario)->text(cluster::command_key), "sh " + folder_.string() + "/healer.sh --after=5s");

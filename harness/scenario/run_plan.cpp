@@ -13,6 +13,7 @@
 #include "harness/scenario/run_length.hpp"
 #include "harness/scenario/triggers.hpp"
 #include "harness/scenario/words.hpp"
+#include "harness/scenario/writer.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -374,6 +375,7 @@ std::string describe(const RunPlan& plan) {
   text += "  radius    " + std::to_string(plan.scenario.blast_radius.nodes) + " nodes";
   for (const Role role : plan.scenario.blast_radius.roles) text += ", " + std::string(to_word(role));
   text += "\n  deadline  " + to_text(plan.resolved(plan.scenario.deadline)) + " from the first fault\n";
+  for (const std::string& key : plan.scenario.defaults.keys) text += "  default   " + write_key(plan.scenario, key) + "\n";
   if (plan.options.existing) text += "  takes     " + in_words(length_of(plan)) + "\n";
   for (const std::string& what : plan.left_out) text += "  left out  " + runtime::printable(what) + "\n";
   if (!plan.not_applicable.empty()) text += "  not run   " + runtime::printable(plan.not_applicable) + "\n";

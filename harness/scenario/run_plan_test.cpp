@@ -7,6 +7,7 @@
 
 #include "harness/check/recovery.hpp"
 #include "harness/runtime/usage_error.hpp"
+#include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/scenario_testing.hpp"
 #include "harness/scenario/words.hpp"
@@ -17,7 +18,7 @@ namespace {
 using namespace std::chrono_literals;
 
 Scenario in_tree(std::string_view name) {
-  return load_scenario(testing::source_folder() / "scenarios/conformance" / (std::string(name) + ".yaml"));
+  return load_scenario(find_scenario(std::string(name), testing::source_folder() / "scenarios"));
 }
 
 RunPlan planned(Scenario scenario, ProfileName profile) {
@@ -47,11 +48,10 @@ TEST(TreeScenarios, AreSensibleUnderBothProfiles) {
   }
 }
 
-// The pieces that docs/scenario-language.md explains one by one are a whole scenario when joined.
+// The pieces that docs/how-to/write-scenarios.md explains one by one are a whole scenario when joined.
 TEST(TaughtScenario, IsSensibleUnderBothProfiles) {
   constexpr std::string_view begin = "```yaml\n", end = "```\n";
-  std::string page = testing::read_file(testing::source_folder() / "docs/scenario-language.md");
-  page.resize(page.find("## How values are written"));
+  std::string page = testing::read_file(testing::source_folder() / "docs/how-to/write-scenarios.md");
   std::string joined;
   for (std::size_t at = page.find(begin); at != std::string::npos; at = page.find(begin, at)) {
     at += begin.size();

@@ -215,6 +215,8 @@ struct StopWhen {
 
 enum class ProbeKind { http, api_read, api_write };
 
+inline constexpr std::size_t probe_count_max = 50;
+
 struct Probe {
   ProbeKind kind = ProbeKind::http;
   std::string name;
@@ -245,6 +247,13 @@ struct Expect {
   std::vector<std::pair<std::string, const std::map<std::string, TimeSpan>*>> probe_limits() const { return {{"downtime_max", &downtime_max}, {"gap_max", &gap_max}}; }
 };
 
+/// The keys that a file left out, such as "deadline" or "topology.workers". A scenario means the same with them written, so they never make two unequal.
+struct DefaultsTaken {
+  std::vector<std::string> keys;
+  bool has(std::string_view key) const { return std::find(keys.begin(), keys.end(), key) != keys.end(); }
+  friend bool operator==(const DefaultsTaken&, const DefaultsTaken&) { return true; }
+};
+
 struct Scenario {
   std::string name;
   std::string hypothesis;                     ///< the file's first comment
@@ -264,6 +273,7 @@ struct Scenario {
   Expect expect;
   TimeSpan deadline;                          ///< for the whole recovery, from the first fault
   std::optional<TimeSpan> give_up_after;      ///< for each recovery, from the end of the faults before it
+  DefaultsTaken defaults;
   friend bool operator==(const Scenario&, const Scenario&) = default;
 };
 

@@ -1,6 +1,7 @@
 /// @file scenario_folder_testing.hpp
-/// For tests of files that name scenarios: a folder with two suites and a scenario of one's own, which goes with its owner.
+/// For tests of files that name scenarios: a folder with bundled suites and a scenario of one's own, which goes with its owner.
 ///     bundled/conformance: first, second, real-only (driver process), pinned (v1.31.14), frozen (stop_process); bundled/regression: old; own/mine.yaml
+///     bundled/controllers/my_healer: moved, unnamed
 #pragma once
 
 #include <stdlib.h>
@@ -22,6 +23,8 @@ class ScenarioFolder {
     add("bundled/conformance", "pinned", "", ", release: v1.31.14");
     add("bundled/conformance", "frozen", "", "", "{kind: stop_process, process: kubelet, target: one_worker, duration: 5s}");
     add("bundled/regression", "old", "drivers: [process]\n");
+    add("bundled/controllers/my_healer", "moved");
+    add("bundled/controllers/my_healer", "unnamed");
     add("own", "mine");
   }
   ~ScenarioFolder() { std::filesystem::remove_all(path_); }

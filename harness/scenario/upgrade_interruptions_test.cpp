@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/run_plan.hpp"
 #include "harness/scenario/triggers.hpp"
@@ -11,7 +12,7 @@
 namespace skidpad::scenario {
 namespace {
 
-Scenario bundled_scenario(const std::string& name) { return load_scenario(SKIDPAD_SOURCE_DIR "/scenarios/conformance/" + name + ".yaml"); }
+Scenario bundled_scenario(const std::string& name) { return load_scenario(find_scenario(name, SKIDPAD_SOURCE_DIR "/scenarios")); }
 
 history::Event told(int second, const char* reason, const char* message) {
   history::Event event;

@@ -115,17 +115,25 @@ void write(const OrderedJson& value, std::size_t indent, std::string& out) {
   }
 }
 
+std::string on_one_line(const OrderedJson& value) {
+  if (value.is_primitive()) return scalar(value);
+  std::string items;
+  for (const auto& [key, item] : value.items()) items += (items.empty() ? "" : ", ") + (value.is_object() ? key + ": " : "") + on_one_line(item);
+  return value.is_object() ? "{" + items + "}" : "[" + items + "]";
+}
+
 std::string text_of(const std::string& hypothesis, const OrderedJson& document) {
   std::string out = "# " + hypothesis + "\n";
   write_map(document, 0, false, out);
   return out;
 }
 
-/// Leaves out each key whose absence says the same. @param part  of `document`
+/// Leaves out each key whose absence says the same, whatever else is edited later. @param part  of `document`
 void shorten(OrderedJson& part, const OrderedJson& document, const Scenario& scenario) {
   const auto says_the_same = [&] {
     try {
-      return parse_scenario(text_of(scenario.hypothesis, document), scenario.name + ".yaml") == scenario;
+      const Scenario read = parse_scenario(text_of(scenario.hypothesis, document), scenario.name + ".yaml");
+      return read == scenario && read.defaults.keys.empty();
     } catch (const UsageError&) {
       return false;
     }
@@ -153,6 +161,12 @@ OrderedJson to_json(const Scenario& scenario) {
 }
 
 std::string write_scenario(const Scenario& scenario) { return text_of(scenario.hypothesis, to_json(scenario)); }
+
+std::string write_key(const Scenario& scenario, const std::string& path) {
+  std::string pointer = "/" + path;
+  std::replace(pointer.begin(), pointer.end(), '.', '/');
+  return path + ": " + on_one_line(to_json(scenario).value(OrderedJson::json_pointer(pointer), OrderedJson::object()));
+}
 
 std::string write_short_scenario(const Scenario& scenario) {
   OrderedJson document = to_json(scenario);

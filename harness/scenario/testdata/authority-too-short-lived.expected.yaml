@@ -1,1 +1,1 @@
-error: authority-too-short-lived.input.yaml:12:23: topology.authority_lifetime: ends before all that hangs on it is renewed; expected at least three times topology.certificate_lifetime
+error: authority-too-short-lived.input.yaml:12:23: topology.authority_lifetime: expires before the certificates that it signs are renewed; expected at least three times topology.certificate_lifetime

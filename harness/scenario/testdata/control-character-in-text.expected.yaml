@@ -1,1 +1,1 @@
-error: control-character-in-text.input.yaml:18:13: faults[0].target: "one\x07worker" is no target, did you mean "one_worker"?; expected a target such as one_worker, etcd_leader, 2_workers, worker_0 or same_as_NAME
+error: control-character-in-text.input.yaml:18:13: faults[0].target: "one\x07worker" is not a target, did you mean "one_worker"?; expected a target such as one_worker, etcd_leader, 2_workers, worker_0 or same_as_NAME

@@ -1,1 +1,1 @@
-error: etcd-argument-of-ours.input.yaml:10:20: topology.etcd_arguments[0]: "--data-dir=/tmp" is for skidpad to say; expected another argument
+error: etcd-argument-of-ours.input.yaml:10:20: topology.etcd_arguments[0]: "--data-dir=/tmp" is set by skidpad; expected another argument

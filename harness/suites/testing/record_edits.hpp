@@ -10,6 +10,7 @@
 #include "harness/driver/sim/sim_driver.hpp"
 #include "harness/history/codec.hpp"
 #include "harness/runtime/run_count_testing.hpp"
+#include "harness/scenario/finder.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/runner.hpp"
 #include "harness/suites/testing/record_editor.hpp"
@@ -70,7 +71,7 @@ struct Original {
 
 inline const Original& original(const Base& base, const std::string& name) {
   static std::list<Original> known;
-  scenario::Scenario wanted = scenario::load_scenario(SKIDPAD_SOURCE_DIR "/scenarios/conformance/" + name + ".yaml");
+  scenario::Scenario wanted = scenario::load_scenario(scenario::find_scenario(name, SKIDPAD_SOURCE_DIR "/scenarios"));
   wanted.steady_state.hold.fixed = std::max(wanted.steady_state.hold.fixed, base.hold);
   wanted.steady_state.within.fixed += base.hold;
   for (const GuaranteeType* const type : base.asks) wanted.expect.guarantees.emplace_back(type->name);

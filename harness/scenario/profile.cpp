@@ -1,0 +1,86 @@
+#include "harness/scenario/profile.hpp"
+
+namespace skidpad::scenario {
+
+std::span<const Family> profile_families() {
+  static const Family families[] = {
+      {"node-loss",
+       "Node loss",
+       {
+           {"node-loss", "A worker's machine is destroyed; a new one takes its place."},
+           {"worker-power-loss", "A worker loses power for good; it is fenced, then replaced."},
+           {"node-deleted", "A worker's Node object is deleted; the worker is replaced."},
+           {"node-return", "A worker loses power briefly; it returns and is not replaced."},
+           {"worker-partition", "A worker is cut off briefly; it returns and is not replaced."},
+           {"kubelet-crash", "A kubelet is killed; it restarts, and its pods keep running."},
+           {"runtime-stopped", "A container runtime restarts; its containers keep running."},
+           {"registry-away", "Containers restart while the image registry is down."},
+           {"node-without-names", "A worker without DNS and with little bandwidth stays Ready."},
+           {"worker-under-pressure", "A worker runs short of CPU and memory, then recovers."},
+           {"mass-loss", "Too many workers fail at once; none is replaced."},
+           {"zone-away", "A whole zone is unreachable; none of its workers is replaced."},
+           {"all-heartbeats-stop", "Every kubelet freezes; no node is replaced."},
+           {"healer-crash", "The node healer crashes; a lost worker is still replaced once."},
+           {"worker-replaced-on-request", "A worker is replaced on request, within disruption budgets."},
+           {"drained-worker-refilled", "A drained worker returns to service and gets pods again."},
+       }},
+      {"control-plane-loss",
+       "Partial control-plane loss",
+       {
+           {"one-control-plane-node-lost", "One of three control-plane nodes fails; the API keeps serving."},
+           {"separated-planes", "An etcd node and an API server node fail; the API keeps serving."},
+           {"etcd-member-loss", "The etcd leader is killed; no acknowledged write is lost."},
+           {"etcd-disk-full", "An etcd member's disk is full; the API keeps serving."},
+           {"etcd-disk-troubles", "One etcd disk is slow, then one is full; the API keeps serving."},
+           {"apiserver-outage", "All API servers are down; workloads run, and no node is replaced."},
+           {"apiserver-all-pods-deleted", "All self-hosted API server pods are deleted, and come back."},
+           {"scheduler-and-controller-manager-deleted", "All pods of both components are deleted, and come back."},
+           {"controller-manager-dies-over-lost-node", "The next controller-manager finishes handling a lost node."},
+           {"eviction-changes-hands", "Two controller-managers crash in an eviction; a third finishes it."},
+           {"managed-etcd-disk-lost", "A member of a managed etcd cluster loses its disk and is replaced."},
+       }},
+      {"power-cycle",
+       "Power cycle",
+       {
+           {"standalone-power-cycle", "A single-node cluster restarts with all its data."},
+           {"control-plane-power-cycle", "All control-plane nodes restart; workloads keep serving."},
+           {"cluster-power-cycle", "Every node restarts; nothing is lost."},
+           {"staggered-power-on", "Control-plane nodes return one by one; a quorum is enough to serve."},
+           {"worker-power-cycle-without-control-plane", "A worker restarts during an API outage; its pods return afterwards."},
+           {"node-reboots-without-api", "A node restarts during an API outage and runs its checkpointed pods."},
+           {"power-cycle-during-pivot", "Power fails while a cluster is bootstrapped; the bootstrap finishes."},
+           {"machines-return-elsewhere", "Every node restarts with a new IP address; the cluster recovers."},
+           {"certificates-renewed", "Certificates are renewed in time, and still work after a restart."},
+           {"power-cut-outlasts-certificates", "The cluster restarts after all its certificates have expired."},
+           {"managed-etcd-power-cycle", "All members of a managed etcd cluster restart with their data."},
+       }},
+      {"quorum-loss",
+       "Quorum loss and permanent loss",
+       {
+           {"etcd-quorum-loss", "etcd loses its quorum for a while; no acknowledged write is lost."},
+           {"quorum-restored", "An administrator restores etcd from its last member."},
+           {"control-plane-lost-etcd-alive", "All control-plane nodes are wiped, and are rebuilt from etcd."},
+           {"everything-destroyed-snapshot-left", "Every disk is lost; the cluster is restored from a snapshot."},
+           {"stale-world-restored", "A restored cluster notices that a worker in its snapshot is gone."},
+           {"managed-etcd-majority-partition", "Most managed etcd members are cut off; nothing is destroyed."},
+           {"managed-etcd-quorum-destroyed", "Most managed etcd members are lost; the survivor's data is kept."},
+           {"managed-etcd-all-destroyed", "All managed etcd members are lost; the newest backup is restored."},
+           {"managed-etcd-restore", "An administrator restores a managed etcd cluster under load."},
+       }},
+      {"upgrade",
+       "Upgrade and rollback",
+       {
+           {"upgrade", "Kubernetes is upgraded by one minor version; the API keeps serving."},
+           {"upgrade-with-etcd", "An upgrade includes etcd; no acknowledged write is lost."},
+           {"upgrade-interrupted", "An upgrade finishes despite crashes and power failures."},
+           {"upgrade-and-back", "An administrator rolls a finished upgrade back."},
+           {"upgrade-taken-back", "An unsafe upgrade is refused, and a broken one is rolled back."},
+           {"upgraded-by-its-owner", "The cluster's own tool, such as kubeadm, upgrades it safely."},
+           {"managed-etcd-upgrade", "A managed etcd cluster is upgraded one member at a time."},
+           {"catalog-upgrade-and-back", "An upgrade from a catalog is rolled back, then applied again."},
+       }},
+  };
+  return families;
+}
+
+}  // namespace skidpad::scenario

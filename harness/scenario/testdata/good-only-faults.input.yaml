@@ -1,0 +1,3 @@
+faults:
+  - kind: destroy_machine
+    target: one_worker

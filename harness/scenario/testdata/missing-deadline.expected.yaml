@@ -1,1 +1,0 @@
-error: missing-deadline.input.yaml:2:1: deadline: is missing; expected a duration such as "30s" or "1m30s", or a multiple of a timer such as "3x node_monitor_grace_period" or "1.5x floor + 10s" (longest time from the first fault to full recovery)

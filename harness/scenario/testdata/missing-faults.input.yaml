@@ -1,0 +1,1 @@
+name: missing-faults

@@ -1,1 +1,0 @@
-error: no-hypothesis.input.yaml:1:1: hypothesis: is missing; expected the file to begin with a comment that states it

@@ -1,7 +1,17 @@
-# skidpad with all its programs in one image. Without a command, a container runs the workload that scenarios put into clusters.
+# The release archive, with git and the certificate authorities that catalogs and uploads need.
 #     ./dev package && docker build -t skidpad:0.1.0 .
-FROM debian:12-slim
-COPY build/skidpad_*.deb /tmp/
-RUN apt-get update && apt-get install -y --no-install-recommends /tmp/skidpad_*.deb && rm -rf /tmp/skidpad_*.deb /var/lib/apt/lists/*
-ENV PATH="$PATH:/usr/libexec/skidpad/controllers"
-ENTRYPOINT ["/usr/libexec/skidpad/fakes/workload"]
+#     docker run --rm -v "$PWD:/work" skidpad:0.1.0 run node-loss --driver sim
+ARG BASE=debian:12-slim
+
+FROM $BASE AS unpacked
+COPY build/skidpad-*-linux-*.tar.gz /tmp/
+RUN mkdir /skidpad && tar -xzf /tmp/skidpad-*-linux-"$(dpkg --print-architecture)".tar.gz -C /skidpad --strip-components=1
+
+FROM $BASE
+RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates git && rm -rf /var/lib/apt/lists/*
+COPY --from=unpacked /skidpad /usr
+COPY packaging/entrypoint.sh /usr/libexec/skidpad/
+RUN ln -s /usr/libexec/skidpad/bin/etcd /usr/libexec/skidpad/bin/etcdctl /usr/bin/
+ENV PATH="/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/usr/libexec/skidpad/controllers"
+WORKDIR /work
+ENTRYPOINT ["/usr/libexec/skidpad/entrypoint.sh"]

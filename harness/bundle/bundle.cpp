@@ -4,10 +4,12 @@
 #include <fstream>
 #include <sstream>
 
+#include "harness/bundle/bundle_format.hpp"
 #include "harness/history/codec.hpp"
 #include "harness/history/fields.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/sha256.hpp"
+#include "harness/runtime/real/own_file.hpp"
 
 namespace skidpad::bundle {
 namespace {
@@ -17,7 +19,6 @@ using history::Fields;
 
 constexpr std::string_view manifest_name = "bundle.json", readme_name = "README.txt", run_folder = "run/";
 
-constexpr std::uint64_t unpacked_bytes_max = 1ULL << 30;
 
 std::string bytes_of(const fs::path& path) {
   std::ifstream file(path, std::ios::binary);
@@ -123,7 +124,7 @@ Bundle make_bundle(const std::string& directory, Place place) {
     bundle.scenario = bytes_of(file);
     bundle.scenario_is_later = true;
   }
-  const auto built = fs::last_write_time("/proc/self/exe", error);
+  const auto built = fs::last_write_time(runtime::own_file(), error);
   bundle.skidpad_is_later = !error && built > fs::last_write_time(header_path, error) && !error;
   return bundle;
 }
@@ -141,10 +142,10 @@ std::string encode(const Bundle& bundle) {
 Bundle read_bundle(const std::string& file) {
   std::error_code error;
   if (!fs::exists(file, error)) throw UsageError(file + ": no such file");
-  if (!fs::is_regular_file(file, error)) throw UsageError(file + ": is no file; expected one that `skidpad bundle` wrote");
+  if (!fs::is_regular_file(file, error)) throw UsageError(file + ": is not a file; expected one that `skidpad bundle` wrote");
   if (fs::file_size(file, error) > unpacked_bytes_max) throw UsageError(file + ": is larger than any bundle");
   const std::string bytes = bytes_of(file);
-  if (!bytes.starts_with("\x1f\x8b")) throw UsageError(file + ": is no gzip-compressed archive; expected a file that `skidpad bundle` wrote");
+  if (!bytes.starts_with("\x1f\x8b")) throw UsageError(file + ": is not a gzip-compressed archive; expected a file that `skidpad bundle` wrote");
   auto unpacked = runtime::read_archive(bytes, {.bytes_max = unpacked_bytes_max});
   if (!unpacked) throw UsageError(file + ": " + unpacked.error().message);
   Files files = std::move(unpacked.value());

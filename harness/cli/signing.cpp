@@ -18,6 +18,7 @@
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/file_descriptor.hpp"
+#include "harness/runtime/real/own_file.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::cli {
@@ -41,7 +42,7 @@ void write_new_file(const std::string& path, const std::string& text, mode_t mod
 /// Differs for any two builds. Reading all of the program would take longer than many a verdict; nobody can set the time of a file's last change.
 std::string this_program() {
   struct stat file = {};
-  if (::stat("/proc/self/exe", &file) != 0) throw UsageError(std::string("/proc/self/exe: ") + std::strerror(errno));
+  if (::stat(runtime::own_file().c_str(), &file) != 0) throw UsageError(runtime::own_file() + ": " + std::strerror(errno));
   std::string told;
   for (const auto number : {std::int64_t(file.st_dev), std::int64_t(file.st_ino), std::int64_t(file.st_size), std::int64_t(file.st_ctim.tv_sec), std::int64_t(file.st_ctim.tv_nsec)}) told += std::to_string(number) + " ";
   return told;

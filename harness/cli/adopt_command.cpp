@@ -30,13 +30,13 @@ Task<int> clean_namespaces(client::KubernetesClient& api) {
   int code = 0;
   for (const RunNamespace& one : runs.value()) {
     if (one.run == RunNamespace::Run::goes_on) {
-      std::cout << "namespace " << one.name << ": its run still goes on, nothing was done" << std::endl;
+      std::cout << "namespace " << one.name << ": its run is still in progress, nothing was done" << std::endl;
       code = 1;
       continue;
     }
     std::vector<std::string> undone;
     auto removed = co_await driver::adopted::remove_run_namespace(api, one.name, undone);
-    for (const std::string& change : undone) std::cout << "namespace " << one.name << ": took back the " << runtime::printable(change) << std::endl;
+    for (const std::string& change : undone) std::cout << "namespace " << one.name << ": reverted the " << runtime::printable(change) << std::endl;
     std::cout << "namespace " << one.name << ": " << runtime::printable(removed ? "removed" : removed.error().message) << std::endl;
     if (!removed) code = 1;
   }
@@ -48,7 +48,7 @@ Task<void> clean_supervised(client::machines::MachineProviderClient& machines, i
   std::vector<std::string> done;
   const auto restored = co_await driver::adopted::restore_supervised(machines, done);
   for (const std::string& line : done) std::cout << runtime::printable(line) << std::endl;
-  std::cout << runtime::printable(restored ? "every link is whole, and every disk sound" : restored.error().message) << std::endl;
+  std::cout << runtime::printable(restored ? "no link or disk fault is active" : restored.error().message) << std::endl;
   if (!restored) code = 1;
 }
 
@@ -56,9 +56,9 @@ int tell_cleaned(const std::vector<machines::CleanedRun>& runs) {
   int code = 0;
   for (const machines::CleanedRun& run : runs) {
     std::cout << runtime::printable(run.node) << ": ";
-    if (run.alive) std::cout << "run " << runtime::printable(run.run_id) << " still goes on, nothing was done";
+    if (run.alive) std::cout << "run " << runtime::printable(run.run_id) << " is still in progress, nothing was done";
     else if (!run.problem.empty()) std::cout << runtime::printable(run.problem);
-    else std::cout << "took back " << runtime::printable(runtime::joined(run.faults, ", ")) << " of run " << runtime::printable(run.run_id);
+    else std::cout << "reverted " << runtime::printable(runtime::joined(run.faults, ", ")) << " of run " << runtime::printable(run.run_id);
     std::cout << std::endl;
     if (run.alive || !run.problem.empty()) code = 1;
   }
@@ -152,7 +152,7 @@ int clean(const Installation& installation, const std::string& file) {
   if (!inventory.supervised.empty()) {
     const auto owner = runtime.disk().read(inventory.supervised + "/" + driver::adopted::run_owner_file);
     if (owner && driver::adopted::state_of_run("here/" + owner.value(), "here") == RunNamespace::Run::goes_on) {
-      std::cout << "a run still goes on (process " << owner.value() << "), nothing was done" << std::endl;
+      std::cout << "a run is still in progress (process " << owner.value() << "), nothing was done" << std::endl;
       return 1;
     }
     code = restore_machines(inventory.supervised);

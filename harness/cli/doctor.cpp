@@ -9,6 +9,7 @@
 
 #include "harness/cli/assets.hpp"
 #include "harness/driver/process/host_features.hpp"
+#include "harness/driver/process/package_advice.hpp"
 #include "harness/runtime/printable.hpp"
 
 namespace skidpad::cli {
@@ -21,9 +22,9 @@ enum class Need { required, useful };
 
 class Report {
  public:
-  void line(const std::string& what, bool good, const std::string& detail, const std::string& mend, Need need) {
+  void line(const std::string& what, bool good, const std::string& detail, const std::string& fix, Need need) {
     std::printf("%-8s %-26s %s", good ? "ok" : need == Need::required ? "missing" : "limited", what.c_str(), runtime::printable(detail).c_str());
-    if (!good && !mend.empty()) std::printf("; mend: %s", runtime::printable(mend).c_str());
+    if (!good && !fix.empty()) std::printf("; fix: %s", runtime::printable(fix).c_str());
     std::printf("\n");
     if (!good && need == Need::required) code_ = 1;
   }
@@ -47,9 +48,9 @@ std::string busy_host() {
 int doctor(const Installation& installation, const std::string& assets) {
   Report report;
   const std::string etcd = find_etcd();
-  report.line("etcd", !etcd.empty(), etcd.empty() ? "no etcd server on PATH" : etcd, "apt-get install etcd-server", Need::required);
+  report.line("etcd", !etcd.empty(), etcd.empty() ? "no etcd server on PATH" : etcd, driver::process::install_advice("etcd"), Need::required);
   const std::string kubectl = find_on_path("kubectl");
-  report.line("kubectl", !kubectl.empty(), kubectl.empty() ? "not on PATH; clusters work, `kubectl` does not" : kubectl, "apt-get install kubernetes-client", Need::useful);
+  report.line("kubectl", !kubectl.empty(), kubectl.empty() ? "not on PATH; clusters work, `kubectl` does not" : kubectl, driver::process::install_advice("kubectl"), Need::useful);
   const bool installed = installation.programs_folder != installation.bin_directory;
   for (const auto& [name, component] : programs_of(installation).components) {
     if (name == "etcd") continue;
@@ -62,7 +63,7 @@ int doctor(const Installation& installation, const std::string& assets) {
   for (const auto& trial : features.all) {
     std::string detail = trial.reason;
     if (!trial.available && !trial.loses.empty()) detail += " (without it: " + trial.loses + ")";
-    report.line(std::string(name(trial.feature)), trial.available, detail, trial.mend, Need::useful);
+    report.line(std::string(name(trial.feature)), trial.available, detail, trial.fix, Need::useful);
   }
   struct statvfs space {};
   const bool known = ::statvfs(".", &space) == 0;
@@ -70,8 +71,10 @@ int doctor(const Installation& installation, const std::string& assets) {
   report.line("disk", free_bytes >= disk_free_min_bytes, std::to_string(free_bytes >> 20) + " MiB free here", "free 1 GiB", Need::required);
   const std::string busy = busy_host();
   report.line("time", busy.empty(), busy.empty() ? "this host has cores to spare" : busy, "run it alone", Need::useful);
-  std::printf("driver sim: ok; driver process: %s\n",
-              features.best_isolation() == driver::process::Isolation::namespaces ? "full isolation" : "loopback addresses only");
+  const std::string obstacle = driver::process::why_no_cluster_starts();
+  if (!obstacle.empty()) report.line("host", false, obstacle, "use --driver sim", Need::required);
+  const char* isolation = features.why_not_isolated().empty() ? "full isolation" : "loopback addresses only";
+  std::printf("driver sim: ok; driver process: %s\n", obstacle.empty() ? isolation : "unavailable");
   for (const std::string& limit : features.limits(features.best_isolation())) std::printf("limit: %s\n", limit.c_str());
   const int unusable = assets.empty() ? 0 : tell_assets(assets);
   return std::max(report.code(), unusable);

@@ -1,5 +1,5 @@
 /// @file doctor.hpp
-/// `skidpad doctor`: what this machine can do, what is missing, and the command that mends it.
+/// `skidpad doctor`: what this machine can do, what is missing, and the command that fixes it.
 #pragma once
 
 #include "harness/cli/installation.hpp"

@@ -16,6 +16,7 @@
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/cluster/own_controller.hpp"
 #include "harness/driver/process/host_features.hpp"
+#include "harness/driver/process/package_advice.hpp"
 #include "harness/driver/process/sweep.hpp"
 #include "harness/driver/process/system_call.hpp"
 #include "harness/driver/rest_client.hpp"
@@ -63,7 +64,7 @@ cluster::ClusterSpec spec_of(const UpCommand& command, const Assets& assets) {
   if (!command.catalog.empty()) spec.controllers["catalog"].set(cluster::catalog_source_setting, command.catalog);
   const std::string profile = profile_of(assets, command.profile, "fast");
   if (!history::timers_by_name(profile, spec.timers)) {
-    throw UsageError("--profile: \"" + profile + "\" is no timer profile; expected fast, eased or kubernetes");
+    throw UsageError("--profile: \"" + profile + "\" is not a timer profile; expected fast, eased or kubernetes");
   }
   if (command.topology == cluster::TopologyType::standalone) spec.etcd_count = spec.control_plane_count = 1;
   if (command.topology == cluster::TopologyType::separated_planes) spec.control_plane_count = 2;
@@ -152,7 +153,7 @@ Task<void> make(ProcessDriver& driver, cluster::ClusterSpec spec, std::string ku
 
 std::string directory_of(const Installation& installation, const std::string& name) {
   const bool plain = !name.empty() && name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string::npos;
-  if (!plain) throw UsageError("--name: \"" + name + "\" is no name; expected lower-case letters, digits and '-'");
+  if (!plain) throw UsageError("--name: \"" + name + "\" is not a name; expected lower-case letters, digits and '-'");
   return installation.state_directory + "/" + name;
 }
 
@@ -168,7 +169,7 @@ int up(const Installation& installation, const UpCommand& asked) {
   cluster::ClusterSpec spec = spec_of(command, assets);
   driver::process::Programs programs = programs_of(installation);
   if (programs.components.at("etcd").executable.empty() && !assets.components.contains("etcd")) {
-    throw std::runtime_error("etcd is missing; mend: apt-get install etcd-server");
+    throw std::runtime_error("etcd is missing; fix: " + driver::process::install_advice("etcd"));
   }
   if (assets.components.contains("kubelet") && spec.worker_count == 0) {
     throw UsageError("kubelet: a real one runs worker nodes, and there is none; expected --workers=1 or more");
@@ -186,11 +187,11 @@ int up(const Installation& installation, const UpCommand& asked) {
     if (is_built_elsewhere) programs.watched_paths.push_back(spec.new_releases_from);
   }
   // Machines on loopback addresses are reached without a way in.
-  const bool isolated = command.isolation == "auto" ? driver::process::detect().best_isolation() == driver::process::Isolation::namespaces
-                                                    : command.isolation == "namespaces";
+  const std::string why_not_isolated = command.isolation == "auto" ? driver::process::detect().why_not_isolated() : "";
+  const bool isolated = command.isolation != "loopback" && why_not_isolated.empty();
   if (!isolated && (spec.control_plane_count > 1 || spec.etcd_count > 1)) {
-    throw std::runtime_error("without network namespaces all machines share one 127.0.0.1, and several control-plane nodes do not come up; "
-                             "mend: run as root, or: skidpad up --topology=standalone");
+    throw std::runtime_error("without network namespaces all machines share one 127.0.0.1, and several control-plane nodes do not come up; " +
+                             (why_not_isolated.empty() ? "fix: leave out --isolation" : why_not_isolated) + "; or: skidpad up --topology=standalone");
   }
   const bool is_copied = command.catalog == copy.folder();
   if (!command.catalog.empty()) programs.watched_paths.push_back(is_copied ? copy.directory() : command.catalog);
@@ -243,7 +244,7 @@ int up(const Installation& installation, const UpCommand& asked) {
   }
   // Last: reading every program for its hash would be part of the start.
   std::ofstream(directory + "/" + binaries_file) << history::to_json(binaries_of(used, spec.release)).dump(2) << "\n";
-  if (find_on_path("kubectl").empty()) std::cerr << "limit: kubectl is not on PATH; mend: apt-get install kubernetes-client" << std::endl;
+  if (find_on_path("kubectl").empty()) std::cerr << "limit: kubectl is not on PATH; fix: " << driver::process::install_advice("kubectl") << std::endl;
   if (!command.catalog.empty()) std::cerr << "offers: kubectl get clustertemplate" << std::endl;
   std::cout << "export KUBECONFIG=" << runtime::printable(kubeconfig) << std::endl;
   return 0;
@@ -315,10 +316,12 @@ void tell_binaries(const std::string& directory) {
 
 int status(const Installation& installation, const std::string& name) {
   const std::string directory = directory_of(installation, name);
-  if (!driver::process::read_supervisor_state(directory)) {
+  const auto supervisor = driver::process::read_supervisor_state(directory);
+  if (!supervisor) {
     std::cout << "cluster " << name << " is not up" << std::endl;
     return 1;
   }
+  if (const auto gained = driver::process::gain_cluster_privileges(supervisor.value()); !gained) throw std::runtime_error(gained.error().message);
   // From outside first: afterwards this process is inside the cluster's network.
   int code = tell_nodes(directory + "/kubeconfig");
   auto joined = ProcessDriver::join(directory);

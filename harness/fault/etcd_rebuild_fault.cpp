@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "harness/client/etcd/fetch_snapshot.hpp"
 #include "harness/client/etcd/snapshot_check.hpp"
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/manifests.hpp"
@@ -120,16 +121,7 @@ class EtcdRebuildFault final : public LastingFault {
   }
 
   Task<Result<std::string>> take_snapshot(TargetMachine member) {
-    runtime::Runtime& runtime = scene_.driver.runtime();
-    const std::string path = "/tmp/skidpad-snapshot-" + std::to_string(runtime.random().next()) + ".db";
-    runtime::Endpoint endpoint{member.address, own_etcd_port};
-    auto saved = co_await scene_.etcd.save_snapshot(std::move(endpoint), path);
-    if (!saved) co_return saved.error();
-    auto bytes = runtime.disk().read(path);
-    (void)runtime.disk().remove(path);
-    if (!bytes) co_return bytes.error();
-    CO_TRY(client::check_snapshot(bytes.value()));
-    co_return std::move(bytes.value());
+    return client::fetch_snapshot(scene_.driver.runtime(), scene_.etcd, {member.address, own_etcd_port});
   }
 
   Task<Result<void>> begin_anew(std::string machine, cluster::EtcdSnapshot origin, std::string snapshot) {

@@ -1,5 +1,6 @@
 #include "harness/scenario/snapshot_store.hpp"
 
+#include "harness/client/etcd/fetch_snapshot.hpp"
 #include "harness/client/etcd/snapshot_check.hpp"
 
 namespace skidpad::scenario {
@@ -19,14 +20,7 @@ runtime::Task<runtime::Result<StoredSnapshot>> take_snapshot(runtime::Runtime& r
     reached = status.value().header.revision;
     if (reached < snapshot.revision) co_await runtime.sleep_for(10ms);
   }
-  const std::string path = "/tmp/skidpad-snapshot-" + std::to_string(runtime.random().next()) + ".db";
-  auto saved = co_await etcd.save_snapshot(member, path);
-  if (!saved) co_return saved.error();
-  auto bytes = runtime.disk().read(path);
-  (void)runtime.disk().remove(path);
-  if (!bytes) co_return bytes.error();
-  if (auto whole = client::check_snapshot(bytes.value()); !whole) co_return whole.error();
-  snapshot.bytes = std::move(bytes.value());
+  CO_TRY(snapshot.bytes, co_await client::fetch_snapshot(runtime, etcd, member));
   co_return snapshot;
 }
 

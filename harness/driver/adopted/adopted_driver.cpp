@@ -2,7 +2,10 @@
 
 #include "harness/driver/adopted/killed_runs.hpp"
 #include "harness/driver/adopted/supervised_machines.hpp"
+#include "harness/driver/process/disk_trouble.hpp"
+#include "harness/driver/process/package_advice.hpp"
 #include "harness/driver/process/process_driver.hpp"
+#include "harness/driver/process/user_namespace.hpp"
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/real/own_environment.hpp"
 
@@ -36,13 +39,13 @@ Prospect AdoptedDriver::prospect(Capability capability, Nodes nodes) {
   const auto depends = [](const char* on) { return Prospect{Prospect::Kind::depends, on}; };
   const bool containers = nodes == Nodes::containers;
   switch (capability) {
-    case Capability::replace_machines: return no("the cluster is its owner's, who keeps every machine");
-    case Capability::exchange_components: return no("the cluster is its owner's, who chooses its releases");
-    case Capability::lose_unsynced_writes: return no("nobody can tell what a node's disk had written when its power went");
+    case Capability::replace_machines: return no("skidpad never destroys or reinstalls the machines of an existing cluster");
+    case Capability::exchange_components: return no("skidpad does not choose the releases of an existing cluster");
+    case Capability::lose_unsynced_writes: return no("there is no way to know what a node's disk had written when it lost power");
     case Capability::disorder_packets: return no("no node counts packets that it repeats or reorders, and a fault without a witness proves nothing");
     case Capability::skip_time: return no("only simulated time can be skipped");
     case Capability::set_clocks_of_programs: return no("all programs of a machine have the same clock");
-    case Capability::fill_config_disks: return no("a node with a full root disk may no longer let anybody in");
+    case Capability::fill_config_disks: return no("a node with a full root disk may no longer accept logins");
     case Capability::slow_disks: return no("no node has a way to slow its disk down");
     case Capability::cut_links:
     case Capability::lose_packets:
@@ -66,6 +69,8 @@ std::string AdoptedDriver::lacks(Capability capability) const {
   if (const Prospect general = prospect(capability, Nodes::machines); general.kind == Prospect::Kind::no && (nodes_ || capability == Capability::replace_machines)) return general.why;
   if (capability == Capability::owner_upgrade) return options_.upgrade.empty() ? "the inventory does not say how; expected `upgrade`, a command" : "";
   if (!nodes_) {  // machines of `skidpad up`
+    const bool needs_tracer = capability == Capability::fill_disks || capability == Capability::slow_disks;
+    if (needs_tracer && process::find_tracer().empty()) return "strace is missing; " + process::install_advice("strace");
     const Prospect ours = process::ProcessDriver::prospect(capability);
     return ours.kind == Prospect::Kind::no ? ours.why : "";
   }
@@ -78,7 +83,7 @@ Task<Result<void>> AdoptedDriver::upgrade() {
   command.executable = "/bin/sh";  // finds the program on the PATH
   const std::string log = log_directory_ + "/upgrade.log";
   command.arguments = {"-c", "log=$1; shift; exec \"$@\" >\"$log\" 2>&1 </dev/null", "sh", log};
-  if (options_.home_network && ::geteuid() == 0) {
+  if (options_.home_network && ::geteuid() == 0 && !process::in_user_namespace()) {
     const std::string network = "/proc/" + std::to_string(::getpid()) + "/fd/" + std::to_string(options_.home_network.number());
     command.arguments.insert(command.arguments.end(), {"nsenter", "--net=" + network, "--"});
   }
@@ -121,7 +126,7 @@ Task<Result<std::vector<std::string>>> AdoptedDriver::compare_nodes() {
         co_await runtime_->sleep_for(1s);
         continue;
       }
-      if (!after) co_return wrap(after.error(), "looking at node " + node.name);
+      if (!after) co_return wrap(after.error(), "inspecting node " + node.name);
       for (const std::string& difference : differences) left.push_back(node.name + ": " + difference);
       break;
     }
@@ -150,7 +155,7 @@ Task<Result<std::vector<std::string>>> AdoptedDriver::compare_node_objects(clien
       if (!is_replaced) left.push_back(subject + "it is gone");
     }
     if (after && (left.empty() || runtime_->now() >= due)) co_return left;
-    if (runtime_->now() >= due) co_return wrap(after.error(), "looking at the Nodes");
+    if (runtime_->now() >= due) co_return wrap(after.error(), "listing the Nodes");
     co_await runtime_->sleep_for(500ms);
   }
 }

@@ -66,7 +66,7 @@ CgroupLayout parse_cgroups(const std::string& mounts, const std::string& own_gro
     if (first == std::string::npos || second == std::string::npos) continue;
     const std::string controllers = "," + line.substr(first + 1, second - first - 1) + ",";
     const std::string path = line.substr(second + 1);
-    if (controllers.find(",freezer,") != std::string::npos && path != "/") layout.freezer += path;
+    if (controllers.find(",freezer,") != std::string::npos && !layout.freezer.empty() && path != "/") layout.freezer += path;
   }
   return layout;
 }
@@ -151,7 +151,7 @@ std::vector<SupervisorCgroup> supervisor_cgroups() {
   if (!mounts || !own_groups) return found;
   const CgroupLayout layout = parse_cgroups(mounts.value(), own_groups.value());
   for (const std::string& base : {layout.unified, layout.freezer}) {
-    if (base.empty()) continue;
+    if (::access(base.c_str(), W_OK) != 0) continue;  // none, or another user's to clean up
     for (const std::string& name : directories_in(base)) {
       if (name.rfind(prefix, 0) != 0) continue;
       const std::size_t last = name.rfind('-');

@@ -57,7 +57,7 @@ bool lived_shortly(const Json& termination) {
   return known && finished - started < short_life;
 }
 
-/// Of one pod that our kubelet runs, by what it tells of it (docs/containers.md).
+/// Of one pod that our kubelet runs, by what it tells of it (fakes/kubelet/status_file.hpp).
 std::optional<ComponentFailure> failing_container(const std::string& machine, const fs::path& pod_directory) {
   const Json status = read_record(pod_directory / "status.json");
   if (integer_at(status, {"version"}) != status_file_version) return std::nullopt;

@@ -67,7 +67,6 @@ Result<void> protect_kernel_settings() {
     }
   }
   if (error) return system_error("list /proc", error.value());
-  (void)mount_new("sysfs", "/sys", MS_RDONLY | MS_NODEV | MS_NOEXEC, nullptr);  // where that is forbidden, /sys is empty
   return success();
 }
 

@@ -1,6 +1,6 @@
 /// @file confinement.hpp
 /// Keeps a machine's programs, which run as root, away from the host's devices and kernel, as a container runtime does.
-/// Limits: a guard against mistakes, not against attacks: there is no user namespace and no filter of system calls.
+/// Limits: a guard against mistakes, not against attacks: system calls are not filtered, and under root there is no user namespace.
 #pragma once
 
 #include "harness/driver/process/system_call.hpp"
@@ -17,7 +17,7 @@ Result<void> bind_mount(const std::string& source, const std::string& target, Ac
 /// A /dev with null, zero, random and the like, and terminals and shared memory of its own. @param host_devices  where the host's /dev is to be seen
 Result<void> make_own_devices(const std::string& host_devices);
 
-/// Mounts /sys, and all of /proc that is not about a process, read-only.
+/// Mounts all of /proc that is not about a process read-only.
 Result<void> protect_kernel_settings();
 
 /// For this process and all that it starts: those that reach beyond the machine's namespaces, such as to mount, make devices, load modules, set the clock or reboot.

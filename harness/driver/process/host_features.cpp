@@ -1,91 +1,102 @@
 #include "harness/driver/process/host_features.hpp"
 
 #include <arpa/inet.h>
+#include <fcntl.h>
 #include <sched.h>
 #include <signal.h>
 #include <sys/mount.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <cstring>
 
-#include "harness/driver/process/cgroup.hpp"
 #include "harness/driver/process/disk_trouble.hpp"
 #include "harness/driver/process/machine_root.hpp"
 #include "harness/driver/process/network_device.hpp"
+#include "harness/driver/process/package_advice.hpp"
+#include "harness/driver/process/user_namespace.hpp"
 
 namespace skidpad::driver::process {
 
 namespace {
 
-/// Runs a try in a child, so that whatever it makes goes with it. The child's exit code is an errno.
-template <class Try>
-int in_child(Try attempt) {
+/// Runs an attempt in a child, so that whatever it makes goes with it.
+Result<void> in_child(const std::function<Result<void>()>& attempt) {
+  int ends[2];
+  if (::pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0) return system_error("pipe");
+  const FileDescriptor reading(ends[0]), writing(ends[1]);
   const pid_t pid = ::fork();
-  if (pid < 0) return errno;
-  if (pid == 0) ::_exit(attempt());
+  if (pid < 0) return system_error("fork");
+  if (pid == 0) {
+    const Result<void> done = attempt();
+    if (!done) (void)!::write(writing.get(), done.error().message.data(), done.error().message.size());
+    ::_exit(done ? 0 : 1);
+  }
   int status = 0;
   while (::waitpid(pid, &status, 0) < 0 && errno == EINTR) {
   }
-  return WIFEXITED(status) ? WEXITSTATUS(status) : EINTR;
+  char message[512] = {};
+  if (::read(reading.get(), message, sizeof message - 1) > 0) return Error(ErrorCode::unsupported, message);
+  if (status != 0) return Error(ErrorCode::unsupported, "the attempt was killed");
+  return success();
+}
+
+/// In new namespaces of these kinds, with the privileges that a supervisor would have.
+Result<void> in_namespaces(int kinds, const std::function<Result<void>()>& attempt) {
+  return in_child([&]() -> Result<void> {
+    TRY(become_privileged());
+    if (::unshare(kinds) != 0) return system_error("unshare");
+    return (kinds & CLONE_NEWPID) != 0 ? in_child(attempt) : attempt();
+  });
+}
+
+bool file_holds(const char* path, std::string_view part) {
+  const auto text = read_text(path);
+  return text && ("\n" + text.value()).find(part) != std::string::npos;
+}
+
+/// The kernel answers EPERM for most causes, so the settings have to tell which it is.
+std::string how_to_allow_namespaces() {
+  const std::string container = "run the container as root with --cap-add SYS_ADMIN --cap-add NET_ADMIN --cap-add SYS_PTRACE --security-opt apparmor=unconfined";
+  if (::access("/proc/self", F_OK) != 0) return "mount -t proc proc /proc";
+  if (is_privileged()) return "use a kernel with net, pid, ipc and uts namespaces; in a container, " + container;
+  if (file_holds("/proc/sys/user/max_user_namespaces", "\n0\n")) return "run as root, or: sudo sysctl user.max_user_namespaces=15000";
+  if (!file_holds("/proc/self/mounts", " / ")) return "run as root, or outside this chroot";
+  if (::access("/.dockerenv", F_OK) == 0 || ::access("/run/.containerenv", F_OK) == 0 || ::geteuid() == 0) return container;
+  if (file_holds("/proc/sys/kernel/unprivileged_userns_clone", "\n0\n")) return "run as root, or: sudo sysctl kernel.unprivileged_userns_clone=1";
+  if (file_holds("/proc/sys/kernel/apparmor_restrict_unprivileged_userns", "\n1\n")) return "run as root, or: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0";
+  return "run as root, or outside the chroot, seccomp profile or security policy that forbids them";
 }
 
 FeatureTrial try_namespaces() {
-  FeatureTrial result{HostFeature::namespaces, false, "", "", "machines share the host's network, process table and file system"};
-  const int number = in_child([] { return ::unshare(CLONE_NEWIPC | CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS) == 0 ? 0 : errno; });
-  result.available = number == 0;
-  result.reason = number == 0 ? "net, pid, mount, ipc and uts namespaces can be made" : std::string("unshare: ") + std::strerror(number);
-  if (number == EPERM) {
-    result.mend = ::geteuid() == 0 ? "give this container CAP_SYS_ADMIN" : "run as root (sudo)";
-  } else if (number != 0) {
-    result.mend = "use a kernel with CONFIG_NET_NS, CONFIG_PID_NS and CONFIG_UTS_NS";
-  }
-  return result;
+  const Result<void> tried = in_namespaces(CLONE_NEWIPC | CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS, try_own_mounts);
+  if (tried) return {HostFeature::namespaces, true, std::string("net, pid, mount, ipc and uts namespaces can be made") + (is_privileged() ? "" : " in a user namespace"), "", ""};
+  const std::string reason = std::string("this host does not let skidpad use ") + (is_privileged() ? "namespaces" : "user namespaces") + " (" + tried.error().message + ")";
+  return {HostFeature::namespaces, false, reason, how_to_allow_namespaces(), "machines share the host's network, process table and file system"};
 }
 
-FeatureTrial try_tap() {
-  FeatureTrial result{HostFeature::tap, false, "", "", "links cannot be cut, slowed or made lossy"};
-  const int number = in_child([] {
-    if (::unshare(CLONE_NEWNET) != 0) return errno;
-    TapOptions options;
-    options.address = "10.240.0.1";
-    return open_tap(options) ? 0 : (errno != 0 ? errno : EIO);
+FeatureTrial try_links() {
+  const Result<void> tried = in_namespaces(CLONE_NEWNET, []() -> Result<void> {
+    TRY(open_tap({.address = "10.240.0.1"}));
+    return success();
   });
-  result.available = number == 0;
-  result.reason = number == 0 ? "TAP devices can be made" : std::string("/dev/net/tun: ") + std::strerror(number);
-  if (number == ENOENT || number == ENODEV || number == ENXIO) {
-    result.mend = "modprobe tun && mkdir -p /dev/net && mknod /dev/net/tun c 10 200";
-  } else if (number != 0) {
-    result.mend = ::geteuid() == 0 ? "give this container CAP_NET_ADMIN and the device /dev/net/tun" : "run as root (sudo)";
-  }
-  return result;
+  if (tried) return {HostFeature::links, true, "machines can have network devices of their own", "", ""};
+  return {HostFeature::links, false, "this host has neither TAP nor veth devices for skidpad (" + tried.error().message + ")", "sudo modprobe -a tun veth", "links cannot be cut, slowed or made lossy"};
 }
 
 FeatureTrial try_overlayfs() {
-  const int number = in_child([] { return ::unshare(CLONE_NEWNS) == 0 ? try_copy_on_write() : errno; });
-  if (number == 0) return {HostFeature::overlayfs, true, "machines can have root file systems of their own", "", ""};
-  return {HostFeature::overlayfs, false, std::string("mount: ") + std::strerror(number), ::geteuid() == 0 ? "modprobe overlay" : "run as root (sudo)", "machines cannot change their copy of the host's files"};
-}
-
-FeatureTrial try_cgroup() {
-  FeatureTrial result{HostFeature::cgroup, false, "", "", "machines cannot be paused as a whole"};
-  const CgroupLayout layout = detect_cgroups();
-  result.available = layout.any();
-  if (layout.any()) {
-    result.reason = (layout.unified.empty() ? "v1 freezer at " : "v2 at ") + layout.base();
-  } else {
-    result.reason = "no cgroup hierarchy lets us make a group";
-    result.mend = ::geteuid() == 0 ? "mount -t cgroup2 none /sys/fs/cgroup" : "run as root (sudo)";
-  }
-  return result;
+  const Result<void> tried = in_namespaces(CLONE_NEWNS, try_copy_on_write);
+  if (tried) return {HostFeature::overlayfs, true, "machines can have root file systems of their own", "", ""};
+  return {HostFeature::overlayfs, false, tried.error().message, "sudo modprobe overlay", "machines can write only to their volumes, /tmp, /run and /var/lib"};
 }
 
 FeatureTrial try_tracer() {
   const std::string tracer = find_tracer();
-  if (tracer.empty()) return {HostFeature::strace, false, "not on PATH", "apt-get install strace", "disks cannot be full or slow"};
+  if (tracer.empty()) return {HostFeature::strace, false, "not on PATH", install_advice("strace"), "disks cannot be full or slow"};
   return {HostFeature::strace, true, tracer, "", ""};
 }
 
@@ -116,7 +127,7 @@ std::vector<std::string> taken_ports() {
   for (const Needed& needed : all) {
     if (!is_taken(needed.address, needed.port)) continue;
     lines.push_back("port " + std::to_string(needed.port) + " is taken, but needed for: " + needed.server +
-                    "; mend: run as root, or end what holds it (`ss -ltnp`; of another cluster: `skidpad down --name=NAME`)");
+                    "; fix: run as root, or end what holds it (`ss -ltnp`; of another cluster: `skidpad down --name=NAME`)");
   }
   return lines;
 }
@@ -126,9 +137,8 @@ std::vector<std::string> taken_ports() {
 std::string_view name(HostFeature feature) {
   switch (feature) {
     case HostFeature::namespaces: return "namespaces";
-    case HostFeature::tap: return "tap";
+    case HostFeature::links: return "links";
     case HostFeature::overlayfs: return "overlayfs";
-    case HostFeature::cgroup: return "cgroup";
     case HostFeature::strace: return "strace";
   }
   return "";
@@ -139,7 +149,14 @@ bool HostFeatures::has(HostFeature feature) const {
 }
 
 Isolation HostFeatures::best_isolation() const {
-  return has(HostFeature::namespaces) && has(HostFeature::tap) ? Isolation::namespaces : Isolation::loopback;
+  return has(HostFeature::namespaces) && has(HostFeature::links) ? Isolation::namespaces : Isolation::loopback;
+}
+
+std::string HostFeatures::why_not_isolated() const {
+  for (const FeatureTrial& trial : all) {
+    if (!trial.available && (trial.feature == HostFeature::namespaces || trial.feature == HostFeature::links)) return trial.reason + "; fix: " + trial.fix;
+  }
+  return "";
 }
 
 std::vector<std::string> HostFeatures::limits(Isolation isolation) const {
@@ -153,20 +170,32 @@ std::vector<std::string> HostFeatures::limits(Isolation isolation) const {
              "127.0.0.1 is the same for all machines: one API balancer (127.0.0.1:7443) and one DNS serve them together, so a fault on "
              "either hits every machine, and clusters of several control-plane nodes do not come up",
              "cluster IPs cannot be added to the host's network: Services answer on node ports only"};
+    if (const std::string why = why_not_isolated(); !why.empty()) lines.insert(lines.begin(), why + "; --driver sim has none of the following limits");
     for (std::string& taken : taken_ports()) lines.push_back(std::move(taken));
     return lines;
   }
-  if (!pauses_machines(isolation)) lines.emplace_back("machines cannot be paused as a whole: no cgroup");
-  if (!has(HostFeature::overlayfs)) lines.emplace_back("machines can write only to their volumes, /tmp, /run and /var/lib: no overlayfs");
+  if (is_rootless) lines.emplace_back("in a user namespace, pods cannot switch to another user or change other users' files; fix: run as root");
+  for (const FeatureTrial& trial : all) {
+    if (!trial.available) lines.push_back(trial.loses + ": no " + std::string(name(trial.feature)) + "; fix: " + trial.fix);
+  }
   return lines;
+}
+
+std::string why_no_cluster_starts() {
+  if (::access("/proc/self/stat", R_OK) != 0) return "/proc is not mounted";
+  if (::access("/dev/null", R_OK | W_OK) != 0) return "/dev/null cannot be opened";
+  if (::syscall(SYS_pidfd_open, -1, 0) < 0 && errno == ENOSYS) return "the kernel is older than Linux 5.3";
+  return "";
 }
 
 HostFeatures detect() {
   HostFeatures features;
   features.all.push_back(try_namespaces());
-  features.all.push_back(try_tap());
-  features.all.push_back(try_overlayfs());
-  features.all.push_back(try_cgroup());
+  features.is_rootless = !is_privileged() || in_user_namespace();
+  if (features.has(HostFeature::namespaces)) {
+    features.all.push_back(try_links());
+    features.all.push_back(try_overlayfs());
+  }
   features.all.push_back(try_tracer());
   return features;
 }

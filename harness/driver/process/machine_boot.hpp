@@ -11,7 +11,7 @@ using client::machines::MachineUnit;
 
 /// How machines are kept apart.
 enum class Isolation {
-  namespaces,  ///< pid, mount, ipc, uts and net namespaces, a cgroup, links in our switch; needs root
+  namespaces,  ///< pid, mount, ipc, uts and net namespaces, links in our switch; needs root or user namespaces
   loopback,    ///< 127.x addresses and process trees only
 };
 std::string_view name(Isolation isolation);

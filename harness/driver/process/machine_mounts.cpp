@@ -4,6 +4,7 @@
 #include <map>
 
 #include "harness/runtime/disk.hpp"
+#include "harness/runtime/sha256.hpp"
 
 namespace skidpad::driver::process {
 namespace {
@@ -66,6 +67,10 @@ std::vector<MachineMount> plan_mounts(const MachineBoot& boot, const std::vector
   for (const std::string& path : boot.watched_paths) plan.put(MountKind::read_only, path, path);
   plan.put(MountKind::writable, boot.directory, boot.directory);
   return plan.in_order();
+}
+
+std::string changes_directory(const MachineBoot& boot, const std::string& path) {
+  return boot.directory + "/changes/" + (path == "/" ? "root" : runtime::to_hex(runtime::sha256(path)).substr(0, 12));
 }
 
 }  // namespace skidpad::driver::process

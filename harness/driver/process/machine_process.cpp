@@ -22,7 +22,7 @@ namespace {
 constexpr int control_in_child = 3;
 
 /// In the child, after a clone out of a threaded process: only what is safe in a signal handler.
-[[noreturn]] void become_node_init(int control, int input, int output, char* const* argv, char* const* envp) {
+[[noreturn]] void become_node_init(const char* executable, int control, int input, int output, char* const* argv, char* const* envp) {
   sigset_t none;
   ::sigemptyset(&none);
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
@@ -36,7 +36,7 @@ constexpr int control_in_child = 3;
     ::dup2(control, control_in_child);
   }
   ::close_range(control_in_child + 1, ~0U, 0);
-  ::execve("/proc/self/exe", argv, envp);
+  ::execve(executable, argv, envp);
   ::_exit(127);
 }
 
@@ -65,15 +65,12 @@ Result<std::unique_ptr<MachineProcess>> MachineProcess::launch(const MachineLaun
   envp.push_back(nullptr);
 
   int handle = -1;
-  clone_args options{};
-  options.flags = CLONE_PIDFD;
-  if (launch.isolation == Isolation::namespaces) options.flags |= CLONE_NEWIPC | CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS;
-  options.pidfd = reinterpret_cast<std::uint64_t>(&handle);
-  options.exit_signal = SIGCHLD;
-  // Without CLONE_VM: a fork, whose child may go on in this function.
-  const long pid = ::syscall(SYS_clone3, &options, sizeof options);
+  unsigned long flags = CLONE_PIDFD | SIGCHLD;
+  if (launch.isolation == Isolation::namespaces) flags |= CLONE_NEWIPC | CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS;
+  // Without CLONE_VM: a fork, whose child may go on in this function. Not clone3, which Docker's default profile refuses.
+  const long pid = ::syscall(SYS_clone, flags, nullptr, &handle, nullptr, nullptr);
   if (pid < 0) return system_error("make the machine's namespaces");
-  if (pid == 0) become_node_init(control_of_child.get(), input.get(), output.get(), argv.data(), envp.data());
+  if (pid == 0) become_node_init(launch.executable.c_str(), control_of_child.get(), input.get(), output.get(), argv.data(), envp.data());
   return std::unique_ptr<MachineProcess>(new MachineProcess(launch, pid, FileDescriptor(handle), std::move(control)));
 }
 

@@ -10,6 +10,7 @@
 namespace skidpad::driver::process {
 
 struct MachineLaunch {
+  std::string executable = "/proc/self/exe";  ///< has the verb node-init
   Isolation isolation = Isolation::namespaces;
   std::string tag;
   std::string boot_path;  ///< a MachineBoot as JSON
@@ -18,7 +19,7 @@ struct MachineLaunch {
 
 class MachineProcess {
  public:
-  /// Starts node-init by this program's own executable. The calling thread must live as long as the machine: its end would end
+  /// Starts node-init. The calling thread must live as long as the machine: its end would end
   /// the machine (PR_SET_PDEATHSIG counts threads).
   static Result<std::unique_ptr<MachineProcess>> launch(const MachineLaunch& launch);
   ~MachineProcess();

@@ -91,7 +91,7 @@ class MachineTest : public testing::Test {
  protected:
   void SetUp() override {
     const HostFeatures features = detect();
-    if (features.best_isolation() != Isolation::namespaces) GTEST_SKIP() << "needs root and /dev/net/tun";
+    if (!is_root() || features.best_isolation() != Isolation::namespaces) GTEST_SKIP() << "needs root and namespaces";
   }
 };
 

@@ -11,7 +11,8 @@
 
 #include "harness/driver/process/confinement.hpp"
 #include "harness/driver/process/machine_mounts.hpp"
-#include "harness/runtime/sha256.hpp"
+#include "harness/driver/process/rootless_mounts.hpp"
+#include "harness/driver/process/user_namespace.hpp"
 
 namespace skidpad::driver::process {
 namespace {
@@ -21,12 +22,14 @@ namespace fs = std::filesystem;
 /// A mount with all that it needs of the host, which is out of reach by name once the root has changed. So a link that the machine has made leads nowhere else.
 struct OpenMount {
   MachineMount plan;
+  bool covers_host = true;
   bool is_directory = true;
   FileDescriptor source, changes, scratch;
 };
 
 FileDescriptor handle_of(const std::string& path) { return FileDescriptor(::open(path.c_str(), O_PATH | O_CLOEXEC)); }
 std::string path_of(const FileDescriptor& handle) { return "/proc/self/fd/" + std::to_string(handle.get()); }
+bool is_on_host(const MachineMount& plan) { return ::access(plan.path.c_str(), F_OK) == 0; }
 
 std::vector<HostMount> host_mounts() {
   std::vector<HostMount> found;
@@ -51,6 +54,7 @@ std::vector<std::string> with_real_paths(const std::vector<std::string>& paths) 
 /// None for what has gone from the host, or is neither file nor directory.
 Result<std::optional<OpenMount>> open_mount(MachineMount plan, const MachineBoot& boot) {
   OpenMount mount{.plan = std::move(plan)};
+  mount.covers_host = is_on_host(mount.plan);
   if (mount.plan.kind == MountKind::memory) return std::optional(std::move(mount));
   if (mount.plan.kind == MountKind::own_directory) {
     TRY(make_directories(mount.plan.source));
@@ -61,11 +65,13 @@ Result<std::optional<OpenMount>> open_mount(MachineMount plan, const MachineBoot
   if (::fstat(mount.source.get(), &facts) != 0 || !(S_ISDIR(facts.st_mode) || S_ISREG(facts.st_mode))) return std::optional<OpenMount>();
   mount.is_directory = S_ISDIR(facts.st_mode);
   if (mount.plan.kind == MountKind::copy_on_write && mount.is_directory) {
-    const std::string layer = boot.directory + "/changes/" + (mount.plan.path == "/" ? "root" : runtime::to_hex(runtime::sha256(mount.plan.path)).substr(0, 12));
+    const std::string layer = changes_directory(boot, mount.plan.path);
     TRY(remove_tree(layer + ".work"));  // the kernel refuses that of an earlier volatile mount
     TRY(make_directories(layer + ".work"));
+    const bool is_new = ::access(layer.c_str(), F_OK) != 0;
     TRY(make_directories(layer));
-    ::chmod(layer.c_str(), facts.st_mode);
+    if (is_new && in_user_namespace()) take_over_directories(mount.plan.source, layer, boot.visible_paths);
+    ::chmod(layer.c_str(), facts.st_mode | S_IRWXU);
     (void)!::chown(layer.c_str(), facts.st_uid, facts.st_gid);
     mount.changes = handle_of(layer);
     mount.scratch = handle_of(layer + ".work");
@@ -74,9 +80,12 @@ Result<std::optional<OpenMount>> open_mount(MachineMount plan, const MachineBoot
 }
 
 bool lay_changes_over(const OpenMount& mount, const std::string& target) {
-  const std::string layers = "lowerdir=" + path_of(mount.source) + ",upperdir=" + path_of(mount.changes) + ",workdir=" + path_of(mount.scratch) + ",index=off";
+  const std::string layers = "lowerdir=" + path_of(mount.source) + ",upperdir=" + path_of(mount.changes) + ",workdir=" + path_of(mount.scratch) + ",index=off" + (in_user_namespace() ? ",userxattr" : "");
   // Volatile (Linux 5.10): otherwise a machine that is switched off would wait for the host's whole disk to be synced.
-  return ::mount("overlay", target.c_str(), "overlay", MS_NODEV, (layers + ",volatile").c_str()) == 0 || ::mount("overlay", target.c_str(), "overlay", MS_NODEV, layers.c_str()) == 0;
+  if (::mount("overlay", target.c_str(), "overlay", MS_NODEV, (layers + ",volatile").c_str()) != 0 && ::mount("overlay", target.c_str(), "overlay", MS_NODEV, layers.c_str()) != 0) return false;
+  // The kernel creates these without any permission, so that an ordinary user could not remove them after a killed run.
+  for (const char* directory : {"work", "work/incompat", "work/incompat/volatile"}) ::fchmodat(mount.scratch.get(), directory, S_IRWXU, 0);
+  return true;
 }
 
 Result<void> attach(const OpenMount& mount, const std::string& target) {
@@ -95,11 +104,27 @@ Result<void> make_mount_point(const std::string& path, bool is_directory) {
   return is_directory ? success() : write_text(path, "");
 }
 
-/// The host's tree lies at /sys afterwards, a directory that every root has, until that is mounted anew.
+/// So that nothing mounted from now on spreads to the host.
+Result<void> make_mounts_private() {
+  const auto make_private = [](const char* path) { return ::mount(nullptr, path, nullptr, MS_REC | MS_PRIVATE, nullptr) == 0; };
+  if (make_private("/")) return success();
+  // In a plain chroot "/" is no mount point, but /proc is one. A copy of the tree that is mounted there can be the root.
+  if (errno == EINVAL && make_private("/proc") && ::mount("/", "/proc", nullptr, MS_BIND | MS_REC, nullptr) == 0 && ::chroot("/proc") == 0 && ::chdir("/") == 0 && make_private("/")) return success();
+  return system_error("make mounts private");
+}
+
+Result<void> mount_own_proc() {
+  if (::mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) != 0) return system_error("mount /proc");
+  return success();
+}
+
+/// The host's tree covers the machine's /sys afterwards, until it is unmounted.
 Result<void> change_root(const OpenMount& root, const MachineBoot& boot) {
   const std::string place = boot.directory + "/root";
   TRY(make_directories(place));
   TRY(attach(root, place));
+  for (const char* directory : {"/dev", "/proc", "/sys"}) TRY(make_directories(place + directory));
+  (void)::mount("sysfs", (place + "/sys").c_str(), "sysfs", MS_RDONLY | MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr);  // where that is forbidden, /sys is empty
   if (::syscall(SYS_pivot_root, place.c_str(), (place + "/sys").c_str()) != 0 || ::chdir("/") != 0) return system_error("change the root to " + place);
   return success();
 }
@@ -117,13 +142,16 @@ Result<MachineMount> etc_file(const MachineBoot& boot, const std::string& name, 
 Result<std::vector<OpenMount>> open_mounts(MachineBoot boot) {
   boot.visible_paths = with_real_paths(boot.visible_paths);
   boot.watched_paths = with_real_paths(boot.watched_paths);
-  std::vector<MachineMount> plans = plan_mounts(boot, host_mounts());
+  const std::vector<HostMount> host = host_mounts();
+  std::vector<MachineMount> plans = plan_mounts(boot, host);
+  if (in_user_namespace()) {
+    TRY(plans, split_at_locked_mounts(plans, boot, host));
+  }
   TRY(plans.emplace_back(), etc_file(boot, "resolv.conf", "nameserver 127.0.0.1\noptions ndots:5 timeout:1 attempts:2\n"));
   TRY(plans.emplace_back(), etc_file(boot, "hosts", "127.0.0.1 localhost\n" + boot.address + " " + boot.name + "\n"));
   std::vector<OpenMount> mounts;
   for (MachineMount& plan : plans) {
-    // What the host lacks needs no cover, and making a place for it might write there.
-    if (plan.source != plan.path && ::access(plan.path.c_str(), F_OK) != 0) continue;
+    if (!boot.is_confined && !is_on_host(plan)) continue;  // its mount point would be created on the host
     TRY(std::optional<OpenMount> mount, open_mount(std::move(plan), boot));
     if (mount) mounts.push_back(std::move(*mount));
   }
@@ -133,13 +161,12 @@ Result<std::vector<OpenMount>> open_mounts(MachineBoot boot) {
 }  // namespace
 
 Result<void> enter_machine_root(const MachineBoot& boot) {
-  // First of all: nothing mounted here may spread to the host.
-  if (::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) return system_error("make mounts private");
+  TRY(make_mounts_private());
   TRY(const std::vector<OpenMount> mounts, open_mounts(boot));
   if (boot.is_confined) {
     TRY(change_root(mounts.front(), boot));
   }
-  if (::mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) != 0) return system_error("mount /proc");
+  TRY(mount_own_proc());
   if (boot.is_confined) {
     TRY(make_own_devices("/sys/dev"));
   }
@@ -147,19 +174,29 @@ Result<void> enter_machine_root(const MachineBoot& boot) {
     if (mount.plan.path == "/") continue;
     // A link would lead into /run, of which some containers have their own.
     if (std::error_code error; boot.is_confined && mount.plan.path == "/etc/resolv.conf" && fs::is_symlink(mount.plan.path, error)) fs::remove(mount.plan.path, error);
-    TRY(make_mount_point(mount.plan.path, mount.is_directory));
+    Result<void> point = make_mount_point(mount.plan.path, mount.is_directory);
+    if (!point && !mount.covers_host) continue;  // a read-only root does without
+    TRY(std::move(point));
     TRY(attach(mount, mount.plan.path));
   }
   if (!boot.is_confined) return success();
+  (void)!::symlink("/run", "/var/run");  // for service accounts, if the host has none
   if (::umount2("/sys", MNT_DETACH) != 0) return system_error("let go of the host's root");
   return protect_kernel_settings();
 }
 
-int try_copy_on_write() {
-  if (::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 || ::mount("tmpfs", "/tmp", "tmpfs", 0, nullptr) != 0) return errno;
-  for (const char* directory : {"/tmp/changes", "/tmp/work", "/tmp/root"}) ::mkdir(directory, 0755);
-  const OpenMount root{.plan = {}, .source = handle_of("/"), .changes = handle_of("/tmp/changes"), .scratch = handle_of("/tmp/work")};
-  return lay_changes_over(root, "/tmp/root") ? 0 : errno;
+Result<void> try_own_mounts() {
+  TRY(make_mounts_private());
+  return mount_own_proc();
+}
+
+Result<void> try_copy_on_write() {
+  TRY(make_mounts_private());
+  if (::mount("tmpfs", "/dev", "tmpfs", 0, nullptr) != 0) return system_error("mount a tmpfs");  // not every host has a /tmp
+  for (const char* directory : {"/dev/files", "/dev/changes", "/dev/work", "/dev/root"}) ::mkdir(directory, 0755);
+  const OpenMount root{.plan = {}, .source = handle_of(in_user_namespace() ? "/dev/files" : "/"), .changes = handle_of("/dev/changes"), .scratch = handle_of("/dev/work")};
+  if (!lay_changes_over(root, "/dev/root")) return system_error("mount an overlay");
+  return success();
 }
 
 }  // namespace skidpad::driver::process

@@ -11,7 +11,9 @@ namespace skidpad::driver::process {
 /// In new mount, pid and network namespaces.
 Result<void> enter_machine_root(const MachineBoot& boot);
 
-/// In a mount namespace of the caller's own: whether changes can be laid over the host's root. @return  an errno, or 0
-int try_copy_on_write();
+/// In new mount and pid namespaces: whether a machine can have mounts and a /proc of its own.
+Result<void> try_own_mounts();
+/// In a new mount namespace: whether changes can be laid over the host's files.
+Result<void> try_copy_on_write();
 
 }  // namespace skidpad::driver::process

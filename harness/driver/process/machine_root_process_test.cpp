@@ -19,7 +19,7 @@ class MachineRoot : public testing::Test {
  protected:
   void SetUp() override {
     const HostFeatures features = detect();
-    if (features.best_isolation() != Isolation::namespaces || !features.has(HostFeature::overlayfs)) GTEST_SKIP() << "needs root, /dev/net/tun and overlayfs";
+    if (!is_root() || features.best_isolation() != Isolation::namespaces || !features.has(HostFeature::overlayfs)) GTEST_SKIP() << "needs root, namespaces and overlayfs";
     ProcessBackendOptions options{.run = "test-" + std::to_string(::getpid()), .state_directory = host_directory_in("/var/tmp"), .address_prefix = "10.240"};
     options.visible_paths = {visible_.path()};
     options.watched_paths = {watched_.path()};

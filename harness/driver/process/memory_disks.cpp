@@ -1,9 +1,11 @@
 #include "harness/driver/process/memory_disks.hpp"
 
+#include <fcntl.h>
 #include <linux/magic.h>
 #include <mntent.h>
 #include <sys/mount.h>
 #include <sys/vfs.h>
+#include <unistd.h>
 
 #include <filesystem>
 #include <fstream>
@@ -78,6 +80,24 @@ Result<void> unmount_memory_disks(const std::string& state_directory) {
   // What still looks at a file in there keeps it until it closes it; the path is free at once.
   if (::umount2(path.c_str(), MNT_DETACH) != 0) return system_error("unmount " + path);
   return success();
+}
+
+Result<void> DiskLinks::open(const std::string& state_directory) {
+  path_ = machines_directory(state_directory);
+  TRY(make_directories(path_));
+  covered_ = FileDescriptor(::open(path_.c_str(), O_PATH | O_CLOEXEC));
+  if (!covered_.open()) return system_error("open " + path_);
+  return success();
+}
+
+void DiskLinks::add(const std::string& machine_name) const {
+  remove(machine_name);
+  const std::string disk = "/proc/" + std::to_string(::getpid()) + "/root" + path_ + "/" + machine_name;
+  if (covered_.open()) (void)!::symlinkat(disk.c_str(), covered_.get(), machine_name.c_str());
+}
+
+void DiskLinks::remove(const std::string& machine_name) const {
+  if (covered_.open()) ::unlinkat(covered_.get(), machine_name.c_str(), 0);
 }
 
 void keep_logs(const std::string& state_directory, const std::string& machine_name) {

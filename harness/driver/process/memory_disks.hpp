@@ -24,6 +24,19 @@ bool has_memory_disks(const std::string& state_directory);
 /// All that is on them is gone afterwards, but for the logs, which are kept in DIR/logs.
 Result<void> unmount_memory_disks(const std::string& state_directory);
 
+/// Without root, only the supervisor sees the mount. For everybody else, DIR/machines/<machine> is then a link that leads there through /proc.
+class DiskLinks {
+ public:
+  /// Before the mount covers the directory. Without this call, the others do nothing.
+  Result<void> open(const std::string& state_directory);
+  void add(const std::string& machine_name) const;
+  void remove(const std::string& machine_name) const;
+
+ private:
+  std::string path_;
+  FileDescriptor covered_;
+};
+
 /// Moves a machine's logs to DIR/logs/<machine>, which outlives it: what it said is needed most when it is gone.
 void keep_logs(const std::string& state_directory, const std::string& machine_name);
 

@@ -13,6 +13,8 @@
 #include <cstdio>
 #include <cstring>
 
+#include "harness/driver/process/veth_pair.hpp"
+
 namespace skidpad::driver::process {
 
 namespace {
@@ -46,6 +48,17 @@ Result<void> set_up(int control, const std::string& device) {
   return success();
 }
 
+Result<FileDescriptor> create_tap(const std::string& device) {
+  FileDescriptor tap(::open("/dev/net/tun", O_RDWR | O_NONBLOCK | O_CLOEXEC));
+  if (!tap.open()) return system_error("open /dev/net/tun");
+  ifreq request = request_for(device);
+  request.ifr_flags = IFF_TAP | IFF_NO_PI | IFF_VNET_HDR;
+  if (::ioctl(tap.get(), TUNSETIFF, &request) != 0) return system_error("make TAP device " + device);
+  // A kernel without these sends frames with checksums and of at most the MTU: slower, equally right.
+  (void)::ioctl(tap.get(), TUNSETOFFLOAD, TUN_F_CSUM | TUN_F_TSO4);
+  return tap;
+}
+
 }  // namespace
 
 std::string MacAddress::text() const {
@@ -67,17 +80,13 @@ MacAddress mac_of(const std::string& ipv4_address) {
 }
 
 Result<FileDescriptor> open_tap(const TapOptions& options) {
-  FileDescriptor tap(::open("/dev/net/tun", O_RDWR | O_NONBLOCK | O_CLOEXEC));
-  if (!tap.open()) return system_error("open /dev/net/tun");
-  ifreq request = request_for(options.device);
-  request.ifr_flags = IFF_TAP | IFF_NO_PI | IFF_VNET_HDR;
-  if (::ioctl(tap.get(), TUNSETIFF, &request) != 0) return system_error("make TAP device " + options.device);
-  // A kernel without these sends frames with checksums and of at most the MTU: slower, equally right.
-  (void)::ioctl(tap.get(), TUNSETOFFLOAD, TUN_F_CSUM | TUN_F_TSO4);
+  Result<FileDescriptor> tap = create_tap(options.device);
+  if (!tap) tap = open_veth_pair(options.device);
+  if (!tap) return tap;
 
   TRY(auto control, control_socket());
   const MacAddress mac = mac_of(options.address);
-  request = request_for(options.device);
+  ifreq request = request_for(options.device);
   request.ifr_hwaddr.sa_family = ARPHRD_ETHER;
   std::memcpy(request.ifr_hwaddr.sa_data, mac.bytes, sizeof mac.bytes);
   if (::ioctl(control.get(), SIOCSIFHWADDR, &request) != 0) return system_error("set the MAC of " + options.device);
@@ -86,7 +95,7 @@ Result<FileDescriptor> open_tap(const TapOptions& options) {
   if (::ioctl(control.get(), SIOCSIFMTU, &request) != 0) return system_error("set the MTU of " + options.device);
   request = request_for(options.device);
   request.ifr_qlen = queue_frames;
-  if (::ioctl(control.get(), SIOCSIFTXQLEN, &request) != 0) return system_error("set the queue of " + options.device);
+  (void)::ioctl(control.get(), SIOCSIFTXQLEN, &request);  // refused in a user namespace, where the default has to do
   request = request_for(options.device);
   put_address(request, options.address.c_str());
   if (::ioctl(control.get(), SIOCSIFADDR, &request) != 0) return system_error("set the address of " + options.device);
@@ -97,9 +106,9 @@ Result<FileDescriptor> open_tap(const TapOptions& options) {
   return tap;
 }
 
-Result<void> bring_up_loopback() {
+Result<void> bring_up(const std::string& device) {
   TRY(auto control, control_socket());
-  return set_up(control.get(), "lo");
+  return set_up(control.get(), device);
 }
 
 void switch_off_ipv6() {

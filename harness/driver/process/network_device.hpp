@@ -29,9 +29,9 @@ struct TapOptions {
   std::string address;       ///< with /16
   int mtu_bytes = 1500;
 };
-/// Makes and configures a TAP device, non-blocking.
+/// Makes and configures a TAP device, non-blocking; where the host allows none, its substitute (veth_pair.hpp).
 Result<FileDescriptor> open_tap(const TapOptions& options);
-Result<void> bring_up_loopback();
+Result<void> bring_up(const std::string& device);
 /// No IPv6 in this namespace: its neighbour chatter would shift the draws of the links.
 void switch_off_ipv6();
 /// Enters the network namespace of another process: only the calling thread, and threads it starts afterwards.

@@ -22,6 +22,7 @@
 #include "harness/driver/process/machine_boot.hpp"
 #include "harness/driver/process/machine_root.hpp"
 #include "harness/driver/process/monotonic_clock.hpp"
+#include "harness/driver/process/name_probe.hpp"
 #include "harness/driver/process/network_device.hpp"
 #include "harness/driver/process/process_table.hpp"
 #include "harness/runtime/json.hpp"
@@ -43,7 +44,7 @@ void say(const std::string& text) {
 Result<FileDescriptor> set_up_namespaces(const MachineBoot& boot) {
   if (::sethostname(boot.name.c_str(), boot.name.size()) != 0) return system_error("set the host name");
   switch_off_ipv6();
-  TRY(bring_up_loopback());
+  TRY(bring_up("lo"));
   TapOptions tap;
   tap.address = boot.address;
   TRY(FileDescriptor device, open_tap(tap));
@@ -213,6 +214,7 @@ int node_init_main(const std::vector<std::string>& arguments) {
   std::string spec_path;
   int control = -1;
   for (const std::string& argument : arguments) {
+    if (argument.starts_with("--probe-names-of=")) ::_exit(probe_names_of(std::atoll(argument.c_str() + 17)));
     if (argument.rfind("--spec=", 0) == 0) spec_path = argument.substr(7);
     if (argument.rfind("--control-fd=", 0) == 0) control = std::atoi(argument.c_str() + 13);
   }

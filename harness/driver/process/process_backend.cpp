@@ -5,6 +5,8 @@
 
 #include <filesystem>
 
+#include "harness/driver/process/name_probe.hpp"
+
 namespace skidpad::driver::process {
 
 namespace {
@@ -61,6 +63,9 @@ Result<void> ProcessBackend::prepare() {
   }
   if (options_.isolation == Isolation::namespaces && (memory_for_disks() || !can_hold_changes(options_.state_directory))) {
     TRY(journal_.write(JournalEntry{Kind::mount, options_.state_directory, 0, 0}));
+    if (options_.has_private_mounts) {
+      TRY(disk_links_.open(options_.state_directory));
+    }
     TRY(mount_memory_disks(options_.state_directory));
   }
   return success();
@@ -89,6 +94,7 @@ Task<Result<void>> ProcessBackend::install(const Machine& machine, std::vector<M
   if (!removed) co_return removed;
   Result<void> made = make_directories(root(name));
   if (!made) co_return made;
+  disk_links_.add(name);
   for (const MachineFile& file : files) {
     Result<void> put = put_file(file);
     if (!put) co_return put;
@@ -121,6 +127,7 @@ Result<void> ProcessBackend::launch(const Machine& machine) {
   boot.units = machine.spec.units;
 
   MachineLaunch launch;
+  launch.executable = options_.executable;
   launch.isolation = options_.isolation;
   launch.tag = boot.tag();
   launch.boot_path = boot.directory + "/boot.json";
@@ -194,6 +201,7 @@ Task<Result<void>> ProcessBackend::destroy(const std::string& machine_name) {
   Result<void> off = switch_off(machine_name);
   if (switch_ != nullptr) switch_->forget(machine_name);
   keep_logs(options_.state_directory, machine_name);
+  disk_links_.remove(machine_name);
   Result<void> removed = remove_tree(directory(machine_name));
   if (!off) co_return off;
   co_return removed;
@@ -256,17 +264,18 @@ Task<Result<void>> ProcessBackend::signal_process(std::string machine_name, std:
 }
 
 Error ProcessBackend::needs_namespaces(const std::string& what) const {
-  return Error(ErrorCode::unsupported, what + ": not possible in " + std::string(name(options_.isolation)) + " isolation; run as root with namespaces");
+  return Error(ErrorCode::unsupported, what + ": not possible in " + std::string(name(options_.isolation)) + " isolation; `skidpad doctor` says how to get namespaces");
 }
 
 Task<Result<void>> ProcessBackend::set_paused(std::string machine_name, bool paused) {
   const auto found = live_.find(machine_name);
   if (found == live_.end()) co_return Error(ErrorCode::conflict, "machine " + machine_name + " is off");
-  if (found->second.cgroup.directory().empty()) {
-    if (options_.isolation == Isolation::loopback) co_return needs_namespaces("pause a machine");
-    co_return Error(ErrorCode::unsupported, "pause a machine: this host has no cgroup for it; mount -t cgroup2 none /sys/fs/cgroup");
-  }
-  co_return found->second.cgroup.set_frozen(paused);
+  if (options_.isolation == Isolation::loopback) co_return needs_namespaces("pause a machine");
+  Live& live = found->second;
+  if (!live.cgroup.directory().empty()) co_return live.cgroup.set_frozen(paused);
+  if (paused) co_return live.pause.begin(live.process->host_pid());
+  live.pause.end();
+  co_return success();
 }
 
 Task<Result<void>> ProcessBackend::change_disk(const std::string& machine_name, client::machines::DiskChange change) {
@@ -303,18 +312,18 @@ Task<Result<void>> ProcessBackend::end_shortage(std::string machine_name, client
   co_return write_text(path, text);
 }
 
-/// A program of the host, inside the machine, asks for a name that its own server knows.
 Task<Result<client::machines::ShortageSight>> ProcessBackend::look_at_shortage(std::string machine_name, client::machines::Shortage shortage) {
   if (shortage.of != client::machines::Supply::names) co_return no_shortage(machine_name, shortage.of);
   const auto found = live_.find(machine_name);
   if (found == live_.end()) co_return Error(ErrorCode::conflict, "machine " + machine_name + " is off");
   runtime::ProcessSpec asking;
-  asking.executable = "/usr/bin/nsenter";
-  asking.arguments = {"--target=" + std::to_string(found->second.process->host_pid()), "--mount", "--net", "/usr/bin/getent", "ahostsv4", "kubernetes.default.svc.cluster.local"};
+  asking.executable = options_.executable;
+  asking.arguments = {"node-init", "--probe-names-of=" + std::to_string(found->second.process->host_pid())};
   asking.environment = {{tag_variable, options_.run + "/"}};
   auto asked = co_await runtime_.processes().run(std::move(asking), 4096);
   if (!asked) co_return asked.error();
   const bool named = asked.value().status.code == 0;
+  if (!named && asked.value().status.code != name_not_found_code) co_return Error(ErrorCode::io, "machine " + machine_name + " could not be entered to resolve a name");
   co_return client::machines::ShortageSight{!named, named ? "a program there found the API server by its name" : "a program there did not find the API server by its name"};
 }
 

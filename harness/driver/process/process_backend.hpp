@@ -11,6 +11,7 @@
 #include "harness/driver/process/machine_process.hpp"
 #include "harness/driver/process/memory_disks.hpp"
 #include "harness/driver/process/process_table.hpp"
+#include "harness/driver/process/signal_pause.hpp"
 #include "harness/driver/process/switch.hpp"
 #include "harness/machines/machine_backend.hpp"
 #include "harness/runtime/runtime.hpp"
@@ -22,6 +23,7 @@ using client::machines::MachineFile;
 using runtime::Task;
 
 struct ProcessBackendOptions {
+  std::string executable = "/proc/self/exe";  ///< has the verb node-init
   std::string run;
   std::string state_directory;
   Isolation isolation = Isolation::namespaces;
@@ -31,6 +33,7 @@ struct ProcessBackendOptions {
   std::string real_kubelet;                ///< machines that run this program are not confined
   std::map<std::string, std::string> environment;
   CgroupLayout cgroups;                    ///< empty: none are used
+  bool has_private_mounts = false;         ///< the host does not see what this process mounts
 };
 
 class ProcessBackend final : public machines::MachineBackend {
@@ -71,6 +74,7 @@ class ProcessBackend final : public machines::MachineBackend {
   struct Live {
     std::unique_ptr<MachineProcess> process;
     Cgroup cgroup;
+    SignalPause pause;  ///< where it has no cgroup
     std::shared_ptr<DiskTrouble> disk;  ///< none: it was always sound
   };
   std::string directory(const std::string& machine_name) const { return machines_directory(options_.state_directory) + "/" + machine_name; }
@@ -84,6 +88,7 @@ class ProcessBackend final : public machines::MachineBackend {
   Switch* switch_;
   ProcessBackendOptions options_;
   Journal journal_;
+  DiskLinks disk_links_;
   std::string cgroup_path_;  ///< of the supervisor's own, below the layout's base; "" = none
   std::map<std::string, Live> live_;
   std::map<std::string, std::string> resolver_before_;  ///< of machines whose name servers are silent

@@ -7,7 +7,9 @@
 
 #include "harness/driver/process/component_failure.hpp"
 #include "harness/driver/process/disk_trouble.hpp"
+#include "harness/driver/process/host_features.hpp"
 #include "harness/driver/process/memory_disks.hpp"
+#include "harness/driver/process/package_advice.hpp"
 #include "harness/driver/process/sweep.hpp"
 
 namespace skidpad::driver::process {
@@ -26,11 +28,11 @@ constexpr std::uintmax_t disk_free_min_bytes = 512ULL << 20;
 Result<void> check_space(const std::string& directory) {
   std::error_code error;
   std::filesystem::create_directories(directory, error);
-  if (error) return Error(ErrorCode::io, directory + " cannot be made: " + error.message() + "; mend: name another place with --out (run) or SKIDPAD_STATE (up)");
+  if (error) return Error(ErrorCode::io, directory + " cannot be made: " + error.message() + "; fix: name another place with --out (run) or SKIDPAD_STATE (up)");
   const auto space = std::filesystem::space(directory, error);
   if (error || space.available >= disk_free_min_bytes) return runtime::success();
   return Error(ErrorCode::io, "only " + std::to_string(space.available >> 20) + " MiB are free at " + directory + ", and a cluster needs " +
-                                  std::to_string(disk_free_min_bytes >> 20) + "; mend: free disk space, or name another place with --out (run) or SKIDPAD_STATE (up)");
+                                  std::to_string(disk_free_min_bytes >> 20) + "; fix: free disk space, or name another place with --out (run) or SKIDPAD_STATE (up)");
 }
 
 std::string trimmed(std::string text) {
@@ -41,6 +43,7 @@ std::string trimmed(std::string text) {
 }  // namespace
 
 Result<std::unique_ptr<ProcessDriver>> ProcessDriver::start(ProcessDriverOptions options) {
+  if (const std::string why = why_no_cluster_starts(); !why.empty()) return Error(ErrorCode::unsupported, "no cluster can start here: " + why);
   TRY(check_space(options.state_directory));
   SupervisorOptions supervisor;
   supervisor.executable = options.programs.skidpad;
@@ -101,7 +104,7 @@ Prospect ProcessDriver::prospect(Capability capability) {
     case Capability::withhold_memory: return no("all machines share the memory of this host");
     case Capability::withhold_registry: return no("an image stands for a program that every machine has");
     case Capability::stop_container_runtime: return no("the kubelet there runs containers by itself");
-    case Capability::restore_quorum: return no("its clusters come back from a snapshot by their bootstrapper (snapshot_before)");
+    case Capability::restore_quorum: return no("the bootstrapper restores these clusters from a snapshot (snapshot_before)");
     case Capability::owner_upgrade: return no("its clusters are upgraded by their version operator (upgrade_cluster)");
     case Capability::cut_links:
     case Capability::lose_packets:
@@ -109,10 +112,10 @@ Prospect ProcessDriver::prospect(Capability capability) {
     case Capability::disorder_packets:
     case Capability::limit_bandwidth:
     case Capability::withhold_names:
-    case Capability::separate_loopback: return depends("skidpad runs as root");
-    case Capability::pause_machines: return depends("skidpad runs as root, on a host with cgroups");
+    case Capability::separate_loopback:
+    case Capability::pause_machines: return depends("skidpad runs as root or may use user namespaces");
     case Capability::fill_disks:
-    case Capability::slow_disks: return depends("skidpad runs as root, on a host with strace");
+    case Capability::slow_disks: return depends("skidpad runs as root or may use user namespaces, on a host with strace");
     default: return {};
   }
 }
@@ -121,15 +124,15 @@ std::string ProcessDriver::lacks(Capability capability) const {
   if (const Prospect general = prospect(capability); general.kind == Prospect::Kind::no) return general.why;
   const bool loopback = state_.isolation == Isolation::loopback;
   const bool disks = capability == Capability::fill_disks || capability == Capability::slow_disks;
-  if (disks && loopback) return "no program of a machine may be traced without root; run as root";
-  if (disks && find_tracer().empty()) return "strace is missing; apt-get install strace";
+  const std::string remedy = "; `skidpad doctor` says how to get namespaces";
+  if (disks && loopback) return "machines on loopback addresses have no disks of their own" + remedy;
+  if (disks && find_tracer().empty()) return "strace is missing; " + install_advice("strace");
   const bool links = capability == Capability::cut_links || capability == Capability::lose_packets || capability == Capability::delay_packets ||
                      capability == Capability::disorder_packets || capability == Capability::limit_bandwidth;
-  if (links && loopback) return "machines on loopback addresses have no links of their own; run as root";
-  if (capability == Capability::withhold_names && loopback) return "machines on loopback addresses use this host's name servers; run as root";
-  if (capability == Capability::separate_loopback && loopback) return "all machines share one 127.0.0.1; run as root";
-  if (capability == Capability::pause_machines && loopback) return "machines on loopback addresses have no cgroup; run as root";
-  if (capability == Capability::pause_machines && !state_.pauses_machines) return "this host has no cgroup for its machines; `skidpad doctor` says how to mend it";
+  if (links && loopback) return "machines on loopback addresses have no links of their own" + remedy;
+  if (capability == Capability::withhold_names && loopback) return "machines on loopback addresses use this host's name servers" + remedy;
+  if (capability == Capability::separate_loopback && loopback) return "all machines share one 127.0.0.1" + remedy;
+  if (capability == Capability::pause_machines && loopback) return "machines on loopback addresses have no process table of their own" + remedy;
   return "";
 }
 

@@ -1,5 +1,5 @@
 /// @file process_driver.hpp
-/// A cluster of real programs on this host: one supervisor, and for each node a machine made of namespaces and a cgroup.
+/// A cluster of real programs on this host: one supervisor, and for each node a machine made of namespaces.
 /// Promise: with die_with_parent, nothing of it outlives this process; tear_down() looks for leftovers itself.
 #pragma once
 

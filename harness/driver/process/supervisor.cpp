@@ -22,6 +22,7 @@
 #include "harness/driver/process/process_backend.hpp"
 #include "harness/driver/process/sweep.hpp"
 #include "harness/driver/process/switch.hpp"
+#include "harness/driver/process/user_namespace.hpp"
 #include "harness/machines/machine_provider.hpp"
 #include "harness/runtime/flags.hpp"
 #include "harness/runtime/http/http_server.hpp"
@@ -36,6 +37,7 @@ constexpr std::uint16_t provider_port = 7070;
 constexpr const char* cluster_prefix = "10.240";
 
 struct Settings {
+  std::string executable;
   std::string state_directory;
   std::string run;
   std::string isolation = "auto";
@@ -69,6 +71,8 @@ Settings read_flags(const std::vector<std::string>& arguments) {
   runtime::Flags flags("skidpad supervisor", "Holds the machines and links of one cluster on this host. Started by skidpad itself.");
   flags.add("state-dir", settings.state_directory, "the cluster's own directory");
   flags.require("state-dir");
+  flags.add("executable", settings.executable, "this program, which machines start as their first process");
+  flags.require("executable");
   flags.add("run", settings.run, "names the run in process tags and cgroups");
   flags.add("isolation", settings.isolation, "auto, namespaces or loopback");
   flags.add("seed", settings.seed, "of the links' faults");
@@ -153,12 +157,6 @@ void raise_file_limit() {
   (void)::setrlimit(RLIMIT_NOFILE, &limit);
 }
 
-std::string directory_of_this_program() {
-  char path[PATH_MAX];
-  const ssize_t size = ::readlink("/proc/self/exe", path, sizeof path);
-  return size > 0 ? runtime::parent_path(std::string(path, static_cast<std::size_t>(size))) : "";
-}
-
 /// One supervisor from its first step to its last. Members in the order in which they must outlive each other.
 class Supervisor {
  public:
@@ -203,11 +201,13 @@ class Supervisor {
     state_.isolation = settings_.isolation == "auto" ? features.best_isolation() : parse_isolation(settings_.isolation).value();
     state_.limits = features.limits(state_.isolation);
     if (!settings_.real_kubelet.empty()) state_.limits.emplace_back("machines with a real kubelet write to the host's file system and kernel settings, as their container runtime does");
-    state_.pauses_machines = features.pauses_machines(state_.isolation);
     if (state_.isolation == Isolation::loopback) return success();
-    for (const FeatureTrial& trial : features.all) {
-      if (!trial.available && trial.feature != HostFeature::cgroup) return Error(ErrorCode::unsupported, trial.reason + ": " + trial.mend);
-    }
+    if (const std::string why = features.why_not_isolated(); !why.empty()) return Error(ErrorCode::unsupported, why);
+    is_rootless_ = features.is_rootless;
+    if (!is_rootless_) return success();
+    if (!settings_.real_kubelet.empty()) state_.limits.emplace_back("in a user namespace, a real kubelet cannot change the kernel settings and cgroups that it needs; fix: run as root");
+    TRY(become_privileged());
+    if (::unshare(CLONE_NEWNS) != 0) return system_error("make a mount namespace");
     return success();
   }
 
@@ -220,7 +220,9 @@ class Supervisor {
       state_.address_prefix = cluster_prefix;
       if (::unshare(CLONE_NEWNET) != 0) return system_error("make a network namespace");
       switch_off_ipv6();
-      TRY(bring_up_loopback());
+      TRY(bring_up("lo"));
+      // Without root there is no way back to the host's network, so the kubeconfig has to work in this one, too.
+      for (std::size_t i = 0; is_rootless_ && i < settings_.forwards.size(); ++i) TRY(forwarder_.open({state_.forward_ports[i], settings_.forwards[i].targets}));
       TapOptions options;
       options.address = state_.address_prefix + ".0.1";
       TRY(auto tap, open_tap(options));
@@ -233,6 +235,8 @@ class Supervisor {
 
   ProcessBackendOptions backend_options() const {
     ProcessBackendOptions options;
+    options.executable = settings_.executable;
+    options.has_private_mounts = is_rootless_;
     options.run = settings_.run;
     options.state_directory = settings_.state_directory;
     options.isolation = state_.isolation;
@@ -240,10 +244,10 @@ class Supervisor {
     options.visible_paths = settings_.visible_paths;
     options.watched_paths = settings_.watched_paths;
     options.real_kubelet = settings_.real_kubelet;
-    options.visible_paths.push_back(directory_of_this_program());
+    options.visible_paths.push_back(runtime::parent_path(settings_.executable));
     const char* path = std::getenv("PATH");
     options.environment["PATH"] = path != nullptr ? path : "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-    if (state_.isolation == Isolation::namespaces) options.cgroups = detect_cgroups();
+    if (state_.isolation == Isolation::namespaces && !is_rootless_) options.cgroups = detect_cgroups();
     return options;
   }
 
@@ -287,6 +291,7 @@ class Supervisor {
 
   Settings settings_;
   SupervisorState state_;
+  bool is_rootless_ = false;
   Forwarder forwarder_;
   std::unique_ptr<Switch> switch_;
   std::optional<runtime::RealRuntime> runtime_;

@@ -4,6 +4,7 @@
 ///
 /// Hidden verb `skidpad supervisor`:
 ///   --state-dir=DIR         the cluster's own directory; everything is made below it
+///   --executable=FILE       this program, which machines start as their first process
 ///   --run=NAME              names the run in process tags and cgroups ([a-z0-9-]); default: the directory's name
 ///   --isolation=auto|namespaces|loopback
 ///   --seed=N                of the links' faults
@@ -37,7 +38,6 @@ struct SupervisorState {
   std::string address_prefix;               ///< "10.240"
   std::vector<std::uint16_t> forward_ports; ///< on 127.0.0.1, in the order of the flags
   std::vector<std::string> limits;          ///< what this isolation cannot do
-  bool pauses_machines = true;
 };
 Json to_json(const SupervisorState& state);
 Result<SupervisorState> read_supervisor_state(const std::string& state_directory);
@@ -59,6 +59,9 @@ struct SupervisorOptions {
 Result<SupervisorState> start_supervisor(const SupervisorOptions& options, std::chrono::milliseconds time_max);
 /// Enters the supervisor's network, where the provider and all machines can be reached: the calling thread, and threads and
 /// processes it starts afterwards. Nothing happens in loopback isolation.
+/// It calls gain_cluster_privileges() first.
 Result<void> join_cluster_network(const SupervisorState& state);
+/// Without root, enters the supervisor's user namespace. Call it before the process starts a second thread.
+Result<void> gain_cluster_privileges(const SupervisorState& state);
 
 }  // namespace skidpad::driver::process

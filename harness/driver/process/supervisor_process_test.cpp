@@ -136,7 +136,7 @@ class SupervisorTest : public testing::Test {
 
 #define START_OR_RETURN(...)                                         \
   if (!start(__VA_ARGS__)) {                                         \
-    if (skipped_) GTEST_SKIP() << "needs root and /dev/net/tun";     \
+    if (skipped_) GTEST_SKIP() << "needs namespaces";                \
     return;                                                          \
   }
 
@@ -211,7 +211,6 @@ TEST_F(SupervisorTest, CutsALinkAndPausesAMachine) {
   ASSERT_TRUE(run(client_->heal_all_links()));
   EXPECT_TRUE(eventually([&] { return udp_echoes(a.spec.address, service_port, 1, 100) == 1; }));
 
-  if (!detect_cgroups().any()) return;
   ASSERT_TRUE(run(client_->set_paused("a", true)));
   EXPECT_EQ(udp_echoes(a.spec.address, service_port, 2, 50), 0);
   ASSERT_TRUE(run(client_->set_paused("a", false)));
@@ -365,7 +364,7 @@ TEST_F(SupervisorTest, SaysInOneLineWhyItCannotStart) {
 }
 
 TEST_F(SupervisorTest, DiesWithItsParentWhenAskedTo) {
-  if (detect().best_isolation() != Isolation::namespaces) GTEST_SKIP() << "needs root and /dev/net/tun";
+  if (detect().best_isolation() != Isolation::namespaces) GTEST_SKIP() << "needs namespaces";
   const pid_t parent = ::fork();
   if (parent == 0) {
     SupervisorOptions options;
@@ -430,6 +429,21 @@ TEST_F(SupervisorTest, InLoopbackSweepEndsWhatEvenNodeInitCouldNot) {
   for (const HostProcess& process : processes) EXPECT_FALSE(is_alive(process.host_pid, process.start_time)) << process.host_pid;
 }
 
+// Repeats a test above as an ordinary user: from a copy, since the build may be out of that user's reach.
+TEST(WithoutRoot, LinksAreCutAndMachinesPaused) {
+  if (!is_root()) GTEST_SKIP() << "needs root to become another user";
+  const std::string as_user = "env -i PATH=/usr/bin:/bin setpriv --reuid=65534 --regid=65534 --clear-groups ";
+  if (std::system((as_user + "unshare --map-root-user --net true").c_str()) != 0) GTEST_SKIP() << "needs user namespaces";
+  const TemporaryDirectory folder;
+  std::filesystem::permissions(folder.path(), std::filesystem::perms(0755));
+  std::filesystem::copy_file(own_executable(), folder.path() + "/test");
+  const std::string log = folder.path() + "/log";
+  const int status = std::system((as_user + folder.path() + "/test '--gtest_filter=SupervisorTest.*Pause*' >" + log + " 2>&1").c_str());
+  const std::string printed = read_text(log).value();
+  EXPECT_EQ(status, 0) << printed;
+  EXPECT_NE(printed.find("PASSED  ] 1 test."), std::string::npos) << printed;
+}
+
 TEST(HostFeatures, OnLoopbackNamePortsThatAreTaken) {
   const FileDescriptor holder(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
   sockaddr_in address{};
@@ -440,21 +454,6 @@ TEST(HostFeatures, OnLoopbackNamePortsThatAreTaken) {
   if (::bind(holder.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) ::listen(holder.get(), 1);
   const std::vector<std::string> limits = detect().limits(Isolation::loopback);
   EXPECT_TRUE(std::any_of(limits.begin(), limits.end(), [](const std::string& limit) { return limit.starts_with("port 7443 is taken"); }));
-}
-
-TEST(HostFeatures, WithoutRootSaysLoopbackAndHowToMendIt) {
-  if (!is_root()) GTEST_SKIP() << "is not root already";
-  const int verdict = in_network_of(0, [] {
-    if (::setuid(65534) != 0) return 1;
-    const HostFeatures features = detect();
-    if (features.best_isolation() != Isolation::loopback) return 2;
-    for (const FeatureTrial& trial : features.all) {
-      if (!trial.available && (trial.mend.empty() || trial.reason.empty() || trial.loses.empty())) return 3;
-    }
-    if (features.pauses_machines(Isolation::loopback)) return 5;
-    return features.limits(Isolation::loopback).empty() ? 4 : 0;
-  });
-  EXPECT_EQ(verdict, 0);
 }
 
 }  // namespace

@@ -13,6 +13,7 @@
 #include "harness/driver/process/network_device.hpp"
 #include "harness/driver/process/process_table.hpp"
 #include "harness/driver/process/supervisor.hpp"
+#include "harness/driver/process/user_namespace.hpp"
 
 namespace skidpad::driver::process {
 
@@ -52,8 +53,7 @@ Json to_json(const SupervisorState& state) {
               {"provider", runtime::to_text(state.provider)},
               {"address_prefix", state.address_prefix},
               {"forward_ports", state.forward_ports},
-              {"limits", state.limits},
-              {"pauses_machines", state.pauses_machines}};
+              {"limits", state.limits}};
 }
 
 Result<SupervisorState> read_supervisor_state(const std::string& state_directory) {
@@ -68,7 +68,6 @@ Result<SupervisorState> read_supervisor_state(const std::string& state_directory
   state.address_prefix = runtime::text_at(json, {"address_prefix"});
   for (const Json& port : runtime::list_at(json, {"forward_ports"})) state.forward_ports.push_back(port.get<std::uint16_t>());
   for (const Json& limit : runtime::list_at(json, {"limits"})) state.limits.push_back(limit.get<std::string>());
-  state.pauses_machines = runtime::bool_at(json, {"pauses_machines"}, true);
   if (!is_alive(state.pid, state.start_time)) return Error(ErrorCode::not_found, "supervisor " + std::to_string(state.pid) + " of " + state_directory + " has ended");
   return state;
 }
@@ -88,7 +87,7 @@ Result<SupervisorState> start_supervisor(const SupervisorOptions& options, std::
   std::string executable = options.executable;
   char resolved[PATH_MAX];
   if (::realpath(executable.c_str(), resolved) != nullptr) executable = resolved;
-  std::vector<std::string> arguments{executable, "supervisor", "--state-dir=" + options.state_directory, "--isolation=" + options.isolation,
+  std::vector<std::string> arguments{executable, "supervisor", "--executable=" + executable, "--state-dir=" + options.state_directory, "--isolation=" + options.isolation,
                                      "--seed=" + std::to_string(options.seed), "--provisioning-delay=" + options.provisioning_delay};
   if (!options.run.empty()) arguments.push_back("--run=" + options.run);
   for (const std::string& forward : options.forwards) arguments.push_back("--forward=" + forward);
@@ -118,7 +117,13 @@ Result<SupervisorState> start_supervisor(const SupervisorOptions& options, std::
 Result<void> join_cluster_network(const SupervisorState& state) {
   if (state.isolation == Isolation::loopback) return success();
   if (!is_alive(state.pid, state.start_time)) return Error(ErrorCode::not_found, "supervisor " + std::to_string(state.pid) + " has ended");
+  TRY(gain_cluster_privileges(state));
   return join_network_namespace(state.pid);
+}
+
+Result<void> gain_cluster_privileges(const SupervisorState& state) {
+  if (state.isolation == Isolation::loopback) return success();
+  return share_privileges_of(state.pid);
 }
 
 }  // namespace skidpad::driver::process

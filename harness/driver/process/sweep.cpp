@@ -116,6 +116,7 @@ SweepReport sweep_abandoned() {
   }
   for (const std::string& directory : abandoned_cgroups()) undo(JournalEntry{Kind::cgroup, directory, 0, 0}, report);
   for (const std::string& directory : memory_disks()) {
+    if (::access(machines_directory(directory).c_str(), W_OK) != 0) continue;  // another user's
     const auto swept = sweep(directory, LivingSupervisor::leave);
     if (!swept || swept.value().supervisor_alive) continue;
     report.removed.insert(report.removed.end(), swept.value().removed.begin(), swept.value().removed.end());

@@ -1,5 +1,6 @@
 #include "harness/driver/process/switch.hpp"
 
+#include <poll.h>
 #include <pthread.h>
 #include <signal.h>
 #include <sys/epoll.h>
@@ -148,7 +149,10 @@ void Switch::run() {
       wait.tv_sec = static_cast<time_t>(left.count() / 1'000'000'000);
       wait.tv_nsec = static_cast<long>(left.count() % 1'000'000'000);
     }
-    const int count = ::epoll_pwait2(epoll_.get(), events, 64, due_next ? &wait : nullptr, nullptr);
+    // Waits to the nanosecond without epoll_pwait2, which emulators and kernels before 5.11 lack.
+    pollfd any_port{epoll_.get(), POLLIN, 0};
+    if (due_next) ::ppoll(&any_port, 1, &wait, nullptr);
+    const int count = ::epoll_wait(epoll_.get(), events, 64, due_next ? 0 : -1);
     ASSERT(count >= 0 || errno == EINTR);
     const std::lock_guard lock(mutex_);
     if (stopping_) return;

@@ -20,6 +20,15 @@ Result<void> write_all(int file, std::string_view text, const std::string& path)
   }
   return success();
 }
+
+/// A pod may leave read-only directories, which an ordinary user has to open before emptying them.
+void open_directories(const std::filesystem::path& path) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  if (!fs::is_directory(fs::symlink_status(path, error))) return;
+  fs::permissions(path, fs::perms::owner_all, fs::perm_options::add, error);
+  for (fs::directory_iterator entry(path, error), end; !error && entry != end; entry.increment(error)) open_directories(entry->path());
+}
 }  // namespace
 
 void FileDescriptor::close() {
@@ -80,7 +89,8 @@ Result<void> remove_tree(const std::string& path) {
   std::error_code error;
   for (int attempt = 0; attempt < attempts_max; ++attempt) {
     std::filesystem::remove_all(path, error);
-    if (error != std::errc::no_such_file_or_directory && error != std::errc::directory_not_empty) break;
+    if (error == std::errc::permission_denied) open_directories(path);
+    else if (error != std::errc::no_such_file_or_directory && error != std::errc::directory_not_empty) break;
   }
   if (error) return Error(ErrorCode::io, "remove " + path + ": " + error.message());
   return success();

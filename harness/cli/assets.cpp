@@ -453,6 +453,7 @@ bool tell_failure(driver::Driver& driver) {
 
 std::map<std::string, history::Binary> binaries_of(const driver::process::Programs& programs, const std::string& release) {
   std::map<std::string, history::Binary> binaries;
+  std::map<fs::path, std::string> digests;  // our components are links to one large file
   for (const auto& [name, component] : programs.components) {
     std::error_code error;
     if (component.executable.empty() || !fs::exists(component.executable, error)) continue;
@@ -462,7 +463,9 @@ std::map<std::string, history::Binary> binaries_of(const driver::process::Progra
     binary.owner = component.owner;
     binary.version = !component.version.empty() ? component.version : namesake ? release : version;
     binary.path = component.executable;
-    binary.sha256 = component.sha256.empty() ? sha256_of_file(component.executable) : component.sha256;
+    std::string& digest = digests[fs::canonical(component.executable)];
+    if (digest.empty()) digest = component.sha256.empty() ? sha256_of_file(component.executable) : component.sha256;
+    binary.sha256 = digest;
   }
   return binaries;
 }

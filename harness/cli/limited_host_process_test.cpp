@@ -37,6 +37,18 @@ TEST_F(HostWithoutDevices, AnyOtherRunIsRefusedAndNamesTheSimulator) {
   }
 }
 
+TEST(HostWithoutEtcd, OnlyABareRunTurnsToTheSimulator) {
+  const Scratch scratch;
+  fs::permissions(scratch.write("etcd", "not a program"), fs::perms::owner_all);
+  const CommandOptions options{scratch.path(), {{"PATH", scratch.path()}}};
+  const Outcome named = run_skidpad(scratch, {"run", "node-loss"}, options);
+  EXPECT_EQ(named.code, 2);
+  EXPECT_NE(named.error.find("--driver sim"), std::string::npos) << named.error;
+  const Outcome bare = run_skidpad(scratch, {"run", "--dry-run"}, options);
+  EXPECT_EQ(bare.code, 0);
+  EXPECT_NE(bare.error.find("continuing with --driver sim"), std::string::npos) << bare.error;
+}
+
 TEST(HostWithoutNamespaces, SeveralControlPlaneNodesAreNotApplicable) {
   const Scratch scratch;
   const Outcome outcome = run_skidpad(scratch, {"run", "node-loss", "--isolation=loopback", "--out=" + scratch.path("run")});

@@ -72,7 +72,12 @@ Binaries find_binaries(const Installation& installation, const RunCommand& comma
   binaries.assets = find_assets(command.assets);
   binaries.programs = programs_of(installation);
   if (command.driver != DriverName::process) return binaries;
-  apply(binaries.assets, binaries.programs);
+  try {
+    apply(binaries.assets, binaries.programs);
+  } catch (const UsageError& error) {
+    if (binaries.assets.components.contains("etcd")) throw;  // the user's own choice
+    throw ProcessDriverUnavailable(error.what());
+  }
   offer_etcd_releases(command.assets, binaries.assets, binaries.programs);
   binaries.described = binaries_of(binaries.programs, binaries.assets.release);
   return binaries;

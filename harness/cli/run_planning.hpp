@@ -5,6 +5,7 @@
 
 #include <map>
 #include <optional>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,17 @@
 #include "harness/scenario/run_plan.hpp"
 
 namespace skidpad::cli {
+
+/// The process driver can start no cluster on this host. The message names the simulator.
+class ProcessDriverUnavailable : public std::runtime_error {
+ public:
+  explicit ProcessDriverUnavailable(const std::string& reason)
+      : std::runtime_error("driver process cannot run on this host: " + reason + "; --driver sim runs scenarios in the simulator, on any host"), reason_(reason) {}
+  const std::string& reason() const { return reason_; }
+
+ private:
+  std::string reason_;
+};
 
 /// What runs are to prove, and who says so. Read before the first cluster is touched.
 struct Proof {
@@ -34,7 +46,7 @@ struct Binaries {
   Proof proof;
 };
 
-/// The simulator runs none of them.
+/// The simulator runs none of them. Throws ProcessDriverUnavailable if the host's etcd does not start.
 Binaries find_binaries(const Installation& installation, const RunCommand& command);
 /// Adds the real releases that upgrades can go to, and checks --to.
 void find_upgrades(const RunCommand& command, const std::vector<scenario::FoundScenario>& wanted, Binaries& binaries);

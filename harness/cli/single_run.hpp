@@ -3,23 +3,11 @@
 #pragma once
 
 #include <memory>
-#include <stdexcept>
 #include <string>
 
 #include "harness/cli/run_planning.hpp"
 
 namespace skidpad::cli {
-
-/// The process driver can start no cluster on this host. The message names the simulator.
-class ProcessDriverUnavailable : public std::runtime_error {
- public:
-  explicit ProcessDriverUnavailable(const std::string& reason)
-      : std::runtime_error("driver process cannot run on this host: " + reason + "; --driver sim runs scenarios in the simulator, on any host"), reason_(reason) {}
-  const std::string& reason() const { return reason_; }
-
- private:
-  std::string reason_;
-};
 
 struct RunEnd {
   int code = 0;

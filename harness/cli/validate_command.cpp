@@ -11,6 +11,7 @@
 #include "harness/cli/gate_inputs.hpp"
 #include "harness/cli/inventory_file.hpp"
 #include "harness/cli/matrix_command.hpp"
+#include "harness/cli/run_planning.hpp"
 #include "harness/driver/adopted/refusals.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
@@ -72,7 +73,11 @@ void validate_inventory_of(const night::NightPlan& plan) {
 
 std::string validate_matrix(const Installation& installation, const std::string& file) {
   const night::NightPlan plan = night::read_night_plan(file, installation.scenario_folder);
-  check_matrix_runs(installation, plan);
+  try {
+    check_matrix_runs(installation, plan);
+  } catch (const ProcessDriverUnavailable& unavailable) {
+    runtime::print_line(std::cerr, "warning: " + file + ": its runs cannot be checked on this host: " + unavailable.reason());
+  }
   if (plan.matrix.inventory) validate_inventory_of(plan);
   return check::counted(plan.cells.size(), "run");
 }

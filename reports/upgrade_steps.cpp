@@ -109,7 +109,7 @@ std::vector<const Caption*> columns_of(const UpgradePicture& picture, const Pair
   return columns;
 }
 
-/// "63 resumed, 9 taken back"
+/// "63 resumed, 9 rolled back"
 std::string counts_of(const Pair& pair) {
   std::vector<std::string> counts;
   for (const Aftermath aftermath : aftermaths) {
@@ -182,7 +182,7 @@ table.steps td a:hover{text-decoration:underline}table.steps td.none{background:
 std::string_view title(Aftermath aftermath) {
   switch (aftermath) {
     case Aftermath::went_on: return "resumed";
-    case Aftermath::taken_back: return "taken back";
+    case Aftermath::taken_back: return "rolled back";
     case Aftermath::restored: return "restored";
     case Aftermath::no_way_back: return "no way back";
     case Aftermath::stuck: return "stuck";

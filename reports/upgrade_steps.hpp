@@ -35,7 +35,7 @@ struct UpgradePicture {
   std::string repeat_command;
 };
 
-/// "resumed", "taken back", "restored", "no way back", "stuck".
+/// "resumed", "rolled back", "restored", "no way back", "stuck".
 std::string_view title(check::Aftermath aftermath);
 
 std::string upgrade_steps_html(const UpgradePicture& picture);

@@ -105,7 +105,7 @@ std::string in_short(std::string text) {
 std::string trouble_with_file(const std::string& path) {
   struct stat facts {};
   if (::stat(path.c_str(), &facts) != 0) return std::strerror(errno);
-  if (!S_ISREG(facts.st_mode)) return "is no file";
+  if (!S_ISREG(facts.st_mode)) return "is not a file";
   if (::access(path.c_str(), X_OK) != 0) return "is not executable";
   return "";
 }

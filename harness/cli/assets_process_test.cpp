@@ -88,7 +88,7 @@ TEST(Assets, ThatCannotBeUsedAreOneLineAndTouchNothing) {
   const BadAssets table[] = {
       {"missing", {"--component=etcd=" + scratch.path("none")}, {scratch.path("none"), "No such file"}},
       {"not executable", {"--component=etcd=" + plain}, {plain, "not executable"}},
-      {"a directory", {"--component=etcd=" + scratch.path("dir")}, {"is no file"}},
+      {"a directory", {"--component=etcd=" + scratch.path("dir")}, {"is not a file"}},
       {"of another machine", {"--component=kube-apiserver=" + foreign}, {foreign, "cannot be run here"}},
       {"garbage", {"--component=kube-apiserver=" + garbage}, {garbage, "\"hello? ...\"", "Kubernetes vX.Y.Z"}},
       {"silent", {"--component=kube-apiserver=" + silent}, {silent, "nothing"}},

@@ -31,7 +31,7 @@ TEST(ListFaults, SaysForEachFaultWhichDriverCanAndWhyAnotherCannot) {
   EXPECT_EQ(cell(cells, "slow_disk", "remote").support, Support::no);
   std::ostringstream printed;
   EXPECT_EQ(list_faults(printed), 0);
-  EXPECT_NE(printed.str().find("skidpad never destroys or reinstalls the machines of an existing cluster (kind, remote)\n      reinstall_machine"), std::string::npos) << printed.str();
+  EXPECT_NE(printed.str().find("skidpad does not create or delete the machines of an existing cluster (kind, remote)\n      reinstall_machine"), std::string::npos) << printed.str();
 }
 
 // What the list calls impossible is what a run refuses, and the other way round.

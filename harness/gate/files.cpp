@@ -24,7 +24,7 @@ class OpenFile {
   explicit OpenFile(const std::filesystem::path& path) : path_(path), file_(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)) {  // a pipe would wait for who writes into it
     struct stat about = {};
     if (!file_ || ::fstat(file_.number(), &about) != 0) fail();
-    if (!S_ISREG(about.st_mode)) throw UsageError(path.string() + ": is no file");
+    if (!S_ISREG(about.st_mode)) throw UsageError(path.string() + ": is not a file");
     size_ = static_cast<std::size_t>(about.st_size);
   }
   std::size_t size() const { return size_; }

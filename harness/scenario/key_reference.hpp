@@ -63,7 +63,7 @@ class KeyDescriber {
   template <class T, class Rule>
   static void fill(KeyReference& key, const std::vector<T>&, const ListRule<Rule>& rule) {
     fill(key, std::optional<T>(), rule.item);
-    key.accepts = "list of up to " + std::to_string(rule.items_max) + ": " + key.accepts;
+    key.accepts = "list of " + key.accepts + " (at most " + std::to_string(rule.items_max) + " entries)";
   }
   template <class T, class Rule>
   static void fill(KeyReference& key, const std::map<std::string, T>&, const MapRule<Rule>& rule) {

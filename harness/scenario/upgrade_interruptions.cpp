@@ -51,7 +51,7 @@ std::span<const Interruption> upgrade_interruptions() {
       {.word = "power_cut", .title = "Power cut", .about = "all nodes lose power for 10 s", .kind = "power_off", .target = "all_nodes", .duration = "10s"},
       {.word = "quorum_away", .title = "Quorum away", .about = "most etcd members have no power for a minute", .kind = "power_off", .target = "etcd_majority", .duration = "1m"},
       {.word = "etcd_lost", .title = "etcd lost", .about = "the control plane loses its disks; a snapshot of etcd is left, and the machines are installed anew", .kind = "reinstall_machine", .target = "all_control_planes", .needs_self_hosted = true},
-      {.word = "turned_back", .title = "Owner turns back", .about = "the release that ran before is desired again", .kind = fault::upgrade_word, .target = "all_nodes"},
+      {.word = "turned_back", .title = "Rollback requested", .about = "the administrator requests the previous release", .kind = fault::upgrade_word, .target = "all_nodes"},
   };
   return all;
 }

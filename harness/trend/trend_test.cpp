@@ -124,7 +124,7 @@ TEST(Nights, ThatCannotBeReadAreOneErrorWithItsPlace) {
   folder.night("n", "2026-12-02T01:00:00Z", line("pass", 1, 1, "\"fast\""));
   EXPECT_NE(error_of({folder.path("n")}).find(":1: recovery_seconds: is not a time; expected seconds"), std::string::npos);
   folder.night("n", "yesterday", "");
-  EXPECT_NE(error_of({folder.path("n")}).find("night.json: started_at: \"yesterday\" is no time"), std::string::npos);
+  EXPECT_NE(error_of({folder.path("n")}).find("night.json: started_at: \"yesterday\" is not a time"), std::string::npos);
   folder.write("n/night.json", R"({"format": "skidpad-night", "format_version": 2})");
   EXPECT_NE(error_of({folder.path("n")}).find("format_version: is 2; expected 1"), std::string::npos);
   folder.write("empty/x", "");

@@ -55,7 +55,7 @@ Markdown guarantees_page() {
   page.heading(2, "Waivers");
   page.paragraph("A violation does not count if a waiver covers it. Each waiver applies during an [impairment](#impairments).");
   page.item("Scope", "the entire cluster, or only what is impaired: that node and what runs on it, or that client.");
-  page.item("Duration", "in the run's [timers](scenario-language.md#timers). `backoff` is 1.5 times as long as calls failed, and at most `45x healer_poll_interval`.");
+  page.item("Duration", "in the run's [timers](scenario-language.md#timers). `backoff` is 1.5 times as long as calls failed, and at most `45x healer_poll_interval`. `kubelet_backoff_max` is a kubelet's longest restart backoff.");
   page.item("Coverage",
             "if a violation lasts, only the part inside the waiver's time is covered, and the rest must stay within the guarantee's limit. "
             "A few, such as an outage of the etcd operator's cluster, are covered if they begin in that time; other guarantees limit their length.");

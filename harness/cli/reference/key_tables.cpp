@@ -25,7 +25,7 @@ void add_kinds(Markdown& page, const KeyReference& record) {
 void add_keys(Markdown& page, std::span<const KeyReference> keys, const std::string& prefix) {
   page.table({"Key", "Value", "Description"});
   for (const KeyReference& key : keys) {
-    const std::string name = is_record(key) ? link_to(prefix + std::string(key.name)) : code(key.name);
+    const std::string name = is_record(key) ? link_to(key.name, prefix) : code(key.name);
     page.row({name + (key.is_required ? " (required)" : ""), key.accepts, std::string(key.about) + (key.default_value.empty() ? "" : "; default " + code(key.default_value))});
   }
   for (const KeyReference& key : keys) {

@@ -34,12 +34,9 @@ std::string table_line(Markdown::Cells cells) {
 
 std::string code(std::string_view text) { return "`" + std::string(text) + "`"; }
 
-std::string link_to(std::string_view name) {
-  std::string anchor;
-  for (const char character : name) {
-    if (character == ' ') anchor += '-';
-    else if (character != '.') anchor += character;
-  }
+std::string link_to(std::string_view name, const std::string& prefix) {
+  std::string anchor = prefix + std::string(name);
+  std::erase(anchor, '.');
   return "[" + code(name) + "](#" + anchor + ")";
 }
 

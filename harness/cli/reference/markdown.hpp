@@ -9,8 +9,8 @@
 namespace skidpad::cli::reference {
 
 std::string code(std::string_view text);
-/// The name as code, linked to its heading on the same page.
-std::string link_to(std::string_view name);
+/// The name as code, linked to the heading `prefix + name` on the same page.
+std::string link_to(std::string_view name, const std::string& prefix = "");
 /// With a capital letter, unless it starts with "etcd".
 std::string capitalised(std::string_view text);
 

@@ -30,7 +30,7 @@ Findings judge_status(const Observed& run) {
     if ((has_arrived || is_back) && now.status.version != now.running()) found.at({"claimed_early", "cluster"}, now.now, "the status said that " + now.status.version + " runs while " + now.running() + " did");
     if (now.status.state == state::upgrading && (before->state != state::upgrading || before->target != now.status.target)) {
       begun.push_back(now.now);
-      if (now.status.previous != now.running()) found.at({"wrong_way_back", "cluster"}, now.now, "the status named as the rollback target " + now.status.previous + ", and " + now.running() + " ran");
+      if (now.status.previous != now.running()) found.at({"wrong_way_back", "cluster"}, now.now, "the status reported the previous version as " + now.status.previous + ", and " + now.running() + " ran");
     }
     before = &now.status;
   }

@@ -170,7 +170,7 @@ TEST(MembershipSteps, LetALearnerWaitWhileAVoterIsUnwell) {
     story.wait(1min);
     story.members({"a", "b", "c", "d?"});
     const std::vector<std::string> evidence = testing::judged(guarantee::etcd_changed_one_by_one, story.record).evidence;
-    return std::ranges::any_of(evidence, [](const std::string& one) { return one.find("d did not answer") != std::string::npos; }) ? Verdict::fail : Verdict::pass;
+    return std::ranges::any_of(evidence, [](const std::string& one) { return one.find("d did not respond") != std::string::npos; }) ? Verdict::fail : Verdict::pass;
   };
   EXPECT_EQ(verdict("c-"), Verdict::pass);
   EXPECT_EQ(verdict("c"), Verdict::fail);

@@ -46,7 +46,7 @@ runtime::Result<Sealed> read_envelope(std::string text) {
   TRY(Json envelope, parse_unambiguous(text));
   const std::string type = runtime::text_at(envelope, {"payloadType"});
   auto payload = runtime::base64_decoded(runtime::text_at(envelope, {"payload"}), runtime::Base64::canonical);
-  if (!payload || payload->empty()) return refused("envelope_unreadable", "is no DSSE envelope: its payload is not base64");
+  if (!payload || payload->empty()) return refused("envelope_unreadable", "is not a DSSE envelope: its payload is not base64");
   if (type != statement_type) return refused("payload_type", "holds \"" + type + "\"; expected an in-toto statement, " + std::string(statement_type));
   return Sealed{std::move(envelope), std::move(*payload)};
 }

@@ -69,7 +69,7 @@ TEST(SigningKey, SaysWhichHalfWasMeant) {
   const PrivateKey key = make_private_key();
   EXPECT_NE(read_public_key(key.pem()).error().message.find("is a private key"), std::string::npos);
   EXPECT_NE(read_private_key(key.public_half().pem(), no_password).error().message.find("is a public key"), std::string::npos);
-  EXPECT_NE(read_private_key("hello", no_password).error().message.find("is no private key"), std::string::npos);
+  EXPECT_NE(read_private_key("hello", no_password).error().message.find("is not a private key"), std::string::npos);
 }
 
 TEST(Envelope, SignsTypeAndPayloadTogether) {

@@ -101,7 +101,7 @@ runtime::Result<PublicKey> read_public_key(const std::string& text) {
   const std::string pem = is_pem ? text : "-----BEGIN PUBLIC KEY-----\n" + text + "\n-----END PUBLIC KEY-----\n";
   const BioPointer bio = runtime::bio_over(pem);
   KeyHandle key = owned(PEM_read_bio_PUBKEY(bio.get(), nullptr, nullptr, nullptr));
-  if (!key) return Error(ErrorCode::invalid, "is no public key (" + runtime::openssl_failure() + "); expected PEM that begins with -----BEGIN PUBLIC KEY-----");
+  if (!key) return Error(ErrorCode::invalid, "is not a public key (" + runtime::openssl_failure() + "); expected PEM that begins with -----BEGIN PUBLIC KEY-----");
   TRY(KeyHandle good, checked(std::move(key)));
   return PublicKey(std::move(good));
 }
@@ -146,7 +146,7 @@ runtime::Result<PrivateKey> read_private_key(const std::string& text, const std:
     key = owned(PEM_read_bio_PrivateKey(bio.get(), nullptr, give_password, &asked));
     if (!key && asked.was_asked) return Error(ErrorCode::unauthorized, "does not open with this password (" + runtime::openssl_failure() + ")");
   }
-  if (!key) return Error(ErrorCode::invalid, "is no private key (" + runtime::openssl_failure() + "); expected PEM, or a key that `cosign generate-key-pair` made");
+  if (!key) return Error(ErrorCode::invalid, "is not a private key (" + runtime::openssl_failure() + "); expected PEM, or a key that `cosign generate-key-pair` made");
   TRY(KeyHandle good, checked(std::move(key)));
   return PrivateKey(std::move(good));
 }

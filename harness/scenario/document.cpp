@@ -156,7 +156,7 @@ Value parse_document(std::string_view bytes, const DocumentLimits& limits) {
   } catch (const runtime::YamlError& error) {
     if (error.cause == runtime::YamlError::Cause::stray_sign) refuse_second_document(error.position, limits);
     if (auto trouble = find_layout_trouble(text, error.position.line)) throw std::move(*trouble);
-    refuse(error.position, "", "is no YAML: " + error.what + "; expected valid YAML");
+    refuse(error.position, "", "is not valid YAML: " + error.what + "; expected valid YAML");
   }
 }
 

@@ -35,8 +35,13 @@ std::vector<const fault::ProcessType*> processes_in(const Fault& fault) {
   return processes;
 }
 
+bool restores_cluster(const Fault& fault) { return fault.settings.has("snapshot_before"); }
+
 bool needs_self_hosting(const Fault& fault) {
-  return fault.kind->self_hosted_only || fault.during || fault.settings.has("snapshot_before") || std::ranges::any_of(processes_in(fault), &fault::ProcessType::self_hosted_only);
+  const fault::ProcessType* process = fault::find_process(fault.process.value_or(""));
+  const bool hits_control_plane = process != nullptr && process->runs_on == Role::control_plane && process->controller.empty();
+  if (hits_control_plane && fault.effects().has(history::Effect::pods_deleted)) return true;  // the API cannot delete static pods
+  return fault.kind->self_hosted_only || fault.during || restores_cluster(fault) || std::ranges::any_of(processes_in(fault), &fault::ProcessType::self_hosted_only);
 }
 
 bool needs_controller(const Fault& fault, const cluster::Addon& controller) {
@@ -54,10 +59,12 @@ std::string default_hypothesis(const Scenario& it) {
 }
 
 Controllers default_controllers(const Scenario& it) {
+  // Whatever repairs nodes has to stay up (controllers_up), which it cannot while the whole cluster is restored.
+  const bool wants_repair = it.topology.workers > 0 && std::ranges::none_of(it.faults, restores_cluster);
   Controllers controllers;
   for (const cluster::Addon* controller : cluster::addons()) {
     if (controller->word.empty() || controller->self_hosted_only || controller->main == nullptr) continue;
-    const bool repairs_workers = controller->duty == cluster::Duty::replaces_nodes && it.topology.workers > 0;
+    const bool repairs_workers = controller->duty == cluster::Duty::replaces_nodes && wants_repair;
     if (repairs_workers || std::ranges::any_of(it.faults, [&](const Fault& fault) { return needs_controller(fault, *controller); }))
       controllers.settings.emplace(controller->word, default_settings(controller->keys));
   }
@@ -85,7 +92,7 @@ std::vector<Probe> default_probes(const Scenario& it) {
 
 /// Beside those that every run is judged by.
 std::vector<std::string> default_guarantees(Scenario it) {
-  const auto restores = [](const Fault& fault) { return fault.settings.has("snapshot_before") || fault.effects().has(history::Effect::restore_asked); };
+  const auto restores = [](const Fault& fault) { return restores_cluster(fault) || fault.effects().has(history::Effect::restore_asked); };
   std::vector<std::string>& guarantees = it.expect.guarantees;
   if (std::ranges::any_of(it.faults, restores)) guarantees = {"only_writes_since_snapshot_lost"};
   else guarantees = {"no_acknowledged_write_lost", "linearizable"};

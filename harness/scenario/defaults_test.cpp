@@ -54,6 +54,7 @@ TEST(Defaults, FitWhatIsWrittenUnderAnyTimers) {
            base + "workload: {}\nprobes: []\ncontrollers: {}",
            base + "expect: {recovered_within: 50x floor, downtime_max: {web: 2h}}",
            "faults: [{kind: power_off, target: all_nodes, at: 1h, duration: 1h}, {kind: delete_node, target: one_worker, when: recovered}]",
+           "faults: [{kind: delete_pods, process: kube_apiserver, target: all_control_planes}]",
            "faults: [{kind: upgrade_cluster, target: all_nodes, to: next}]",
            "faults: [{kind: reinstall_machine, target: managed_etcd_leader}]",
            "faults: [{kind: kill_process, process: checkpointer, target: one_control_plane}]",

@@ -144,7 +144,7 @@ void describe(Visitor& visit, Fault& it) {
   if (type.takes_links) visit.field(Field{"from", Need::optional, "the nodes at the other end of the links; every other node when absent"}, it.from, Plain{});
   describe_settings(visit, type.keys, it.settings);
   if (type.during_creation)
-    visit.field(Field{"during", Need::optional, "inject it at this step of the creation of a self-hosted cluster; `at` counts from there. Faults on calls then need `process: skidpad_bootstrap` and `target: control_plane_0`"}, it.during, Plain{});
+    visit.field(Field{"during", Need::optional, "inject it at this step of the creation of a self-hosted cluster; `at` counts from there. Faults on calls then need the bootstrapper as `process`, and `target: control_plane_0`"}, it.during, Plain{});
   if (type.lasts != fault::Lasts::for_good) {
     const Need need = type.lasts == fault::Lasts::always_for_a_time ? Need::required : Need::optional;
     visit.field(Field{"duration", need, type.lasts_about}, it.duration, SpanRule{});

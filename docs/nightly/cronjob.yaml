@@ -3,7 +3,7 @@
 #     kubectl -n skidpad create job --from=cronjob/nightly first        # start the first one now
 #     kubectl -n skidpad port-forward deployment/nights 8080            # then open http://localhost:8080
 # The Dockerfile builds the image. To test each day's build, push it under one tag such as `nightly`, which is why imagePullPolicy is Always.
-# Clusters of `skidpad up` have neither a registry nor storage: docs/how-to/nightly.md says how to try it there.
+# On a cluster of `skidpad up`, use the image skidpad/skidpad:1, and first create a ReadWriteOnce hostPath PersistentVolume of 20Gi.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -17,7 +17,7 @@ metadata:
 data:
   nightly.yaml: |
     releases: [v1.31.14, v1.32.13, v1.33.12]
-    scenarios: [conformance]
+    scenarios: [conformance, controllers]
     drivers: [sim]
     seeds: 1-3
     retries: 1
@@ -67,7 +67,7 @@ spec:
                   before=$(ls -t /nights/*/night.json 2>/dev/null | grep -v "/$JOB/" | head -n 1)
                   skidpad matrix /etc/skidpad/nightly.yaml --out "/nights/$JOB" ${before:+--before "${before%/night.json}"}
                   code=$?
-                  skidpad trend /nights --html /nights/trend.html --openmetrics /nights/metrics.txt
+                  skidpad trend /nights --out /nights/trend.html --openmetrics /nights/metrics.txt
                   # Exit codes 1 to 3 are verdicts, which the reports show: the job itself has done its work.
                   [ "$code" -le 3 ]
               env:

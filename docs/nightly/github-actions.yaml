@@ -48,7 +48,7 @@ jobs:
       - name: Trend
         if: ${{ !cancelled() && steps.night.outputs.folder }}
         run: |
-          skidpad trend nights --html trend.html | tee trend.txt
+          skidpad trend nights --out trend.html | tee trend.txt
           { echo '```'; cat trend.txt; echo '```'; } >> "$GITHUB_STEP_SUMMARY"
       - name: Pack failed runs, to be repeated with skidpad replay
         if: ${{ failure() && steps.night.outputs.folder }}
@@ -57,7 +57,7 @@ jobs:
           number=0
           { grep -rl --include=result.json '"verdict": "fail",$' "${{ steps.night.outputs.folder }}/runs" || true; } | xargs -r -n 1 dirname | sort -u | awk 'NR <= 20' | while read -r run; do
             number=$((number + 1))
-            skidpad bundle "$run" -o "failed/$number-$(basename "$run").tar.gz"
+            skidpad bundle "$run" --out "failed/$number-$(basename "$run").tar.gz"
           done
       - uses: actions/upload-artifact@v4
         if: ${{ !cancelled() && steps.night.outputs.folder }}
@@ -100,7 +100,7 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v4
-      - run: ./dev build layout
+      - run: ./dev build skidpad
       - run: build/bin/skidpad explore --for 2h --seed "$GITHUB_RUN_NUMBER" --out findings
       - uses: actions/upload-artifact@v4
         if: ${{ failure() }}

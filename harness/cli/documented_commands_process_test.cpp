@@ -1,4 +1,4 @@
-// The commands in README.md and docs/, taken from the pages as they stand. releasing.md is one long script, and has a test of its own.
+// The commands in README.md and docs/, taken from the pages as they stand. how-to/release.md is one long script, and has a test of its own.
 #include <gtest/gtest.h>
 
 #include <regex>
@@ -13,11 +13,12 @@ namespace {
 /// Only their verbs and flags are checked. All others are run, and have to end with exit code 0.
 const std::regex cannot_be_run(
     "--assets|/opt/|--component|--engine|s3://|kind-configs|--driver kind|lab\\.yaml"  // need binaries, clusters or services of the user's
-    "|node_doctor|one-worker-lost|--template release/|SOURCE|clustertemplate|shrink "  // need files that the page does not give
-    "|explore |serve | -w|each-step|nights/nightly.yaml($| --before)|etcd-watch-goes-back|<<"    // take many minutes, or never end
-    "|kubectl top ");                                                                  // has figures only after a while
+    "|node_doctor|one-worker-lost|my-scenario"                                         // need files that the page does not give
+    "|explore |serve |each-step|etcd-watch-goes-back|run (conformance|all)");          // take many minutes, or never end
 /// Run only by `./dev test --all`, as are the pages that are marked so.
-const std::regex takes_long("^\\./dev run$|--driver process|^skidpad run my-scenario.yaml");
+const std::regex takes_long("^(\\./dev|skidpad) run$|--driver process|shrink ");
+/// These have to end with the verdict FAIL.
+const std::regex fails_on_purpose("no-healer");
 /// Any verdict will do.
 const std::regex bad_on_purpose("never_ready");
 
@@ -34,29 +35,19 @@ echo '.catalog: {name: Kubernetes, version: v1.13.0-rancher1-1, questions: [{var
 echo 'kubernetes: {image: "k8s:v1.13.0", environment: {RBAC: "${RBAC}"}}' >DIR/infra-templates/k8s/62/docker-compose.yml
 echo 'RBAC: true' >answers.yaml
 )";
-const std::string a_scenario = "sed 's/^name: .*/name: my-scenario/' scenarios/conformance/kubelet-crash.yaml | tee my-scenario.yaml >scenarios/conformance/my-scenario.yaml\n";
-/// skidpad finds scenarios by its own place.
-const std::string own_programs = "set -- $(readlink build/bin)/{skidpad,fakes,controllers}\nrm build/bin\nmkdir build/bin\ncp -al \"$@\" build/bin || cp -a \"$@\" build/bin\n";
-const std::string a_matrix = "echo '{scenarios: [standalone-power-cycle], drivers: [sim], seeds: 1-4}' >nightly.yaml\n";
-const std::string a_cluster = "skidpad up --topology standalone --workers 1\n";
 
 const Page special_pages[] = {
-    {"docs/assets.md", a_cluster, false},
-    {"docs/catalog.md", a_catalog},
-    {"docs/containers.md", a_cluster, false},
-    {"docs/gate.md", a_catalog + "mv DIR/infra-templates .\necho '{scenarios: [standalone-power-cycle], drivers: [sim]}' >policy.yaml\n"},
-    {"docs/how-to-add.md", a_scenario + own_programs},
-    {"docs/kubectl.md", a_cluster, false},
-    {"docs/nightly.md", a_matrix},
-    {"docs/scenario-language.md", a_scenario},
-    {"docs/trend.md", a_matrix + "skidpad matrix nightly.yaml --out nights/2026-12-20\nset -- nights/2026-12-20/runs/*\ncp -r $1 nights/2026-12-20/runs/X\nskidpad bundle $1 --out node-loss-process-1.tar.gz\n"},
-    {"docs/upgrades.md", "", false},
+    {"docs/controllers/catalog.md", a_catalog},
+    {"docs/controllers/version-operator.md", "", false},
+    {"docs/how-to/gate.md", a_catalog + "mv DIR/infra-templates .\necho '{scenarios: [standalone-power-cycle], drivers: [sim]}' >policy.yaml\n"},
+    {"docs/how-to/nightly.md", "echo '{scenarios: [standalone-power-cycle], drivers: [sim], seeds: 1-4}' >nightly.yaml\n"},
 };
 
 std::vector<Page> all_pages() {
   std::set<std::string> files{"README.md"};
-  for (const auto& entry : fs::directory_iterator(SKIDPAD_SOURCE_DIR "/docs")) {
-    if (entry.path().extension() == ".md") files.insert("docs/" + entry.path().filename().string());
+  for (const auto& entry : fs::recursive_directory_iterator(SKIDPAD_SOURCE_DIR "/docs")) {
+    const std::string file = entry.path().lexically_relative(SKIDPAD_SOURCE_DIR).string();
+    if (file.ends_with(".md") && !file.starts_with("docs/reference/")) files.insert(file);
   }
   std::vector<Page> pages;
   for (const std::string& file : files) {
@@ -99,18 +90,34 @@ TEST(DocumentedCommands, UseOnlyVerbsAndFlagsThatThereAre) {
   EXPECT_TRUE(helps.contains("discover")) << "the pages were not read";
 }
 
+/// Commands that write and validate each block of YAML that the page introduces with "`NAME.yaml`:".
+std::string files_of(const Page& page) {
+  constexpr std::string_view between = "`:\n\n```yaml\n";
+  const std::string text = read_text(SKIDPAD_SOURCE_DIR "/" + page.file);
+  std::string script;
+  for (std::size_t at = text.find(between); at != std::string::npos; at = text.find(between, at + 1)) {
+    const std::size_t name_begin = text.rfind('`', at - 1) + 1, body_begin = at + between.size();
+    const std::string name = text.substr(name_begin, at - name_begin), body = text.substr(body_begin, text.find("```", body_begin) - body_begin);
+    if (name.ends_with(".yaml")) script += "cat >" + name + " <<'END'\n" + body + "END\nskidpad validate " + name + "\n";
+  }
+  return script;
+}
+
 std::string script_of(const Page& page) {
   std::string script;
   for (const std::string& command : commands_on(page)) {
     if (std::regex_search(command, cannot_be_run) || (runtime::run_count(true, false) && std::regex_search(command, takes_long))) continue;
-    script += command + (std::regex_search(command, bad_on_purpose) ? " || [ $? -le 2 ]\n" : "\n");
+    script += command;
+    if (std::regex_search(command, fails_on_purpose)) script += " && exit 1 || [ $? = 1 ]";
+    if (std::regex_search(command, bad_on_purpose)) script += " || [ $? -le 2 ]";
+    script += "\n";
   }
   return script;
 }
 
 std::vector<Page> pages_with_scripts() {
   std::vector<Page> pages = all_pages();
-  std::erase_if(pages, [](const Page& page) { return page.file == "docs/releasing.md" || script_of(page).empty(); });
+  std::erase_if(pages, [](const Page& page) { return page.file == "docs/how-to/release.md" || script_of(page).empty(); });
   return pages;
 }
 
@@ -124,8 +131,7 @@ TEST_P(DocumentedPage, WorksAsItStands) {
   const Scratch scratch;
   fs::create_directory(scratch.path("build"));
   fs::create_directory_symlink(SKIDPAD_BINARY_DIR, scratch.path("build/bin"));
-  fs::create_directory_symlink(SKIDPAD_SOURCE_DIR "/harness", scratch.path("harness"));
-  fs::copy(SKIDPAD_SOURCE_DIR "/scenarios", scratch.path("scenarios"), fs::copy_options::recursive);
+  fs::create_directory_symlink(SKIDPAD_SOURCE_DIR "/scenarios", scratch.path("scenarios"));
   fs::permissions(scratch.write("dev", "#!/bin/sh\nexec skidpad \"$@\"\n"), fs::perms::owner_all);  // without its build
   const CommandOptions user{.directory = scratch.path(),
                             .environment = {{"HOME", scratch.path()},
@@ -133,7 +139,7 @@ TEST_P(DocumentedPage, WorksAsItStands) {
                                             {"XDG_STATE_HOME", ""},
                                             {"KUBECONFIG", scratch.path(".local/state/skidpad/default/kubeconfig")},
                                             {"PATH", SKIDPAD_BINARY_DIR ":" + std::string(std::getenv("PATH"))}}};
-  const Outcome end = Command(scratch, {"bash", "-eux", scratch.write("page.sh", page.given + script_of(page))}, user).wait(20min);
+  const Outcome end = Command(scratch, {"bash", "-eux", scratch.write("page.sh", files_of(page) + page.given + script_of(page))}, user).wait(20min);
   EXPECT_EQ(end.code, 0) << end.out << end.error;
   (void)run_skidpad(scratch, {"down"}, user);
 }

@@ -15,7 +15,7 @@ TEST(GuaranteeTypes, HaveNamesOfTheirOwnAndAllThatTheirReadersNeed) {
     EXPECT_EQ(type->name.find_first_not_of("abcdefghijklmnopqrstuvwxyz_"), std::string_view::npos) << type->name;
     EXPECT_FALSE(type->claim.empty()) << type->name;
     EXPECT_NE(type->judge == nullptr, type->judge_faults == nullptr) << type->name;
-    if (type->judged == Judged::when_asked) EXPECT_FALSE(type->meaning.empty()) << type->name << " can never be asked for";
+    EXPECT_FALSE(type->details.empty()) << type->name;
   }
 }
 

@@ -20,7 +20,7 @@ TEST(Explore, EndsWithTheFirstFindingIfAskedTo) {
   const Scratch scratch;
   const Outcome found = run_skidpad(scratch, {"explore", "pods-outlive-restore", "--for=1h", "--until-found", "--jobs=1", "--quiet", "--out=" + scratch.path("found")});
   EXPECT_EQ(found.code, 1) << found.error;
-  EXPECT_NE(found.out.find("FOUND  no_unknown_pod_runs\n  in       pods-outlive-restore, as it is\n"), std::string::npos) << found.out;
+  EXPECT_NE(found.out.find("FOUND  no_unknown_pod_runs\n  in       pods-outlive-restore, unchanged\n"), std::string::npos) << found.out;
 }
 
 TEST(Explore, HasTimeForAllRunsThatAreAskedFor) {

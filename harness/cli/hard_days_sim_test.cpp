@@ -47,12 +47,12 @@ TEST(HardDays, KeysThatContradictEachOtherAreRefused) {
     return "";
   };
   EXPECT_NE(refusal([](auto& faults) { faults[2].settings.set("chance", runtime::Ratio{1, 2}); }).find("faults[2].chance: contradicts `each_once`"), std::string::npos);
-  EXPECT_NE(refusal([](auto& faults) { faults[0].settings.set("how", std::string("events_stop")); }).find("faults[0].each_once: events_stop hits all"), std::string::npos);
+  EXPECT_NE(refusal([](auto& faults) { faults[0].settings.set("how", std::string("events_stop")); }).find("faults[0].each_once: events_stop affects all"), std::string::npos);
   const auto reads_without_each_once = [](auto& faults) {
     faults[0].settings.set("each_once", false);
     faults[0].settings.set("reads_again", true);
   };
-  EXPECT_NE(refusal(reads_without_each_once).find("faults[0].reads_again: says when"), std::string::npos);
+  EXPECT_NE(refusal(reads_without_each_once).find("faults[0].reads_again: only applies"), std::string::npos);
   const auto reads_with_conflicts = [](auto& faults) {
     faults[0].settings.set("how", std::string("conflict"));
     faults[0].settings.set("reads_again", true);

@@ -208,7 +208,7 @@ TEST(Codec, RefusesAHeaderOfAnotherVersionOrMaker) {
   EXPECT_NE(refused(other).find("run.json:1: format_version: 2 was written by another skidpad"), std::string::npos) << refused(other);
   other = header;
   other["format"] = "x";
-  EXPECT_NE(refused(other).find("no run directory"), std::string::npos);
+  EXPECT_NE(refused(other).find("not a run directory"), std::string::npos);
   other = header;
   other["timers"].erase("toleration");
   EXPECT_EQ(refused(other), "run.json:1: timers: toleration: missing");

@@ -1,13 +1,12 @@
 #include "harness/night/cell.hpp"
 
 #include "harness/language/values.hpp"
+#include "harness/night/night_format.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::night {
 namespace {
-
-constexpr std::uint32_t shards_max = 10'000;
 
 std::string text_of(const Json& object, const char* key) {
   const auto found = object.find(key);

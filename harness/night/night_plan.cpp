@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "harness/night/night_format.hpp"
 #include "harness/runtime/release.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
 #include "harness/scenario/defaults.hpp"
@@ -20,8 +21,6 @@ namespace fs = std::filesystem;
 using scenario::DriverName;
 using scenario::ProfileName;
 using scenario::TopologyType;
-
-constexpr std::size_t cells_max = 100'000;
 
 [[noreturn]] void refuse_at(const scenario::Value& document, const std::string& file, const std::string& path, std::string what) {
   throw scenario::ScenarioError(file, scenario::Refusal{scenario::Stage::sense, scenario::locate(document, path), path, std::move(what)});

@@ -1,5 +1,4 @@
 // Edits that fit the records of every suite, and that no guarantee is without edits.
-#include "harness/check/suite_reference.hpp"
 #include "harness/suites/core/events.hpp"
 #include "harness/suites/testing/record_edits.hpp"
 
@@ -8,19 +7,6 @@ namespace {
 
 TEST(Edits, EveryGuaranteeHasOne) {
   for (const GuaranteeType* const type : guarantee_types()) EXPECT_GT(std::ranges::count(all_edits, type, &Edit::guarantee), 0) << type->name << " needs an EDIT in edits_sim_test.cpp of its suite";
-}
-
-TEST(EventFormats, ListEveryKindInTheRecordsOfAllSuites) {
-  std::set<std::string_view> unlisted;
-  for (const Edit& edit : all_edits) {
-    if (edit.base == nullptr) continue;
-    for (const history::Event& event : original(*edit.base, edit.base->scenarios.front()).record.events) unlisted.insert(event.kind);
-  }
-  ASSERT_FALSE(unlisted.empty());
-  for (const SuiteReference& suite : suite_references()) {
-    for (const EventFormat& format : suite.events) unlisted.erase(format.kind);
-  }
-  for (const std::string_view kind : unlisted) ADD_FAILURE() << kind << " needs a row in event_formats.cpp of its suite";
 }
 
 struct Tally final : testing::Environment {

@@ -7,6 +7,7 @@
 
 #include <list>
 
+#include "harness/check/suite_reference.hpp"
 #include "harness/driver/sim/sim_driver.hpp"
 #include "harness/history/codec.hpp"
 #include "harness/runtime/run_count_testing.hpp"
@@ -61,8 +62,18 @@ inline history::RunRecord simulate(const scenario::Scenario& wanted) {
   return history::decode_run({header, history.text(), trace.text(), metrics.text()}, wanted.name);
 }
 
+/// The edits have real records of every suite at hand, so they also check that the reference lists each kind of event.
+inline void expect_documented_events(const history::RunRecord& record) {
+  std::set<std::string_view> unlisted;
+  for (const history::Event& event : record.events) unlisted.insert(event.kind);
+  for (const SuiteReference& suite : suite_references()) {
+    for (const EventFormat& format : suite.events) unlisted.erase(format.kind);
+  }
+  for (const std::string_view kind : unlisted) ADD_FAILURE() << "the event " << kind << " needs a row in event_formats.cpp of its suite";
+}
+
 struct Original {
-  explicit Original(scenario::Scenario wanted) : scenario(std::move(wanted)), record(simulate(scenario)), run(record), judgement(judge(record)) {}
+  explicit Original(scenario::Scenario wanted) : scenario(std::move(wanted)), record(simulate(scenario)), run(record), judgement(judge(record)) { expect_documented_events(record); }
   scenario::Scenario scenario;
   history::RunRecord record;
   JudgedRun run;

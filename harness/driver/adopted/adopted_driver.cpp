@@ -39,7 +39,7 @@ Prospect AdoptedDriver::prospect(Capability capability, Nodes nodes) {
   const auto depends = [](const char* on) { return Prospect{Prospect::Kind::depends, on}; };
   const bool containers = nodes == Nodes::containers;
   switch (capability) {
-    case Capability::replace_machines: return no("skidpad never destroys or reinstalls the machines of an existing cluster");
+    case Capability::replace_machines: return no("skidpad does not create or delete the machines of an existing cluster");
     case Capability::exchange_components: return no("skidpad does not choose the releases of an existing cluster");
     case Capability::lose_unsynced_writes: return no("there is no way to know what a node's disk had written when it lost power");
     case Capability::disorder_packets: return no("no node counts packets that it repeats or reorders, and a fault without a witness proves nothing");

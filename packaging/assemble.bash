@@ -53,7 +53,7 @@ done
 mv "$own"/lib/ld-linux-* "$own/lib/ld.so"
 
 # What is compiled into skidpad.
-for file in archive.h boost/version.hpp CLI/CLI.hpp nlohmann/json.hpp; do take_licence "$root/usr/include/$file"; done
+for file in archive.h boost/version.hpp CLI/CLI.hpp nlohmann/json.hpp spdlog/spdlog.h fmt/core.h; do take_licence "$root/usr/include/$file"; done
 cp -r /usr/share/common-licenses "$licences/"
 
 ln -s ../libexec/skidpad/bin/skidpad "$folder/bin/skidpad"

@@ -29,8 +29,8 @@ HttpResponse health(bool good) { return good ? make_response(200, "ok") : make_r
 
 }  // namespace
 
-Workload::Workload(Runtime& runtime, WorkloadOptions options, Identity identity)
-    : runtime_(runtime), options_(std::move(options)), identity_(std::move(identity)) {}
+Workload::Workload(WorkloadOptions options, Identity identity)
+    : options_(std::move(options)), identity_(std::move(identity)) {}
 
 HttpResponse Workload::answer(const HttpRequest& request) {
   const std::string_view path = request.path();
@@ -136,7 +136,7 @@ class Program {
   Program(Runtime& runtime, WorkloadOptions options, Identity identity)
       : runtime_(runtime),
         options_(options),
-        workload_(runtime, options, std::move(identity)),
+        workload_(options, std::move(identity)),
         server_(runtime, [this](const HttpRequest& request, HttpResponder& responder) { return answer(request, responder); }, {}, &serving_) {
     serving_.gate = runtime.stop().gate;
   }

@@ -41,7 +41,7 @@ struct Identity {
 /// What the server knows; answers without any network.
 class Workload {
  public:
-  Workload(runtime::Runtime& runtime, WorkloadOptions options, Identity identity);
+  Workload(WorkloadOptions options, Identity identity);
   runtime::HttpResponse answer(const runtime::HttpRequest& request);
   /// Set when asked to end by itself; the exit code is valid then.
   runtime::Event& exit_asked() { return exit_asked_; }
@@ -56,7 +56,6 @@ class Workload {
   runtime::HttpResponse control(const runtime::HttpRequest& request, std::string_view command);
   runtime::HttpResponse echo(const runtime::HttpRequest& request) const;
 
-  runtime::Runtime& runtime_;
   WorkloadOptions options_;
   Identity identity_;
   std::map<std::string, std::string, std::less<>> values_;

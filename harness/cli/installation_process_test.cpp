@@ -72,7 +72,7 @@ TEST_F(Installed, CompletesWhatTheCommandLineDescribes) {
       {"run --seed 4 --iso", "--isolation\n"},
       {"run --quiet --log-level w", "warning\n"},
       {"up --topology sep", "separated-planes\n"},
-      {"list b", "behaviours\n"},
+      {"list be", "behaviours\n"},
       {"validate scen", "\n"},  // files are the shell's
       {"__comp", "\n"},
   };

@@ -54,7 +54,8 @@ struct InitialMember {
 };
 
 /// Throws UsageError.
-void parse_flags(const std::vector<std::string>& arguments, Settings& settings) {
+/// False if they only asked for help.
+bool parse_flags(const std::vector<std::string>& arguments, Settings& settings) {
   runtime::Flags flags("etcd", "a model of etcd 3.4");
   flags.add("name", settings.name);
   flags.add("data-dir", settings.data_directory);
@@ -92,7 +93,7 @@ void parse_flags(const std::vector<std::string>& arguments, Settings& settings) 
                            "experimental-enable-lease-checkpoint", "experimental-peer-skip-client-san-verification", "backend-batch-interval",
                            "backend-batch-limit", "backend-bbolt-freelist-type"})
     flags.accept(name, "no effect on the model");
-  flags.parse(arguments);
+  if (!flags.parse(arguments)) return false;
   if (settings.data_directory.empty()) settings.data_directory = "/var/lib/etcd/" + settings.name + ".etcd";
   if (settings.initial_cluster.empty()) {
     for (const std::string& url : settings.advertise_peer_urls) settings.initial_cluster += (settings.initial_cluster.empty() ? "" : ",") + settings.name + "=" + url;
@@ -105,6 +106,7 @@ void parse_flags(const std::vector<std::string>& arguments, Settings& settings) 
   if (settings.election_ms > 50000) throw UsageError("--election-timeout[" + std::to_string(settings.election_ms) + "ms] is too long, and should be set less than 50000ms");
   if (settings.initial_cluster_state != "new" && settings.initial_cluster_state != "existing")
     throw UsageError("unexpected clusterState \"" + settings.initial_cluster_state + "\"");
+  return true;
 }
 
 std::vector<InitialMember> parse_initial_cluster(const std::string& text) {
@@ -364,7 +366,7 @@ Task<int> run_etcd(Runtime& runtime, std::vector<std::string> arguments, QuorumR
   settings.pre_vote = asks_before_election(release);
   std::vector<std::string> wrong;
   try {
-    parse_flags(arguments, settings);
+    if (!parse_flags(arguments, settings)) co_return 0;
     parse_initial_cluster(settings.initial_cluster);
   } catch (const UsageError& error) {
     wrong.emplace_back(error.what());

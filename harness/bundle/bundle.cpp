@@ -19,7 +19,6 @@ using history::Fields;
 
 constexpr std::string_view manifest_name = "bundle.json", readme_name = "README.txt", run_folder = "run/";
 
-
 std::string bytes_of(const fs::path& path) {
   std::ifstream file(path, std::ios::binary);
   std::ostringstream bytes;

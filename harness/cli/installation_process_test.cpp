@@ -52,6 +52,7 @@ TEST_F(Installed, IsEveryComponentByItsName) {
     const std::string fake = path("libexec/skidpad/fakes/" + name), link = fs::exists(fake) ? fake : path("libexec/skidpad/controllers/" + name);
     EXPECT_EQ(fs::canonical(link), path("bin/skidpad"));
     const Outcome help = run({link, "--help"});
+    EXPECT_EQ(help.code, 0) << name;
     EXPECT_NE((help.out + help.error).find(name), std::string::npos) << name << help.out << help.error;
     EXPECT_EQ(help.out.find("proving ground"), std::string::npos) << name;
   }

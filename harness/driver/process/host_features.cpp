@@ -121,7 +121,11 @@ std::vector<std::string> taken_ports() {
   // Each machine has an address of its own, where only a server on all addresses is in the way.
   constexpr char a_machine[] = "127.255.0.1";
   const Needed all[] = {
-      {"127.0.0.1", 7443, "API balancer"}, {a_machine, 2379, "etcd"}, {a_machine, 2380, "etcd"}, {a_machine, 6443, "API server"}, {a_machine, 10250, "kubelet"},
+      {"127.0.0.1", 7443, "API balancer"},
+      {a_machine, 2379, "etcd"},
+      {a_machine, 2380, "etcd"},
+      {a_machine, 6443, "API server"},
+      {a_machine, 10250, "kubelet"},
   };
   std::vector<std::string> lines;
   for (const Needed& needed : all) {

@@ -27,6 +27,13 @@ std::vector<std::string> guarantees_asked_by(const NamedScenario& wanted) {
   return scenario::plan_run(wanted.scenario, is_for_processes ? scenario::DriverName::process : scenario::DriverName::sim, std::move(options)).header.expectations.guarantees;
 }
 
+bool is_judged_by(const NamedScenario& wanted, const std::string& guarantee) {
+  const auto types = check::guarantee_types();
+  const auto type = std::find_if(types.begin(), types.end(), [&](const check::GuaranteeType* one) { return one->name == guarantee; });
+  ASSERT(type != types.end());
+  return (*type)->judged == check::Judged::always || is_among(guarantees_asked_by(wanted), guarantee);
+}
+
 }  // namespace
 
 std::string to_text(const Cell& cell) { return cell.scenario + ", " + cell.driver + (cell.release.empty() ? "" : ", " + cell.release) + ", seed " + std::to_string(cell.seed); }
@@ -46,6 +53,10 @@ void PolicyScope::read_scenarios() {
   }
   for (const RecoveryLimit& limit : policy_.recovery_max) scenarios_.keep_in_profile(limit.scenario);
   for (const Exception& exception : policy_.exceptions) scenarios_.keep_in_profile(exception.scenario);
+  std::vector<std::string> guarantees = policy_.guarantees;
+  for (const Exception& exception : policy_.exceptions) guarantees.push_back(exception.guarantee);
+  std::erase(guarantees, recovery_word);
+  for (const std::string& guarantee : guarantees) scenarios_.keep_in_profile_if_needed([&](const NamedScenario& one) { return is_judged_by(one, guarantee); });
   for (const std::string& name : options_.signed_scenarios) scenarios_.keep_in_profile(name);
   for (const NamedScenario& one : scenarios_.all()) digests_[one.scenario.name] = runtime::to_hex(runtime::sha256(read_bytes(one.file)));
   for (const WantedScenario& wanted : policy_.scenarios) {
@@ -142,10 +153,7 @@ void PolicyScope::apply_limits() {
 
 bool PolicyScope::can_judge(const std::string& scenario, const std::string& guarantee) const {
   if (guarantee == recovery_word) return limits_.contains(scenario);
-  const auto types = check::guarantee_types();
-  const auto type = std::find_if(types.begin(), types.end(), [&](const check::GuaranteeType* one) { return one->name == guarantee; });
-  ASSERT(type != types.end());
-  return (*type)->judged == check::Judged::always || is_among(guarantees_asked_by(*find(scenario)), guarantee);
+  return is_judged_by(*find(scenario), guarantee);
 }
 
 void PolicyScope::apply_exception(std::size_t index) {

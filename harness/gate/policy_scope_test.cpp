@@ -121,6 +121,14 @@ TEST_F(GatePolicyScope, KeepsWhatAPolicyAsksOfAScenarioThatLeftTheProfile) {
   EXPECT_NE(error_of("drivers: [sim]\nscenarios: [first]\nrecovery_max: {moved: 1m}"), "");
 }
 
+TEST_F(GatePolicyScope, KeepsTheScenariosOfAGuaranteeThatLeftTheProfile) {
+  const ScopeOptions options{.scenario_folder = SKIDPAD_SOURCE_DIR "/scenarios", .why_never = [](const auto&, auto) { return ""; }};
+  const PolicyScope scope(parse_policy("drivers: [sim]\nscenarios: [conformance]\nguarantees: [bootstrapper_exact]", "policy.yaml"), options);
+  EXPECT_EQ(scope.idle_keys(), std::vector<std::string>{});
+  EXPECT_NE(scope.find("bootstrapper-by-hand"), nullptr);
+  EXPECT_EQ(scope.find("healer-paused"), nullptr);
+}
+
 TEST_F(GatePolicyScope, HoldsAStatementToTheProfileThatItWasSignedFor) {
   const ScopeOptions options{.scenario_folder = folder_.path("bundled"), .why_never = [](const auto&, auto) { return ""; }, .signed_scenarios = {"first", "moved", "old"}};
   const PolicyScope scope(parse_policy("drivers: [sim]\nscenarios: [conformance]\nrecovery_max: {conformance: 1m}", "policy.yaml"), options);

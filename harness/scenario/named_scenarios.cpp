@@ -40,6 +40,13 @@ void NamedScenarios::keep_in_profile(const std::string& word) {
   if (add_file({.argument = std::filesystem::path(file).stem(), .file = file}).empty()) kept_in_profile_.insert(real_place_of(file));
 }
 
+void NamedScenarios::keep_in_profile_if_needed(const std::function<bool(const NamedScenario&)>& fits) {
+  if (!has_profile_ || std::ranges::any_of(all_, fits)) return;
+  for (const std::string& file : controller_tests_) {
+    if (fits({.file = file, .scenario = load_scenario(file)})) keep_in_profile(std::filesystem::path(file).stem());
+  }
+}
+
 std::string NamedScenarios::add(const std::string& word) {
   has_profile_ = has_profile_ || word == profile_group;
   const std::vector<std::string> suite = find_group(word, bundled_folder_);

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <set>
 #include <string>
 #include <vector>
@@ -32,6 +33,8 @@ class NamedScenarios {
   std::string add(const std::string& word);
   /// After the list, for each word of another key: if it means a controller's test and the list has `conformance`, adds that test.
   void keep_in_profile(const std::string& word);
+  /// If the list has `conformance` and no scenario that fits, adds the controllers' tests that do.
+  void keep_in_profile_if_needed(const std::function<bool(const NamedScenario&)>& fits);
   /// In the order of the list.
   const std::vector<NamedScenario>& all() const { return all_; }
 

@@ -13,7 +13,7 @@ inputs:
   arguments:
     description: More arguments for `skidpad run` or `skidpad matrix`, one per line, such as `--profile=eased`.
   out:
-    description: The folder for records and reports.
+    description: The folder for records and reports. Each step of a job needs its own.
     default: skidpad-report
   version:
     description: The release of skidpad to download. The default is the action's own version.

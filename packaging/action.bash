@@ -46,6 +46,9 @@ else
   refuse "expected exactly one of the inputs scenario and matrix"
 fi
 add_lines "${INPUT_ARGUMENTS:-}"
+for argument in "${arguments[@]}"; do
+  [[ ! $argument =~ ^(--dry-run|--help|-h) ]] || refuse "$argument would succeed without a verdict"
+done
 
 folder=$(mktemp -d "$RUNNER_TEMP/skidpad-XXXXXX")
 archive=${INPUT_ARCHIVE:-}

@@ -231,7 +231,7 @@ ComponentVersion ask_version(const std::string& option, const std::string& compo
 }
 
 std::string sha256_of_file(const std::string& path) {
-  const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  const int file = ::open(behind_launcher(path).c_str(), O_RDONLY | O_CLOEXEC);
   if (file < 0) return "";
   EVP_MD_CTX* context = ::EVP_MD_CTX_new();
   bool good = ::EVP_DigestInit_ex(context, ::EVP_sha256(), nullptr) == 1;

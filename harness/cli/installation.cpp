@@ -77,6 +77,12 @@ Installation find_installation(const std::string& called_as) {
   return installation;
 }
 
+std::string behind_launcher(const std::string& path) {
+  std::error_code error;
+  const fs::path launchers = archive_launchers(), real = fs::canonical(path, error);
+  return launchers.empty() || real.parent_path() != launchers ? path : (launchers / "../lib" / real.filename()).string();
+}
+
 void complete_environment() {
   if (const std::string launchers = archive_launchers(); !launchers.empty() && find_on_path("strace").empty()) {
     const std::string path = environment("PATH");

@@ -26,6 +26,8 @@ struct Installation {
 Installation find_installation(const std::string& called_as = "");
 /// Fakes and controllers of this build, and the host's etcd.
 driver::process::Programs programs_of(const Installation& installation);
+/// For a launcher of the release archive, the program that it starts; any other path stays as it is.
+std::string behind_launcher(const std::string& path);
 /// Makes up for what a bare host lacks: the release archive's programs join PATH, and temporary files go into the current folder if there is no /tmp.
 void complete_environment();
 /// The etcd server of the release archive, on PATH or where Debian puts it; "" if there is none.

@@ -1,8 +1,10 @@
 // Goal: the release archive needs nothing of its host, and the GitHub action runs it. Method: the archive of this build, as the only content of a root file system.
 #include <gtest/gtest.h>
 
+#include "harness/cli/assets.hpp"
 #include "harness/cli/command_testing.hpp"
 #include "harness/cli/installation.hpp"
+#include "harness/driver/process/process_table.hpp"
 
 namespace skidpad::cli::testing {
 namespace {
@@ -42,9 +44,18 @@ TEST_F(ReleaseArchive, GivesAVerdictInAnEmptyRoot) {
   EXPECT_THAT(simulated.out, HasSubstr("PASS  node-loss  driver sim"));
 
   const Outcome real = shell(R"sh(mkdir -p root/proc root/dev
-    unshare --mount sh -ec "mount -t proc proc root/proc; mount --rbind /dev root/dev; env -i $(command -v chroot) root '/un packed/bin/skidpad' run")sh");
+    unshare --mount sh -ec "mount -t proc proc root/proc; mount --rbind /dev root/dev; env -i $(command -v chroot) root '/un packed/bin/skidpad' run --out=real")sh");
   EXPECT_EQ(real.code, 0) << real.out << real.error;
   EXPECT_THAT(real.out, HasSubstr("PASS  node-loss  driver process"));
+  for (const std::string& program : {skidpad, std::string("/usr/bin/etcd")}) EXPECT_THAT(read_text(shared_->path("root/real/run.json")), HasSubstr(sha256_of_file(program)));
+}
+
+// The machine provider finds a kubelet to upgrade by its arguments.
+TEST_F(ReleaseArchive, KeepsTheLoaderOutOfTheProcessTable) {
+  const std::vector<std::string> arguments{shared_->path("root/un packed/libexec/skidpad/bin/strace"), "--trace=execve", "sleep", "1"};
+  Command started(scratch_, arguments);
+  ASSERT_TRUE(started.wait_for_message("execve"));
+  EXPECT_EQ(driver::process::find_process(started.pid()).value().argv, arguments);
 }
 
 TEST_F(ReleaseArchive, IsDownloadedCheckedAndRunByTheAction) {
@@ -65,6 +76,7 @@ TEST_F(ReleaseArchive, IsDownloadedCheckedAndRunByTheAction) {
   EXPECT_EQ(outputs(), "verdict=fail\n");
 
   EXPECT_EQ(action({}).code, 64);
+  EXPECT_EQ(action({{"INPUT_SCENARIO", "node-loss"}, {"INPUT_ARGUMENTS", "--dry-run"}}).code, 64);
   EXPECT_EQ(action({{"INPUT_SCENARIO", "node-loss"}, {"INPUT_MATRIX", "matrix.yaml"}}).code, 64);
   ASSERT_EQ(shell("echo >" + folder + "/" + name).code, 0);
   EXPECT_THAT(action({{"INPUT_SCENARIO", "node-loss"}}).error, HasSubstr("does not match SHA256SUMS"));

@@ -61,7 +61,7 @@ std::string etcd_restore_tool(const ClusterSpec& spec, const std::string& versio
   const std::string folder = release == spec.managed_etcd.releases.end() ? "" : runtime::parent_path(release->second.executable);
   for (const char* tool : {"/etcdctl", "/etcdutl"})
     if (exists(folder + tool)) return folder + "/etcdctl";  // it names the folder of both
-  return "/usr/bin/etcdctl";
+  return spec.etcdctl.empty() || exists("/usr/bin/etcdctl") ? "/usr/bin/etcdctl" : spec.etcdctl;
 }
 
 Json etcd_manifest_from_snapshot(Json manifest, const EtcdSnapshot& snapshot, const std::string& restore_image, const std::string& restore_tool) {

@@ -16,6 +16,12 @@ namespace {
 
 std::string process_path(std::int64_t pid, const char* file) { return "/proc/" + std::to_string(pid) + "/" + file; }
 
+/// The arguments as the program sees them, without those that packaging/launcher.cpp gives to the dynamic loader.
+std::vector<std::string> without_loader(std::vector<std::string> argv) {
+  if (argv.size() >= 6 && argv[1] == "--library-path" && argv[3] == "--argv0") argv.erase(argv.begin() + 1, argv.begin() + 6);
+  return argv;
+}
+
 std::vector<std::int64_t> all_pids() {
   std::vector<std::int64_t> pids;
   DIR* directory = ::opendir("/proc");
@@ -90,7 +96,7 @@ std::optional<HostProcess> find_process(std::int64_t host_pid) {
       process.pid = std::atoll(status.value().c_str() + last + 1);
     }
   }
-  if (const auto argv = read_text(process_path(host_pid, "cmdline"))) process.argv = split_at_zero(argv.value());
+  if (const auto argv = read_text(process_path(host_pid, "cmdline"))) process.argv = without_loader(split_at_zero(argv.value()));
   return process;
 }
 

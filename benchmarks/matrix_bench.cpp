@@ -64,7 +64,7 @@ void cell_overhead(benchmark::State& state) {
   const cli::Installation installation = cli::find_installation();
   cli::MatrixCommand command;
   command.file = place.path("nightly.yaml");
-  command.at_once = 1;
+  command.jobs = 1;
   command.quiet = true;
   int night = 0;
   const double before = processor_seconds();

@@ -41,7 +41,7 @@ write_group() {
   shift
   for file in "$@"; do
     # Several programs in one go: each needs a main of its own name.
-    [[ $file == */main.cpp || $file == */launcher.cpp || $file == */benchmarks/* ]] && echo "#define main main_of_$((++main))"
+    [[ $file == */main.cpp || $file == */launcher.cpp || $file == */benchmarks/* ]] && echo "#define main(...) main_of_$((++main))(__VA_ARGS__)"
     echo "#include \"$file\""
     [[ $file == */main.cpp || $file == */launcher.cpp || $file == */benchmarks/* ]] && echo "#undef main"
     true
@@ -60,7 +60,7 @@ lint() {
 
   flags=$(ninja -C "$folder" -t commands unit_and_sim_tests 2>/dev/null | sed -En 's/^.*clang\+\+[^ ]* (.*test_pch.*) -MD -MT [^ ]*_test\.dir.*$/\1/p' | head -n 1) || true
   [[ -n $flags ]] || { say "no clang-tidy: $folder is not built by clang"; return "$failed"; }
-  eval "tidy_flags=($flags -w -ferror-limit=0)"
+  eval "tidy_flags=($flags -w -ferror-limit=0 -fconstexpr-steps=100000)"
   local tidy_headers headers_hash
   headers_hash=$(grep '\.hpp$' <<<"$files" | xargs sha256sum | sha256sum)
   tidy_headers="^($PWD|.*source)/($(printf '%s\n' "${linted[@]}" | sed 's/\./\\./g' | paste -sd '|'))\$"

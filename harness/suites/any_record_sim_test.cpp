@@ -9,10 +9,10 @@ TEST(Edits, EveryGuaranteeHasOne) {
   for (const GuaranteeType* const type : guarantee_types()) EXPECT_GT(std::ranges::count(all_edits, type, &Edit::guarantee), 0) << type->name << " needs an EDIT in edits_sim_test.cpp of its suite";
 }
 
-struct Tally final : testing::Environment {
+struct Tally final : ::testing::Environment {
   void TearDown() override { std::cout << all_edits.size() << " edits of " << guarantee_types().size() << " guarantees; " << edited_count << " edited records were judged\n"; }
 };
-const testing::Environment* const tally = testing::AddGlobalTestEnvironment(new Tally);
+const ::testing::Environment* const tally = ::testing::AddGlobalTestEnvironment(new Tally);
 
 Interval calm_spell(Editor& e) { return e.calm(e.random.between(10s, 30s)); }
 

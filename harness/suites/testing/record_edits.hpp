@@ -125,7 +125,7 @@ inline void test_edit(const Edit& edit) {
   const bool is_thorough = runtime::run_count(false, SKIDPAD_SANITIZED == 0);
   const std::uint64_t seeds = !is_thorough ? 1 : edit.base != nullptr ? 12
                                                                       : 4;
-  const std::string test = testing::UnitTest::GetInstance()->current_test_info()->name();
+  const std::string test = ::testing::UnitTest::GetInstance()->current_test_info()->name();
   std::vector<const Base*> bases;
   for (const Edit& other : all_edits) {
     if (other.base != nullptr && (edit.base == nullptr || edit.base == other.base) && std::ranges::count(bases, other.base) == 0) bases.push_back(other.base);

@@ -67,7 +67,7 @@ const cluster::Addon& addon() {
                {"paused", Need::optional, "runs, but must not act", language::FlagRule{}, false},
                {"unhealthy_after", Need::optional, "a node counts as unhealthy when it has been NotReady for this long; the timer profile's value when absent", SpanRule{}},
                {"never_joined_after", Need::optional, "a machine that has not joined by then counts as unhealthy; the timer profile's value when absent", SpanRule{}},
-               {"max_unhealthy", Need::optional, "if more nodes than this are unhealthy, none is replaced (the fuse); percentages round down",
+               {"max_unhealthy", Need::optional, "if more nodes than this are unhealthy, none is replaced (the fuse); percentages round down, to at least one node",
                 language::AmountRule{.all_allowed = false, .share_allowed = true, .count = {0, 500}}, language::Amount(runtime::Ratio{2, 5})}},
       .steps = {{"RemediationStarted", "the replacement of a node has started"},
                 {"MachineCreated", "a replacement machine was created; it has not joined yet"},

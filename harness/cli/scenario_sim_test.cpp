@@ -71,7 +71,7 @@ TEST(ProbeFromPod, SuffersFromWhatUsersOutsideDoNotNotice) {
 TEST(OnlyFaults, PassWhereTheClusterRecoversAndFailWhereNot) {
   if (sanitized) GTEST_SKIP() << "run by the ordinary build";
   const auto judged = [](const std::string& fault) { return check::judge(run(scenario::parse_scenario("profile: sparse\nfaults: [" + fault + "]", "mine"), 1).texts, "mine"); };
-  for (const char* fault : {"{kind: destroy_machine, target: one_worker}", "{kind: power_off, target: all_nodes, duration: 5s}"}) {
+  for (const char* fault : {"{kind: destroy_machine, target: one_worker}", "{kind: power_off, target: all_nodes, duration: 5s}", "{kind: no_scheduler, target: all_control_planes, duration: 30s}"}) {
     const check::Judgement judgement = judged(fault);
     EXPECT_EQ(judgement.verdict, check::Verdict::pass) << reasons(judgement);
     EXPECT_EQ(named(judgement, "no_acknowledged_write_lost").verdict, check::Verdict::pass);

@@ -35,6 +35,8 @@ std::vector<const fault::ProcessType*> processes_in(const Fault& fault) {
   return processes;
 }
 
+bool has_condition(const SteadyState& state) { return state != SteadyState{.hold = state.hold, .within = state.within}; }
+
 bool restores_cluster(const Fault& fault) { return fault.settings.has("snapshot_before"); }
 
 bool needs_self_hosting(const Fault& fault) {
@@ -147,13 +149,14 @@ class DefaultsFiller {
 
   /// Each default may depend on those before it.
   void fill(std::string_view file) {
-    const bool describes_cluster = is_written("topology") && is_written("steady_state");
+    const bool describes_cluster = is_written("topology") && has_condition(it_.steady_state);
     if (it_.hypothesis.empty()) it_.hypothesis = default_hypothesis(it_);
     if (take("name")) it_.name = name_from_file(file);
     fill_topology();
     if (!describes_cluster) {
       if (take("controllers")) it_.controllers = default_controllers(it_);
       if (take("workload")) it_.workload = default_workload(it_);
+      else if (take("workload", "traffic")) it_.workload.traffic = default_workload(it_).traffic;
       if (take("probes")) it_.probes = default_probes(it_);
     }
     fill_steady_state();
@@ -194,10 +197,9 @@ class DefaultsFiller {
 
   void fill_steady_state() {
     SteadyState& state = it_.steady_state;
-    const bool has_condition = state != SteadyState{.hold = state.hold, .within = state.within};
     if (take("steady_state", "hold")) state.hold = span_from("5s");
     if (take("steady_state", "within")) state.within = writable(state.hold + span_from("5m"), "steady_state.within");
-    if (has_condition) return;
+    if (has_condition(state)) return;
     const Amount all;
     if (take("steady_state", "nodes_ready")) state.nodes_ready = all;
     if (take("steady_state", "etcd_healthy")) state.etcd_healthy = all;

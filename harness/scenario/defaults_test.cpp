@@ -40,6 +40,14 @@ TEST(Defaults, AddNothingToAClusterThatTheFileDescribes) {
   EXPECT_EQ(scenario.workload, Workload{});
   EXPECT_TRUE(scenario.probes.empty());
   EXPECT_FALSE(scenario.steady_state.etcd_healthy);
+  EXPECT_FALSE(worker_destroyed_with("topology: {workers: 2}\nsteady_state: {hold: 5s}").workload.traffic.empty());
+}
+
+TEST(Defaults, KeepCheckingWritesBesideTheFilesOwnDeployments) {
+  const Scenario scenario = worker_destroyed_with("workload: {deployments: [{name: app, image: echo, replicas: 3}]}");
+  EXPECT_EQ(scenario.workload.deployments.size(), 1U);
+  EXPECT_EQ(std::ranges::count(scenario.expect.guarantees, "no_acknowledged_write_lost"), 1);
+  EXPECT_TRUE(worker_destroyed_with("workload: {traffic: []}").workload.traffic.empty());
 }
 
 TEST(Defaults, FitWhatIsWrittenUnderAnyTimers) {

@@ -205,7 +205,7 @@ void describe(Visitor& visit, Expect& it) {
   visit.field(Field{"gap_max", Need::optional, "for each probe, the longest single gap"}, it.gap_max, MapRule<SpanRule>{name_rule(), SpanRule{.floor_allowed = true, .zero_allowed = true}});
   visit.field(Field{"nodes_replaced", Need::optional, "exact number of nodes that are replaced by new machines"}, it.nodes_replaced, CountRule{0, 500});
   visit.field(Field{"end", Need::optional, "[end facts](#end-facts) that must hold when the run ends"}, it.end, ListRule<TextRule>{fact_rule(), 0, 1000, true});
-  visit.field(Field{"guarantees", Need::optional, "guarantees to judge in addition to those that are always judged. Unless both `topology` and `steady_state` are written, the default is as without `expect`"}, it.guarantees, ListRule<ChoiceRule>{guarantee_rule(), 0, 50, true});
+  visit.field(Field{"guarantees", Need::optional, "guarantees to judge in addition to those that are always judged. Unless both `topology` and a condition in `steady_state` are written, the default is as without `expect`"}, it.guarantees, ListRule<ChoiceRule>{guarantee_rule(), 0, 50, true});
 }
 
 template <class Visitor>
@@ -217,14 +217,14 @@ void describe(Visitor& visit, Scenario& it) {
   visit.field(Field{"profile", Need::optional, "timer profile; the driver's own when absent"}, it.profile, Plain{});
   visit.field(Field{"topology", Need::derived, "the cluster; by default 3 control-plane nodes with etcd and 5 workers, self-hosted if a fault needs that"}, it.topology, Plain{});
   visit.field(Field{"releases", Need::optional, "Kubernetes releases on offer to the version operator; the next patch and the next minor version when absent"}, it.releases, ListRule<Plain>{{}, 0, 20, false});
-  visit.field(Field{"controllers", Need::optional, "controllers that run on it, with their settings. Unless both `topology` and `steady_state` are written, the default is the node healer and those that the faults need"}, it.controllers, Plain{});
-  visit.field(Field{"workload", Need::optional, "what users run on it. Unless both `topology` and `steady_state` are written, the default is a Deployment `web` and clients that write"}, it.workload, Plain{});
+  visit.field(Field{"controllers", Need::optional, "controllers that run on it, with their settings. Unless both `topology` and a condition in `steady_state` are written, the default is the node healer and those that the faults need"}, it.controllers, Plain{});
+  visit.field(Field{"workload", Need::optional, "what users run on it. Unless both `topology` and a condition in `steady_state` are written, the default is a Deployment `web` and clients that write, which stay unless `traffic` is written"}, it.workload, Plain{});
   visit.field(Field{"steady_state", Need::derived, "what holds before and must return; without any condition, all nodes, pods, etcd members, API servers and probes must be healthy"}, it.steady_state, Plain{});
   visit.field(Field{"faults", Need::required, "what is done to the cluster, in order"}, it.faults, ListRule<Plain>{{}, 1, 100, false});
   visit.field(Field{"mishaps", Need::optional, "errors injected into single calls of controllers, in addition to the faults; only on `sim`"}, it.mishaps, ListRule<Plain>{{}, 0, 100, false});
   visit.field(Field{"blast_radius", Need::derived, "what the faults may touch; by default what their targets can mean. Required on a cluster that skidpad did not create"}, it.blast_radius, Plain{});
   visit.field(Field{"stop_when", Need::optional, "limits for the damage: when one is reached, the run fails at once and all faults are undone"}, it.stop_when, Plain{});
-  visit.field(Field{"probes", Need::optional, "requests that measure downtime throughout the run. Unless both `topology` and `steady_state` are written, the default is one named `api` and one for each Service"}, it.probes, ListRule<Plain>{{}, 0, probe_count_max, false});
+  visit.field(Field{"probes", Need::optional, "requests that measure downtime throughout the run. Unless both `topology` and a condition in `steady_state` are written, the default is one named `api` and one for each Service"}, it.probes, ListRule<Plain>{{}, 0, probe_count_max, false});
   visit.field(Field{"expect", Need::derived, "when and how it recovers; by default no acknowledged write is lost, the history is linearizable, a requested upgrade completes, and nothing is left behind"}, it.expect, Plain{});
   visit.field(Field{"deadline", Need::derived, "longest time from the first fault to full recovery; by default the end of the last fault plus `2x toleration + 1x healer_unhealthy_after + 30s`, and more for upgrades and restores"}, it.deadline,
               SpanRule{.floor_allowed = true, .zero_allowed = false});

@@ -372,7 +372,7 @@ std::string describe(const RunPlan& plan) {
     text += "\n";
   }
   for (const Mishap& mishap : plan.scenario.mishaps) text += "  mishap    " + runtime::printable(in_words(mishap)) + "\n";
-  text += "  radius    " + std::to_string(plan.scenario.blast_radius.nodes) + " nodes";
+  text += "  radius    " + std::to_string(plan.scenario.blast_radius.nodes) + (plan.scenario.blast_radius.nodes == 1 ? " node" : " nodes");
   for (const Role role : plan.scenario.blast_radius.roles) text += ", " + std::string(to_word(role));
   text += "\n  deadline  " + to_text(plan.resolved(plan.scenario.deadline)) + " from the first fault\n";
   for (const std::string& key : plan.scenario.defaults.keys) text += "  default   " + write_key(plan.scenario, key) + "\n";

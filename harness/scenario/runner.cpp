@@ -212,11 +212,13 @@ class Runner::Run {
   Task<void> await_controllers() {
     const Instant due = run_.runtime.now() + std::max(run_.plan.timers.kubelet_backoff_max, 2 * history::rescue_patience(run_.plan.timers)) + 3 * run_.plan.timers.probe_period;
     Instant caught_up = faults_.controllers_caught_up();
-    while ((run_.view->is_controller_restarting() || !run_.view->is_api_sound() || run_.view->pods().healthy < run_.view->pods().wanted) && run_.runtime.now() < due) {
-      co_await run_.runtime.sleep_for(500ms);
-      caught_up = std::max(caught_up, run_.runtime.now() + time_to_catch_up(run_.plan.timers));
-    }
-    if (caught_up > run_.runtime.now()) co_await run_.runtime.sleep_until(caught_up);
+    do {
+      while ((run_.view->is_controller_restarting() || !run_.view->is_api_sound() || run_.view->pods().healthy < run_.view->pods().wanted) && run_.runtime.now() < due) {
+        co_await run_.runtime.sleep_for(500ms);
+        caught_up = std::max(caught_up, run_.runtime.now() + time_to_catch_up(run_.plan.timers));
+      }
+      if (caught_up > run_.runtime.now()) co_await run_.runtime.sleep_until(caught_up);
+    } while (run_.view->is_controller_restarting() && run_.runtime.now() < due);  // the end of a fault may only now have created its pod
   }
 
   /// The cluster looks whole while a sound worker is being drained, or while the healer rests after one error more in a long row.

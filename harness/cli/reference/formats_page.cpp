@@ -67,7 +67,7 @@ void add_metrics(Markdown& page) {
 
 void add_limits(Markdown& page) {
   page.heading(2, "Limits");
-  page.paragraph("Larger input is refused with exit code 64. The tables of keys give the limits of single values.");
+  page.paragraph("Larger input is refused with exit code 64. The tables of keys give the limits of single values. Catalogs have [limits of their own](../controllers/catalog.md#limits).");
   page.table({"Input", "At most"});
   const auto limit = [&](std::string_view input, std::uint64_t amount, const char* unit) { page.row({input, std::to_string(amount) + " " + unit}); };
   const scenario::DocumentLimits document;

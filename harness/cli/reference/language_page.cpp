@@ -24,7 +24,7 @@ void add_targets(Markdown& page) {
   page.heading(2, "Targets");
   page.table({"Target", "Nodes"});
   for (const language::TargetWord& word : language::target_words()) page.row({code(word.text), word.about});
-  page.row({"`worker_0`, `control_plane_0`, `etcd_0`", "the node with this index in its role, or its replacement"});
+  page.row({"`worker_0`, `control_plane_0`, `etcd_0`", "the node with this index in its role, counted from 0 (`worker_0` is the node `worker-1`), or its replacement"});
   page.row({"`2_workers`, `2_control_planes`, `2_etcd`", "this many nodes of the role, chosen by the seed"});
   page.row({"`same_as_NAME`", "the nodes of the earlier fault with this `name`"});
 }

@@ -10,12 +10,33 @@ topology:
   hosting: static_pods
   encrypted_secrets: false
   etcd_in_pods: false
+controllers:
+  node_healer:
+    enabled: true
+    paused: false
+    max_unhealthy: "40%"
+workload:
+  deployments:
+    - name: web
+      image: echo
+      replicas: 2
+      service: web
+      slow_to_end: false
+      renewed_after_snapshot: false
+  traffic:
+    - kind: api
+      keys: 8
+      watchers: 1
+      clients: 4
+      every: "0.1x node_monitor_grace_period"
 steady_state:
   hold: "5s"
   within: "1m"
   nodes_ready: all
+  pods_ready: all
   etcd_healthy: all
   api_servers_ready: all
+  probe_success: "100%"
 faults:
   - kind: power_off
     target: one_worker
@@ -23,6 +44,19 @@ faults:
 blast_radius:
   nodes: 1
   roles: [worker]
+probes:
+  - name: api
+    kind: api_read
+    interval: "500ms"
+    timeout: "1s"
+  - name: web
+    kind: http
+    service: web
+    path: "/"
+    from: outside
+    interval: "500ms"
+    timeout: "1s"
 expect:
   redundancy_within: "30s"
+  guarantees: [no_acknowledged_write_lost, linearizable, nothing_left_behind]
 deadline: "1m"

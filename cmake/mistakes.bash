@@ -115,6 +115,7 @@ build_spoiled() {
   if [[ $compile == *' -O0 '* ]]; then
     link=${link/ -o / -Wl,--allow-multiple-definition \"$folder/spoiled.o\" -o }
   else
+    link=${link//\/.\//\/}
     link=${link/"$PWD/$build/$object"/"$folder/spoiled.o"}
   fi
   [[ $link == */spoiled.o* ]] || die "$id: the simulator is not linked with $object"

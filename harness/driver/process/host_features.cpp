@@ -8,6 +8,7 @@
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -61,7 +62,7 @@ bool file_holds(const char* path, std::string_view part) {
 
 /// The kernel answers EPERM for most causes, so the settings have to tell which it is.
 std::string how_to_allow_namespaces() {
-  const std::string container = "run the container as root with --cap-add SYS_ADMIN --cap-add NET_ADMIN --cap-add SYS_PTRACE --security-opt apparmor=unconfined";
+  const std::string container = "run the container as root with --cap-add SYS_ADMIN --cap-add NET_ADMIN --cap-add SYS_PTRACE --security-opt seccomp=unconfined --security-opt apparmor=unconfined";
   if (::access("/proc/self", F_OK) != 0) return "mount -t proc proc /proc";
   if (is_privileged()) return "use a kernel with net, pid, ipc and uts namespaces; in a container, " + container;
   if (file_holds("/proc/sys/user/max_user_namespaces", "\n0\n")) return "run as root, or: sudo sysctl user.max_user_namespaces=15000";
@@ -73,7 +74,11 @@ std::string how_to_allow_namespaces() {
 }
 
 FeatureTrial try_namespaces() {
-  const Result<void> tried = in_namespaces(CLONE_NEWIPC | CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS, try_own_mounts);
+  const Result<void> tried = in_namespaces(CLONE_NEWIPC | CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS, []() -> Result<void> {
+    // Docker's seccomp profile refuses it even with CAP_SYS_ADMIN. Where it is allowed, it only finds no such path.
+    if (::syscall(SYS_pivot_root, "", "") != 0 && (errno == EPERM || errno == ENOSYS)) return system_error("pivot_root");
+    return try_own_mounts();
+  });
   if (tried) return {HostFeature::namespaces, true, std::string("net, pid, mount, ipc and uts namespaces can be made") + (is_privileged() ? "" : " in a user namespace"), "", ""};
   const std::string reason = std::string("this host does not let skidpad use ") + (is_privileged() ? "namespaces" : "user namespaces") + " (" + tried.error().message + ")";
   return {HostFeature::namespaces, false, reason, how_to_allow_namespaces(), "machines share the host's network, process table and file system"};

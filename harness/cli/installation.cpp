@@ -20,9 +20,10 @@ std::string environment(const char* name) {
 
 /// In the release archive, the folder with the launchers of skidpad, etcd, etcdctl and strace; empty anywhere else.
 fs::path archive_launchers() {
+  if (!runtime::is_started_by_loader()) return {};
   const fs::path folder = fs::canonical(runtime::own_file()).parent_path();
   std::error_code error;
-  return runtime::is_started_by_loader() && fs::exists(folder / "ld.so", error) ? folder.parent_path() / "bin" : fs::path();
+  return fs::exists(folder / "ld.so", error) ? folder.parent_path() / "bin" : fs::path();
 }
 
 /// Below libexec once installed, else beside the executable.

@@ -29,6 +29,7 @@ struct ExistingCluster {
   std::set<std::string> ask_own_api_server;  ///< "kube-scheduler/NODE": components that talk to no API server but their node's
   bool one_process = false;     ///< k3s: what runs on a node is one process, components and all
   std::string lacks_etcd;       ///< why its etcd cannot be asked; "" if it can
+  std::set<std::string> nodes_without_access;  ///< known through the API alone: no command runs on them
 };
 
 }  // namespace skidpad::cluster

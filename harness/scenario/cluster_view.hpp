@@ -18,6 +18,7 @@ using runtime::Task;
 struct ViewOptions {
   std::string workload_namespace = "default";
   Duration poll_interval{};          ///< of etcd members and API servers
+  std::size_t stateful_pods = 0;     ///< that the workload wants beside those of its Deployments
 };
 
 /// One member or server at a time, as it last answered.

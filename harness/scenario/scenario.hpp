@@ -98,6 +98,7 @@ struct WorkloadDeployment {
   std::optional<std::string> service;   ///< name of the Service in front
   bool slow_to_end = false;             ///< its pods use most of their grace period
   bool renewed_after_snapshot = false;  ///< new pods for all of them, before the loss that the snapshot is for
+  bool stateful = false;                ///< a StatefulSet instead of a Deployment
   friend bool operator==(const WorkloadDeployment&, const WorkloadDeployment&) = default;
 };
 

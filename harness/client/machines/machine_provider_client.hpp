@@ -78,6 +78,7 @@ class MachineProviderClient {
   Task<Result<std::vector<LinkStatus>>> links();
 
  private:
+  friend class QuorumClient;
   Task<Result<std::string>> send(std::string method, std::string target, std::string body);
   Task<Result<Json>> send_json(std::string method, std::string target, std::string body);
   Task<Result<Machine>> send_for_machine(std::string method, std::string target, std::string body);

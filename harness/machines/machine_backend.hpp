@@ -43,6 +43,12 @@ class MachineBackend {
   virtual Task<Result<std::vector<MachineFile>>> list_files(std::string machine_name, std::string directory) = 0;
   virtual Task<Result<void>> write_file(std::string machine_name, MachineFile file) = 0;
   virtual Task<Result<void>> remove_file(std::string machine_name, std::string path) = 0;
+  /// Like write_file(), but for repairs: it is no fault, and is never undone.
+  virtual Task<Result<void>> store_file(std::string machine_name, MachineFile file) { return write_file(std::move(machine_name), std::move(file)); }
+  /// Renames a file or directory, and is never undone. not_found if there is nothing at `from`.
+  virtual Task<Result<void>> move_path(std::string machine_name, std::string /*from*/, std::string /*to*/) {
+    co_return runtime::Error(runtime::ErrorCode::unsupported, "machine " + machine_name + ": its files cannot be moved");
+  }
 
   virtual Task<Result<std::vector<MachineProcess>>> processes(std::string machine_name) = 0;
   /// start_time 0 matches any. not_found if there is no such process now.

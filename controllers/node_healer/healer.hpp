@@ -52,7 +52,6 @@ class Healer {
   Task<Result<bool>> drain();
   /// What comes in the place of its pods must not be put there again: a node that is replaced on request still looks well.
   Task<Result<void>> cordon();
-  Task<Result<client::ObjectList>> pods_there();
   Task<Result<void>> fence();
   /// The fenced machine's pods are gone with it: saying so spares them the 40 s quarantine of the pod garbage collector.
   Task<Result<void>> release_pods();

@@ -1,6 +1,6 @@
 // The steps of one replacement; each may be repeated after a crash, by any leader.
+#include "controllers/common/drain.hpp"
 #include "controllers/node_healer/healer.hpp"
-#include "harness/client/kubernetes/daemon_pod.hpp"
 
 namespace skidpad::controllers::node_healer {
 
@@ -16,9 +16,6 @@ constexpr char started_reason[] = "RemediationStarted";
 constexpr char came_back[] = "it became Ready again before anything was done";
 constexpr int failing_patiences_max = 24;
 constexpr Duration drain_poll = std::chrono::seconds(1);
-
-/// Evicting it would change nothing.
-bool stays_with_its_node(const Json& pod) { return client::comes_back_to_its_node(pod) || client::is_pod_finished(pod); }
 
 }  // namespace
 
@@ -216,12 +213,6 @@ Task<Result<void>> Healer::cordon() {
   co_return runtime::success();
 }
 
-Task<Result<client::ObjectList>> Healer::pods_there() {
-  client::ListOptions on_node;
-  on_node.field_selector = "spec.nodeName=" + state_->open->node;
-  co_return co_await client_.list(client::types::pods, std::move(on_node));
-}
-
 Task<Result<bool>> Healer::drain() {
   const Remediation& remediation = *state_->open;
   const NodeSight* node = tracker_.find(remediation.node);
@@ -231,6 +222,10 @@ Task<Result<bool>> Healer::drain() {
   // Our own errors are not the budget's fault; but some never end.
   const bool has_asked = runtime_.now() - failed_until_ >= patience || (runtime_.now() - held_until_ >= failing_patiences_max * patience && runtime_.wall_now() - remediation.started >= failing_patiences_max * patience);
   const bool in_vain = node == nullptr || !node->ready || (has_waited && has_asked);
+  if (in_vain && node != nullptr && node->ready) {
+    // Best effort: the errors that used up the time may still last.
+    (void)co_await tell(drain_timed_out, "Not drained within " + runtime::format_go_duration(patience) + "; its machine is deleted with any pods that are left", "", true);
+  }
   if (in_vain) co_return true;
   // Until its replacement is ordered its owner may change his mind, and then nobody would open it again.
   if (!remediation.created) co_return false;
@@ -238,27 +233,17 @@ Task<Result<bool>> Healer::drain() {
   if (!may) co_return may.error();
   auto cordoned = co_await cordon();
   if (!cordoned) co_return cordoned.error();
-  auto pods = co_await pods_there();
-  if (!pods) co_return pods.error();
-  bool emptied = true;
-  for (const client::ObjectPointer& pod : pods.value().items) {
-    if (stays_with_its_node(*pod)) continue;
-    emptied = false;
-    if (client::is_deleting(*pod)) continue;
-    client::DeleteOptions this_one;
-    this_one.uid = client::uid_of(*pod);
-    auto evicted = co_await client_.evict(client::namespace_of(*pod), client::name_of(*pod), std::move(this_one));
-    // 429 is a budget's "not now": it gives way when another pod is Ready elsewhere.
-    const bool may_come = evicted || evicted.error().http_status == 429 || evicted.error().code == ErrorCode::not_found || evicted.error().code == ErrorCode::conflict;
-    if (!may_come) co_return evicted.error();
-  }
-  co_return emptied;
+  CO_TRY(const PodList pods, co_await pods_to_drain(client_, remediation.node));
+  CO_TRY(co_await evict_pods(client_, pods));
+  co_return pods.empty();
 }
 
 Task<Result<void>> Healer::release_pods() {
   auto cordoned = co_await cordon();
   if (!cordoned) co_return cordoned;
-  auto pods = co_await pods_there();
+  client::ListOptions on_node;
+  on_node.field_selector = "spec.nodeName=" + state_->open->node;
+  auto pods = co_await client_.list(client::types::pods, std::move(on_node));
   if (!pods) co_return pods.error();
   for (const client::ObjectPointer& pod : pods.value().items) {
     client::DeleteOptions at_once;

@@ -5,7 +5,7 @@
 
 #include <set>
 
-#include "harness/client/kubernetes/kubernetes_client.hpp"
+#include "controllers/common/node_event.hpp"
 #include "harness/client/metrics.hpp"
 
 namespace skidpad::controllers::node_healer {
@@ -20,14 +20,8 @@ inline constexpr char reconcile[] = "controller_reconcile_total";
 inline constexpr char reconcile_duration[] = "controller_reconcile_duration_seconds";
 }  // namespace metric
 
-struct Entry {
+struct Entry : NodeEvent {
   Entry() {}  ///< declared: g++ 12 destroys aggregate temporaries in co_await expressions twice
-  std::string node;
-  std::string uid;
-  std::string occasion;   ///< with the node and the reason: what makes it one thing; "worker-2-r1"
-  std::string reason;     ///< "RemediationStarted"
-  std::string message;
-  bool warning = false;
   std::string counted_as; ///< label `result`; "" is not counted
 };
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "harness/client/kubernetes/daemon_pod.hpp"
+#include "controllers/common/drain.hpp"
 
 namespace skidpad::controllers::version_operator {
 
@@ -15,15 +15,11 @@ namespace {
 
 /// On the node in work: "cordoned" by us, or "cordoned-before" by somebody else.
 constexpr char work_annotation[] = "skidpad.dev/upgrading-kubelet";
-constexpr char cordoned_by_us[] = "cordoned";
 /// The version that its machine is given, noted beforehand: a Node tells of the old kubelet, and stays Ready for a while, until the new one starts.
 constexpr char coming_annotation[] = "skidpad.dev/coming-kubelet";
 
 /// Containers outlive their kubelet. What the cluster itself rests on stays: with one node for the control plane it could go nowhere.
-bool must_leave(const Json& pod) {
-  const bool critical = text_at(pod, {"spec", "priorityClassName"}).starts_with("system-");
-  return !critical && !client::comes_back_to_its_node(pod) && !client::is_pod_finished(pod);
-}
+bool is_critical(const ObjectPointer& pod) { return text_at(*pod, {"spec", "priorityClassName"}).starts_with("system-"); }
 
 bool takes_pods(const Json& node) {
   const Json& taints = runtime::list_at(node, {"spec", "taints"});
@@ -127,7 +123,7 @@ Task<Result<void>> NodeExchange::replace(Instance instance, PodProgram program) 
   if (client::is_node_ready(*node)) {
     auto pods = co_await pods_to_evict(instance.name);
     if (!pods) co_return pods.error();
-    if (!pods.value().empty()) co_return co_await evict(std::move(pods.value()));
+    if (!pods.value().empty()) co_return co_await evict_pods(client_, std::move(pods.value()));
     if (drained_.insert(instance.name + " " + program.image).second) {
       events_.record(*node, client::types::nodes, client::EventType::normal, "NodeDrained", "nothing runs there that could run elsewhere");
     }
@@ -153,20 +149,15 @@ Task<Result<void>> NodeExchange::note_coming(std::string node, Json version) {
 }
 
 Task<Result<void>> NodeExchange::cordon(ObjectPointer node) {
-  const bool before = runtime::bool_at(*node, {"spec", "unschedulable"});
-  Json patch = Json::object();
-  patch["metadata"]["annotations"][work_annotation] = before ? "cordoned-before" : cordoned_by_us;
-  patch["spec"]["unschedulable"] = true;
+  Json patch = cordon_patch(*node, work_annotation);
   auto patched = co_await client_.patch(client::types::nodes, "", client::name_of(*node), client::PatchType::merge, std::move(patch));
   if (!patched) co_return patched.error();
   co_return success();
 }
 
 Task<Result<void>> NodeExchange::uncordon(ObjectPointer node) {
-  Json patch = Json::object();
-  patch["metadata"]["annotations"][work_annotation] = nullptr;
+  Json patch = uncordon_patch(*node, work_annotation);
   patch["metadata"]["annotations"][coming_annotation] = nullptr;
-  if (client::annotation(*node, work_annotation) == cordoned_by_us) patch["spec"]["unschedulable"] = nullptr;
   auto patched = co_await client_.patch(client::types::nodes, "", client::name_of(*node), client::PatchType::merge, std::move(patch));
   if (!patched) co_return patched.error();
   drained_.clear();
@@ -176,26 +167,9 @@ Task<Result<void>> NodeExchange::uncordon(ObjectPointer node) {
 Task<Result<std::vector<ObjectPointer>>> NodeExchange::pods_to_evict(std::string node) {
   const bool has_refuge = std::any_of(open_.begin(), open_.end(), [&](const std::string& other) { return other != node; });
   if (!has_refuge) co_return std::vector<ObjectPointer>();
-  client::ListOptions on_node;
-  on_node.field_selector = "spec.nodeName=" + node;
-  auto listed = co_await client_.list(client::types::pods, std::move(on_node));
-  if (!listed) co_return listed.error();
-  std::vector<ObjectPointer> pods = std::move(listed.value().items);
-  std::erase_if(pods, [](const ObjectPointer& pod) { return !must_leave(*pod); });
+  CO_TRY(PodList pods, co_await pods_to_drain(client_, std::move(node)));
+  std::erase_if(pods, is_critical);
   co_return pods;
-}
-
-Task<Result<void>> NodeExchange::evict(std::vector<ObjectPointer> pods) {
-  for (const ObjectPointer& pod : pods) {
-    if (client::is_deleting(*pod)) continue;
-    client::DeleteOptions this_one;
-    this_one.uid = client::uid_of(*pod);
-    auto evicted = co_await client_.evict(client::namespace_of(*pod), client::name_of(*pod), std::move(this_one));
-    // `unavailable` is a budget's "not now": it gives way when another pod is Ready elsewhere.
-    const bool may_come = evicted || evicted.error().code == ErrorCode::unavailable || evicted.error().code == ErrorCode::not_found || evicted.error().code == ErrorCode::conflict;
-    if (!may_come) co_return evicted.error();
-  }
-  co_return success();
 }
 
 }  // namespace skidpad::controllers::version_operator

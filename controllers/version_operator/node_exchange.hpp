@@ -37,7 +37,6 @@ class NodeExchange : public Exchange {
   Task<Result<void>> note_coming(std::string node, Json version);
   /// Those of a node that have to leave it.
   Task<Result<std::vector<client::ObjectPointer>>> pods_to_evict(std::string node);
-  Task<Result<void>> evict(std::vector<client::ObjectPointer> pods);
 
   client::KubernetesClient& client_;
   client::EventRecorder& events_;

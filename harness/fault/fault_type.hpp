@@ -95,6 +95,7 @@ struct FaultType {
   /// What has to run in the cluster, whichever home it has: "the etcd operator". For those who list faults; `object` refuses a scenario without it.
   std::string_view needs_in_cluster{};
   bool self_hosted_only = false;
+  bool self_hosted_by_default = false;  ///< in a scenario that does not say how its control plane is hosted
   /// A component that must be skidpad's own, and why.
   std::string_view needs_our{}, needs_our_because{};
   /// Objects that it changes directly, for the blast radius: "Node", "deletes a Node".

@@ -27,6 +27,7 @@ read_mistakes() {
       [[ -n $id ]] || die "$file:$number: expected [name-of-a-mistake] first"
       case $line in
         'does: '*) mistake_does[$id]=${line#does: } ;;
+        'in: ../'*) mistake_source[$id]=${file%/*/*}/${line#in: ../} ;;
         'in: '*) mistake_source[$id]=${file%/*}/${line#in: } ;;
         'scenarios: '*) mistake_scenarios[$id]=${line#scenarios: } ;;
         'missed: '*) mistake_missed[$id]=${line#missed: } ;;

@@ -8,9 +8,9 @@
 /// are never used twice. No provider call is begun after our leadership may have ended (O2).
 #pragma once
 
+#include "controllers/common/state_store.hpp"
 #include "controllers/node_healer/decision.hpp"
 #include "controllers/node_healer/journal.hpp"
-#include "controllers/node_healer/state_store.hpp"
 #include "harness/client/kubernetes/informer.hpp"
 #include "harness/client/machines/machine_provider_client.hpp"
 
@@ -84,7 +84,7 @@ class Healer {
   Settings settings_;
   client::machines::MachineSpec worker_template_;
   std::function<bool()> may_act_;
-  StateStore store_;
+  StateStore<HealerState, healer_state_from_json> store_;
   Journal journal_;
   client::Informer nodes_;
   NodeTracker tracker_;

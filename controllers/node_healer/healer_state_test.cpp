@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "controllers/node_healer/healer_state.hpp"
-#include "controllers/node_healer/node_tracker.hpp"
+#include "controllers/common/node_tracker.hpp"
 
 namespace skidpad::controllers::node_healer {
 namespace {

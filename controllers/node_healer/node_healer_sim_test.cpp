@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "controllers/node_healer/node_healer.hpp"
-#include "controllers/node_healer/node_tracker.hpp"
+#include "controllers/common/node_tracker.hpp"
 #include "controllers/node_healer/testing/small_cluster.hpp"
 #include "harness/runtime/http/http_client.hpp"
 #include "harness/runtime/run_count_testing.hpp"

@@ -6,10 +6,12 @@
 
 #include <map>
 
-#include "controllers/node_healer/settings.hpp"
 #include "harness/client/kubernetes/object.hpp"
 
-namespace skidpad::controllers::node_healer {
+namespace skidpad::controllers {
+
+using runtime::Instant;
+using runtime::WallTime;
 
 namespace annotations {
 inline constexpr char skip_remediation[] = "skidpad.dev/skip-remediation";
@@ -25,7 +27,7 @@ struct NodeSight {
   std::string transition;         ///< lastTransitionTime of the Ready condition as written
   std::string fell_silent;        ///< the same, when it went from Ready to Unknown; "" if it did not
   Instant not_ready_since{};      ///< means nothing while ready
-  bool control_plane = false;     ///< by label or taint: control plane or etcd, so not ours
+  bool control_plane = false;     ///< by label or taint: control plane or etcd
   bool skip = false;              ///< skip-remediation
   bool paused = false;
   bool remediate = false;
@@ -52,4 +54,4 @@ class NodeTracker {
   std::map<std::string, NodeSight> nodes_;
 };
 
-}  // namespace skidpad::controllers::node_healer
+}  // namespace skidpad::controllers

@@ -1,6 +1,6 @@
-#include "controllers/node_healer/node_tracker.hpp"
+#include "controllers/common/node_tracker.hpp"
 
-namespace skidpad::controllers::node_healer {
+namespace skidpad::controllers {
 
 using runtime::text_at;
 
@@ -91,4 +91,4 @@ const NodeSight* NodeTracker::find(const std::string& name) const {
   return known == nodes_.end() ? nullptr : &known->second;
 }
 
-}  // namespace skidpad::controllers::node_healer
+}  // namespace skidpad::controllers

@@ -23,7 +23,7 @@ jobs:
     env:
       ARCHITECTURE: ${{ matrix.architecture }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - name: Check that the tag is the project's version
         id: version
         run: |
@@ -44,8 +44,9 @@ jobs:
           version=${GITHUB_REF_NAME#v}
           docker build -t "skidpad:$version" .
           docker run --rm "skidpad:$version" run conformance --driver sim --quiet
+          docker run --rm --entrypoint test "skidpad:$version" -s /etc/ssl/certs/ca-certificates.crt
           docker save "skidpad:$version" | gzip > "release/skidpad-$version-image-$ARCHITECTURE.tar.gz"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.architecture }}
           path: release
@@ -56,7 +57,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           merge-multiple: true
       - run: sha256sum skidpad* > SHA256SUMS

@@ -1,6 +1,6 @@
 /// @file etcd_release.hpp
 /// Between which releases of etcd a cluster's members may go, one after the other. Pure.
-/// Source: etcd's upgrade guides: patches of one minor version, and one minor version up, to 3.6 from 3.5.26 on.
+/// Source: etcd's upgrade guides: patches of one minor version, and one minor version up, from a late enough patch.
 #pragma once
 
 #include <algorithm>
@@ -32,8 +32,9 @@ struct EtcdVersion {
 inline std::string why_no_upgrade(const EtcdVersion& from, const EtcdVersion& to) {
   if (to < from) return "a downgrade is refused: etcd may not read the newer data";
   if (to.major != from.major || to.minor > from.minor + 1) return "more than one minor version in one step is refused";
-  // Before 3.5.26 members that were removed can come back with 3.6.
-  if (from.major == 3 && from.minor == 5 && to.minor == 6 && from.patch < 26) return "3.6 can only follow 3.5.26 or later";
+  for (const EtcdVersion& oldest : {EtcdVersion{3, 5, 32}, EtcdVersion{3, 6, 11}}) {
+    if (from.is_same_minor(oldest) && from < oldest && to.minor > from.minor) return "3." + std::to_string(to.minor) + " can only follow " + oldest.text() + " or later";
+  }
   return "";
 }
 

@@ -220,8 +220,11 @@ TEST(EtcdVersions, OnlyPatchesAndOneMinorUp) {
   EXPECT_EQ(why_no_upgrade(version("3.4.23"), version("3.5.0")), "");
   EXPECT_NE(why_no_upgrade(version("3.4.23"), version("3.4.22")), "");
   EXPECT_NE(why_no_upgrade(version("3.4.23"), version("3.6.0")), "");
-  EXPECT_NE(why_no_upgrade(version("3.5.25"), version("3.6.6")), "");
-  EXPECT_EQ(why_no_upgrade(version("3.5.26"), version("3.6.6")), "");
+  EXPECT_NE(why_no_upgrade(version("3.5.31"), version("3.6.6")), "");
+  EXPECT_EQ(why_no_upgrade(version("3.5.32"), version("3.6.6")), "");
+  EXPECT_EQ(why_no_upgrade(version("3.6.6"), version("3.6.10")), "");
+  EXPECT_EQ(why_no_upgrade(version("3.6.10"), version("3.7.0")), "3.7 can only follow 3.6.11 or later");
+  EXPECT_EQ(why_no_upgrade(version("3.6.11"), version("3.7.0")), "");
   const std::vector<EtcdVersion> offered = {version("3.5.25"), version("3.5.33"), version("3.6.6")};
   EXPECT_EQ(next_stop(version("3.5.4"), version("3.6.6"), offered), version("3.5.33"));
   EXPECT_EQ(next_stop(version("3.5.33"), version("3.6.6"), offered), version("3.6.6"));

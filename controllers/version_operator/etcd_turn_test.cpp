@@ -68,7 +68,7 @@ TEST(EtcdTurn, StaysWithTheReason) {
     std::function<void(EtcdSight&)> change;
     const char* message;
   } cases[] = {
-      {"no way there", [](auto& s) { s.offered = {e("3.6.6")}; }, "etcd 3.5.4 cannot go to 3.6.6 by what is offered: 3.6 can only follow 3.5.26 or later"},
+      {"no way there", [](auto& s) { s.offered = {e("3.6.6")}; }, "etcd 3.5.4 cannot go to 3.6.6 by what is offered: 3.6 can only follow 3.5.32 or later"},
       {"a learner", [](auto& s) { s.members[2].learner = true; }, "etcd stays at 3.5.4: member etcd-c is a learner, and has to be promoted first"},
       {"one that is down", [](auto& s) { s.members[0].healthy = false; }, "etcd stays at 3.5.4: member etcd-a is unwell"},
       {"one that is behind", [](auto& s) { s.members[0].revision = 50; }, "etcd stays at 3.5.4: member etcd-a is behind the others"},

@@ -1,6 +1,6 @@
 /// @file etcd_releases.hpp
 /// Between which releases of etcd a cluster can be taken, out of those that are there. Pure.
-/// Source: etcd's upgrade guides: patches of one minor version, and one minor version up, to 3.6 from 3.5.26 on.
+/// Source: etcd's upgrade guides: patches of one minor version, and one minor version up, from a late enough patch.
 #pragma once
 
 #include <optional>

@@ -6,11 +6,11 @@
 namespace skidpad::suites::etcd_operator {
 namespace {
 
-/// By etcd's upgrade guides: the same minor version or the next one, and 3.6 from 3.5.26 on.
+/// By etcd's upgrade guides: the same minor version or the next one, 3.6 from 3.5.32 on, and 3.7 from 3.6.11 on.
 bool can_follow(const std::string& running, const std::string& wanted) {
   const auto from = runtime::parse_version(running), to = runtime::parse_version(wanted);
   if (!from || !to || from.value().major != to.value().major || runtime::compare(to.value(), from.value()) <= 0) return false;
-  const bool is_too_old = from.value().minor == 5 && from.value().patch < 26;
+  const bool is_too_old = (from.value().minor == 5 && from.value().patch < 32) || (from.value().minor == 6 && from.value().patch < 11);
   return to.value().minor == from.value().minor || (to.value().minor == from.value().minor + 1 && !is_too_old);
 }
 

@@ -43,7 +43,7 @@ bool needs_self_hosting(const Fault& fault) {
   const fault::ProcessType* process = fault::find_process(fault.process.value_or(""));
   const bool hits_control_plane = process != nullptr && process->runs_on == Role::control_plane && process->controller.empty();
   if (hits_control_plane && fault.effects().has(history::Effect::pods_deleted)) return true;  // the API cannot delete static pods
-  return fault.kind->self_hosted_only || fault.during || restores_cluster(fault) || std::ranges::any_of(processes_in(fault), &fault::ProcessType::self_hosted_only);
+  return fault.kind->self_hosted_only || fault.kind->self_hosted_by_default || fault.during || restores_cluster(fault) || std::ranges::any_of(processes_in(fault), &fault::ProcessType::self_hosted_only);
 }
 
 bool needs_controller(const Fault& fault, const cluster::Addon& controller) {

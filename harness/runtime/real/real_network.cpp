@@ -39,6 +39,7 @@ Task<Result<std::unique_ptr<Connection>>> RealNetwork::connect(ConnectOptions op
 
 Task<Result<std::unique_ptr<Connection>>> RealNetwork::connect_within_time(ConnectOptions options) {
   if (options.tls && options.tls->server_name.empty()) options.tls->server_name = options.to.address;
+  if (const auto found = redirected_.find(options.to); found != redirected_.end()) options.to = found->second;
   CO_TRY(const std::vector<std::string> addresses, co_await resolve(options.to.address));
   Error failure(ErrorCode::refused, "no address");
   for (const std::string& address : addresses) {

@@ -6,6 +6,8 @@
 /// the loopback device, but only where $SKIDPAD_NODE_NETWORK is "own", so that no run ever changes the network of its host.
 #pragma once
 
+#include <map>
+
 #include "harness/runtime/real/event_loop.hpp"
 #include "harness/runtime/runtime.hpp"
 
@@ -23,6 +25,8 @@ class RealNetwork final : public Network {
   std::string own_address() const override;
   Result<void> add_local_address(const std::string& address) override;
   Result<void> remove_local_address(const std::string& address) override;
+  /// Connections to `from` go to `to` from now on, such as the near end of a tunnel. TLS still expects the server at `from`.
+  void redirect(const Endpoint& from, Endpoint to) { redirected_[from] = std::move(to); }
 
  private:
   Task<Result<std::unique_ptr<Connection>>> connect_within_time(ConnectOptions options);
@@ -31,6 +35,7 @@ class RealNetwork final : public Network {
 
   Runtime& runtime_;
   EventLoop& loop_;
+  std::map<Endpoint, Endpoint> redirected_;
 };
 
 /// A Connection over one end of a connected stream socket that was made elsewhere (a socket pair, an inherited descriptor).

@@ -42,7 +42,7 @@ class RealRuntime final : public Runtime {
   TimerQueue& timers() override { return loop_.timers(); }
   WallTime wall_now() const override;
   Random& random() override { return random_; }
-  Network& network() override { return network_; }
+  RealNetwork& network() override { return network_; }
   Disk& disk() override { return disk_; }
   Processes& processes() override { return processes_; }
   Pki& pki() override { return pki_; }

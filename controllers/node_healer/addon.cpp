@@ -76,6 +76,7 @@ const cluster::Addon& addon() {
                 {"RemediationRestricted", "replacements are blocked because too many nodes are unhealthy"}},
       .objects = render,
       .suite = suites::node_healing::suite,
+      .needs = cluster::AddonNeed::new_machines,
   };
   return described;
 }

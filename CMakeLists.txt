@@ -99,6 +99,8 @@ if(SKIDPAD_TESTS AND NOT SKIDPAD_SANITIZE)
   add_test(NAME real_etcd COMMAND skidpad_fake_etcd_process_test --gtest_filter=ReleasesOfEtcd.*)
   add_test(NAME real_kubernetes COMMAND skidpad_cli_process_test --gtest_filter=RealBinaries.*)
   set_tests_properties(real_etcd real_kubernetes PROPERTIES LABELS real TIMEOUT 1800 RUN_SERIAL TRUE SKIP_REGULAR_EXPRESSION "SKIDPAD_ASSETS names no folder")
+  add_test(NAME real_control_plane_process_test COMMAND skidpad_cli_process_test --gtest_filter=RealBinaries.SurviveAPowerCycle)
+  set_tests_properties(real_control_plane_process_test PROPERTIES LABELS process TIMEOUT 900 RESOURCE_LOCK machine COST 1000 SKIP_REGULAR_EXPRESSION "SKIDPAD_ASSETS names no folder")
 endif()
 # What everything stands on, what reads foreign bytes and what owns sockets and coroutines: every `./dev test` looks at these with sanitizers, and then
 # not without; --all at the others, too, which take five times as long to compile.

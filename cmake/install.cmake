@@ -50,7 +50,7 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_COMPRESSION_TYPE zstd)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "etcd-server, etcd-client, kubernetes-client, strace")  # simulated runs need none of them
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "etcd-server, etcd-client, kubernetes-client, strace, curl")  # simulated runs need none of them
 if(NOT CPACK_PACKAGE_CONTACT)
   set(CPACK_PACKAGE_CONTACT "skidpad <root@localhost>")  # dpkg wants one
 endif()

@@ -93,7 +93,13 @@ void find_upgrades(const RunCommand& command, const std::vector<scenario::FoundS
   const bool begins_there = !directory.empty() && holds_control_plane(directory, binaries.assets.release);
   const bool foreign = begins_there || (!directory.empty() && binaries.assets.components.contains("kube-apiserver"));
   // With one of ours in the place of what is missing, it would be no release.
-  if (any && begins_there && command.assets.components.empty()) (void)read_release(command.assets.release.empty() ? "--assets" : "--from", directory, binaries.assets.release);
+  try {
+    if (any && begins_there && command.assets.components.empty()) (void)read_release(command.assets.release.empty() ? "--assets" : "--from", directory, binaries.assets.release);
+  } catch (const UsageError& incomplete) {
+    if (wanted.size() == 1 || !command.upgrade_to.empty()) throw;
+    binaries.why_no_upgrade = incomplete.what();
+    return;
+  }
   if (any && foreign) {
     if (is_named) binaries.releases = {read_release("--to", directory, command.upgrade_to)};
     else binaries.releases = find_releases(directory, binaries.assets.notes);
@@ -142,7 +148,7 @@ RunPlan plan_of(const Installation& installation, const Binaries& binaries, cons
   // A bundled scenario's name is found from any folder, a path only when it is whole.
   const std::string scenario = wanted.argument == wanted.file ? fs::absolute(wanted.file).string() : wanted.argument;
   options.run_command = machines::shell_quoted(installation.command) + " run " + machines::shell_quoted(scenario);
-  const std::string reason = misfit(binaries.assets, wanted.scenario);
+  const std::string reason = upgrades(wanted.scenario) && !binaries.why_no_upgrade.empty() ? binaries.why_no_upgrade : misfit(binaries.assets, wanted.scenario);
   RunPlan plan = scenario::plan_run(std::move(wanted.scenario), command.driver, std::move(options));
   if (plan.not_applicable.empty()) plan.not_applicable = reason;
   return plan;

@@ -43,6 +43,7 @@ struct Binaries {
   driver::process::Programs programs;
   std::map<std::string, history::Binary> described;  ///< for the record; none on sim
   std::vector<cluster::KubernetesRelease> releases;  ///< to upgrade to; none: ours stand for any
+  std::string why_no_upgrade;                        ///< set if the first release lacks a program, as those of setup-envtest do
   Proof proof;
 };
 

@@ -67,6 +67,7 @@ const cluster::Addon& addon() {
                 {"TemplateRolledBack", "the previous template version runs again"}},
       .objects = render,
       .suite = suites::catalog::suite,
+      .needs = cluster::AddonNeed::assembled_cluster,
   };
   return described;
 }

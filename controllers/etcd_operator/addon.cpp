@@ -103,6 +103,7 @@ const cluster::Addon& addon() {
                 {"RestoreFailed", "a restore has failed"}},
       .objects = render,
       .suite = suites::etcd_operator::suite,
+      .api_group = "etcd.database.coreos.com",
   };
   return described;
 }

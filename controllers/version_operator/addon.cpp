@@ -108,6 +108,8 @@ const cluster::Addon& addon() {
       .work_marks = {"skidpad.dev/upgrading-kubelet", "skidpad.dev/update-strategy-before"},
       .objects = render,
       .suite = suites::upgrades::suite,
+      .needs = cluster::AddonNeed::new_machines,
+      .api_group = "skidpad.dev",
   };
   return described;
 }

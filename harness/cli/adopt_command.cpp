@@ -9,6 +9,7 @@
 #include "harness/driver/adopted/exec_credential.hpp"
 #include "harness/driver/adopted/killed_runs.hpp"
 #include "harness/driver/adopted/supervised_machines.hpp"
+#include "harness/machines/machine_ledger.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/sha256.hpp"
@@ -74,7 +75,7 @@ std::string undo_directory(const Installation& installation, const std::string& 
 
 std::string default_kubeconfig() {
   const char* named = std::getenv("KUBECONFIG");
-  if (named != nullptr && *named != '\0') return std::string(named).substr(0, std::string(named).find(':'));
+  if (named != nullptr && *named != '\0') return named;
   const char* home = std::getenv("HOME");
   return std::string(home == nullptr ? "" : home) + "/.kube/config";
 }
@@ -95,6 +96,7 @@ std::unique_ptr<driver::adopted::AdoptedDriver> adopt_cluster(const Installation
   adoption.state_directory = undo_directory(installation, wanted.inventory.uid);
   adoption.inventory = std::move(wanted.inventory);
   adoption.allowed = std::move(wanted.allowed);
+  adoption.made = std::move(wanted.made);
   adoption.seed = wanted.seed;
   adoption.dry_run = wanted.dry_run;
   adoption.skidpad = installation.executable;
@@ -161,7 +163,8 @@ int clean(const Installation& installation, const std::string& file) {
     const auto clean_by = [&](const std::string& directory) {
       machines::NodeBackendOptions options;
       options.state_directory = directory;
-      auto cleaned = runtime.run_until_complete(machines::clean_nodes(runtime, inventory.nodes, std::move(options)));
+      auto nodes = machines::MachineLedger(runtime.disk(), directory).updated(inventory.nodes);
+      auto cleaned = runtime.run_until_complete(machines::clean_nodes(runtime, std::move(nodes), std::move(options)));
       std::move(cleaned.begin(), cleaned.end(), std::back_inserter(runs));
     };
     // Where undos of all clusters were written down by earlier versions.

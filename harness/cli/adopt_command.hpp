@@ -20,6 +20,7 @@ struct ClusterToAdopt {
   std::string driver = "remote";
   machines::Inventory inventory;
   std::vector<std::string> allowed;  ///< names that the user said
+  std::optional<driver::adopted::MadeCluster> made;
   std::uint64_t seed = 1;
   bool dry_run = false;              ///< prints each command, and changes nothing
 };

@@ -1,28 +1,32 @@
 #include "harness/cli/cluster_of_runs.hpp"
 
+#include "harness/cli/kind_tools.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::cli {
 
 ClusterOfRuns::ClusterOfRuns(const Installation& installation, const RunCommand& command) : installation_(installation), command_(command), is_kinds_(command.driver == scenario::DriverName::kind) {
   if (is_kinds_ && !command.adopt.inventory.empty()) throw UsageError("--inventory: is for --driver=remote; expected --cluster=NAME for one of kind's that is there, or none for a new one");
-  if (command.profile) throw UsageError("--profile: the cluster has timers of its own, which are read from it; expected no --profile");
+  if (command.profile && !is_made()) throw UsageError("--profile: the cluster has timers of its own, which are read from it; expected no --profile");
   if (!is_kinds_ && !command.assets.release.empty()) throw UsageError("--release: the cluster has its own; expected no --release");
   if (is_kinds_ && !command.dry_run) find_kind();
 }
 
-driver::adopted::AdoptedDriver& ClusterOfRuns::driver(cluster::TopologyType topology) {
-  if (is_kinds_ && (!kind_ || (is_made() && topology_ != topology))) {
-    driver_.reset();
-    kind_.reset();
-    topology_ = topology;
-    kind_.emplace(installation_, KindOptions{command_.adopt.kind_cluster, topology, command_.assets.release, command_.adopt.workload_image});
-  }
+driver::adopted::AdoptedDriver& ClusterOfRuns::driver(const KindShape& shape) {
+  if (shape != shape_) discard();
+  shape_ = shape;
+  if (is_kinds_ && !kind_) kind_.emplace(installation_, KindOptions{command_.adopt.kind_cluster, shape, command_.adopt.workload_image, command_.dry_run});
   if (!driver_) driver_ = adopt_cluster(installation_, to_adopt());
   return *driver_;
 }
 
 std::unique_ptr<driver::Driver> ClusterOfRuns::take() { return std::move(driver_); }
+
+void ClusterOfRuns::discard() {
+  if (!is_made()) return;
+  driver_.reset();
+  kind_.reset();
+}
 
 ClusterToAdopt ClusterOfRuns::to_adopt() const {
   ClusterToAdopt wanted;
@@ -30,6 +34,7 @@ ClusterToAdopt ClusterOfRuns::to_adopt() const {
     wanted.driver = "kind";
     wanted.inventory = kind_->inventory();
     wanted.allowed = {wanted.inventory.cluster, wanted.inventory.context};
+    if (is_made()) wanted.made = {kind_->directory(), kind_timers(shape_.profile)};
   } else {
     wanted = cluster_to_adopt(command_.adopt);
   }

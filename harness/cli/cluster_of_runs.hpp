@@ -14,12 +14,15 @@ class ClusterOfRuns {
   /// Touches nothing. Throws UsageError where flags contradict each other.
   ClusterOfRuns(const Installation& installation, const RunCommand& command);
 
-  /// Whether kind makes it: one for each type of topology.
+  /// Whether kind makes it: one for each shape.
   bool is_made() const { return is_kinds_ && command_.adopt.kind_cluster.empty(); }
   /// The driver of the next run, which may also look first. Throws UsageError with the reason where the cluster is refused.
-  driver::adopted::AdoptedDriver& driver(cluster::TopologyType topology);
+  /// @param shape  of one that is made
+  driver::adopted::AdoptedDriver& driver(const KindShape& shape = {});
   /// Gives it away: a run ends its driver.
   std::unique_ptr<driver::Driver> take();
+  /// Of one that is made: the next run gets a new one.
+  void discard();
 
  private:
   ClusterToAdopt to_adopt() const;
@@ -27,7 +30,7 @@ class ClusterOfRuns {
   const Installation& installation_;
   const RunCommand& command_;
   bool is_kinds_;
-  cluster::TopologyType topology_{};  ///< of the one that kind made
+  KindShape shape_;  ///< of the one that kind made
   std::optional<KindCluster> kind_;
   std::unique_ptr<driver::adopted::AdoptedDriver> driver_;  ///< before its cluster goes
 };

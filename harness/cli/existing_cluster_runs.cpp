@@ -25,62 +25,82 @@ using scenario::RunPlan;
 
 void tell_misfit(const RunPlan& plan) { std::cout << "n/a  " << plan.scenario.name << ": " << runtime::printable(plan.not_applicable) << std::endl; }
 
+/// A scenario before it is run.
+struct Foreseen {
+  scenario::FoundScenario wanted;
+  RunPlan plan;
+  KindShape shape;  ///< of the cluster that kind makes for it
+};
+
+/// An upgraded cluster is not the one that the next scenario asks for.
+bool uses_cluster_up(const RunPlan& plan) { return plan.scenario.controllers.have(cluster::Duty::upgrades_cluster); }
+
 /// Those that apply, the shortest first, so that whoever stops early has most results. Where clusters are made, those for the same one are neighbours.
-std::vector<scenario::FoundScenario> applying(GradedRuns& graded, std::vector<scenario::FoundScenario> all, const std::vector<RunPlan>& plans, bool makes_clusters) {
-  struct Kept {
-    std::pair<int, runtime::Duration> order;
-    scenario::FoundScenario wanted;
-  };
-  std::vector<Kept> kept;
+std::vector<Foreseen> applying(GradedRuns& graded, std::vector<Foreseen> all) {
+  std::vector<Foreseen> kept;
   runtime::Duration together{};
-  for (std::size_t index = 0; index < plans.size(); ++index) {
-    const RunPlan& plan = plans[index];
-    if (!plan.not_applicable.empty()) {  // of many, it needs no run directory
-      tell_misfit(plan);
-      graded.does_not_apply(plan.scenario.name, plan.not_applicable);
+  for (Foreseen& one : all) {
+    if (!one.plan.not_applicable.empty()) {  // of many, it needs no run directory
+      tell_misfit(one.plan);
+      graded.does_not_apply(one.plan.scenario.name, one.plan.not_applicable);
       continue;
     }
-    const runtime::Duration length = scenario::length_of(plan).usual;
-    const int topology = makes_clusters ? static_cast<int>(all[index].scenario.topology.type) : 0;
-    kept.push_back({{topology, length}, std::move(all[index])});
-    together += length;
+    together += scenario::length_of(one.plan).usual;
+    kept.push_back(std::move(one));
   }
-  std::stable_sort(kept.begin(), kept.end(), [](const Kept& a, const Kept& b) { return a.order < b.order; });
-  std::vector<scenario::FoundScenario> chosen;
-  for (Kept& one : kept) chosen.push_back(std::move(one.wanted));
-  std::cerr << "scenarios to run: " << chosen.size() << std::endl;
-  if (!chosen.empty()) std::cerr << "together they take about " << scenario::in_minutes(together) << ", and the short ones come first" << std::endl;
-  return chosen;
+  std::ranges::stable_sort(kept, {}, [](const Foreseen& one) { return std::tuple(one.shape, uses_cluster_up(one.plan), scenario::length_of(one.plan).usual); });
+  std::cerr << "scenarios to run: " << kept.size() << std::endl;
+  if (!kept.empty()) std::cerr << "together they take about " << scenario::in_minutes(together) << ", and the short ones come first" << std::endl;
+  return kept;
 }
 
-/// Of each scenario, before it is run: where kind makes the cluster, by what it would make.
-std::vector<RunPlan> look_ahead(const Installation& installation, const Binaries& binaries, const RunCommand& command, ClusterOfRuns& cluster, const std::vector<scenario::FoundScenario>& all) {
-  std::vector<RunPlan> plans;
+/// On the nodes of kind-configs/, which many scenarios can share; on the scenario's own if it does not fit those.
+Foreseen foresee_on_new_kind(const Installation& installation, const Binaries& binaries, const RunCommand& command, const scenario::FoundScenario& one) {
+  constexpr std::size_t own_nodes_max = 12;
+  const auto on = [&](const KindShape& shape) {
+    const cluster::ExistingCluster to_be = kind_cluster_to_be(installation, KindOptions{"", shape, command.adopt.workload_image});
+    return Foreseen{one, plan_of(installation, binaries, command, one, &to_be), shape};
+  };
+  const scenario::Topology& topology = one.scenario.topology;
+  const auto profile = command.profile ? command.profile : one.scenario.profile;
+  KindShape shape{command.assets.release, topology.type, profile ? std::string(scenario::to_word(*profile)) : ""};
+  Foreseen foreseen = on(shape);
+  if (std::string never = never_on_kind(one.scenario); !never.empty()) {
+    foreseen.plan.not_applicable = std::move(never);  // wins over reasons that the user could fix
+  } else if (!foreseen.plan.not_applicable.empty() && topology.type != cluster::TopologyType::standalone && topology.control_plane + topology.workers <= own_nodes_max) {
+    shape.control_planes = topology.control_plane;
+    shape.workers = topology.workers;
+    shape.zones = topology.zones;
+    foreseen = on(shape);
+  }
+  return foreseen;
+}
+
+std::vector<Foreseen> look_ahead(const Installation& installation, const Binaries& binaries, const RunCommand& command, ClusterOfRuns& cluster, const std::vector<scenario::FoundScenario>& all) {
+  std::vector<Foreseen> foreseen;
   for (const scenario::FoundScenario& one : all) {
-    const cluster::TopologyType topology = one.scenario.topology.type;
     if (cluster.is_made()) {
-      const cluster::ExistingCluster to_be = kind_cluster_to_be(installation, KindOptions{"", topology, command.assets.release, command.adopt.workload_image});
-      plans.push_back(plan_of(installation, binaries, command, one, &to_be));
-      if (std::string never = never_on_kind(one.scenario); !never.empty()) plans.back().not_applicable = std::move(never);  // wins over reasons that the user could fix
-    } else {
-      const driver::Driver& driver = cluster.driver(topology);
-      plans.push_back(plan_of(installation, binaries, command, one, driver.existing()));
-      if (plans.back().not_applicable.empty()) plans.back().not_applicable = scenario::missing_capability(plans.back().scenario, driver);
+      foreseen.push_back(foresee_on_new_kind(installation, binaries, command, one));
+      continue;
     }
+    const driver::Driver& driver = cluster.driver();
+    RunPlan plan = plan_of(installation, binaries, command, one, driver.existing());
+    if (plan.not_applicable.empty()) plan.not_applicable = scenario::missing_capability(plan.scenario, driver);
+    foreseen.push_back({one, std::move(plan), {}});
   }
-  return plans;
+  return foreseen;
 }
 
-int rehearse_on_existing(ClusterOfRuns& cluster, std::vector<RunPlan> plans) {
-  for (RunPlan& plan : plans) {
-    std::cout << scenario::describe(plan) << std::flush;
-    if (!plan.not_applicable.empty()) continue;
+int rehearse_on_existing(ClusterOfRuns& cluster, std::vector<Foreseen> all) {
+  for (Foreseen& one : all) {
+    std::cout << scenario::describe(one.plan) << std::flush;
+    if (!one.plan.not_applicable.empty()) continue;
     if (cluster.is_made()) {
       std::cout << "  with --cluster=NAME of an existing cluster, each command is shown too" << std::endl;
       continue;
     }
-    driver::Driver& driver = cluster.driver(plan.scenario.topology.type);
-    driver.run(scenario::rehearse(driver, std::move(plan), [](const std::string& line) { runtime::print_line(std::cout, "  " + line); }));
+    driver::Driver& driver = cluster.driver();
+    driver.run(scenario::rehearse(driver, std::move(one.plan), [](const std::string& line) { runtime::print_line(std::cout, "  " + line); }));
   }
   return 0;
 }
@@ -95,7 +115,6 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
   }
   const Binaries binaries = find_binaries(installation, command);
   ::signal(SIGPIPE, SIG_IGN);
-  if (command.driver == DriverName::kind && command.adopt.workload_image.empty()) command.adopt.workload_image = find_workload_image();
   ClusterOfRuns cluster(installation, command);
   if (command.dry_run) return rehearse_on_existing(cluster, look_ahead(installation, binaries, command, cluster, all));
   std::optional<GradedRuns> graded;
@@ -108,30 +127,27 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
     check_run_directory(new_run_directory(command, all.front().scenario.name, 1));
   }
   // Who waits for the end learns at once how many there are, and no cluster is made for what could not run on it.
-  if (graded && !all.empty()) {
-    const std::vector<RunPlan> plans = look_ahead(installation, binaries, command, cluster, all);
-    const cluster::ExistingCluster& there = *plans.front().options.existing;
+  std::vector<Foreseen> runs = look_ahead(installation, binaries, command, cluster, all);
+  if (graded && !runs.empty()) {
+    const cluster::ExistingCluster& there = *runs.front().plan.options.existing;
     graded->begin(there.name, cluster.is_made() ? command.assets.release : there.spec.release);
-    all = applying(*graded, std::move(all), plans, cluster.is_made());
-  } else if (cluster.is_made()) {
-    const std::vector<RunPlan> plans = look_ahead(installation, binaries, command, cluster, all);
-    if (!plans.front().not_applicable.empty()) {
-      tell_misfit(plans.front());
-      return check::exit_code(check::Verdict::not_applicable);
-    }
+    runs = applying(*graded, std::move(runs));
+  } else if (!graded && cluster.is_made() && !runs.front().plan.not_applicable.empty()) {
+    tell_misfit(runs.front().plan);
+    return check::exit_code(check::Verdict::not_applicable);
   }
   int worst = 3;
   int in_vain = 0;  ///< the last so many runs
-  for (scenario::FoundScenario& one : all) {
-    const bool is_last = &one == &all.back();
-    const std::string name = one.scenario.name;
+  for (Foreseen& one : runs) {
+    const bool is_last = &one == &runs.back();
+    const std::string name = one.wanted.scenario.name;
     RunCommand own = command;
     if (graded) own.out = graded->directory_of(name);
     check_run_directory(new_run_directory(own, name, 1));
     std::optional<RunPlan> plan;
     try {
-      const driver::Driver& driver = cluster.driver(one.scenario.topology.type);
-      plan = plan_of(installation, binaries, command, std::move(one), driver.existing());
+      const driver::Driver& driver = cluster.driver(one.shape);
+      plan = plan_of(installation, binaries, command, std::move(one.wanted), driver.existing());
     } catch (const UsageError& refused) {
       if (worst == 3) throw;
       std::cerr << "error: " << runtime::printable(refused.what()) << "; " << name << " and what comes after it is not run" << std::endl;
@@ -141,6 +157,8 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
     const RunEnd end = run_one(binaries, own, std::move(*plan), 1, cluster.take());
     worst = worse_exit_code(worst, end.code);
     if (graded && !end.stopped && !end.in_vain) graded->ended(name);
+    const bool is_whole = end.code == check::exit_code(check::Verdict::pass) || end.code == check::exit_code(check::Verdict::not_applicable);
+    if (!is_whole || uses_cluster_up(one.plan)) cluster.discard();
     in_vain = end.in_vain ? in_vain + 1 : 0;
     const bool hopeless = in_vain == in_vain_max && !end.stopped && !is_last;
     if (hopeless) std::cerr << "error: " << name << " and the scenario before it could not begin, so the others are not run; fix the cause, and the same command resumes here" << std::endl;

@@ -3,17 +3,18 @@
 #include <signal.h>
 #include <unistd.h>
 
-#include <cstdlib>
 #include <filesystem>
 #include <iostream>
+#include <set>
 #include <sstream>
 
-#include "harness/cli/kind_prospect.hpp"
+#include "harness/cli/kind_tools.hpp"
+#include "harness/cluster/addon.hpp"
 #include "harness/driver/adopted/discovery.hpp"
+#include "harness/history/run_directory.hpp"
 #include "harness/runtime/printable.hpp"
-#include "harness/runtime/real/own_environment.hpp"
-#include "harness/runtime/real/real_runtime.hpp"
 #include "harness/runtime/usage_error.hpp"
+#include "harness/runtime/version.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -22,41 +23,6 @@ namespace fs = std::filesystem;
 
 /// Of clusters that runs made; the number is the maker's process, so that what a killed one left is known.
 constexpr std::string_view made_prefix = "skidpad-run-";
-constexpr std::size_t shown_bytes_max = 2000;
-
-struct CommandEnd {
-  int code = 0;
-  std::string output;
-};
-
-enum class OnSignal {
-  stop,  ///< the command is killed, and runtime::Cancelled thrown: whoever presses ctrl-C wants no cluster to stay
-  end    ///< as any program
-};
-
-/// To its end, with this program's environment.
-CommandEnd run_command(std::vector<std::string> arguments, OnSignal on_signal = OnSignal::stop) {
-  runtime::RealRuntimeOptions real;
-  real.stops_on_signal = on_signal == OnSignal::stop;
-  real.log_level = runtime::LogLevel::warning;
-  runtime::RealRuntime runtime(real);
-  runtime::ProcessSpec spec;
-  spec.executable = arguments.front();
-  spec.arguments.assign(arguments.begin() + 1, arguments.end());
-  spec.environment = runtime::own_environment();
-  auto ended = runtime.run_until_complete(runtime.processes().run(std::move(spec), 1 << 20));
-  if (!ended) return {127, ended.error().message};
-  return {ended.value().status.code, std::move(ended.value().output)};
-}
-
-std::string must_run(const std::vector<std::string>& arguments, const std::string& doing) {
-  CommandEnd end = run_command(arguments);
-  if (end.code == 0) return std::move(end.output);
-  const std::size_t cut = end.output.size() > shown_bytes_max ? end.output.size() - shown_bytes_max : 0;
-  std::istringstream output(end.output.substr(cut));
-  for (std::string line; std::getline(output, line);) runtime::print_line(std::cerr, "    " + line);
-  throw std::runtime_error(doing + ": " + fs::path(arguments.front()).filename().string() + " ended with code " + std::to_string(end.code));
-}
 
 std::vector<std::string> lines_of(const std::string& text) {
   std::vector<std::string> lines;
@@ -65,107 +31,125 @@ std::vector<std::string> lines_of(const std::string& text) {
   return lines;
 }
 
-bool lives(const std::string& process_number) {
-  const bool number = !process_number.empty() && process_number.size() < 10 && process_number.find_first_not_of("0123456789") == std::string::npos;
-  return number && (::kill(std::stoi(process_number), 0) == 0 || errno == EPERM);
+bool is_abandoned(const std::string& name) {
+  const std::string process = name.starts_with(made_prefix) ? name.substr(made_prefix.size()) : "";
+  const bool is_number = !process.empty() && process.size() < 10 && process.find_first_not_of("0123456789") == std::string::npos;
+  return is_number && (std::stoi(process) == ::getpid() || (::kill(std::stoi(process), 0) != 0 && errno != EPERM));
 }
 
-/// The one that kind uses: docker, podman or nerdctl; "" if there is none.
-std::string find_engine() {
-  const char* chosen = std::getenv("KIND_EXPERIMENTAL_PROVIDER");
-  for (const std::string& name : chosen != nullptr && *chosen != '\0' ? std::vector<std::string>{chosen} : std::vector<std::string>{"docker", "podman", "nerdctl"}) {
-    if (std::string path = find_on_path(name); !path.empty()) return path;
+std::string own_cluster_name() { return std::string(made_prefix) + std::to_string(::getpid()); }
+
+std::string folder_of_cluster(const Installation& installation, const std::string& name) { return fs::absolute(installation.state_directory) / "kind" / name; }
+
+/// Of Kubernetes in the node image, or a lower one.
+int least_minor(const std::string& kind, const std::string& image) {
+  if (!image.empty()) {
+    const std::string tagged = image.substr(0, image.find('@'));
+    const auto release = runtime::parse_version(tagged.substr(tagged.rfind(':') + 1));
+    return release ? static_cast<int>(release.value().minor) : 0;
   }
-  return "";
-}
-
-/// An image's whole name; "" if the engine has none of that name. Podman's are not those of Kubernetes: "localhost/skidpad:1" for "skidpad:1".
-std::string name_of_image(const std::string& engine, const std::string& image) {
-  const CommandEnd end = run_command({engine, "image", "inspect", "--format", "{{index .RepoTags 0}}", image});
-  return end.code == 0 ? end.output.substr(0, end.output.find('\n')) : "";
+  const std::vector<std::string> told = lines_of(run_tool({kind, "version", "--quiet"}).output);
+  const auto own = runtime::parse_version(told.empty() ? "" : told.front());
+  return own && own.value().minor >= 26 ? 32 : 0;  // kind 0.26 came with Kubernetes 1.32
 }
 
 }  // namespace
 
-std::string find_kind() {
-  if (find_engine().empty()) throw UsageError("--driver: kind needs a container engine, and there is none on PATH; fix: apt-get install docker.io");
-  std::string program = find_on_path("kind");
-  if (program.empty()) throw UsageError("--driver: the program kind is not on PATH; fix: apt-get install golang-go && GOBIN=/usr/local/bin go install sigs.k8s.io/kind@latest");
-  return program;
-}
+std::string own_image() { return "skidpad:" + std::string(version) + "-run"; }
 
-std::string find_workload_image() {
-  const std::string image = "skidpad:" + std::string(version), engine = find_engine();
-  return engine.empty() || name_of_image(engine, image).empty() ? "" : image;
-}
-
-KindCluster::KindCluster(const Installation& installation, KindOptions options) : options_(std::move(options)), program_(find_kind()), directory_(installation.state_directory + "/kind") {
+KindCluster::KindCluster(const Installation& installation, KindOptions options)
+    : installation_(installation), options_(std::move(options)), program_(find_kind()), engine_(find_engine()), directory_(folder_of_cluster(installation, own_cluster_name())) {
   const std::vector<std::string> there = lines_of(must_run({program_, "get", "clusters"}, "listing kind's clusters"));
-  fs::create_directories(directory_);
-  if (options_.name.empty()) {
-    for (const std::string& name : there) {
-      if (name.starts_with(made_prefix) && !lives(name.substr(made_prefix.size()))) must_run({program_, "delete", "cluster", "--name", name}, "removing what a killed run left");
-    }
-    make(installation);
-  } else if (std::find(there.begin(), there.end(), options_.name) == there.end()) {
+  if (!options_.name.empty() && std::find(there.begin(), there.end(), options_.name) == there.end()) {
     throw UsageError("--cluster: kind has no cluster " + options_.name + "; expected one that `kind get clusters` lists, or no --cluster for a new one");
   }
+  if (options_.name.empty()) remove_abandoned(there);
+  fs::create_directories(directory_ + "/images");
+  fs::permissions(directory_, fs::perms::owner_all);
   try {
-    if (!options_.workload_image.empty()) load_image();
-    driver::adopted::DiscoveryOptions discovery;
-    discovery.name = options_.name;
-    discovery.kubeconfig = directory_ + "/" + options_.name + ".kubeconfig";
-    must_run({program_, "export", "kubeconfig", "--name", options_.name, "--kubeconfig", discovery.kubeconfig}, "getting the cluster's kubeconfig");
-    auto found = driver::adopted::discover(discovery);
-    if (!found) throw std::runtime_error("inspecting the cluster: " + found.error().message);
-    inventory_ = std::move(found.value().inventory);
-    inventory_.nodes_max = inventory_.nodes.size();
-    inventory_.workload_image = options_.workload_image;
+    if (options_.name.empty()) make();
+    if (!options_.changes_nothing) load_images();
+    take_inventory();
+  } catch (const runtime::Cancelled&) {
+    remove("interrupted");
+    throw;
   } catch (...) {
-    remove();
+    remove("idle");
     throw;
   }
 }
 
-KindCluster::~KindCluster() { remove(); }
+KindCluster::~KindCluster() { remove("idle"); }
 
-void KindCluster::make(const Installation& installation) {
-  options_.name = std::string(made_prefix) + std::to_string(::getpid());
-  const std::string config = kind_config(installation, options_.topology);
-  std::vector<std::string> command{program_, "create", "cluster", "--name", options_.name, "--config", config, "--kubeconfig", directory_ + "/" + options_.name + ".kubeconfig", "--wait", "5m"};
-  if (!options_.release.empty()) command.insert(command.end(), {"--image", "kindest/node:" + options_.release});
-  std::cerr << "kind makes the cluster " << runtime::printable(options_.name) << " from " << runtime::printable(config) << ", which takes some minutes" << std::endl;
-  is_ours_ = true;
-  try {
-    must_run(command, "making the cluster");
-  } catch (...) {
-    remove();
-    throw;
+std::vector<std::string> KindCluster::script(const std::string& file, const std::string& cluster, const std::string& verb) const {
+  return {"/bin/sh", kind_folder(installation_) + "/provider/" + file, engine_, cluster, folder_of_cluster(installation_, cluster), verb};
+}
+
+std::vector<std::string> KindCluster::guarded(std::vector<std::string> command) const {
+  command.insert(command.begin(), {"/usr/bin/env", "SKIDPAD_KIND_FOLDER=" + directory_, "KIND_EXPERIMENTAL_DOCKER_NETWORK=" + options_.name, "KIND_EXPERIMENTAL_PODMAN_NETWORK=" + options_.name});
+  return command;
+}
+
+/// Their guards have ended with the machine.
+void KindCluster::remove_abandoned(const std::vector<std::string>& clusters) const {
+  std::set<std::string> names(clusters.begin(), clusters.end());
+  std::error_code ignored;
+  for (const auto& folder : fs::directory_iterator(fs::path(directory_).parent_path(), ignored)) names.insert(folder.path().filename());
+  for (const std::string& name : names) {
+    if (is_abandoned(name)) must_run(script("cluster.sh", name, "remove"), "removing what a killed run left");
   }
 }
 
-/// Of engines other than docker, kind takes archives only.
-void KindCluster::load_image() {
-  const std::string engine = find_engine(), doing = "putting the workload's image on the nodes";
-  if (fs::path(engine).filename() == "docker") {
-    must_run({program_, "load", "docker-image", options_.workload_image, "--name", options_.name}, doing);
-    return;
-  }
-  if (std::string whole = name_of_image(engine, options_.workload_image); !whole.empty()) options_.workload_image = std::move(whole);
-  const std::string archive = directory_ + "/" + options_.name + ".tar";
-  std::error_code ignored;
-  fs::remove(archive, ignored);  // podman adds to none that is there
-  must_run({engine, "save", "--output", archive, options_.workload_image}, doing);
-  must_run({program_, "load", "image-archive", archive, "--name", options_.name}, doing);
-  fs::remove(archive, ignored);
+void KindCluster::make() {
+  options_.name = own_cluster_name();
+  guard_.emplace(script("cluster.sh", options_.name, "guard"));
+  const std::string image = node_image(options_.shape.release);
+  const Json config = kind_config(installation_, options_.shape, least_minor(program_, image));
+  history::write_whole_file(directory_ + "/config.json", config.dump());
+  std::cerr << "kind creates the cluster " << options_.name << " (nodes: " << runtime::list_at(config, {"nodes"}).size() << "), which takes a minute or more" << std::endl;
+  must_run(guarded(script("cluster.sh", options_.name, "network")), "creating the cluster's network");
+  std::vector<std::string> command{program_, "create", "cluster", "--name", options_.name, "--config", directory_ + "/config.json", "--kubeconfig", directory_ + "/kubeconfig", "--wait", "5m"};
+  if (!image.empty()) command.insert(command.end(), {"--image", image});
+  must_run(guarded(command), "making the cluster");
+  must_run(script("machine.sh", options_.name, "remember"), "saving what new nodes need");
 }
 
-void KindCluster::remove() {
+/// The archives stay, for nodes that join later.
+void KindCluster::load_images() {
+  if (std::string& image = options_.workload_image; !image.empty()) {
+    // Podman's names are not those of Kubernetes: "localhost/skidpad:1" for "skidpad:1".
+    const CommandEnd whole = fs::path(engine_).filename() == "podman" ? run_tool({engine_, "image", "inspect", "--format", "{{index .RepoTags 0}}", image}) : CommandEnd{1, ""};
+    if (whole.code == 0) image = whole.output.substr(0, whole.output.find('\n'));
+    must_run({engine_, "save", "--output", directory_ + "/images/workload.tar", image}, "saving the workload's image");
+  }
+  std::vector<std::string> pack{"/bin/sh", kind_folder(installation_) + "/provider/image.sh", directory_ + "/images/skidpad.tar", own_image(), installation_.executable, "fakes/workload", "fakes/object-store"};
+  for (const cluster::Addon* addon : cluster::addons()) {
+    if (addon->main != nullptr) pack.push_back("controllers/" + std::string(addon->program));
+  }
+  must_run(guarded(pack), "packing skidpad as an image");
+  for (const auto& archive : fs::directory_iterator(directory_ + "/images")) must_run({program_, "load", "image-archive", archive.path(), "--name", options_.name}, "putting images on the nodes");
+}
+
+void KindCluster::take_inventory() {
+  driver::adopted::DiscoveryOptions discovery;
+  discovery.name = options_.name;
+  discovery.kubeconfig = directory_ + "/kubeconfig";
+  must_run({program_, "export", "kubeconfig", "--name", options_.name, "--kubeconfig", discovery.kubeconfig}, "getting the cluster's kubeconfig");
+  auto found = driver::adopted::discover(discovery);
+  if (!found) throw std::runtime_error("inspecting the cluster: " + found.error().message);
+  inventory_ = std::move(found.value().inventory);
+  inventory_.nodes_max = inventory_.nodes.size();
+  inventory_.controller_image = own_image();
+  inventory_.workload_image = options_.workload_image.empty() ? own_image() : options_.workload_image;
+  if (!guard_ || fs::path(engine_).filename() == "nerdctl") return;  // there, kind knows only its shared network
+  const auto command = [this](const char* verb) { return guarded(script("machine.sh", options_.name, verb)); };
+  inventory_.machines = {.create = command("create"), .join = command("join"), .remove = command("delete")};
+}
+
+void KindCluster::remove(const std::string& state) {
+  if (guard_ && !guard_->finish(state)) std::cerr << "still there: kind's cluster " << options_.name << "; the next run with --driver kind removes it" << std::endl;
   std::error_code ignored;
-  fs::remove(directory_ + "/" + options_.name + ".kubeconfig", ignored);
-  if (!std::exchange(is_ours_, false)) return;
-  const CommandEnd end = run_command({program_, "delete", "cluster", "--name", options_.name}, OnSignal::end);
-  if (end.code != 0) std::cerr << "still there: kind's cluster " << runtime::printable(options_.name) << "; kind delete cluster --name " << runtime::printable(options_.name) << " removes it" << std::endl;
+  fs::remove_all(directory_, ignored);
 }
 
 }  // namespace skidpad::cli

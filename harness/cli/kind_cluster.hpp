@@ -1,26 +1,23 @@
 /// @file kind_cluster.hpp
 /// Clusters of the program `kind`: one that is there, or one made from kind-configs/ and removed with its owner.
-/// Promise: one that a killed skidpad made is removed before the next is made.
-/// Limits: what kind and its container engine print is shown only where they fail.
+/// Promise: one that is made has a network of its own, and machines can be added to it. All of that goes with this program, even if it is killed.
 #pragma once
 
-#include "harness/cli/installation.hpp"
-#include "harness/cluster/cluster_plan.hpp"
+#include "harness/cli/guard_process.hpp"
+#include "harness/cli/kind_config.hpp"
 #include "harness/machines/inventory.hpp"
 
 namespace skidpad::cli {
 
 struct KindOptions {
   std::string name;            ///< of one that is there; "" = a new one
-  cluster::TopologyType topology = cluster::TopologyType::overlapping_planes;
-  std::string release;         ///< of a new one: the tag of kindest/node; "" = kind's own choice
-  std::string workload_image;  ///< of the engine's images, put on the nodes; "" = none
+  KindShape shape;             ///< of a new one
+  std::string workload_image;  ///< of the engine's images, put on the nodes; "" = own_image()
+  bool changes_nothing = false;
 };
 
-/// Its path. Throws UsageError where it or a container engine is missing, with the command that installs it.
-std::string find_kind();
-/// The one of the Dockerfile, if docker has it; "".
-std::string find_workload_image();
+/// The name on the nodes of the image that holds this very program.
+std::string own_image();
 
 class KindCluster {
  public:
@@ -31,16 +28,26 @@ class KindCluster {
 
   /// Every node is a container: nothing is left to review.
   const machines::Inventory& inventory() const { return inventory_; }
+  /// For files that go with it.
+  const std::string& directory() const { return directory_; }
 
  private:
-  void make(const Installation& installation);
-  void load_image();
-  void remove();
+  /// Of kind-configs/provider/.
+  std::vector<std::string> script(const std::string& file, const std::string& cluster, const std::string& verb) const;
+  /// On the cluster's network, and marked so that the guard ends it.
+  std::vector<std::string> guarded(std::vector<std::string> command) const;
+  void remove_abandoned(const std::vector<std::string>& clusters) const;
+  void make();
+  void load_images();
+  void take_inventory();
+  void remove(const std::string& state);
 
+  const Installation& installation_;
   KindOptions options_;
   std::string program_;
+  std::string engine_;
   std::string directory_;
-  bool is_ours_ = false;
+  std::optional<GuardProcess> guard_;  ///< of one that was made
   machines::Inventory inventory_;
 };
 

@@ -1,34 +1,27 @@
 #include "harness/cli/kind_prospect.hpp"
 
 #include <algorithm>
-#include <filesystem>
 #include <set>
 
 #include "harness/cli/fault_list.hpp"
-#include "harness/history/run_directory.hpp"
-#include "harness/language/values.hpp"
 #include "harness/runtime/joined.hpp"
-#include "harness/runtime/yaml.hpp"
 
 namespace skidpad::cli {
 
-std::string kind_config(const Installation& installation, cluster::TopologyType topology) {
-  return std::filesystem::path(installation.scenario_folder).parent_path() / "kind-configs" / (std::string(language::to_word(topology)) + ".yaml");
-}
-
 cluster::ExistingCluster kind_cluster_to_be(const Installation& installation, const KindOptions& options) {
-  const std::string file = kind_config(installation, options.topology);
-  const auto config = runtime::parse_yaml(history::read_file(file));
-  if (!config) throw std::runtime_error(file + ": " + config.error().message);
+  const Json config = kind_config(installation, options.shape, 0);
   cluster::ExistingCluster cluster;
   cluster.name = "kind";
-  cluster.workload_image = options.workload_image;
+  cluster.workload_image = options.workload_image.empty() ? own_image() : options.workload_image;
+  cluster.controller_image = own_image();
+  cluster.makes_machines = cluster.is_disposable = true;
   cluster::ClusterSpec& spec = cluster.spec;
-  spec.topology = options.topology == cluster::TopologyType::standalone ? options.topology : cluster::TopologyType::overlapping_planes;  // kind has no role for etcd
-  spec.timers = history::kubernetes();
+  spec.topology = options.shape.topology == cluster::TopologyType::standalone ? options.shape.topology : cluster::TopologyType::overlapping_planes;  // kind has no role for etcd
+  spec.timers = kind_timers(options.shape.profile);
+  spec.provider_token = "drawn for each run";
   spec.control_plane_count = spec.worker_count = 0;
   std::set<std::string> zones;
-  for (const Json& node : runtime::list_at(config.value(), {"nodes"})) {
+  for (const Json& node : runtime::list_at(config, {"nodes"})) {
     const bool is_worker = runtime::text_at(node, {"role"}) == "worker";
     ++(is_worker ? spec.worker_count : spec.control_plane_count);
     const std::string zone = runtime::text_at(node, {"labels", "topology.kubernetes.io/zone"});

@@ -9,9 +9,7 @@
 
 namespace skidpad::cli {
 
-/// The file of kind-configs/ for clusters of that type.
-std::string kind_config(const Installation& installation, cluster::TopologyType topology);
-/// As skidpad would find it once it is there; its timers are those of a stock cluster.
+/// As skidpad would find it once it is there.
 cluster::ExistingCluster kind_cluster_to_be(const Installation& installation, const KindOptions& options);
 /// Why no cluster of kind can have the scenario's faults; "" if it can.
 std::string never_on_kind(const scenario::Scenario& scenario);

@@ -29,6 +29,8 @@ struct AddonSite {
   const language::Settings& settings;  ///< its own
   const Json& worker_template;         ///< a MachineSpec: a further worker
   const EtcdCredentials& etcd;         ///< for the cluster's own
+  /// What replaces the control-plane and etcd machines of these names. Empty where the provider knows how to make them.
+  std::span<const Json> control_plane_templates = {};
 };
 
 struct AddonStep {
@@ -40,9 +42,18 @@ struct AddonStep {
 enum class Duty {
   none,
   replaces_nodes,    ///< has the settings enabled, paused, unhealthy_after, never_joined_after and max_unhealthy
+  replaces_control_plane,  ///< its machines, with their etcd members; has the settings enabled, paused and unhealthy_after
   keeps_etcd,        ///< a cluster on the workers; has the settings size, auto_recover, grace, backup_every and tls
   upgrades_cluster,
   bootstraps,
+};
+
+/// What an existing cluster must offer for a run to install a controller there. Each includes those before it.
+enum class AddonNeed {
+  api,
+  provider,           ///< of its machines
+  new_machines,       ///< which the provider may create, change and delete
+  assembled_cluster,  ///< only skidpad's own will do
 };
 
 struct Addon {
@@ -83,6 +94,10 @@ struct Addon {
 
   /// What puts it on trial: a folder of harness/suites. Several controllers may name the same. Null: only the core does.
   const suites::Suite& (*suite)() = nullptr;
+
+  AddonNeed needs = AddonNeed::api;
+  /// Of the CustomResourceDefinitions that it creates; they go when it is uninstalled.
+  std::string_view api_group = "";
 };
 
 /// Of the controller `catalog`: where its catalog is.

@@ -45,8 +45,18 @@ std::vector<Json> controller_objects(const ClusterPlan& plan, ControllerPods pod
   pod_spec["serviceAccountName"] = pods.name;
   Json source = pods.secret_files ? Json{{"secret", {{"name", pods.name}}}} : Json{{"configMap", {{"name", pods.name}}}};
   pod_spec["volumes"] = Json::array({credentials_volume(std::move(source))});
-  return {service_account(pods.name), std::move(role), service_account_binding(pods.name, role_name), std::move(files),
-          deployment(pods.name, pods.replicas, std::move(pod_spec))};
+  std::vector<Json> objects = {service_account(pods.name), std::move(role), service_account_binding(pods.name, role_name)};
+  if (!pods.own_namespace_rules.empty()) {
+    Json binding = objects.back();
+    binding["kind"] = "RoleBinding";
+    binding["roleRef"]["kind"] = "Role";
+    binding["metadata"]["namespace"] = "kube-system";
+    objects.push_back({{"apiVersion", binding["apiVersion"]}, {"kind", "Role"}, {"metadata", binding["metadata"]}, {"rules", std::move(pods.own_namespace_rules)}});
+    objects.push_back(std::move(binding));
+  }
+  objects.push_back(std::move(files));
+  objects.push_back(deployment(pods.name, pods.replicas, std::move(pod_spec)));
+  return objects;
 }
 
 Json access_rule(Json groups, Json resources, Json verbs) {

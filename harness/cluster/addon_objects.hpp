@@ -17,6 +17,7 @@ struct ControllerPods {
   std::string working_directory;             ///< "" = the container's own
   std::map<std::string, std::string> environment;  ///< besides POD_NAME and POD_IP
   Json rules;                                ///< what it may do with the API, as in a ClusterRole
+  Json own_namespace_rules;                  ///< what it may do in kube-system besides, as in a Role
   std::map<std::string, std::string> files;  ///< beside kubeconfig.conf, with which it reaches the API
   bool secret_files = false;                 ///< a Secret holds them, not a ConfigMap
 };

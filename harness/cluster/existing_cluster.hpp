@@ -30,6 +30,11 @@ struct ExistingCluster {
   bool one_process = false;     ///< k3s: what runs on a node is one process, components and all
   std::string lacks_etcd;       ///< why its etcd cannot be asked; "" if it can
   std::set<std::string> nodes_without_access;  ///< known through the API alone: no command runs on them
+  std::string controller_image;  ///< from which a run installs the bundled controllers that it needs; "" = it installs none
+  bool makes_machines = false;   ///< its provider creates and deletes them
+  bool is_disposable = false;    ///< it was made for this command, and goes with it
+
+  bool installs_controllers() const { return !controller_image.empty(); }
 };
 
 }  // namespace skidpad::cluster

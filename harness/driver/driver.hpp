@@ -92,6 +92,8 @@ class Driver {
   virtual MachineProviderClient& machines() = 0;
   /// The cluster, where it was there before the run; null where the run makes one.
   virtual const cluster::ExistingCluster* existing() const { return nullptr; }
+  /// Into an existing cluster, until tear_down(): those of `wanted` that it lacks. The run's namespace is there.
+  virtual Task<Result<void>> install_controllers(const cluster::ClusterSpec& /*wanted*/) { co_return runtime::success(); }
   /// Null where programs are real processes.
   virtual runtime::sim::World* simulated_world() { return nullptr; }
   /// What a cluster in this home is planned with: executables, addresses, the provider's endpoint and token.

@@ -163,7 +163,22 @@ client::StopConditions read_stop_conditions(JsonReader& outer) {
   return conditions;
 }
 
+MachineCommands read_machine_commands(JsonReader& outer) {
+  JsonReader reader(outer.value("machines"), "machines");
+  MachineCommands commands{.create = reader.text_list("create", true), .join = reader.text_list("join"), .remove = reader.text_list("delete", true)};
+  reader.finish_within(outer);
+  return commands;
+}
+
 }  // namespace
+
+Result<InventoryNode> inventory_node_from_json(const Json& json) {
+  const Json nothing = Json::object();
+  JsonReader reader(nothing, "");
+  InventoryNode node = read_node(reader, json, "node", false);
+  TRY(reader.finish());
+  return node;
+}
 
 Result<Inventory> inventory_from_json(const Json& json) {
   JsonReader reader(json, "");
@@ -175,6 +190,13 @@ Result<Inventory> inventory_from_json(const Json& json) {
   inventory.workload_image = reader.value("workload_image").is_null() ? "" : word(reader, "workload_image");
   inventory.nodes_max = static_cast<std::size_t>(reader.integer("nodes_max", 1, 1, nodes_read_max));
   inventory.supervised = reader.text("supervised");
+  if (!reader.value("controller_image").is_null()) inventory.controller_image = word(reader, "controller_image");
+  if (!reader.value("machines").is_null()) {
+    inventory.machines = read_machine_commands(reader);
+    if (!inventory.supervised.empty()) reader.refuse("machines", "nothing: a `supervised` cluster has a machine provider of its own");
+    if (inventory.controller_image.empty()) inventory.controller_image = inventory.workload_image;
+    if (inventory.controller_image.empty()) reader.refuse("machines", "`controller_image` as well: skidpad's image, for the controllers that replace machines");
+  }
   if (!reader.value("etcd").is_null()) inventory.etcd = read_etcd(reader);
   inventory.etcd_restore = reader.text("etcd_restore");
   inventory.upgrade = reader.text_list("upgrade");

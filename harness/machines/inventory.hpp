@@ -58,12 +58,21 @@ struct EtcdAccess {
   std::string key_file;
 };
 
+/// The owner's commands, run on this machine with a machine's name and role as further arguments.
+struct MachineCommands {
+  std::vector<std::string> create;  ///< prints the node as an inventory has it; empty = machines are kept
+  std::vector<std::string> join;    ///< empty = a new machine joins by itself
+  std::vector<std::string> remove;
+};
+
 struct Inventory {
   std::string cluster;         ///< its name, which --allow-cluster must say
   std::string uid;             ///< of its Namespace kube-system: tells it from any other cluster
   std::string kubeconfig;
   std::string context;         ///< of the kubeconfig, whichever is current
   std::string workload_image;  ///< "" = a scenario's workload cannot run
+  std::string controller_image;  ///< "" = no controller is installed
+  MachineCommands machines;
   std::size_t nodes_max = 1;   ///< that the faults of one run may touch
   std::optional<EtcdAccess> etcd;
   std::string etcd_restore;    ///< a script of the owner's for a quorum that is lost for good; "" = the distribution's
@@ -75,5 +84,6 @@ struct Inventory {
 
 /// Strict: unknown fields, wrong types and nodes that are named twice are `invalid`, "nodes[2].ssh.port: expected ...".
 runtime::Result<Inventory> inventory_from_json(const Json& json);
+runtime::Result<InventoryNode> inventory_node_from_json(const Json& json);
 
 }  // namespace skidpad::machines

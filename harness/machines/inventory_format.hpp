@@ -20,6 +20,8 @@ inline runtime::FormatTable inventory_format() {
           {"nodes", "required: a list; see the next table"},
           {"nodes_max", "number of nodes that one run may disrupt; 1 when absent"},
           {"workload_image", "the image of the scenarios' workload; when absent, only scenarios without a workload apply"},
+          {"controller_image", "skidpad's image, from which a run installs the controllers that its scenario names; when absent, `workload_image` if `machines` is given, and otherwise none is installed"},
+          {"machines", "`create`, `delete` and optionally `join`: your commands, as lists of arguments. They get a machine's name and its role (`worker`, `control-plane` or `etcd`) as further arguments, and at most 30 minutes. `create` prints a node of the next table, without `name` and with absolute paths. When absent, no machine is deleted"},
           {"stop_when", "`api_down`, `nodes_ready_below`, `etcd_healthy_below` and `pods_ready_below`, [as in a scenario](scenario-language.md#stop_when); the stricter limit applies. `alerts` also stops the run when an alert fires at the URL in `prometheus`: one of `names`, or else any with `severity` (default `critical`). `token_file` and `ca_file` give access to it"},
           {"etcd", "`ca_file`, `certificate_file` and `key_file` of an etcd client; when absent, those of kubeadm, k3s or RKE2 are read from a control plane node"},
           {"etcd_restore", "your script for restoring a lost quorum; the distribution's procedure when absent"},

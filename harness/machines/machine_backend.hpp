@@ -25,6 +25,8 @@ class MachineBackend {
   virtual std::string root(const std::string& machine_name) const = 0;
   /// Addresses are <prefix>.<1..254>.<1..254>; prefix is two bytes like "10.240".
   virtual std::string address_prefix() const = 0;
+  /// Where the backend chooses addresses, and not the provider: the machine's, or "" until it is installed.
+  virtual std::optional<std::string> chosen_address(const std::string& /*machine_name*/) const { return std::nullopt; }
   /// Empties the disk and writes the files (expanded, absolute paths). The machine is off.
   virtual Task<Result<void>> install(const Machine& machine, std::vector<MachineFile> files) = 0;
   /// Boots the machine; returns when it answers on its address. `machine.spec.units` are expanded.

@@ -134,7 +134,9 @@ Result<Machine> MachineProvider::create(MachineSpec spec) {
     } while (machines_.count(spec.name) != 0);
   }
   if (machines_.count(spec.name) != 0) return Error(ErrorCode::already_exists, "name: there is a machine " + spec.name + " already");
-  if (spec.address.empty()) {
+  if (backend_.chosen_address(spec.name)) {
+    if (!spec.address.empty()) return invalid_field("address", "none: this provider chooses it");
+  } else if (spec.address.empty()) {
     TRY(spec.address, free_address());
   } else {
     if (!is_in_own_networks(spec.address)) return invalid_field("address", "an address of this provider's networks, such as " + machine_address(backend_.address_prefix(), 0));
@@ -199,6 +201,7 @@ Task<Result<void>> MachineProvider::install_and_boot(EntryPointer entry) {
     runtime_.log().warning("machine_install_failed", Json{{"machine", entry->machine.spec.name}, {"error", installed.error().message}});
     co_return installed.error();
   }
+  if (auto address = backend_.chosen_address(entry->machine.spec.name)) entry->machine.spec.address = std::move(*address);
   co_return co_await boot(entry);
 }
 

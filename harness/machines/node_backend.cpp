@@ -7,6 +7,7 @@
 #include "harness/machines/node_network.hpp"
 #include "harness/machines/node_power.hpp"
 #include "harness/machines/node_shortages.hpp"
+#include "harness/machines/node_supply.hpp"
 
 namespace skidpad::machines {
 
@@ -31,19 +32,11 @@ class AdoptedNodes final : public NodeBackend {
   AdoptedNodes(runtime::Runtime& runtime, std::vector<InventoryNode> inventory, NodeBackendOptions options)
       : runtime_(runtime), options_(std::move(options)), directory_(options_.state_directory + "/nodes/" + options_.run_id), operations_(never_stopped_) {
     ASSERT(!options_.run_id.empty() && options_.run_id.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-") == std::string::npos);
-    const GuardedDirectories on_node = guarded_directories(options_.run_id);
-    for (InventoryNode& described : inventory) {
-      const std::string name = described.name;
-      auto node = std::make_unique<NodeState>();
-      node->access = make_node_access(runtime_, described, directory_);
-      node->guardian = std::make_unique<NodeGuardian>(runtime_, *node->access, options_, on_node, directory_ + "/undo/" + journal_name(name));
-      node->inventory = std::move(described);
-      const bool first = nodes_.emplace(name, std::move(node)).second;
-      ASSERT(first);
-    }
+    for (InventoryNode& described : inventory) take_in(std::move(described));
     host_ = make_host_access(runtime_, "this host");
     const GuardedDirectories here{directory_ + "/host/run", directory_ + "/host/kept"};
     power_ = std::make_unique<NodeGuardian>(runtime_, *host_, options_, here, directory_ + "/undo/host");
+    supply_.emplace(runtime_, *host_, *power_, options_);
   }
 
   Task<Result<void>> prepare() override {
@@ -76,8 +69,9 @@ class AdoptedNodes final : public NodeBackend {
     const std::string& address = nodes_.empty() ? std::string() : nodes_.begin()->second->inventory.address;
     return address.substr(0, address.find('.', address.find('.') + 1));
   }
-  Task<Result<void>> install(const Machine& machine, std::vector<MachineFile>) override { co_return not_ours(machine.spec.name, "installed"); }
-  Task<Result<void>> destroy(const std::string& machine_name) override { co_return not_ours(machine_name, "deleted"); }
+  std::optional<std::string> chosen_address(const std::string& machine_name) const override { return alive(machine_name) ? nodes_.at(machine_name)->inventory.address : ""; }
+  Task<Result<void>> install(const Machine& machine, std::vector<MachineFile>) override { return carry_out("install " + machine.spec.name, install_now(machine.spec)); }
+  Task<Result<void>> destroy(const std::string& machine_name) override { return carry_out("delete " + machine_name, destroy_now(machine_name)); }
   bool alive(const std::string& machine_name) const override {
     const auto found = nodes_.find(machine_name);
     return found != nodes_.end() && !found->second->off;
@@ -289,6 +283,9 @@ class AdoptedNodes final : public NodeBackend {
     if (seen) co_await ask_controller(node);
     looked.emplace(node.inventory.name, std::move(seen));
   }
+  NodeState& take_in(InventoryNode described);
+  Task<Result<void>> install_now(MachineSpec spec);
+  Task<Result<void>> destroy_now(std::string name);
   Task<Result<void>> look(NodeState& node);
   Task<Result<void>> find_neighbours();
   Task<void> ask_controller(NodeState& node);
@@ -307,14 +304,64 @@ class AdoptedNodes final : public NodeBackend {
   NodeBackendOptions options_;
   std::string directory_;  ///< here
   NodeStates nodes_;
+  std::vector<std::unique_ptr<NodeState>> former_nodes_;  ///< whose names others have taken; a command may still refer to one
   NodeNetwork network_{nodes_, options_};
   std::unique_ptr<NodeAccess> host_;
   std::unique_ptr<NodeGuardian> power_;  ///< switches on what is off
+  std::optional<NodeSupply> supply_;
   runtime::Mutex starting_;
   // What was begun is finished, and at the end taken back, also when this program was told to stop.
   runtime::StopState never_stopped_;
   runtime::TaskGroup operations_;
 };
+
+// --- machines that come and go ---
+
+NodeState& AdoptedNodes::take_in(InventoryNode described) {
+  std::unique_ptr<NodeState>& node = nodes_[described.name];
+  ASSERT(!node || node->gone);
+  if (node) former_nodes_.push_back(std::move(node));
+  node = std::make_unique<NodeState>();
+  node->access = make_node_access(runtime_, described, directory_);
+  node->guardian = std::make_unique<NodeGuardian>(runtime_, *node->access, options_, guarded_directories(options_.run_id), directory_ + "/undo/" + journal_name(described.name));
+  node->inventory = std::move(described);
+  return *node;
+}
+
+Task<Result<void>> AdoptedNodes::install_now(MachineSpec spec) {
+  if (!supply_->has_commands()) co_return not_ours(spec.name, "installed");
+  CO_TRY(co_await destroy_now(spec.name));
+  if (options_.dry_run) co_return success();
+  CO_TRY(InventoryNode created, co_await supply_->create(spec.name, spec.labels["role"]));
+  NodeState& node = take_in(std::move(created));
+  const runtime::Instant due = runtime_.now() + boot_time_max;
+  while (!co_await answers(node) && runtime_.now() < due) co_await runtime_.sleep_for(500ms);
+  CO_TRY(co_await look(node));
+  co_return co_await find_neighbours();
+}
+
+Task<Result<void>> AdoptedNodes::destroy_now(std::string name) {
+  if (!supply_->has_commands()) co_return not_ours(name, "deleted");
+  const auto found = nodes_.find(name);
+  if (found == nodes_.end() || found->second->gone) co_return success();
+  NodeState& node = *found->second;
+  const runtime::Mutex::Held held = co_await node.changing.lock();
+  CO_TRY(co_await supply_->remove(node.inventory));
+  if (options_.dry_run) co_return success();
+  node.off = node.gone = true;
+  node.inventory.roles.clear();
+  node.guardian->stops();
+  network_.forget(name);
+  co_await node.access->disconnect();
+  (void)runtime_.disk().remove_recursively(directory_ + "/undo/" + journal_name(name));
+  // Nobody is to switch it on again: an undo that does nothing takes the place of that one.
+  NodeFault nothing;
+  nothing.name = "power-" + journal_name(name);
+  if (!power_->holds(nothing.name)) co_return success();
+  CO_TRY(co_await power_->apply(nothing));
+  CO_TRY(co_await power_->undo(nothing.name));
+  co_return success();
+}
 
 // --- looking ---
 
@@ -476,6 +523,7 @@ Task<Result<void>> AdoptedNodes::switch_on(std::string name) {
 // --- the end ---
 
 Task<Result<void>> AdoptedNodes::take_back_now() {
+  co_await supply_->finish();
   Result<void> first = success();
   const auto keep_first = [&first](Result<void> done) {
     if (!done && first) first = std::move(done);
@@ -491,7 +539,7 @@ Task<Result<void>> AdoptedNodes::take_back_now() {
   runtime::TaskGroup taking(stop);
   for (const auto& [name, node] : nodes_) {
     network_.forget(name);
-    taking.spawn("take back " + name, take_back_one(*this, *node, done));
+    if (!node->gone) taking.spawn("take back " + name, take_back_one(*this, *node, done));
   }
   co_await taking.join();
   for (auto& [name, result] : done) keep_first(std::move(result));

@@ -4,7 +4,7 @@
 /// Promise: a node that no fault touches is only read. Before a fault its undo is written down, here and on the node. A guardian on the node takes
 /// everything back when it hears nothing from this program for contact_lost_after, or when guardian_deadline has passed; another one here switches
 /// on what was off. So a killed run leaves nothing, also where the fault is that the node cannot be reached.
-/// Limits: a node cannot be installed or deleted; while it is off, only this host can take back what was done to it.
+/// Limits: a node is installed or deleted only by the inventory's commands; while it is off, only this host can take back what was done to it.
 #pragma once
 
 #include <functional>
@@ -20,6 +20,9 @@ struct NodeBackendOptions {
   std::string skidpad = "skidpad";  ///< this program: its `power` switches nodes by Redfish
   std::string member_script;    ///< the owner's, in place of the distribution's; see node_member.hpp
   std::string state_directory;  ///< here: undos and ssh's control sockets, below nodes/RUN_ID
+  MachineCommands machines;
+  std::string kubeconfig;       ///< for those commands
+  std::size_t deleted_max = 1;  ///< of the machines that were there before the run
   Duration guardian_deadline = std::chrono::hours(1);  ///< from a node's first fault on
   Duration contact_lost_after = std::chrono::seconds(20);
   /// Told each command that changes a node, before it is run. May be empty.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/check/guarantee_type.hpp"
+#include "harness/cluster/installed_controllers.hpp"
 #include "harness/cluster/own_controller.hpp"
 #include "harness/fault/processes.hpp"
 #include "harness/runtime/joined.hpp"
@@ -41,12 +42,10 @@ void leave_own_controller(Scenario& scenario, Fit& fit) {
 
 /// The node healer can be missing, unless it is told to rest: then whatever else the cluster has is on trial. The others are what their scenarios are about.
 std::string lacks_controller(Scenario& scenario, const cluster::ExistingCluster& cluster, Fit& fit) {
-  std::vector<std::string> missing;
-  for (const auto& [word, settings] : scenario.controllers.settings) {
-    if (scenario.controllers.runs(word) && !cluster.spec.controllers.contains(word)) missing.push_back(word);
-  }
-  for (const std::string& word : missing) {
-    if (word != cluster::word_for(cluster::Duty::replaces_nodes) || scenario.controllers.settings.at(word).flag("paused")) return "the scenario is about the controller " + word + ", which is not installed in the cluster";
+  for (const cluster::Addon* addon : cluster::addons()) {
+    const std::string word(addon->word), why = cluster::why_not_installed(*addon, cluster);
+    if (!scenario.controllers.runs(word) || cluster.spec.controllers.contains(word) || why.empty()) continue;
+    if (word != cluster::word_for(cluster::Duty::replaces_nodes) || scenario.controllers.settings.at(word).flag("paused")) return "the scenario is about the controller " + word + ", which is not installed in the cluster; " + why;
     scenario.controllers.settings.erase(word);
     fit.left_out.push_back("there is no node healer of skidpad's: what is judged is what the cluster does by itself");
   }
@@ -109,6 +108,11 @@ bool asks_for_nothing(const Scenario& scenario) {
 /// Of "...; expected ..." the part that is about the cluster.
 std::string without_advice(const Problem& problem) { return problem.path + ": " + problem.what.substr(0, problem.what.find("; expected")); }
 
+/// A machine is destroyed only where a controller is there to replace it.
+bool gets_machines_back(const Scenario& scenario, const cluster::ExistingCluster& cluster) {
+  return cluster.makes_machines && scenario.controllers.have(hits_workers_alone(scenario) ? cluster::Duty::replaces_nodes : cluster::Duty::replaces_control_plane);
+}
+
 std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, Fit& fit) {
   if (const std::string wanted = asks_for_making(scenario.topology); !wanted.empty()) return "the scenario needs a cluster that is made for it, with " + wanted;
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.during.has_value(); })) return "the scenario is about how a cluster comes up, and this one is up";
@@ -129,7 +133,7 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   topology.workers = static_cast<std::uint32_t>(cluster.spec.worker_count);
   topology.zones = wants_zones ? static_cast<std::uint32_t>(cluster.spec.zone_count) : 0;
   scenario.blast_radius.nodes = may_touch_all ? node_count(topology) : std::min(scenario.blast_radius.nodes, node_count(topology));
-  if (std::string why = keep_workers_machines(scenario, fit); !why.empty()) return why;
+  if (std::string why = gets_machines_back(scenario, cluster) ? "" : keep_workers_machines(scenario, fit); !why.empty()) return why;
   const bool spared = wants_workers && topology.workers == 1 && spare_lone_worker(scenario, fit);
   const bool has_own = scenario.controllers.runs(cluster::own_controller_word);
   leave_own_controller(scenario, fit);

@@ -130,8 +130,23 @@ std::vector<std::string> further_etcd_versions(const Scenario& scenario) {
 
 constexpr std::string_view missing_patch = ".999";  ///< of no release of etcd
 
+/// Those that the cluster has already keep their settings.
+void add_controllers(const RunPlan& plan, cluster::ClusterSpec& cluster) {
+  const auto duration_of = [&plan](const TimeSpan& span) { return plan.resolved(span); };
+  for (const auto& [word, settings] : plan.scenario.controllers.settings) {
+    if (plan.scenario.controllers.runs(word)) cluster.controllers.emplace(word, settings.resolved(duration_of));
+  }
+}
+
+cluster::ClusterSpec existing_cluster_of(const RunPlan& plan) {
+  cluster::ClusterSpec cluster = plan.options.existing->spec;
+  cluster.timers = plan.timers;
+  add_controllers(plan, cluster);
+  return cluster;
+}
+
 cluster::ClusterSpec cluster_of(const RunPlan& plan) {
-  if (plan.options.existing) return plan.options.existing->spec;
+  if (plan.options.existing) return existing_cluster_of(plan);
   cluster::ClusterSpec cluster;
   const Topology& topology = plan.scenario.topology;
   cluster.topology = topology.type;
@@ -150,10 +165,7 @@ cluster::ClusterSpec cluster_of(const RunPlan& plan) {
   cluster.release = plan.release;
   cluster.releases = plan.releases;
   cluster.timers = plan.timers;
-  const auto duration_of = [&plan](const TimeSpan& span) { return plan.resolved(span); };
-  for (const auto& [word, settings] : plan.scenario.controllers.settings) {
-    if (plan.scenario.controllers.runs(word)) cluster.controllers[word] = settings.resolved(duration_of);
-  }
+  add_controllers(plan, cluster);
   cluster.managed_etcd.version = plan.etcd_upgrade.from;
   cluster.managed_etcd.releases = plan.options.etcd_releases;
   for (const Fault& fault : plan.scenario.faults) {

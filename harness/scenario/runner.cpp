@@ -91,6 +91,10 @@ class Runner::Run {
     object["metadata"] = {{"name", existing.run_namespace}, {"labels", {{cluster::run_label, "true"}}}, {"annotations", {{cluster::run_owner_annotation, existing.run_owner}}}};
     auto created = co_await run_.admin->create(client::types::namespaces, std::move(object));
     if (!created) run_.abort("making the run's namespace: " + created.error().message);
+    run_.provider.server = existing.spec.provider;
+    run_.provider.token = existing.spec.provider_token;
+    const auto installed = co_await run_.driver.install_controllers(run_.plan.cluster);
+    if (!installed) run_.abort("installing the controllers: " + installed.error().message);
     begin_view();
     run_.tasks.spawn("cluster_view", run_.view->run());
     co_await run_.view->wait_until_synced();

@@ -1,5 +1,6 @@
 #include "harness/driver/adopted/adopted_driver.hpp"
 
+#include "harness/cluster/installed_controllers.hpp"
 #include "harness/driver/adopted/killed_runs.hpp"
 #include "harness/driver/adopted/supervised_machines.hpp"
 #include "harness/driver/process/disk_trouble.hpp"
@@ -39,7 +40,7 @@ Prospect AdoptedDriver::prospect(Capability capability, Nodes nodes) {
   const auto depends = [](const char* on) { return Prospect{Prospect::Kind::depends, on}; };
   const bool containers = nodes == Nodes::containers;
   switch (capability) {
-    case Capability::replace_machines: return no("skidpad does not create or delete the machines of an existing cluster");
+    case Capability::replace_machines: return depends(containers ? "skidpad has created the cluster" : "the inventory says how (`machines`)");
     case Capability::exchange_components: return no("skidpad does not choose the releases of an existing cluster");
     case Capability::lose_unsynced_writes: return no("there is no way to know what a node's disk had written when it lost power");
     case Capability::disorder_packets: return no("no node counts packets that it repeats or reorders, and a fault without a witness proves nothing");
@@ -66,7 +67,8 @@ Prospect AdoptedDriver::prospect(Capability capability, Nodes nodes) {
 }
 
 std::string AdoptedDriver::lacks(Capability capability) const {
-  if (const Prospect general = prospect(capability, Nodes::machines); general.kind == Prospect::Kind::no && (nodes_ || capability == Capability::replace_machines)) return general.why;
+  if (const Prospect general = prospect(capability, Nodes::machines); general.kind == Prospect::Kind::no && nodes_) return general.why;
+  if (capability == Capability::replace_machines) return options_.cluster.makes_machines ? "" : "skidpad does not create or delete the machines of an existing cluster, unless its inventory has `machines`";
   if (capability == Capability::owner_upgrade) return options_.upgrade.empty() ? "the inventory does not say how; expected `upgrade`, a command" : "";
   if (!nodes_) {  // machines of `skidpad up`
     const bool needs_tracer = capability == Capability::fill_disks || capability == Capability::slow_disks;
@@ -76,6 +78,13 @@ std::string AdoptedDriver::lacks(Capability capability) const {
   }
   const auto why = nodes_->lacking().find(capability);
   return why == nodes_->lacking().end() ? "" : why->second;
+}
+
+Task<Result<void>> AdoptedDriver::install_controllers(const cluster::ClusterSpec& wanted) {
+  client::KubernetesClient admin(*runtime_, options_.cluster.assets.admin);
+  std::vector<Json> objects = cluster::objects_to_install(options_.cluster, wanted);
+  options_.cluster.spec.controllers = wanted.controllers;
+  co_return co_await cluster::install_controllers(admin, options_.cluster.run_namespace, std::move(objects));
 }
 
 Task<Result<void>> AdoptedDriver::upgrade() {
@@ -110,6 +119,23 @@ Task<Result<void>> AdoptedDriver::switch_on_all() {
     if (!on && done) done = wrap(on.error(), "switching on " + machine.spec.name);
   }
   co_return done;
+}
+
+/// A machine that was replaced has nothing to be compared with, and its API server may be gone.
+Task<Result<void>> AdoptedDriver::forget_deleted_machines() {
+  if (!options_.cluster.makes_machines) co_return runtime::success();
+  CO_TRY(const auto machines, co_await machines_->list());
+  std::set<std::string> names;
+  std::vector<std::string> servers;
+  for (const auto& machine : machines) {
+    names.insert(machine.spec.name);
+    const auto role = machine.spec.labels.find("role");
+    if (role != machine.spec.labels.end() && role->second == "control-plane" && !machine.spec.address.empty()) servers.push_back("https://" + machine.spec.address + ":" + std::to_string(options_.cluster.assets.plan.apiserver_port));
+  }
+  std::erase_if(options_.nodes, [&](const machines::InventoryNode& node) { return !names.contains(node.name); });
+  std::erase_if(options_.settings_before, [&](const auto& node) { return !names.contains(node.first); });
+  if (options_.cluster.assets.admin.servers.size() > 1 && !servers.empty()) options_.cluster.assets.admin.servers = std::move(servers);
+  co_return runtime::success();
 }
 
 /// A node that has just got its power back still starts its services.
@@ -171,6 +197,8 @@ Task<Leftovers> AdoptedDriver::tear_down() {
     tell("links", healed);
     auto powered = co_await switch_on_all();
     tell("power", powered);
+    auto listed = co_await forget_deleted_machines();
+    tell("machines", listed);
     auto taken_back = co_await nodes_->finish(*runtime_);
     tell("faults", taken_back);
   } else {

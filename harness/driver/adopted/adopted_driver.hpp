@@ -8,6 +8,7 @@
 #include "harness/cluster/existing_cluster.hpp"
 #include "harness/cluster/node_settings.hpp"
 #include "harness/driver/adopted/node_service.hpp"
+#include "harness/driver/adopted/private_kubeconfig.hpp"
 #include "harness/driver/driver.hpp"
 #include "harness/runtime/real/file_descriptor.hpp"
 
@@ -27,6 +28,7 @@ struct AdoptedDriverOptions {
   std::map<std::string, machines::NodeSnapshot> before;   ///< by node
   machines::NodeBackendOptions backend;                   ///< for that look
   SettingsOfNodes settings_before;
+  std::unique_ptr<PrivateKubeconfig> for_machines;  ///< of the commands that create and delete them
 };
 
 class AdoptedDriver final : public Driver {
@@ -47,12 +49,14 @@ class AdoptedDriver final : public Driver {
   void prepare(cluster::ClusterSpec&) const override {}
   const cluster::ExistingCluster* existing() const override { return &options_.cluster; }
   void keep_logs_in(const std::string& directory) override { log_directory_ = directory; }
+  Task<Result<void>> install_controllers(const cluster::ClusterSpec& wanted) override;
   Task<Result<void>> upgrade() override;
   void run(Task<void> task) override { runtime_->run_until_complete(std::move(task)); }
   Task<Leftovers> tear_down() override;
 
  private:
   Task<Result<void>> switch_on_all();
+  Task<Result<void>> forget_deleted_machines();
   Task<Result<std::vector<std::string>>> compare_nodes();
   Task<Result<std::vector<std::string>>> compare_node_objects(client::KubernetesClient& api);
 

@@ -13,6 +13,7 @@
 #include "harness/driver/adopted/refusals.hpp"
 #include "harness/driver/adopted/supervised_machines.hpp"
 #include "harness/driver/process/supervisor.hpp"
+#include "harness/machines/node_supply.hpp"
 #include "harness/runtime/yaml.hpp"
 
 namespace skidpad::driver::adopted {
@@ -29,15 +30,24 @@ namespace {
 
 constexpr char kubelet_file[] = "/var/lib/kubelet/config.yaml";
 constexpr std::uint16_t etcd_port = 2379;
+constexpr std::uint16_t kubelets_port = 10250;
 
 Error refused(std::string why) { return Error(ErrorCode::forbidden, std::move(why)); }
 
 bool plays(const InventoryNode& node, std::string_view role) { return std::find(node.roles.begin(), node.roles.end(), role) != node.roles.end(); }
 
+/// Those that no component of the cluster has are the profile's.
+history::Timers with_own_timers(history::Timers read, const history::Timers& profile) {
+  using history::Timers;
+  for (const auto timer : {&Timers::probe_period, &Timers::termination_grace_period, &Timers::healer_poll_interval, &Timers::healer_unhealthy_after, &Timers::healer_never_joined_after, &Timers::machine_provision_delay}) read.*timer = profile.*timer;
+  return read;
+}
+
 /// One after the other, until there is a driver or a reason why there is none.
 class Adoption {
  public:
   explicit Adoption(AdoptionOptions options) : options_(std::move(options)), inventory_(options_.inventory) {
+    if (options_.made) options_.state_directory = options_.made->directory;
     runtime::RealRuntimeOptions real;
     real.program = "skidpad";
     real.seed = options_.seed;
@@ -59,6 +69,9 @@ class Adoption {
       TRY(enter_supervised());
     }
     TRY(runtime_->run_until_complete(look()));
+    if (!inventory_.machines.create.empty()) {
+      TRY(follow_machines());
+    }
     if (std::string why = refuse_by_facts(inventory_, facts_); !why.empty()) return refused(std::move(why));
     TRY(runtime_->run_until_complete(check_rights()));
     if (!options_.dry_run) {
@@ -100,6 +113,27 @@ class Adoption {
     if (!facts) co_return wrap(facts.error(), "asking the cluster of context " + inventory_.context);
     facts_ = std::move(facts.value());
     co_return runtime::success();
+  }
+
+  /// Earlier runs may have replaced nodes of the inventory.
+  Result<void> follow_machines() {
+    std::map<std::string, std::string> addresses;
+    for (const NodeFacts& node : facts_.nodes) addresses[node.name] = node.address;
+    options_.inventory.nodes = machines::MachineLedger(runtime_->disk(), options_.state_directory).updated(inventory_.nodes, addresses);
+    TRY(for_machines_, PrivateKubeconfig::create(runtime_->disk(), inventory_.kubeconfig, inventory_.context));
+    return runtime::success();
+  }
+
+  /// The one by which the nodes know this machine; "" if it has no direct way to them.
+  Task<std::string> own_address() {
+    for (const std::uint16_t port : std::vector<std::uint16_t>({facts_.apiserver_port, kubelets_port})) {
+      runtime::ConnectOptions first;
+      first.to = runtime::Endpoint{facts_.nodes.front().address, port};
+      first.timeout = 3s;
+      const auto connection = co_await runtime_->network().connect(std::move(first));
+      if (connection) co_return connection.value()->local().address;
+    }
+    co_return "";
   }
 
   /// What may not be read would be waited for in vain, and a namespace refused only after a while.
@@ -162,6 +196,9 @@ class Adoption {
     if (!options_.skidpad.empty()) backend.skidpad = options_.skidpad;
     backend.state_directory = options_.state_directory;
     backend.member_script = member_script_;
+    backend.machines = inventory_.machines;
+    backend.deleted_max = inventory_.nodes_max;
+    if (for_machines_) backend.kubeconfig = for_machines_->path();
     backend.dry_run = options_.dry_run;
     backend.show = options_.show;
     return backend;
@@ -173,11 +210,16 @@ class Adoption {
       client::machines::MachineSpec spec;
       spec.name = node.name;
       spec.address = node.address;
-      spec.labels["role"] = node.roles.front();
+      spec.labels["role"] = machines::machine_role(node);
+      if (plays(node, "etcd")) spec.labels["etcd"] = "true";
       nodes.push_back(std::move(spec));
     }
     MakeNodeBackend make = [nodes = inventory_.nodes, backend = backend_options()](runtime::Runtime& runtime) { return machines::make_node_backend(runtime, nodes, backend); };
-    TRY(nodes_, NodeService::start(std::move(make), std::move(nodes)));
+    const std::string for_pods = inventory_.controller_image.empty() ? "" : runtime_->run_until_complete(own_address());
+    TRY(nodes_, NodeService::start(std::move(make), std::move(nodes), for_pods));
+    cluster_.spec.provider = nodes_->controller_options().server;
+    cluster_.spec.provider_token = nodes_->controller_options().token;
+    cluster_.makes_machines = !inventory_.machines.create.empty() && !for_pods.empty();
     provider_ = nodes_->client_options();
     return runtime::success();
   }
@@ -210,6 +252,9 @@ class Adoption {
     cluster_.run_owner = runtime_->host_name() + "/" + std::to_string(::getpid());
     cluster_.only_shown = options_.dry_run && nodes_;
     cluster_.workload_image = inventory_.workload_image;
+    cluster_.controller_image = inventory_.controller_image;
+    cluster_.is_disposable = options_.made.has_value();
+    cluster_.assets.worker_template.labels["role"] = "worker";
     cluster_.touched_max = inventory_.nodes_max;
     cluster_.stop_when = inventory_.stop_when;
     cluster_.one_process = is_release_of("k3s", facts_.release);
@@ -217,7 +262,7 @@ class Adoption {
     cluster::ClusterPlan& plan = cluster_.assets.plan;
     spec.etcd_count = spec.control_plane_count = spec.worker_count = 0;
     spec.release = facts_.release;
-    spec.timers = facts_.timers;
+    spec.timers = options_.made ? with_own_timers(facts_.timers, options_.made->timers) : facts_.timers;
     std::set<std::string> zones;
     bool overlap = false;
     for (const NodeFacts& node : facts_.nodes) {
@@ -392,6 +437,7 @@ class Adoption {
     driver.before = std::move(before_);
     driver.settings_before = std::move(settings_before_);
     driver.backend = backend_options();
+    driver.for_machines = std::move(for_machines_);
     return std::make_unique<AdoptedDriver>(std::move(runtime_), std::move(nodes_), std::move(provider_), std::move(driver));
   }
 
@@ -402,6 +448,7 @@ class Adoption {
   runtime::FileDescriptor home_network_;
   std::unique_ptr<runtime::RealRuntime> runtime_;
   Kubeconfig admin_;
+  std::unique_ptr<PrivateKubeconfig> for_machines_;
   ClusterFacts facts_;
   client::machines::MachineProviderClientOptions provider_;
   std::unique_ptr<NodeService> nodes_;

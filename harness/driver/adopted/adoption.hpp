@@ -7,12 +7,19 @@
 
 namespace skidpad::driver::adopted {
 
+/// Of a cluster that was made for this command.
+struct MadeCluster {
+  std::string directory;   ///< goes with it, and takes the place of the state directory
+  history::Timers timers;  ///< those of skidpad's controllers and workload count; the rest is read from the cluster
+};
+
 struct AdoptionOptions {
   machines::Inventory inventory;      ///< its paths are absolute
   std::vector<std::string> allowed;   ///< --allow-cluster
   std::string driver_name = "remote";
   std::string skidpad;                ///< this program's path
   std::string state_directory;        ///< for what is written down before it is done
+  std::optional<MadeCluster> made;
   std::uint64_t seed = 1;
   bool dry_run = false;               ///< nodes are read, and shown what would be done
   std::function<void(const std::string& node, const std::string& command)> show;

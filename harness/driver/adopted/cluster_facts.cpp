@@ -92,7 +92,7 @@ Task<void> ask_kubelets(KubernetesClient& api, ClusterFacts& facts) {
     apply_kubelet(configz.value(), timers);
     const auto take = [&](Duration history::Timers::* member) { facts.timers.*member = answered == 0 ? timers.*member : std::max(facts.timers.*member, timers.*member); };
     for (const auto member : {&history::Timers::node_status_update_frequency, &history::Timers::node_lease_duration, &history::Timers::node_lease_renew_interval,
-                              &history::Timers::kubelet_sync_frequency, &history::Timers::kubelet_file_check_frequency}) take(member);
+                              &history::Timers::kubelet_sync_frequency, &history::Timers::kubelet_file_check_frequency, &history::Timers::kubelet_backoff_max}) take(member);
     ++answered;
   }
   facts.kubelets_told = answered > 0;
@@ -214,6 +214,7 @@ void apply_kubelet(const Json& configz, history::Timers& timers) {
   take("nodeStatusUpdateFrequency", timers.node_status_update_frequency);
   take("syncFrequency", timers.kubelet_sync_frequency);
   take("fileCheckFrequency", timers.kubelet_file_check_frequency);
+  if (Duration most{}; runtime::parse_go_duration(text_at(config, {"crashLoopBackOff", "maxContainerRestartPeriod"}), most) && most > Duration::zero()) timers.kubelet_backoff_max = most;
   if (const std::int64_t seconds = runtime::integer_at(config, {"nodeLeaseDurationSeconds"}); seconds > 0) {
     timers.node_lease_duration = seconds * 1s;
     timers.node_lease_renew_interval = timers.node_lease_duration / 4;

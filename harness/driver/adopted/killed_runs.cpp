@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include "harness/cluster/existing_cluster.hpp"
+#include "harness/cluster/installed_controllers.hpp"
 #include "harness/cluster/object_undo.hpp"
 #include "harness/driver/process/process_table.hpp"
 
@@ -54,7 +55,8 @@ Task<Result<void>> remove_run_namespace(client::KubernetesClient& api, std::stri
     if (!there && there.error().code == ErrorCode::not_found) co_return runtime::success();
     if (!there) last = there.error().message;
     if (there && !is_undone) {
-      const auto taken_back = co_await cluster::undo_all(api, there.value(), undone);
+      auto taken_back = co_await cluster::undo_all(api, there.value(), undone);
+      if (taken_back) taken_back = co_await cluster::uninstall_controllers(api, there.value());
       is_undone = taken_back.has_value();
       if (!is_undone && taken_back.error().code == ErrorCode::invalid) co_return taken_back.error();
       if (!is_undone) last = taken_back.error().message;

@@ -1,5 +1,7 @@
 #include "harness/driver/adopted/node_service.hpp"
 
+#include <random>
+
 #include "harness/machines/machine_provider.hpp"
 
 namespace skidpad::driver::adopted {
@@ -39,10 +41,26 @@ Lacking lacking_of(const machines::NodeBackend& backend, const std::vector<Machi
   return lacking;
 }
 
+/// Not from the runtime's numbers, which a seed can repeat.
+std::string secret_token() {
+  std::random_device device;
+  std::string token;
+  for (int i = 0; i < 4; ++i) token += std::to_string(device());
+  return token;
+}
+
+Task<void> serve_controller(machines::MachineProvider& provider, const std::string& token, const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
+  if (request.headers.get("Authorization") == "Bearer " + token) co_return co_await provider.handle(request, responder);
+  runtime::HttpResponse refusal;
+  refusal.status = 401;
+  (void)co_await responder.send(std::move(refusal));
+}
+
 }  // namespace
 
-Result<std::unique_ptr<NodeService>> NodeService::start(MakeNodeBackend make, std::vector<MachineSpec> nodes) {
+Result<std::unique_ptr<NodeService>> NodeService::start(MakeNodeBackend make, std::vector<MachineSpec> nodes, std::string for_pods) {
   std::unique_ptr<NodeService> service(new NodeService);
+  service->controllers_.server.address = std::move(for_pods);
   std::promise<Result<void>> begun;
   auto beginning = begun.get_future();
   service->thread_ = std::thread([self = service.get(), make = std::move(make), nodes = std::move(nodes), begun = std::move(begun)]() mutable { self->serve(make, nodes, begun); });
@@ -75,8 +93,8 @@ void NodeService::serve(const MakeNodeBackend& make, const std::vector<MachineSp
   if (!prepared) return begun.set_value(std::move(prepared));
   lacking_ = lacking_of(*backend, nodes);
   machines::MachineProviderOptions options;
-  options.user_token = runtime.random().uuid();
-  options.admin_token = runtime.random().uuid();
+  options.user_token = secret_token();
+  options.admin_token = secret_token();
   client_.server = listener.value()->local();
   client_.token = options.admin_token;
   client_.request_timeout = 10min;  // power takes as long as its owner's command does
@@ -90,6 +108,21 @@ void NodeService::serve(const MakeNodeBackend& make, const std::vector<MachineSp
     limits.body_bytes_max = 64 << 20;
     runtime::HttpServer server(
         runtime, [&provider](const runtime::HttpRequest& request, runtime::HttpResponder& responder) { return provider.handle(request, responder); }, limits, &stop);
+    runtime::HttpServer for_pods(
+        runtime, [&](const runtime::HttpRequest& request, runtime::HttpResponder& responder) { return serve_controller(provider, options.user_token, request, responder); }, limits, &stop);
+    runtime::TaskGroup serving_pods(stop);
+    if (!controllers_.server.address.empty()) {
+      runtime::ListenOptions outward;
+      outward.at = controllers_.server;
+      auto reached = runtime.network().listen(std::move(outward));
+      if (!reached) {
+        stop_ = nullptr;
+        return begun.set_value(wrap(reached.error(), "serving the machine provider to the cluster"));
+      }
+      controllers_.server = reached.value()->local();
+      controllers_.token = options.user_token;
+      serving_pods.spawn("provider for pods", for_pods.serve(std::move(reached.value())));
+    }
     begun.set_value(runtime::success());
     auto serving = server.serve(std::move(listener.value()));
     serving.use_stop_state(stop);

@@ -23,12 +23,15 @@ using Lacking = std::map<Capability, std::string>;
 class NodeService {
  public:
   /// Blocks until it serves. @param nodes  they run.
-  static Result<std::unique_ptr<NodeService>> start(MakeNodeBackend make, std::vector<client::machines::MachineSpec> nodes);
+  /// @param for_pods  an address of this machine at which it also serves controllers, who never get the administrator's rights; "" = none
+  static Result<std::unique_ptr<NodeService>> start(MakeNodeBackend make, std::vector<client::machines::MachineSpec> nodes, std::string for_pods = "");
   ~NodeService();
   NodeService(const NodeService&) = delete;
 
   /// With the administrator's token.
   const client::machines::MachineProviderClientOptions& client_options() const { return client_; }
+  /// With the user's token; that is "" where it serves no pods.
+  const client::machines::MachineProviderClientOptions& controller_options() const { return controllers_; }
   const Lacking& lacking() const { return lacking_; }
   /// Ends the service and takes every fault back. @param clock  lets the caller's other tasks go on meanwhile
   Task<Result<void>> finish(runtime::Clock& clock);
@@ -38,6 +41,7 @@ class NodeService {
   void serve(const MakeNodeBackend& make, const std::vector<client::machines::MachineSpec>& nodes, std::promise<Result<void>>& begun);
 
   client::machines::MachineProviderClientOptions client_;
+  client::machines::MachineProviderClientOptions controllers_;
   Lacking lacking_;
   std::function<void()> stop_;  ///< from any thread, while the service runs
   std::promise<Result<void>> ended_;

@@ -1,0 +1,27 @@
+/// @file guard_process.hpp
+/// A command that outlives this program to clean up after it. Its input ends when this program does, however that happens.
+#pragma once
+
+#include <sys/types.h>
+
+#include <string>
+#include <vector>
+
+#include "harness/runtime/real/file_descriptor.hpp"
+
+namespace skidpad::cli {
+
+class GuardProcess {
+ public:
+  /// In a session of its own, so that no signal to this program's process group reaches it. Throws if it cannot start.
+  explicit GuardProcess(std::vector<std::string> command);
+
+  /// Ends its input with that line, and waits for it. Whether it succeeded.
+  bool finish(const std::string& last_line);
+
+ private:
+  pid_t process_ = 0;
+  runtime::FileDescriptor input_;
+};
+
+}  // namespace skidpad::cli

@@ -1,0 +1,29 @@
+/// @file kind_tools.hpp
+/// Finds and runs the program kind and its container engine.
+/// Limits: what they print is shown only where they fail.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace skidpad::cli {
+
+struct CommandEnd {
+  int code = 0;
+  std::string output;
+};
+
+/// To its end, with this program's environment. Ctrl-C kills it, and throws runtime::Cancelled.
+CommandEnd run_tool(std::vector<std::string> arguments);
+/// Its output. Throws, after showing the end of that, unless it succeeds.
+std::string must_run(const std::vector<std::string>& arguments, const std::string& doing);
+
+/// The path of the engine that kind uses: docker, podman or nerdctl; "" if there is none.
+std::string find_engine();
+/// Its path. Throws UsageError where it or a container engine is missing, with the command that installs it.
+std::string find_kind();
+
+/// Of a release, or of kind's default for "": "kindest/node:v1.33.4", or as SKIDPAD_NODE_IMAGE says. "" leaves the choice to kind.
+std::string node_image(const std::string& release);
+
+}  // namespace skidpad::cli

@@ -109,6 +109,14 @@ class AdoptedNodes final : public NodeBackend {
     if (there.value().exit_code != 0) co_return Error(ErrorCode::not_found, "node " + machine_name + ": " + path + ": it is not there");
     co_return co_await change(machine_name, removed_file_fault(guarded_directories(options_.run_id), path));
   }
+  Task<Result<void>> store_file(std::string machine_name, MachineFile file) override {
+    std::ostringstream script;
+    script << "f=" << shell_quoted(file.path) << "; umask 077; cat >\"$f\" && chmod " << std::oct << file.mode << " \"$f\" && sync \"$f\"";
+    return change_for_good(std::move(machine_name), script.str(), std::move(file.content));
+  }
+  Task<Result<void>> move_path(std::string machine_name, std::string from, std::string to) override {
+    return change_for_good(std::move(machine_name), "[ -e " + shell_quoted(from) + " ] || exit 3; mv -fT -- " + shell_quoted(from) + " " + shell_quoted(to), "");
+  }
 
   // --- processes and units ---
 
@@ -264,6 +272,15 @@ class AdoptedNodes final : public NodeBackend {
     auto undone = co_await node->guardian->undo(std::move(fault), timeout);
     if (!undone) co_return undone.error();
     co_return success();
+  }
+  /// Without an undo. The script exits with 3 if what it needs is not there.
+  Task<Result<void>> change_for_good(std::string name, std::string script, std::string input) {
+    if (options_.show) options_.show(name, script);
+    if (options_.dry_run) co_return success();
+    std::vector<std::string> command = {"/bin/sh", "-c", script};
+    CO_TRY(const CommandOutput done, co_await run(name, std::move(command), std::move(input), change_time));
+    if (done.exit_code == 0) co_return success();
+    co_return Error(done.exit_code == 3 ? ErrorCode::not_found : ErrorCode::io, "node " + name + ": " + script + ": " + done.error);
   }
   Task<Result<void>> send_signal(std::string name, std::int64_t pid, std::uint64_t start_time, int signal) {
     const std::string script = signal_script(pid, start_time, signal);

@@ -230,6 +230,11 @@ Task<Result<std::vector<MachineFile>>> ProcessBackend::list_files(std::string ma
 
 Task<Result<void>> ProcessBackend::write_file(std::string, MachineFile file) { co_return put_file(file); }
 
+Task<Result<void>> ProcessBackend::move_path(std::string, std::string from, std::string to) {
+  if (::rename(from.c_str(), to.c_str()) != 0) co_return system_error("move " + from);
+  co_return success();
+}
+
 Task<Result<void>> ProcessBackend::remove_file(std::string, std::string path) {
   if (::unlink(path.c_str()) != 0) co_return system_error("remove " + path);
   co_return success();

@@ -58,6 +58,7 @@ class ProcessBackend final : public machines::MachineBackend {
   Task<Result<std::vector<MachineFile>>> list_files(std::string machine_name, std::string directory) override;
   Task<Result<void>> write_file(std::string machine_name, MachineFile file) override;
   Task<Result<void>> remove_file(std::string machine_name, std::string path) override;
+  Task<Result<void>> move_path(std::string machine_name, std::string from, std::string to) override;
   Task<Result<std::vector<client::machines::MachineProcess>>> processes(std::string machine_name) override;
   Task<Result<void>> signal_process(std::string machine_name, std::int64_t pid, std::uint64_t start_time, int signal) override;
   Task<Result<void>> set_paused(std::string machine_name, bool paused) override;

@@ -16,6 +16,7 @@ std::map<std::string, runtime::sim::SimProgram> bundled_programs() {
   std::map<std::string, runtime::sim::SimProgram> programs = {
       {"etcd", fakes::etcd::etcd_main},
       {"etcdctl", fakes::etcd::etcdctl_main},
+      {"etcdutl", fakes::etcd::etcdctl_main},
       {"kube-apiserver", fakes::kube_apiserver::kube_apiserver_main},
       {"kube-controller-manager", fakes::kube_controller_manager::kube_controller_manager_main},
       {"kube-proxy", fakes::kube_proxy::kube_proxy_main},

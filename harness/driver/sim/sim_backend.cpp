@@ -95,6 +95,11 @@ Task<Result<void>> SimBackend::write_file(std::string machine_name, MachineFile 
   co_return machine->disk().write_atomically(file.path, file.content, file.mode);
 }
 
+Task<Result<void>> SimBackend::move_path(std::string machine_name, std::string from, std::string to) {
+  CO_TRY(runtime::sim::Machine* machine, find(machine_name));
+  co_return machine->disk().rename(from, to);
+}
+
 Task<Result<void>> SimBackend::remove_file(std::string machine_name, std::string path) {
   CO_TRY(runtime::sim::Machine* machine, find(machine_name));
   co_return machine->disk().remove(path);

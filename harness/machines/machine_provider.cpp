@@ -449,7 +449,7 @@ Task<HttpResponse> MachineProvider::respond(const HttpRequest& request) {
   const Access access = access_of(request);
   if (access == Access::none) co_return error_response(Error(ErrorCode::unauthorized, "Authorization: expected \"Bearer TOKEN\" with a token of this provider"));
   HttpResponse response = co_await respond_known(request, access);
-  if (access == Access::user && request.method != "GET") count(request, response);
+  if (access == Access::user && request.method != "GET" && !request.path().starts_with("/v1/quorum")) count(request, response);
   co_return response;
 }
 
@@ -471,7 +471,8 @@ Task<HttpResponse> MachineProvider::respond_known(const HttpRequest& request, Ac
   const bool links = parts.size() == 2 && parts[0] == "v1" && parts[1] == "links";
   const bool trouble = parts.size() == 2 && parts[0] == "v1" && parts[1] == "trouble";
   const bool requests = parts.size() == 2 && parts[0] == "v1" && parts[1] == "requests";
-  if (!machines && !links && !trouble && !requests) co_return error_response(Error(ErrorCode::not_found, std::string(request.path()) + ": there is nothing here; see /v1/machines"));
+  const bool quorum = parts.size() >= 2 && parts[0] == "v1" && parts[1] == "quorum" && parts.size() <= 3;
+  if (!machines && !quorum && !links && !trouble && !requests) co_return error_response(Error(ErrorCode::not_found, std::string(request.path()) + ": there is nothing here; see /v1/machines"));
   const std::string name = parts.size() > 2 ? parts[2] : "";
   const std::string verb = parts.size() > 3 ? parts[3] : "";
   if (verb == "exchange" && access == Access::user) tally_.exchange_asked(name, request.body, runtime_.now());
@@ -483,16 +484,19 @@ Task<HttpResponse> MachineProvider::respond_known(const HttpRequest& request, Ac
     if (request.method != "GET") co_return method_not_allowed(request);
     co_return json_response(200, Json{{"requests", tally_.told(runtime_.now())}, {"exchanges", tally_.exchanges(runtime_.now())}});
   }
-  if (trouble_.lists_nothing && access == Access::user && name.empty() && request.method == "GET") co_return json_response(200, Json{{"machines", Json::array()}});
+  if (trouble_.lists_nothing && machines && access == Access::user && name.empty() && request.method == "GET") co_return json_response(200, Json{{"machines", Json::array()}});
   if (trouble_.changes_nothing && access == Access::user && request.method != "GET") co_return error_response(Error(ErrorCode::unavailable, "no machine can be changed now"));
   if (trouble_.creates_nothing && access == Access::user && request.method == "POST" && name.empty()) co_return error_response(Error(ErrorCode::unavailable, "no further machine is to be had now"));
-  const std::string call = request.method + (name.empty() ? " all" : " one ") + verb;
+  const std::string call = quorum ? std::string(request.path()) : request.method + (name.empty() ? " all" : " one ") + verb;
   const ErrorCode failure = request.method == "GET" ? ErrorCode::unavailable : ErrorCode::timeout;  // a refused change is the trouble `changes_nothing`
   if (trouble_.fails_each_once && access == Access::user && dice_.hits_once(call, "")) co_return error_response(Error(failure, "the provider failed over this call"));
   if (trouble_.fails_share > 0 && access == Access::user && dice_.hits(call, trouble_.fails_share)) {
-    if (dice_.of(call).chance({1, 2})) co_await respond_machine(request, name, verb);
+    const bool takes_effect = dice_.of(call).chance({1, 2});
+    if (takes_effect && quorum) co_await respond_quorum(request);
+    else if (takes_effect) co_await respond_machine(request, name, verb);
     co_return error_response(Error(failure, "the provider failed over this call; it may have taken effect"));
   }
+  if (quorum) co_return co_await respond_quorum(request);
   if (verb == "files") co_return co_await respond_files(request, name);
   if (verb == "disk") co_return co_await respond_disk(request, name);
   if (verb == "shortage") co_return co_await respond_shortage(request, name);
@@ -553,6 +557,11 @@ Task<HttpResponse> MachineProvider::respond_machine(const HttpRequest& request, 
   if (!install) co_return error_response(install.error());
   auto machine = co_await reinstall(name, std::move(install.value()));
   co_return machine_response(machine);
+}
+
+Task<HttpResponse> MachineProvider::respond_quorum(const HttpRequest& request) {
+  const auto state = co_await quorum_.respond(request);
+  co_return state ? json_response(200, to_json(state.value())) : error_response(state.error());
 }
 
 Task<HttpResponse> MachineProvider::respond_disk(const HttpRequest& request, std::string name) {

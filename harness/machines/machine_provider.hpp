@@ -11,6 +11,7 @@
 ///                                            with "static_pod":"kube-apiserver" in the unit's place, the pod of that name; with
 ///                                            "emulated_version":"1.32", too, it behaves as that version until it is exchanged again
 ///   GET    /v1/requests                      -> {"requests": [...], "exchanges": [...]}: what users asked for so far, see request_tally.hpp
+///   GET, POST /v1/quorum...                  repairs the quorum of the cluster's etcd, see client/machines/quorum.hpp
 /// With no token:
 ///   GET    /v1/moved                         -> {"moved": {ADDRESS: ADDRESS}}: where machines are now, by each address they had before
 /// With the administrator's token also (faults and their witnesses):
@@ -36,6 +37,7 @@
 
 #include "harness/client/machines/machine_provider_client.hpp"
 #include "harness/machines/machine_backend.hpp"
+#include "harness/machines/quorum_service.hpp"
 #include "harness/machines/request_tally.hpp"
 #include "harness/runtime/call_dice.hpp"
 #include "harness/runtime/http/http_server.hpp"
@@ -99,6 +101,7 @@ class MachineProvider {
   Task<HttpResponse> respond_disk(const HttpRequest& request, std::string name);
   Task<HttpResponse> respond_files(const HttpRequest& request, std::string name);
   Task<HttpResponse> respond_faults(const HttpRequest& request, std::string name, std::string verb);
+  Task<HttpResponse> respond_quorum(const HttpRequest& request);
   Task<HttpResponse> respond_links(const HttpRequest& request);
   HttpResponse respond_trouble(const HttpRequest& request);
   HttpResponse respond_moved(const HttpRequest& request) const;
@@ -126,6 +129,7 @@ class MachineProvider {
   ProviderTrouble trouble_;
   runtime::CallDice dice_;
   RequestTally tally_;
+  QuorumService quorum_{runtime_, backend_, [this] { return list(); }};
   std::map<std::string, EntryPointer> machines_;
   std::size_t address_next_ = 0;
   runtime::TaskGroup operations_;

@@ -6,23 +6,29 @@ namespace skidpad::machines {
 
 namespace {
 
-// The kubelet runs the member from a file; what it was stands beside the folder of those files meanwhile.
-constexpr const char* kubeadm_script = R"SH(etcd_data=/var/lib/etcd/member
-manifest=/etc/kubernetes/manifests/etcd.yaml resting=/etc/kubernetes/skidpad-etcd.yaml new=/etc/kubernetes/skidpad-etcd.new
-etcd_runs() {
+// Its data may be copied only after its last write.
+const std::string awaiting_functions = R"SH(etcd_runs() {
   for path in /proc/[0-9]*/comm; do
     { read -r name <"$path"; } 2>/dev/null && [ "$name" = etcd ] && return 0
   done
   return 1
 }
-etcd_stop() {
-  if [ -e "$resting" ]; then rm -f "$manifest"; elif [ -e "$manifest" ]; then mv "$manifest" "$resting"; fi
+await_end_of_etcd() {
   tries=90
   while etcd_runs; do
     tries=$((tries - 1))
     [ "$tries" -gt 0 ] || { echo 'etcd does not end' >&2; return 1; }
     sleep 1
   done
+}
+)SH";
+
+// The kubelet runs the member from a file; what it was stands beside the folder of those files meanwhile.
+const std::string kubeadm_script = awaiting_functions + R"SH(etcd_data=/var/lib/etcd/member
+manifest=/etc/kubernetes/manifests/etcd.yaml resting=/etc/kubernetes/skidpad-etcd.yaml new=/etc/kubernetes/skidpad-etcd.new
+etcd_stop() {
+  if [ -e "$resting" ]; then rm -f "$manifest"; elif [ -e "$manifest" ]; then mv "$manifest" "$resting"; fi
+  await_end_of_etcd
 }
 etcd_settle() { [ ! -e "$resting" ] || mv "$resting" "$manifest"; }
 etcd_start() { etcd_settle; }
@@ -46,7 +52,7 @@ etcd_join() { start_with "--initial-cluster=$1" --initial-cluster-state=existing
 
 // Both have the same server, by another name and port. The flags of its unit count more than any file. Who once joined a server names it there or in a file:
 // it would refuse a reset, and join nobody else. Therefore ours come last.
-constexpr const char* rancher_functions = R"SH(etcd_data=/var/lib/rancher/$product/server/db/etcd
+const std::string rancher_functions = awaiting_functions + R"SH(etcd_data=/var/lib/rancher/$product/server/db/etcd
 dropped=/run/systemd/system/$unit.service.d/99-skidpad.conf
 own_command() {
   systemctl cat "$unit" | while read line; do
@@ -55,11 +61,12 @@ own_command() {
 }
 etcd_stop() {
   systemctl stop "$unit" || return 1
+  [ "$product" = rke2 ] || return 0
   # RKE2's is a container, which outlives the server.
   for path in /proc/[0-9]*; do
     { read -r name <"$path/comm"; } 2>/dev/null && [ "$name" = etcd ] && kill "${path#/proc/}"
   done
-  return 0
+  await_end_of_etcd
 }
 etcd_start() { systemctl start --no-block "$unit"; }
 etcd_member() { :; }
@@ -95,7 +102,7 @@ std::string beginning(const std::string& functions, const std::string& run_id) {
 const char* distribution_script(std::string_view distribution) {
   static const std::string k3s = std::string("product=k3s unit=k3s port=6443\n") + rancher_functions;
   static const std::string rke2 = std::string("product=rke2 unit=rke2-server port=9345\n") + rancher_functions;
-  if (distribution == "kubeadm") return kubeadm_script;
+  if (distribution == "kubeadm") return kubeadm_script.c_str();
   if (distribution == "k3s") return k3s.c_str();
   if (distribution == "rke2") return rke2.c_str();
   return nullptr;

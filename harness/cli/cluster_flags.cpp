@@ -60,8 +60,8 @@ void add_discover(const Commands& commands) {
   add_value(command, "--kubeconfig FILE", options.kubeconfig, "Kubeconfig of the cluster. Default: `$KUBECONFIG`, or ~/.kube/config.");
   add_value(command, "--context NAME", options.context, "Context in the kubeconfig. Default: the current context.");
   add_value(command, "--name NAME", options.name, "Name that runs must confirm with --allow-cluster. Default: the cluster's name in the kubeconfig.");
-  add_value(command, "--ssh-user NAME", options.ssh.user, "SSH user on every node. A user other than root needs sudo without a password. Default: root.");
-  add_value(command, "--ssh-port PORT", options.ssh.port, "SSH port on every node. Default: 22.")->check(CLI::Range(1, 65535));
+  add_value(command, "--ssh-user NAME", options.ssh.user, "SSH user on every node. A user other than root needs sudo without a password. Default: as in your SSH configuration, or root.");
+  add_value(command, "--ssh-port PORT", options.ssh.port, "SSH port on every node. Default: as in your SSH configuration, or 22.")->check(CLI::Range(1, 65535));
   add_value(command, "--ssh-key FILE", options.ssh.identity_file, "Private key for SSH. Default: the keys that ssh finds by itself.");
   add_value(command, "--ssh-known-hosts FILE", options.ssh.known_hosts_file, "File with the host keys of the nodes. Default: your known_hosts file.");
 }

@@ -56,8 +56,9 @@ std::string quoted(const std::string& text) {
 std::string access_text(const InventoryNode& node) {
   if (const auto* container = std::get_if<machines::ContainerAccess>(&node.access)) return "    container: {engine: " + container->engine + ", name: " + quoted(container->container) + "}\n";
   const auto& ssh = std::get<machines::SshAccess>(node.access);
-  std::string text = "    ssh: {host: " + quoted(ssh.host) + ", user: " + quoted(ssh.user);
-  if (ssh.port != 22) text += ", port: " + std::to_string(ssh.port);
+  std::string text = "    ssh: {host: " + quoted(ssh.host);
+  if (!ssh.user.empty()) text += ", user: " + quoted(ssh.user);
+  if (ssh.port != 0) text += ", port: " + std::to_string(ssh.port);
   if (!ssh.identity_file.empty()) text += ", identity_file: " + quoted(ssh.identity_file);
   if (!ssh.known_hosts_file.empty()) text += ", known_hosts_file: " + quoted(ssh.known_hosts_file);
   return text + "}\n";

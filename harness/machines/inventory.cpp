@@ -41,7 +41,7 @@ SshAccess read_ssh(JsonReader& outer, const std::string& path) {
   SshAccess ssh;
   ssh.host = word(reader, "host");
   ssh.port = static_cast<std::uint16_t>(reader.integer("port", ssh.port, 1, 65535));
-  ssh.user = word(reader, "user", ssh.user);
+  if (!reader.value("user").is_null()) ssh.user = word(reader, "user");
   ssh.identity_file = reader.text("identity_file");
   ssh.known_hosts_file = reader.text("known_hosts_file");
   reader.finish_within(outer);
@@ -111,6 +111,8 @@ InventoryNode read_node(JsonReader& outer, const Json& json, const std::string& 
   node.power_off = reader.text_list("power_off");
   node.power_on = reader.text_list("power_on");
   if (node.power_off.empty() != node.power_on.empty()) reader.refuse(reader.path_of(node.power_off.empty() ? "power_off" : "power_on"), "a command, since there is one for the way back");
+  if (!reader.value("boot_timeout").is_null()) node.boot_timeout = reader.duration("boot_timeout");
+  if (node.boot_timeout <= runtime::Duration{} || node.boot_timeout > boot_timeout_max) reader.refuse(reader.path_of("boot_timeout"), "a time above 0 and up to 30m");
   const bool by_redfish = !reader.value("redfish").is_null();
   const bool by_ipmi = !reader.value("ipmi").is_null();
   if (by_redfish + by_ipmi + !node.power_on.empty() > 1) reader.refuse(reader.path_of(by_redfish ? "redfish" : "ipmi"), "one way to switch its power, of redfish, ipmi, and power_off with power_on");

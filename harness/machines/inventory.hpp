@@ -19,8 +19,8 @@ namespace skidpad::machines {
 /// By OpenSSH's client, with the user's own configuration of it.
 struct SshAccess {
   std::string host;
-  std::uint16_t port = 22;
-  std::string user = "root";     ///< another than root needs sudo that asks for no password
+  std::uint16_t port = 0;        ///< 0 = as configured, or else 22
+  std::string user;              ///< "" = as configured, or else root; another than root needs sudo that asks for no password
   std::string identity_file;     ///< "" = what ssh finds by itself
   std::string known_hosts_file;  ///< "" = the user's
 };
@@ -40,6 +40,8 @@ struct IpmiAccess {
   std::string interface = "lanplus";
 };
 
+inline constexpr runtime::Duration boot_timeout_max = std::chrono::minutes(30);
+
 struct InventoryNode {
   std::string name;                ///< the Node's name, which is the machine's name
   std::string address;             ///< its InternalIP
@@ -49,6 +51,7 @@ struct InventoryNode {
   std::vector<std::string> power_off;  ///< commands of the user's, run on this machine, never by a shell: libvirt, a cloud's own ...
   std::vector<std::string> power_on;
   std::variant<std::monostate, client::RedfishAccess, IpmiAccess> controller;
+  runtime::Duration boot_timeout = std::chrono::minutes(15);  ///< from power-on to the first login; a server's firmware alone can take ten minutes
 };
 
 /// How the harness asks the cluster's etcd. Where it is not given, a control-plane node is asked for kubeadm's certificates.

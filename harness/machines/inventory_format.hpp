@@ -38,10 +38,11 @@ inline runtime::FormatTable inventory_node_format() {
       .rows = {
           {"name, address", "required: the Node's name and its InternalIP (IPv4)"},
           {"roles", "required: a list of `control_plane`, `etcd` and `worker`"},
-          {"ssh", "`host`; optional: `port` (22), `user` (root; any other needs passwordless sudo), `identity_file`, `known_hosts_file`. Your OpenSSH configuration applies"},
+          {"ssh", "`host`; optional: `port`, `user` (any but root needs passwordless sudo), `identity_file`, `known_hosts_file`. Your OpenSSH configuration supplies what is absent, with root and port 22 as the fallback"},
           {"container", "`name`; optional: `engine` (`docker`, the default, `podman` or `nerdctl`)"},
           {"redfish", "`url`, `user`, `password_file`; optional: `system` (such as `/redfish/v1/Systems/1`), `ca_file`, `insecure` (trust any certificate)"},
           {"ipmi", "for ipmitool: `host`, `user`, `password_file`; optional: `port` (623), `interface` (`lanplus`, the default, or `lan`)"},
+          {"boot_timeout", "how long to wait for a login after power-on, up to 30m; 15m when absent. The scenario's deadline still applies"},
           {"power_off, power_on", "your commands, as lists of arguments; they run on this machine without a shell"},
       }};
 }

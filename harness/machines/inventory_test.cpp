@@ -21,8 +21,8 @@ TEST(Inventory, ReadsHowEachNodeIsReached) {
   ASSERT_EQ(inventory.nodes.size(), 2u);
   const auto& ssh = std::get<SshAccess>(inventory.nodes[0].access);
   EXPECT_EQ(ssh.host, "a.lab");
-  EXPECT_EQ(ssh.user, "root");
-  EXPECT_EQ(ssh.port, 22);
+  EXPECT_EQ(ssh.user, "");
+  EXPECT_EQ(ssh.port, 0);
   EXPECT_EQ(std::get<ContainerAccess>(inventory.nodes[1].access).container, "lab-b");
   EXPECT_EQ(inventory.nodes[1].power_off, (std::vector<std::string>{"off", "b c"}));
 }
@@ -58,6 +58,7 @@ TEST(Inventory, NamesTheFieldThatIsWrong) {
       {"a user of two words", R"([{"op": "add", "path": "/nodes/0/ssh/user", "value": "a b"}])", "nodes[0].ssh.user: expected one word"},
       {"a port beyond all", R"([{"op": "add", "path": "/nodes/0/ssh/port", "value": 70000}])", "nodes[0].ssh.port: expected a whole number"},
       {"an engine that nobody knows", R"([{"op": "replace", "path": "/nodes/1/container/engine", "value": "lxc"}])", "nodes[1].container.engine: expected one of docker"},
+      {"a boot without end", R"([{"op": "add", "path": "/nodes/0/boot_timeout", "value": "31m"}])", "nodes[0].boot_timeout: expected a time above 0"},
       {"no access", R"([{"op": "remove", "path": "/nodes/0/ssh"}])", "nodes[0].ssh: expected either ssh or container"},
       {"a role of its own", R"([{"op": "replace", "path": "/nodes/0/roles/1", "value": "boss"}])", "nodes[0].roles[1]: expected one of control_plane"},
       {"a name for an address", R"([{"op": "replace", "path": "/nodes/0/address", "value": "a.lab"}])", "nodes[0].address: expected"},

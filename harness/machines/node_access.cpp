@@ -1,5 +1,7 @@
 #include "harness/machines/node_access.hpp"
 
+#include <sstream>
+
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/sha256.hpp"
 
@@ -14,6 +16,7 @@ namespace {
 constexpr std::size_t output_bytes_max = 64U << 20;
 /// After the end of a command only a program that it left behind keeps its outputs open.
 constexpr Duration output_grace = std::chrono::milliseconds(500);
+constexpr Duration login_time = std::chrono::seconds(20);
 
 /// As this program got it: commands of the user's and container engines live by variables that nobody here can list.
 std::map<std::string, std::string> own_environment(runtime::Runtime& runtime) {
@@ -106,6 +109,7 @@ Task<Result<CommandOutput>> NodeAccess::talk(std::vector<std::string> command, s
 }
 
 Task<Result<CommandOutput>> NodeAccess::run(std::vector<std::string> argv, std::string input, Duration timeout) {
+  co_await prepare();
   Task<Result<CommandOutput>> talking = talk(command_line(argv), std::move(input));
   auto output = co_await runtime::with_timeout<CommandOutput>(runtime_, timeout, std::move(talking));
   if (!output && output.error().code == ErrorCode::timeout) {
@@ -118,6 +122,7 @@ Task<Result<CommandOutput>> NodeAccess::run(std::vector<std::string> argv, std::
   co_return output;
 }
 
+Task<void> NodeAccess::prepare() { co_return; }
 Task<void> NodeAccess::disconnect() { co_return; }
 
 // --- ssh ---
@@ -135,12 +140,29 @@ std::string ssh_value(const std::string& text) {
   return value + "\"";
 }
 
+/// Prints the port and the user that the configuration gives the host $1. ssh does not say whether it fell back on the local name, unless it is
+/// asked again with another default.
+constexpr const char* configured_login_script = R"SH(settings=$(ssh -G -- "$1") || exit
+user=$(echo "$settings" | sed -n 's/^user //p')
+if [ "$user" != root ] && [ "$user" = "$(id -un)" ]; then
+  user=$(printf 'Include ~/.ssh/config\nInclude /etc/ssh/ssh_config\nUser root\n' | ssh -G -F /dev/stdin -- "$1" | sed -n 's/^user //p')
+fi
+echo "$settings" | sed -n 's/^port //p'
+echo "$user")SH";
+
+SshAccess with_defaults(SshAccess access, std::uint16_t port = 22, const std::string& user = "root") {
+  if (access.port == 0) access.port = port;
+  if (access.user.empty()) access.user = user;
+  return access;
+}
+
 class SshNodeAccess final : public NodeAccess {
  public:
   SshNodeAccess(runtime::Runtime& runtime, std::string node, SshAccess access, std::string socket_directory)
       : NodeAccess(runtime, std::move(node)), access_(std::move(access)), socket_directory_(std::move(socket_directory)) {
     make_absolute(access_.identity_file);
     make_absolute(access_.known_hosts_file);
+    if (access_.port == 0 || access_.user.empty()) incomplete_ = std::exchange(access_, with_defaults(access_));
   }
 
   std::vector<std::string> command_line(const std::vector<std::string>& argv) const override {
@@ -167,6 +189,34 @@ class SshNodeAccess final : public NodeAccess {
   }
 
  private:
+  /// What the inventory leaves out comes from the user's configuration, unless only root and port 22 work: older inventories mean those.
+  Task<void> prepare() override {
+    const runtime::Mutex::Held held = co_await preparing_.lock();
+    if (!incomplete_) co_return;
+    const std::unique_ptr<NodeAccess> host = make_host_access(runtime_, node());
+    const auto printed = co_await host->run(words("/bin/sh", "-c", configured_login_script, "skidpad", access_.host), "", login_time);
+    std::istringstream login(printed ? printed.value().output : "");
+    std::uint16_t port = 0;
+    std::string user;
+    if (!(login >> port >> user)) co_return;  // the command itself reports what is wrong with ssh
+    const SshAccess plain = with_defaults(*incomplete_);
+    access_ = with_defaults(*incomplete_, port, user);
+    bool works = access_.port == plain.port && access_.user == plain.user;
+    if (!works) works = co_await can_log_in(access_);
+    if (!works) {
+      works = co_await can_log_in(plain);
+      if (works) access_ = plain;
+    }
+    if (works) incomplete_.reset();
+  }
+  Task<bool> can_log_in(SshAccess access) {
+    SshNodeAccess trial(runtime_, node(), std::move(access), socket_directory_);
+    const auto answer = co_await trial.run(words("true"), "", login_time);
+    const bool works = answer && answer.value().exit_code == 0;
+    if (!works) co_await trial.disconnect();
+    co_return works;
+  }
+
   std::vector<std::string> options() const {
     std::vector<std::string> command = {"ssh", "-T", "-x", "-a", "-p", std::to_string(access_.port), "-l", access_.user};
     const auto set = [&command](const std::string& option) { command.insert(command.end(), {"-o", option}); };
@@ -209,12 +259,14 @@ class SshNodeAccess final : public NodeAccess {
 
   /// Sockets have paths of a hundred bytes at most, which a state directory may exceed: ssh runs in it, and the name alone is short.
   std::string directory() const override { return socket_directory_; }
-  std::string socket_name() const { return "ssh-" + runtime::to_hex(runtime::sha256(node())).substr(0, 12); }
+  std::string socket_name() const { return "ssh-" + runtime::to_hex(runtime::sha256(node() + " " + access_.user + " " + std::to_string(access_.port))).substr(0, 12); }
   void make_absolute(std::string& path) const {
     if (!path.empty() && path[0] != '/' && path[0] != '~') path = runtime_.environment("PWD") + "/" + path;
   }
 
   SshAccess access_;
+  std::optional<SshAccess> incomplete_;  ///< as the inventory has it, until port and user are known
+  runtime::Mutex preparing_;
   std::string socket_directory_;
 };
 

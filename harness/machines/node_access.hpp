@@ -22,12 +22,14 @@ class NodeAccess {
   virtual std::vector<std::string> command_line(const std::vector<std::string>& argv) const = 0;
   /// An exit code of the command's own is no error.
   Task<Result<CommandOutput>> run(std::vector<std::string> argv, std::string input, Duration timeout);
-  /// One to talk with while it runs.
+  /// One to talk with while it runs. Only after a run().
   Result<std::unique_ptr<runtime::InteractiveProcess>> start(const std::vector<std::string>& argv);
   /// Ends the connection, so that the next command makes a new one. Also before the node is switched off.
   virtual Task<void> disconnect();
 
  protected:
+  /// Before each run(): finds out what command_line() needs.
+  virtual Task<void> prepare();
   /// What went wrong before, around or instead of the command; none if it ran.
   virtual std::optional<runtime::Error> failure(const CommandOutput& output) const = 0;
   /// Where commands run here; "" = where this program does.

@@ -494,7 +494,7 @@ Task<Result<void>> AdoptedNodes::switch_off(std::string name) {
     // Should this program end first: what outlives a restart goes, too, as soon as the node answers.
     const std::string clean = shell_line(node->access->command_line(guardian_command(guarded_directories(options_.run_id), {"take-back", "5"})));
     fault.undo += " || exit 1\n[ -e " + shell_quoted(directory_ + "/host/run/closed") + " ] || exit 0\ncd " + shell_quoted(directory_) +
-                  "\ntries=60\nuntil " + clean + "; do\n  tries=$((tries - 1))\n  [ \"$tries\" -gt 0 ] || exit 1\n  sleep 5\ndone";
+                  "\ntries=" + std::to_string(node->inventory.boot_timeout / 5s + 1) + "\nuntil " + clean + "; do\n  tries=$((tries - 1))\n  [ \"$tries\" -gt 0 ] || exit 1\n  sleep 5\ndone";
   }
   auto applied = co_await power_->apply(std::move(fault), power_time);
   if (!applied) co_return applied.error();
@@ -527,9 +527,9 @@ Task<Result<void>> AdoptedNodes::switch_on(std::string name) {
   if (!node.off) co_return success();
   auto on = co_await start_again(node);
   if (!on && on.error().code != ErrorCode::conflict) co_return on.error();
-  const runtime::Instant due = runtime_.now() + boot_time_max;
+  const runtime::Instant due = runtime_.now() + node.inventory.boot_timeout;
   while (!co_await answers(node)) {
-    if (runtime_.now() >= due) co_return Error(ErrorCode::timeout, "node " + name + ": it was switched on, and does not answer after " + runtime::format_go_duration(boot_time_max));
+    if (runtime_.now() >= due) co_return Error(ErrorCode::timeout, "node " + name + ": it was switched on, and does not answer after " + runtime::format_go_duration(node.inventory.boot_timeout));
     co_await runtime_.sleep_for(500ms);
   }
   node.off = false;

@@ -97,7 +97,7 @@ void NodeService::serve(const MakeNodeBackend& make, const std::vector<MachineSp
   options.admin_token = secret_token();
   client_.server = listener.value()->local();
   client_.token = options.admin_token;
-  client_.request_timeout = 10min;  // power takes as long as its owner's command does
+  client_.request_timeout = machines::boot_timeout_max + 5min;  // power takes as long as its owner's command does
   // Not the runtime's own stop: after it, faults are still to be taken back.
   runtime::StopState stop;
   stop_ = [&] { runtime.loop().post_from_any_thread([&stop] { stop.request_stop(); }); };

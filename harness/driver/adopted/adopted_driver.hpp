@@ -7,6 +7,7 @@
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/cluster/existing_cluster.hpp"
 #include "harness/cluster/node_settings.hpp"
+#include "harness/driver/adopted/etcd_tunnels.hpp"
 #include "harness/driver/adopted/node_service.hpp"
 #include "harness/driver/adopted/private_kubeconfig.hpp"
 #include "harness/driver/driver.hpp"
@@ -28,6 +29,7 @@ struct AdoptedDriverOptions {
   std::map<std::string, machines::NodeSnapshot> before;   ///< by node
   machines::NodeBackendOptions backend;                   ///< for that look
   SettingsOfNodes settings_before;
+  EtcdTunnels etcd_tunnels;
   std::unique_ptr<PrivateKubeconfig> for_machines;  ///< of the commands that create and delete them
 };
 

@@ -233,6 +233,7 @@ class Adoption {
     co_await read_restart_delay();
     co_await find_own_api_servers();
     co_await find_etcd();
+    if (inventory_.stop_when.etcd_healthy_below && !cluster_.lacks_etcd.empty()) co_return refused("stop_when.etcd_healthy_below cannot be watched: " + cluster_.lacks_etcd);
     KubernetesClient api(*runtime_, admin_);
     CO_TRY(settings_before_, co_await settings_of_nodes(api));
     if (nodes_ && !options_.dry_run) {
@@ -400,11 +401,19 @@ class Adoption {
       assets.etcd_client_certificate_pem = certificate.value();
       assets.etcd_client_key_pem = key.value();
       why = co_await ask_etcd();
+      if (!why.empty() && nodes_ && (is_release_of("k3s", facts_.release) || is_release_of("rke2", facts_.release))) why = co_await ask_etcd_through_tunnels();
     }
     if (why.empty()) co_return;
     cluster_.lacks_etcd = "its etcd cannot be asked: " + why;
     limits_.push_back(cluster_.lacks_etcd);
     for (cluster::NodePlan& node : assets.plan.nodes) node.etcd = false;
+  }
+
+  Task<std::string> ask_etcd_through_tunnels() {
+    auto opened = co_await open_etcd_tunnels(*runtime_, inventory_.nodes, options_.state_directory);
+    if (!opened) co_return opened.error().message;
+    etcd_tunnels_ = std::move(opened.value());
+    co_return co_await ask_etcd();
   }
 
   Task<std::string> ask_etcd() {
@@ -436,6 +445,7 @@ class Adoption {
     driver.nodes = inventory_.supervised.empty() ? inventory_.nodes : std::vector<InventoryNode>();
     driver.before = std::move(before_);
     driver.settings_before = std::move(settings_before_);
+    driver.etcd_tunnels = std::move(etcd_tunnels_);
     driver.backend = backend_options();
     driver.for_machines = std::move(for_machines_);
     return std::make_unique<AdoptedDriver>(std::move(runtime_), std::move(nodes_), std::move(provider_), std::move(driver));
@@ -449,6 +459,7 @@ class Adoption {
   std::unique_ptr<runtime::RealRuntime> runtime_;
   Kubeconfig admin_;
   std::unique_ptr<PrivateKubeconfig> for_machines_;
+  EtcdTunnels etcd_tunnels_;
   ClusterFacts facts_;
   client::machines::MachineProviderClientOptions provider_;
   std::unique_ptr<NodeService> nodes_;

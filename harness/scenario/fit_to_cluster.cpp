@@ -11,6 +11,7 @@
 #include "harness/scenario/lost_workers.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/workload_objects.hpp"
+#include "harness/scenario/workload_registry.hpp"
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::scenario {
@@ -121,6 +122,7 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   if (std::string missing = lacks_own_process(scenario, cluster); !missing.empty()) return missing;
   if (!scenario.workload.deployments.empty() && cluster.workload_image.empty())
     return "the scenario's workload needs an image that the cluster can run; --workload-image, or workload_image in the inventory, names one";
+  if (std::string why = hide_workload_registry(scenario, cluster, fit); !why.empty()) return why;
   if (std::string crowded = lacks_room(scenario, cluster); !crowded.empty()) return crowded;
   Topology& topology = scenario.topology;
   const bool wants_zones = topology.zones > 0;

@@ -2,6 +2,7 @@
 
 #include "harness/driver/adopted/exec_credential.hpp"
 #include "harness/driver/process/supervisor.hpp"
+#include "harness/machines/local_containers.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 #include "harness/runtime/yaml.hpp"
 
@@ -77,6 +78,8 @@ Result<Discovery> discover(const DiscoveryOptions& options) {
   const std::string directory = runtime::parent_path(options.kubeconfig);
   if (process::read_supervisor_state(directory)) inventory.supervised = directory;
   inventory.nodes = inventory_nodes(found.facts.nodes, options.ssh);
+  const bool wants_ssh = options.ssh.port != 0 || !(options.ssh.user + options.ssh.identity_file + options.ssh.known_hosts_file).empty();
+  if (!wants_ssh && inventory.supervised.empty()) inventory.nodes = runtime.run_until_complete(machines::with_local_containers(runtime, std::move(inventory.nodes), {"docker", "podman", "nerdctl"}));
   return found;
 }
 

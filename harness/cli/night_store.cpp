@@ -18,7 +18,7 @@ using client::ObjectStore;
 using runtime::Task;
 
 constexpr std::string_view scheme = "s3://";
-constexpr char authorities_file[] = "/etc/ssl/certs/ca-certificates.crt";
+constexpr int store_attempts_max = 6;  ///< within 8 to 16 seconds
 
 std::string variable(const char* name, const std::string& otherwise = "") {
   const char* value = std::getenv(name);
@@ -44,9 +44,10 @@ client::S3Options options_for(const std::string& bucket) {
   options.bucket = bucket;
   options.region = variable("AWS_REGION", options.region);
   options.endpoint = variable("AWS_ENDPOINT_URL", "https://s3." + options.region + ".amazonaws.com");
-  options.credentials = {variable("AWS_ACCESS_KEY_ID"), variable("AWS_SECRET_ACCESS_KEY")};
+  options.credentials = {variable("AWS_ACCESS_KEY_ID"), variable("AWS_SECRET_ACCESS_KEY"), variable("AWS_SESSION_TOKEN")};
+  options.attempts_max = store_attempts_max;
   if (options.credentials.access_key_id.empty() || options.credentials.secret_access_key.empty()) throw UsageError("s3://" + bucket + ": no credentials; expected them in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
-  if (options.endpoint.starts_with("https:") && fs::exists(authorities_file)) options.ca_pem = history::read_file(authorities_file);
+  if (const std::string bundle = variable("AWS_CA_BUNDLE"); !bundle.empty()) options.ca_pem = history::read_file(bundle);
   return options;
 }
 

@@ -47,6 +47,9 @@ std::string element(std::string_view xml, std::string_view tag) {
   return next_element(xml, tag, at).value_or("");
 }
 
+constexpr runtime::Duration first_retry_pause = std::chrono::milliseconds(250);
+bool is_worth_retrying(ErrorCode code) { return code == ErrorCode::unavailable || code == ErrorCode::connection_lost; }
+
 constexpr int redirects_max = 3;
 bool is_redirect(int status) { return status == 307 || status == 308; }
 
@@ -134,7 +137,17 @@ class S3Store final : public ObjectStore {
     return request;
   }
 
+  /// Every request of this client can be repeated without harm.
   Task<Result<HttpResponse>> send(HttpRequest request, std::string doing) {
+    runtime::Duration pause = first_retry_pause;
+    for (int attempt = 1;; ++attempt, pause *= 2) {
+      auto answer = co_await send_once(request, doing);
+      if (answer || attempt >= options_.attempts_max || !is_worth_retrying(answer.error().code)) co_return answer;
+      co_await runtime_.sleep_for(runtime_.random().between(pause, 2 * pause));
+    }
+  }
+
+  Task<Result<HttpResponse>> send_once(const HttpRequest& request, std::string doing) {
     doing = "S3 " + options_.endpoint + " bucket " + options_.bucket + ": " + doing;
     HttpRequest signed_request = request;
     sign_s3(signed_request, options_.credentials, options_.region, runtime_.wall_now());

@@ -36,6 +36,7 @@ struct S3Options {
   std::string ca_pem;         ///< for https
   runtime::Duration timeout = std::chrono::seconds(60);
   std::int64_t page_size = 1000;
+  int attempts_max = 1;       ///< of a request that meets a server error or loses its connection; controllers retry by themselves
 };
 /// invalid if the endpoint is no URL; unavailable if its host name is unknown.
 runtime::Task<runtime::Result<std::unique_ptr<ObjectStore>>> open_s3(runtime::Runtime& runtime, S3Options options);

@@ -130,6 +130,32 @@ Task<void> put_one(Runtime& runtime) {
   EXPECT_TRUE(stored.has_value());
 }
 
+bool is_stored = false;
+
+Task<void> put_as_a_role(Runtime& runtime) {
+  S3Options options;
+  options.endpoint = "http://10.0.0.1";
+  options.bucket = "nights";
+  options.credentials = {"id", "secret", "session"};
+  options.attempts_max = 3;
+  auto store = co_await open_s3(runtime, std::move(options));
+  const auto stored = co_await store.value()->put("newest", "abc");
+  is_stored = stored.has_value();
+}
+
+TEST(S3Store, SignsTheSessionTokenAndRetriesOnlyServerErrors) {
+  run({answer(500, "InternalError"), answer(503, "SlowDown")}, put_as_a_role);
+  EXPECT_TRUE(is_stored);
+  ASSERT_EQ(asked.size(), 3u);
+  EXPECT_EQ(asked[2].body, "abc");
+  EXPECT_EQ(asked[2].headers.get("x-amz-security-token"), "session");
+  EXPECT_EQ(read_claim(asked[2]).value().signed_headers.back(), "x-amz-security-token");
+  run({answer(503), answer(503), answer(503)}, put_as_a_role);
+  EXPECT_FALSE(is_stored);
+  run({answer(400, "ExpiredToken")}, put_as_a_role);
+  EXPECT_EQ(asked.size(), 1u);
+}
+
 TEST(S3Store, SendsAChecksumForBucketsThatDemandOne) {
   run({}, put_one);
   ASSERT_EQ(asked.size(), 1u);

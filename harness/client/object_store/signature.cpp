@@ -127,6 +127,7 @@ std::string s3_encode(std::string_view text, bool keep_slash) {
 void sign_s3(HttpRequest& request, const S3Credentials& credentials, std::string_view region, runtime::WallTime now) {
   const std::string date = amz_date(now);
   request.headers.set("x-amz-date", date);
+  if (!credentials.session_token.empty()) request.headers.set("x-amz-security-token", credentials.session_token);
   if (!request.headers.has("x-amz-content-sha256")) request.headers.set("x-amz-content-sha256", to_hex(sha256(request.body)));
   std::vector<std::string> names;
   for (const auto& [name, value] : request.headers.fields()) {

@@ -1,7 +1,7 @@
 /// @file signature.hpp
 /// AWS signature version 4 in the Authorization header, for a client that signs and for a server that checks.
 /// Promise: both sides build the canonical request the same way; every header that is signed is covered.
-/// Not offered: presigned URLs, chunked payload signatures, session tokens.
+/// Not offered: presigned URLs, chunked payload signatures.
 /// Source: AWS "Signature Version 4 signing process"; checked against AWS's published S3 examples in signature_test.cpp.
 #pragma once
 
@@ -18,6 +18,7 @@ namespace skidpad::client {
 struct S3Credentials {
   std::string access_key_id;
   std::string secret_access_key;
+  std::string session_token{};  ///< of temporary credentials; "" = none
 };
 
 /// "20261122T220320Z"

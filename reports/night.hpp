@@ -95,7 +95,7 @@ std::string night_html(const NightPicture& picture);
 std::string night_markdown(const NightPicture& picture);
 /// One suite per setting, one test case per scenario and seed, whether it was run or not, and one for each gap.
 std::string night_junit(const NightPicture& picture);
-/// "::error file=...::...", a line for each cell that did not pass, as GitHub Actions reads them from a step's output.
+/// "::error file=...::...", for the cells that did not pass, as GitHub Actions reads them from a step's output: at most ten errors and ten warnings.
 std::string night_annotations(const NightPicture& picture);
 /// GitLab's code quality report: the same as JSON.
 std::string night_code_quality(const NightPicture& picture);

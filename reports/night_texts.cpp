@@ -137,6 +137,20 @@ std::string failures_markdown(const NightPicture& picture) {
   return markdown_table("What did not pass", "| | scenario | setting | why | |\n|---|---|---|---|---|\n", rows, true);
 }
 
+constexpr std::size_t annotations_max = 10;  ///< GitHub shows so many errors of a step, and as many warnings
+
+/// At most `room` lines. If there are more cells, the last line names the rest.
+std::string annotations_of(const std::string& command, std::span<const NightCell* const> cells, std::size_t room) {
+  const std::size_t single_count = cells.size() <= room ? cells.size() : room - 1;
+  std::string text, rest;
+  for (const NightCell* cell : cells.first(single_count)) {
+    text += command + "file=" + for_github(cell->file, true) + ",line=1,title=" + for_github(annotation_title(*cell), true) + "::" + for_github(annotation_text(*cell), false) + "\n";
+  }
+  for (const NightCell* cell : cells.subspan(single_count)) rest += "\n" + annotation_title(*cell);
+  if (rest.empty()) return text;
+  return text + command + "title=" + std::to_string(cells.size() - single_count) + " more did not pass::" + for_github("The night's report has the reasons." + rest, false) + "\n";
+}
+
 }  // namespace
 
 std::string night_markdown(const NightPicture& picture) {
@@ -181,12 +195,11 @@ std::string night_junit(const NightPicture& picture) {
 }
 
 std::string night_annotations(const NightPicture& picture) {
-  std::string text;
-  for (const NightCell* failed : cells_not_passed(picture)) {
-    const NightCell& cell = *failed;
-    text += std::string(cell.verdict == Verdict::fail ? "::error " : "::warning ") + "file=" + for_github(cell.file, true) + ",line=1,title=" + for_github(annotation_title(cell), true) + "::" + for_github(annotation_text(cell), false) + "\n";
-  }
-  if (const std::string missing = incomplete_text(picture); !missing.empty()) text += "::warning title=The night is incomplete::" + for_github(missing, false) + "\n";
+  std::vector<const NightCell*> failed, unknown;
+  for (const NightCell* cell : cells_not_passed(picture)) (cell->verdict == Verdict::fail ? failed : unknown).push_back(cell);
+  const std::string missing = incomplete_text(picture);
+  std::string text = annotations_of("::error ", failed, annotations_max) + annotations_of("::warning ", unknown, annotations_max - (missing.empty() ? 0 : 1));
+  if (!missing.empty()) text += "::warning title=The night is incomplete::" + for_github(missing, false) + "\n";
   return text;
 }
 

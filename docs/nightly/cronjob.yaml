@@ -64,7 +64,11 @@ spec:
               args:
                 - |
                   # Named after the job, so that a replacement pod continues the same night.
-                  before=$(ls -t /nights/*/night.json 2>/dev/null | grep -v "/$JOB/" | head -n 1)
+                  earlier() { ls -t /nights/*/night.json 2>/dev/null | grep -v "/$JOB/"; }
+                  # Make room first: keep the results of 90 earlier nights, and the run directories of 7.
+                  earlier | sed 1,90d | while read -r old; do rm -rf "${old%/night.json}"; done
+                  earlier | sed 1,7d | while read -r old; do rm -rf "${old%/night.json}/runs"; done
+                  before=$(earlier | head -n 1)
                   skidpad matrix /etc/skidpad/nightly.yaml --out "/nights/$JOB" ${before:+--before "${before%/night.json}"}
                   code=$?
                   skidpad trend /nights --out /nights/trend.html --openmetrics /nights/metrics.txt

@@ -61,7 +61,7 @@ TEST(NightlyWorkflow, ReportsAndKeepsANightThatFailed) {
   EXPECT_FALSE(fs::exists(night / "runs"));
 }
 
-TEST(NightlyCronJob, ComparesEachNightWithTheOneBefore) {
+TEST(NightlyCronJob, ComparesEachNightWithTheOneBeforeAndRemovesOldOnes) {
   const Scratch scratch;
   CommandOptions options = options_in(scratch);
   const std::string matrix = failing_matrix(scratch);
@@ -80,6 +80,17 @@ TEST(NightlyCronJob, ComparesEachNightWithTheOneBefore) {
   }
   EXPECT_TRUE(fs::exists(scratch.path("nights/trend.html")));
   EXPECT_NE(read_text(scratch.path("nights/metrics.txt")).find("skidpad_night_cells_failed"), std::string::npos);
+
+  for (int age = 3; age <= 91; ++age) {
+    const std::string night = scratch.path("nights/old " + std::to_string(age));
+    fs::copy(scratch.path("nights/one"), night);
+    fs::create_directory(night + "/runs");
+    fs::last_write_time(night + "/night.json", fs::file_time_type::clock::now() - age * 24h);
+  }
+  options.environment["JOB"] = "three";
+  EXPECT_EQ(Command(scratch, {"/bin/sh", "-c", script}, options).wait().code, 0);
+  for (const std::string kept : {"three/runs", "old 7/runs", "old 90/results.jsonl"}) EXPECT_TRUE(fs::exists(scratch.path("nights/" + kept))) << kept;
+  for (const std::string removed : {"old 8/runs", "old 91"}) EXPECT_FALSE(fs::exists(scratch.path("nights/" + removed))) << removed;
 }
 
 TEST(NightInACluster, FindsItsResultsOnTheDisksOfTheNodes) {

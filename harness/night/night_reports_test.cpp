@@ -124,6 +124,21 @@ TEST(NightReports, PutFailuresFirst) {
   EXPECT_LT(reports::night_markdown(picture).find("What did not pass"), reports::night_markdown(picture).find("New since"));
 }
 
+TEST(NightReports, NameEveryCellInTheAnnotationsThatGitHubShows) {
+  for (const int count : {10, 11, 25}) {
+    Night night = night_of({});
+    night.header.cells.clear();
+    for (int index = 0; index < 2 * count; ++index) {
+      night.results.push_back(told_result("s" + std::to_string(index), 1, 1, index < count ? Verdict::fail : Verdict::unknown));
+      night.header.cells.push_back(night.results.back().cell);
+    }
+    const std::string annotations = reports::night_annotations(picture_of(night));
+    EXPECT_EQ(std::ranges::count(annotations.substr(0, annotations.find("::warning")), '\n'), 10);
+    EXPECT_EQ(std::ranges::count(annotations, '\n'), 20);
+    for (const Cell& cell : night.header.cells) EXPECT_NE(annotations.find(cell.scenario + " ("), std::string::npos) << cell.scenario;
+  }
+}
+
 TEST(NightReports, KeepRecordedTextText) {
   const reports::NightPicture picture = picture_of(night_of({told_result("a", 1, 1, Verdict::fail), told_result("a", 1, 2, Verdict::fail)}));
   EXPECT_EQ(reports::night_html(picture).find("<b>lost"), std::string::npos);

@@ -5,6 +5,7 @@
 
 #include "harness/cli/adopt_command.hpp"
 #include "harness/cli/inventory_file.hpp"
+#include "harness/driver/adopted/user_kubeconfig.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
@@ -15,8 +16,8 @@ int discover_cluster(const DiscoverCommand& command) {
   std::error_code error;
   if (std::filesystem::exists(command.out, error)) throw UsageError("--out: " + command.out + " already exists and may contain your edits; expected the name of a new file");
   driver::adopted::DiscoveryOptions options = command.options;
-  if (options.kubeconfig.empty()) options.kubeconfig = default_kubeconfig();
-  for (std::string* path : {&options.kubeconfig, &options.ssh.identity_file, &options.ssh.known_hosts_file}) {
+  options.kubeconfig = driver::adopted::absolute_kubeconfig(options.kubeconfig.empty() ? default_kubeconfig() : options.kubeconfig);
+  for (std::string* path : {&options.ssh.identity_file, &options.ssh.known_hosts_file}) {
     if (!path->empty()) *path = std::filesystem::absolute(*path).lexically_normal().string();
   }
   const auto found = driver::adopted::discover(options);

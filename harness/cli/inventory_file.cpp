@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "harness/driver/adopted/user_kubeconfig.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/json_text.hpp"
 #include "harness/scenario/loader.hpp"
@@ -47,6 +48,14 @@ std::string absolute(const std::string& path, const std::string& file) {
   return fs::absolute(fs::path(file).parent_path() / path).lexically_normal().string();
 }
 
+/// One file, or a list as in $KUBECONFIG.
+std::string absolute_list(const std::string& list, const std::string& file) {
+  if (std::error_code error; fs::exists(absolute(list, file), error)) return absolute(list, file);
+  std::vector<std::string> paths = driver::adopted::kubeconfig_files(list);
+  for (std::string& path : paths) path = absolute(path, file);
+  return runtime::joined(paths, ":");
+}
+
 std::string quoted(const std::string& text) {
   constexpr std::string_view harmless = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./@";
   const bool plain = !text.empty() && text.find_first_not_of(harmless) == std::string::npos && text.front() != '-' && text.front() != '@' && scenario::plain_type(text) == PlainType::text;
@@ -67,7 +76,7 @@ std::string access_text(const InventoryNode& node) {
 }  // namespace
 
 std::vector<std::string*> paths_in(Inventory& inventory) {
-  std::vector<std::string*> paths{&inventory.kubeconfig, &inventory.supervised, &inventory.etcd_restore};
+  std::vector<std::string*> paths{&inventory.supervised, &inventory.etcd_restore};
   if (inventory.etcd) paths.insert(paths.end(), {&inventory.etcd->ca_file, &inventory.etcd->certificate_file, &inventory.etcd->key_file});
   if (inventory.stop_when.alerts) paths.insert(paths.end(), {&inventory.stop_when.alerts->token_file, &inventory.stop_when.alerts->ca_file});
   for (InventoryNode& node : inventory.nodes) {
@@ -95,6 +104,7 @@ Inventory parse_inventory(std::string_view text, const std::string& path) {
   }
   Inventory& read = inventory.value();
   for (std::string* one : paths_in(read)) *one = absolute(*one, path);
+  read.kubeconfig = absolute_list(read.kubeconfig, path);
   return std::move(read);
 }
 

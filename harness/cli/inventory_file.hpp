@@ -10,7 +10,7 @@ namespace skidpad::cli {
 machines::Inventory read_inventory(const std::string& path);
 /// The same for text; `path` names it in errors.
 machines::Inventory parse_inventory(std::string_view text, const std::string& path);
-/// Every field that names a file or directory on this host; those that are not set are empty.
+/// Every field that names a file or directory on this host, except `kubeconfig`, which may be a list; those that are not set are empty.
 std::vector<std::string*> paths_in(machines::Inventory& inventory);
 /// YAML that read_inventory() accepts as it is.
 std::string inventory_text(const driver::adopted::Discovery& found);

@@ -7,6 +7,7 @@
 #include "harness/cli/adopt_command.hpp"
 #include "harness/cli/night_store.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
+#include "harness/driver/adopted/exec_credential.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/night/night_folder.hpp"
 #include "harness/runtime/printable.hpp"
@@ -31,11 +32,11 @@ runtime::RealRuntimeOptions runtime_options() {
   return options;
 }
 
-client::Kubeconfig read_access(const ClusterAccess& access, runtime::Runtime& runtime) {
+client::Kubeconfig read_access(const ClusterAccess& access, runtime::RealRuntime& runtime) {
   const std::string file = access.kubeconfig.empty() ? default_kubeconfig() : access.kubeconfig;
-  auto config = client::parse_kubeconfig(history::read_file(file), runtime.disk(), fs::absolute(file).parent_path().string(), access.context);
-  if (!config) throw UsageError("--kubeconfig: " + file + ": " + config.error().message);
-  return std::move(config.value());
+  auto user = driver::adopted::load_user_access(runtime, file, access.context);
+  if (!user) throw UsageError("--kubeconfig: " + user.error().message);
+  return std::move(user.value().config);
 }
 
 class JobFollower {

@@ -13,6 +13,7 @@
 #include "harness/cli/matrix_command.hpp"
 #include "harness/cli/run_planning.hpp"
 #include "harness/driver/adopted/refusals.hpp"
+#include "harness/driver/adopted/user_kubeconfig.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/release.hpp"
@@ -44,6 +45,9 @@ std::vector<InputKind> recognise_input(const std::string& file) {
 /// Only warnings, because an inventory is often reviewed on a host that lacks the credentials.
 void warn_of_unreadable_files(const std::string& file, machines::Inventory inventory) {
   std::set<std::string> unreadable;
+  for (const std::string& path : driver::adopted::kubeconfig_files(inventory.kubeconfig)) {
+    if (::access(path.c_str(), R_OK) != 0) unreadable.insert(path);
+  }
   for (const std::string* path : paths_in(inventory)) {
     if (!path->empty() && ::access(path->c_str(), R_OK) != 0) unreadable.insert(*path);
   }

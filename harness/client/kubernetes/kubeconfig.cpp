@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/client/proxy.hpp"
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/plain_text.hpp"
 #include "harness/runtime/yaml.hpp"
@@ -91,8 +92,8 @@ Result<Kubeconfig> parse_kubeconfig(std::string_view text, Disk& disk, std::stri
   if (std::any_of(server.begin(), server.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; }))
     return Error(ErrorCode::invalid, "kubeconfig: cluster \"" + config.cluster_name + "\" has a server with a control character in it; expected one such as https://10.0.0.1:6443");
   config.servers.push_back(server);
-  if (!text_at(cluster, {"proxy-url"}).empty())
-    return Error(ErrorCode::invalid, "kubeconfig: cluster \"" + config.cluster_name + "\" is reached through proxy-url, which is not supported; expected a server that can be reached directly");
+  TRY(config.proxy_url, word_at(cluster, "proxy-url"));
+  if (const auto proxy = parse_proxy_url(config.proxy_url); !proxy && !config.proxy_url.empty()) return wrap(proxy.error(), "kubeconfig: cluster \"" + config.cluster_name + "\"");
   TRY(config.server_name, word_at(cluster, "tls-server-name"));
   TRY(config.insecure, truth_at(cluster, "insecure-skip-tls-verify"));
   TRY(auto ca, data_or_file(cluster, "certificate-authority", disk, base_directory));
@@ -153,6 +154,7 @@ std::string write_kubeconfig(const Kubeconfig& config) {
   cluster["server"] = config.servers.empty() ? "" : config.servers.front();
   if (!config.ca_pem.empty()) cluster["certificate-authority-data"] = runtime::base64_encode(config.ca_pem);
   if (!config.server_name.empty()) cluster["tls-server-name"] = config.server_name;
+  if (!config.proxy_url.empty()) cluster["proxy-url"] = config.proxy_url;
   if (config.insecure) cluster["insecure-skip-tls-verify"] = true;
   Json user = Json::object();
   if (!config.certificate_pem.empty()) user["client-certificate-data"] = runtime::base64_encode(config.certificate_pem);

@@ -1,7 +1,7 @@
 /// @file kubeconfig.hpp
 /// Where the API servers are and who we are there: kubeconfig files and in-cluster credentials.
 /// Reads what kubeadm and kubectl write (YAML or JSON, inline data or files relative to the kubeconfig); writes JSON, which is YAML.
-/// Not supported: exec and auth-provider plugins, passwords.
+/// Not supported: auth-provider plugins, passwords. Exec plugins are run by harness/driver/adopted/exec_credential.hpp.
 #pragma once
 
 #include <string>
@@ -10,6 +10,8 @@
 #include "harness/runtime/runtime.hpp"
 
 namespace skidpad::client {
+
+class CredentialSource;
 
 struct Kubeconfig {
   std::vector<std::string> servers;  ///< "https://10.0.0.1:6443"; a file holds one, further ones are ours to add
@@ -23,6 +25,8 @@ struct Kubeconfig {
   std::string namespace_name;        ///< the context's namespace, or ""
   std::string cluster_name = "kubernetes";
   std::string user_name = "user";
+  std::string proxy_url;             ///< "" = the servers are reached directly
+  std::shared_ptr<CredentialSource> credential_source;  ///< renews token and certificate for all copies; null = they do not change
 };
 
 /// The current context, or another. Errors: not_found (file), invalid with what is wrong.

@@ -72,7 +72,7 @@ TEST_F(KubeconfigText, RefusesByNameWhatItCannotDoInsteadOfSkippingIt) {
                                        {"token: abc", "auth-provider: {name: gcp}", "`auth-provider`"},
                                        {"token: abc", "username: admin", "`username`"},
                                        {"https://10.0.0.1:6443", R"("https://10.0.0.1\0:6443")", "control character"},
-                                       {"    insecure", "    proxy-url: http://proxy:3128\n    insecure", "proxy-url"}}) {
+                                       {"    insecure", "    proxy-url: ftp://proxy:3128\n    insecure", "proxy-url"}}) {
     const auto refused = parse_kubeconfig(replaced(text, from, to), disk, "/");
     ASSERT_FALSE(refused) << to;
     EXPECT_NE(refused.error().message.find(says), std::string::npos) << refused.error().message;

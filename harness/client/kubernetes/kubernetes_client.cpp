@@ -2,6 +2,8 @@
 
 #include <charconv>
 
+#include "harness/client/kubernetes/credential_source.hpp"
+#include "harness/client/proxy.hpp"
 #include "harness/client/url.hpp"
 #include "harness/runtime/json_text.hpp"
 #include "harness/runtime/plain_text.hpp"
@@ -132,8 +134,11 @@ std::string path_before_api(const Kubeconfig& config) {
   return path;
 }
 
-HttpClientOptions http_options(const Kubeconfig& config, const ClientOptions& options) {
+Credentials credentials_in(const Kubeconfig& config) { return {config.token, config.certificate_pem, config.key_pem}; }
+
+HttpClientOptions http_options(Runtime& runtime, const Kubeconfig& config, const ClientOptions& options) {
   HttpClientOptions http;
+  if (!config.proxy_url.empty()) http.dial = [&runtime, url = config.proxy_url](runtime::ConnectOptions to) { return connect_through_proxy(runtime, url, std::move(to)); };
   http.connect_timeout = options.connect_timeout;
   http.request_timeout = options.request_timeout;
   bool tls = false;
@@ -178,7 +183,7 @@ Error error_from_status(int http_status, std::string_view body, std::string_view
 }
 
 KubernetesClient::KubernetesClient(Runtime& runtime, Kubeconfig config, ClientOptions options)
-    : runtime_(runtime), config_(std::move(config)), options_(std::move(options)), http_(runtime, http_options(config_, options_)) {
+    : runtime_(runtime), config_(std::move(config)), options_(std::move(options)), http_(runtime, http_options(runtime, config_, options_)) {
   open_watches_.previous = open_watches_.next = &open_watches_;
 }
 
@@ -188,7 +193,7 @@ KubernetesClient::~KubernetesClient() {
 }
 
 void KubernetesClient::reconnect() {
-  http_.replace_options(http_options(config_, options_));
+  http_.replace_options(http_options(runtime_, config_, options_));
   for (runtime::Link* link = open_watches_.next; link != &open_watches_;) {
     auto& watch = static_cast<OpenWatch&>(*link);
     link = link->next;
@@ -199,7 +204,7 @@ void KubernetesClient::reconnect() {
 void KubernetesClient::replace_config(Kubeconfig config) {
   config_ = std::move(config);
   token_.clear();
-  http_.replace_options(http_options(config_, options_));
+  http_.replace_options(http_options(runtime_, config_, options_));
 }
 
 const std::string& KubernetesClient::bearer_token() {
@@ -211,6 +216,23 @@ const std::string& KubernetesClient::bearer_token() {
     token_read_ = runtime_.now();
   }
   return token_.empty() ? config_.token : token_;
+}
+
+Task<Result<void>> KubernetesClient::take_credentials() {
+  const std::shared_ptr<CredentialSource> source = config_.credential_source;
+  CO_TRY(Credentials now, co_await source->current(runtime_));
+  config_.token = std::move(now.token);
+  if (now.certificate_pem.empty() || now.certificate_pem == config_.certificate_pem) co_return runtime::success();
+  config_.certificate_pem = std::move(now.certificate_pem);
+  config_.key_pem = std::move(now.key_pem);
+  http_.replace_options(http_options(runtime_, config_, options_));
+  co_return runtime::success();
+}
+
+Task<bool> KubernetesClient::renew_credentials(std::string token, std::string certificate_pem) {
+  config_.credential_source->reject(token, certificate_pem);
+  const auto taken = co_await take_credentials();
+  co_return taken && (config_.token != token || config_.certificate_pem != certificate_pem);
 }
 
 HttpRequest KubernetesClient::make_request(std::string method, std::string target) {
@@ -253,7 +275,13 @@ Task<Result<HttpResponse>> KubernetesClient::send(HttpRequest request, bool writ
 
 Task<Result<std::string>> KubernetesClient::send_text(std::string method, std::string target, std::string body, std::string content_type,
                                                       bool write, std::string doing) {
+  bool may_renew = config_.credential_source != nullptr;
   for (int tries = 1;; ++tries) {
+    Credentials sent;
+    if (config_.credential_source) {
+      CO_TRY(co_await take_credentials());
+      sent = credentials_in(config_);
+    }
     HttpRequest request = make_request(method, target);
     if (!body.empty()) {
       request.headers.add("Content-Type", content_type);
@@ -261,6 +289,10 @@ Task<Result<std::string>> KubernetesClient::send_text(std::string method, std::s
     }
     auto response = co_await send(std::move(request), write);
     if (!response) co_return runtime::wrap(response.error(), doing);
+    if (response.value().status == 401 && std::exchange(may_renew, false)) {  // it had no effect, so it can be repeated
+      const bool is_renewed = co_await renew_credentials(sent.token, sent.certificate_pem);
+      if (is_renewed) continue;
+    }
     const auto wait = tries < tries_when_throttled ? wait_asked_for(response.value(), target) : std::nullopt;
     if (wait) {
       co_await runtime_.sleep_for(*wait);
@@ -344,7 +376,17 @@ Task<Result<Watch>> KubernetesClient::watch(ResourceType type, WatchOptions opti
     query.add("timeoutSeconds", std::to_string(std::chrono::duration_cast<std::chrono::seconds>(options.timeout).count()));
   }
   std::string doing = "watch " + type.plural;
-  auto stream = co_await http_.open_stream(make_request("GET", query.take()));
+  const std::string target = query.take();
+  Credentials sent;
+  if (config_.credential_source) {
+    CO_TRY(co_await take_credentials());
+    sent = credentials_in(config_);
+  }
+  auto stream = co_await http_.open_stream(make_request("GET", target));
+  if (stream && stream.value().status() == 401 && config_.credential_source) {
+    const bool is_renewed = co_await renew_credentials(sent.token, sent.certificate_pem);
+    if (is_renewed) stream = co_await http_.open_stream(make_request("GET", target));
+  }
   if (!stream) co_return runtime::wrap(stream.error(), doing);
   if (stream.value().status() > 399) {
     std::string body;

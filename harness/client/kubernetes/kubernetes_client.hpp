@@ -163,6 +163,10 @@ class KubernetesClient {
   Task<Result<Json>> send_json(std::string method, std::string target, std::string body, std::string content_type, bool write);
   runtime::HttpRequest make_request(std::string method, std::string target);
   const std::string& bearer_token();
+  /// Takes the current credentials of the kubeconfig's CredentialSource.
+  Task<Result<void>> take_credentials();
+  /// After a 401 to a request with that token and certificate: whether there are others to try.
+  Task<bool> renew_credentials(std::string token, std::string certificate_pem);
 
   Runtime& runtime_;
   Kubeconfig config_;

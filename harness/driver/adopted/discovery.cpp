@@ -4,7 +4,6 @@
 #include "harness/driver/process/supervisor.hpp"
 #include "harness/machines/local_containers.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
-#include "harness/runtime/yaml.hpp"
 
 namespace skidpad::driver::adopted {
 
@@ -23,12 +22,6 @@ std::optional<machines::ContainerAccess> container_of(const std::string& provide
   access.engine = rest.substr(0, rest.find('/'));
   access.container = rest.substr(rest.rfind('/') + 1);
   return access;
-}
-
-std::string current_context(runtime::Disk& disk, const std::string& kubeconfig) {
-  const auto text = disk.read(kubeconfig);
-  const auto document = text ? runtime::parse_yaml(text.value()) : Result<Json>(text.error());
-  return document ? runtime::text_at(document.value(), {"current-context"}) : "";
 }
 
 Task<Result<ClusterFacts>> ask(runtime::Runtime& runtime, client::Kubeconfig config) {
@@ -67,8 +60,8 @@ Result<Discovery> discover(const DiscoveryOptions& options) {
   Discovery found;
   machines::Inventory& inventory = found.inventory;
   inventory.kubeconfig = options.kubeconfig;
-  inventory.context = options.context.empty() ? current_context(runtime.disk(), options.kubeconfig) : options.context;
-  TRY(const UserAccess access, load_user_access(runtime, options.kubeconfig, inventory.context));
+  TRY(const UserAccess access, load_user_access(runtime, options.kubeconfig, options.context));
+  inventory.context = access.context;
   auto facts = runtime.run_until_complete(ask(runtime, access.config));
   if (!facts) return wrap(facts.error(), "asking the cluster of context " + inventory.context);
   found.facts = std::move(facts.value());

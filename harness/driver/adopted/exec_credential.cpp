@@ -4,10 +4,12 @@
 
 #include <cstdlib>
 
+#include "harness/driver/adopted/renewed_credentials.hpp"
+#include "harness/driver/adopted/user_kubeconfig.hpp"
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/interactive.hpp"
+#include "harness/runtime/json_text.hpp"
 #include "harness/runtime/real/own_environment.hpp"
-#include "harness/runtime/yaml.hpp"
 
 namespace skidpad::driver::adopted {
 
@@ -23,19 +25,9 @@ namespace {
 constexpr runtime::Duration answer_within = 60s;
 constexpr std::size_t error_bytes_max = 500;
 
-Json* named_entry(Json& document, const char* list, const std::string& name) {
-  const auto found = document.find(list);
-  if (found == document.end() || !found->is_array()) return nullptr;
-  for (Json& entry : *found) {
-    if (text_at(entry, {"name"}) == name) return &entry;
-  }
-  return nullptr;
-}
-
-/// "aws" is found on PATH, "./login" beside the kubeconfig.
-std::string executable_of(const std::string& command, const std::string& directory) {
+/// "aws" is found on PATH.
+std::string executable_of(const std::string& command) {
   if (command.starts_with('/')) return command;
-  if (command.find('/') != std::string::npos) return directory + "/" + command;
   const char* path = std::getenv("PATH");
   std::string rest = path == nullptr ? "" : path;
   while (!rest.empty()) {
@@ -47,7 +39,17 @@ std::string executable_of(const std::string& command, const std::string& directo
   return "";
 }
 
-runtime::ProcessSpec process_of(const Json& exec, std::string executable) {
+/// What a plugin with `provideClusterInfo` is told.
+Json cluster_info_of(const Json& cluster, const client::Kubeconfig& config) {
+  Json info = {{"server", config.servers.front()}, {"tls-server-name", config.server_name}, {"insecure-skip-tls-verify", config.insecure}, {"proxy-url", config.proxy_url}};
+  info["certificate-authority-data"] = runtime::base64_encode(config.ca_pem);
+  for (const Json& extension : runtime::list_at(cluster, {"cluster", "extensions"})) {
+    if (text_at(extension, {"name"}) == "client.authentication.k8s.io/exec") info["config"] = runtime::find(extension, {"extension"});
+  }
+  return info;
+}
+
+runtime::ProcessSpec process_of(const Json& exec, std::string executable, Json cluster_info) {
   runtime::ProcessSpec spec;
   spec.executable = std::move(executable);
   for (const Json& argument : runtime::list_at(exec, {"args"})) spec.arguments.push_back(argument.is_string() ? argument.get<std::string>() : argument.dump());
@@ -57,6 +59,7 @@ runtime::ProcessSpec process_of(const Json& exec, std::string executable) {
   info["apiVersion"] = text_at(exec, {"apiVersion"});
   info["kind"] = "ExecCredential";
   info["spec"]["interactive"] = false;
+  if (runtime::find(exec, {"provideClusterInfo"}) == true) info["spec"]["cluster"] = std::move(cluster_info);
   spec.environment["KUBERNETES_EXEC_INFO"] = info.dump();
   return spec;
 }
@@ -69,14 +72,14 @@ Task<void> collect(runtime::InteractiveProcess& process, std::string& said) {
   }
 }
 
-Task<void> end_late(runtime::Runtime& runtime, runtime::InteractiveProcess& process, bool& late) {
-  co_await runtime.sleep_for(answer_within);
+Task<void> end_late(runtime::Runtime& runtime, runtime::InteractiveProcess& process, const std::atomic<bool>& is_abandoned, bool& late) {
+  for (const runtime::Instant due = runtime.now() + answer_within; runtime.now() < due && !is_abandoned;) co_await runtime.sleep_for(100ms);
   late = true;
   process.signal(runtime::Signal::kill);
 }
 
 /// What it printed.
-Task<Result<std::string>> run_command(runtime::RealRuntime& runtime, runtime::ProcessSpec spec) {
+Task<Result<std::string>> run_command(runtime::RealRuntime& runtime, runtime::ProcessSpec spec, const std::atomic<bool>& is_abandoned) {
   auto* processes = dynamic_cast<runtime::InteractiveProcesses*>(&runtime.processes());
   ASSERT(processes != nullptr);
   const std::string program = runtime::file_name(spec.executable);
@@ -87,7 +90,7 @@ Task<Result<std::string>> run_command(runtime::RealRuntime& runtime, runtime::Pr
   bool late = false;
   runtime::TaskGroup beside(runtime.stop());
   beside.spawn("errors", collect(process, said));
-  beside.spawn("limit", end_late(runtime, process, late));
+  beside.spawn("limit", end_late(runtime, process, is_abandoned, late));
   for (;;) {
     std::string more = co_await process.read_output();
     if (more.empty()) break;
@@ -101,44 +104,48 @@ Task<Result<std::string>> run_command(runtime::RealRuntime& runtime, runtime::Pr
   co_return Error(ErrorCode::unauthorized, program + " ended with code " + std::to_string(status.code) + (said.empty() ? "" : ": " + said));
 }
 
+Result<IssuedCredentials> ask_plugin(runtime::RealRuntime& runtime, const runtime::ProcessSpec& plugin, const std::atomic<bool>& is_abandoned) {
+  TRY(const std::string printed, runtime.run_until_complete(run_command(runtime, plugin, is_abandoned)));
+  const auto credential = runtime::parse_json(printed);
+  const Json status = credential ? runtime::find(credential.value(), {"status"}) : Json();
+  IssuedCredentials issued{.credentials = {text_at(status, {"token"}), text_at(status, {"clientCertificateData"}), text_at(status, {"clientKeyData"})}};
+  if (issued.credentials.token.empty() && issued.credentials.certificate_pem.empty()) return Error(ErrorCode::invalid, runtime::file_name(plugin.executable) + " printed no ExecCredential with a token or a certificate");
+  if (runtime::WallTime expires; runtime::parse_rfc3339(text_at(status, {"expirationTimestamp"}), expires)) issued.expires = expires;
+  return issued;
+}
+
+Result<std::shared_ptr<client::CredentialSource>> start_plugin(runtime::RealRuntime& runtime, const Json& exec, Json cluster_info) {
+  if (text_at(exec, {"interactiveMode"}) == "Always") return Error(ErrorCode::unsupported, "logs in at a terminal; expected a token, such as `kubectl create token` gives");
+  const std::string command = text_at(exec, {"command"}), hint = text_at(exec, {"installHint"});
+  std::string executable = executable_of(command);
+  if (executable.empty()) return Error(ErrorCode::not_found, "gets its credentials from " + command + ", which is not on PATH" + (hint.empty() ? "" : "; " + hint));
+  const runtime::ProcessSpec plugin = process_of(exec, std::move(executable), std::move(cluster_info));
+  TRY(IssuedCredentials first, ask_plugin(runtime, plugin, false));
+  return renewed_credentials(std::move(first), runtime.wall_now(), [plugin](const std::atomic<bool>& is_abandoned) {
+    runtime::RealRuntime own;
+    return ask_plugin(own, plugin, is_abandoned);
+  });
+}
+
 }  // namespace
 
 Result<UserAccess> load_user_access(runtime::RealRuntime& runtime, const std::string& path, const std::string& context) {
-  const std::string doing = "reading kubeconfig " + path;
-  auto text = runtime.disk().read(path);
-  if (!text) return wrap(text.error(), doing);
-  auto read = runtime::parse_yaml(text.value());
-  if (!read) return wrap(read.error(), doing);
-  Json document = std::move(read.value());
-  const std::string directory = runtime::parent_path(path);
+  TRY(Json document, read_context(runtime.disk(), path, context));
+  Json& users = document["users"];
+  const Json exec = users.empty() ? Json() : runtime::find(users[0], {"user", "exec"});
+  if (exec.is_object()) users[0]["user"].erase("exec");
+  auto parsed = client::parse_kubeconfig(runtime::json_text(document), runtime.disk(), "/");
+  if (!parsed) return wrap(parsed.error(), "reading kubeconfig " + path);
   UserAccess access;
-  Json* chosen = named_entry(document, "contexts", context);
-  Json* user = chosen == nullptr ? nullptr : named_entry(document, "users", text_at(*chosen, {"context", "user"}));
-  const Json exec = user == nullptr ? Json() : runtime::find(*user, {"user", "exec"});
-  if (exec.is_object()) {
-    const std::string who = "the user " + text_at(*user, {"name"}) + " of kubeconfig " + path;
-    if (text_at(exec, {"interactiveMode"}) == "Always") return Error(ErrorCode::unsupported, who + " logs in at a terminal; expected a token, such as `kubectl create token` gives");
-    const std::string command = text_at(exec, {"command"});
-    std::string executable = executable_of(command, directory);
-    if (executable.empty()) return Error(ErrorCode::not_found, who + " gets its credentials from " + command + ", which is not on PATH" + (text_at(exec, {"installHint"}).empty() ? "" : "; " + text_at(exec, {"installHint"})));
-    auto printed = runtime.run_until_complete(run_command(runtime, process_of(exec, std::move(executable))));
-    if (!printed) return wrap(printed.error(), who);
-    const auto credential = runtime::parse_json(printed.value());
-    const Json& status = credential ? runtime::find(credential.value(), {"status"}) : Json();
-    const std::string token = text_at(status, {"token"}), certificate = text_at(status, {"clientCertificateData"});
-    if (token.empty() && certificate.empty()) return Error(ErrorCode::invalid, who + ": " + command + " printed no ExecCredential with a token or a certificate");
-    Json& settings = (*user)["user"];
-    settings.erase("exec");
-    if (!token.empty()) settings["token"] = token;
-    if (!certificate.empty()) {
-      settings["client-certificate-data"] = runtime::base64_encode(certificate);
-      settings["client-key-data"] = runtime::base64_encode(text_at(status, {"clientKeyData"}));
-    }
-    access.valid_until = text_at(status, {"expirationTimestamp"});
+  access.context = text_at(document, {"current-context"});
+  client::Kubeconfig& config = access.config = std::move(parsed.value());
+  if (!config.token_file.empty()) {
+    config.credential_source = token_file_credentials(std::exchange(config.token_file, ""), config.token);
+  } else if (exec.is_object()) {
+    auto source = start_plugin(runtime, exec, cluster_info_of(document["clusters"][0], config));
+    if (!source) return wrap(source.error(), "the user " + config.user_name + " of kubeconfig " + path);
+    config.credential_source = std::move(source.value());
   }
-  auto config = client::parse_kubeconfig(document.dump(), runtime.disk(), directory, context);
-  if (!config) return wrap(config.error(), doing);
-  access.config = std::move(config.value());
   return access;
 }
 

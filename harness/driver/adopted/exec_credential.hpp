@@ -1,7 +1,7 @@
 /// @file exec_credential.hpp
 /// Kubeconfigs as cloud providers write them: a command of theirs gives the credentials (`exec`, client.authentication.k8s.io/v1 and v1beta1).
 /// Promise: the command is run as kubectl runs it, without a shell; what it says when it fails is part of the error.
-/// Limits: run once, so a run that outlasts the credentials fails; `valid_until` tells. Commands that want a terminal are refused.
+/// Limits: commands that want a terminal are refused.
 #pragma once
 
 #include "harness/client/kubernetes/kubeconfig.hpp"
@@ -11,10 +11,12 @@ namespace skidpad::driver::adopted {
 
 struct UserAccess {
   client::Kubeconfig config;
+  std::string context;  ///< the one that was read
   std::string valid_until;  ///< RFC 3339; "" = not said
 };
 
-/// As client::load_kubeconfig, and runs the user's command where there are no other credentials. Blocks for at most a minute.
+/// As client::load_kubeconfig, but `path` may be a list (user_kubeconfig.hpp), and the user's command is run: now, which blocks for at most a minute,
+/// and again whenever its credentials expire or are rejected.
 runtime::Result<UserAccess> load_user_access(runtime::RealRuntime& runtime, const std::string& path, const std::string& context);
 
 }  // namespace skidpad::driver::adopted

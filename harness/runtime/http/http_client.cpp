@@ -148,6 +148,7 @@ struct HttpClient::SharedHttp2 {
 
   static std::shared_ptr<SharedHttp2> find(Runtime& runtime, const HttpClientOptions& options) {
     if (!options.http2 || !options.tls || !runtime.network().has_http2()) return nullptr;
+    if (options.dial) return std::make_shared<SharedHttp2>(&runtime, options.servers, *options.tls);  // the same address may be another server there
     thread_local std::vector<std::weak_ptr<SharedHttp2>> known;
     std::erase_if(known, [](const auto& one) { return one.expired(); });
     for (const auto& weak : known) {
@@ -215,7 +216,8 @@ Task<Result<std::unique_ptr<Connection>>> HttpClient::connect(bool http2) {
     options.tls = options_.tls;
     options.timeout = options_.connect_timeout;
     options.http2 = http2;
-    auto connection = co_await runtime_.network().connect(std::move(options));
+    auto dialling = options_.dial ? options_.dial(std::move(options)) : runtime_.network().connect(std::move(options));
+    auto connection = co_await std::move(dialling);
     if (connection) co_return std::move(connection.value());
     last = connection.error();
     ++server_next_;

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 
 #include "harness/runtime/http/http.hpp"
 #include "harness/runtime/runtime.hpp"
@@ -41,6 +42,7 @@ struct HttpClientOptions {
   Duration request_timeout = std::chrono::seconds(30);  ///< to the end of the answer; to its head for streams
   std::size_t idle_connections_max = 8;  ///< kept open for the next request or stream
   bool http2 = false;                   ///< where TLS agrees on it; not for requests that switch protocols
+  std::function<Task<Result<std::unique_ptr<Connection>>>(ConnectOptions)> dial;  ///< replaces Network::connect, for example with a proxy
 };
 
 class HttpClient {

@@ -10,6 +10,7 @@
 
 #include "harness/runtime/real/file_descriptor.hpp"
 #include "harness/runtime/shown_certificate.hpp"
+#include "harness/runtime/starts_tls.hpp"
 
 namespace skidpad::runtime {
 
@@ -147,7 +148,18 @@ Task<Result<void>> write_stream(StreamPointer stream, std::string bytes) {
   co_return success();
 }
 
-class SocketConnection final : public Connection, public ShowsCertificate {
+Task<Result<void>> start_tls_on(StreamPointer stream, ConnectOptions options) {
+  const TlsClientOptions& tls = options.tls.value();
+  CO_TRY(const TlsContext context, client_context(tls));
+  const std::string& server_name = tls.server_name.empty() ? options.to.address : tls.server_name;
+  CO_TRY(TlsSession session, TlsSession::for_client(context, stream->descriptor->number(), to_text(options.to), server_name));
+  if (options.http2) session.offer_http2();
+  if (stream->tls) session.run_inside(std::move(*stream->tls));
+  stream->tls.emplace(std::move(session));
+  co_return co_await run_handshake(stream);
+}
+
+class SocketConnection final : public Connection, public ShowsCertificate, public StartsTls {
  public:
   explicit SocketConnection(StreamPointer stream) : stream_(std::move(stream)) {}
   ~SocketConnection() override { stream_->close(); }
@@ -156,6 +168,7 @@ class SocketConnection final : public Connection, public ShowsCertificate {
     return read_stream(stream_, bytes_max);
   }
   Task<Result<void>> write(std::string bytes) override { return write_stream(stream_, std::move(bytes)); }
+  Task<Result<void>> start_tls(ConnectOptions options) override { return start_tls_on(stream_, std::move(options)); }
   void close() override { stream_->close(); }
   void shutdown_write() override {
     if (stream_->descriptor->closed()) return;

@@ -201,6 +201,14 @@ TlsStep TlsSession::step_after(int result) {
 
 void TlsSession::offer_http2() { SSL_set_alpn_protos(ssl_.get(), reinterpret_cast<const unsigned char*>(alpn_http2.data()), static_cast<unsigned>(alpn_http2.size())); }
 
+void TlsSession::run_inside(TlsSession outer) {
+  BIO* tunnel = BIO_new(BIO_f_ssl());
+  ASSERT(tunnel != nullptr);
+  SSL_set_quiet_shutdown(outer.ssl_.get(), 1);  // it is freed after the descriptor was closed
+  BIO_ctrl(tunnel, BIO_C_SET_SSL, BIO_CLOSE, outer.ssl_.release());
+  SSL_set_bio(ssl_.get(), tunnel, tunnel);
+}
+
 std::string TlsSession::protocol() const {
   const unsigned char* name = nullptr;
   unsigned size = 0;

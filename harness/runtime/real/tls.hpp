@@ -33,6 +33,8 @@ class TlsSession {
 
   /// Before the handshake of a client; HTTP/1.1 is offered without.
   void offer_http2();
+  /// Before the handshake: records travel inside that session instead of over the descriptor.
+  void run_inside(TlsSession outer);
   TlsStep handshake();
   /// Appends up to bytes_max bytes to `into`.
   TlsStep read(std::string& into, std::size_t bytes_max);

@@ -6,6 +6,7 @@
 #include "harness/fault/component_pods.hpp"
 #include "harness/fault/asking_again.hpp"
 #include "harness/fault/processes.hpp"
+#include "harness/fault/stored_object.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -32,7 +33,7 @@ class FailedPodsFault final : public LastingFault {
     constexpr Duration ended_within = std::chrono::minutes(2);  // a real kubelet looks every minute, and a pod has its grace
     runtime::Runtime& runtime = scene_.driver.runtime();
     const runtime::Instant due = runtime.now() + ended_within;
-    Sighting sighting{.witness = "etcd", .independent = true, .confirmed = true};
+    Sighting sighting{.witness = store_name(scene_), .independent = true, .confirmed = true};
     for (const ComponentPod& pod : hit_) {
       std::string end = co_await end_of(pod);
       while (end.empty() && runtime.now() < due) {
@@ -48,7 +49,7 @@ class FailedPodsFault final : public LastingFault {
  private:
   /// "" while it runs, or etcd does not answer.
   Task<std::string> end_of(ComponentPod pod) {
-    const auto stored = co_await scene_.etcd.get(pod.etcd_key);
+    const auto stored = co_await read_stored(scene_, pod.etcd_key);
     if (!stored) co_return "";
     if (!stored.value() || stored.value()->value.find(pod.uid) == std::string::npos) co_return "is gone";
     co_return stored.value()->value.find("DeadlineExceeded") == std::string::npos ? "" : "has failed";

@@ -8,6 +8,7 @@
 #include "harness/fault/node_edit.hpp"
 #include "harness/fault/stored_metadata.hpp"
 #include "harness/fault/asking_again.hpp"
+#include "harness/fault/stored_object.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -47,11 +48,11 @@ class NodeDrainFault final : public Fault {
 
   Task<Sighting> witness() override {
     Sighting sighting;
-    sighting.witness = "etcd";
+    sighting.witness = store_name(scene_);
     sighting.independent = true;
     std::size_t left = 0;
     for (const auto& [name, uid] : taken_) {
-      auto stored = co_await scene_.etcd.get("/registry/pods/" + name);
+      auto stored = co_await read_stored(scene_, "/registry/pods/" + name);
       const bool is_there = !stored || (stored.value() && stored.value()->value.find(uid) != std::string::npos && !stored_metadata(stored.value()->value).is_deleting);
       left += is_there;
     }

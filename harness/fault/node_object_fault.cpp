@@ -4,6 +4,7 @@
 #include "harness/cluster/existing_cluster.hpp"
 #include "harness/cluster/object_undo.hpp"
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/stored_object.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -33,12 +34,12 @@ class NodeObjectFault final : public LastingFault {
   /// The API server said that it is gone; whether it is, its store tells.
   Task<Sighting> witness() override {
     Sighting sighting;
-    sighting.witness = "etcd";
+    sighting.witness = store_name(scene_);
     sighting.independent = true;
     sighting.confirmed = true;
     for (const auto& [name, uid] : uids_) {
       const std::string key = node_prefix + name;
-      auto stored = co_await scene_.etcd.get(key);
+      auto stored = co_await read_stored(scene_, key);
       std::string found;
       if (!stored) {
         found = "could not be read: " + stored.error().message;

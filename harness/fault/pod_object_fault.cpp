@@ -6,6 +6,7 @@
 #include "harness/fault/component_pods.hpp"
 #include "harness/fault/processes.hpp"
 #include "harness/fault/stored_metadata.hpp"
+#include "harness/fault/stored_object.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -25,11 +26,11 @@ class PodObjectFault final : public LastingFault {
 
   Task<Sighting> witness() override {
     Sighting sighting;
-    sighting.witness = "etcd";
+    sighting.witness = store_name(scene_);
     sighting.independent = true;
     sighting.confirmed = true;
     for (const auto& [name, uid, key] : hit_) {
-      auto stored = co_await scene_.etcd.get(key);
+      auto stored = co_await read_stored(scene_, key);
       std::string found;
       if (!stored) found = "could not be read: " + stored.error().message;
       else if (!stored.value()) found = "is not there";

@@ -2,6 +2,7 @@
 /// Promise: each loses as many replicas as it has gained, whatever else has scaled it meanwhile.
 /// Witness: etcd, which has the revision that the API server answered with, or a later one.
 #include "harness/fault/fault_type.hpp"
+#include "harness/fault/stored_object.hpp"
 #include "harness/fault/written_object.hpp"
 
 namespace skidpad::fault {
@@ -37,7 +38,9 @@ class ScaledWorkload final : public Fault {
   Task<Sighting> witness() override {
     Sighting sighting;
     for (const auto& scaled : written_at_) {
-      sighting = co_await witness_write(scene_.etcd, "/registry/deployments/" + namespace_ + "/" + scaled.first, scaled.second);
+      const std::string key = "/registry/deployments/" + namespace_ + "/" + scaled.first;
+      const auto stored = co_await read_stored(scene_, key);
+      sighting = sighting_of_write(store_name(scene_), key, stored, scaled.second);
       if (!sighting.confirmed) break;
     }
     co_return sighting;

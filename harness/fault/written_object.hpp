@@ -11,11 +11,15 @@ namespace skidpad::fault {
 inline client::Revision revision_of(const Json& written) { return client::Revision{static_cast<std::int64_t>(client::version_number(runtime::text_at(written, {"metadata", "resourceVersion"})))}; }
 
 /// Confirmed if the key was last written at that revision, or later.
+inline Sighting sighting_of_write(std::string witness, const std::string& key, const Result<std::optional<client::KeyValue>>& stored, client::Revision revision) {
+  Sighting sighting{.witness = std::move(witness), .independent = true, .confirmed = stored && stored.value() && stored.value()->mod_revision >= revision};
+  sighting.evidence = key + (sighting.confirmed ? " was written" : " was not written");
+  return sighting;
+}
+
 inline Task<Sighting> witness_write(client::EtcdClient& etcd, std::string key, client::Revision revision) {
   const auto stored = co_await etcd.get(key);
-  Sighting sighting{.witness = "etcd", .independent = true, .confirmed = stored && stored.value() && stored.value()->mod_revision >= revision};
-  sighting.evidence = key + (sighting.confirmed ? " was written" : " was not written");
-  co_return sighting;
+  co_return sighting_of_write("etcd", key, stored, revision);
 }
 
 }  // namespace skidpad::fault

@@ -46,11 +46,11 @@ Found check_own_etcd(const Topology& it) {
 
 Found check_topology(const Topology& it) {
   if (auto found = check_own_etcd(it)) return found;
-  if (it.etcd % 2 == 0)
+  if (it.etcd % 2 == 0 && it.etcd > 0)  // an existing cluster may have none on its nodes
     return problem("topology.etcd", std::to_string(it.etcd) + " members tolerate no more failures than " + std::to_string(it.etcd - 1) +
                                         "; expected an odd number");
   if (it.type == TopologyType::standalone) {
-    if (it.etcd != 1) return problem("topology.etcd", "a standalone node has one member; expected 1");
+    if (it.etcd > 1) return problem("topology.etcd", "a standalone node has one member; expected 1");
     if (it.control_plane != 1) return problem("topology.control_plane", "standalone is one node; expected 1");
     if (it.workers != 0) return problem("topology.workers", "a standalone node runs the workload itself; expected 0");
   }
@@ -137,7 +137,7 @@ Found check_steady_state(const Scenario& it, const Longer& longer) {
   if (auto found = check_at_most("steady_state.nodes_ready", state.nodes_ready, node_count(it.topology), "nodes")) return found;
   if (auto found = check_at_most("steady_state.pods_ready", state.pods_ready, replicas, "pods")) return found;
   if (auto found = check_at_most("steady_state.etcd_healthy", state.etcd_healthy, it.topology.etcd, "etcd members")) return found;
-  if (auto found = check_at_most("steady_state.api_servers_ready", state.api_servers_ready, it.topology.control_plane, "API servers"))
+  if (auto found = check_at_most("steady_state.api_servers_ready", state.api_servers_ready, std::max(it.topology.control_plane, 1U), "API servers"))
     return found;
   if (auto found = check_at_most("steady_state.managed_etcd_healthy", state.managed_etcd_healthy, it.controllers.kept_etcd() ? it.controllers.kept_etcd()->size : 0, "members of the etcd operator's cluster"))
     return found;

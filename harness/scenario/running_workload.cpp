@@ -2,8 +2,12 @@
 
 #include "harness/cluster/cluster_maker.hpp"
 #include "harness/scenario/client_pod.hpp"
+#include "harness/scenario/fit_to_access.hpp"
+#include "harness/scenario/pod_security.hpp"
+#include "harness/scenario/run_context.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/workload_objects.hpp"
+#include "harness/workload/api_proxy.hpp"
 #include "harness/workload/etcd_registers.hpp"
 
 namespace skidpad::scenario {
@@ -33,6 +37,18 @@ Task<Result<void>> write_once(client::KubernetesClient& api, std::string namespa
   co_return success();
 }
 
+bool goes_through_api(const RunPlan& plan) { return plan.options.existing && has_only_api(*plan.options.existing); }
+
+/// If the API's proxy does not work, probes would report an outage that the cluster's users do not have.
+Task<void> require_answer_through_api(runtime::Runtime& runtime, workload::Question question, Instant due) {
+  for (;;) {
+    const auto answer = co_await question();
+    if (answer) co_return;
+    if (runtime.now() >= due || answer.error().code == ErrorCode::forbidden) throw RunAborted{"error", "the workload does not answer through the API server's proxy, and no fault was made: " + answer.error().message};
+    co_await runtime.sleep_for(200ms);
+  }
+}
+
 std::string told(Origin from) { return from == Origin::pod ? ", from a pod" : ""; }
 
 }  // namespace
@@ -47,9 +63,11 @@ Task<Result<void>> RunningWorkload::create() {
     const std::string& node = safest_nodes_first(assets_.plan, plan_.scenario.blast_radius).front()->name;
     for (Json& object : client_pod_objects(services, node, plan_.timers, plan_.workload_namespace, plan_.workload_image)) objects.push_back(std::move(object));
   }
-  for (const Json& object : objects) {
+  for (Json& object : objects) {
     auto type = cluster::type_of(object);
     ASSERT(type.has_value());
+    if (plan_.options.existing && type.value() == client::types::deployments) object = co_await admissible_deployment(admin_, object);
+    if (goes_through_api(plan_) && type.value() == client::types::services) object["spec"]["type"] = "ClusterIP";
     auto created = co_await admin_.create(type.value(), object);
     if (!created) co_return created.error();
     if (type.value() == client::types::services) {
@@ -94,11 +112,17 @@ Task<void> RunningWorkload::audit(Instant due) {
 /// The Service on every node, first on those that no fault may touch: what its users miss is then the workload, not their way in.
 std::vector<runtime::Endpoint> RunningWorkload::service_entries(const std::string& service) const {
   std::vector<runtime::Endpoint> entries;
-  for (const cluster::NodePlan* node : safest_nodes_first(assets_.plan, plan_.scenario.blast_radius)) entries.push_back(runtime::Endpoint{node->address, node_ports_.at(service)});
+  for (const cluster::NodePlan* node : safest_nodes_first(assets_.plan, plan_.scenario.blast_radius)) {
+    if (!plan_.options.existing || !plan_.options.existing->nodes_without_access.contains(node->name)) entries.push_back(runtime::Endpoint{node->address, node_ports_.at(service)});
+  }
   return entries;
 }
 
 RunningWorkload::Way RunningWorkload::way_to(const std::string& service, const std::string& path, Origin from) const {
+  if (goes_through_api(plan_)) {  // no entries, and a path of the API
+    if (from == Origin::outside) return {{}, workload::proxy_path_of_service(plan_.workload_namespace, service) + path};
+    return way_to(client_pod_name, path_via_client_pod(service, path), Origin::outside);
+  }
   if (from == Origin::outside) return {service_entries(service), path};
   return {{service_entries(client_pod_name).front()}, path_via_client_pod(service, path)};
 }
@@ -107,6 +131,7 @@ RunningWorkload::Way RunningWorkload::way_to(const std::string& service, const s
 Task<void> RunningWorkload::wait_until_served(Way way) {
   // A cluster that was there may still get over an earlier run.
   const Instant due = runtime_.now() + (plan_.options.existing ? Duration(1min) : Duration(10s));
+  if (goes_through_api(plan_)) co_await require_answer_through_api(runtime_, workload::make_proxied_question(runtime_, assets_.admin, way.path), due);
   for (const runtime::Endpoint& entry : way.entries) {
     workload::HttpQuestion question(runtime_, {entry}, way.path, 1s);
     while (runtime_.now() < due) {
@@ -140,6 +165,8 @@ Task<void> RunningWorkload::start_traffic(const Traffic& traffic, std::size_t in
     connect = [this, etcd] { return workload::make_etcd_registers(runtime_, etcd(), 5s); };
   } else if (traffic.kind == TrafficKind::api) {
     connect = [this] { return workload::make_api_registers(runtime_, assets_.admin, plan_.workload_namespace, 5s); };
+  } else if (goes_through_api(plan_)) {
+    connect = [this, way = way_to(*traffic.service, "", Origin::outside)] { return workload::make_proxied_registers(runtime_, assets_.admin, way.path, 5s); };
   } else {
     connect = [this, entries = service_entries(*traffic.service)] { return workload::make_http_registers(runtime_, entries, 5s); };
   }
@@ -168,6 +195,7 @@ std::unique_ptr<workload::Watched> RunningWorkload::watched_by(const Traffic& tr
 }
 
 void RunningWorkload::start_question(workload::ProbeSchedule schedule, Way way) {
+  if (goes_through_api(plan_)) return tasks_.spawn(schedule.name, workload::probe(runtime_, recorder_, start_, schedule, tally_, workload::make_proxied_question(runtime_, assets_.admin, std::move(way.path))));
   questions_.push_back(std::make_unique<workload::HttpQuestion>(runtime_, std::move(way.entries), std::move(way.path), schedule.timeout));
   workload::HttpQuestion& question = *questions_.back();
   tasks_.spawn(schedule.name, workload::probe(runtime_, recorder_, start_, std::move(schedule), tally_, [&question] { return question.ask(); }));

@@ -3,6 +3,7 @@
 /// Witness: etcd.
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/node_edit.hpp"
+#include "harness/fault/stored_object.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -23,11 +24,11 @@ class NodeAvoidFault final : public Fault {
 
   Task<Sighting> witness() override {
     Sighting sighting;
-    sighting.witness = "etcd";
+    sighting.witness = store_name(scene_);
     sighting.independent = sighting.confirmed = true;
     for (const TargetMachine& target : targets_) {
       const std::string key = "/registry/minions/" + target.name;
-      auto stored = co_await scene_.etcd.get(key);
+      auto stored = co_await read_stored(scene_, key);
       const bool holds = stored && stored.value() && stored.value()->value.find(avoid_taint) != std::string::npos;
       sighting.confirmed = sighting.confirmed && holds;
       sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + key + (holds ? " holds " : " does not hold ") + avoid_taint;

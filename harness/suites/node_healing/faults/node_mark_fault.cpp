@@ -3,6 +3,7 @@
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/node_edit.hpp"
 #include "harness/fault/stored_metadata.hpp"
+#include "harness/fault/stored_object.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -31,12 +32,12 @@ class NodeMarkFault final : public Fault {
   /// The API server said that it is written; whether it is, its store tells.
   Task<Sighting> witness() override {
     Sighting sighting;
-    sighting.witness = "etcd";
+    sighting.witness = store_name(scene_);
     sighting.independent = sighting.confirmed = true;
     const std::string& word = mark_.annotation.empty() ? mark_.label : mark_.annotation;
     for (const TargetMachine& target : targets_) {
       const std::string key = "/registry/minions/" + target.name;
-      auto stored = co_await scene_.etcd.get(key);
+      auto stored = co_await read_stored(scene_, key);
       const bool read = stored && stored.value();
       const StoredMetadata node = read ? stored_metadata(stored.value()->value) : StoredMetadata();
       const bool holds = (mark_.annotation.empty() ? node.labels : node.annotations).contains(word);

@@ -3,6 +3,7 @@
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/node_edit.hpp"
 #include "harness/fault/stored_metadata.hpp"
+#include "harness/fault/stored_object.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -31,15 +32,14 @@ class NodePoolFault final : public Fault {
   /// As it was written, since a controller may undo it at once.
   Task<Sighting> witness() override {
     Sighting sighting;
-    sighting.witness = "etcd";
+    sighting.witness = store_name(scene_);
     sighting.independent = sighting.confirmed = true;
     for (const auto& [name, revision] : revisions_) {
-      client::RangeRequest then = client::RangeRequest::one("/registry/minions/" + name);
-      then.revision = revision;
-      const auto stored = co_await scene_.etcd.range(then);
-      const bool is_so = stored && !stored.value().kvs.empty() && is_in_pool(stored.value().kvs.front().value);
+      const std::string key = "/registry/minions/" + name;
+      const auto stored = co_await read_stored(scene_, key, revision);
+      const bool is_so = stored && stored.value() && is_in_pool(stored.value()->value);
       sighting.confirmed = sighting.confirmed && is_so;
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + then.key + (is_so ? " is in " : " was not seen in ") + (pool_.empty() ? "no pool" : "pool " + pool_);
+      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + key + (is_so ? " is in " : " was not seen in ") + (pool_.empty() ? "no pool" : "pool " + pool_);
     }
     co_return sighting;
   }

@@ -1,0 +1,18 @@
+/// @file stored_object.hpp
+/// Where the witness of a fault on Nodes, pods or Deployments looks: in etcd, or, on an existing cluster whose etcd cannot be reached,
+/// with a consistent read through the API. Either way it does not rely on the answer to the request that made the fault.
+#pragma once
+
+#include "harness/fault/fault.hpp"
+
+namespace skidpad::fault {
+
+/// The witness's name: "etcd" or "API".
+std::string store_name(const Scene& scene);
+
+/// None if there is no such object.
+/// @param key  as in etcd: "/registry/pods/NAMESPACE/NAME"
+/// @param revision  0 = the newest, which is the only one that the API serves
+Task<Result<std::optional<client::KeyValue>>> read_stored(Scene scene, std::string key, client::Revision revision = {});
+
+}  // namespace skidpad::fault

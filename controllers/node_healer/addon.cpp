@@ -21,7 +21,7 @@ std::string flag_text(const language::Amount& amount) {
 
 std::vector<Json> render(const cluster::AddonSite& site) {
   const history::Timers& timers = site.spec.timers;
-  const Json keep = {"get", "list", "watch", "create", "update", "patch"};
+  const Json keep = {"get", "create", "update"};
   cluster::ControllerPods pods;
   pods.name = addon().program;
   pods.image = addon().image;
@@ -40,12 +40,11 @@ std::vector<Json> render(const cluster::AddonSite& site) {
                   "--max-unhealthy=" + flag_text(site.settings.amount("max_unhealthy").value())};
   if (site.settings.flag("paused")) pods.command.push_back("--paused=true");
   cluster::add_leader_election(pods.command, timers);
-  pods.rules = Json::array({access_rule({""}, {"nodes"}, {"get", "list", "watch", "patch", "update", "delete"}),
-                            access_rule({""}, {"pods"}, {"get", "list", "watch", "delete"}),
+  pods.rules = Json::array({access_rule({""}, {"nodes"}, {"get", "list", "watch", "patch", "delete"}),
+                            access_rule({""}, {"pods"}, {"list", "delete"}),
                             access_rule({""}, {"pods/eviction"}, {"create"}),
-                            access_rule({""}, {"events"}, {"get", "create", "patch", "update"}),
-                            access_rule({""}, {"secrets", "configmaps"}, keep),
-                            access_rule({"coordination.k8s.io"}, {"leases"}, keep)});
+                            access_rule({""}, {"events"}, {"get", "create", "patch"})});
+  pods.own_namespace_rules = Json::array({access_rule({""}, {"configmaps"}, keep), access_rule({"coordination.k8s.io"}, {"leases"}, keep)});
   pods.files = {{"worker-template.json", site.worker_template.dump()}, {"provider-token", site.spec.provider_token}};
   pods.secret_files = true;
   return controller_objects(site.plan, std::move(pods));

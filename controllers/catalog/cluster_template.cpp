@@ -56,11 +56,6 @@ CatalogSpec catalog_spec_of(const Json& object) {
   return spec;
 }
 
-bool Window::contains(WallTime time) const {
-  constexpr Duration day = std::chrono::hours(24);
-  return (time.time_since_epoch() % day - start + day) % day < length;
-}
-
 Wish wish_of(const Json& object) {
   const Json& json = find(object, {"spec"});
   Wish wish;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "controllers/common/window.hpp"
 #include "harness/catalog/offers.hpp"
 #include "harness/catalog/source.hpp"
 #include "harness/client/kubernetes/object.hpp"
@@ -40,13 +41,6 @@ struct CatalogSpec {
   friend bool operator==(const CatalogSpec&, const CatalogSpec&) = default;
 };
 CatalogSpec catalog_spec_of(const Json& object);
-
-/// When automatic upgrades may begin, every day, in UTC.
-struct Window {
-  Duration start{};  ///< since midnight
-  Duration length{};
-  bool contains(WallTime time) const;
-};
 
 /// What the owner does with an upgrade, as Rancher 1.x has it.
 enum class Action {

@@ -68,6 +68,12 @@ bool is_excused(const Worker& worker) { return worker.node && (worker.node->skip
 
 bool is_well(const Worker& worker) { return worker.node && worker.node->ready && !worker.node->remediate; }
 
+/// Machines that are lost together turn NotReady one by one. The provider knows of all before the fuse does.
+bool is_fuse_about_to_blow(const Observation& seen, const Decision& decision) {
+  const auto unnoticed = std::ranges::count_if(seen.workers, [](const Worker& worker) { return is_well(worker) && !worker.machine_listed; });
+  return seen.machines_known && unnoticed > 0 && decision.unhealthy_count + std::size_t(unnoticed) > decision.unhealthy_allowed;
+}
+
 /// What dies one by one is nodes; what dies at once is a switch, a room, or our own eyes (N3).
 std::vector<std::string> zones_away(const Policy& policy, const Observation& seen) {
   struct Zone {
@@ -164,6 +170,10 @@ Decision decide(const Policy& policy, const Observation& seen, const HealerState
       decision.verb = Verb::restrict;
       decision.why = std::to_string(decision.unhealthy_count) + " of " + std::to_string(decision.worker_count) + " workers are unhealthy, at most " +
                      std::to_string(decision.unhealthy_allowed) + " may be";
+      return decision;
+    }
+    if (is_fuse_about_to_blow(seen, decision)) {
+      decision.why = "too many workers have lost their machines, although their Nodes are still Ready";
       return decision;
     }
     if (seen.fuse_hold_until > seen.now) {

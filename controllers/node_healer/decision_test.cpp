@@ -121,6 +121,14 @@ TEST(NodeDetector, AMachineTheProviderNoLongerHasIsReplacedAtOnceOnlyIfTheApiMis
 
 // --- N2: the fuse ---
 
+TEST(Fuse, CountsLostMachinesWhoseNodesAreStillReady) {
+  Scene scene(5);
+  scene.lost(1, 0s).worker(1).machine_listed = scene.worker(2).machine_listed = false;
+  EXPECT_EQ(scene.chosen(), "worker-1");
+  scene.worker(3).machine_listed = false;
+  EXPECT_EQ(scene.chosen(), "");
+}
+
 TEST(Fuse, RoundsDownAndAllowsAtLeastOne) {
   const struct {
     const char* text;

@@ -134,12 +134,6 @@ Json to_json(const HistoryEntry& entry) {
 
 }  // namespace
 
-bool Window::contains(WallTime time) const {
-  constexpr Duration day = std::chrono::hours(24);
-  const Duration since_start = (time.time_since_epoch() % day - start + day) % day;
-  return since_start < length;
-}
-
 std::string_view to_text(ComponentState state) {
   switch (state) {
     case ComponentState::not_started: return "NotStarted";

@@ -7,6 +7,7 @@
 #include <optional>
 #include <vector>
 
+#include "controllers/common/window.hpp"
 #include "controllers/version_operator/version.hpp"
 #include "harness/client/kubernetes/object.hpp"
 
@@ -21,13 +22,6 @@ inline const client::ResourceType cluster_versions{"skidpad.dev", "v1", "cluster
 }
 /// The one object of the cluster.
 inline constexpr char object_name[] = "version";
-
-/// When automatic upgrades may begin, every day, in UTC.
-struct Window {
-  Duration start{};   ///< since midnight
-  Duration length{};
-  bool contains(WallTime time) const;
-};
 
 struct Spec {
   Spec() {}

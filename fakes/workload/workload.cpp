@@ -215,6 +215,8 @@ Task<int> workload_main(Runtime& runtime, std::vector<std::string> arguments) {
   flags.add("ready-delay", options.ready_delay, "after it listens, until /readyz says 200");
   flags.add("drain-delay", options.drain_delay, "between SIGTERM and the end");
   flags.add("relay", options.relayed_services, "Services that GET /via/SERVICE/PATH may ask");
+  std::string writer;
+  flags.add("writer", writer, "a name by which to find this pod in a list of processes");
   if (!flags.parse(arguments)) co_return 0;
   if (port < 0 || port > 65535) throw UsageError("--port: expected a number from 0 to 65535");
   options.port = static_cast<std::uint16_t>(port);

@@ -4,6 +4,7 @@
 #include "controllers/etcd_operator/addon.hpp"
 #include "controllers/node_healer/addon.hpp"
 #include "controllers/pod_spreader/addon.hpp"
+#include "controllers/reboot_coordinator/addon.hpp"
 #include "controllers/version_operator/addon.hpp"
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/own_controller.hpp"
@@ -19,6 +20,7 @@ std::span<const Addon* const> addons() {
       &controllers::catalog::addon(),
       &controllers::checkpointer::addon(),
       &controllers::bootstrapper::addon(),
+      &controllers::reboot_coordinator::addon(),
       &own_controller(),
   };
   return all;

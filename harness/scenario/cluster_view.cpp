@@ -276,6 +276,7 @@ Health ClusterView::nodes() const {
 Health ClusterView::pods() const {
   if (counted_pods_) return *counted_pods_;
   Health& health = counted_pods_.emplace();
+  health.wanted = options_.stateful_pods;
   for (const auto& [key, deployment] : deployment_informer_.store().objects()) {
     health.wanted += static_cast<std::size_t>(runtime::integer_at(*deployment, {"spec", "replicas"}, 1));
   }

@@ -92,6 +92,7 @@ void describe(Visitor& visit, WorkloadDeployment& it) {
   visit.field(Field{"service", Need::optional, "name of the Service in front of it; none when absent"}, it.service, name_rule());
   visit.field(Field{"slow_to_end", Need::optional, "whether its pods keep serving for three quarters of their termination grace period"}, it.slow_to_end, Plain{});
   visit.field(Field{"renewed_after_snapshot", Need::optional, "whether all its pods are replaced between a snapshot (`snapshot_before`) and the loss of etcd's data"}, it.renewed_after_snapshot, Plain{});
+  visit.field(Field{"stateful", Need::optional, "whether it is a StatefulSet instead, whose pods must never run twice"}, it.stateful, Plain{});
 }
 
 template <class Visitor>

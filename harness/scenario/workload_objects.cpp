@@ -19,16 +19,21 @@ std::vector<Json> workload_objects(const Workload& workload, const history::Time
                         {"periodSeconds", std::max<std::int64_t>(1, duration_cast<seconds>(timers.probe_period).count())},
                         {"failureThreshold", timers.probe_failure_threshold}}}};
     if (wanted.slow_to_end) container["args"] = {"--drain-delay=" + runtime::format_go_duration(timers.termination_grace_period * 3 / 4)};
+    if (wanted.stateful) {
+      container["env"].push_back({{"name", "POD_NAME"}, {"valueFrom", {{"fieldRef", {{"fieldPath", "metadata.name"}}}}}});
+      container["args"].push_back(std::string(writer_flag) + "$(POD_NAME)");
+    }
     Json pod_spec = {{"containers", Json::array({std::move(container)})},
                      {"terminationGracePeriodSeconds", duration_cast<seconds>(timers.termination_grace_period).count()},
                      {"automountServiceAccountToken", false}};
     objects.push_back({{"apiVersion", "apps/v1"},
-                       {"kind", "Deployment"},
+                       {"kind", wanted.stateful ? "StatefulSet" : "Deployment"},
                        {"metadata", {{"name", wanted.name}, {"namespace", namespace_name}, {"labels", labels}}},
                        {"spec",
                         {{"replicas", wanted.replicas},
                          {"selector", {{"matchLabels", labels}}},
                          {"template", {{"metadata", {{"labels", labels}}}, {"spec", std::move(pod_spec)}}}}}});
+    if (wanted.stateful) objects.back()["spec"].update({{"serviceName", wanted.service.value_or(wanted.name)}, {"podManagementPolicy", "Parallel"}});
     if (wanted.available_min) {
       objects.push_back({{"apiVersion", "policy/v1"},
                          {"kind", "PodDisruptionBudget"},

@@ -11,6 +11,9 @@ namespace skidpad::scenario {
 /// The port every workload container listens on.
 inline constexpr int workload_port = 8080;
 
+/// Followed by the pod's name on the command line of a stateful pod.
+inline constexpr std::string_view writer_flag = "--writer=";
+
 /// The image where the cluster is of our making, whose kubelets know it.
 inline constexpr char own_workload_image[] = "skidpad/workload:1";
 

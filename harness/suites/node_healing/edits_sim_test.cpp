@@ -15,6 +15,7 @@ const Base drained{.scenarios = {"drained-worker-refilled", "worker-replaced-on-
 const Base locked{.scenarios = {"machines-locked"}, .adapt = lighten};
 const Base queue{.scenarios = {"replaced-in-order"}, .hold = 5s};
 const Base mass_loss{.scenarios = {"mass-loss-ends-slowly", "mass-loss"}};
+const Base stateful{.scenarios = {"stateful-pod-out-of-service"}, .hold = 5s};
 const Base dark_zone{.scenarios = {"zone-returns-one-by-one", "zone-away"}};
 
 RemediationStep step(Editor& e, const std::string& state) {
@@ -32,6 +33,12 @@ void drop_orders(Editor& e) {
 EDIT(one_remediation_at_a_time, a_second_one_starts, silent_worker) { start(e, e.bystander(), e.within({step(e, "started").time, step(e, "finished").time - 1ms}).begin); }
 EDIT(fuse_respected, it_replaces_in_a_mass_loss, mass_loss) {
   e.change_one(step(e, "restricted"), [](auto& it) { it.state = "started"; });
+}
+EDIT(single_writer, the_old_process_still_runs, stateful) {
+  e.change_one(e.last<Writers>(), [](auto& it) { it.machines.begin()->second.push_back("worker-9"); });
+}
+EDIT_EVIDENCE(single_writer, the_old_machine_does_not_answer, stateful) {
+  e.change<Writers>([&](auto& it) { it.unread = e.run.faults.front().targets; });
 }
 EDIT(fuse_told, it_says_nothing, mass_loss) {
   e.drop<RemediationStep>([](auto& it) { return it.state == "restricted"; });

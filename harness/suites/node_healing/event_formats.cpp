@@ -8,6 +8,7 @@ std::vector<check::EventFormat> event_formats() {
   using check::event_format;
   return {
       event_format<Machines>("`after`", "Worker machines that are not being deleted, worker Nodes, and their initial number (`wanted`). `unlabelled` replacements lack their role or zone, and those `in_no_pool` the label `skidpad.dev/pool`. After `change_pool`, `pools_asked` is by fault and `pools` by worker."),
+      event_format<Writers>("`workload`", "The machines on which each stateful pod has a process, at each change. `unread` machines did not list their processes."),
   };
 }
 

@@ -23,4 +23,14 @@ struct Machines : history::TypedEvent {
   }
 };
 
+/// Where the processes of stateful pods are. Recorded when that changes.
+struct Writers : history::TypedEvent {
+  static constexpr std::string_view kind = "writers";
+  std::string error;                                         ///< why the machines could not be listed
+  std::map<std::string, std::vector<std::string>> machines;  ///< by pod
+  std::vector<std::string> unread;                           ///< machines that may be on, and did not list their processes
+
+  void fields(history::EventFields& f) { f.sparse("error", error), f.required("machines", machines), f.sparse("unread", unread); }
+};
+
 }  // namespace skidpad::suites::node_healing

@@ -12,5 +12,6 @@ FaultType add_worker();
 FaultType abandon_worker();
 FaultType name_taken();
 FaultType avoid_node();
+FaultType out_of_service();
 
 }  // namespace skidpad::fault::types

@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 namespace guarantee {
 extern const GuaranteeType one_remediation_at_a_time, fuse_respected, healer_patient, healer_persistent, healer_prompt, replaced_nodes_cleared, drained_before_replaced,
     machine_gone_first, urgent_replaced_first, fuse_told, healer_metrics_exact, nodes_replaced_exactly, owner_heeded, machines_match_nodes, dark_zone_left_alone, workload_spread,
-    moves_bounded;
+    moves_bounded, single_writer;
 }
 
 std::vector<Waiver> waivers();

@@ -4,6 +4,7 @@
 #include "harness/scenario/run_context.hpp"
 #include "harness/suites/node_healing/judges.hpp"
 #include "harness/suites/node_healing/suite.hpp"
+#include "harness/suites/node_healing/writer_watch.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -13,6 +14,10 @@ using namespace std::chrono_literals;
 class NodeHealingWatcher final : public Watcher {
  public:
   using Watcher::Watcher;
+
+  void begin_in_steady_state() override {
+    if (std::ranges::any_of(run_.plan.scenario.workload.deployments, &WorkloadDeployment::stateful)) run_.tasks.spawn("writers", suites::node_healing::watch_writers(run_));
+  }
 
   /// Where the scheduler put a pod back, whoever spreads them has to wait before the next try.
   Task<void> settle() override {

@@ -21,6 +21,26 @@ Findings judge_at_once(const Observed& run) {
   return all.empty() ? found.nothing_to_judge("no remediation in this run") : found.held("at most " + std::to_string(most) + " at once, allowed " + std::to_string(run.expected.remediations_at_once_max));
 }
 
+/// The workers that still had a Node when a replacement started, but had lost their machines before the replaced one failed.
+/// Their Nodes may have said Ready, yet the provider showed the loss to whoever decided.
+std::size_t destroyed_before(const Observed& run, const Remediation& one) {
+  std::set<std::string> workers;
+  Periods failed;
+  for (const Seen& event : run.events) {
+    const ObjectSeen* const worker = event.worker();
+    if (worker == nullptr || event.time > one.started) continue;
+    if (worker->is_deleted()) workers.erase(worker->name());
+    else workers.insert(worker->name());
+    if (worker->name() == one.node) failed.set(event.time, !worker->is_healthy());
+  }
+  if (!failed.is_open()) return 0;
+  const Duration known_by = failed.until(one.started).back().begin - run.timers.node_monitor_grace_period / 2;
+  const std::vector<Premise> losses = run.premises({Effect::machine_gone});
+  return static_cast<std::size_t>(std::ranges::count_if(workers, [&](const std::string& worker) {
+    return std::ranges::any_of(losses, [&](const Premise& loss) { return loss.is_confirmed && loss.is_on(worker) && loss.time.begin <= known_by; });
+  }));
+}
+
 Findings judge_fuse(const Observed& run) {
   Findings found;
   if (!run.expected.unhealthy_nodes_max) return found.nothing_to_judge("max_unhealthy is not set");
@@ -28,6 +48,8 @@ Findings judge_fuse(const Observed& run) {
   for (const Remediation& one : all) {
     if (one.nodes_unhealthy > unhealthy_workers_max(run))
       found.at({"above_fuse", one.node}, one.started, "remediation of " + one.node + " started with " + std::to_string(one.nodes_unhealthy) + " of " + std::to_string(one.nodes_known) + " nodes unhealthy");
+    else if (const std::size_t destroyed = destroyed_before(run, one); destroyed > unhealthy_workers_max(run))
+      found.at({"above_fuse", one.node}, one.started, "remediation of " + one.node + " started with the machines of " + counted(destroyed, "worker") + " destroyed");
   }
   return found.held(counted(all.size(), "remediation") + ", none allowed above " + counted(unhealthy_workers_max(run), "unhealthy node"));
 }
@@ -102,7 +124,7 @@ const GuaranteeType guarantee::fuse_respected{
     .name = "fuse_respected",
     .claim = "The node healer started no replacement while more than max_unhealthy nodes were unhealthy",
     .when = "the node healer has a `max_unhealthy` limit",
-    .details = "Reads `remediation` and `object` events of nodes.",
+    .details = "Reads `remediation` and `object` events of nodes. Workers whose machines were destroyed count before their Nodes show it.",
     .requestable = true,
     .judge = judge_fuse,
     .traits = about_node_repair};

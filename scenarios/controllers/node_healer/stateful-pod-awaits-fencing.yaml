@@ -1,0 +1,49 @@
+# A worker with a stateful pod is cut off, and the provider cannot delete its machine for a while. The pod waits for that, although its
+# toleration has expired.
+#
+# yaml-language-server: $schema=../schema.json
+name: stateful-pod-awaits-fencing
+behaviours: [N10]
+
+topology:
+  type: overlapping-planes
+  etcd: 1
+  control_plane: 1
+  workers: 3
+
+controllers:
+  node_healer: {}
+
+workload:
+  deployments:
+    - name: store
+      image: kv
+      replicas: 2
+      stateful: true
+
+steady_state:
+  hold: "5s"
+  within: "2m"
+  nodes_ready: all
+  pods_ready: all
+  etcd_healthy: all
+  api_servers_ready: all
+
+faults:
+  - name: cut
+    kind: partition
+    target: worker_with_workload
+    direction: both
+  - kind: machines_locked
+    target: same_as_cut
+    duration: "3x node_monitor_grace_period + 1x healer_unhealthy_after"
+
+blast_radius:
+  nodes: 1
+  roles: [worker]
+
+expect:
+  nodes_replaced: 1
+  guarantees: [single_writer, nothing_left_behind]
+
+deadline: "3x healer_unhealthy_after + 3m"

@@ -18,6 +18,16 @@ int secure_port(const Json& container) {
   return 6443;
 }
 
+/// "1.32" of `--emulated-version=1.32`, `--emulated-version=kube=1.32` or `--emulated-version 1.32`; "" without that flag.
+std::string emulated_by_flag(const Json& container) {
+  std::string line;
+  for (const char* part : {"command", "args"}) {
+    for (const Json& word : list_at(container, {part})) line += (word.is_string() ? word.get<std::string>() : "") + " ";
+  }
+  const std::size_t begin = line.find_first_of("0123456789", line.rfind("--emulated-version"));
+  return begin == std::string::npos ? "" : line.substr(begin, line.find_first_of(" ,", begin) - begin);
+}
+
 }  // namespace
 
 const Json& container_of(const Json& pod_spec, const std::string& component) {
@@ -47,6 +57,7 @@ runtime::Task<Instance> instance_of(client::KubernetesClient& client, client::Ob
   instance.image = text_at(container, {"image"});
   instance.version = version_of_image(instance.image);
   instance.emulated = client::annotation(*pod, client::emulated_version_annotation);
+  if (instance.emulated.empty()) instance.owner_emulated = emulated_by_flag(container);
   instance.going = client::is_deleting(*pod);
   for (const Json& status : list_at(*pod, {"status", "containerStatuses"})) {
     if (text_at(status, {"name"}) != text_at(container, {"name"})) continue;

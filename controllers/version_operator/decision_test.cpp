@@ -97,6 +97,22 @@ TEST(UpgradePlan, ExchangesOneAtATimeAndOnlyWhatDiffers) {
   }
 }
 
+TEST(VersionSkew, GoesByTheEmulatedVersion) {
+  std::vector<Component> components = cluster().components;
+  for (Component& each : components) {
+    for (Instance& instance : each.instances) instance.owner_emulated = "1.32";
+  }
+  EXPECT_EQ(skew_trouble_on_the_way(components, v("v1.33.2")), "") << "the control plane alone";
+  components.push_back(component("kubelet", "v1.32.13"));
+  EXPECT_EQ(skew_trouble_on_the_way(components, v("v1.32.14")), "");
+  EXPECT_EQ(skew_trouble_on_the_way(components, v("v1.33.2")), "kubelet v1.33.2 is newer than API server v1.33.2 (emulating v1.32)");
+
+  std::vector<Component> on_trial = {component("kube-apiserver", "v1.33.2"), component("kubelet", "v1.32.13")};
+  for (Instance& instance : on_trial[0].instances) instance.emulated = "1.32";
+  EXPECT_EQ(skew_trouble_on_the_way(on_trial, v("v1.33.3")), "") << "the operator removes its own flag";
+  EXPECT_NE(skew_trouble_on_the_way(on_trial, v("v1.34.1")), "") << "it would skip v1.33";
+}
+
 TEST(UpgradePlan, OpensTheNodeInWorkOnlyWhenAnotherComponentHasToBeExchangedFirst) {
   Observation seen = cluster();
   for (Component& each : seen.components) each = component(each.name, "v1.32.14");

@@ -26,6 +26,7 @@ struct Instance {
   std::optional<Version> version;  ///< that it has been given
   std::optional<Version> coming;   ///< of a kubelet: its machine may have been given this one, of which its Node does not tell yet
   std::string emulated;            ///< as which it behaves for the time of an upgrade
+  std::string owner_emulated;      ///< as which it behaves by a flag of its administrator's, which an upgrade keeps
   bool serves = false;             ///< it does its work, in this very version
   bool is_ready = false;           ///< by its kubelet's word: it may serve others though it did not answer us
   bool runs = false;  ///< its container does

@@ -12,31 +12,39 @@ constexpr char api_servers[] = "kube-apiserver";
 /// How many minor versions a client of the API may be older than an API server.
 int age_max(const std::string& component) { return component == "kubelet" || component == "kube-proxy" ? 3 : 1; }
 
+const std::string& emulation_of(const Instance& instance) { return instance.emulated.empty() ? instance.owner_emulated : instance.emulated; }
+
+/// The minor version that others see.
+int effective_minor(const Instance& instance) { return Version::parse("v" + emulation_of(instance) + ".0").value_or(*instance.version).minor; }
+
+/// "v1.33.2", or "v1.33.2 (emulating v1.32)".
+std::string release_text(const Instance& instance) {
+  return instance.version->text() + (effective_minor(instance) == instance.version->minor ? "" : " (emulating v" + emulation_of(instance) + ")");
+}
+
 std::string named(const Component& component, const Instance& instance) {
-  return component.name + " " + instance.version->text() + (component.kind == "Node" ? " of " + instance.name : "");
+  return component.name + " " + release_text(instance) + (component.kind == "Node" ? " of " + instance.name : "");
 }
 
 }  // namespace
 
 std::string skew_trouble(const std::vector<Component>& components) {
-  std::optional<Version> oldest, newest;
+  std::vector<const Instance*> servers;
   for (const Component& component : components) {
-    if (component.name != api_servers) continue;
     for (const Instance& instance : component.instances) {
-      if (!instance.version) continue;
-      oldest = oldest ? std::min(*oldest, *instance.version) : *instance.version;
-      newest = newest ? std::max(*newest, *instance.version) : *instance.version;
+      if (component.name == api_servers && instance.version) servers.push_back(&instance);
     }
   }
-  if (!oldest) return "";
-  if (newest->minor - oldest->minor > 1) return "API servers " + oldest->text() + " and " + newest->text() + " are more than one minor version apart";
+  if (servers.empty()) return "";
+  const auto [oldest, newest] = std::ranges::minmax(servers, {}, [](const Instance* server) { return std::pair(effective_minor(*server), *server->version); });
+  if (effective_minor(*newest) - effective_minor(*oldest) > 1) return "API servers " + release_text(*oldest) + " and " + release_text(*newest) + " are more than one minor version apart";
   for (const Component& component : components) {
     if (component.name == api_servers || component.name == own_program) continue;
     for (const Instance& instance : component.instances) {
       if (!instance.version) continue;
-      const int minor = instance.version->minor;
-      if (minor > oldest->minor) return named(component, instance) + " is newer than API server " + oldest->text();
-      if (newest->minor - minor > age_max(component.name)) return named(component, instance) + " is too old for API server " + newest->text();
+      const int minor = effective_minor(instance);
+      if (minor > effective_minor(*oldest)) return named(component, instance) + " is newer than API server " + release_text(*oldest);
+      if (effective_minor(*newest) - minor > age_max(component.name)) return named(component, instance) + " is too old for API server " + release_text(*newest);
     }
   }
   return "";
@@ -49,6 +57,7 @@ std::string skew_trouble_on_the_way(std::vector<Component> components, const Ver
     Component& component = *std::find_if(components.begin(), components.end(), [&](const Component& each) { return each.name == name; });
     for (Instance& instance : component.instances) {
       instance.version = goal;
+      instance.emulated.clear();
       // All but the first and last state of a component lie between two that are looked at.
       const bool is_edge = &instance == &component.instances.front() || &instance == &component.instances.back();
       if (!is_edge) continue;

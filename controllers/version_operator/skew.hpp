@@ -1,6 +1,6 @@
 /// @file skew.hpp
 /// Kubernetes' version skew policy: what may run beside what.
-/// Source: kubernetes.io/releases/version-skew-policy, as of v1.34.
+/// Source: kubernetes.io/releases/version-skew-policy, as of v1.34. A component that emulates a version counts as that version (KEP 4330).
 #pragma once
 
 #include "controllers/version_operator/observation.hpp"

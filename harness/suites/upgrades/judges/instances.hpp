@@ -20,6 +20,11 @@ struct Instance : InstanceSeen {
   /// "kube-apiserver/control-plane-1": what it has in common with its successors.
   std::string place() const { return component + "/" + node; }
   std::string label() const { return component + " on " + node; }
+  /// The minor version that it behaves as.
+  int effective_minor() const {
+    const auto as = runtime::parse_version(emulated + ".0");
+    return as ? as.value().minor : parsed.minor;
+  }
   bool is_api_server() const { return component == api_server_component; }
 };
 

@@ -11,6 +11,7 @@ std::string skew_between(const Instance& one, const Instance& api_server) {
   const auto older_by = api_server.parsed.minor - one.parsed.minor;
   if (one.is_api_server()) return std::abs(older_by) > 1 ? "more than one minor version from" : "";
   if (older_by < 0) return "newer than";
+  if (one.effective_minor() > api_server.effective_minor()) return "newer than, by the emulated version";
   return older_by > (one.component == "kubelet" || one.component == "kube-proxy" ? 3 : 1) ? "too old for" : "";
 }
 
@@ -21,7 +22,7 @@ class Order {
   void follow(const InstanceSeen& seen) {
     settle(seen.time);
     const InstanceChange change = instances_.apply(seen);
-    if (change.now != nullptr && change.now->runs && (!change.before || !change.before->runs || change.before->version != change.now->version)) judge_new(*change.now, change.before && !change.before->ready);
+    if (change.now != nullptr && change.now->runs && (!change.before || !change.before->runs || change.before->release() != change.now->release())) judge_new(*change.now, change.before && !change.before->ready);
     if (seen.subject.starts_with(std::string(api_server_component) + "/")) judge_exchange(change, seen.time);
   }
 

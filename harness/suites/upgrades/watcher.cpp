@@ -18,6 +18,8 @@ class UpgradesWatcher final : public Watcher {
     const bool by_owner = std::ranges::any_of(run_.plan.scenario.faults, [](const Fault& fault) { return fault.kind->needs == driver::Capability::owner_upgrade; });
     if (!by_owner && !has_operator()) return;
     releases_ = std::make_unique<ReleaseWatch>(*run_.admin, run_.recorder, run_.start, run_.plan.cluster, run_.driver.existing());
+    const bool sets_flags = std::ranges::any_of(run_.plan.scenario.faults, [](const Fault& fault) { return fault.kind->word == "set_flag"; });
+    if (!run_.plan.cluster.self_hosted && (sets_flags || (run_.driver.existing() != nullptr && !by_owner))) releases_->follow_static_flags();
     run_.tasks.spawn("releases", releases_->run());
   }
 

@@ -42,7 +42,7 @@ Findings judge_differences(const Observed& run) {
   std::map<std::string, std::pair<Instance, Duration>> taken;  ///< by place, until its successor is known
   std::set<std::string> drained;
   std::map<std::string, std::vector<std::string>> flags;  ///< by workload
-  std::map<std::string, Duration> changed;                ///< by component: when its administrator gave it other flags
+  std::map<std::string, Duration> changed;                ///< by component, or by place of a static pod: when its administrator gave it other flags
   std::map<std::string, Goal> goals;                      ///< by component
   std::size_t exchanged = 0;
   for (const Seen& event : run.events) {
@@ -68,7 +68,9 @@ Findings judge_differences(const Observed& run) {
     ++exchanged;
     const Instance& now = *change.now;
     const auto [old, time] = std::move(taken.extract(now.place()).mapped());
-    const bool is_for_flags = changed.contains(now.component) && Interval{old.created, time + watches_apart_max}.contains(changed.at(now.component));
+    const auto changed_in = [&changed](const std::string& what, Interval span) { return changed.contains(what) && span.contains(changed.at(what)); };
+    // The flags of a static pod show only with its successor.
+    const bool is_for_flags = changed_in(now.component, {old.created, time + watches_apart_max}) || changed_in(now.place(), {time, run.end});
     if (!has_turned_back(run, goals[now.component], now, time) && old.release() == now.release() && !is_for_flags)
       found.within({"needless", now.place()}, {old.time, time}, now.label() + " was replaced by another instance of " + now.release());
   }

@@ -80,8 +80,44 @@ void expect_verdicts(std::span<const UpgradeCase> cases, const GuaranteeType& ty
   }
 }
 
+TEST(StaticPods, MayBeReplacedOnceForANewFlag) {
+  for (const bool again : {false, true}) {
+    UpgradeStory story;
+    story.event(WorkloadSeen::kind, "StaticPod/kube-scheduler/a", {{"version", old_release}, {"flags", Json::array()}});
+    story.taken("kube-scheduler", "a", old_release);
+    story.wait(std::chrono::seconds(5));
+    story.event(WorkloadSeen::kind, "StaticPod/kube-scheduler/a", {{"version", old_release}, {"flags", {"--v=3"}}});
+    story.runs("kube-scheduler", "a", old_release);
+    if (again) story.exchange("kube-scheduler", "a", old_release, old_release);
+    story.end();
+    EXPECT_EQ(testing::judged(guarantee::only_differences_exchanged, story.record).verdict, again ? Verdict::fail : Verdict::pass);
+  }
+}
+
+TEST(StaticPods, OfASoundReleaseMustNotBeRolledBackThoughNoKubeletReportedThem) {
+  for (const bool flawed : {false, true}) {
+    UpgradeStory story;
+    if (flawed) story.event(ReleaseOffered::kind, new_release, {{"storage_version", 1}, {"flaw", "ends_at_start"}});
+    story.event(InstanceSeen::kind, "kubelet/a", {{"version", old_release}, {"runs", true}, {"ready", true}, {"asks_own", true}});
+    story.event(ClusterVersion::kind, "version", {{"version", old_release}, {"desired", new_release}, {"going_to", new_release}, {"back", true}});
+    story.says(old_release, new_release, "no progress");
+    story.end();
+    EXPECT_EQ(testing::judged(guarantee::upgrades_whole, story.record).verdict, flawed ? Verdict::pass : Verdict::fail);
+  }
+}
+
 TEST(ReleaseOrder, IsKeptByWhoeverGoesStepByStep) {
   const UpgradeCase cases[] = {
+      {"a kubelet ahead of the version that the API servers emulate", Verdict::fail,
+       [](UpgradeStory& s) {
+         for (const char* node : planes) s.runs("kube-apiserver", node, new_release, true, "1.32");
+         s.runs("kubelet", "worker", new_release);
+       }},
+      {"a scheduler that emulates the same version as the API servers", Verdict::pass,
+       [](UpgradeStory& s) {
+         for (const char* node : planes) s.runs("kube-apiserver", node, new_release, true, "1.32");
+         s.runs("kube-scheduler", "a", new_release, true, "1.32");
+       }},
       {"one node after the other, where each component asks the API server beside it", Verdict::pass,
        [](UpgradeStory& s) {
          for (const std::string node : planes) {

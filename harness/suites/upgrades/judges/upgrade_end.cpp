@@ -29,6 +29,9 @@ Course follow(const Observed& run, Findings& found) {
       const ClusterVersion* const before = std::exchange(course.status, status);
       if (before != nullptr && status->desired != before->desired) course.tried.clear(), course.attempt = {event.time, event.time};
       if (before == nullptr || status->failure != before->failure) course.attempt.end = event.time;
+      // A kubelet that talks only to the API server on its node cannot report one that fails to start.
+      const auto may_be_cut_off = [](const auto& one) { return one.second.component == "kubelet" && one.second.asks_own; };
+      if (status->back && std::ranges::any_of(course.instances.all, may_be_cut_off)) course.tried.insert(status->going_to);
       course.desired.insert(status->desired);
       course.is_cancelled = course.is_cancelled || status->cancelled;
     }

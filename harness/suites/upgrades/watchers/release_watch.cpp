@@ -56,6 +56,12 @@ std::string emulated_by(const Json& container) {
   return version.substr(version.find('=') + 1);
 }
 
+suites::upgrades::WorkloadSeen settings_in(const Json& container) {
+  suites::upgrades::WorkloadSeen seen{.version = version_in(text_at(container, {"image"}))};
+  for (const Json& word : list_at(container, {"command"})) seen.flags.push_back(word.is_string() ? word.get<std::string>() : word.dump());
+  return seen;
+}
+
 bool knows_newest(const Json& object) { return runtime::integer_at(object, {"status", "observedGeneration"}) == runtime::integer_at(object, {"metadata", "generation"}); }
 
 bool is_wished_by_operator(const Json& object) {
@@ -90,7 +96,7 @@ ReleaseWatch::ReleaseWatch(client::KubernetesClient& api, history::Recorder& rec
   }
   if (!spec.controllers.contains("version_operator")) return;
   const auto proving_time = spec.controllers.at("version_operator").span("proving_time");
-  if (existing == nullptr) proving_time_ = proving_time ? proving_time->fixed : history::proving_time(spec.timers);
+  if (existing == nullptr || !spec.releases.empty()) proving_time_ = proving_time ? proving_time->fixed : history::proving_time(spec.timers);
   versions_ = &informers_.informer(cluster::cluster_versions, impatient());
   versions_->add_handler(client::on_any_change([this](const ObjectPointer& object) { tell_cluster_version(object); }));
 }
@@ -134,6 +140,8 @@ void ReleaseWatch::tell_pod(const ObjectPointer& pod, bool gone) {
   InstanceSeen seen{.runs = runs, .ready = client::is_pod_ready(*pod), .leaves = client::is_deleting(*pod), .asks_own = ask_own_api_server_.contains(component + "/" + node)};
   if (!containers.empty()) seen.version = version_in(text_at(containers[0], {"image"}));
   if (!containers.empty()) seen.emulated = emulated_by(containers[0]);
+  const bool is_static = client::annotations_of(*pod).contains("kubernetes.io/config.mirror");
+  if (follows_static_flags_ && is_static && !containers.empty()) log_.tell("StaticPod/" + component + "/" + node, settings_in(containers[0]));
   log_.tell(subject, std::move(seen));
 }
 
@@ -151,9 +159,7 @@ void ReleaseWatch::tell_workload(const ObjectPointer& workload) {
   if (component_of(*workload).empty()) return;
   const Json& containers = list_at(*workload, {"spec", "template", "spec", "containers"});
   if (containers.empty()) return;
-  suites::upgrades::WorkloadSeen seen{.version = version_in(text_at(containers[0], {"image"}))};
-  for (const Json& word : list_at(containers[0], {"command"})) seen.flags.push_back(word.is_string() ? word.get<std::string>() : word.dump());
-  log_.tell(text_at(*workload, {"kind"}) + "/" + client::name_of(*workload), std::move(seen));
+  log_.tell(text_at(*workload, {"kind"}) + "/" + client::name_of(*workload), settings_in(containers[0]));
 }
 
 void ReleaseWatch::tell_cluster_version(const ObjectPointer& object) {

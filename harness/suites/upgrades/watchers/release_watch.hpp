@@ -22,6 +22,8 @@ class ReleaseWatch {
   runtime::Task<void> run();
   /// What the version operator is busy with, or "": it knows the newest wish, and no upgrade is under way.
   std::string unsettled(bool is_etcd_whole) const;
+  /// Also records the flags of static pods, as if each were a workload. Call it before run().
+  void follow_static_flags() { follows_static_flags_ = true; }
 
  private:
   void tell_pod(const client::ObjectPointer& pod, bool gone);
@@ -35,6 +37,7 @@ class ReleaseWatch {
   std::set<std::string> ask_own_api_server_;
   std::map<std::string, std::string> newcomers_;  ///< the releases of nodes that have joined during the run
   runtime::Duration proving_time_{};  ///< where the ClusterVersion names none; that of an existing cluster's operator is not known
+  bool follows_static_flags_ = false;
 };
 
 }  // namespace skidpad::scenario

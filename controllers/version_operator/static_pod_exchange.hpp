@@ -1,6 +1,8 @@
 /// @file static_pod_exchange.hpp
 /// A component of a control plane as kubeadm makes it: a static pod on each control-plane node, whose file the machine provider changes.
 /// Promise: of the file only the component's image is changed.
+/// kubeadm points the kubelet of a control-plane node at the API server on that node. If a new API server does not start, its mirror pod goes on
+/// showing the old one. So the operator notes on that mirror pod what it has put into the file; the note goes away with the pod.
 #pragma once
 
 #include "controllers/version_operator/component_pod.hpp"
@@ -21,9 +23,15 @@ class StaticPodExchange : public Exchange {
   Task<Result<void>> put_back() override;
 
  private:
+  /// The instance as the note on its mirror pod has it; unchanged without a note, or while the old API server still serves.
+  Task<Instance> as_noted(client::ObjectPointer mirror, Instance instance);
+  /// Removes the note if the mirror pod already shows that program.
+  Task<Result<void>> note(client::ObjectPointer mirror, PodProgram program);
+
   client::KubernetesClient& client_;
   client::machines::MachineProviderClient& provider_;
   PodQuestion question_;
+  std::map<std::string, client::ObjectPointer> kubeadm_api_servers_;  ///< mirror pods by name, as last listed
 };
 
 }  // namespace skidpad::controllers::version_operator

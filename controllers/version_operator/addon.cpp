@@ -23,11 +23,41 @@ void mount_backups(Json& pod_spec) {
   pod_spec["containers"][0]["volumeMounts"].push_back({{"name", "etcd-backups"}, {"mountPath", cluster::upgrade_backup_directory}});
 }
 
+void give_etcd_access(cluster::ControllerPods& pods, const cluster::EtcdCredentials& etcd) {
+  const auto give = [&pods](const std::string& flag, const std::string& file, const std::string& content) {
+    pods.command.push_back(flag + "=/etc/version-operator/" + file);
+    pods.files[file] = content;
+  };
+  give("--etcd-cafile", "etcd-ca.crt", etcd.ca_pem);
+  give("--etcd-certfile", "etcd-client.crt", etcd.client.certificate_pem);
+  give("--etcd-keyfile", "etcd-client.key", etcd.client.key_pem);
+  pods.command.push_back(std::string("--etcd-backup-dir=") + cluster::upgrade_backup_directory);
+}
+
+void grant_rights(cluster::ControllerPods& pods, bool self_hosted) {
+  const Json keep = {"get", "list", "watch", "create", "update", "patch"};
+  pods.rules = Json::array({access_rule({"skidpad.dev"}, {"clusterversions", "clusterversions/status"}, keep),
+                            access_rule({"apiextensions.k8s.io"}, {"customresourcedefinitions"}, {"create"}),
+                            access_rule({""}, {"pods"}, {"list"}),
+                            access_rule({""}, {"pods/eviction"}, {"create"}),
+                            access_rule({""}, {"nodes"}, {"get", "list", "patch"}),
+                            // Of these, Kubernetes has removed versions; who still uses one is told before an upgrade.
+                            access_rule({"flowcontrol.apiserver.k8s.io"}, {"flowschemas", "prioritylevelconfigurations"}, {"list"}),
+                            access_rule({""}, {"events"}, {"create", "patch", "update"})});
+  Json workloads = access_rule({"apps"}, {"daemonsets", "deployments"}, {"get", "update"});
+  workloads["resourceNames"] = {"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", pods.name};
+  pods.own_namespace_rules = Json::array({std::move(workloads),
+                                          access_rule({""}, {"pods"}, {"watch", self_hosted ? "delete" : "patch"}),
+                                          access_rule({""}, {"configmaps"}, {"list"}),
+                                          access_rule({"coordination.k8s.io"}, {"leases"}, keep)});
+}
+
 std::vector<Json> render(const cluster::AddonSite& site) {
   using namespace std::chrono_literals;
   const history::Timers& timers = site.spec.timers;
-  const Json change = {"get", "list", "watch", "update", "patch"};
-  const Json keep = {"get", "list", "watch", "create", "update", "patch"};
+  // The releases of real nodes bring no etcd, so there the operator gets neither its keys nor a folder of the host.
+  const bool is_real = site.spec.components.contains("kubelet") && site.spec.components.at("kubelet").owner == "cluster";
+  const Duration poll_interval = std::max<Duration>(timers.healer_poll_interval, is_real ? 5s : 0s);  // a real API server has better uses for its time
   const auto deadline = site.settings.span("progress_deadline"), proving_time = site.settings.span("proving_time");
   cluster::ControllerPods pods;
   pods.name = addon().program;
@@ -39,31 +69,19 @@ std::vector<Json> render(const cluster::AddonSite& site) {
                   "--provider-token-file=/etc/version-operator/provider-token",
                   "--bind-address=$(POD_IP)",
                   "--metrics-port=" + std::to_string(pods.metrics_port),
-                  "--poll-interval=" + format_go_duration(timers.healer_poll_interval),
+                  "--poll-interval=" + format_go_duration(poll_interval),
                   "--min-ready-period=" + format_go_duration(std::max<Duration>(timers.healer_poll_interval, 1s)),
                   // Starting a program takes its time whatever the profile says.
-                  "--progress-deadline=" + format_go_duration(deadline ? deadline->fixed : std::max<Duration>(60 * timers.healer_poll_interval, 1min)),
+                  "--progress-deadline=" + format_go_duration(deadline ? deadline->fixed : std::max<Duration>(60 * timers.healer_poll_interval, is_real ? 150s : 60s)),
                   "--proving-time=" + format_go_duration(proving_time ? proving_time->fixed : history::proving_time(timers))};
-  for (const auto& [flag, file] : {std::pair("--etcd-cafile=", "etcd-ca.crt"), std::pair("--etcd-certfile=", "etcd-client.crt"), std::pair("--etcd-keyfile=", "etcd-client.key")}) {
-    pods.command.push_back(flag + ("/etc/version-operator/" + std::string(file)));
-  }
-  pods.command.push_back(std::string("--etcd-backup-dir=") + cluster::upgrade_backup_directory);
+  pods.files = {{"provider-token", site.spec.provider_token}};
+  if (!is_real) give_etcd_access(pods, site.etcd);
   if (!site.spec.self_hosted) pods.command.push_back("--static-pods=true");
   cluster::add_leader_election(pods.command, timers);
-  pods.rules = Json::array({access_rule({"skidpad.dev"}, {"clusterversions", "clusterversions/status"}, keep),
-                            access_rule({"apiextensions.k8s.io"}, {"customresourcedefinitions"}, {"create"}),
-                            access_rule({"apps"}, {"daemonsets", "deployments"}, change),
-                            access_rule({""}, {"pods"}, {"get", "list", "watch", "delete"}),
-                            access_rule({""}, {"pods/eviction"}, {"create"}),
-                            access_rule({""}, {"nodes"}, {"get", "list", "watch", "patch"}),
-                            access_rule({""}, {"configmaps"}, {"get", "list", "watch"}),
-                            // Of these, Kubernetes has removed versions; who still uses one is told before an upgrade.
-                            access_rule({"flowcontrol.apiserver.k8s.io"}, {"flowschemas", "prioritylevelconfigurations"}, {"list"}),
-                            access_rule({""}, {"events"}, {"create", "patch", "update"}),
-                            access_rule({"coordination.k8s.io"}, {"leases"}, keep)});
-  pods.files = {{"provider-token", site.spec.provider_token}, {"etcd-ca.crt", site.etcd.ca_pem}, {"etcd-client.crt", site.etcd.client.certificate_pem}, {"etcd-client.key", site.etcd.client.key_pem}};
+  grant_rights(pods, site.spec.self_hosted);
   pods.secret_files = true;
   std::vector<Json> objects = controller_objects(site.plan, std::move(pods));
+  if (is_real) return objects;
   for (Json& object : objects) {
     // A control plane that hosts itself renews it.
     if (runtime::text_at(object, {"kind"}) == "Secret") object["metadata"]["annotations"]["skidpad.dev/renew-etcd-certificates"] = "etcd-client";

@@ -20,6 +20,14 @@ driver::adopted::AdoptedDriver& ClusterOfRuns::driver(const KindShape& shape) {
   return *driver_;
 }
 
+void ClusterOfRuns::make_for_upgrade(const KindShape& shape, const scenario::RunPlan& plan) {
+  discard();
+  pull_node_images(plan);
+  shape_ = shape;
+  kind_.emplace(installation_, KindOptions{"", shape, command_.adopt.workload_image});
+  for (const StagedRelease& release : releases_to_stage(plan)) kind_->stage(release);
+}
+
 std::unique_ptr<driver::Driver> ClusterOfRuns::take() { return std::move(driver_); }
 
 void ClusterOfRuns::discard() {

@@ -19,6 +19,8 @@ class ClusterOfRuns {
   /// The driver of the next run, which may also look first. Throws UsageError with the reason where the cluster is refused.
   /// @param shape  of one that is made
   driver::adopted::AdoptedDriver& driver(const KindShape& shape = {});
+  /// Makes a new cluster with the releases of an upgrade on its nodes. Call it before driver().
+  void make_for_upgrade(const KindShape& shape, const scenario::RunPlan& plan);
   /// Gives it away: a run ends its driver.
   std::unique_ptr<driver::Driver> take();
   /// Of one that is made: the next run gets a new one.

@@ -64,15 +64,18 @@ Foreseen foresee_on_new_kind(const Installation& installation, const Binaries& b
   const scenario::Topology& topology = one.scenario.topology;
   const auto profile = command.profile ? command.profile : one.scenario.profile;
   KindShape shape{command.assets.release, topology.type, profile ? std::string(scenario::to_word(*profile)) : ""};
+  const bool upgrades = one.scenario.controllers.have(cluster::Duty::upgrades_cluster);  // shares its cluster with no other
+  if (upgrades && !profile) shape.profile = upgrade_profile;
   Foreseen foreseen = on(shape);
   if (std::string never = never_on_kind(one.scenario); !never.empty()) {
     foreseen.plan.not_applicable = std::move(never);  // wins over reasons that the user could fix
-  } else if (!foreseen.plan.not_applicable.empty() && topology.type != cluster::TopologyType::standalone && topology.control_plane + topology.workers <= own_nodes_max) {
+  } else if ((upgrades || !foreseen.plan.not_applicable.empty()) && topology.type != cluster::TopologyType::standalone && topology.control_plane + topology.workers <= own_nodes_max) {
     shape.control_planes = topology.control_plane;
     shape.workers = topology.workers;
     shape.zones = topology.zones;
     foreseen = on(shape);
   }
+  if (upgrades) foreseen.shape.release = foreseen.plan.release;
   return foreseen;
 }
 
@@ -113,9 +116,10 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
   if (command.driver == DriverName::remote || !command.adopt.kind_cluster.empty()) {
     for (const scenario::FoundScenario& one : all) scenario::require_written_blast_radius(one.scenario, one.file);
   }
-  const Binaries binaries = find_binaries(installation, command);
+  Binaries binaries = find_binaries(installation, command);
   ::signal(SIGPIPE, SIG_IGN);
   ClusterOfRuns cluster(installation, command);
+  if (cluster.is_made()) find_upgrades(command, all, binaries);
   if (command.dry_run) return rehearse_on_existing(cluster, look_ahead(installation, binaries, command, cluster, all));
   std::optional<GradedRuns> graded;
   if (all.size() > 1) {
@@ -146,6 +150,7 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
     check_run_directory(new_run_directory(own, name, 1));
     std::optional<RunPlan> plan;
     try {
+      if (cluster.is_made() && uses_cluster_up(one.plan)) cluster.make_for_upgrade(one.shape, one.plan);
       const driver::Driver& driver = cluster.driver(one.shape);
       plan = plan_of(installation, binaries, command, std::move(one.wanted), driver.existing());
     } catch (const UsageError& refused) {

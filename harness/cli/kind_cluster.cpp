@@ -130,6 +130,16 @@ void KindCluster::load_images() {
   for (const auto& archive : fs::directory_iterator(directory_ + "/images")) must_run({program_, "load", "image-archive", archive.path(), "--name", options_.name}, "putting images on the nodes");
 }
 
+void KindCluster::stage(const StagedRelease& release) const {
+  ASSERT(guard_.has_value());
+  std::cerr << "staging the release " << release.version << " on the nodes" << std::endl;
+  for (const machines::InventoryNode& node : inventory_.nodes) {
+    std::vector<std::string> command = guarded(script("release.sh", options_.name, release.verb));
+    command.insert(command.end(), {node.name, release.version, own_image(), release.source});
+    must_run(command, "staging " + release.version + " on " + node.name);
+  }
+}
+
 void KindCluster::take_inventory() {
   driver::adopted::DiscoveryOptions discovery;
   discovery.name = options_.name;

@@ -5,6 +5,7 @@
 
 #include "harness/cli/guard_process.hpp"
 #include "harness/cli/kind_config.hpp"
+#include "harness/cli/kind_releases.hpp"
 #include "harness/machines/inventory.hpp"
 
 namespace skidpad::cli {
@@ -30,6 +31,8 @@ class KindCluster {
   const machines::Inventory& inventory() const { return inventory_; }
   /// For files that go with it.
   const std::string& directory() const { return directory_; }
+  /// Puts it on every node of a cluster that was made.
+  void stage(const StagedRelease& release) const;
 
  private:
   /// Of kind-configs/provider/.

@@ -71,7 +71,7 @@ history::Timers kind_timers(const std::string& profile) {
   if (profile == "kubernetes") return timers;
   timers.healer_never_joined_after = 3min;
   timers.kubelet_backoff_max = 10s;
-  if (!profile.empty()) return timers;
+  if (!profile.empty() && profile != upgrade_profile) return timers;
   // A node boots, and an API server starts, before anybody gives up on it, also on two cores.
   timers.node_status_update_frequency = 2s;
   timers.node_lease_duration = 8s;
@@ -88,6 +88,10 @@ history::Timers kind_timers(const std::string& profile) {
   timers.leader_retry_period = 1s;
   timers.etcd_heartbeat_interval = 100ms;
   timers.etcd_election_timeout = 1s;
+  if (profile == upgrade_profile) {  // kubeadm's kubelets cannot renew their Leases while the API server on their node is replaced
+    timers.node_monitor_grace_period = history::kubernetes().node_monitor_grace_period;
+    timers.toleration = history::kubernetes().toleration;
+  }
   return timers;
 }
 

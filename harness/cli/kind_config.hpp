@@ -18,6 +18,9 @@ struct KindShape {
   friend auto operator<=>(const KindShape&, const KindShape&) = default;
 };
 
+/// In place of no profile, for a cluster that is upgraded.
+inline constexpr char upgrade_profile[] = "upgrade";
+
 /// The folder kind-configs/.
 std::string kind_folder(const Installation& installation);
 

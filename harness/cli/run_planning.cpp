@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "harness/cli/kind_releases.hpp"
 #include "harness/cli/own_program.hpp"
 #include "harness/cli/releases.hpp"
 #include "harness/cluster/own_controller.hpp"
@@ -86,6 +87,10 @@ Binaries find_binaries(const Installation& installation, const RunCommand& comma
 void find_upgrades(const RunCommand& command, const std::vector<scenario::FoundScenario>& wanted, Binaries& binaries) {
   const bool any = std::any_of(wanted.begin(), wanted.end(), [](const scenario::FoundScenario& one) { return upgrades(one.scenario); });
   if (!any && !command.upgrade_to.empty()) throw UsageError("--to: " + wanted.front().scenario.name + " upgrades nothing; expected a scenario with controllers.version_operator, such as upgrade");
+  if (command.driver == DriverName::kind) {
+    if (any) binaries.releases = find_kind_releases(command.assets.release, command.upgrade_to);
+    return;
+  }
   const bool is_named = names_release(command.upgrade_to);
   const auto to = cluster::parse_version(command.upgrade_to);
   if (is_named && !to) throw UsageError("--to: " + to.error().message + ", or next_patch, next_minor or the name of a flaw");
@@ -123,7 +128,7 @@ RunPlan plan_of(const Installation& installation, const Binaries& binaries, cons
   if (profile == "kubernetes") options.profile = scenario::ProfileName::kubernetes;
   options.more_flags = flags_of(command.assets);
   if (!command.upgrade_to.empty()) {
-    options.release = binaries.assets.release;  // it was compared with that one
+    if (command.driver != DriverName::kind) options.release = binaries.assets.release;  // it was compared with that one
     options.upgrade_to = command.upgrade_to.starts_with('v') || !names_release(command.upgrade_to) ? command.upgrade_to : "v" + command.upgrade_to;
     options.more_flags += " --to=" + options.upgrade_to;
   }

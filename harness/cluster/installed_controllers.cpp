@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/client/kubernetes/pod_trouble.hpp"
+#include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/cluster/portable_objects.hpp"
 
 namespace skidpad::cluster {
@@ -116,6 +117,7 @@ Task<Result<void>> remove_definitions(KubernetesClient& api, std::string_view gr
 
 std::string why_not_installed(const Addon& addon, const ExistingCluster& cluster) {
   if (addon.objects == nullptr || addon.main == nullptr || addon.needs == AddonNeed::assembled_cluster) return "it runs only on the drivers sim and process";
+  if (addon.duty == Duty::upgrades_cluster && !cluster.is_disposable) return "skidpad cannot undo an upgrade, so it installs this one only in a new kind cluster";
   if (addon.needs == AddonNeed::new_machines && !cluster.makes_machines) return "it changes machines, which needs a new kind cluster or `machines` in the inventory";
   if (!cluster.installs_controllers()) return "skidpad installs it if the inventory has a `controller_image`";
   if (addon.needs != AddonNeed::api && cluster.spec.provider_token.empty()) return "it needs access to the nodes";
@@ -132,6 +134,7 @@ std::vector<Json> objects_to_install(const ExistingCluster& cluster, const Clust
   for (const Addon* addon : addons()) {
     const auto settings = wanted.controllers.find(addon->key());
     if (settings == wanted.controllers.end() || cluster.spec.controllers.contains(addon->key()) || !why_not_installed(*addon, cluster).empty()) continue;
+    if (addon->duty == Duty::upgrades_cluster) std::ranges::move(release_objects(wanted), std::back_inserter(objects));
     std::ranges::move(portable_objects(*addon, AddonSite{wanted, cluster.assets.plan, settings->second, worker, etcd}, cluster.controller_image), std::back_inserter(objects));
   }
   return objects;

@@ -3,6 +3,7 @@
 #include "harness/client/machines/address_plan.hpp"
 #include "harness/client/machines/json_reader.hpp"
 #include "harness/client/machines/unit_program.hpp"
+#include "harness/machines/kubeadm_exchange.hpp"
 #include "harness/runtime/json_text.hpp"
 
 namespace skidpad::machines {
@@ -369,6 +370,7 @@ Task<Result<void>> MachineProvider::exchange_unit_now(EntryPointer entry, std::s
     Error error(ErrorCode::not_found, "machine " + name + " has no unit " + unit);
     co_return error;
   }
+  if (options_.kubeadm != nullptr) co_return co_await options_.kubeadm->exchange_kubelet(name, std::move(image));
   const std::string root = backend_.root(name);
   const auto table = co_await backend_.read_file(name, root + image_table_path);
   if (!table) co_return table.error();
@@ -404,6 +406,7 @@ Task<Result<void>> MachineProvider::exchange_static_pod_now(EntryPointer entry, 
   const std::string name = entry->machine.spec.name;
   const std::string doing = "exchanging " + pod + " of machine " + name;
   if (pod.empty() || pod.find('/') != std::string::npos) co_return invalid_field("static_pod", "the name of a file in " + std::string(static_pod_directory));
+  if (options_.kubeadm != nullptr) co_return co_await options_.kubeadm->exchange_static_pod(name, std::move(pod), std::move(program));
   const auto table = co_await backend_.read_file(name, backend_.root(name) + image_table_path);
   if (!table) co_return table.error();
   auto known = unit_program(table.value(), program.image);

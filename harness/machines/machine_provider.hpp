@@ -50,12 +50,15 @@ using runtime::HttpResponder;
 using runtime::HttpResponse;
 using runtime::Runtime;
 
+class KubeadmExchange;
+
 struct MachineProviderOptions {
   std::string user_token;
   std::string admin_token;            ///< also does all that the user's does
   Duration provisioning_delay{};      ///< from the request to the machine's boot
   std::size_t machine_count_max = 250;
   std::size_t network_count = 1;      ///< /16 networks from the backend's prefix on, as address_plan.hpp fills them
+  KubeadmExchange* kubeadm = nullptr;  ///< exchanges the programs of real nodes; null where machines have a table of images
 };
 
 class MachineProvider {

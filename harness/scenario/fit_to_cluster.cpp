@@ -119,6 +119,7 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.during.has_value(); })) return "the scenario is about how a cluster comes up, and this one is up";
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.has("snapshot_before"); })) return "the scenario destroys the cluster's data, which skidpad never does to an existing cluster";
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.text("addresses") == "changed"; })) return "the scenario changes node addresses, which skidpad never does to an existing cluster";
+  if (!cluster.is_disposable && std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("flag"); })) return "the scenario changes the flags of the control plane for good, which skidpad never does to an existing cluster";
   if (std::string missing = lacks_own_process(scenario, cluster); !missing.empty()) return missing;
   if (!scenario.workload.deployments.empty() && cluster.workload_image.empty())
     return "the scenario's workload needs an image that the cluster can run; --workload-image, or workload_image in the inventory, names one";

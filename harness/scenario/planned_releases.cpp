@@ -31,13 +31,13 @@ const KubernetesRelease* find_built(const std::vector<KubernetesRelease>& built,
 /// What the scenario asks for, out of what there is.
 class ReleaseFinder {
  public:
-  ReleaseFinder(const RunPlan& plan, Version from) : built_(plan.options.kubernetes_releases), from_(std::move(from)) {}
+  ReleaseFinder(const RunPlan& plan, Version from) : built_(plan.options.kubernetes_releases), is_fitted_(plan.options.existing != nullptr), from_(std::move(from)) {}
 
   /// Null if it cannot be had; missing() then says why.
   std::optional<KubernetesRelease> find(const OfferedRelease& wanted) {
     const bool minor = wanted.version == cluster::next_minor;
     const bool is_open = minor || wanted.version == cluster::next_patch;
-    if (built_.empty()) return KubernetesRelease{.version = is_open ? following(minor) : wanted.version, .flaw = wanted.flaw, .etcd = wanted.etcd};
+    if (built_.empty() || is_fitted_) return KubernetesRelease{.version = is_open ? following(minor) : wanted.version, .flaw = wanted.flaw, .etcd = wanted.etcd};
     if (wanted.flaw && wanted.flaw != cluster::ReleaseFlaw::newer_storage) return refuse("a release that is flawed on purpose is made of skidpad's own programs; run without --assets");
     const auto named = std::find_if(built_.begin(), built_.end(), [&](const KubernetesRelease& release) { return release.version == wanted.version; });
     const KubernetesRelease* found = is_open ? find_built(built_, from_, minor) : named == built_.end() ? nullptr
@@ -58,6 +58,7 @@ class ReleaseFinder {
   }
 
   const std::vector<KubernetesRelease>& built_;
+  bool is_fitted_;  ///< fit_releases() has chosen among them
   Version from_;
   mutable int patches_ = 0;  ///< several flawed ones may each be the next patch
   std::string missing_;

@@ -7,6 +7,7 @@
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/fields.hpp"
+#include "harness/scenario/fit_releases.hpp"
 #include "harness/scenario/fit_to_cluster.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/planned_releases.hpp"
@@ -140,6 +141,7 @@ void add_controllers(const RunPlan& plan, cluster::ClusterSpec& cluster) {
 
 cluster::ClusterSpec existing_cluster_of(const RunPlan& plan) {
   cluster::ClusterSpec cluster = plan.options.existing->spec;
+  if (plan.options.existing->is_disposable) cluster.releases = plan.releases;
   cluster.timers = plan.timers;
   add_controllers(plan, cluster);
   return cluster;
@@ -288,7 +290,9 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
   plan.scenario = std::move(scenario);
   plan.options = std::move(options);
   if (plan.options.existing) {
-    Fit fit = fit_to_cluster(plan.scenario, *plan.options.existing);
+    const Fit releases = plan.options.existing->is_disposable ? fit_releases(plan.scenario, plan.options) : Fit();
+    Fit fit = releases.misfit.empty() ? fit_to_cluster(plan.scenario, *plan.options.existing) : releases;
+    fit.left_out.insert(fit.left_out.end(), releases.left_out.begin(), releases.left_out.end());
     misfit = std::move(fit.misfit);
     plan.left_out = std::move(fit.left_out);
     plan.nodes_given_up = fit.nodes_given_up;
@@ -372,6 +376,9 @@ std::string describe(const RunPlan& plan) {
           plan.timers.profile + "\n";
   for (const auto& [component, binary] : plan.header.binaries) {
     if (binary.owner != "skidpad") text += runtime::printable("  binary    " + component + " " + binary.version + " (" + binary.owner + ") " + binary.path) + "\n";
+  }
+  if (plan.options.existing && plan.not_applicable.empty()) {
+    for (const cluster::KubernetesRelease& release : plan.cluster.releases) text += "  release   " + plan.release + " to " + release.version + (release.flaw ? ", " + std::string(language::to_word(*release.flaw)) : "") + "\n";
   }
   for (const Fault& fault : plan.scenario.faults) {
     text += "  fault     " + std::string(to_word(fault.kind)) + " on " + to_text(fault.target);

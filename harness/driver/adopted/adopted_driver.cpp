@@ -1,6 +1,7 @@
 #include "harness/driver/adopted/adopted_driver.hpp"
 
 #include "harness/cluster/installed_controllers.hpp"
+#include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/driver/adopted/killed_runs.hpp"
 #include "harness/driver/adopted/supervised_machines.hpp"
 #include "harness/driver/process/disk_trouble.hpp"
@@ -23,6 +24,14 @@ constexpr Duration node_settled_max = 2min;
 /// A controller that has marked a node while it was away has to see that it is back.
 constexpr int object_settled_in_graces = 2;
 
+/// An upgrade rewrites three manifests. They must still be there, and every other file must be as it was.
+void forget_exchanged_manifests(std::vector<std::string>& differences) {
+  for (const std::string_view component : cluster::built_components) {
+    const auto is_its = [path = " /etc/kubernetes/manifests/" + std::string(component) + ".yaml "](const std::string& one) { return one.find(path) != std::string::npos; };
+    if (std::ranges::count_if(differences, is_its) == 2) std::erase_if(differences, is_its);  // one checksum went, and one came
+  }
+}
+
 }  // namespace
 
 Task<Result<SettingsOfNodes>> settings_of_nodes(client::KubernetesClient& api) {
@@ -41,7 +50,7 @@ Prospect AdoptedDriver::prospect(Capability capability, Nodes nodes) {
   const bool containers = nodes == Nodes::containers;
   switch (capability) {
     case Capability::replace_machines: return depends(containers ? "skidpad has created the cluster" : "the inventory says how (`machines`)");
-    case Capability::exchange_components: return no("skidpad does not choose the releases of an existing cluster");
+    case Capability::exchange_components: return no("skidpad does not choose the release of a real cluster's etcd");
     case Capability::lose_unsynced_writes: return no("there is no way to know what a node's disk had written when it lost power");
     case Capability::disorder_packets: return no("no node counts packets that it repeats or reorders, and a fault without a witness proves nothing");
     case Capability::skip_time: return no("only simulated time can be skipped");
@@ -84,6 +93,7 @@ Task<Result<void>> AdoptedDriver::install_controllers(const cluster::ClusterSpec
   client::KubernetesClient admin(*runtime_, options_.cluster.assets.admin);
   std::vector<Json> objects = cluster::objects_to_install(options_.cluster, wanted);
   options_.cluster.spec.controllers = wanted.controllers;
+  options_.cluster.spec.releases = wanted.releases;
   co_return co_await cluster::install_controllers(admin, options_.cluster.run_namespace, std::move(objects));
 }
 
@@ -147,6 +157,7 @@ Task<Result<std::vector<std::string>>> AdoptedDriver::compare_nodes() {
       auto after = co_await machines::inspect_node(*runtime_, node, options_.backend);
       auto differences = after ? machines::differences(options_.before[node.name], after.value()) : std::vector<std::string>();
       if (is_upgraded_) std::erase_if(differences, [](const std::string& one) { return one.find(" /etc/kubernetes/") != one.npos; });
+      if (!options_.cluster.spec.releases.empty()) forget_exchanged_manifests(differences);
       if (after && differences.empty()) break;
       if (runtime_->now() < due) {
         co_await runtime_->sleep_for(1s);

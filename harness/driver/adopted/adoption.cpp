@@ -212,6 +212,7 @@ class Adoption {
       spec.address = node.address;
       spec.labels["role"] = machines::machine_role(node);
       if (plays(node, "etcd")) spec.labels["etcd"] = "true";
+      if (options_.made) spec.units.push_back({.name = "kubelet", .argv = {"/usr/bin/kubelet"}});  // which an upgrade may exchange
       nodes.push_back(std::move(spec));
     }
     MakeNodeBackend make = [nodes = inventory_.nodes, backend = backend_options()](runtime::Runtime& runtime) { return machines::make_node_backend(runtime, nodes, backend); };
@@ -341,7 +342,7 @@ class Adoption {
 
   /// kubeadm has the components of a control-plane node ask the API server there, and no other.
   Task<void> find_own_api_servers() {
-    if (inventory_.upgrade.empty() || !inventory_.supervised.empty()) co_return;
+    if ((inventory_.upgrade.empty() && !options_.made) || !inventory_.supervised.empty()) co_return;
     for (const cluster::NodePlan* node : cluster_.assets.plan.control_plane_nodes()) {
       for (const auto& [component, file] : {std::pair("kube-controller-manager", "controller-manager.conf"), std::pair("kube-scheduler", "scheduler.conf"), std::pair("kubelet", "kubelet.conf")}) {
         auto text = co_await machines_->read_file(node->name, std::string("/etc/kubernetes/") + file);

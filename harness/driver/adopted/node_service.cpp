@@ -2,6 +2,7 @@
 
 #include <random>
 
+#include "harness/machines/kubeadm_exchange.hpp"
 #include "harness/machines/machine_provider.hpp"
 
 namespace skidpad::driver::adopted {
@@ -92,7 +93,9 @@ void NodeService::serve(const MakeNodeBackend& make, const std::vector<MachineSp
   Result<void> prepared = listener ? runtime.run_until_complete(backend->prepare()) : Result<void>(listener.error());
   if (!prepared) return begun.set_value(std::move(prepared));
   lacking_ = lacking_of(*backend, nodes);
+  machines::KubeadmExchange kubeadm(std::bind_front(&machines::NodeBackend::run, backend.get()));
   machines::MachineProviderOptions options;
+  options.kubeadm = &kubeadm;
   options.user_token = secret_token();
   options.admin_token = secret_token();
   client_.server = listener.value()->local();

@@ -1,0 +1,26 @@
+/// @file kind_releases.hpp
+/// The releases that a kind cluster can be upgraded between: each comes from a node image.
+#pragma once
+
+#include "harness/scenario/run_plan.hpp"
+
+namespace skidpad::cli {
+
+/// Those that have a node image, the preferred ones first: `to`, the default image, the engine's images from the newest on, and known ones of kind's.
+/// Throws UsageError if no upgrade goes from `from` to `to`.
+/// @param from, to  as --from and --to give them, or ""
+std::vector<cluster::KubernetesRelease> find_kind_releases(const std::string& from, const std::string& to);
+
+/// One call of kind-configs/provider/release.sh for each node.
+struct StagedRelease {
+  std::string verb;
+  std::string version;
+  std::string source;
+};
+/// Leaves out a release that is offered only to be refused.
+std::vector<StagedRelease> releases_to_stage(const scenario::RunPlan& plan);
+
+/// Before a cluster is made in vain. Throws UsageError if an image of the plan's releases is missing and cannot be pulled.
+void pull_node_images(const scenario::RunPlan& plan);
+
+}  // namespace skidpad::cli

@@ -1,0 +1,15 @@
+/// @file fit_releases.hpp
+/// The releases of an upgrade scenario on a real cluster that skidpad makes, where each sound release has to come from a node image.
+/// Promise: a release that stands in for another is named, and a scenario that cannot have its releases is not applicable.
+#pragma once
+
+#include "harness/scenario/fit_to_cluster.hpp"
+#include "harness/scenario/run_plan.hpp"
+
+namespace skidpad::scenario {
+
+/// Chooses the release that the cluster starts with, and turns `next_minor`, `--to` and the like into versions. Call it before fit_to_cluster().
+/// @param options  `kubernetes_releases` are those that have a node image, the preferred ones first. Sets `release`, and uses up `upgrade_to`.
+Fit fit_releases(Scenario& scenario, RunOptions& options);
+
+}  // namespace skidpad::scenario

@@ -8,7 +8,9 @@
 #include "harness/cli/inventory_file.hpp"
 #include "harness/driver/adopted/exec_credential.hpp"
 #include "harness/driver/adopted/killed_runs.hpp"
+#include "harness/driver/adopted/refusals.hpp"
 #include "harness/driver/adopted/supervised_machines.hpp"
+#include "harness/driver/adopted/user_kubeconfig.hpp"
 #include "harness/machines/machine_ledger.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
@@ -67,6 +69,22 @@ int tell_cleaned(const std::vector<machines::CleanedRun>& runs) {
   return code;
 }
 
+/// The kubeconfig's entry for it.
+Json context_named_by(const AdoptOptions& options) {
+  runtime::RealDisk disk;
+  auto document = driver::adopted::read_context(disk, options.kubeconfig, options.context);
+  if (!document) throw UsageError(document.error().message);
+  return document.value()["contexts"][0];
+}
+
+Inventory inventory_named_by(const AdoptOptions& options) {
+  if (!options.inventory.empty()) return read_inventory(options.inventory);
+  if (!options.names_kubeconfig()) throw UsageError("--inventory: is missing; expected a file that `skidpad discover` wrote and you have reviewed, or --kubeconfig to use only the API");
+  auto found = driver::adopted::discover({.kubeconfig = options.kubeconfig, .context = options.context, .is_api_only = true});
+  if (!found) throw UsageError("the cluster is left alone: " + found.error().message);
+  return std::move(found.value().inventory);
+}
+
 }  // namespace
 
 std::string undo_directory(const Installation& installation, const std::string& cluster_uid) {
@@ -80,13 +98,25 @@ std::string default_kubeconfig() {
   return std::string(home == nullptr ? "" : home) + "/.kube/config";
 }
 
+AdoptOptions with_fixed_context(AdoptOptions options) {
+  if (!options.names_kubeconfig()) return options;
+  if (!options.inventory.empty()) throw UsageError("--kubeconfig, --context: the inventory names its own; expected either these or --inventory");
+  options.kubeconfig = driver::adopted::absolute_kubeconfig(options.kubeconfig.empty() ? default_kubeconfig() : options.kubeconfig);
+  options.context = runtime::text_at(context_named_by(options), {"name"});
+  return options;
+}
+
 ClusterToAdopt cluster_to_adopt(const AdoptOptions& options) {
   if (!options.kind_cluster.empty()) throw UsageError("--cluster: names one of kind's; expected --driver=kind, or --inventory");
-  if (options.inventory.empty()) throw UsageError("--inventory: is missing; expected a file that `skidpad discover` wrote and you have reviewed");
   ClusterToAdopt wanted;
-  wanted.inventory = read_inventory(options.inventory);
-  if (!options.workload_image.empty()) wanted.inventory.workload_image = options.workload_image;
   wanted.allowed = options.allowed_clusters;
+  if (options.names_kubeconfig()) {  // before a plugin runs or a request is sent
+    const std::string cluster = runtime::text_at(context_named_by(options), {"context", "cluster"});
+    if (const std::string why = driver::adopted::refuse_context(options.context, cluster, wanted.allowed); !why.empty()) throw UsageError("the cluster is left alone: " + why);
+    wanted.allowed.push_back(cluster);
+  }
+  wanted.inventory = inventory_named_by(options);
+  if (!options.workload_image.empty()) wanted.inventory.workload_image = options.workload_image;
   return wanted;
 }
 
@@ -143,8 +173,10 @@ Task<void> wait_for_api(client::KubernetesClient& api) {
 
 }  // namespace
 
-int clean(const Installation& installation, const std::string& file) {
-  const Inventory inventory = read_inventory(file);
+int clean(const Installation& installation, const AdoptOptions& cluster) {
+  Inventory inventory = inventory_named_by(with_fixed_context(cluster));
+  const std::size_t skipped_count = std::erase_if(inventory.nodes, [](const machines::InventoryNode& node) { return !node.has_access; });
+  if (skipped_count > 0) std::cout << "nodes without access were not inspected: " << skipped_count << std::endl;
   runtime::RealRuntimeOptions real;
   real.stops_on_signal = true;
   real.log_level = runtime::LogLevel::warning;
@@ -171,11 +203,11 @@ int clean(const Installation& installation, const std::string& file) {
     const std::string former = installation.state_directory + "/adopted";
     if (fs::exists(former + "/nodes")) clean_by(former);
     clean_by(undo_directory(installation, inventory.uid));
-    code = tell_cleaned(runs);
+    if (!inventory.nodes.empty() || !runs.empty()) code = tell_cleaned(runs);
     if (std::any_of(runs.begin(), runs.end(), [](const machines::CleanedRun& run) { return run.alive; })) return code;  // its namespace is in use
   }
   auto access = driver::adopted::load_user_access(runtime, inventory.kubeconfig, inventory.context);
-  if (!access) throw UsageError(file + ": " + access.error().message);
+  if (!access) throw UsageError((cluster.inventory.empty() ? "" : cluster.inventory + ": ") + access.error().message);
   client::KubernetesClient api(runtime, std::move(access.value().config));
   runtime.run_until_complete(wait_for_api(api));
   return std::max(code, runtime.run_until_complete(clean_namespaces(api)));

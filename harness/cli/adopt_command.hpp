@@ -13,7 +13,10 @@ struct AdoptOptions {
   std::vector<std::string> allowed_clusters;
   std::string workload_image;                ///< before the inventory's
   std::string kind_cluster;                  ///< that is there; "" = one is made
-  bool any() const { return !inventory.empty() || !allowed_clusters.empty() || !workload_image.empty() || !kind_cluster.empty(); }
+  std::string kubeconfig;                    ///< in place of an inventory: only the API is used
+  std::string context;                       ///< of that kubeconfig; "" = the current one
+  bool names_kubeconfig() const { return !kubeconfig.empty() || !context.empty(); }
+  bool any() const { return names_kubeconfig() || !inventory.empty() || !allowed_clusters.empty() || !workload_image.empty() || !kind_cluster.empty(); }
 };
 
 struct ClusterToAdopt {
@@ -25,7 +28,9 @@ struct ClusterToAdopt {
   bool dry_run = false;              ///< prints each command, and changes nothing
 };
 
-/// The cluster of `--inventory`, with what the other flags say of it.
+/// With the kubeconfig's files and context spelled out, so that a later `kubectl config use-context` cannot redirect the runs. Throws UsageError.
+AdoptOptions with_fixed_context(AdoptOptions options);
+/// The cluster of `--inventory` or `--kubeconfig`, with what the other flags say of it.
 ClusterToAdopt cluster_to_adopt(const AdoptOptions& options);
 /// Throws UsageError with the reason where the cluster is refused; nothing was touched then.
 std::unique_ptr<driver::adopted::AdoptedDriver> adopt_cluster(const Installation& installation, ClusterToAdopt wanted);
@@ -33,9 +38,9 @@ std::unique_ptr<driver::adopted::AdoptedDriver> adopt_cluster(const Installation
 /// Where the undos of runs are written down, whichever folder they were started in. One for each cluster: what cleans one knows nothing of the others.
 std::string undo_directory(const Installation& installation, const std::string& cluster_uid);
 
-/// As kubectl finds it; of several files the first.
+/// As kubectl finds it: a file, or a list of them.
 std::string default_kubeconfig();
 /// Takes back what killed runs left on the nodes and in the API.
-int clean(const Installation& installation, const std::string& inventory);
+int clean(const Installation& installation, const AdoptOptions& cluster);
 
 }  // namespace skidpad::cli

@@ -64,11 +64,14 @@ void add_discover(const Commands& commands) {
   add_value(command, "--ssh-port PORT", options.ssh.port, "SSH port on every node. Default: as in your SSH configuration, or 22.")->check(CLI::Range(1, 65535));
   add_value(command, "--ssh-key FILE", options.ssh.identity_file, "Private key for SSH. Default: the keys that ssh finds by itself.");
   add_value(command, "--ssh-known-hosts FILE", options.ssh.known_hosts_file, "File with the host keys of the nodes. Default: your known_hosts file.");
+  command.add_flag("--api-only", options.is_api_only, "Mark every node with `access: none`, as for Talos or a managed cluster.")->excludes("--ssh-user", "--ssh-port", "--ssh-key", "--ssh-known-hosts");
 }
 
 void add_clean(const Commands& commands) {
-  const auto [command, inventory] = commands.add<std::string>("clean", "Undo what a killed run left behind on an existing cluster.", clean);
-  add_value(command, "--inventory FILE", inventory, "Inventory of the cluster.")->required();
+  const auto [command, cluster] = commands.add<AdoptOptions>("clean", "Undo what a killed run left behind on an existing cluster.", clean);
+  add_value(command, "--inventory FILE", cluster.inventory, "Inventory of the cluster.");
+  add_value(command, "--kubeconfig FILE", cluster.kubeconfig, "Kubeconfig of the cluster, after a run that had no inventory.");
+  add_value(command, "--context NAME", cluster.context, "Context in the kubeconfig. Default: the current context.");
 }
 
 void add_power(const Commands& commands) {

@@ -63,6 +63,7 @@ std::string quoted(const std::string& text) {
 }
 
 std::string access_text(const InventoryNode& node) {
+  if (!node.has_access) return "    access: none\n";
   if (const auto* container = std::get_if<machines::ContainerAccess>(&node.access)) return "    container: {engine: " + container->engine + ", name: " + quoted(container->container) + "}\n";
   const auto& ssh = std::get<machines::SshAccess>(node.access);
   std::string text = "    ssh: {host: " + quoted(ssh.host);
@@ -121,6 +122,8 @@ std::string inventory_text(const driver::adopted::Discovery& found) {
   text += "nodes_max: 1   # that one run may break; scenarios that touch more are not applicable\n";
   if (!inventory.supervised.empty()) {
     text += "supervised: " + quoted(inventory.supervised) + "   # made by `skidpad up`, whose supervisor leads to the nodes\n";
+  } else if (!inventory.workload_image.empty()) {
+    text += "workload_image: " + quoted(inventory.workload_image) + "\n";
   } else {
     text += "# workload_image: registry.example/skidpad:1   # what the scenarios' workload runs; without it only those without one apply\n";
   }
@@ -132,7 +135,7 @@ std::string inventory_text(const driver::adopted::Discovery& found) {
     text += "    roles: [" + runtime::joined(node.roles, ", ") + "]\n";
     if (!inventory.supervised.empty()) continue;
     text += access_text(node);
-    if (std::holds_alternative<machines::SshAccess>(node.access)) text += "    # redfish: {url: https://" + node.name + "-bmc, user: admin, password_file: bmc-password}   # or ipmi, or power_off and power_on: so that it can lose its power\n";
+    if (node.has_access && std::holds_alternative<machines::SshAccess>(node.access)) text += "    # redfish: {url: https://" + node.name + "-bmc, user: admin, password_file: bmc-password}   # or ipmi, or power_off and power_on: so that it can lose its power\n";
   }
   return text;
 }

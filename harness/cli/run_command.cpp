@@ -30,7 +30,10 @@ void check_run_directories(const RunCommand& command, const std::vector<RunPlan>
   }
 }
 
-int run_as_asked(const Installation& installation, const RunCommand& command) {
+int run_as_asked(const Installation& installation, RunCommand command) {
+  if (command.adopt.names_kubeconfig() && command.driver != DriverName::remote) throw UsageError("--kubeconfig, --context: need --driver=remote");
+  if (command.adopt.names_kubeconfig() && command.scenarios.empty()) command.scenarios = {"worker-drained"};
+  command.adopt = with_fixed_context(command.adopt);
   const bool on_existing = command.driver == DriverName::remote || command.driver == DriverName::kind;
   const std::string first = on_existing ? "kubelet-crash" : "node-loss";  // an existing cluster keeps its machines
   std::vector<scenario::FoundScenario> wanted = scenario::load_scenarios(command.scenarios.empty() ? std::vector{first} : command.scenarios, installation.scenario_folder);

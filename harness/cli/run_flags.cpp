@@ -24,7 +24,7 @@ void add_run(const Commands& commands) {
     return run.interrupt_each_step ? interrupt_each_step(installation, run) : run_scenarios(installation, run);
   });
   command.footer("If you name neither a scenario nor a driver, and this host cannot run the process driver, skidpad says why and uses the simulator. The exit code is that of the worst verdict: 0 pass, 1 fail, 2 unknown, 3 not applicable.");
-  command.add_option("scenario", values.scenarios, "Scenario names, files or groups. The groups are conformance, controllers, one controller such as node_healer, regression, and all. Default: node-loss, or kubelet-crash with the kind and remote drivers.");
+  command.add_option("scenario", values.scenarios, "Scenario names, files or groups. The groups are conformance, controllers, one controller such as node_healer, regression, and all. Default: node-loss, or kubelet-crash with the kind and remote drivers, or worker-drained with --kubeconfig.");
   values.is_default_driver = true;
   add_choice<scenario::DriverName>(command, "--driver", values.driver, "Where the cluster runs: in the simulator (sim), as real processes on this host (process), in kind (kind), or on your own machines (remote). Default: process.")
       ->each([&is_default = values.is_default_driver](const std::string&) { is_default = false; });
@@ -38,7 +38,9 @@ void add_run(const Commands& commands) {
   add_assets(command, values.assets);
   add_isolation(command, values.isolation);
   add_log_level(command, values.log_level);
-  add_value(command, "--inventory FILE", values.adopt.inventory, "Inventory of the cluster, written by `skidpad discover` and reviewed by you. The remote driver needs it.");
+  add_value(command, "--inventory FILE", values.adopt.inventory, "Inventory of the cluster, written by `skidpad discover` and reviewed by you. The remote driver needs it, or --kubeconfig.");
+  add_value(command, "--kubeconfig FILE", values.adopt.kubeconfig, "Kubeconfig for the remote driver, in place of an inventory. Scenarios apply if they need only the API and touch one node.");
+  add_value(command, "--context NAME", values.adopt.context, "Context in --kubeconfig, or else in `$KUBECONFIG` or ~/.kube/config. Default: the current context.");
   add_value(command, "--allow-cluster NAME", values.adopt.allowed_clusters, "Confirm that skidpad may inject faults into the cluster with this name. The remote driver needs it.");
   add_value(command, "--workload-image IMAGE", values.adopt.workload_image, "Image of the scenario's workload. Default: the inventory's with the remote driver; with the kind driver, skidpad's image if this host has it.");
   add_value(command, "--cluster NAME", values.adopt.kind_cluster, "Existing cluster for the kind driver. Default: create a cluster and delete it afterwards.");

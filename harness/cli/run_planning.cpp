@@ -44,6 +44,7 @@ std::string flags_of(const AssetOptions& assets) {
 std::string flags_of(const AdoptOptions& adopt) {
   std::string flags;
   if (!adopt.inventory.empty()) flags += " --inventory=" + machines::shell_quoted(fs::absolute(adopt.inventory).string());
+  if (adopt.names_kubeconfig()) flags += " --kubeconfig=" + machines::shell_quoted(adopt.kubeconfig) + " --context=" + machines::shell_quoted(adopt.context);
   for (const std::string& cluster : adopt.allowed_clusters) flags += " --allow-cluster=" + machines::shell_quoted(cluster);
   if (!adopt.workload_image.empty()) flags += " --workload-image=" + machines::shell_quoted(adopt.workload_image);
   if (!adopt.kind_cluster.empty()) flags += " --cluster=" + machines::shell_quoted(adopt.kind_cluster);

@@ -94,6 +94,14 @@ IpmiAccess read_ipmi(JsonReader& outer, const std::string& path) {
   return ipmi;
 }
 
+void check_no_access(JsonReader& node, bool is_supervised) {
+  if (is_supervised) node.refuse(node.path_of("access"), "nothing: `supervised` says how the nodes are reached");
+  if (node.text("access") != "none") node.refuse(node.path_of("access"), "none, for a node that has neither ssh nor container");
+  for (const char* key : {"ssh", "container", "redfish", "ipmi", "power_off", "power_on"}) {
+    if (!node.value(key).is_null()) node.refuse(node.path_of(key), "nothing, since the node has `access: none`");
+  }
+}
+
 InventoryNode read_node(JsonReader& outer, const Json& json, const std::string& path, bool is_supervised) {
   JsonReader reader(json, path);
   InventoryNode node;
@@ -105,7 +113,9 @@ InventoryNode read_node(JsonReader& outer, const Json& json, const std::string& 
   const bool by_ssh = !reader.value("ssh").is_null();
   const bool by_container = !reader.value("container").is_null();
   if (is_supervised && (by_ssh || by_container)) reader.refuse(reader.path_of(by_ssh ? "ssh" : "container"), "nothing: `supervised` says how the nodes are reached");
-  if (!is_supervised && by_ssh == by_container) reader.refuse(reader.path_of("ssh"), "either ssh or container, which say how the node is reached");
+  node.has_access = reader.value("access").is_null();
+  if (!node.has_access) check_no_access(reader, is_supervised);
+  else if (!is_supervised && by_ssh == by_container) reader.refuse(reader.path_of("ssh"), "either ssh or container, which say how the node is reached, or `access: none`");
   if (by_ssh) node.access = read_ssh(reader, path);
   else if (by_container) node.access = read_container(reader, path);
   node.power_off = reader.text_list("power_off");
@@ -178,6 +188,7 @@ Result<InventoryNode> inventory_node_from_json(const Json& json) {
   const Json nothing = Json::object();
   JsonReader reader(nothing, "");
   InventoryNode node = read_node(reader, json, "node", false);
+  if (!node.has_access) reader.refuse("node.access", "ssh or container for a new machine");
   TRY(reader.finish());
   return node;
 }

@@ -47,6 +47,7 @@ struct InventoryNode {
   std::string address;             ///< its InternalIP
   std::vector<std::string> roles;  ///< "control_plane", "etcd", "worker"
   std::variant<SshAccess, ContainerAccess> access;
+  bool has_access = true;          ///< false: it is known through the API alone, and never given to a NodeBackend
   // How its power is switched; see node_power.hpp. At most one of both; neither: by the container engine, else not at all.
   std::vector<std::string> power_off;  ///< commands of the user's, run on this machine, never by a shell: libvirt, a cloud's own ...
   std::vector<std::string> power_on;

@@ -16,7 +16,7 @@ inline runtime::FormatTable inventory_format() {
       .rows = {
           {"cluster", "required: the name that `--allow-cluster` must repeat"},
           {"uid", "required: the UID of the namespace kube-system, which identifies the cluster"},
-          {"kubeconfig, context", "required: access to the API"},
+          {"kubeconfig, context", "required: access to the API. `kubeconfig` may list several files, separated by colons"},
           {"nodes", "required: a list; see the next table"},
           {"nodes_max", "number of nodes that one run may disrupt; 1 when absent"},
           {"workload_image", "the image of the scenarios' workload; when absent, only scenarios without a workload apply"},
@@ -33,13 +33,14 @@ inline runtime::FormatTable inventory_format() {
 inline runtime::FormatTable inventory_node_format() {
   return {
       .title = "Nodes in an inventory",
-      .about = "Each node has either `ssh` or `container`. To be powered off, a node that is not a container needs one of `redfish`, `ipmi`, or `power_off` with `power_on`.",
+      .about = "Each node has `ssh`, `container` or `access`. To be powered off, a node that is not a container needs one of `redfish`, `ipmi`, or `power_off` with `power_on`.",
       .column = "Key",
       .rows = {
           {"name, address", "required: the Node's name and its InternalIP (IPv4)"},
           {"roles", "required: a list of `control_plane`, `etcd` and `worker`"},
           {"ssh", "`host`; optional: `port`, `user` (any but root needs passwordless sudo), `identity_file`, `known_hosts_file`. Your OpenSSH configuration supplies what is absent, with root and port 22 as the fallback"},
           {"container", "`name`; optional: `engine` (`docker`, the default, `podman` or `nerdctl`)"},
+          {"access", "`none`: the node is known only through the API. Faults that need a shell or power control there are not applicable"},
           {"redfish", "`url`, `user`, `password_file`; optional: `system` (such as `/redfish/v1/Systems/1`), `ca_file`, `insecure` (trust any certificate)"},
           {"ipmi", "for ipmitool: `host`, `user`, `password_file`; optional: `port` (623), `interface` (`lanplus`, the default, or `lan`)"},
           {"boot_timeout", "how long to wait for a login after power-on, up to 30m; 15m when absent. The scenario's deadline still applies"},

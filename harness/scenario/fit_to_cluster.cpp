@@ -8,6 +8,7 @@
 #include "harness/fault/processes.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
+#include "harness/scenario/fit_to_access.hpp"
 #include "harness/scenario/lost_workers.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/workload_objects.hpp"
@@ -121,10 +122,6 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.text("addresses") == "changed"; })) return "the scenario changes node addresses, which skidpad never does to an existing cluster";
   if (!cluster.is_disposable && std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("flag"); })) return "the scenario changes the flags of the control plane for good, which skidpad never does to an existing cluster";
   if (std::string missing = lacks_own_process(scenario, cluster); !missing.empty()) return missing;
-  if (!scenario.workload.deployments.empty() && cluster.workload_image.empty())
-    return "the scenario's workload needs an image that the cluster can run; --workload-image, or workload_image in the inventory, names one";
-  if (std::string why = hide_workload_registry(scenario, cluster, fit); !why.empty()) return why;
-  if (std::string crowded = lacks_room(scenario, cluster); !crowded.empty()) return crowded;
   Topology& topology = scenario.topology;
   const bool wants_zones = topology.zones > 0;
   const bool wants_workers = topology.workers > 1;
@@ -136,6 +133,11 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   topology.workers = static_cast<std::uint32_t>(cluster.spec.worker_count);
   topology.zones = wants_zones ? static_cast<std::uint32_t>(cluster.spec.zone_count) : 0;
   scenario.blast_radius.nodes = may_touch_all ? node_count(topology) : std::min(scenario.blast_radius.nodes, node_count(topology));
+  if (std::string why = fit_to_access(scenario, cluster, fit); !why.empty()) return why;
+  if (!scenario.workload.deployments.empty() && cluster.workload_image.empty())
+    return "the scenario's workload needs an image that the cluster can run; --workload-image, or workload_image in the inventory, names one";
+  if (std::string why = hide_workload_registry(scenario, cluster, fit); !why.empty()) return why;
+  if (std::string crowded = lacks_room(scenario, cluster); !crowded.empty()) return crowded;
   if (std::string why = gets_machines_back(scenario, cluster) ? "" : keep_workers_machines(scenario, fit); !why.empty()) return why;
   const bool spared = wants_workers && topology.workers == 1 && spare_lone_worker(scenario, fit);
   const bool has_own = scenario.controllers.runs(cluster::own_controller_word);
@@ -150,7 +152,7 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   if (spared && asks_for_nothing(scenario)) return "the scenario is about the pods of a lost worker, and the cluster has no other worker for them";
   if (const auto problem = find_contradiction(scenario)) return "the scenario does not fit the cluster: " + without_advice(*problem);
   if (scenario.blast_radius.nodes > cluster.touched_max)
-    return "the scenario may touch " + std::to_string(scenario.blast_radius.nodes) + " nodes, and the inventory allows " + std::to_string(cluster.touched_max) + " (nodes_max)";
+    return "the scenario may touch " + std::to_string(scenario.blast_radius.nodes) + " nodes, and the inventory allows " + std::to_string(cluster.touched_max) + " (nodes_max)" + (has_only_api(cluster) ? "; `skidpad discover --api-only` writes one that you can edit" : "");
   return "";
 }
 

@@ -10,6 +10,7 @@
 #include "harness/history/rescue_patience.hpp"
 #include "harness/scenario/diagnosis.hpp"
 #include "harness/scenario/fault_schedule.hpp"
+#include "harness/scenario/fit_to_access.hpp"
 #include "harness/scenario/mishap_schedule.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/scenario/steady_state_watch.hpp"
@@ -149,6 +150,7 @@ class Runner::Run {
     if (!created) run_.abort("creating the workload: " + created.error().message);
     scraper_.interval = scrape_interval(run_.plan.timers);
     scraper_.timeout = 1s;
+    if (run_.driver.existing() != nullptr && has_only_api(*run_.driver.existing())) scraper_.proxy = run_.admin.get();
     scraper_.prefixes = {"leader_election_", "etcd_server_has_leader", "etcd_server_leader_changes_seen_total", "process_resident_memory_bytes"};
     for (const cluster::Addon* controller : cluster::addons()) scraper_.prefixes.emplace_back(controller->metrics_prefix);
     scraper_.targets = [this] { return run_.view->scrape_targets(); };

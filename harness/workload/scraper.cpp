@@ -22,9 +22,16 @@ Task<Result<std::vector<MetricLine>>> read_metrics(Runtime& runtime, ScrapeTarge
   co_return parse_metrics(response.value().body, runtime::to_text(target.at) + "/metrics");
 }
 
+Task<Result<std::vector<MetricLine>>> read_metrics_through(client::KubernetesClient& api, ScrapeTarget target, Duration timeout) {
+  const std::string path = client::types::pods.path("kube-system", target.pod) + ":" + std::to_string(target.at.port) + "/proxy/metrics";
+  CO_TRY(const std::string text, co_await runtime::with_timeout(api.runtime(), timeout, api.raw("GET", path)));
+  co_return parse_metrics(text, path);
+}
+
 /// What one instance says, or that it is not up.
 Task<void> ask(Runtime& runtime, history::Recorder& recorder, Instant start, const ScraperOptions& options, ScrapeTarget target) {
-  auto metrics = co_await read_metrics(runtime, target, options.timeout);
+  auto reading = options.proxy != nullptr && !target.pod.empty() ? read_metrics_through(*options.proxy, target, options.timeout) : read_metrics(runtime, target, options.timeout);
+  auto metrics = co_await std::move(reading);
   history::MetricSample sample;
   sample.time = runtime.now() - start;
   sample.target = runtime::to_text(target.at);

@@ -2,6 +2,7 @@
 /// Collects the controllers' own metrics while a run lasts, as Prometheus would: samples, and `up` for each attempt.
 #pragma once
 
+#include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/history/recorder.hpp"
 #include "harness/runtime/http/http_client.hpp"
 
@@ -25,6 +26,7 @@ struct ScraperOptions {
   std::vector<std::string> prefixes;     ///< of the metrics that are kept
   /// The instances there are at the moment.
   std::function<std::vector<ScrapeTarget>()> targets;
+  client::KubernetesClient* proxy = nullptr;  ///< if set, pods of kube-system are asked through this API
 };
 
 /// One sample of each. Run time is counted from `start`.

@@ -108,9 +108,10 @@ Task<Result<void>> AdoptedDriver::upgrade() {
   }
   command.arguments.insert(command.arguments.end(), options_.upgrade.begin(), options_.upgrade.end());
   command.environment = runtime::own_environment();
-  command.environment["KUBECONFIG"] = options_.kubeconfig;
   if (options_.backend.show) options_.backend.show("this machine", machines::shell_line(options_.upgrade));
   if (options_.backend.dry_run) co_return runtime::success();
+  CO_TRY(const auto kubeconfig, PrivateKubeconfig::create(runtime_->disk(), options_.kubeconfig, options_.context));
+  command.environment["KUBECONFIG"] = kubeconfig->path();
   is_upgraded_ = true;
   auto done = co_await runtime_->processes().run(std::move(command));
   if (!done) co_return wrap(done.error(), "upgrade");

@@ -22,6 +22,7 @@ struct AdoptedDriverOptions {
   std::string name = "remote";       ///< as the run names it: remote or kind
   cluster::ExistingCluster cluster;
   std::string kubeconfig;             ///< the inventory's, for the owner's command
+  std::string context;                ///< the only one that the command gets
   std::vector<std::string> upgrade;   ///< that command; empty = there is none
   runtime::FileDescriptor home_network;  ///< the network that its owner knows, where this program has entered the cluster's
   std::vector<std::string> limits;

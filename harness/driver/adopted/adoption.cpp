@@ -64,7 +64,6 @@ class Adoption {
     }
     TRY(UserAccess access, load_user_access(*runtime_, inventory_.kubeconfig, inventory_.context));
     admin_ = std::move(access.config);
-    if (!access.valid_until.empty()) limits_.push_back("the kubeconfig's credentials end at " + access.valid_until + ", and the run with them");
     if (!inventory_.supervised.empty()) {
       TRY(enter_supervised());
     }
@@ -73,6 +72,7 @@ class Adoption {
       TRY(follow_machines());
     }
     if (std::string why = refuse_by_facts(inventory_, facts_); !why.empty()) return refused(std::move(why));
+    set_aside_nodes_without_access();
     TRY(runtime_->run_until_complete(check_rights()));
     if (!options_.dry_run) {
       TRY(runtime_->run_until_complete(clear_the_way()));
@@ -124,11 +124,25 @@ class Adoption {
     return runtime::success();
   }
 
+  /// From here on the inventory has only the nodes that commands can run on.
+  void set_aside_nodes_without_access() {
+    for (const InventoryNode& node : inventory_.nodes) {
+      if (!node.has_access) cluster_.nodes_without_access.insert(node.name);
+    }
+    std::erase_if(options_.inventory.nodes, [](const InventoryNode& node) { return !node.has_access; });
+  }
+
+  Task<Result<std::string>> read_node_file(std::string node, std::string path) {
+    if (cluster_.nodes_without_access.contains(node)) co_return Error(ErrorCode::unsupported, "skidpad has no access to " + node);
+    co_return co_await machines_->read_file(std::move(node), std::move(path));
+  }
+
   /// The one by which the nodes know this machine; "" if it has no direct way to them.
   Task<std::string> own_address() {
+    if (inventory_.nodes.empty()) co_return "";
     for (const std::uint16_t port : std::vector<std::uint16_t>({facts_.apiserver_port, kubelets_port})) {
       runtime::ConnectOptions first;
-      first.to = runtime::Endpoint{facts_.nodes.front().address, port};
+      first.to = runtime::Endpoint{inventory_.nodes.front().address, port};
       first.timeout = 3s;
       const auto connection = co_await runtime_->network().connect(std::move(first));
       if (connection) co_return connection.value()->local().address;
@@ -326,7 +340,9 @@ class Adoption {
     each.servers.clear();
     for (const cluster::NodePlan* node : cluster_.assets.plan.control_plane_nodes()) each.servers.push_back("https://" + node->address + ":" + std::to_string(facts_.apiserver_port));
     std::string why = each.servers.empty() ? "no node runs one" : "";
+    if (inventory_.nodes.empty()) why = "skidpad has no access to the nodes";
     for (const std::string& server : each.servers) {
+      if (!why.empty()) break;
       client::ClientOptions quick;
       quick.connect_timeout = quick.request_timeout = 3s;
       Kubeconfig one = each;
@@ -334,7 +350,7 @@ class Adoption {
       KubernetesClient api(*runtime_, one, quick);
       const auto ask = [&api] { return api.raw("GET", "/version"); };
       auto ready = co_await once_known(*runtime_, ask);
-      if (!ready && why.empty()) why = ready.error().message;
+      if (!ready) why = ready.error().message;
     }
     if (why.empty()) cluster_.assets.admin = std::move(each);
     else limits_.push_back("API servers are asked through " + admin_.servers.front() + " alone, and count as one: " + why);
@@ -354,7 +370,7 @@ class Adoption {
   /// Where the API does not lead to /configz.
   Task<void> read_kubelet_file() {
     if (facts_.kubelets_told) co_return;
-    auto text = co_await machines_->read_file(cluster_.assets.plan.nodes.back().name, kubelet_file);
+    auto text = co_await read_node_file(cluster_.assets.plan.nodes.back().name, kubelet_file);
     const auto config = text ? runtime::parse_yaml(text.value()) : Result<Json>(text.error());
     if (config) apply_kubelet(config.value(), cluster_.spec.timers);
     else limits_.push_back("no kubelet reports its timers, so the defaults are assumed: " + config.error().message);
@@ -382,7 +398,7 @@ class Adoption {
     if (!given.empty()) co_return runtime_->disk().read(given);
     const auto nodes = cluster_.assets.plan.control_plane_nodes();
     if (nodes.empty()) co_return Error(ErrorCode::not_found, "no node of the cluster has certificates for it; `etcd` in the inventory names others");
-    co_return co_await machines_->read_file(nodes.front()->name, std::move(on_node));
+    co_return co_await read_node_file(nodes.front()->name, std::move(on_node));
   }
 
   /// With the certificate that the cluster's own clients have, or the user's.
@@ -439,6 +455,7 @@ class Adoption {
     driver.name = options_.driver_name;
     driver.cluster = std::move(cluster_);
     driver.kubeconfig = inventory_.kubeconfig;
+    driver.context = inventory_.context;
     driver.upgrade = inventory_.upgrade;
     driver.home_network = std::move(home_network_);
     driver.limits = std::move(facts_.unread);

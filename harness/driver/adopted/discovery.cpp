@@ -1,6 +1,8 @@
 #include "harness/driver/adopted/discovery.hpp"
 
+#include "harness/cluster/manifests.hpp"
 #include "harness/driver/adopted/exec_credential.hpp"
+#include "harness/driver/adopted/user_kubeconfig.hpp"
 #include "harness/driver/process/supervisor.hpp"
 #include "harness/machines/local_containers.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
@@ -68,9 +70,18 @@ Result<Discovery> discover(const DiscoveryOptions& options) {
   inventory.uid = found.facts.uid;
   inventory.cluster = options.name.empty() ? access.config.cluster_name : options.name;
   // `skidpad up` lays its kubeconfig beside its supervisor's state.
-  const std::string directory = runtime::parent_path(options.kubeconfig);
-  if (process::read_supervisor_state(directory)) inventory.supervised = directory;
+  for (const std::string& file : kubeconfig_files(options.kubeconfig)) {
+    const std::string directory = runtime::parent_path(file);
+    if (!process::read_supervisor_state(directory)) continue;
+    const auto own = client::load_kubeconfig(runtime.disk(), directory + "/kubeconfig");
+    if (own && own.value().ca_pem == access.config.ca_pem) inventory.supervised = directory;
+  }
   inventory.nodes = inventory_nodes(found.facts.nodes, options.ssh);
+  if (options.is_api_only) {
+    for (InventoryNode& node : inventory.nodes) node.has_access = false;
+    if (!std::exchange(inventory.supervised, "").empty()) inventory.workload_image = cluster::image_of(cluster::ClusterSpec(), "workload");
+    return found;
+  }
   const bool wants_ssh = options.ssh.port != 0 || !(options.ssh.user + options.ssh.identity_file + options.ssh.known_hosts_file).empty();
   if (!wants_ssh && inventory.supervised.empty()) inventory.nodes = runtime.run_until_complete(machines::with_local_containers(runtime, std::move(inventory.nodes), {"docker", "podman", "nerdctl"}));
   return found;

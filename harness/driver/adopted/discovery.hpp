@@ -13,6 +13,7 @@ struct DiscoveryOptions {
   std::string context;           ///< "" = the current one
   std::string name;              ///< of the cluster; "" = as the kubeconfig has it
   machines::SshAccess ssh;       ///< of every node that is no container; `host` is the node's address
+  bool is_api_only = false;      ///< no node gets a way of access
 };
 
 struct Discovery {

@@ -12,7 +12,6 @@ namespace skidpad::driver::adopted {
 struct UserAccess {
   client::Kubeconfig config;
   std::string context;  ///< the one that was read
-  std::string valid_until;  ///< RFC 3339; "" = not said
 };
 
 /// As client::load_kubeconfig, but `path` may be a list (user_kubeconfig.hpp), and the user's command is run: now, which blocks for at most a minute,

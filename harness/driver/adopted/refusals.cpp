@@ -34,7 +34,7 @@ std::vector<std::string> roles_of(const NodeFacts& node) {
   std::vector<std::string> roles;
   if (node.control_plane) roles.emplace_back("control_plane");
   if (node.etcd) roles.emplace_back("etcd");
-  if (node.worker) roles.emplace_back("worker");
+  if (node.worker || roles.empty()) roles.emplace_back("worker");
   return roles;
 }
 
@@ -47,7 +47,7 @@ std::string refuse_node(const InventoryNode& node, const NodeFacts* there) {
   std::vector<std::string> roles = node.roles, seen = roles_of(*there);
   std::sort(roles.begin(), roles.end());
   std::sort(seen.begin(), seen.end());
-  if (roles != seen) return who + " is " + runtime::joined(node.roles, ", ") + " there, and " + (seen.empty() ? "nothing" : runtime::joined(seen, ", ")) + " in the cluster" + discover_again;
+  if (roles != seen) return who + " is " + runtime::joined(node.roles, ", ") + " there, and " + runtime::joined(seen, ", ") + " in the cluster" + discover_again;
   return "";
 }
 
@@ -64,7 +64,16 @@ std::string refuse_by_name(const Inventory& inventory, const std::vector<std::st
   return "";
 }
 
+std::string refuse_context(const std::string& context, const std::string& cluster, const std::vector<std::string>& allowed) {
+  if (!is_in(allowed, cluster) && !is_in(allowed, context)) return "the context " + context + " leads to the cluster " + cluster + ", and a run disrupts it; --allow-cluster=" + cluster + " says that it may";
+  for (const std::string& name : {cluster, context}) {
+    if (looks_like_production(name) && !is_in(allowed, name)) return name + " looks like production; --allow-cluster=" + name + " as well says that it is to be broken";
+  }
+  return "";
+}
+
 std::string refuse_by_facts(const Inventory& inventory, const ClusterFacts& facts) {
+  if (facts.nodes.empty()) return "the cluster has no nodes";
   if (inventory.uid != facts.uid) return "the kubeconfig leads to another cluster than the inventory was made of: its uid is " + facts.uid + ", not " + inventory.uid;
   for (const InventoryNode& node : inventory.nodes) {
     const auto there = std::find_if(facts.nodes.begin(), facts.nodes.end(), [&](const NodeFacts& one) { return one.name == node.name; });

@@ -11,5 +11,7 @@ namespace skidpad::driver::adopted {
 std::string refuse_by_name(const machines::Inventory& inventory, const std::vector<std::string>& allowed);
 /// By what the cluster says of itself: another cluster, a node that is missing, new or elsewhere, or plays another role.
 std::string refuse_by_facts(const machines::Inventory& inventory, const ClusterFacts& facts);
+/// As refuse_by_name, where there is no inventory: either of the kubeconfig's two names confirms.
+std::string refuse_context(const std::string& context, const std::string& cluster, const std::vector<std::string>& allowed);
 
 }  // namespace skidpad::driver::adopted

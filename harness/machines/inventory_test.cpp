@@ -59,6 +59,8 @@ TEST(Inventory, NamesTheFieldThatIsWrong) {
       {"a port beyond all", R"([{"op": "add", "path": "/nodes/0/ssh/port", "value": 70000}])", "nodes[0].ssh.port: expected a whole number"},
       {"an engine that nobody knows", R"([{"op": "replace", "path": "/nodes/1/container/engine", "value": "lxc"}])", "nodes[1].container.engine: expected one of docker"},
       {"a boot without end", R"([{"op": "add", "path": "/nodes/0/boot_timeout", "value": "31m"}])", "nodes[0].boot_timeout: expected a time above 0"},
+      {"ssh without access", R"([{"op": "add", "path": "/nodes/0/access", "value": "none"}])", "nodes[0].ssh: expected nothing"},
+      {"an unknown access", R"([{"op": "add", "path": "/nodes/0/access", "value": "api"}])", "nodes[0].access: expected none"},
       {"no access", R"([{"op": "remove", "path": "/nodes/0/ssh"}])", "nodes[0].ssh: expected either ssh or container"},
       {"a role of its own", R"([{"op": "replace", "path": "/nodes/0/roles/1", "value": "boss"}])", "nodes[0].roles[1]: expected one of control_plane"},
       {"a name for an address", R"([{"op": "replace", "path": "/nodes/0/address", "value": "a.lab"}])", "nodes[0].address: expected"},

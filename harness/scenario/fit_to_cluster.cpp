@@ -139,6 +139,9 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   if (std::string why = hide_workload_registry(scenario, cluster, fit); !why.empty()) return why;
   if (std::string crowded = lacks_room(scenario, cluster); !crowded.empty()) return crowded;
   if (std::string why = gets_machines_back(scenario, cluster) ? "" : keep_workers_machines(scenario, fit); !why.empty()) return why;
+  const bool drains = std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.kind->word == "drain_node"; });
+  const bool has_budget = std::ranges::any_of(scenario.workload.deployments, [](const WorkloadDeployment& deployment) { return deployment.available_min.has_value(); });
+  if (drains && has_budget && wants_workers && node_count(topology, Role::worker) == 1) return "the scenario drains a worker, and the cluster has no other worker for its pods";
   const bool spared = wants_workers && topology.workers == 1 && spare_lone_worker(scenario, fit);
   const bool has_own = scenario.controllers.runs(cluster::own_controller_word);
   leave_own_controller(scenario, fit);

@@ -189,15 +189,19 @@ class Return {
   std::vector<Interval> held_;  ///< counts only if nothing else was disturbed
 };
 
-void summarise(Recovery& recovery) {
+/// @param nodes_given_up  nothing replaces a lost node: after its detection, the recovery is that of its pods
+void summarise(Recovery& recovery, bool nodes_given_up) {
   if (const LayerRecovery* primary = find_layer(recovery, recovery.primary_layer); primary && primary->disturbed)
     for (const Phase phase : {Phase::detected, Phase::decided, Phase::acted})
       if (const auto found = primary->milestones.find(phase); found != primary->milestones.end()) recovery.milestones[phase] = found->second;
+  if (const LayerRecovery* pods = find_layer(recovery, "workload"); pods && nodes_given_up)
+    for (const Phase phase : {Phase::decided, Phase::acted})
+      if (const auto found = pods->milestones.find(phase); found != pods->milestones.end()) recovery.milestones.insert(*found);
   for (const Phase phase : {Phase::converged, Phase::redundancy_back}) {
     std::optional<Milestone> latest;
     bool complete = true;
     for (const LayerRecovery& layer : recovery.layers) {
-      if (!layer.disturbed || layer.lowest >= layer.wanted) continue;
+      if (!layer.disturbed || layer.lowest >= layer.wanted || (nodes_given_up && layer.layer == "nodes")) continue;
       const auto found = layer.milestones.find(phase);
       if (found == layer.milestones.end()) complete = false;
       else if (!latest || found->second.time > latest->time) latest = Milestone{found->second.time, layer.layer + ": " + found->second.evidence};
@@ -263,7 +267,7 @@ Recovery recovery_of(const JudgedRun& run) {
   for (auto& [layer, of_layer] : trackers)
     if (!find_layer(recovery, layer)) recovery.layers.push_back(of_layer.finish());
   if (!recovery.injected) return recovery;
-  summarise(recovery);
+  summarise(recovery, !run.expected.layers_restored.empty() && std::ranges::count(run.expected.layers_restored, "nodes") == 0);
   recovery.pauses = run.leaps();
   Return back(run, recovery);
   for (LayerRecovery& layer : recovery.layers) back.follow(layer);

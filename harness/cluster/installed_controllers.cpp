@@ -148,6 +148,7 @@ Task<Result<void>> install_controllers(KubernetesClient& api, std::string run_na
   CO_TRY(co_await api.patch(client::types::namespaces, "", run_namespace, client::PatchType::merge, std::move(note)));
   for (Json& object : objects) {
     object["metadata"]["annotations"][run_label] = run_namespace;
+    if (has_pods(object)) object["spec"]["template"]["metadata"]["annotations"][run_label] = run_namespace;
     CO_TRY(co_await api.raw("POST", collection_path(object), object.dump()));
   }
   const runtime::Instant due = api.runtime().now() + controllers_ready_max;

@@ -83,6 +83,10 @@ std::vector<Json> portable_objects(const Addon& addon, const AddonSite& site, co
   const bool has_files = !data.empty();
   if (!has_files) objects.erase(files);
   for (Json& object : objects) {
+    if (text_at(object, {"kind"}) == "Service") {  // the harness looks at it from outside
+      object["spec"].erase("clusterIP");
+      object["spec"]["type"] = "NodePort";
+    }
     if (!runtime::find(object, {"spec", "template"}).is_object()) continue;
     Json& pod = object["spec"]["template"]["spec"];
     pod["containers"][0]["image"] = addon.released ? with_tag(image, site.spec.release) : image;

@@ -94,6 +94,7 @@ class Runner::Run {
     if (!created) run_.abort("making the run's namespace: " + created.error().message);
     run_.provider.server = existing.spec.provider;
     run_.provider.token = existing.spec.provider_token;
+    run_.managed_etcd_version = cluster::managed_etcd_version(cluster::ClusterSpec());
     const auto installed = co_await run_.driver.install_controllers(run_.plan.cluster);
     if (!installed) run_.abort("installing the controllers: " + installed.error().message);
     begin_view();
@@ -150,7 +151,7 @@ class Runner::Run {
     if (!created) run_.abort("creating the workload: " + created.error().message);
     scraper_.interval = scrape_interval(run_.plan.timers);
     scraper_.timeout = 1s;
-    if (run_.driver.existing() != nullptr && has_only_api(*run_.driver.existing())) scraper_.proxy = run_.admin.get();
+    if (run_.driver.existing() != nullptr && !run_.driver.existing()->spec.components.empty()) scraper_.proxy = run_.admin.get();  // only our own pod network is routed to this machine
     scraper_.prefixes = {"leader_election_", "etcd_server_has_leader", "etcd_server_leader_changes_seen_total", "process_resident_memory_bytes"};
     for (const cluster::Addon* controller : cluster::addons()) scraper_.prefixes.emplace_back(controller->metrics_prefix);
     scraper_.targets = [this] { return run_.view->scrape_targets(); };

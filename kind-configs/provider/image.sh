@@ -26,6 +26,7 @@ else
   strip "$own/bin/skidpad" 2>/dev/null || true
   if etcdctl=$(command -v etcdctl); then take "$etcdctl" etcdctl; fi
 fi
+ln -s libexec/skidpad/bin "$work/root/usr/bin"
 for program; do ln -s ../bin/skidpad "$own/$program"; done
 
 cd "$work"

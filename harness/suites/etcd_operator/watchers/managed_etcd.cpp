@@ -72,16 +72,22 @@ Task<Result<void>> ManagedEtcd::create(std::string version, Instant due, const c
                       {"etcdArguments",
                        {flag("--heartbeat-interval=", timers_.etcd_heartbeat_interval), flag("--election-timeout=", timers_.etcd_election_timeout)}}}},
                     {"recovery", {{"grace", runtime::format_go_duration(grace_)}, {"autoRecover", settings_.auto_recover}}}};
+  if (existing != nullptr) object["spec"]["pod"].erase("nodeSelector");  // its workers have no such label; taints keep members off the other nodes
   if (settings_.tls) object["spec"]["TLS"] = Json::object();
   objects.emplace_back(fault::etcd_clusters, object);
   if (backup_every_ > Duration::zero()) {
     const auto seconds = std::max<std::int64_t>(1, std::chrono::duration_cast<std::chrono::seconds>(backup_every_).count());
+    std::string store = cluster::object_store_address;
+    if (existing != nullptr) {
+      CO_TRY(const Json service, co_await admin_.get(client::types::services, namespace_name, "object-store"));
+      store = runtime::text_at(service, {"spec", "clusterIP"});
+    }
     object["metadata"]["name"] = backup_name;
     object["spec"] = {{"clusterName", cluster_name},
                       {"storageType", "S3"},
                       {"s3",
                        {{"path", std::string(cluster::object_store_bucket) + "/etcd"},
-                        {"endpoint", std::string("http://") + cluster::object_store_address + ":" + std::to_string(cluster::object_store_port)},
+                        {"endpoint", "http://" + store + ":" + std::to_string(cluster::object_store_port)},
                         {"awsSecret", "object-store"}}},
                       {"backupPolicy", {{"backupIntervalInSecond", seconds}, {"maxBackups", 5}}}};
     objects.emplace_back(fault::etcd_backups, object);

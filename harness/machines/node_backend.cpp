@@ -25,7 +25,6 @@ constexpr Duration unit_time = 120s;  ///< systemd waits for 90 s before it kill
 constexpr Duration power_time = 60s;
 constexpr Duration controller_time = 30s;
 constexpr Duration member_time = 5min;  ///< a server of k3s takes a minute to reset itself
-constexpr Duration boot_time_max = 5min;
 
 class AdoptedNodes final : public NodeBackend {
  public:
@@ -351,7 +350,7 @@ Task<Result<void>> AdoptedNodes::install_now(MachineSpec spec) {
   if (options_.dry_run) co_return success();
   CO_TRY(InventoryNode created, co_await supply_->create(spec.name, spec.labels["role"]));
   NodeState& node = take_in(std::move(created));
-  const runtime::Instant due = runtime_.now() + boot_time_max;
+  const runtime::Instant due = runtime_.now() + node.inventory.boot_timeout;
   while (!co_await answers(node) && runtime_.now() < due) co_await runtime_.sleep_for(500ms);
   CO_TRY(co_await look(node));
   co_return co_await find_neighbours();
@@ -368,7 +367,7 @@ Task<Result<void>> AdoptedNodes::destroy_now(std::string name) {
   node.off = node.gone = true;
   node.inventory.roles.clear();
   node.guardian->stops();
-  network_.forget(name);
+  operations_.spawn("links of " + name, network_.remove(name));
   co_await node.access->disconnect();
   (void)runtime_.disk().remove_recursively(directory_ + "/undo/" + journal_name(name));
   // Nobody is to switch it on again: an undo that does nothing takes the place of that one.

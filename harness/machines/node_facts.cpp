@@ -7,13 +7,34 @@ namespace skidpad::machines {
 using runtime::Error;
 using runtime::ErrorCode;
 
-const char* const facts_script = R"SH(echo "boot $(cat /proc/sys/kernel/random/boot_id)"
+const std::string facts_script = std::string(list_addresses_script) + R"SH(echo "boot $(cat /proc/sys/kernel/random/boot_id)"
 echo "uid $(id -u)"
 echo "ssh $SSH_CONNECTION"
 ip -o -4 addr show 2>/dev/null | while read -r number device family address rest; do echo "address ${address%/*}"; done
-server=$(sed -n 's|^ *server: *"\{0,1\}https://||p' /etc/kubernetes/kubelet.conf 2>/dev/null | head -n 1)
-server=${server%%[:/\"]*}
-[ -z "$server" ] || getent ahostsv4 "$server" | while read -r address rest; do echo "api $address"; done
+# An agent of k3s or RKE2 that reaches no server falls back on the address where it registered.
+{
+  sed -n 's|^ *server: *"\{0,1\}https://||p' /etc/kubernetes/kubelet.conf | head -n 1
+  sed -n 's|.*"ServerURL": *"https://||p' /var/lib/rancher/*/agent/etc/*agent-load-balancer.json
+} 2>/dev/null | sed -e 's|^\[\([^]]*\)\].*|\1|' -e t -e 's|[:/"].*||' | sort -u | while read -r server; do
+  case $server in
+    *:*) echo "$server" ;;
+    *[!0-9.]*) getent ahosts "$server" ;;
+    *) echo "$server" ;;
+  esac
+done | while read -r address rest; do
+  case $address in '' | 127.* | ::1) ;; *) echo "api $address" ;; esac
+done
+has_device() { ip link show dev "$1" >/dev/null 2>&1; }
+if has_device cilium_host; then
+  echo "bypass Cilium"
+  if has_device cilium_vxlan || has_device cilium_geneve; then echo "tunneled yes"; fi
+elif has_device bpfin.cali; then
+  echo "bypass Calico's eBPF datapath"
+else
+  ip -o addr show scope global 2>/dev/null | cut -d' ' -f2 | sort -u | while read -r device; do
+    case $(ip link show dev "$device"; tc filter show dev "$device" ingress) in *" xdp"* | *" bpf "*) echo "bypass an eBPF program on $device" ;; esac
+  done 2>/dev/null
+fi
 for program in nft iptables iptables-restore tc fallocate date cmp stat head tail ip setsid getent; do
   ! command -v "$program" >/dev/null || echo "program $program"
 done
@@ -66,7 +87,17 @@ fi
 while read -r key value; do [ "$key" != CapEff: ] || echo "capabilities $value"; done </proc/self/status
 if [ -d /run/systemd/system ] && command -v systemctl >/dev/null; then
   echo "systemd yes"
-  for unit in crio containerd docker; do
+  # Another runtime may run beside the kubelet's, such as Docker's containerd beside that of k3s.
+  endpoint=$({ tr '\0' ' ' <"/proc/$(pidof -s kubelet)/cmdline"; echo; cd /var/lib/kubelet && cat kubeadm-flags.env instance-config.yaml config.yaml; } 2>/dev/null |
+    sed -n 's|.*container-\{0,1\}[rR]untime-\{0,1\}[eE]ndpoint[=: "]*\([^ "]*/[^ "]*\).*|\1|p' | head -n 1)
+  [ -n "$endpoint" ] || [ ! -d /run/k3s/containerd ] || endpoint=embedded
+  case $endpoint in
+    '') units='crio containerd docker' ;;
+    */crio.sock) units=crio ;;
+    */run/containerd/containerd.sock | *docker*) units='containerd docker' ;;
+    *) units= ;;
+  esac
+  for unit in $units; do
     ! systemctl is-active --quiet "$unit" || { echo "runtime $unit"; break; }
   done
   for unit in chronyd chrony ntpd ntp ntpsec openntpd systemd-timesyncd; do
@@ -83,6 +114,7 @@ echo "end"
 Result<NodeFacts> parse_facts(std::string_view printed) {
   NodeFacts facts;
   std::string nft_trouble, iptables_trouble;
+  facts.sources = parse_addresses(printed);
   bool whole = false;
   std::istringstream lines{std::string(printed)};
   for (std::string line; std::getline(lines, line);) {
@@ -97,6 +129,8 @@ Result<NodeFacts> parse_facts(std::string_view printed) {
     if (key == "program") facts.programs.insert(value);
     if (key == "links" && facts.link_tool == LinkTool::none) facts.link_tool = value == "nft" ? LinkTool::nft : LinkTool::iptables;
     if (key == "trouble") facts.link_trouble += (facts.link_trouble.empty() ? "" : "; ") + value;
+    if (key == "bypass") facts.bypass = value;
+    if (key == "tunneled") facts.bypass_tunneled = true;
     if (key == "limit") facts.limit_trouble = value;
     if (key == "netem") facts.netem_trouble = value;
     if (key == "disk") {
@@ -122,6 +156,8 @@ Result<NodeFacts> parse_facts(std::string_view printed) {
 
 std::string lacking(const NodeFacts& facts, const Neighbours& neighbours, NodeAbility ability) {
   const auto program = [&facts](const std::string& name) { return facts.programs.contains(name) ? "" : "there is no program " + name; };
+  const bool between_nodes = ability == NodeAbility::cut_links || ability == NodeAbility::lose_frames || ability == NodeAbility::limit_links;
+  if (!facts.bypass.empty() && (ability == NodeAbility::silence_names || (between_nodes && !facts.bypass_tunneled))) return facts.bypass + " may take the packets of pods past the firewall";
   switch (ability) {
     case NodeAbility::signal_processes:
     case NodeAbility::pause: return program("head");

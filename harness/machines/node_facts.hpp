@@ -2,6 +2,7 @@
 /// What a node is and has, found out before anything is done to it, and from it what cannot be done there and why.
 #pragma once
 
+#include "harness/machines/node_addresses.hpp"
 #include "harness/machines/node_faults.hpp"
 #include "harness/machines/node_links.hpp"
 
@@ -12,10 +13,13 @@ struct NodeFacts {
   bool root = false;
   std::string ssh_connection;        ///< as sshd says it; "" without ssh
   std::vector<std::string> addresses;
-  std::set<std::string> api_addresses;  ///< where the kubelet finds the API: a node's own, or a load balancer's; none if kubeadm did not tell it
+  std::vector<NodeAddress> sources;
+  std::set<std::string> api_addresses;  ///< where the kubelet finds the API: a node's own, or a load balancer's; known for kubeadm, k3s and RKE2
   std::set<std::string> programs;    ///< of those that we use
   LinkTool link_tool = LinkTool::none;
   std::string link_trouble;          ///< why neither nft nor iptables will do
+  std::string bypass;                ///< the eBPF datapath that may take packets past the firewall; "" for none
+  bool bypass_tunneled = false;      ///< packets between nodes meet the firewall all the same
   std::string limit_trouble;         ///< why the kernel cannot limit what a link carries; "" if it can
   std::string netem_trouble;         ///< why the kernel cannot delay packets; "" if it can
   std::string disk_directory;        ///< where etcd has its data, or else the kubelet
@@ -25,12 +29,12 @@ struct NodeFacts {
   bool may_set_clock = false;
   bool systemd = false;
   std::string distribution;          ///< "kubeadm", "k3s", "rke2": whose etcd runs there; "" for none, or another's
-  std::string runtime_unit;          ///< systemd's, of the container runtime; "" if it has none of its own
+  std::string runtime_unit;          ///< systemd's, of the kubelet's container runtime; "" if it has none of its own
   NodeClock clock;
 };
 
 /// Only reads. What needs a trial is tried where it changes nothing.
-extern const char* const facts_script;
+extern const std::string facts_script;
 /// corrupt if it is not what the script prints.
 Result<NodeFacts> parse_facts(std::string_view printed);
 

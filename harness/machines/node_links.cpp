@@ -2,6 +2,7 @@
 
 #include <sstream>
 
+#include "harness/machines/node_addresses.hpp"
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/sha256.hpp"
 
@@ -11,6 +12,12 @@ namespace {
 
 /// A packet may be one of 64 KiB here, which the kernel cuts later.
 constexpr std::uint64_t burst_bytes_min = 128 << 10;
+/// Of the discard service. Probes that are dropped are not counted: only the cluster's own packets confirm a fault.
+const std::string probe_port = "9";
+/// In place of a sender's name, for the rule that counts probes from any other address.
+const std::string leak_comment = "leaked -";
+
+std::string nft_source(const std::string& address) { return (is_ipv6(address) ? "    ip6 saddr " : "    ip saddr ") + address + " "; }
 
 std::string table_of(const std::string& run_id) {
   std::string table = "skidpad_" + run_id;
@@ -33,17 +40,21 @@ std::optional<Connection> way_in(const std::string& ssh_connection) {
   Connection connection;
   std::string skipped;
   words >> connection.client >> skipped >> skipped >> connection.port;
-  if (connection.port.empty() || !runtime::is_ipv4(connection.client)) return std::nullopt;
+  if (connection.port.empty()) return std::nullopt;
+  connection.client.resize(std::min(connection.client.size(), connection.client.find('%')));
   return connection;
 }
 
 std::string nft_rules(const std::string& table, const std::vector<IncomingLink>& links, const std::string& ssh_connection) {
   std::string text = "table inet " + table + " {}\ndelete table inet " + table + "\ntable inet " + table + " {\n  chain incoming {\n    type filter hook prerouting priority -300; policy accept;\n";
-  if (const auto way = way_in(ssh_connection)) text += "    ip saddr " + way->client + " tcp dport " + way->port + " accept\n";
+  // Without neighbour discovery, a link that is cut one way would fail both ways.
+  text += "    iif lo accept\n    icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept\n";
+  if (const auto way = way_in(ssh_connection)) text += nft_source(way->client) + "tcp dport " + way->port + " accept\n";
   for (const IncomingLink& link : links) {
     // One rule for each: a set refuses networks that overlap.
     for (const std::string& address : link.addresses) {
-      const std::string from = "    ip saddr " + address + " ";
+      const std::string from = nft_source(address);
+      if (link.rule.cut) text += from + "udp dport " + probe_port + " drop\n";
       text += from + "counter comment \"all " + link.from + "\"\n";
       if (link.rule.cut) {
         text += from + "counter drop comment \"cut " + link.from + "\"\n";
@@ -53,17 +64,23 @@ std::string nft_rules(const std::string& table, const std::vector<IncomingLink>&
       if (const std::uint64_t rate = link.rule.bytes_per_second_max; rate > 0 && !link.rule.cut) {
         text += from + "limit rate over " + std::to_string(rate) + " bytes/second burst " + std::to_string(std::max(rate / 10, burst_bytes_min)) + " bytes counter drop comment \"over " + link.from + "\"\n";
       }
+      if (!link.rule.cut) text += from + "accept\n";  // else an address inside one of the networks would lose packets twice
     }
   }
-  return text + "  }\n}\n";
+  return text + "    udp dport " + probe_port + " counter comment \"" + leak_comment + "\"\n  }\n}\n";
 }
 
-std::string iptables_rules(const std::string& chain, const std::vector<IncomingLink>& links, const std::string& ssh_connection) {
-  std::string text = "*mangle\n:" + chain + " - [0:0]\n";
-  if (const auto way = way_in(ssh_connection)) text += "-A " + chain + " -s " + way->client + " -p tcp --dport " + way->port + " -j RETURN\n";
+std::string iptables_rules(const std::string& program, const std::string& chain, const std::vector<IncomingLink>& links, const std::string& ssh_connection) {
+  const bool six = program == "ip6tables";
+  std::string text = "*mangle\n:" + chain + " - [0:0]\n-A " + chain + " -i lo -j RETURN\n";
+  if (six) text += "-A " + chain + " -p icmpv6 --icmpv6-type neighbour-solicitation -j RETURN\n-A " + chain + " -p icmpv6 --icmpv6-type neighbour-advertisement -j RETURN\n";
+  if (const auto way = way_in(ssh_connection); way && is_ipv6(way->client) == six) text += "-A " + chain + " -s " + way->client + " -p tcp --dport " + way->port + " -j RETURN\n";
   for (const IncomingLink& link : links) {
     for (const std::string& address : link.addresses) {
-      const std::string from = "-A " + chain + " -s " + address + " -m comment --comment ";
+      if (is_ipv6(address) != six) continue;
+      const std::string source = "-A " + chain + " -s " + address;
+      if (link.rule.cut) text += source + " -p udp --dport " + probe_port + " -j DROP\n";
+      const std::string from = source + " -m comment --comment ";
       text += from + "\"all " + link.from + "\"\n";
       if (link.rule.cut) {
         text += from + "\"cut " + link.from + "\" -j DROP\n";
@@ -75,9 +92,22 @@ std::string iptables_rules(const std::string& chain, const std::vector<IncomingL
         const std::string kilobytes = std::to_string(rate) + "kb";  // iptables takes no smaller burst than a second's
         text += from + "\"over " + link.from + "\" -m hashlimit --hashlimit-name " + runtime::to_hex(runtime::sha256(chain + address)).substr(0, 12) + " --hashlimit-above " + kilobytes + "/s --hashlimit-burst " + kilobytes + " -j DROP\n";
       }
+      if (!link.rule.cut) text += source + " -j RETURN\n";
     }
   }
-  return text + "COMMIT\n";
+  return text + "-A " + chain + " -p udp --dport " + probe_port + " -m comment --comment \"" + leak_comment + "\"\nCOMMIT\n";
+}
+
+std::string set_chain_script(const std::string& program, const std::string& chain, const std::vector<IncomingLink>& links, const std::string& ssh_connection) {
+  const std::string tables = program + " -w 10 -t mangle ";
+  return program + "-restore -w 10 --noflush <<'RULES' || exit 1\n" + iptables_rules(program, chain, links, ssh_connection) + "RULES\n" +
+         tables + "-C PREROUTING -j " + chain + " 2>/dev/null || " + tables + "-I PREROUTING 1 -j " + chain + " || exit 1\n";
+}
+
+std::string remove_chain_script(const std::string& program, const std::string& chain) {
+  const std::string tables = program + " -w 10 -t mangle ";
+  return "if " + tables + "-S " + chain + " >/dev/null 2>&1; then\n  while " + tables + "-D PREROUTING -j " + chain + " 2>/dev/null; do :; done\n  " +
+         tables + "-F " + chain + " && " + tables + "-X " + chain + " || exit 1\nfi\n";
 }
 
 }  // namespace
@@ -86,7 +116,8 @@ std::string remove_nft_table_script(const std::string& table) { return "printf '
 
 std::string list_links_script(LinkTool tool, const std::string& run_id) {
   if (tool == LinkTool::nft) return "nft list table inet " + table_of(run_id) + " 2>/dev/null";
-  return "iptables -w 10 -t mangle -L " + chain_of(run_id) + " -v -x -n 2>/dev/null";
+  const std::string list = " -w 10 -t mangle -L " + chain_of(run_id) + " -v -x -n 2>/dev/null";
+  return "ip6tables" + list + "\niptables" + list;
 }
 
 NodeFault links_fault(LinkTool tool, const std::string& run_id, const std::vector<IncomingLink>& links, const std::string& ssh_connection) {
@@ -102,10 +133,10 @@ NodeFault links_fault(LinkTool tool, const std::string& run_id, const std::vecto
     return fault;
   }
   const std::string chain = chain_of(run_id);
-  fault.undo = "if " + list + "; then\n  while iptables -w 10 -t mangle -D PREROUTING -j " + chain + " 2>/dev/null; do :; done\n  iptables -w 10 -t mangle -F " + chain +
-               " && iptables -w 10 -t mangle -X " + chain + "\nfi";
-  fault.action = list + "\niptables-restore -w 10 --noflush <<'RULES' || exit 1\n" + iptables_rules(chain, links, ssh_connection) + "RULES\niptables -w 10 -t mangle -C PREROUTING -j " +
-                 chain + " 2>/dev/null || iptables -w 10 -t mangle -I PREROUTING 1 -j " + chain;
+  const bool has_ipv6 = std::any_of(links.begin(), links.end(), [](const IncomingLink& link) { return std::any_of(link.addresses.begin(), link.addresses.end(), is_ipv6); });
+  fault.undo = list + "\n" + remove_chain_script("iptables", chain) + remove_chain_script("ip6tables", chain);
+  fault.action = list + "\n" + set_chain_script("iptables", chain, links, ssh_connection) +
+                 (has_ipv6 ? set_chain_script("ip6tables", chain, links, ssh_connection) : remove_chain_script("ip6tables", chain));
   return fault;
 }
 
@@ -127,7 +158,7 @@ std::map<std::string, LinkCounters> parse_link_counters(std::string_view printed
     std::uint64_t packets = 0, bytes = 0;
     if (nft) counted >> skipped >> packets >> skipped >> bytes;
     else counted >> packets >> bytes;
-    if (counted.fail()) continue;
+    if (counted.fail() || line.find(leak_comment) != std::string::npos) continue;
     LinkCounters& link = counters[from];
     if (kind == "all") {
       link.frames += packets;
@@ -148,9 +179,29 @@ std::map<std::string, LinkCounters> parse_link_counters(std::string_view printed
   return counters;
 }
 
+std::string probe_links_script(const std::string& main_address, const std::vector<std::string>& addresses) {
+  return "port=" + probe_port + " main=" + shell_quoted(main_address) + "\nfor address in " + shell_line(addresses) + R"SH(; do
+  case $address in fe80:*) continue ;; *:*) family=-6 ;; *) family=-4 ;; esac
+  [ "$address" = "$main" ] || ip $family route show match "$address" | grep -qv '^default' || continue
+  { bash -c 'echo >"/dev/udp/$0/$1"' "$address" "$port" || echo | nc -u -w 1 "$address" "$port"; } &
+done >/dev/null 2>&1
+wait
+)SH";
+}
+
+bool has_leaked(std::string_view printed) {
+  std::istringstream lines{std::string(printed)};
+  for (std::string line; std::getline(lines, line);) {
+    if (line.find(leak_comment) == std::string::npos) continue;
+    const std::size_t named = line.find("packets ");  // iptables begins with the number
+    if (std::strtoull(line.c_str() + (named == std::string::npos ? 0 : named + 8), nullptr, 10) > 0) return true;
+  }
+  return false;
+}
+
 std::string list_routes_script(const std::vector<std::string>& addresses) {
   std::string script;
-  for (const std::string& address : addresses) script += "echo via " + shell_quoted(address) + "\nip -4 route show table all via " + shell_quoted(address) + " 2>/dev/null\n";
+  for (const std::string& address : addresses) script += "echo via " + shell_quoted(address) + (is_ipv6(address) ? "\nip -6" : "\nip -4") + " route show table all via " + shell_quoted(address) + " 2>/dev/null\n";
   return script + "exit 0";
 }
 
@@ -168,7 +219,7 @@ std::map<std::string, std::vector<std::string>> parse_routes(std::string_view pr
       continue;
     }
     const std::size_t slash = first.find('/');
-    const bool network = runtime::is_ipv4(first.substr(0, slash)) && (slash == std::string::npos || first.size() > slash + 2 || first[slash + 1] >= '8');
+    const bool network = (is_ipv6(first) || runtime::is_ipv4(first.substr(0, slash))) && (slash == std::string::npos || first.size() > slash + 2 || first[slash + 1] >= '8');
     if (current != nullptr && network && std::find(current->begin(), current->end(), first) == current->end()) current->push_back(first);
   }
   return routes;

@@ -16,7 +16,7 @@ enum class LinkTool {
 
 struct IncomingLink {
   std::string from;
-  std::vector<std::string> addresses;  ///< IPv4 addresses and networks: the sender's and what is routed through it
+  std::vector<std::string> addresses;  ///< addresses and networks of both families: the sender's and what is routed through it
   LinkRule rule;                       ///< only cut, loss and bandwidth count
 };
 
@@ -32,6 +32,11 @@ std::string list_links_script(LinkTool tool, const std::string& run_id);
 
 /// What rules counted, by sender, from the output of list_links_script(), of a fault that replaced rules, or of its undo.
 std::map<std::string, LinkCounters> parse_link_counters(std::string_view printed);
+
+/// For the sender of a cut link: sends a datagram to the receiver's main address, and to those others that it has a route to. Needs bash or nc.
+std::string probe_links_script(const std::string& main_address, const std::vector<std::string>& addresses);
+/// Whether such a datagram got past the rules, from the output of list_links_script().
+bool has_leaked(std::string_view printed);
 
 /// For each address: "via ADDRESS" and the routes that lead through it.
 std::string list_routes_script(const std::vector<std::string>& addresses);

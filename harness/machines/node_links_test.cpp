@@ -21,19 +21,27 @@ TEST(NodeLinks, KeepOurOwnWayInOpenBeforeTheyDropAnything) {
   EXPECT_NE(fault.action.find(R"SH(table inet skidpad_run_7 {
   chain incoming {
     type filter hook prerouting priority -300; policy accept;
+    iif lo accept
+    icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept
     ip saddr 10.0.0.5 tcp dport 2222 accept
+    ip saddr 10.0.0.5 udp dport 9 drop
     ip saddr 10.0.0.5 counter comment "all worker-1"
     ip saddr 10.0.0.5 counter drop comment "cut worker-1"
+    ip saddr 10.244.1.0/24 udp dport 9 drop
     ip saddr 10.244.1.0/24 counter comment "all worker-1"
     ip saddr 10.244.1.0/24 counter drop comment "cut worker-1"
     ip saddr 10.0.0.6 counter comment "all worker-2"
     ip saddr 10.0.0.6 numgen random mod 20 < 1 counter drop comment "lost worker-2"
+    ip saddr 10.0.0.6 accept
+    udp dport 9 counter comment "leaked -"
   }
 })SH"),
             std::string::npos)
       << fault.action;
   const std::string tables = links_fault(LinkTool::iptables, "run-7", one_cut_one_lossy(), "10.0.0.5 50000 10.0.0.1 2222").action;
   EXPECT_LT(tables.find("-A SKIDPAD-run-7 -s 10.0.0.5 -p tcp --dport 2222 -j RETURN"), tables.find("-j DROP")) << tables;
+  const std::string by_ipv6 = links_fault(LinkTool::nft, "run-7", one_cut_one_lossy(), "fe80::5%eth0 50000 fe80::1%eth0 22").action;
+  EXPECT_LT(by_ipv6.find("ip6 saddr fe80::5 tcp dport 22 accept"), by_ipv6.find("drop")) << by_ipv6;
 }
 
 // The guardian tries again what fails: an nft that was busy must not pass for one that found nothing.

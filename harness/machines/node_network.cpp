@@ -66,6 +66,7 @@ Result<void> NodeNetwork::check(const LinkChange& change) const {
 }
 
 Task<Result<void>> NodeNetwork::change(std::vector<LinkChange> changes) {
+  const runtime::Mutex::Held held = co_await changing_.lock();
   for (const LinkChange& change : changes) CO_TRY(check(change));
   const Rules before = rules_;
   Rules after = rules_;
@@ -79,6 +80,7 @@ Task<Result<void>> NodeNetwork::change(std::vector<LinkChange> changes) {
     after[change.link] = change.rule;
     if (change.rule.healthy()) after.erase(change.link);
   }
+  co_await refresh_addresses(after);
   std::map<Part, Result<void>> done;
   const auto do_part = [](NodeNetwork& network, Part part, Rules rules, std::map<Part, Result<void>>& results) -> Task<void> {
     auto changed = co_await network.bring_about(part, std::move(rules));
@@ -108,11 +110,61 @@ Task<Result<void>> NodeNetwork::bring_about(Part part, Rules rules) {
   co_return co_await receive(node, std::move(rules));
 }
 
+/// A node gets addresses while it runs, such as when its pod network starts. One that does not answer keeps those that it had.
+Task<void> NodeNetwork::refresh_addresses(Rules rules) {
+  std::set<std::string> ends;
+  for (const auto& [link, rule] : rules) {
+    if (drops(rule) && !rules_.contains(link)) ends.insert({link.from, link.to});
+  }
+  const auto refresh = [](NodeState& node) -> Task<void> {
+    const auto printed = co_await ask(node, list_addresses_script);
+    if (printed) node.facts.sources = parse_addresses(printed.value());
+  };
+  runtime::TaskGroup asking(co_await runtime::CurrentStop());
+  for (const std::string& name : ends) asking.spawn("addresses of " + name, refresh(*nodes_.at(name)));
+  co_await asking.join();
+}
+
+/// Those that identify the node: neither what others have too, such as Docker's bridge, nor the API's virtual IP, which moves.
+std::vector<std::string> NodeNetwork::addresses_of(const NodeState& node, const LinkRule& rule) const {
+  std::vector<std::string> addresses{node.inventory.address};
+  for (const NodeAddress& own : node.facts.sources) {
+    if (own.tunneled && !rule.cut) continue;  // its packets would be lost twice
+    const auto shares = [&](const auto& other) {
+      if (other.second->gone) return false;
+      const NodeFacts& facts = other.second->facts;
+      if (own.added && facts.api_addresses.contains(own.address)) return true;
+      return other.second.get() != &node && std::any_of(facts.sources.begin(), facts.sources.end(), [&](const NodeAddress& one) { return one.address == own.address; });
+    };
+    const bool is_new = std::find(addresses.begin(), addresses.end(), own.address) == addresses.end();
+    if (is_new && std::none_of(nodes_.begin(), nodes_.end(), shares)) addresses.push_back(own.address);
+  }
+  return addresses;
+}
+
+/// Counters show only what the rules caught. A probe also shows what arrives from an address that they do not know.
+Task<Result<void>> NodeNetwork::check_cuts(NodeState& node, Rules rules) {
+  std::erase_if(rules, [this](const auto& rule) { return !rule.second.cut || nodes_.at(rule.first.from)->off; });
+  if (rules.empty() || options_.dry_run) co_return success();
+  const std::string script = probe_links_script(node.inventory.address, addresses_of(node, rules.begin()->second));
+  const auto probe = [](NodeState& sender, std::string sending) -> Task<void> { (void)co_await ask(sender, std::move(sending)); };
+  std::string senders;
+  runtime::TaskGroup probing(co_await runtime::CurrentStop());
+  for (const auto& [link, rule] : rules) {
+    senders += (senders.empty() ? "" : " or ") + link.from;
+    probing.spawn("probe from " + link.from, probe(*nodes_.at(link.from), script));
+  }
+  co_await probing.join();
+  CO_TRY(const std::string printed, co_await ask(node, list_links_script(node.facts.link_tool, options_.run_id)));
+  if (!has_leaked(printed)) co_return success();
+  co_return lacks(node.inventory.name, NodeAbility::cut_links, "packets from " + senders + " still arrive, from an address that is translated or shared");
+}
+
 /// The API's load balancer, where that is no node: whom no control-plane node reaches properly must not hear from them through it either.
 std::set<std::string> NodeNetwork::balancer_of(const NodeState& node, const Rules& rules) const {
   std::set<std::string> addresses = node.facts.api_addresses;
   for (const auto& [name, other] : nodes_) {
-    addresses.erase(other->inventory.address);
+    for (const std::string& own : addresses_of(*other, LinkRule{.cut = true})) addresses.erase(own);
     if (is_control_plane(*other) && !rules.contains({name, node.inventory.name})) return {};
   }
   return addresses;
@@ -126,23 +178,29 @@ Task<Result<void>> NodeNetwork::receive(NodeState& node, Rules rules) {
     co_return success();
   }
   std::vector<std::string> senders;
-  for (const auto& [link, rule] : rules) senders.push_back(nodes_.at(link.from)->inventory.address);
-  CO_TRY(const std::string printed_routes, co_await ask(node, list_routes_script(senders)));
-  const auto routes = parse_routes(printed_routes);
   std::vector<IncomingLink> links;
   std::set<std::string> balancer = balancer_of(node, rules);
   for (const auto& [link, rule] : rules) {
-    const std::string& address = nodes_.at(link.from)->inventory.address;
-    const auto known = routes.find(address);
-    links.push_back(IncomingLink{link.from, known == routes.end() ? std::vector<std::string>{address} : known->second, rule});
-    if (!is_control_plane(*nodes_.at(link.from))) continue;
-    links.back().addresses.insert(links.back().addresses.end(), balancer.begin(), balancer.end());
-    balancer.clear();
+    const NodeState& sender = *nodes_.at(link.from);
+    std::vector<std::string> addresses = addresses_of(sender, rule);
+    senders.insert(senders.end(), addresses.begin(), addresses.end());
+    if (is_control_plane(sender)) {
+      addresses.insert(addresses.end(), balancer.begin(), balancer.end());
+      balancer.clear();
+    }
+    links.push_back(IncomingLink{link.from, std::move(addresses), rule});
+  }
+  CO_TRY(const std::string printed_routes, co_await ask(node, list_routes_script(senders)));
+  const auto routes = parse_routes(printed_routes);
+  for (IncomingLink& link : links) {
+    for (const std::string& address : std::vector(link.addresses)) {
+      if (const auto behind = routes.find(address); behind != routes.end()) link.addresses.insert(link.addresses.end(), behind->second.begin() + 1, behind->second.end());
+    }
   }
   NodeFault fault = links_fault(node.facts.link_tool, options_.run_id, links, node.facts.ssh_connection);
   CO_TRY(const std::string printed, co_await node.guardian->apply(std::move(fault)));
   count(part, printed, counted_);
-  co_return success();
+  co_return co_await check_cuts(node, std::move(rules));
 }
 
 Task<Result<void>> NodeNetwork::send(NodeState& node, Rules rules) {
@@ -206,6 +264,13 @@ Task<Result<std::vector<LinkStatus>>> NodeNetwork::links() {
     statuses.push_back(std::move(status));
   }
   co_return statuses;
+}
+
+Task<void> NodeNetwork::remove(std::string node) {
+  forget(node);
+  std::vector<LinkChange> changes = healing();
+  std::erase_if(changes, [&node](const LinkChange& one) { return one.link.from != node && one.link.to != node; });
+  (void)co_await change(std::move(changes));  // what fails now is healed at the end of the run
 }
 
 void NodeNetwork::forget(const std::string& node) {

@@ -1,6 +1,6 @@
 /// @file node_network.hpp
 /// The links between adopted nodes: what is wrong with each, and what that did to its packets.
-/// Promise: changes take effect on all nodes at about the same time, or on none; counters only grow.
+/// Promise: changes take effect on all nodes at about the same time, or on none; counters only grow. A cut that lets a probe through is an error.
 #pragma once
 
 #include "harness/machines/node_state.hpp"
@@ -19,6 +19,8 @@ class NodeNetwork {
   Task<Result<std::vector<LinkStatus>>> links();
   /// The node is switched off, and its rules are gone.
   void forget(const std::string& node);
+  /// Heals the links of a node that was deleted: its addresses may go to another.
+  Task<void> remove(std::string node);
 
  private:
   using Rules = std::map<LinkName, LinkRule>;
@@ -30,6 +32,9 @@ class NodeNetwork {
   };
   Result<void> check(const LinkChange& change) const;
   Task<Result<void>> bring_about(Part part, Rules rules);
+  Task<void> refresh_addresses(Rules rules);
+  std::vector<std::string> addresses_of(const NodeState& node, const LinkRule& rule) const;
+  Task<Result<void>> check_cuts(NodeState& node, Rules rules);
   std::set<std::string> balancer_of(const NodeState& node, const Rules& rules) const;
   Task<Result<void>> receive(NodeState& node, Rules rules);
   Task<Result<void>> send(NodeState& node, Rules rules);
@@ -37,6 +42,7 @@ class NodeNetwork {
 
   const NodeStates& nodes_;
   const NodeBackendOptions& options_;
+  runtime::Mutex changing_;
   Rules rules_;                                             ///< healthy ones are not in it
   std::map<std::string, std::vector<LinkName>> delayed_;    ///< by sender, in the order of its queues
   std::map<LinkName, LinkCounters> counted_;                ///< by rules that are gone

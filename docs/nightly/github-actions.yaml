@@ -1,6 +1,6 @@
 # Copy to .github/workflows/nightly.yaml. MATRIX names the releases and scenarios.
 # Builds the default branch, runs the matrix, and keeps sixty nights for the trend. Further jobs run all of skidpad's own tests,
-# explore variations of the scenarios, and fuzz each parser for an hour.
+# run the five families on real Kubernetes, explore variations of the scenarios, and fuzz each parser for an hour.
 # A night with a failed run fails its job, which still keeps and uploads everything.
 name: nightly
 
@@ -27,10 +27,10 @@ jobs:
         shell: bash
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: ./dev package
       - run: apt-get install -y ./build/skidpad_*.deb
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v6
         with:
           path: nights
           key: nights-${{ github.run_id }}-${{ github.run_attempt }}
@@ -59,7 +59,7 @@ jobs:
             number=$((number + 1))
             skidpad bundle "$run" --out "failed/$number-$(basename "$run").tar.gz"
           done
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() && steps.night.outputs.folder }}
         with:
           name: night
@@ -73,7 +73,7 @@ jobs:
           rm -rf nights/*/runs
           printf '%s\0' nights/* | head -z -n -60 | xargs -0r rm -rf
       # actions/cache alone would keep nights without a failure only.
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v6
         if: ${{ !cancelled() && steps.night.outputs.folder }}
         with:
           path: nights
@@ -87,11 +87,34 @@ jobs:
       options: --privileged  # for tests with real processes
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0  # lint looks at files that are new since a commit
       - run: git config --global --add safe.directory "$PWD"
       - run: ./dev test --all
+
+  real:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    container:
+      image: debian:12
+      options: --privileged --cgroupns=host --init  # for the lab's Docker engine
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git docker.io
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
+        with: {go-version: stable, cache: false}
+      - uses: mamba-org/setup-micromamba@v3
+        with: {init-shell: none}
+      - run: ./dev test real --images lab
+      - uses: actions/upload-artifact@v7
+        if: ${{ !cancelled() }}
+        with:
+          name: real
+          path: |
+            run/real
+            build/lab/logs
+            docs/internals/agreement.md
 
   explore:
     runs-on: ubuntu-latest
@@ -99,10 +122,10 @@ jobs:
     container: debian:12
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: ./dev build skidpad
       - run: build/bin/skidpad explore --for 2h --seed "$GITHUB_RUN_NUMBER" --out findings
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: ${{ failure() }}
         with:
           name: findings
@@ -118,9 +141,9 @@ jobs:
         parser: [scenario, history_file, edn, kubeconfig, snapshot, go_template, yaml_tree, metrics_text, http]
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: FUZZ_SECONDS=3600 ./dev fuzz ${{ matrix.parser }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: ${{ failure() }}
         with:
           name: fuzz-${{ matrix.parser }}

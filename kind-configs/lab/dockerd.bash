@@ -16,6 +16,9 @@ in_memory=(/run/docker /run/containerd /etc/docker)
 # Nodes keep /var in volumes, and several etcd members on one disk slow each other down.
 (($(awk '/MemAvailable/ {print $2}' /proc/meminfo) < 8 * 1024 * 1024)) || in_memory+=("$data/volumes")
 rm -rf "$data"/{containers,volumes,network}
+# Otherwise dockerd makes this mount itself, and hides the one below it.
+mkdir -p "$data"
+mount --bind --make-shared "$data" "$data"
 for folder in "${in_memory[@]}"; do
   mkdir -p "$folder"
   mount -t tmpfs -o mode=700 tmpfs "$folder"

@@ -41,7 +41,7 @@ stop_engine() {
     timeout 60 tail --pid="$process" --follow /dev/null || die "the lab's Docker engine, process $process, did not stop"
   fi
   for hierarchy in /sys/fs/cgroup{,/*}/"${engine##*/}"; do [[ ! -d $hierarchy ]] || find "$hierarchy" -depth -type d -delete; done
-  rm -rf "$engine" "$lab"/{kubeconfig,inventory.yaml}
+  rm -rf "$engine" "$lab"/{*kubeconfig,inventory.yaml}
 }
 
 # enter_lab COMMAND...: replaces this shell, so that signals reach the command.

@@ -3,6 +3,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 umask 022
+started=$SECONDS
 
 readonly recipes=$PWD/kind-configs/lab lab=$PWD/build/lab
 readonly scratch=$lab/scratch image_path=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
@@ -22,14 +23,14 @@ help() {
 ./dev lab [up]               make the images that are missing or outdated, and start the lab's Docker engine
 ./dev lab exec COMMAND...    run a command in the lab, where docker, kind, kubectl and skidpad work
 ./dev lab kind [CONFIG]      create the kind cluster "lab"; by default with three control-plane nodes and two workers
-./dev lab kubeadm [WORKERS]  create the kubeadm cluster "kubeadm", by default with two workers, and write build/lab/inventory.yaml
+./dev lab kubeadm [WORKERS]  create or replace the cluster "kubeadm", by default with two workers, and write build/lab/inventory.yaml
 ./dev lab image              make only skidpad's image again, from what is in build/ now
 ./dev lab down               remove all clusters and stop the engine
 ./dev lab remove             also remove the images and build/lab
 TEXT
 }
 
-say() { printf '[%4ds] %s\n' "$SECONDS" "$*" >&2; }
+say() { printf '[%4ds] %s\n' "$((SECONDS - started))" "$*" >&2; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
 # step "INPUT..." FUNCTION [ARGUMENT]: runs the function, unless it has run with these inputs. An input is a pattern for files in this folder, or for

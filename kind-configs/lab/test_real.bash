@@ -1,0 +1,112 @@
+#!/usr/bin/env bash
+# `./dev test real`: scenarios on kind with every component real, compared with the other drivers.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+source cmake/kubernetes.bash
+source kind-configs/lab/versions.bash
+readonly out=run/real page=docs/internals/agreement.md skidpad=build/bin/skidpad
+
+help() {
+  cat <<TEXT
+./dev test real [--all] [--images kind|lab] [STEP...]
+  STEP      sim, process, kind  run the scenarios with that driver, into $out/DRIVER; process takes real binaries
+            kill                check that SIGKILL of skidpad leaves nothing in the engine
+            table               write $page from what is in $out
+            Default: all of them, but process only with --all.
+  --all     all of conformance, instead of kind-configs/lab/scenarios.txt
+  --images  kind's own on the host's Docker, or the lab's. Default: \$SKIDPAD_IMAGES, or kind's if kind is installed and its registry answers.
+TEXT
+}
+
+say() { printf '[%4ds] %s\n' "$SECONDS" "$*" >&2; }
+refuse() { printf 'error: %s\n' "$*" >&2; exit 64; }
+
+can_pull() { command -v kind && docker info && timeout 20 docker manifest inspect "kindest/node:${releases[0]}"; } &>/dev/null
+
+prepare_images() {
+  if [[ -z $images ]]; then can_pull && images=kind || images=lab; fi
+  say "node images: $images"
+  [[ $images == kind ]] || kind-configs/lab/lab.bash up
+}
+
+with_engine() { if [[ $images == lab ]]; then kind-configs/lab/lab.bash exec "$@"; else "$@"; fi; }
+
+step_sim() { "$skidpad" run "${scenarios[@]}" --driver sim --quiet --out "$out/sim"; }
+
+step_process() {
+  local release
+  for release in "${releases[@]}"; do
+    install_kubernetes "$release" || { say "process is skipped: Kubernetes $release comes from conda-forge, by micromamba"; return 1; }
+  done
+  "$skidpad" run "${scenarios[@]}" --driver process --assets build/kubernetes --from "${releases[0]}" --out "$out/process"
+}
+
+step_kind() {
+  local scenario status=0
+  with_engine "$skidpad" run "${scenarios[@]}" --driver kind --from "${releases[0]}" --out "$out/kind" || return
+  [[ -z $all ]] || return 0
+  # skidpad also exits with 0 if some were not applicable.
+  for scenario in "${scenarios[@]}"; do
+    grep -qsx '  "verdict": "pass",' "$out/kind/$scenario/result.json" || { say "$scenario did not pass on kind"; status=1; }
+  done
+  return "$status"
+}
+
+step_kill() {
+  local moment status=0
+  mkdir -p "$out/kill"
+  for moment in machine upgrade; do with_engine kind-configs/lab/killed_run.bash "$moment" "$out/kill/$moment" || status=1; done
+  return "$status"
+}
+
+step_table() {
+  local table status=0
+  local -a compared=("$out/sim" "$out/kind")
+  [[ ! -d $out/process ]] || compared=("$out/sim" "$out/process" "$out/kind")
+  mkdir -p "${compared[@]}"
+  table=$("$skidpad" compare "${compared[@]}") || status=$?
+  ((status <= 1)) || return "$status"
+  tee "$page" <<TEXT
+# Agreement of the drivers
+
+Written by [\`./dev test real\`](lab.md) on $(nproc) cores ($(uname -m)). Do not edit.
+
+$table
+TEXT
+  return "$status"
+}
+
+all='' images=${SKIDPAD_IMAGES:-} steps=() failed=()
+while (($#)); do
+  case $1 in
+    -h | --help) help; exit ;;
+    --all) all=yes ;;
+    --images=*) images=${1#*=} ;;
+    --images)
+      (($# > 1)) || refuse "--images: no value; expected kind or lab"
+      images=$2
+      shift
+      ;;
+    sim | process | kind | kill | table) steps+=("$1") ;;
+    *) refuse "$1: unknown; expected --all, --images, sim, process, kind, kill or table" ;;
+  esac
+  shift
+done
+[[ $images =~ ^(kind|lab|)$ ]] || refuse "--images: $images; expected kind or lab"
+scenarios=(conformance)
+[[ -n $all ]] || mapfile -t scenarios < <(sed 's/#.*//' kind-configs/lab/scenarios.txt | LC_ALL=C grep -o '[!-~]\+')
+[[ -n $all ]] || ((${#scenarios[@]} > 1)) || refuse "kind-configs/lab/scenarios.txt: too few scenarios; expected at least two"
+
+./dev build programs launcher
+[[ ! ${steps[*]:-kind} =~ kind|kill ]] || prepare_images
+if ((${#steps[@]} == 0)); then
+  steps=(sim ${all:+process} kind kill table)
+  rm -rf "$out"
+fi
+for step in "${steps[@]}"; do
+  say "step $step"
+  rm -rf "${out:?}/$step"
+  "step_$step" || failed+=("$step")
+done
+((${#failed[@]} == 0)) || { say "failed: ${failed[*]}; the runs are in $out"; exit 1; }
+say "passed: ${steps[*]}; the runs are in $out"

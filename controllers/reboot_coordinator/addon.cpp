@@ -59,6 +59,7 @@ const cluster::Addon& addon() {
       .image = "skidpad/reboot-coordinator:1",
       .metrics_port = 9109,
       .layer = "controllers",
+      .needs = cluster::AddonNeed::provider,
       .word = "reboot_coordinator",
       .about = "reboots the nodes that ask for it, one at a time",
       .steps = {{"RebootStarted", "a node is about to be drained for its reboot"},

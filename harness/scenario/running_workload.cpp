@@ -90,7 +90,7 @@ Task<Result<void>> RunningWorkload::renew_after_snapshot() {
     if (!deployment.renewed_after_snapshot) continue;
     Json patch;  // as `kubectl rollout restart` does
     patch["spec"]["template"]["metadata"]["annotations"]["kubectl.kubernetes.io/restartedAt"] = runtime::format_rfc3339(runtime_.wall_now());
-    auto renewed = co_await admin_.patch(client::types::deployments, plan_.workload_namespace, deployment.name, client::PatchType::strategic, std::move(patch));
+    auto renewed = co_await admin_.patch(deployment.stateful ? client::types::stateful_sets : client::types::deployments, plan_.workload_namespace, deployment.name, client::PatchType::strategic, std::move(patch));
     if (!renewed) co_return renewed.error();
   }
   co_return success();

@@ -1,5 +1,6 @@
 #include <sstream>
 
+#include "harness/machines/container_power.hpp"
 #include "harness/machines/node_command.hpp"
 #include "harness/machines/node_guardian.hpp"
 
@@ -72,7 +73,7 @@ struct Cleaning {
 
   Task<void> clean_node(InventoryNode node) {
     const std::unique_ptr<NodeAccess> access = make_node_access(runtime, node, directory);
-    const runtime::Instant due = runtime.now() + (switched_on.contains(node.name) && !options.dry_run ? clean_time : 0s);
+    const runtime::Instant due = runtime.now() + (switched_on.contains(node.name) && !options.dry_run ? node.boot_timeout : 0s);
     const std::string list = "ls /run/skidpad /var/lib/skidpad 2>/dev/null | grep -v -e : -e '^$' | sort -u";
     auto runs = co_await access->run(words("/bin/sh", "-c", list), "", look_time);
     while (!runs && runtime.now() < due) {
@@ -92,6 +93,21 @@ struct Cleaning {
       found.push_back(std::move(cleaned));
     }
     co_await access->disconnect();
+  }
+
+  /// Those that no undo knows of. A node that is still off needs them, and so does a run in progress.
+  Task<void> remove_holders(InventoryNode node) {
+    const auto* container = std::get_if<ContainerAccess>(&node.access);
+    if (container == nullptr || std::any_of(found.begin(), found.end(), [](const CleanedRun& run) { return run.alive || !run.problem.empty(); })) co_return;
+    const std::unique_ptr<NodeAccess> host = make_host_access(runtime, node.name);
+    const ContainerStep step = options.dry_run ? ContainerStep::list_holders : ContainerStep::remove_holders;
+    const auto done = co_await host->run(container_command(step, *container, node.address), "", clean_time);
+    CleanedRun cleaned;
+    cleaned.node = node.name;
+    cleaned.run_id = "unknown";
+    if (!done || done.value().exit_code != 0) cleaned.problem = "removing the containers that hold addresses: " + (done ? done.value().error : done.error().message);
+    for (const std::string& id : lines_of(done ? done.value().output : "")) cleaned.faults.push_back("the container " + id + ", which holds an address");
+    if (!cleaned.faults.empty() || !cleaned.problem.empty()) found.push_back(std::move(cleaned));
   }
 
   /// Of a node that cannot be asked: the undos that were written down here.
@@ -134,6 +150,7 @@ Task<std::vector<CleanedRun>> clean_nodes(runtime::Runtime& runtime, std::vector
   runtime::TaskGroup looking(runtime.stop());
   for (const InventoryNode& node : nodes) looking.spawn("clean " + node.name, cleaning.clean_node(node));
   co_await looking.join();
+  for (const InventoryNode& node : nodes) co_await cleaning.remove_holders(node);
   cleaning.forget_runs();
   std::sort(cleaning.found.begin(), cleaning.found.end(), [](const CleanedRun& a, const CleanedRun& b) { return std::tie(a.node, a.run_id) < std::tie(b.node, b.run_id); });
   co_return std::move(cleaning.found);

@@ -1,5 +1,6 @@
 #include <sstream>
 
+#include "harness/machines/container_power.hpp"
 #include "harness/machines/node_access.hpp"
 #include "harness/machines/node_command.hpp"
 
@@ -8,16 +9,32 @@ namespace skidpad::machines {
 namespace {
 
 // "KIND TEXT" lines. What a cluster itself changes while it runs is left out: pods' mounts, scopes, devices and rules.
-constexpr const char* inspect_script = R"SH({ nft list tables 2>/dev/null; for table in raw mangle; do iptables -w 10 -t "$table" -S 2>/dev/null | grep -i skidpad; done; } |
+constexpr const char* inspect_script = R"SH({ nft list tables 2>/dev/null; for table in raw mangle; do { iptables -w 10 -t "$table" -S; ip6tables -w 10 -t "$table" -S; } 2>/dev/null | grep -i skidpad; done; } |
   grep -v -e '^table ip6\{0,1\} \(raw\|mangle\|nat\|filter\|security\)$' | sed 's/^/rules /'
 tc qdisc show 2>/dev/null | grep -v -e ' dev \(veth\|cali\|lxc\|cni\|tap\)' -e ' 0: ' | sed 's/^/qdiscs /'
 while read -r device path type rest; do
   case $path in /var/lib/kubelet/* | /run/containerd/* | /var/lib/containerd/* | /var/lib/docker/* | /run/netns/* | /run/k3s/* | /run/user/* | /proc/* | */io.containerd.*) continue ;; esac
+  case $path in /var/lib/containers/storage/* | /run/containers/storage/* | /run/credentials/*.service) continue ;; esac
+  case $type:$path in nsfs:/run/*ns/*) continue ;; esac
   echo "mounts $type $path"
 done </proc/self/mounts
 if [ -d /run/systemd/system ] && command -v systemctl >/dev/null; then
-  systemctl list-units --plain --no-legend --type=service,socket,timer --state=active,failed 2>/dev/null | while read -r unit load active rest; do
-    case $unit in run-* | session-* | user@* | user-runtime* | *scope) continue ;; esac
+  units=$(systemctl list-units --plain --no-legend --type=service,socket,timer --state=active,failed 2>/dev/null)
+  # Services that nothing depends on, and that D-Bus, a socket or a timer starts, come and go.
+  on_demand=$({ systemctl show --property=Id,BusName,TriggeredBy,WantedBy,RequiredBy -- $(echo "$units" | cut -d' ' -f1); echo; } 2>/dev/null | while read -r line; do
+    case $line in
+      Id=*) unit=${line#Id=} ;;
+      BusName=?* | TriggeredBy=?*) triggered=yes ;;
+      WantedBy=?* | RequiredBy=?*) needed=yes ;;
+      '') [ -z "$triggered" ] || [ -n "$needed" ] || printf ' %s ' "$unit"; triggered= needed= ;;
+    esac
+  done)
+  echo "$units" | while read -r unit load active rest; do
+    case $unit in
+      '' | run-* | session-* | user@* | user-runtime* | *scope | sshd@[0-9]* | ssh@[0-9]*) continue ;;
+      kubelet.* | containerd.* | crio.* | docker.* | *ntp* | chrony* | systemd-timesyncd.*) ;;  # faults stop these
+      *) case $active$on_demand in active*" $unit "*) continue ;; esac ;;
+    esac
     echo "units $active $unit"
   done
 fi
@@ -45,6 +62,18 @@ echo "now $(date +%s)"
 echo "end"
 )SH";
 
+Task<Result<std::vector<std::string>>> address_holders(runtime::Runtime& runtime, InventoryNode node) {
+  std::vector<std::string> holders;
+  const auto* container = std::get_if<ContainerAccess>(&node.access);
+  if (container == nullptr) co_return holders;
+  const std::unique_ptr<NodeAccess> host = make_host_access(runtime, node.name);
+  CO_TRY(const CommandOutput listed, co_await host->run(container_command(ContainerStep::list_holders, *container, node.address), "", std::chrono::seconds(30)));
+  if (listed.exit_code != 0) co_return runtime::Error(runtime::ErrorCode::io, "node " + node.name + ": listing containers: " + listed.error);
+  std::istringstream ids(listed.output);
+  for (std::string id; ids >> id;) holders.push_back(id + ", which holds an address");
+  co_return holders;
+}
+
 }  // namespace
 
 Task<Result<NodeSnapshot>> inspect_node(runtime::Runtime& runtime, InventoryNode node, NodeBackendOptions options) {
@@ -70,6 +99,7 @@ Task<Result<NodeSnapshot>> inspect_node(runtime::Runtime& runtime, InventoryNode
     if (std::abs(ahead) > noticeable) snapshot["clock"].push_back(ahead > 0 ? "ahead of this host's" : "behind this host's");
   }
   if (!whole) co_return runtime::Error(runtime::ErrorCode::corrupt, "node " + node.name + ": it could not be inspected: " + printed.value().error);
+  CO_TRY(snapshot["containers"], co_await address_holders(runtime, node));
   for (auto& [kind, texts] : snapshot) std::sort(texts.begin(), texts.end());
   co_return snapshot;
 }

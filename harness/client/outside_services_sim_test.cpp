@@ -167,6 +167,40 @@ TEST(Redfish, ReturnsWhenThePowerIsAsItWasAskedFor) {
   EXPECT_EQ(controller.resets[1], R"(/redfish/v1/Systems/1/Actions/Reset {"ResetType":"ForceOn"})");
 }
 
+HttpResponse redirect(int status, const std::string& location) {
+  HttpResponse response = json(status, "");
+  response.headers.set("Location", location);
+  return response;
+}
+
+TEST(Redfish, FollowsRedirectsToAFinalSlashWithMethodAndBody) {
+  for (const auto& way : {std::pair(308, ""), std::pair(301, "http://10.0.0.1:80"), std::pair(307, "//10.0.0.1")}) {
+    Controller controller;
+    Lab lab([&](HttpRequest request) {
+      if (!request.target.ends_with('/')) return redirect(way.first, way.second + request.target + "/");
+      request.target.pop_back();
+      return controller.answer(request);
+    });
+    lab.run([&controller](Runtime& runtime) { return switch_off_and_on(runtime, controller); });
+    EXPECT_EQ(controller.resets.size(), 2u) << way.first;
+  }
+}
+
+Task<void> ask_in_vain(Runtime& runtime, std::string& why) {
+  (void)runtime.disk().write("/password", "s e:cret");
+  const auto state = co_await power_by_redfish(runtime, access());
+  if (!state) why = state.error().message;
+}
+
+TEST(Redfish, FollowsNoRedirectToAnotherServerOrInACircle) {
+  for (const std::string location : {"http://10.0.0.2/", "//10.0.0.2/", "http://10.0.0.1:81/", "https://10.0.0.1:80/", "http://10.0.0.1@10.0.0.2/", "Systems"}) {
+    Lab lab([&](const HttpRequest&) { return redirect(308, location); });
+    std::string why;
+    lab.run([&why](Runtime& runtime) { return ask_in_vain(runtime, why); });
+    EXPECT_NE(why.find(location == "Systems" ? "more than 5 redirects" : "redirects to another server"), std::string::npos) << location << ": " << why;
+  }
+}
+
 TEST(Redfish, SaysWhatItsControllerRefusesAndChoosesNoComputerByItself) {
   Controller controller;
   controller.computers = 2;

@@ -22,6 +22,7 @@ constexpr char systems[] = "/redfish/v1/Systems";
 constexpr runtime::Duration controller_answer_time = 20s;  // they are slow
 constexpr runtime::Duration change_time = 45s;
 constexpr runtime::Duration power_look_interval = 500ms;
+constexpr int controller_redirects_max = 5;
 
 /// What the controller says of an error, in its first message.
 std::string said(const runtime::HttpResponse& answer) {
@@ -55,7 +56,7 @@ class Controller {
       }
       options.tls = std::move(tls);
     }
-    host_ = url.host;
+    url_ = url;
     if (!access_.user.empty()) {
       CO_TRY(std::string password, runtime_.disk().read(access_.password_file));
       password.resize(std::min(password.size(), password.find_first_of("\r\n")));
@@ -75,7 +76,7 @@ class Controller {
   Task<Result<void>> reset(Json computer, bool on) {
     const Json& action = runtime::find(computer, {"Actions", "#ComputerSystem.Reset"});
     std::string target = text_at(action, {"target"});
-    if (target.empty()) target = access_.system + "/Actions/ComputerSystem.Reset";
+    if (target.empty()) target = access_.system + (access_.system.ends_with('/') ? "" : "/") + "Actions/ComputerSystem.Reset";
     std::vector<std::string> allowed;
     for (const Json& one : runtime::list_at(action, {"ResetType@Redfish.AllowableValues"})) {
       if (one.is_string()) allowed.push_back(one.get<std::string>());
@@ -103,20 +104,44 @@ class Controller {
     runtime::HttpRequest request;
     request.method = std::move(method);
     request.target = path;
-    request.headers.set("Host", host_);
+    request.headers.set("Host", url_.host);
     request.headers.set("Accept", "application/json");
     if (!credentials_.empty()) request.headers.set("Authorization", "Basic " + credentials_);
     if (!body.empty()) request.headers.set("Content-Type", "application/json");
     request.body = std::move(body);
-    auto answer = co_await http_->request(std::move(request));
-    if (!answer) co_return wrap(answer.error(), "Redfish at " + access_.url);
-    if (answer.value().status / 100 != 2) co_return error(path + ": " + said(answer.value()));
-    co_return std::move(answer.value().body);
+    // Some controllers redirect paths without a final slash.
+    for (int redirects = 0; redirects <= controller_redirects_max; ++redirects) {
+      auto answer = co_await http_->request(request);
+      if (!answer) co_return wrap(answer.error(), "Redfish at " + access_.url);
+      const int status = answer.value().status;
+      if (status / 100 == 2) co_return std::move(answer.value().body);
+      const std::string location(answer.value().headers.get("Location"));
+      if (status / 100 != 3 || location.empty()) co_return error(path + ": " + said(answer.value()));
+      CO_TRY(request.target, redirected(request.target, location));
+      if (status == 303) {  // the action is done, and must not be repeated
+        request.method = "GET";
+        request.body.clear();
+      }
+    }
+    co_return error(path + ": more than " + std::to_string(controller_redirects_max) + " redirects");
+  }
+
+  /// The password goes only to the scheme, host and port that the user named.
+  Result<std::string> redirected(const std::string& from, std::string location) const {
+    if (location.starts_with("//")) location.insert(0, url_.tls ? "https:" : "http:");
+    if (location.starts_with('/')) return location;
+    if (location.find("://") == std::string::npos) return from.substr(0, from.rfind('/') + 1) + location;
+    const auto to = parse_url(location);
+    const auto same_letter = [](unsigned char a, unsigned char b) { return std::tolower(a) == std::tolower(b); };
+    if (!to || to.value().tls != url_.tls || to.value().at.port != url_.at.port || !std::ranges::equal(to.value().at.address, url_.at.address, same_letter)) {
+      return error(from + " redirects to another server, " + location + "; if you trust it with the password, use its URL");
+    }
+    return to.value().target.starts_with('/') ? to.value().target : "/" + to.value().target;
   }
 
   runtime::Runtime& runtime_;
   RedfishAccess access_;
-  std::string host_;
+  Url url_;
   std::string credentials_;
   std::unique_ptr<runtime::HttpClient> http_;
 };

@@ -29,6 +29,8 @@ std::span<const Family> profile_families() {
        "Partial control-plane loss",
        {
            {"one-control-plane-node-lost", "One of three control-plane nodes fails; the API keeps serving."},
+           {"control-plane-node-replaced", "A control-plane machine is destroyed; a new one joins, and so does its etcd."},
+           {"etcd-leader-replaced", "The etcd leader's machine is replaced on request; it hands over first."},
            {"separated-planes", "An etcd node and an API server node fail; the API keeps serving."},
            {"etcd-member-loss", "The etcd leader is killed; no acknowledged write is lost."},
            {"etcd-disk-full", "An etcd member's disk is full; the API keeps serving."},
@@ -60,6 +62,7 @@ std::span<const Family> profile_families() {
        "Quorum loss and permanent loss",
        {
            {"etcd-quorum-loss", "etcd loses its quorum for a while; no acknowledged write is lost."},
+           {"quorum-repaired", "Most control-plane machines are destroyed; etcd is repaired from the survivor."},
            {"quorum-restored", "An administrator restores etcd from its last member."},
            {"control-plane-lost-etcd-alive", "All control-plane nodes are wiped, and are rebuilt from etcd."},
            {"everything-destroyed-snapshot-left", "Every disk is lost; the cluster is restored from a snapshot."},

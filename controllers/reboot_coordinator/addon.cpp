@@ -59,7 +59,6 @@ const cluster::Addon& addon() {
       .image = "skidpad/reboot-coordinator:1",
       .metrics_port = 9109,
       .layer = "controllers",
-      .needs = cluster::AddonNeed::provider,
       .word = "reboot_coordinator",
       .about = "reboots the nodes that ask for it, one at a time",
       .steps = {{"RebootStarted", "a node is about to be drained for its reboot"},
@@ -71,6 +70,7 @@ const cluster::Addon& addon() {
       .work_marks = {annotations::step, annotations::since, annotations::cordon, annotations::boots, annotations::heartbeat},
       .objects = render,
       .suite = suites::reboots::suite,
+      .needs = cluster::AddonNeed::provider,
   };
   return described;
 }

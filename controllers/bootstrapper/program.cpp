@@ -1,6 +1,7 @@
 #include "controllers/bootstrapper/bootstrapper.hpp"
 
 #include "controllers/bootstrapper/admin_kubeconfig.hpp"
+#include "controllers/bootstrapper/etcd_join.hpp"
 #include "controllers/bootstrapper/machine_upkeep.hpp"
 #include "controllers/bootstrapper/recover.hpp"
 #include "controllers/bootstrapper/snapshot.hpp"
@@ -32,6 +33,7 @@ Verbs, each with flags of its own that `skidpad-bootstrap VERB --help` lists:
   render              write the assets of a new control plane into a folder
   start               start it from there, and end when it hosts itself
   recover             make the assets of a lost control plane from etcd or a snapshot
+  join-etcd           add this machine to the cluster's etcd, as a learner first
   renew-certificates  renew this machine's certificates before they expire
   renew-kubeconfig    give the user of a kubeconfig a new certificate
   await-port          wait until an address and port are free
@@ -328,9 +330,9 @@ Task<int> bootstrapper_main(Runtime& runtime, std::vector<std::string> arguments
     if (runtime::print_usage != nullptr) runtime::print_usage(std::string(summary) + "\n\n" + usage);
     co_return 0;
   }
-  constexpr std::string_view verbs[] = {"render", "start", "recover", "renew-certificates", "renew-kubeconfig", "await-port"};
+  constexpr std::string_view verbs[] = {"render", "start", "recover", "join-etcd", "renew-certificates", "renew-kubeconfig", "await-port"};
   if (std::find(std::begin(verbs), std::end(verbs), verb) == std::end(verbs)) {
-    co_return runtime::command_failed(runtime, "expected render, start, recover, renew-certificates, renew-kubeconfig or await-port", exit_usage);
+    co_return runtime::command_failed(runtime, "expected render, start, recover, join-etcd, renew-certificates, renew-kubeconfig or await-port", exit_usage);
   }
   arguments.erase(arguments.begin());
   Flags flags("skidpad-bootstrap " + verb, summary);
@@ -356,6 +358,13 @@ Task<int> bootstrapper_main(Runtime& runtime, std::vector<std::string> arguments
     flags.add("moved", certificates.moved, "BEFORE=NOW,...: machines that have another address now; certificates and manifests follow");
     flags.add("machine-provider", upkeep.provider, "HOST:PORT, asked for these again and again");
     flags.add("stay", upkeep.for_ever, "look again and again");
+  }
+  EtcdJoin joining;
+  if (verb == "join-etcd") {
+    flags.add("kubernetes-dir", joining.directory, "folder with the manifests and etcd's certificates");
+    flags.add("etcd-manifest", joining.manifest, "etcd's static pod, which is put in place once the cluster has a learner for it");
+    flags.add("stay", starting.options.supervised, "do not exit when done, for a supervisor that restarts whatever ends");
+    flags.require("etcd-manifest");
   }
   std::string port;
   if (verb == "await-port") {
@@ -387,6 +396,8 @@ Task<int> bootstrapper_main(Runtime& runtime, std::vector<std::string> arguments
     }
   } else if (verb == "renew-kubeconfig") {
     done = co_await renew_admin_kubeconfig(runtime, kubeconfig, kubeconfig_lifetime);
+  } else if (verb == "join-etcd") {
+    done = co_await join_etcd(runtime, joining);
   } else if (verb == "await-port") {
     done = co_await await_port_command(runtime, port);
   } else {

@@ -5,6 +5,7 @@
 #include <span>
 
 #include "harness/check/describe.hpp"
+#include "harness/history/control_plane_events.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -205,7 +206,24 @@ std::vector<FloorFault> recorded_faults(const history::RunRecord& record) {
   return faults;
 }
 
+/// How long a control-plane machine stays unhealthy before it is replaced; none unless one was hit and a controller replaces them.
+std::optional<Duration> control_plane_patience(const history::RunRecord& record) {
+  const auto event = std::ranges::find(record.events, history::ControlPlaneLimits::kind, &history::Event::kind);
+  if (event == record.events.end()) return std::nullopt;
+  const auto limits = history::typed<history::ControlPlaneLimits>(*event);
+  const auto hits_seat = [&](const history::FaultInterval& fault) { return std::ranges::find_first_of(fault.targets, limits.seats) != fault.targets.end(); };
+  if (limits.paused || std::ranges::none_of(history::fault_intervals(record.events), hits_seat)) return std::nullopt;
+  return limits.unhealthy_after;
+}
+
+Timers recorded_timers(const history::RunRecord& record) {
+  Timers timers = record.header.timers;
+  timers.healer_unhealthy_after = control_plane_patience(record).value_or(timers.healer_unhealthy_after);
+  return timers;
+}
+
 NodeReplacement recorded_replacement(const history::RunRecord& record) {
+  if (control_plane_patience(record)) return NodeReplacement::by_bundled;
   const auto& replaced = record.header.expectations.nodes_replaced;
   if (!replaced || *replaced <= 0) return NodeReplacement::none;
   return record.header.expectations.remediation_metric.empty() ? NodeReplacement::by_other : NodeReplacement::by_bundled;
@@ -228,8 +246,8 @@ std::optional<Floor> floor_of(const std::vector<FloorFault>& faults, const Timer
   return sum;
 }
 
-std::vector<std::optional<Floor>> floors_of_rounds(const history::RunRecord& record) { return floors_of_each_round(recorded_faults(record), record.header.timers, recorded_replacement(record)); }
+std::vector<std::optional<Floor>> floors_of_rounds(const history::RunRecord& record) { return floors_of_each_round(recorded_faults(record), recorded_timers(record), recorded_replacement(record)); }
 
-std::optional<Floor> floor_of(const history::RunRecord& record) { return floor_of(recorded_faults(record), record.header.timers, recorded_replacement(record)); }
+std::optional<Floor> floor_of(const history::RunRecord& record) { return floor_of(recorded_faults(record), recorded_timers(record), recorded_replacement(record)); }
 
 }  // namespace skidpad::check

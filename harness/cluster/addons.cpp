@@ -1,6 +1,7 @@
 #include "controllers/bootstrapper/addon.hpp"
 #include "controllers/catalog/addon.hpp"
 #include "controllers/checkpointer/addon.hpp"
+#include "controllers/control_plane_healer/addon.hpp"
 #include "controllers/etcd_operator/addon.hpp"
 #include "controllers/node_healer/addon.hpp"
 #include "controllers/pod_spreader/addon.hpp"
@@ -21,6 +22,7 @@ std::span<const Addon* const> addons() {
       &controllers::checkpointer::addon(),
       &controllers::bootstrapper::addon(),
       &controllers::reboot_coordinator::addon(),
+      &controllers::control_plane_healer::addon(),
       &own_controller(),
   };
   return all;

@@ -86,11 +86,19 @@ class Renderer {
     assets.etcd_client_certificate_pem = etcd_client.certificate_pem;
     assets.etcd_client_key_pem = etcd_client.key_pem;
     EtcdCredentials for_controllers;
-    if (spec_.controllers.contains("version_operator")) {
+    const bool replaces_control_plane = spec_.controllers.contains(word_for(Duty::replaces_control_plane));
+    if (replaces_control_plane || spec_.controllers.contains("version_operator")) {
       for_controllers.ca_pem = authorities_.etcd.certificate_pem;
-      TRY(for_controllers.client, pki_.issue(runtime::authorities_in(authorities_.etcd).back(), client_certificate("version-operator")));
+      TRY(for_controllers.client, pki_.issue(runtime::authorities_in(authorities_.etcd).back(), client_certificate(replaces_control_plane ? "skidpad-controllers" : "version-operator")));
     }
-    assets.objects = addon_objects(spec_, plan_, to_json(assets.worker_template), for_controllers);
+    std::vector<Json> templates;
+    for (const NodePlan& node : plan_.nodes) {
+      if (!replaces_control_plane || (!node.control_plane && !node.etcd)) continue;
+      TRY(MachineSpec machine, replacement_for(node));
+      templates.push_back(to_json(machine));
+      assets.control_plane_templates.push_back(std::move(machine));
+    }
+    assets.objects = addon_objects(spec_, plan_, to_json(assets.worker_template), for_controllers, templates);
     assets.plan = std::move(plan_);
     return assets;
   }
@@ -287,6 +295,19 @@ class Renderer {
     if (node.control_plane) {
       TRY(add_control_plane(machine, node));
     }
+    return machine;
+  }
+
+  /// It takes over the node's address, by which balancers, API servers and certificates know it, and has keys of its own.
+  /// Its kubelet asks for a certificate as a worker's does, and its etcd starts only when the cluster has a learner for it.
+  Result<MachineSpec> replacement_for(NodePlan node) {
+    TRY(MachineSpec machine, machine_for(node));
+    std::erase_if(machine.files, [](const MachineFile& one) { return one.path == etcd_manifest_path || one.path == "/etc/kubernetes/kubelet.conf" || one.path.starts_with("/var/lib/kubelet/pki/"); });
+    if (!node.etcd) return machine;
+    node.name = "${NAME}";
+    machine.files.push_back(file("/etc/kubernetes/etcd-to-join.yaml", etcd_manifest(spec_, plan_, node).dump(2)));
+    machine.units.push_back(unit_of("join-etcd", {spec_.components.at("skidpad-bootstrap").executable, "join-etcd", "--kubernetes-dir=${ROOT}/etc/kubernetes",
+                                                  "--etcd-manifest=${ROOT}/etc/kubernetes/etcd-to-join.yaml", "--stay=true"}));
     return machine;
   }
 

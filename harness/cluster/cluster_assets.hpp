@@ -25,6 +25,7 @@ struct ClusterAssets {
   std::optional<MachineSpec> recovery_machine;  ///< self-hosted only: the first control-plane machine, to be set up anew when all are lost
   std::vector<MachineSpec> snapshot_machines;   ///< self-hosted only: etcd's machines, to be set up anew when all that is left is a snapshot
   MachineSpec worker_template;         ///< a further worker: everything but its name; it joins by itself
+  std::vector<MachineSpec> control_plane_templates;  ///< where a controller replaces such machines: for each, one that joins in its place
   client::Kubeconfig admin;            ///< cluster-admin; servers: every API server
   std::vector<Json> objects;           ///< created through the API in this order once it serves: RBAC, kube-proxy, healer
   std::string etcd_ca_pem;

@@ -479,7 +479,7 @@ std::vector<Json> kube_proxy_objects(const ClusterSpec& spec, const ClusterPlan&
 
 }  // namespace
 
-std::vector<Json> addon_objects(const ClusterSpec& spec, const ClusterPlan& plan, const Json& worker_template, const EtcdCredentials& etcd) {
+std::vector<Json> addon_objects(const ClusterSpec& spec, const ClusterPlan& plan, const Json& worker_template, const EtcdCredentials& etcd, std::span<const Json> control_plane_templates) {
   std::vector<Json> objects = {
       cluster_role_binding("kubeadm:kubelet-bootstrap", "system:node-bootstrapper", "system:bootstrappers"),
       cluster_role_binding("kubeadm:node-autoapprove-bootstrap", "system:certificates.k8s.io:certificatesigningrequests:nodeclient",
@@ -493,7 +493,7 @@ std::vector<Json> addon_objects(const ClusterSpec& spec, const ClusterPlan& plan
   for (const Addon* addon : addons()) {
     const auto settings = spec.controllers.find(addon->key());
     if (settings == spec.controllers.end() || addon->objects == nullptr) continue;
-    for (Json& object : addon->objects(AddonSite{spec, plan, settings->second, worker_template, etcd})) objects.push_back(std::move(object));
+    for (Json& object : addon->objects(AddonSite{spec, plan, settings->second, worker_template, etcd, control_plane_templates})) objects.push_back(std::move(object));
   }
   return objects;
 }

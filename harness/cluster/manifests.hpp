@@ -42,6 +42,6 @@ std::string image_of(const ClusterSpec& spec, const std::string& component);
 struct EtcdCredentials;
 /// RBAC, kube-proxy, and the controllers that are wanted.
 /// @param worker_template  a MachineSpec as JSON, for the healer's Secret.
-std::vector<Json> addon_objects(const ClusterSpec& spec, const ClusterPlan& plan, const Json& worker_template, const EtcdCredentials& etcd);
+std::vector<Json> addon_objects(const ClusterSpec& spec, const ClusterPlan& plan, const Json& worker_template, const EtcdCredentials& etcd, std::span<const Json> control_plane_templates = {});
 
 }  // namespace skidpad::cluster

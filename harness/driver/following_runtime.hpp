@@ -5,6 +5,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 
 #include "harness/runtime/runtime.hpp"
 
@@ -15,6 +16,11 @@ class FollowingRuntime final : public runtime::Runtime {
   explicit FollowingRuntime(runtime::Runtime& real) : real_(real), network_(real) {}
   /// Connections to the planned address go to the other from now on.
   void follow(const std::string& planned, const std::string& now) { network_.moved[planned] = now; }
+  /// The same for another machine that has taken its place, whose certificates name only its own address.
+  void follow_replacement(const std::string& planned, const std::string& now) {
+    follow(planned, now);
+    network_.replaced.insert(planned);
+  }
 
   runtime::Instant now() const override { return real_.now(); }
   runtime::TimerQueue& timers() override { return real_.timers(); }
@@ -43,6 +49,7 @@ class FollowingRuntime final : public runtime::Runtime {
     runtime::Result<void> remove_local_address(const std::string& address) override { return real_.network().remove_local_address(address); }
 
     std::map<std::string, std::string> moved;  ///< by planned address
+    std::set<std::string> replaced;            ///< of those
 
    private:
     runtime::Runtime& real_;

@@ -249,6 +249,7 @@ const std::vector<TargetWord>& target_words() {
       {"controller_manager_leader", holder_of("kube-controller-manager"),
        "the node whose controller-manager holds the lease"},
       {"node_healer_leader", holder_of("node-healer"), "the node whose node healer holds the lease"},
+      {"control_plane_healer_leader", holder_of("control-plane-healer"), "the node whose control-plane healer holds the lease"},
       {"etcd_operator_leader", holder_of("etcd-operator"), "the node whose etcd operator holds the lease"},
       {"reboot_coordinator_leader", holder_of("reboot-coordinator"), "the node whose reboot coordinator holds the lease"},
       {"pod_spreader_leader", holder_of("pod-spreader"), "the node whose pod spreader holds the lease"},

@@ -1,5 +1,6 @@
 #include "harness/scenario/cluster_view.hpp"
 
+#include "harness/client/machines/replacement_name.hpp"
 #include "harness/cluster/own_controller.hpp"
 #include "harness/history/events.hpp"
 #include "harness/scenario/client_pod.hpp"
@@ -46,14 +47,13 @@ std::string failed_checks_of(const std::string& error) {
   return failed.empty() ? error.substr(0, 200) : failed;
 }
 
-/// What its owner wants of a worker, as the node healer is told; "" for nothing.
+}  // namespace
+
 std::string_view wish_for(const Json& node) {
   const Json& annotations = client::annotations_of(node);
   if (annotations.contains("skidpad.dev/skip-remediation") || annotations.contains("skidpad.dev/paused")) return "leave_alone";
   return annotations.contains("skidpad.dev/remediate") ? "replace" : "";
 }
-
-}  // namespace
 
 client::InformerOptions eagerly_in(std::string namespace_name) {
   client::InformerOptions options;
@@ -78,6 +78,9 @@ ClusterView::ClusterView(runtime::Runtime& runtime, client::KubernetesClient& ad
       lease_informer_(informers_.informer(client::types::leases, eagerly_in("kube-system"))),
       event_informer_(informers_.informer(client::types::events, eagerly_in(""))),
       etcd_client_(runtime, etcd_options(assets)) {
+  for (const cluster::NodePlan& node : assets_.plan.nodes) {
+    if (node.control_plane || node.etcd) seats_.push_back(node.name);
+  }
   etcd_.wanted = assets_.plan.etcd_nodes().size();
   api_servers_.wanted = assets_.admin.servers.size();
   // Before the handlers that may ask for the counts.
@@ -203,18 +206,19 @@ Task<void> ClusterView::run() {
 Task<void> ClusterView::wait_until_synced() { return informers_.wait_until_synced(); }
 
 Task<void> ClusterView::poll_etcd() {
-  std::vector<std::pair<std::string, std::unique_ptr<client::EtcdClient>>> members;
+  std::vector<std::pair<const cluster::NodePlan*, std::unique_ptr<client::EtcdClient>>> members;
   for (const cluster::NodePlan* node : assets_.plan.etcd_nodes()) {
     client::EtcdClientOptions options = etcd_client_.options();
     options.endpoints = {runtime::Endpoint{node->address, etcd_port}};
-    members.emplace_back(node->name, std::make_unique<client::EtcdClient>(runtime_, std::move(options)));
+    members.emplace_back(node, std::make_unique<client::EtcdClient>(runtime_, std::move(options)));
   }
   std::optional<std::map<std::string, std::string>> told;
   std::set<std::string> placed;
   for (;;) {
     history::Level level{.wanted = static_cast<std::int64_t>(etcd_.wanted)};
     std::optional<std::string> leader;
-    for (const auto& [node, member] : members) {
+    for (const auto& [planned, member] : members) {
+      const std::string node = planned->name;  // it changes when the machine is replaced
       const MemberHealth health = co_await ask_health(*member);
       if (health.trouble.empty()) ++level.healthy;
       else level.unhealthy[node] = health.trouble;
@@ -303,7 +307,7 @@ bool ClusterView::is_controller_restarting() const {
 bool ClusterView::is_worker(const std::string& node) const {
   const auto& hollow = assets_.plan.hollow.names;
   if (std::find(hollow.begin(), hollow.end(), node) != hollow.end()) return false;
-  return std::none_of(assets_.plan.nodes.begin(), assets_.plan.nodes.end(), [&node](const cluster::NodePlan& planned) { return planned.name == node && (planned.control_plane || planned.etcd); });
+  return std::ranges::none_of(seats_, [&node](const std::string& seat) { return client::machines::generation_in(seat, node).has_value(); });
 }
 
 std::vector<std::string> ClusterView::worker_names() const {

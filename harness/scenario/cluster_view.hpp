@@ -30,6 +30,9 @@ struct Health {
 /// For the harness's own informers, which are back soon after an outage.
 client::InformerOptions eagerly_in(std::string namespace_name);
 
+/// What its owner wants of a node, as the healers are told: "leave_alone", "replace" or "".
+std::string_view wish_for(const Json& node);
+
 class ClusterView {
  public:
   ClusterView(runtime::Runtime& runtime, client::KubernetesClient& admin, const cluster::ClusterAssets& assets, history::Recorder& recorder,
@@ -94,6 +97,7 @@ class ClusterView {
   client::Informer& lease_informer_;
   client::Informer& event_informer_;
   client::EtcdClient etcd_client_;
+  std::vector<std::string> seats_;  ///< the first machines of the control plane and of etcd
   Health etcd_;
   Health api_servers_;
   bool is_replacing_ = false;

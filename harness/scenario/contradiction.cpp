@@ -456,6 +456,11 @@ Found check_kept_etcd(const Scenario& it) {
   return std::nullopt;
 }
 
+Found check_control_plane_repair(const Scenario& it) {
+  if (!it.controllers.have(cluster::Duty::replaces_control_plane) || it.topology.hosting != Hosting::self_hosted) return std::nullopt;
+  return problem("controllers." + cluster::word_for(cluster::Duty::replaces_control_plane), "cannot replace the machines of a self-hosted control plane; expected topology.hosting to be static_pods");
+}
+
 Found check_etcd_in_pods(const Scenario& it) {
   if (!it.topology.etcd_in_pods) return std::nullopt;
   if (it.topology.hosting != Hosting::self_hosted) return problem("topology.etcd_in_pods", "there is no API to run them at first; expected topology.hosting to be self_hosted");
@@ -501,6 +506,7 @@ Found find(const Scenario& scenario, const Longer& longer) {
   if (auto found = check_certificates(scenario, longer)) return found;
   if (auto found = check_etcd_in_pods(scenario)) return found;
   if (auto found = check_kept_etcd(scenario)) return found;
+  if (auto found = check_control_plane_repair(scenario)) return found;
   if (auto found = check_workload(scenario)) return found;
   if (auto found = check_probes(scenario)) return found;
   if (auto found = check_steady_state(scenario, longer)) return found;

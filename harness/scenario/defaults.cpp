@@ -60,6 +60,16 @@ std::string default_hypothesis(const Scenario& it) {
          (it.faults.size() > 1 ? " and the faults that follow." : ".");
 }
 
+/// A machine that is not just a worker is destroyed, and the default steady state wants it back.
+bool needs_new_control_plane_machine(const Scenario& it) {
+  if (it.topology.hosting == Hosting::self_hosted || it.topology.etcd < 3 || has_condition(it.steady_state)) return false;
+  const NodeSet workers = nodes_with(it.topology, Role::worker);
+  return std::ranges::any_of(it.faults, [&](const Fault& fault) {
+    const NodeSet pool = reach(it.topology, fault.target).pool;
+    return fault.effects().has(history::Effect::machine_gone) && !pool.empty() && std::ranges::find_first_of(pool, workers) == pool.end();
+  });
+}
+
 Controllers default_controllers(const Scenario& it) {
   // Whatever repairs nodes has to stay up (controllers_up), which it cannot while the whole cluster is restored.
   const bool wants_repair = it.topology.workers > 0 && std::ranges::none_of(it.faults, restores_cluster);
@@ -67,7 +77,8 @@ Controllers default_controllers(const Scenario& it) {
   for (const cluster::Addon* controller : cluster::addons()) {
     if (controller->word.empty() || controller->self_hosted_only || controller->main == nullptr) continue;
     const bool repairs_workers = controller->duty == cluster::Duty::replaces_nodes && wants_repair;
-    if (repairs_workers || std::ranges::any_of(it.faults, [&](const Fault& fault) { return needs_controller(fault, *controller); }))
+    const bool repairs_control_plane = controller->duty == cluster::Duty::replaces_control_plane && needs_new_control_plane_machine(it);
+    if (repairs_workers || repairs_control_plane || std::ranges::any_of(it.faults, [&](const Fault& fault) { return needs_controller(fault, *controller); }))
       controllers.settings.emplace(controller->word, default_settings(controller->keys));
   }
   return controllers;

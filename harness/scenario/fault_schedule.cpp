@@ -236,7 +236,7 @@ Situation FaultSchedule::situation() const {
   return situation;
 }
 
-/// Planned nodes without a machine: those that a fault took, and workers that were replaced since.
+/// Planned nodes without a machine: those that a fault took, and those that were replaced since.
 std::set<std::string> FaultSchedule::gone() const {
   std::set<std::string> gone = gone_;
   const std::vector<std::string> workers = run_.view->worker_names();
@@ -244,6 +244,7 @@ std::set<std::string> FaultSchedule::gone() const {
   for (const cluster::NodePlan& node : run_.assets.plan.nodes) {
     const bool is_worker_alone = node.worker && !node.control_plane && !node.etcd;
     if (is_worker_alone && std::find(workers.begin(), workers.end(), node.name) == workers.end()) gone.insert(node.name);
+    if (!is_worker_alone && run_.plan.scenario.controllers.have(cluster::Duty::replaces_control_plane) && !run_.view->node_informer().store().find(node.name)) gone.insert(node.name);
   }
   return gone;
 }

@@ -61,6 +61,11 @@ bool heals_nodes(const Scenario& scenario) {
   return healer && healer->acts;
 }
 
+bool heals_control_plane(const Scenario& scenario) {
+  const std::string healer = cluster::word_for(cluster::Duty::replaces_control_plane);
+  return scenario.controllers.runs(healer) && !scenario.controllers.settings.at(healer).flag("paused") && !hits_workers_alone(scenario);
+}
+
 /// Whether a controller of the user's has to do it.
 bool is_healed_by_own(const Scenario& scenario) {
   return !heals_nodes(scenario) && scenario.controllers.runs(cluster::own_controller_word) && scenario.expect.nodes_replaced.value_or(0) > 0;
@@ -316,11 +321,17 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
     const auto patience = plan.scenario.controllers.settings.at(cluster::own_controller_word).span(cluster::patience_key);
     plan.timers.healer_unhealthy_after = patience ? resolve(*patience, [&](Timer timer) { return named_timer(plan.timers, Duration::zero(), timer); }) : Duration::zero();
   }
-  const auto replacement = heals_nodes(plan.scenario)        ? check::NodeReplacement::by_bundled
+  history::Timers floor_timers = plan.timers;
+  if (heals_control_plane(plan.scenario)) {
+    const auto patience = plan.scenario.controllers.settings.at(cluster::word_for(cluster::Duty::replaces_control_plane)).span("unhealthy_after");
+    if (patience) floor_timers.healer_unhealthy_after = resolve(*patience, [&](Timer timer) { return named_timer(plan.timers, Duration::zero(), timer); });
+  }
+  const bool is_healed = heals_nodes(plan.scenario) || heals_control_plane(plan.scenario);
+  const auto replacement = is_healed                         ? check::NodeReplacement::by_bundled
                            : is_healed_by_own(plan.scenario) ? check::NodeReplacement::by_other
                                                              : check::NodeReplacement::none;
   const std::vector<check::FloorFault> floor_faults = as_floor_faults(plan.scenario, plan.timers);
-  const auto floor = check::floor_of(floor_faults, plan.timers, replacement);
+  const auto floor = check::floor_of(floor_faults, floor_timers, replacement);
   const Duration floor_value = floor ? floor->shortest : Duration::zero();
   plan.faults_last = floor_value;
   for (const check::FloorFault& fault : floor_faults) plan.faults_last = std::max(plan.faults_last, fault.offset + fault.healed_after.value_or(Duration::zero()));

@@ -4,6 +4,7 @@
 
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
+#include "harness/history/control_plane_events.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -35,6 +36,8 @@ bool pod_terminating(const Event& event, const Event* before) {
 }
 
 bool steady_again(const Event& event, const Event*) { return event.kind == history::event_kind::steady_state && event.subject == "after" && runtime::bool_at(event.fields, {"ok"}); }
+
+bool seat_taken(const Event& event, const Event*) { return event.kind == history::SeatTaken::kind; }
 
 /// Somebody holds the Lease who did not before, and not for the first time.
 bool leader_changed(const Event& event, const Event* before) {
@@ -103,6 +106,7 @@ const std::vector<Trigger>& triggers() {
     add_recovery_step(found, "Restore", "the old members have stopped, and one is about to start the new cluster");
     add_recovery_step(found, "Bump", "that member serves only the operator, and its revision is about to be raised");
     add_recovery_step(found, "Restart", "that member is about to restart and serve clients");
+    found.push_back({"control_plane_machine_booted", "a new control-plane or etcd machine is running; the index of the old one now means it", cluster::word_for(cluster::Duty::replaces_control_plane), seat_taken});
     return found;
   }();
   return all;

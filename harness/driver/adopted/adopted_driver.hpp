@@ -11,6 +11,7 @@
 #include "harness/driver/adopted/node_service.hpp"
 #include "harness/driver/adopted/private_kubeconfig.hpp"
 #include "harness/driver/driver.hpp"
+#include "harness/driver/following_runtime.hpp"
 #include "harness/runtime/real/file_descriptor.hpp"
 
 namespace skidpad::driver::adopted {
@@ -47,7 +48,8 @@ class AdoptedDriver final : public Driver {
   static Prospect prospect(Capability capability, Nodes nodes);
   std::string lacks(Capability capability) const override;
   std::vector<std::string> limits() const override { return options_.limits; }
-  runtime::Runtime& runtime() override { return *runtime_; }
+  runtime::Runtime& runtime() override { return following_; }
+  void follow(const std::string& planned_address, const std::string& address_now) override { following_.follow_replacement(planned_address, address_now); }
   MachineProviderClient& machines() override { return *machines_; }
   void prepare(cluster::ClusterSpec&) const override {}
   const cluster::ExistingCluster* existing() const override { return &options_.cluster; }
@@ -64,6 +66,7 @@ class AdoptedDriver final : public Driver {
   Task<Result<std::vector<std::string>>> compare_node_objects(client::KubernetesClient& api);
 
   std::unique_ptr<runtime::RealRuntime> runtime_;
+  FollowingRuntime following_{*runtime_};
   std::unique_ptr<NodeService> nodes_;
   std::unique_ptr<MachineProviderClient> machines_;
   AdoptedDriverOptions options_;

@@ -1,4 +1,5 @@
 // What controllers asked of the machine provider: no more machines than anything explains, no request without end, and no lasting error unreported.
+#include "harness/history/control_plane_events.hpp"
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -18,6 +19,11 @@ std::size_t troubled_workers(const Observed& run) {
   return troubled.size() + run.premises({Effect::worker_added}).size();
 }
 
+/// Whether it took a seat of the control plane. Those have a guarantee of their own, with the retry limit that the scenario sets.
+bool is_in_a_seat(const Observed& run, const std::string& machine) {
+  return std::ranges::any_of(run.all<history::ControlPlaneLook>(), [&](const auto* look) { return look->machines.contains(machine); });
+}
+
 Findings judge_bounded(const Observed& run) {
   Findings found;
   constexpr std::int64_t machines_per_worker_max = 7;  // a first one, five tries more, and one that another leader ordered again
@@ -25,16 +31,17 @@ Findings judge_bounded(const Observed& run) {
   constexpr Duration time_per_try = 30s;
   const MachineRequests* const asked = run.last<MachineRequests>();
   if (asked == nullptr || asked->requests.empty()) return found.nothing_to_judge("no controller called the machine provider");
-  std::int64_t ordered = 0, tries_most = 0;
+  std::int64_t ordered = 0, seated = 0, tries_most = 0;
   for (const Request& request : asked->requests) {
     if (request.verb == "create") ordered += request.tries - request.failures;
+    if (request.verb == "create" && request.tries > request.failures && is_in_a_seat(run, request.machine)) ++seated;
     tries_most = std::max(tries_most, request.tries);
     const bool fails_mostly = 2 * request.failures > request.tries;  // otherwise it was not asked again for its failures
     const std::int64_t tries_max = tries_at_once_max + failing(request).length() / time_per_try;
     if (request.failures > tries_max && fails_mostly) found.within({request.failures > 3 * tries_max ? "no_backoff" : "many_tries", request.machine}, failing(request), named(request) + ": tried " + std::to_string(request.tries) + " times, " + std::to_string(request.failures) + " of them failed");
   }
   const std::size_t troubled = troubled_workers(run);
-  if (ordered > machines_per_worker_max * std::int64_t(troubled)) found.at({"too_many", "machines"}, asked->time, counted(std::size_t(ordered), "machine") + " requested, where " + counted(troubled, "worker") + " had to be replaced");
+  if (ordered - seated > machines_per_worker_max * std::int64_t(troubled)) found.at({"too_many", "machines"}, asked->time, counted(std::size_t(ordered), "machine") + " requested, where " + counted(troubled, "worker") + " had to be replaced");
   return found.held(counted(std::size_t(ordered), "machine") + " requested, the same request made at most " + std::to_string(tries_most) + " times");
 }
 
@@ -61,7 +68,7 @@ bool was_reported(const Observed& run, const Request& request, Duration patience
 /// It was ordered once and in vain, nobody ever saw it, and a controller said that it had created it.
 bool is_phantom(const Observed& run, const Request& request) {
   const auto announces_it = [&](const KubernetesEvent* event) { return event->reason == "MachineCreated" && event->message.find(" " + request.machine + " ") != std::string::npos; };
-  return request.verb == "create" && request.tries == 1 && request.failures == 1 && !run.workers().contains(request.machine) && std::ranges::any_of(run.all<KubernetesEvent>(), announces_it);
+  return request.verb == "create" && request.tries == 1 && request.failures == 1 && !run.workers().contains(request.machine) && !is_in_a_seat(run, request.machine) && std::ranges::any_of(run.all<KubernetesEvent>(), announces_it);
 }
 
 Findings judge_reported(const Observed& run) {

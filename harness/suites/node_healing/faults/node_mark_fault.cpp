@@ -73,9 +73,9 @@ struct Wish {
   bool for_healer = true;  ///< else for a control plane that hosts itself
 };
 const std::array marks{
-    language::Word<Wish>{{{"skidpad.dev/skip-remediation", ""}}, "leave_alone", "the node healer never replaces it"},
-    language::Word<Wish>{{{"skidpad.dev/paused", ""}}, "pause", "the node healer pauses its work on the node"},
-    language::Word<Wish>{{{"skidpad.dev/remediate", ""}}, "replace", "the node healer replaces it although it is healthy"},
+    language::Word<Wish>{{{"skidpad.dev/skip-remediation", ""}}, "leave_alone", "no healer ever replaces it"},
+    language::Word<Wish>{{{"skidpad.dev/paused", ""}}, "pause", "its healer pauses its work on the node"},
+    language::Word<Wish>{{{"skidpad.dev/remediate", ""}}, "replace", "its healer replaces it although it is healthy"},
     language::Word<Wish>{{{"", "skidpad.dev/control-plane"}, false}, "retire", "the node leaves the self-hosted control plane"},
     language::Word<Wish>{{{"", "node-role.kubernetes.io/control-plane"}}, "unlabel", "the Node loses its control plane label"},
     language::Word<Wish>{{{"", "skidpad.dev/checkpoints"}, false}, "unprotect", "the checkpointer is removed from the node, and everything else stays"},
@@ -84,6 +84,9 @@ const std::array marks{
 std::optional<Objection> check_mark(const Circumstances& it) {
   const std::string word = it.settings.text("mark");
   if (language::meaning(marks, word).for_healer) {
+    const NodeSet& workers = it.nodes.at(Role::worker);
+    const bool spares_workers = std::ranges::find_first_of(it.pool, workers) == it.pool.end();
+    if (spares_workers && it.controllers.contains("control_plane_healer")) return std::nullopt;
     if (!it.controllers.contains("node_healer")) return Objection{"mark", no_healer};
     std::string why = word == "unlabel" ? it.lacks_process("node_healer") : "";
     return why.empty() ? std::nullopt : std::optional(Objection{"target", std::move(why)});

@@ -1,0 +1,257 @@
+#include "controllers/control_plane_healer/decision.hpp"
+
+#include "controllers/common/node_tracker.hpp"
+
+namespace skidpad::controllers::control_plane_healer {
+namespace {
+
+// --- health ---
+
+/// The most urgent first (N12).
+enum class Symptom {
+  requested,
+  no_node,
+  etcd_member,
+  etcd_pod,
+  api_server,
+  controller_manager,
+  scheduler,
+  not_ready,
+  none
+};
+
+std::string text_of(Symptom symptom) {
+  switch (symptom) {
+    case Symptom::requested: return "an administrator asked for it";
+    case Symptom::no_node: return "it has no Node";
+    case Symptom::etcd_member: return "it has no healthy voting etcd member";
+    case Symptom::etcd_pod: return "its etcd pod is not Ready";
+    case Symptom::api_server: return "its API server is not Ready";
+    case Symptom::controller_manager: return "its controller-manager is not Ready";
+    case Symptom::scheduler: return "its scheduler is not Ready";
+    case Symptom::not_ready: return "its Node is not Ready";
+    case Symptom::none: break;
+  }
+  return "it is healthy";
+}
+
+bool has_healthy_voter(const Survey& seen, const Seat& seat) {
+  const SurveyedMember* const voter = seen.voter_of(seat);
+  return voter != nullptr && voter->is_healthy;
+}
+
+Symptom health_of(const Survey& seen, const Seat& seat) {
+  if (!seat.node) return Symptom::no_node;
+  if (seat.runs_etcd && !seen.members.empty() && !has_healthy_voter(seen, seat)) return Symptom::etcd_member;
+  if (seat.runs_etcd && !seat.ready_pods.contains("etcd")) return Symptom::etcd_pod;
+  if (seat.runs_api && !seat.ready_pods.contains("kube-apiserver")) return Symptom::api_server;
+  if (seat.runs_api && !seat.ready_pods.contains("kube-controller-manager")) return Symptom::controller_manager;
+  if (seat.runs_api && !seat.ready_pods.contains("kube-scheduler")) return Symptom::scheduler;
+  return seat.is_ready() ? Symptom::none : Symptom::not_ready;
+}
+
+Symptom symptom_of(const Survey& seen, const Seat& seat) { return seat.is_marked(annotations::remediate) ? Symptom::requested : health_of(seen, seat); }
+
+/// Without its kubelet, nothing would restart the member.
+bool is_dependable(const Survey& seen, const Seat& seat) { return has_healthy_voter(seen, seat) && seat.is_ready(); }
+
+bool is_due(const Situation& it, const Seat& seat) {
+  const SeatRecord& record = it.state.seats.at(seat.name);
+  if (seat.is_marked(annotations::remediate)) return true;
+  if (!record.unhealthy_since) return false;
+  // None of these comes back by itself. A provider's word alone is not enough while the Node still reports.
+  if (!seat.machine) return !record.was_ready;
+  const bool lacks_member = seat.runs_etcd && !it.seen.members.empty() && it.seen.member_of(seat) == nullptr;
+  if (record.had_node && (!seat.node || lacks_member)) return true;
+  const Duration patience = record.had_node ? it.policy.unhealthy_after : it.policy.never_joined_after;
+  return it.now - *record.unhealthy_since >= patience && it.now - it.watching_since >= it.policy.monitor_grace;
+}
+
+std::vector<const Seat*> due_by_urgency(const Situation& it) {
+  std::vector<const Seat*> due;
+  for (const Seat& seat : it.seen.seats) {
+    if (is_due(it, seat)) due.push_back(&seat);
+  }
+  std::ranges::sort(due, {}, [&](const Seat* seat) { return std::tuple(symptom_of(it.seen, *seat), seat->machine ? seat->machine->created : WallTime{}, seat->name); });
+  return due;
+}
+
+// --- gates ---
+
+using Gate = std::optional<Refusal>;
+
+Refusal deferred(std::string why) { return {"Deferred", std::move(why)}; }
+Refusal impossible(std::string why) { return {"CannotBeRemediated", std::move(why)}; }
+
+template <class Predicate>
+std::int64_t count_others(const Situation& it, const Seat& seat, Predicate counts) {
+  return std::ranges::count_if(it.seen.seats, [&](const Seat& other) { return other.name != seat.name && std::invoke(counts, other); });
+}
+
+Gate not_held(const Situation& it, const Seat& seat) {
+  if (it.policy.paused) return deferred("the healer is paused");
+  if (seat.is_marked(annotations::paused)) return deferred("the node is paused");
+  if (it.state.seats.at(seat.name).skip) return impossible("the node is marked to be skipped");
+  return std::nullopt;
+}
+
+Gate no_other_replacement(const Situation& it, const Seat& seat) {
+  if (it.state.open && it.state.open->seat != seat.name) return deferred(it.state.open->old_machine + " is being replaced");
+  return std::nullopt;
+}
+
+Gate within_retry_limits(const Situation& it, const Seat& seat) {
+  const SeatRecord& record = it.state.seats.at(seat.name);
+  const std::int64_t attempts = attempts_before(it.policy, record, it.now);
+  if (attempts > it.policy.retry_count_max) return impossible("the retry limit of " + std::to_string(it.policy.retry_count_max) + " is reached");
+  if (attempts > 0 && record.attempt_ended > it.now - it.policy.retry_period) return deferred("the retry period has not passed");
+  return std::nullopt;
+}
+
+Gate has_other_replicas(const Situation& it, const Seat& seat) {
+  if (seat.runs_api && count_others(it, seat, &Seat::runs_api) == 0) return impossible("it is the only control-plane machine");
+  if (seat.runs_etcd && count_others(it, seat, &Seat::runs_etcd) == 0) return impossible("it is the only etcd machine");
+  return std::nullopt;
+}
+
+Gate no_machine_in_transit(const Situation& it, const Seat& seat) {
+  if (count_others(it, seat, [](const Seat& other) { return other.is(MachineState::provisioning); }) > 0) return deferred("another machine is being provisioned");
+  if (count_others(it, seat, [](const Seat& other) { return other.is(MachineState::deleting); }) > 0) return deferred("another machine is being deleted");
+  return std::nullopt;
+}
+
+Gate members_known(const Situation& it, const Seat& seat) {
+  if (seat.runs_etcd && it.seen.members.empty()) return deferred("etcd's member list is unreadable");
+  return std::nullopt;
+}
+
+Gate components_remain(const Situation& it, const Seat& seat) {
+  const auto serves = [&](const Seat& other) { return other.runs_api && health_of(it.seen, other) == Symptom::none; };
+  if (seat.runs_api && seat.machine && count_others(it, seat, serves) == 0) return impossible("no other machine has a healthy API server, controller-manager and scheduler");
+  return std::nullopt;
+}
+
+Gate quorum_remains(const Situation& it, const Seat& seat) {
+  if (!seat.runs_etcd) return std::nullopt;
+  const auto is_other_learner = [&](const SurveyedMember& member) { return member.is_learner && &member != it.seen.member_of(seat); };
+  if (std::ranges::any_of(it.seen.members, is_other_learner)) return deferred("etcd has a learner");
+  if (it.seen.voter_of(seat) == nullptr) return std::nullopt;
+  std::int64_t remaining = std::ssize(it.seen.members) - 1;
+  // A working member is not given up to shrink a cluster that is short of members already.
+  if (has_healthy_voter(it.seen, seat)) remaining = std::max(remaining, count_others(it, seat, &Seat::runs_etcd));
+  const std::int64_t healthy = count_others(it, seat, [&](const Seat& other) { return is_dependable(it.seen, other); });
+  if (healthy >= remaining / 2 + 1) return std::nullopt;
+  return impossible("etcd could lose its quorum: " + std::to_string(healthy) + " of the other " + std::to_string(remaining) + " members would be healthy");
+}
+
+/// In the order of N4. Its last gate, the leadership, is a step of the replacement.
+Gate first_closed_gate(const Situation& it, const Seat& seat) {
+  for (const auto gate : {not_held, no_other_replacement, within_retry_limits, has_other_replicas, no_machine_in_transit, members_known, components_remain, quorum_remains}) {
+    if (Gate closed = gate(it, seat)) return closed;
+  }
+  return std::nullopt;
+}
+
+// --- the steps of a replacement ---
+
+Decision waiting(const Seat& seat, Refusal why) { return {.refusals = {{seat.name, std::move(why)}}}; }
+
+bool is_vacant(const Survey& seen, const Seat& seat) { return !seat.machine && !seat.node && seen.member_of(seat) == nullptr; }
+
+Decision vacate(const Situation& it, const Replacement& open, const Seat& seat) {
+  const SurveyedMember* const voter = it.seen.voter_of(seat);
+  const bool can_turn_back = seat.runs_etcd ? voter != nullptr : seat.is(MachineState::running);
+  if (can_turn_back) {
+    if (symptom_of(it.seen, seat) == Symptom::none) return {Action::withdraw, seat.name, "it is healthy again"};
+    if (const Gate closed = first_closed_gate(it, seat)) return {Action::withdraw, seat.name, closed->message};
+  }
+  const bool has_tried_enough = it.now - open.handover_began.value_or(it.now) >= it.policy.handover_timeout;
+  if (voter != nullptr && voter->leads && !has_tried_enough) {
+    const auto successor = std::ranges::find_if(it.seen.seats, [&](const Seat& other) { return &other != &seat && is_dependable(it.seen, other); });
+    if (successor != it.seen.seats.end()) return {Action::move_leader, seat.name, successor->occupant, it.seen.voter_of(*successor)->id};
+  }
+  return {Action::remove_machine, seat.name};
+}
+
+/// etcd accepts no new member while a voter is down. Removing such a voter never endangers the quorum.
+std::optional<Decision> make_way(const Situation& it, const Seat& seat) {
+  if (!seat.runs_etcd || it.seen.member_of(seat) != nullptr) return std::nullopt;
+  for (const Seat& other : it.seen.seats) {
+    if (it.seen.voter_of(other) == nullptr || has_healthy_voter(it.seen, other)) continue;
+    if (is_due(it, other) && !not_held(it, other) && !quorum_remains(it, other)) return Decision{Action::remove_member, other.name};
+    return waiting(seat, deferred("etcd accepts no new member while that of " + other.occupant + " is down"));
+  }
+  return std::nullopt;
+}
+
+/// Only time tells a slow machine from a failed one: its Node can be Ready long before its learner has a name (cluster-api issue 14197).
+Decision await_join(const Situation& it, const Seat& seat, WallTime created) {
+  const Symptom symptom = health_of(it.seen, seat);
+  if (symptom == Symptom::none) return {Action::close, seat.name};
+  if (!seat.machine) return {Action::abandon, seat.name, "it was deleted"};
+  if (seat.is(MachineState::off) && !seat.machine->last_error.empty()) return {Action::abandon, seat.name, "it is off: " + seat.machine->last_error};
+  const bool is_late = it.now - created >= it.policy.never_joined_after && it.now - it.watching_since >= it.policy.monitor_grace;
+  if (is_late) return {Action::abandon, seat.name, text_of(symptom) + " after " + runtime::format_go_duration(it.policy.never_joined_after)};
+  return make_way(it, seat).value_or(Decision());
+}
+
+Decision next_step(const Situation& it, const Replacement& open) {
+  const Seat& seat = *it.seen.seat(open.seat);
+  if (const Gate held = not_held(it, seat)) {
+    const bool is_untouched = !open.created && it.seen.voter_of(seat) != nullptr;
+    return is_untouched && !it.policy.paused ? Decision{Action::withdraw, seat.name, held->message} : waiting(seat, *held);
+  }
+  if (const Gate closed = members_known(it, seat)) return waiting(seat, *closed);
+  if (!open.failure.empty()) {
+    // Once it votes, it leaves only through the gates.
+    const bool is_settled = is_vacant(it.seen, seat) || it.seen.voter_of(seat) != nullptr;
+    return {is_settled ? Action::close : Action::remove_machine, seat.name};
+  }
+  if (open.created) return await_join(it, seat, *open.created);
+  if (!is_vacant(it.seen, seat)) return vacate(it, open, seat);
+  return make_way(it, seat).value_or(Decision{Action::create_machine, seat.name});
+}
+
+}  // namespace
+
+void remember(State& state, const Survey& seen, WallTime now) {
+  std::erase_if(state.seats, [&](const auto& record) { return seen.seat(record.first) == nullptr; });
+  if (state.open && seen.seat(state.open->seat) == nullptr) state.open.reset();
+  for (const Seat& seat : seen.seats) {
+    SeatRecord& record = state.seats[seat.name];
+    const bool is_new = std::exchange(record.machine, seat.occupant) != seat.occupant;
+    const bool is_ready = seat.node && client::is_node_ready(*seat.node);
+    record.address = seat.address;
+    record.generation = std::max(record.generation, seat.generation);
+    record.had_node = seat.node || (record.had_node && !is_new);
+    if (seat.node) record.skip = seat.is_marked(annotations::skip_remediation);
+    // A Node that falls silent, or comes back, gets the full time again.
+    if (std::exchange(record.was_ready, is_ready) != is_ready || is_new || !record.unhealthy_since) record.unhealthy_since = now;
+    if (health_of(seen, seat) == Symptom::none && (!seat.runs_etcd || !seen.members.empty())) record.unhealthy_since.reset();
+    const bool is_being_replaced = state.open && state.open->seat == seat.name;
+    if (seat.node && !is_being_replaced) record.labels = labels_to_hand_on(*seat.node);
+    // The answer to the order may have been lost.
+    if (is_being_replaced && !state.open->created && seat.occupant == state.open->new_machine) state.open->created = now;
+  }
+}
+
+Decision decide(const Situation& it) {
+  Decision decision = it.state.open ? next_step(it, *it.state.open) : Decision();
+  for (const Seat* const seat : due_by_urgency(it)) {
+    if (it.state.open && it.state.open->seat == seat->name) continue;
+    if (const Gate closed = first_closed_gate(it, *seat)) {
+      decision.refusals[seat->name] = *closed;
+    } else if (decision.action == Action::wait) {
+      decision.action = Action::begin;
+      decision.seat = seat->name;
+      decision.why = seat->machine ? text_of(symptom_of(it.seen, *seat)) : "its machine is gone";
+    }
+  }
+  return decision;
+}
+
+std::int64_t attempts_before(const Policy& policy, const SeatRecord& seat, WallTime now) {
+  return seat.attempt_ended && now - *seat.attempt_ended < policy.healthy_min ? seat.attempts : 0;
+}
+
+}  // namespace skidpad::controllers::control_plane_healer

@@ -1,0 +1,71 @@
+/// @file healer.hpp
+/// Surveys the control plane, and carries out what decide() decides.
+///
+/// A replacement: drain the node, move etcd's leadership, remove the member, delete the machine and its Node, create a machine, and wait for it.
+/// The new machine adds and promotes its own learner, as `kubeadm join --control-plane` does.
+/// Promise: any leader can repeat any step without a second effect, and none begins after the Lease may have ended.
+#pragma once
+
+#include "controllers/common/state_store.hpp"
+#include "controllers/control_plane_healer/decision.hpp"
+
+namespace skidpad::controllers::control_plane_healer {
+
+class Healer {
+ public:
+  Healer(client::ControllerHost& host, client::machines::MachineProviderClient& provider, runtime::TlsClientOptions etcd_tls, Settings settings, std::vector<MachineSpec> templates);
+  /// Heals until stopped. May be called again after leadership was lost and won.
+  Task<void> lead();
+
+ private:
+  /// Whether the next step can follow at once.
+  Task<Result<bool>> reconcile();
+  Task<Result<void>> update_status(std::map<std::string, Refusal> refusals);
+  Task<Result<void>> save();
+  /// The wall time when we began to lead, plus the time since: a jump of the clock shortens no wait.
+  WallTime now() const { return led_from_ + (runtime_.now() - led_since_); }
+
+  // healer_steps.cpp. Seats are those of seen_.
+  Task<Result<bool>> act(Decision decision);
+  Task<Result<void>> begin(const Seat& seat, std::string cause);
+  Task<Result<void>> announce();
+  Task<Result<void>> withdraw(const Seat& seat, std::string why);
+  /// Whether there is nothing left to wait for.
+  Task<Result<bool>> drain(const Seat& seat);
+  Task<Result<void>> move_leader(const Seat& seat, Decision decision);
+  Task<Result<void>> remove_member(const Seat& seat);
+  Task<Result<void>> remove_machine(const Seat& seat);
+  Task<Result<void>> delete_node(std::string name);
+  Task<Result<void>> create_machine(const Seat& seat);
+  Task<Result<void>> label_node(const Seat& seat);
+  Task<Result<void>> close(const Seat& seat);
+
+  enum class Severity {
+    normal,
+    warning
+  };
+  /// An Event on the old Node, once for each replacement and reason.
+  Task<Result<void>> report(std::string reason, std::string message, Severity severity = Severity::normal);
+  void count(const char* result, double increase = 1);
+  Result<void> require_lease() const;
+  Replacement& open();
+
+  client::ControllerHost& host_;
+  client::KubernetesClient& api_;
+  Runtime& runtime_;
+  client::machines::MachineProviderClient& provider_;
+  Settings settings_;
+  std::vector<MachineSpec> templates_;
+  Surveyor surveyor_;
+  StateStore<State, state_from_json> store_;
+
+  State state_;
+  std::optional<State> stored_;  ///< none: read it first
+  Survey seen_;
+  std::set<std::string> reported_;  ///< reasons, of the open replacement
+  runtime::Instant led_since_{};
+  WallTime led_from_{};
+  WallTime watching_since_{};
+};
+
+}  // namespace skidpad::controllers::control_plane_healer

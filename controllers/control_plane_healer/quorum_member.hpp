@@ -1,0 +1,18 @@
+/// @file quorum_member.hpp
+/// Prepares a member that has started as a cluster of its own for its clients.
+/// Promise: several replicas may take each step at the same time, and repeat it.
+#pragma once
+
+#include "harness/client/etcd/etcd_client.hpp"
+
+namespace skidpad::controllers::control_plane_healer {
+
+/// The revision that the member started with. Call it before any other write.
+/// @param repair  differs from that of earlier repairs
+runtime::Task<runtime::Result<client::Revision>> mark_restored_revision(client::EtcdClient& etcd, std::string repair);
+/// --force-new-cluster leaves learners in the list before etcd 3.5.25.
+runtime::Task<runtime::Result<void>> remove_other_members(client::EtcdClient& etcd);
+/// And compacts up to there. It writes, because etcdutl's --bump-revision works neither on a survivor's data nor with etcd 3.4.23.
+runtime::Task<runtime::Result<void>> raise_revision_to(client::EtcdClient& etcd, client::Revision target);
+
+}  // namespace skidpad::controllers::control_plane_healer

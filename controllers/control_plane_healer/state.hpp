@@ -1,0 +1,57 @@
+/// @file state.hpp
+/// What the healer keeps in its ConfigMap: its status, and all that a new leader cannot find out by looking.
+/// A seat is the place of one control-plane or etcd machine. It has the name of its first machine, and outlasts it.
+#pragma once
+
+#include "controllers/control_plane_healer/settings.hpp"
+
+namespace skidpad::controllers::control_plane_healer {
+
+/// Why an unhealthy machine is not being replaced.
+struct Refusal {
+  std::string reason;  ///< Deferred or CannotBeRemediated
+  std::string message;
+  bool operator==(const Refusal&) const = default;
+};
+
+struct SeatRecord {
+  std::string machine;  ///< the latest; it may be gone
+  std::string address;
+  std::int64_t generation = 0;                ///< the highest that was given out
+  std::map<std::string, std::string> labels;  ///< for the next Node
+  bool had_node = false;
+  bool was_ready = false;
+  bool skip = false;  ///< outlasts the Node that said so
+  std::optional<WallTime> unhealthy_since;
+  std::int64_t attempts = 0;  ///< replacements in a row, none of which lasted
+  std::optional<WallTime> attempt_ended;
+  std::optional<Refusal> refusal;
+  std::optional<WallTime> refused_since;
+  bool operator==(const SeatRecord&) const = default;
+};
+
+struct Replacement {
+  std::string seat;
+  std::string old_machine;
+  std::string new_machine;
+  std::string cause;
+  WallTime started{};
+  std::optional<WallTime> handover_began;
+  std::optional<WallTime> created;
+  std::string failure;  ///< not empty: the new machine is being taken away again
+  bool operator==(const Replacement&) const = default;
+};
+
+struct State {
+  std::map<std::string, SeatRecord> seats;
+  std::optional<Replacement> open;
+  bool operator==(const State&) const = default;
+};
+
+Json to_json(const State& state);
+/// invalid, with the field.
+Result<State> state_from_json(const Json& json);
+/// An earlier leader's clock may have been ahead, which must not prolong any wait.
+void limit_times(State& state, WallTime now);
+
+}  // namespace skidpad::controllers::control_plane_healer

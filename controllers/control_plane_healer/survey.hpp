@@ -1,0 +1,75 @@
+/// @file survey.hpp
+/// One look at the control plane: the provider's machines, their Nodes and pods, and etcd's members.
+/// Promise: nothing comes from a cache, and the member list is that of a leader with a quorum.
+#pragma once
+
+#include <set>
+
+#include "controllers/control_plane_healer/state.hpp"
+#include "harness/client/etcd/etcd_client.hpp"
+#include "harness/client/machines/machine_provider_client.hpp"
+
+namespace skidpad::controllers::control_plane_healer {
+
+using client::machines::Machine;
+using client::machines::MachineSpec;
+using client::machines::MachineState;
+
+struct SurveyedMember {
+  client::MemberId id{};
+  std::string name;  ///< "" until it has started
+  std::string address;
+  bool is_learner = false;
+  bool is_healthy = false;  ///< it answered a linearizable read
+  bool leads = false;
+};
+
+struct Seat {
+  std::string name;
+  bool runs_etcd = false;
+  bool runs_api = false;
+  bool is_joining = false;
+  std::string occupant;  ///< the name and address of its machine, or of the last one
+  std::string address;
+  std::int64_t generation = 0;  ///< the highest whose name is taken
+  std::optional<Machine> machine;
+  client::ObjectPointer node;
+  std::set<std::string> ready_pods;  ///< by the label `component`
+
+  bool is(MachineState state) const { return machine && machine->state == state; }
+  bool is_ready() const { return is(MachineState::running) && node && client::is_node_ready(*node); }
+  bool is_marked(const char* annotation) const { return node && client::annotations_of(*node).contains(annotation); }
+};
+
+struct Survey {
+  std::vector<Seat> seats;
+  std::vector<SurveyedMember> members;  ///< empty if the list is unreadable
+
+  /// Null if there is none.
+  const Seat* seat(const std::string& name) const;
+  const SurveyedMember* member_of(const Seat& seat) const;
+  const SurveyedMember* voter_of(const Seat& seat) const;
+};
+
+class Surveyor {
+ public:
+  Surveyor(client::KubernetesClient& api, client::machines::MachineProviderClient& provider, runtime::TlsClientOptions etcd_tls)
+      : api_(api), provider_(provider), etcd_tls_(std::move(etcd_tls)) {}
+
+  /// One seat for each template. Both arguments outlive the call.
+  Task<Result<Survey>> survey(const std::vector<MachineSpec>& templates, const State& state);
+  /// A client of that member alone.
+  client::EtcdClient& etcd_at(const std::string& address);
+
+ private:
+  Task<Result<void>> add_nodes(Survey& seen);
+  Task<void> add_members(Survey& seen);
+  Task<void> check_member(std::string address, std::set<client::MemberId>& healthy, client::MemberList& of_leader);
+
+  client::KubernetesClient& api_;
+  client::machines::MachineProviderClient& provider_;
+  runtime::TlsClientOptions etcd_tls_;
+  std::map<std::string, client::EtcdClient> etcd_;
+};
+
+}  // namespace skidpad::controllers::control_plane_healer

@@ -1,0 +1,63 @@
+/// @file control_plane_events.hpp
+/// What is recorded where a controller replaces control-plane machines.
+/// A seat is the place of one control-plane or etcd machine, and has the name of its first machine.
+#pragma once
+
+#include "harness/history/typed_event.hpp"
+
+namespace skidpad::history {
+
+/// What the scenario asks of that controller.
+struct ControlPlaneLimits : TypedEvent {
+  static constexpr std::string_view kind = "control_plane_limits";
+  bool paused = false;
+  Duration unhealthy_after{}, never_joined_after{}, handover_timeout{}, retry_period{}, min_healthy_period{};
+  std::int64_t max_retry = 0;
+  std::vector<std::string> seats;
+
+  void fields(EventFields& f) {
+    f.sparse("paused", paused), f.milliseconds("unhealthy_after_ms", unhealthy_after), f.milliseconds("never_joined_after_ms", never_joined_after);
+    f.milliseconds("handover_timeout_ms", handover_timeout), f.milliseconds("retry_period_ms", retry_period);
+    f.milliseconds("min_healthy_period_ms", min_healthy_period), f.required("max_retry", max_retry), f.required("seats", seats);
+  }
+};
+
+/// The provider's machines, then their Nodes and the member list of etcd's leader. Recorded when anything changes.
+struct ControlPlaneLook : TypedEvent {
+  static constexpr std::string_view kind = "control_plane";
+  struct Machine {
+    std::string seat;
+    std::string state;  ///< "" if only its Node is left
+    std::string node;   ///< Ready or NotReady; "" without a Node
+    std::string wish;   ///< of the administrator: leave_alone or replace
+    bool pods_ready = false;
+
+    bool is_healthy() const { return state == "Running" && node == "Ready" && pods_ready; }
+    void fields(EventFields& f) { f.required("seat", seat), f.sparse("state", state), f.sparse("node", node), f.sparse("wish", wish), f.sparse("pods_ready", pods_ready); }
+    bool operator==(const Machine&) const = default;
+  };
+  struct Member {
+    std::string machine;  ///< that it was added for; "" if unknown
+    bool learner = false, started = false;
+
+    void fields(EventFields& f) { f.sparse("machine", machine), f.sparse("learner", learner), f.sparse("started", started); }
+    bool operator==(const Member&) const = default;
+  };
+  std::map<std::string, Machine> machines;
+  std::map<std::string, Member> members;  ///< by ID; empty while no leader answers
+  std::string leader;
+  Duration gap{};  ///< since the look before, which saw no change
+
+  Machine machine(const std::string& name) const { return machines.contains(name) ? machines.at(name) : Machine(); }
+  void fields(EventFields& f) { f.required("machines", machines), f.sparse("members", members), f.sparse("leader", leader), f.milliseconds("gap_ms", gap); }
+};
+
+/// Subject: a new machine that is running. From now on, targets and health checks mean it in place of the old one.
+struct SeatTaken : TypedEvent {
+  static constexpr std::string_view kind = "seat_taken";
+  std::string seat, address;
+
+  void fields(EventFields& f) { f.required("seat", seat), f.required("address", address); }
+};
+
+}  // namespace skidpad::history

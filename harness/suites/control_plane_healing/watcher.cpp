@@ -1,0 +1,169 @@
+// Records the control plane's machines and etcd members, and points the rest of the harness at each new machine.
+#include "harness/client/machines/replacement_name.hpp"
+#include "harness/client/url.hpp"
+#include "harness/scenario/run_context.hpp"
+#include "harness/suites/control_plane_healing/judges.hpp"
+#include "harness/suites/control_plane_healing/quorum_watch.hpp"
+#include "harness/suites/control_plane_healing/suite.hpp"
+
+namespace skidpad::suites::control_plane_healing {
+namespace {
+
+using client::machines::MachineState;
+using runtime::Task;
+
+class SeatWatcher final : public scenario::Watcher {
+ public:
+  using Watcher::Watcher;
+
+  void begin_with_workload() override {
+    const std::string healer = cluster::word_for(cluster::Duty::replaces_control_plane);
+    if (!run_.plan.scenario.controllers.runs(healer)) return;
+    ControlPlaneLimits limits = limits_of(run_.plan.cluster.controllers.at(healer), run_.plan.timers);
+    for (cluster::NodePlan& node : run_.assets.plan.nodes) {
+      if (node.control_plane || node.etcd) seats_[limits.seats.emplace_back(node.name)] = &node;
+    }
+    run_.recorder.event(run_.now(), "healer", std::move(limits));
+    run_.tasks.spawn("seats", watch());
+    if (run_.plan.cluster.controllers.at(healer).flag("repair_quorum")) run_.tasks.spawn("quorum", watch_quorum_repairs(run_));
+  }
+
+  /// The counts of the steady state can hold while a healthy machine is being drained, or a new one is still starting its pods.
+  void add_conditions(std::vector<scenario::Condition>& conditions) const override {
+    if (seats_.empty()) return;
+    std::vector<std::string> changing;
+    for (const auto& [name, machine] : last_.machines) {
+      const client::ObjectPointer node = run_.view->node_informer().store().find(name);
+      const bool is_leaving = machine.wish == "replace" && node && runtime::bool_at(*node, {"spec", "unschedulable"});
+      if (is_leaving || (name != machine.seat && !joined_.contains(name))) changing.push_back(name);
+    }
+    scenario::Condition& condition = conditions.emplace_back();
+    condition.name = "control_plane_changing";
+    condition.ok = changing.empty();
+    condition.observed = changing.empty() ? "none" : listed(changing);
+    condition.expected = "none";
+  }
+
+ private:
+  Task<void> watch() {
+    const Duration interval = std::min<Duration>(run_.plan.timers.healer_poll_interval / 5, 1s);
+    for (Duration looked = run_.now();;) {
+      ControlPlaneLook look;
+      // Machines first: whoever sees one deleted then also sees what was done to etcd before that.
+      const auto machines = co_await run_.driver.machines().list();
+      if (machines) {
+        for (const auto& machine : machines.value()) add_machine(look, machine);
+        co_await add_members(look);
+        add_nodes(look);
+        look.gap = run_.now() - std::exchange(looked, run_.now());
+        record(look);
+      }
+      // A fault that waits for the new machine must come before its etcd starts.
+      const bool is_booting = std::ranges::any_of(look.machines, [](const auto& machine) { return machine.second.state == "Provisioning"; });
+      co_await run_.runtime.sleep_for(is_booting ? std::min<Duration>(interval, 250ms) : interval);
+    }
+  }
+
+  void record(const ControlPlaneLook& look) {
+    if (std::tie(look.machines, look.members, look.leader) == std::tie(last_.machines, last_.members, last_.leader)) return;
+    run_.recorder.event(run_.now(), "seats", look);
+    last_ = look;
+    for (const auto& [name, machine] : look.machines) {
+      if (machine.is_healthy() && (!seats_.at(machine.seat)->etcd || has_voter(look, name))) joined_.insert(name);
+    }
+  }
+
+  void add_machine(ControlPlaneLook& look, const client::machines::Machine& machine) {
+    const std::string& name = machine.spec.name;
+    const auto seat = std::ranges::find_if(seats_, [&](const auto& one) { return client::machines::generation_in(one.first, name).has_value(); });
+    if (seat == seats_.end()) return;
+    seat_of_[name] = seat->first;
+    if (machine.spec.address.empty()) std::erase_if(machine_at_, [&](const auto& known) { return last_.machine(known.second).state.empty(); });  // it may get any free one
+    else machine_at_[machine.spec.address] = name;
+    look.machines[name] = {.seat = seat->first, .state = std::string(client::machines::name(machine.state))};
+    const bool is_newer = client::machines::generation_in(seat->first, name) > client::machines::generation_in(seat->first, seat->second->name);
+    if (is_newer && machine.state == MachineState::running) follow(seat->first, machine.spec);
+  }
+
+  /// The plan keeps the seat's address, which every client of the harness has; the driver redirects it.
+  void follow(const std::string& seat, const cluster::MachineSpec& machine) {
+    cluster::NodePlan& node = *seats_.at(seat);
+    node.name = machine.name;
+    run_.driver.follow(node.address, machine.address);
+    const auto& templates = run_.assets.control_plane_templates;
+    const auto installed = std::ranges::find(templates, seat, &cluster::MachineSpec::name);
+    run_.assets.machines.emplace_back(installed == templates.end() ? machine : *installed).name = machine.name;
+    run_.recorder.event(run_.now(), machine.name, history::SeatTaken{.seat = seat, .address = machine.address});
+  }
+
+  void add_nodes(ControlPlaneLook& look) const {
+    for (const auto& [name, seat] : seat_of_) {
+      const client::ObjectPointer node = run_.view->node_informer().store().find(name);
+      if (!node) continue;
+      ControlPlaneLook::Machine& machine = look.machines[name];
+      machine.seat = seat;
+      machine.node = client::is_node_ready(*node) ? "Ready" : "NotReady";
+      machine.wish = scenario::wish_for(*node);
+      machine.pods_ready = are_pods_ready(name, *seats_.at(seat));
+    }
+  }
+
+  bool are_pods_ready(const std::string& node, const cluster::NodePlan& roles) const {
+    const auto is_ready = [&](const std::string& component) {
+      const client::ObjectPointer pod = run_.view->pod_informer().store().find("kube-system", component + "-" + node);
+      return pod && client::is_pod_ready(*pod);
+    };
+    return (!roles.etcd || is_ready("etcd")) && (!roles.control_plane || (is_ready("kube-apiserver") && is_ready("kube-controller-manager") && is_ready("kube-scheduler")));
+  }
+
+  /// Begins with the member that led last.
+  Task<void> add_members(ControlPlaneLook& look) {
+    const auto nodes = run_.assets.plan.etcd_nodes();
+    for (std::size_t asked = 0; asked < nodes.size(); ++asked, ++turn_) {
+      const cluster::NodePlan& node = *nodes[turn_ % nodes.size()];
+      if (look.machine(node.name).state != "Running") continue;
+      client::EtcdClient& etcd = etcd_at(node.address);
+      const auto status = co_await etcd.status(etcd.options().endpoints.front());
+      if (!status || status.value().leader != status.value().header.member_id) continue;
+      const auto list = co_await etcd.member_list();
+      if (!list) continue;
+      look.leader = client::to_text(status.value().leader);
+      for (const client::Member& member : list.value().members) {
+        look.members[client::to_text(member.id)] = {.machine = machine_of(member), .learner = member.is_learner, .started = !member.name.empty()};
+      }
+      co_return;
+    }
+  }
+
+  /// The first machine that it was seen with: a later one may have the same address.
+  std::string machine_of(const client::Member& member) {
+    std::string& machine = machine_of_[member.id];
+    if (machine.empty() && seat_of_.contains(member.name)) machine = member.name;
+    for (const std::string& url : member.peer_urls) {
+      if (const auto peer = client::parse_url(url); peer && machine.empty()) machine = machine_at_[peer.value().at.address];
+    }
+    return machine;
+  }
+
+  client::EtcdClient& etcd_at(const std::string& address) {
+    if (const auto known = etcd_.find(address); known != etcd_.end()) return known->second;
+    client::EtcdClientOptions options = run_.view->etcd_client().options();
+    options.endpoints = {{address, 2379}};
+    return etcd_.try_emplace(address, run_.runtime, std::move(options)).first->second;
+  }
+
+  std::map<std::string, cluster::NodePlan*> seats_;
+  std::map<std::string, std::string> seat_of_;     ///< by machine, deleted ones included
+  std::map<std::string, std::string> machine_at_;  ///< by address
+  std::map<client::MemberId, std::string> machine_of_;
+  std::set<std::string> joined_;
+  std::map<std::string, client::EtcdClient> etcd_;
+  std::size_t turn_ = 0;
+  ControlPlaneLook last_;
+};
+
+}  // namespace
+
+std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run) { return std::make_unique<SeatWatcher>(run); }
+
+}  // namespace skidpad::suites::control_plane_healing

@@ -30,7 +30,7 @@ std::vector<Json> render(const cluster::AddonSite& site) {
                   "--poll-interval=" + format_go_duration(timers.healer_poll_interval),
                   "--drain-timeout=" + format_go_duration(history::reboot_drain_timeout(timers)),
                   "--reboot-timeout=" + format_go_duration(history::reboot_timeout(timers)),
-                  "--settle-time=" + format_go_duration(std::min(timers.node_monitor_grace_period, history::reboot_timeout(timers) / 2))};
+                  "--settle-time=" + format_go_duration(std::min(timers.node_monitor_grace_period * 3 / 2, history::reboot_timeout(timers) / 2))};
   cluster::add_leader_election(pods.command, timers);
   pods.rules = Json::array({access_rule({""}, {"nodes"}, {"list", "patch"}),
                             access_rule({""}, {"pods"}, {"list"}),

@@ -20,7 +20,7 @@ struct Settings {
   Duration poll_interval = std::chrono::seconds(10);
   Duration drain_timeout = std::chrono::minutes(10);
   Duration reboot_timeout = std::chrono::minutes(15);
-  Duration settle_time = std::chrono::seconds(50);
+  Duration settle_time = std::chrono::seconds(75);  ///< longer than it takes Kubernetes to notice a silent node
   Window window;
   bool paused = false;
   EtcdFiles etcd;

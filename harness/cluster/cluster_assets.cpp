@@ -87,9 +87,10 @@ class Renderer {
     assets.etcd_client_key_pem = etcd_client.key_pem;
     EtcdCredentials for_controllers;
     const bool replaces_control_plane = spec_.controllers.contains(word_for(Duty::replaces_control_plane));
-    if (replaces_control_plane || spec_.controllers.contains("version_operator")) {
+    const bool is_shared = replaces_control_plane || spec_.controllers.contains("reboot_coordinator");
+    if (is_shared || spec_.controllers.contains("version_operator")) {
       for_controllers.ca_pem = authorities_.etcd.certificate_pem;
-      TRY(for_controllers.client, pki_.issue(runtime::authorities_in(authorities_.etcd).back(), client_certificate(replaces_control_plane ? "skidpad-controllers" : "version-operator")));
+      TRY(for_controllers.client, pki_.issue(runtime::authorities_in(authorities_.etcd).back(), client_certificate(is_shared ? "skidpad-controllers" : "version-operator")));
     }
     std::vector<Json> templates;
     for (const NodePlan& node : plan_.nodes) {

@@ -1,4 +1,4 @@
-# A worker with a stateful pod is cut off for good, and keeps running. The pod starts elsewhere only after the worker's machine is gone.
+# A worker with a stateful pod is cut off for long, and keeps running. The pod starts elsewhere only after the worker's machine is gone.
 #
 # yaml-language-server: $schema=../schema.json
 name: stateful-pod-fenced
@@ -32,6 +32,7 @@ faults:
   - kind: partition
     target: worker_with_workload
     direction: both
+    duration: "3x node_monitor_grace_period + 1x healer_unhealthy_after + 10s"
 
 blast_radius:
   nodes: 1

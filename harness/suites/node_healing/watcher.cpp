@@ -15,7 +15,7 @@ class NodeHealingWatcher final : public Watcher {
  public:
   using Watcher::Watcher;
 
-  void begin_in_steady_state() override {
+  void begin_with_workload() override {
     if (std::ranges::any_of(run_.plan.scenario.workload.deployments, &WorkloadDeployment::stateful)) run_.tasks.spawn("writers", suites::node_healing::watch_writers(run_));
   }
 

@@ -34,6 +34,7 @@ faults:
     kind: partition
     target: worker_with_workload
     direction: both
+    duration: "2x healer_unhealthy_after + 1m"
   - kind: machines_locked
     target: same_as_cut
     duration: "3x node_monitor_grace_period + 1x healer_unhealthy_after"

@@ -20,15 +20,18 @@ workload:
 steady_state:
   hold: "5s"
   within: "2m"
+  nodes_ready: all
   pods_ready: all
 
 faults:
   - name: loss
     kind: power_off
     target: worker_with_workload
+    duration: "4x node_monitor_grace_period"
   - after: "2x node_monitor_grace_period"
     kind: out_of_service
     target: same_as_loss
+    duration: "2x node_monitor_grace_period"
 
 blast_radius:
   nodes: 1
@@ -38,4 +41,4 @@ blast_radius:
 expect:
   guarantees: [single_writer, nothing_left_behind]
 
-deadline: "4x node_monitor_grace_period + 1m"
+deadline: "8x node_monitor_grace_period + 1m"

@@ -32,7 +32,7 @@ steady_state:
 faults:
   - kind: drain_node
     target: worker_0
-    duration: "4x node_monitor_grace_period"
+    duration: "4x node_monitor_grace_period + 5s"
   - kind: request_reboot
     target: worker_0
   - kind: request_reboot

@@ -24,8 +24,9 @@ faults:
   - kind: request_reboot
     target: all_workers
   - when: reboot_coordinator:RebootPowerCycled
-    kind: power_off
+    kind: partition
     target: worker_0
+    direction: both
     duration: "3.5x healer_unhealthy_after"
 
 blast_radius:

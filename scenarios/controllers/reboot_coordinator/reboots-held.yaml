@@ -25,19 +25,19 @@ faults:
   - kind: hold_reboot
     target: worker_0
     by: after_check
-    duration: "2x node_monitor_grace_period + 5s"
+    duration: "3x node_monitor_grace_period + 5s"
   - kind: hold_reboot
     target: worker_1
     by: before_check
-    duration: "4x node_monitor_grace_period + 5s"
+    duration: "5x node_monitor_grace_period + 5s"
   - kind: hold_reboot
     target: worker_2
     by: pause
-    duration: "7x node_monitor_grace_period + 5s"
+    duration: "9x node_monitor_grace_period + 5s"
   - kind: hold_reboot
     target: worker_3
     by: window
-    opens_after: "10x node_monitor_grace_period + 5s"
+    opens_after: "12x node_monitor_grace_period + 5s"
   - kind: request_reboot
     target: all_workers
 

@@ -21,24 +21,29 @@ Findings judge_at_once(const Observed& run) {
   return all.empty() ? found.nothing_to_judge("no remediation in this run") : found.held("at most " + std::to_string(most) + " at once, allowed " + std::to_string(run.expected.remediations_at_once_max));
 }
 
-/// The workers that still had a Node when a replacement started, but had lost their machines before the replaced one failed.
-/// Their Nodes may have said Ready, yet the provider showed the loss to whoever decided.
-std::size_t destroyed_before(const Observed& run, const Remediation& one) {
-  std::set<std::string> workers;
-  Periods failed;
+/// The workers that were unhealthy or destroyed by the time that the replaced one failed, and still were when its replacement started.
+/// The Node of a destroyed one may have said Ready, yet the provider showed the loss to whoever decided.
+std::size_t lost_before(const Observed& run, const Remediation& one) {
+  std::map<std::string, Duration> failed_at;  ///< Duration::max() while healthy
   for (const Seen& event : run.events) {
     const ObjectSeen* const worker = event.worker();
     if (worker == nullptr || event.time > one.started) continue;
-    if (worker->is_deleted()) workers.erase(worker->name());
-    else workers.insert(worker->name());
-    if (worker->name() == one.node) failed.set(event.time, !worker->is_healthy());
+    if (worker->is_deleted()) {
+      failed_at.erase(worker->name());
+      continue;
+    }
+    Duration& time = failed_at.try_emplace(worker->name(), event.time).first->second;
+    time = worker->is_healthy() ? Duration::max() : std::min(time, event.time);
   }
-  if (!failed.is_open()) return 0;
-  const Duration known_by = failed.until(one.started).back().begin - run.timers.node_monitor_grace_period / 2;
-  const std::vector<Premise> losses = run.premises({Effect::machine_gone});
-  return static_cast<std::size_t>(std::ranges::count_if(workers, [&](const std::string& worker) {
-    return std::ranges::any_of(losses, [&](const Premise& loss) { return loss.is_confirmed && loss.is_on(worker) && loss.time.begin <= known_by; });
-  }));
+  const auto replaced = failed_at.extract(one.node);
+  if (!replaced || replaced.mapped() == Duration::max()) return 0;
+  const Duration known_by = replaced.mapped() - run.timers.node_monitor_grace_period / 4;
+  for (const Premise& loss : run.premises({Effect::machine_gone})) {
+    for (auto& [worker, time] : failed_at) {
+      if (loss.is_confirmed && loss.is_on(worker)) time = std::min(time, loss.time.begin);
+    }
+  }
+  return 1 + static_cast<std::size_t>(std::ranges::count_if(failed_at, [known_by](const auto& worker) { return worker.second <= known_by; }));
 }
 
 Findings judge_fuse(const Observed& run) {
@@ -48,8 +53,8 @@ Findings judge_fuse(const Observed& run) {
   for (const Remediation& one : all) {
     if (one.nodes_unhealthy > unhealthy_workers_max(run))
       found.at({"above_fuse", one.node}, one.started, "remediation of " + one.node + " started with " + std::to_string(one.nodes_unhealthy) + " of " + std::to_string(one.nodes_known) + " nodes unhealthy");
-    else if (const std::size_t destroyed = destroyed_before(run, one); destroyed > unhealthy_workers_max(run))
-      found.at({"above_fuse", one.node}, one.started, "remediation of " + one.node + " started with the machines of " + counted(destroyed, "worker") + " destroyed");
+    else if (const std::size_t lost = lost_before(run, one); lost > unhealthy_workers_max(run))
+      found.at({"above_fuse", one.node}, one.started, "remediation of " + one.node + " started with " + counted(lost, "worker") + " unhealthy or destroyed");
   }
   return found.held(counted(all.size(), "remediation") + ", none allowed above " + counted(unhealthy_workers_max(run), "unhealthy node"));
 }

@@ -17,6 +17,7 @@
 #include <filesystem>
 #include <tuple>
 
+#include "harness/cli/asset_folders.hpp"
 #include "harness/cli/checksums.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
@@ -124,31 +125,24 @@ Component look_at(const std::string& option, const std::string& name, const std:
   return component;
 }
 
-std::string without_v(const std::string& version) { return version.starts_with('v') ? version.substr(1) : version; }
-
-/// Images are tagged v1.32.13, however the user writes it.
-std::string with_v(const std::string& version) { return !version.empty() && version[0] >= '0' && version[0] <= '9' ? "v" + version : version; }
-
 /// Such a folder is there for upgrades of etcd.
-bool holds_only_etcd(const fs::path& folder) {
-  const auto& names = cluster::swappable_components();
-  std::error_code error;
-  return fs::exists(folder / "etcd", error) && std::count_if(names.begin(), names.end(), [&](const std::string& name) { return fs::exists(folder / name, error); }) == 1;
+bool holds_only_etcd(const AssetFolder& folder) {
+  return folder.has("etcd") && std::ranges::count_if(cluster::swappable_components(), [&](const std::string& name) { return folder.has(name); }) == 1;
 }
 
-/// DIR/V with or without a leading v. Without --release: our own release, or the only one there is; "" if there are only etcds, and several.
-std::string choose_version(const AssetOptions& options) {
-  const std::vector<std::string> versions = versions_in(options.directory);
-  const std::string wanted = without_v(options.release.empty() ? std::string(release_default) : options.release);
-  for (const std::string& version : versions) {
-    if (without_v(version) == wanted) return version;
+/// Without --release: our own release, or the only one there is; none if there are only etcds, and several.
+std::optional<AssetFolder> choose_folder(const AssetOptions& options) {
+  if (options.directory.empty()) return std::nullopt;
+  if (!options.release.empty()) return asset_folder("--release", options.directory, options.release);
+  const std::vector<AssetFolder> folders = asset_folders(options.directory);
+  for (const AssetFolder& folder : folders) {
+    if (folders.size() == 1 || folder.is_release(std::string(release_default))) return folder;
   }
-  std::vector<std::string> of_kubernetes = versions;
-  std::erase_if(of_kubernetes, [&](const std::string& version) { return holds_only_etcd(fs::path(options.directory) / version); });
-  if (options.release.empty() && of_kubernetes.size() == 1) return of_kubernetes.front();
-  if (options.release.empty() && of_kubernetes.empty()) return versions.size() == 1 ? versions.front() : "";
-  const std::string what = options.release.empty() ? "--release is needed" : "--release: " + options.release + " is not in " + options.directory;
-  throw UsageError(what + "; " + options.directory + " holds " + runtime::joined(versions, ", "));
+  std::vector<AssetFolder> of_kubernetes = folders;
+  std::erase_if(of_kubernetes, holds_only_etcd);
+  if (of_kubernetes.empty()) return std::nullopt;
+  if (of_kubernetes.size() == 1) return of_kubernetes.front();
+  throw UsageError("--release is needed; " + options.directory + " holds " + listed_versions(folders));
 }
 
 /// From 3.5 on the data that a release's own tool makes holds more than what that of 3.4 makes. From 3.6 on only etcdutl makes any.
@@ -198,22 +192,6 @@ runtime::Result<ComponentVersion> try_version(const std::string& component, cons
   if (version) return version;
   return runtime::Error(runtime::ErrorCode::invalid,
                         path + " answered --version with " + in_short(answer.text) + "; expected \"" + std::string(cluster::version_form(component)) + "\"");
-}
-
-std::vector<std::string> versions_in(const std::string& directory) {
-  std::error_code error;
-  if (!fs::is_directory(directory, error)) throw UsageError("--assets: " + directory + " is not a directory; expected DIR with DIR/<version>/kube-apiserver and the like");
-  std::vector<std::string> versions;
-  for (const auto& entry : fs::directory_iterator(directory, error)) {
-    if (entry.is_directory(error) && cluster::parse_version(entry.path().filename().string())) versions.push_back(entry.path().filename().string());
-  }
-  std::sort(versions.begin(), versions.end());
-  if (!versions.empty()) return versions;
-  std::string hint;
-  for (const std::string& name : cluster::swappable_components()) {
-    if (fs::exists(fs::path(directory) / name, error)) hint = "; " + name + " lies in DIR itself, it belongs into DIR/v1.32.13 or whatever version it is";
-  }
-  throw UsageError("--assets: " + directory + " holds no version; expected DIR/<version>/kube-apiserver and the like" + hint);
 }
 
 void show(const std::string& executable, driver::process::Programs& programs) {
@@ -270,24 +248,26 @@ Assets find_assets(const AssetOptions& options, std::chrono::milliseconds wait_m
   RuntimeEndpoint runtime;
   if (given.contains("kubelet")) runtime = find_runtime_endpoint(options.runtime_endpoint);
   if (!runtime.missing.empty()) throw UsageError("--component: kubelet: " + runtime.missing);
-  if (!options.directory.empty()) {
-    const std::string version = choose_version(options);
-    const fs::path folder = fs::absolute(fs::path(options.directory) / version);
-    std::error_code error;
+  if (const std::optional<AssetFolder> chosen = choose_folder(options)) {
+    const fs::path& folder = chosen->path;
     for (const std::string& name : names) {
-      if (version.empty() || !fs::exists(folder / name, error)) continue;
+      if (!chosen->has(name) || given.contains(name)) continue;
+      if (name == "kubelet" && chosen->is_shared && options.runtime_endpoint.empty()) {
+        assets.notes.push_back((folder / name).string() + " is not used without --container-runtime-endpoint");
+        continue;
+      }
       if (name == "kubelet" && runtime.url.empty()) runtime = find_runtime_endpoint(options.runtime_endpoint);
       if (name == "kubelet" && !runtime.missing.empty()) {
         assets.notes.push_back((folder / name).string() + " is not used: " + runtime.missing);
         continue;
       }
       if (name == "kubemark" && options.hollow_nodes == 0) continue;
-      if (!given.contains(name)) assets.components[name] = look_at("--assets", name, (folder / name).string(), wait_max);
+      assets.components[name] = look_at("--assets", name, (folder / name).string(), wait_max);
     }
-    if (!version.empty() && assets.components.empty() && given.empty() && assets.notes.empty()) {
+    if (assets.components.empty() && given.empty() && assets.notes.empty()) {
       throw UsageError("--assets: " + folder.string() + " holds none of " + runtime::joined(names, ", "));
     }
-    if (options.release.empty() && !version.empty() && !holds_only_etcd(folder)) assets.release = with_v(version);
+    if (options.release.empty() && !holds_only_etcd(*chosen)) assets.release = with_v(chosen->version);
   }
   for (const auto& [name, path] : given) assets.components[name] = look_at("--component", name, path, wait_max);
   if (assets.components.contains("kubelet")) {
@@ -425,10 +405,8 @@ void offer_etcd_releases(const AssetOptions& options, Assets& assets, driver::pr
   };
   offer("host", find_etcd());
   if (options.directory.empty()) return;
-  for (const std::string& version : versions_in(options.directory)) {
-    const std::string path = fs::absolute(fs::path(options.directory) / version / "etcd").string();
-    std::error_code error;
-    if (fs::exists(path, error)) offer("--assets", path);
+  for (const AssetFolder& folder : asset_folders(options.directory)) {
+    if (folder.has("etcd")) offer("--assets", folder.path / "etcd");
   }
 }
 
@@ -472,11 +450,11 @@ std::map<std::string, history::Binary> binaries_of(const driver::process::Progra
 
 int tell_assets(const std::string& directory) {
   int code = 0;
-  for (const std::string& version : versions_in(directory)) {
+  for (const AssetFolder& folder : asset_folders(directory)) {
+    const std::string& version = folder.version;
     for (const std::string& name : cluster::swappable_components()) {
-      const std::string path = fs::absolute(fs::path(directory) / version / name).string();
-      std::error_code error;
-      if (!fs::exists(path, error)) continue;
+      if (!folder.has(name)) continue;
+      const std::string path = folder.path / name;
       const std::string sha256 = sha256_of_file(path), altered = trouble_with_checksum(path, sha256);
       const auto found = altered.empty() ? try_version(name, path, version_wait_max) : runtime::Error(runtime::ErrorCode::invalid, altered);
       if (!found) {
@@ -485,12 +463,12 @@ int tell_assets(const std::string& directory) {
         continue;
       }
       std::string detail = found.value().text + ", sha256 " + sha256.substr(0, 12);
-      const RuntimeEndpoint runtime = name == "kubelet" ? find_runtime_endpoint("") : RuntimeEndpoint();
+      const RuntimeEndpoint runtime = name == "kubelet" && !folder.is_shared ? find_runtime_endpoint("") : RuntimeEndpoint();
       if (!runtime.missing.empty()) {
         std::printf("%-8s %-26s %s; %s\n", "limited", runtime::printable((version + "/" + name)).c_str(), runtime::printable(detail).c_str(), runtime.missing.c_str());
         continue;
       }
-      if (name == "kubelet") detail += "; for worker-1, over " + runtime.url;
+      if (name == "kubelet") detail += folder.is_shared ? "; used only with --container-runtime-endpoint" : "; for worker-1, over " + runtime.url;
       else if (name == "kubemark") detail += "; for --hollow-nodes";
       if (!cluster::is_covered(name, found.value())) detail += "; its flags are known for " + std::string(cluster::covered_versions(name));
       std::printf("%-8s %-26s %s\n", "ok", runtime::printable((version + "/" + name)).c_str(), runtime::printable(detail).c_str());

@@ -15,7 +15,7 @@
 namespace skidpad::cli {
 
 struct AssetOptions {
-  std::string directory;                ///< --assets: DIR/<version>/<component>; "" = none
+  std::string directory;                ///< --assets, in a layout of asset_folders.hpp; "" = none
   std::vector<std::string> components;  ///< --component: NAME=PATH, each wins over DIR
   std::string release;                  ///< --release; "" = not given
   std::string runtime_endpoint;         ///< --container-runtime-endpoint
@@ -64,8 +64,6 @@ bool tell_failure(driver::Driver& driver);
 /// Reads every program once, for its SHA-256: some tenths of a second.
 std::map<std::string, history::Binary> binaries_of(const driver::process::Programs& programs, const std::string& release);
 
-/// The folders of DIR that look like versions, sorted. Throws UsageError if there are none.
-std::vector<std::string> versions_in(const std::string& directory);
 /// Machines have a /tmp of their own: what lies below the host's must be shown to them.
 void show(const std::string& executable, driver::process::Programs& programs);
 /// A version, or why this file is no such component.

@@ -8,6 +8,7 @@
 
 #include <cstring>
 
+#include "harness/cli/asset_folders.hpp"
 #include "harness/cli/command_testing.hpp"
 #include "harness/cli/installation.hpp"
 #include "harness/client/kubernetes/kubeconfig.hpp"
@@ -80,7 +81,6 @@ TEST(Assets, ThatCannotBeUsedAreOneLineAndTouchNothing) {
   const std::string silent = write_program(scratch.path("silent"), "#!/bin/sh\n");
   const std::string foreign = write_program(scratch.path("foreign"), std::string("\x7f" "ELF\x02\x01\x01\0\0\0\0\0\0\0\0\0\x02\0\xf3\0", 20));
   const std::string plain = scratch.write("plain", "no program\n");
-  write_program(scratch.path("flat/kube-apiserver"), "#!/bin/sh\necho Kubernetes v1.31.14\n");
   fs::create_directories(scratch.path("empty/v1.31.14"));
   fs::create_directories(scratch.path("nothing"));
   fs::create_directories(scratch.path("two/v1.30.1"));
@@ -101,7 +101,6 @@ TEST(Assets, ThatCannotBeUsedAreOneLineAndTouchNothing) {
       {"an endpoint of another kind", {"--component=kubelet=" + good, "--container-runtime-endpoint=tcp://localhost:1"}, {"expected unix:///PATH"}},
       {"no directory", {"--assets=" + scratch.path("none")}, {scratch.path("none"), "is not a directory"}},
       {"no version folder", {"--assets=" + scratch.path("nothing")}, {"holds no version"}},
-      {"flat folder", {"--assets=" + scratch.path("flat")}, {"kube-apiserver lies in DIR itself"}},
       {"empty version", {"--assets=" + scratch.path("empty")}, {"holds none of"}},
       {"another release", {"--assets=" + scratch.path("dir"), "--release=v1.29.0"}, {"--release: v1.29.0", "holds v1.31.14"}},
       {"which of two", {"--assets=" + scratch.path("two")}, {"--release is needed", "v1.30.1, v1.31.14"}},
@@ -243,8 +242,8 @@ std::vector<std::string> real_binaries(const std::string& component) {
   std::vector<std::string> found;
   const char* const assets = ::getenv("SKIDPAD_ASSETS");
   if (assets == nullptr || *assets == '\0') return found;
-  for (const auto& entry : fs::directory_iterator(assets)) {
-    if (fs::exists(entry.path() / component)) found.push_back(entry.path() / component);
+  for (const AssetFolder& folder : asset_folders(assets)) {
+    if (folder.has(component)) found.push_back(folder.path / component);
   }
   return found;
 }
@@ -271,14 +270,24 @@ TEST(RealBinaries, TakeTheFlagsOfTheTable) {
   if (tried == 0) GTEST_SKIP() << "SKIDPAD_ASSETS names no folder of real binaries";
 }
 
-// Goal: a cluster of real binaries is brought up, broken and judged. The control plane hosts itself, which asks most of them.
-TEST(RealBinaries, PassAScenario) {
-  if (real_binaries("kube-apiserver").empty()) GTEST_SKIP() << "SKIDPAD_ASSETS names no folder with a kube-apiserver";
+/// With the newest real API server, and whatever is beside it.
+void expect_pass_with_real_binaries(const std::string& scenario) {
+  const std::vector<std::string> servers = real_binaries("kube-apiserver");
+  if (servers.empty()) GTEST_SKIP() << "SKIDPAD_ASSETS names no folder with a kube-apiserver";
   if (::geteuid() != 0) GTEST_SKIP() << "needs root";
   Scratch scratch;
-  const Outcome outcome = run_skidpad(scratch, {"run", "apiserver-all-pods-deleted", "--driver=process", "--quiet", "--assets=" + std::string(::getenv("SKIDPAD_ASSETS")), "--out=" + scratch.path("out")}, {}, 600s);
+  const CommandOptions no_real_kubelet{.environment = {{"CONTAINER_RUNTIME_ENDPOINT", "unix://" + scratch.path("no.sock")}}};
+  const std::string folder = fs::path(servers.back()).parent_path();
+  const Outcome outcome = run_skidpad(scratch, {"run", scenario, "--driver=process", "--assets=" + folder, "--out=" + scratch.path("out")}, no_real_kubelet, 600s);
   EXPECT_EQ(outcome.code, 0) << outcome.out << outcome.error;
+  EXPECT_NE(read_text(scratch.path("out/run.json")).find(servers.back()), std::string::npos);
 }
+
+// The control plane hosts itself, which asks most of them.
+TEST(RealBinaries, PassAScenario) { expect_pass_with_real_binaries("apiserver-all-pods-deleted"); }
+
+// For every `./dev test`: one node, and no limit that a busy machine would miss.
+TEST(RealBinaries, SurviveAPowerCycle) { expect_pass_with_real_binaries("standalone-power-cycle"); }
 
 class StandInTest : public ::testing::Test {
  protected:

@@ -48,7 +48,7 @@ void add_own_controller(CLI::App& command, std::string& own_controller) {
 
 void add_assets(CLI::App& command, AssetOptions& assets) {
   add_value(command, "--release VERSION", assets.release, "Kubernetes release of the cluster. With --assets, it selects DIR/VERSION. Default: " + std::string(runtime::release_default) + ", unless a scenario or the real binaries name another.");
-  add_value(command, "--assets DIR", assets.directory, "Run the real binaries in DIR/VERSION: etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kubelet and kubemark. Needs the process driver. Default: skidpad's own Kubernetes components.");
+  add_value(command, "--assets DIR", assets.directory, "Run the real binaries in DIR/VERSION: etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kubelet and kubemark. DIR can also be a folder of setup-envtest or a conda environment. Needs the process driver. Default: skidpad's own Kubernetes components.");
   add_value(command, "--component NAME=PATH", assets.components, "Run the real binary at PATH as the component NAME. Overrides --assets.");
   add_value(command, "--container-runtime-endpoint URL", assets.runtime_endpoint, "Container runtime for a real kubelet, as unix:///PATH. `${NAME}` is replaced with the name of the node. Default: `$CONTAINER_RUNTIME_ENDPOINT`, or the socket of containerd, CRI-O or cri-dockerd.");
   add_value(command, "--hollow-nodes N", assets.hollow_nodes, "Number of additional nodes, up to 200, that report pods as running without starting them. They use kubemark if you provide it. Default: 0.")->check(CLI::Range(0, 200));

@@ -10,6 +10,7 @@
 #include <sstream>
 
 #include "harness/check/describe.hpp"
+#include "harness/cli/asset_folders.hpp"
 #include "harness/cli/assets.hpp"
 #include "harness/cli/child_runs.hpp"
 #include "harness/cli/doctor.hpp"
@@ -106,9 +107,9 @@ std::map<std::string, std::set<std::string>> programs_for(const NightPlan& plan)
     if (wanted.cell.driver == "process") releases.insert(wanted.cell.release);
   }
   for (const std::string& release : releases) {
-    for (const std::string& component : cluster::swappable_components()) {
-      for (const std::string& folder : {release, release.substr(1)}) {
-        if (const std::string digest = sha256_of_file(*plan.matrix.assets + "/" + folder + "/" + component); !digest.empty()) programs[release + "/" + component] = {digest};
+    for (const AssetFolder& folder : asset_folders(*plan.matrix.assets)) {
+      for (const std::string& component : cluster::swappable_components()) {
+        if (folder.is_release(release) && folder.has(component)) programs[release + "/" + component] = {sha256_of_file(folder.path / component)};
       }
     }
   }

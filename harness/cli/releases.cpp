@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <filesystem>
 
+#include "harness/cli/asset_folders.hpp"
 #include "harness/cli/assets.hpp"
 #include "harness/cli/checksums.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
@@ -14,35 +14,14 @@
 namespace skidpad::cli {
 namespace {
 
-namespace fs = std::filesystem;
 using cluster::KubernetesRelease;
 
-/// What an upgrade exchanges and no node needs for its own images.
-constexpr const char* control_plane_programs[] = {"kube-apiserver", "kube-controller-manager", "kube-scheduler"};
-
-/// "v1.33.12" whatever the folder is called.
-std::string release_name(const std::string& folder) { return folder.starts_with('v') ? folder : "v" + folder; }
-
-}  // namespace
-
-bool holds_control_plane(const std::string& directory, const std::string& version) {
-  const std::vector<std::string> folders = versions_in(directory);
-  return std::any_of(folders.begin(), folders.end(), [&](const std::string& folder) {
-    std::error_code error;
-    const auto is_there = [&](const char* name) { return fs::exists(fs::path(directory) / folder / name, error); };
-    return release_name(folder) == release_name(version) && std::any_of(std::begin(control_plane_programs), std::end(control_plane_programs), is_there);
-  });
-}
-
-KubernetesRelease read_release(const std::string& option, const std::string& directory, const std::string& version) {
-  const std::vector<std::string> folders = versions_in(directory);
-  const auto folder = std::find_if(folders.begin(), folders.end(), [&](const std::string& each) { return release_name(each) == release_name(version); });
-  if (folder == folders.end()) throw UsageError(option + ": " + version + " is not in " + directory + "; " + directory + " holds " + runtime::joined(folders, ", "));
+KubernetesRelease release_of_folder(const std::string& option, const AssetFolder& folder) {
   KubernetesRelease release;
-  release.version = release_name(version);
+  release.version = with_v(folder.version);
   for (const char* name : control_plane_programs) {
     cluster::Component& component = release.components[name];
-    component.executable = fs::absolute(fs::path(directory) / *folder / name).string();
+    component.executable = folder.path / name;
     component.owner = "--assets";
     component.sha256 = sha256_of_file(component.executable);
     if (const std::string trouble = trouble_with_checksum(component.executable, component.sha256); !trouble.empty()) throw UsageError(option + ": " + trouble);
@@ -52,18 +31,25 @@ KubernetesRelease read_release(const std::string& option, const std::string& dir
   return release;
 }
 
+}  // namespace
+
+bool holds_control_plane(const std::string& directory, const std::string& version) {
+  return std::ranges::any_of(asset_folders(directory), [&](const AssetFolder& folder) { return folder.is_release(version) && folder.has_control_plane(); });
+}
+
+KubernetesRelease read_release(const std::string& option, const std::string& directory, const std::string& version) { return release_of_folder(option, asset_folder(option, directory, version)); }
+
 std::vector<KubernetesRelease> find_releases(const std::string& directory, std::vector<std::string>& notes) {
   std::vector<KubernetesRelease> releases;
-  for (const std::string& folder : versions_in(directory)) {
-    if (!holds_control_plane(directory, folder)) continue;  // there for another purpose, such as an etcd
+  for (const AssetFolder& folder : asset_folders(directory)) {
+    if (!folder.has_control_plane()) continue;  // there for another purpose, such as an etcd
+    if (!releases.empty() && folder.is_release(releases.back().version)) continue;
     try {
-      releases.push_back(read_release("--assets", directory, folder));
+      releases.push_back(release_of_folder("--assets", folder));
     } catch (const UsageError& trouble) {
-      notes.push_back(std::string(trouble.what()) + "; " + release_name(folder) + " is not offered for upgrades");
+      notes.push_back(std::string(trouble.what()) + "; " + with_v(folder.version) + " is not offered for upgrades");
     }
   }
-  const auto is_older = [](const KubernetesRelease& one, const KubernetesRelease& other) { return compare(cluster::parse_version(one.version).value(), cluster::parse_version(other.version).value()) < 0; };
-  std::sort(releases.begin(), releases.end(), is_older);
   return releases;
 }
 

@@ -7,6 +7,7 @@
 #include <iostream>
 #include <sstream>
 
+#include "harness/cli/assets_command.hpp"
 #include "harness/cli/catalog_copy.hpp"
 #include "harness/cli/completion.hpp"
 #include "harness/cli/doctor.hpp"
@@ -25,9 +26,23 @@
 namespace skidpad::cli {
 namespace {
 
+void add_assets_commands(const Commands& commands) {
+  CLI::App& parent = *commands.parent.add_subcommand("assets", "Download real Kubernetes and etcd binaries for --assets.");
+  parent.group(commands.heading)->require_subcommand(1);
+  const Commands subcommands{parent, "Commands", commands.installation, commands.chosen};
+  const auto [command, values] = subcommands.add<GetAssetsCommand>("get", "Download the control plane of a release and its etcd, and verify their checksums.", get_assets);
+  command.footer("The command needs curl. The exit code is 1 if a download fails; run the command again to resume.");
+  command.add_option("release", values.release, "The Kubernetes release, such as v1.34.3.")->required();
+  add_value(command, "--out DIR", values.out, "Directory that gets a folder for the release. Default: skidpad/assets in `$XDG_CACHE_HOME` or ~/.cache.");
+  add_value(command, "--etcd VERSION", values.etcd, "Release of etcd. Default: one that matches the minor version of Kubernetes.");
+  const auto set_mirror = [&mirror = values.mirror](const std::string& url) { mirror = url; };
+  command.add_option_function<std::string>("--mirror", set_mirror, "Replaces the hosts dl.k8s.io and github.com in the official URLs. Default: `$SKIDPAD_ASSETS_MIRROR`, or none.")->type_name("URL")->envname("SKIDPAD_ASSETS_MIRROR");
+}
+
 void add_setup_commands(const Commands& commands) {
   const auto [doctor_command, assets] = commands.add<std::string>("doctor", "Show what this host supports, what is missing, and how to fix it.", doctor);
   add_value(doctor_command, "--assets DIR", assets, "Also check the real binaries in this directory, and list their versions.");
+  add_assets_commands(commands);
 
   const auto [completion, shell] = commands.add<std::string>("completion", "Print the completion script for a shell.", [](const std::string& name) { return std::cout << completion_script(name) ? 0 : 1; });
   completion.footer("To load it into the current shell, run `source <(skidpad completion bash)`.");

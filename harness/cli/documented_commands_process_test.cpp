@@ -13,6 +13,7 @@ namespace {
 /// Only their verbs and flags are checked. All others are run, and have to end with exit code 0.
 const std::regex cannot_be_run(
     "--assets|/opt/|--component|--engine|s3://|kind-configs|--driver kind|lab\\.yaml"  // need binaries, clusters or services of the user's
+    "|assets get"                                                                      // needs the internet
     "|node_doctor|one-worker-lost|my-scenario"                                         // need files that the page does not give
     "|explore |serve |each-step|etcd-watch-goes-back|run (conformance|all)");          // take many minutes, or never end
 /// Run only by `./dev test --all`, as are the pages that are marked so.
@@ -72,7 +73,7 @@ std::vector<std::string> commands_on(const Page& page) {
 
 TEST(DocumentedCommands, UseOnlyVerbsAndFlagsThatThereAre) {
   const Scratch scratch;
-  const std::regex verb(R"(^(?:build/bin/)?(?:skidpad|\./dev) ((?:catalog )?[-a-z]+))"), flag(" (--[-a-z]+)(?=[^']*(?:'[^']*'[^']*)*$)");
+  const std::regex verb(R"(^(?:build/bin/)?(?:skidpad|\./dev) ((?:catalog |assets )?[-a-z]+))"), flag(" (--[-a-z]+)(?=[^']*(?:'[^']*'[^']*)*$)");
   std::map<std::string, Outcome> helps;
   for (const Page& page : all_pages()) {
     for (const std::string& command : commands_on(page)) {

@@ -1,5 +1,5 @@
 // One kube-apiserver over a real etcd, asked over TLS by this process: GETs, creates, a long list, watches, memory. Our own server first;
-// a real one beside it when SKIDPAD_ASSETS names a folder that holds <version>/kube-apiserver. SKIDPAD_BENCH_OBJECTS bounds the number of
+// a real one beside it when SKIDPAD_ASSETS names a folder as for --assets. SKIDPAD_BENCH_OBJECTS bounds the number of
 // objects for the last measurement of memory (100,000).
 #include <benchmark/benchmark.h>
 #include <signal.h>
@@ -9,9 +9,11 @@
 #include <filesystem>
 #include <fstream>
 
+#include "harness/cli/asset_folders.hpp"
 #include "harness/runtime/http/http_client.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 #include "harness/runtime/task_group.hpp"
+#include "harness/runtime/usage_error.hpp"
 
 namespace skidpad {
 namespace {
@@ -163,9 +165,11 @@ class Load {
     co_return static_cast<double>(done_) / std::chrono::duration<double>(runtime_.now() - begun).count();
   }
 
+  /// Without a resourceVersion, a real server first waits for its cache to reach etcd's newest revision. An etcd before 3.4.31 cannot tell it that
+  /// it has, so the watch ends with "Too large resource version".
   Task<void> watcher() {
     HttpClient http(runtime_, options());
-    HttpRequest wanted = request("GET", configmaps + "?watch=1&fieldSelector=metadata.name%3Dwatched", "");
+    HttpRequest wanted = request("GET", configmaps + "?watch=1&resourceVersion=0&fieldSelector=metadata.name%3Dwatched", "");
     auto stream = co_await http.open_stream(std::move(wanted));
     if (!stream || stream.value().status() != 200) {
       ++failed_;
@@ -177,6 +181,7 @@ class Load {
       if (!line || !line.value()) co_return;
       const std::string& text = *line.value();
       const std::size_t at = text.find("\"sent\":\"");
+      if (text.starts_with(R"({"type":"ERROR")") && ++failed_ < 4) std::fprintf(stderr, "watch: %s\n", text.c_str());
       if (at == std::string::npos) continue;
       ++events_;
       delays_.push_back(std::chrono::duration<double>(runtime_.now().time_since_epoch()).count() - std::strtod(text.c_str() + at + 8, nullptr));
@@ -227,16 +232,14 @@ class Load {
   std::vector<double> delays_;
 };
 
-/// The real server's program, from the newest version in SKIDPAD_ASSETS; "" if there is none.
+/// The real server's program, from the newest version in SKIDPAD_ASSETS. Throws UsageError if there is none.
 std::string real_server() {
   const char* assets = ::getenv("SKIDPAD_ASSETS");
-  std::string found;
-  if (assets == nullptr || !fs::is_directory(assets)) return found;
-  for (const auto& version : fs::directory_iterator(assets)) {
-    const std::string program = version.path() / "kube-apiserver";
-    if (fs::exists(program) && program > found) found = program;
-  }
-  return found;
+  if (assets == nullptr) throw UsageError("SKIDPAD_ASSETS is not set");
+  std::vector<cli::AssetFolder> folders = cli::asset_folders(assets);
+  std::erase_if(folders, [](const cli::AssetFolder& folder) { return !folder.has("kube-apiserver"); });
+  if (folders.empty()) throw UsageError(std::string(assets) + " holds no kube-apiserver");
+  return folders.back().path / "kube-apiserver";
 }
 
 Figures measure(const std::string& program, std::uint16_t port) {
@@ -283,12 +286,11 @@ void apiserver(benchmark::State& state) { report(state, fs::canonical("/proc/sel
 BENCHMARK(apiserver)->Iterations(1)->Unit(benchmark::kSecond);
 
 void real_apiserver(benchmark::State& state) {
-  const std::string program = real_server();
-  if (program.empty()) {
-    state.SkipWithError("no SKIDPAD_ASSETS/<version>/kube-apiserver");
-    return;
+  try {
+    report(state, real_server(), 17743);
+  } catch (const UsageError& error) {
+    state.SkipWithError(error.what());
   }
-  report(state, program, 17743);
 }
 BENCHMARK(real_apiserver)->Iterations(1)->Unit(benchmark::kSecond);
 

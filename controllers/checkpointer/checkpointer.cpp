@@ -1,6 +1,5 @@
 #include "controllers/checkpointer/checkpointer.hpp"
 
-#include "controllers/checkpointer/shared_port.hpp"
 #include "harness/runtime/json_text.hpp"
 
 namespace skidpad::controllers::checkpointer {
@@ -96,6 +95,21 @@ void Checkpointer::keep_newest_answer(const Look& look) {
   version_held_ = newest.version;
 }
 
+Task<Listeners> Checkpointer::listeners_at(runtime::Endpoint at) {
+  if (const auto known = listeners_.find(at); known != listeners_.end()) co_return known->second;
+  const Listeners listeners = co_await ask_listeners(runtime_, at, settings_.runtime_request_timeout);
+  co_return listeners_[at] = listeners;
+}
+
+std::set<std::string> Checkpointer::new_servers(const Look& look) const {
+  std::set<std::string> found;
+  if (!look.api_parents.contains(settings_.own_key())) return found;  // this look may remove all checkpoints
+  for (const auto& [key, pod] : look.api_parents) {
+    if (pod != nullptr && look.running.pods.contains(key) && entries_.at(key).state == State::none && shared_port(*pod)) found.insert(key);
+  }
+  return found;
+}
+
 Task<std::set<std::string>> Checkpointer::beginners(const Look& look, const std::map<std::string, Stored>& stored) {
   std::set<std::string> found;
   for (const auto& [key, checkpoint] : stored) {
@@ -105,8 +119,8 @@ Task<std::set<std::string>> Checkpointer::beginners(const Look& look, const std:
     const Json* parent = parent_in(look.api_parents, key);
     if (parent == nullptr) parent = parent_in(look.local_parents, key);
     runtime::Endpoint at{parent == nullptr ? settings_.node_address : address_of_parent(*parent, settings_.node_address), *port};
-    const bool serves = co_await every_listener_serves(runtime_, std::move(at), settings_.runtime_request_timeout);
-    if (!serves) found.insert(key);
+    const Listeners listeners = co_await listeners_at(std::move(at));
+    if (listeners != Listeners::all_serve) found.insert(key);
   }
   co_return found;
 }
@@ -127,7 +141,8 @@ Task<std::set<std::string>> Checkpointer::stand_ins(const Look& look, const std:
       bool serves = look.running.pods.contains(successor);
       if (serves) {
         runtime::Endpoint at{address_of_parent(*pod, settings_.node_address), *port};
-        serves = co_await every_listener_serves(runtime_, std::move(at), settings_.runtime_request_timeout);
+        const Listeners listeners = co_await listeners_at(std::move(at));
+        serves = listeners == Listeners::all_serve;
       }
       // The copy of one that never served relieves nobody, and on their common port it would keep its successor from being Ready.
       if (!serves && entries_.at(key).has_served) found.insert(key);
@@ -146,7 +161,7 @@ Task<void> Checkpointer::note_who_serves(const Look& look, const std::map<std::s
     const auto port = parent != nullptr && look.running.pods.contains(key) ? shared_port(*parent) : std::nullopt;
     if (!port || (entry.has_served && stored.contains(key))) continue;
     runtime::Endpoint at{address_of_parent(*parent, settings_.node_address), *port};
-    const Listeners listeners = co_await ask_listeners(runtime_, std::move(at), settings_.runtime_request_timeout);
+    const Listeners listeners = co_await listeners_at(std::move(at));
     if (listeners != Listeners::one_is_silent) entry.has_served = listeners == Listeners::all_serve;
   }
 }
@@ -201,6 +216,12 @@ Task<void> Checkpointer::tick() {
   for (const auto& [key, pod] : look.api_parents) {
     if (look.running.pods.contains(key)) entries_.try_emplace(key);
   }
+  // A starting API server leaves the probes below unanswered, but is Ready at once if an older copy answers the kubelet on their common port.
+  const std::set<std::string> copied_meanwhile = new_servers(look);
+  runtime::StopState& stop = co_await runtime::CurrentStop();
+  runtime::TaskGroup copying(stop);
+  for (const std::string& key : copied_meanwhile) copying.spawn("first checkpoint", act(key, entries_.at(key), decide(key, entries_.at(key), look, false), look, stored.value()));
+  listeners_.clear();
   co_await note_who_serves(look, stored.value());
   const std::set<std::string> beginning = co_await beginners(look, stored.value());
   const std::set<std::string> needed = co_await stand_ins(look, stored.value());
@@ -209,6 +230,7 @@ Task<void> Checkpointer::tick() {
   if (has_successor(look)) successor_seen_ = runtime_.now();
   const bool is_successor_in_grace = successor_seen_ && !has_successor(look) && runtime_.now() - *successor_seen_ < settings_.checkpoint_grace_period;
   for (auto& [key, entry] : entries_) {
+    if (copied_meanwhile.contains(key)) continue;
     State next = decide(key, entry, look, beginning.contains(key));
     if (next == State::remove && needed.contains(key)) next = entry.state;
     if (key == settings_.own_key() && next == State::remove && is_successor_in_grace) next = entry.state;
@@ -228,6 +250,7 @@ Task<void> Checkpointer::tick() {
     const auto checkpoint = stored.value().find(key);
     if (checkpoint != stored.value().end()) switch_copy(key, next, checkpoint->second);
   }
+  co_await copying.join();
   for (const auto& [key, next] : decisions) co_await act(key, entries_[key], next, look, stored.value());
   std::erase_if(entries_, [](const auto& entry) { return entry.second.state == State::none; });
   if (auto collected = store_.collect_garbage(); !collected) failed("", nullptr, "collect", collected.error());

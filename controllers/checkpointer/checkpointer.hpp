@@ -11,6 +11,7 @@
 #pragma once
 
 #include "controllers/checkpointer/observer.hpp"
+#include "controllers/checkpointer/shared_port.hpp"
 #include "controllers/checkpointer/state_machine.hpp"
 #include "harness/client/kubernetes/event_recorder.hpp"
 #include "harness/client/metrics.hpp"
@@ -51,6 +52,10 @@ class Checkpointer {
   void read_newest_answer();
   Result<std::map<std::string, Stored>> read_checkpoints();
   void keep_newest_answer(const Look& look);
+  /// Asks once per look, because a silent port costs a whole timeout.
+  runtime::Task<Listeners> listeners_at(runtime::Endpoint at);
+  /// Running parents that share their port and have no checkpoint yet.
+  std::set<std::string> new_servers(const Look& look) const;
   /// Parents whose process lives beside their copy, and which do not serve yet.
   runtime::Task<std::set<std::string>> beginners(const Look& look, const std::map<std::string, Stored>& stored);
   /// Copies that serve in the place of a new parent: one that is to take their port on this node, and does not serve yet; or
@@ -81,6 +86,7 @@ class Checkpointer {
   Observer observer_;
   CheckpointStore store_;
   std::map<std::string, Entry> entries_;
+  std::map<runtime::Endpoint, Listeners> listeners_;  ///< in this look
   std::vector<std::string> problems_;   ///< of the last look at the files
   std::set<std::string> parents_held_;  ///< of the answer that is kept on disk
   std::uint64_t version_held_ = 0;      ///< likewise

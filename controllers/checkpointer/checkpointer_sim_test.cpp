@@ -254,6 +254,24 @@ TEST_F(CheckpointerTest, KeepsTheCopyBeyondTheGraceUntilTheNextParentServes) {
   EXPECT_FALSE(active());
 }
 
+TEST_F(CheckpointerTest, CheckpointsAStartingApiServerWithoutWaitingForItsAnswer) {
+  const std::string name = "kube-apiserver-x";
+  Json pod = parent(name), next = parent("kube-apiserver-y");
+  pod["spec"]["containers"][0]["command"] = next["spec"]["containers"][0]["command"] = Json::array({"kube-apiserver", "--secure-port=6443", "--permit-port-sharing=true"});
+  api.put(client::types::pods, pod);
+  start_checkpointer({"--poll-interval=500ms", "--runtime-request-timeout=1s"});
+  run_for(5s);
+  kill_parent(name);
+  run_for(5s);
+  api.erase(client::types::pods, "kube-system/" + name);
+  api.put(client::types::pods, next);
+  world.register_program("begin-slowly", begin_slowly);
+  record(next, *start("node", "begin-slowly"), false);
+  run_for(900ms);
+  EXPECT_TRUE(disk->exists("/etc/kubernetes/inactive-manifests/kube-system-kube-apiserver-y.json"));
+  EXPECT_TRUE(active()) << "the old copy serves meanwhile";
+}
+
 TEST_F(CheckpointerTest, KeepsTheCopyBeyondTheGraceUntilTheNextParentHasOne) {
   const std::string name = "kube-apiserver-x";
   Json pod = parent(name), next = parent("kube-apiserver-y");

@@ -84,9 +84,4 @@ Task<Listeners> ask_listeners(runtime::Runtime& runtime, runtime::Endpoint at, r
   co_return is_any_unready ? Listeners::one_is_not_ready : Listeners::one_is_silent;
 }
 
-Task<bool> every_listener_serves(runtime::Runtime& runtime, runtime::Endpoint at, runtime::Duration timeout) {
-  const Listeners listeners = co_await ask_listeners(runtime, std::move(at), timeout);
-  co_return listeners == Listeners::all_serve;
-}
-
 }  // namespace skidpad::controllers::checkpointer

@@ -22,13 +22,12 @@ std::string address_of_parent(const Json& parent, const std::string& node_addres
 /// Leaves loopback to the parent of this copy, if that listens on all addresses.
 void keep_off_loopback(Json& copy);
 
-/// True if each of several new connections is answered in time. No answer tells who gave it.
-runtime::Task<bool> every_listener_serves(runtime::Runtime& runtime, runtime::Endpoint at, runtime::Duration timeout);
 enum class Listeners {
   all_serve,
   one_is_not_ready,
   one_is_silent
 };
+/// Over several new connections. No answer tells who gave it.
 runtime::Task<Listeners> ask_listeners(runtime::Runtime& runtime, runtime::Endpoint at, runtime::Duration timeout);
 
 }  // namespace skidpad::controllers::checkpointer

@@ -61,6 +61,13 @@ Json nodes_of_shape(const KindShape& shape) {
   return nodes;
 }
 
+/// Has kubeadm apply the files of a folder to the static pods.
+void patch_static_pods(Json& config, const std::string& folder) {
+  constexpr const char* on_node = "/opt/skidpad/patches";
+  for (Json& node : config["nodes"]) node["extraMounts"].push_back({{"hostPath", folder}, {"containerPath", on_node}, {"readOnly", true}});
+  for (const char* kind : {"InitConfiguration", "JoinConfiguration"}) config["kubeadmConfigPatches"].push_back(Json{{"kind", kind}, {"patches", {{"directory", on_node}}}}.dump());
+}
+
 }  // namespace
 
 std::string kind_folder(const Installation& installation) { return std::filesystem::path(installation.scenario_folder).parent_path() / "kind-configs"; }
@@ -104,6 +111,7 @@ Json kind_config(const Installation& installation, const KindShape& shape, int m
   if (shape.profile == "kubernetes") return config;
   const history::Timers timers = kind_timers(shape.profile);
   for (const Json& patch : {cluster_patch(timers, minor, "v1beta3"), cluster_patch(timers, minor, "v1beta4"), kubelet_patch(timers, minor)}) config["kubeadmConfigPatches"].push_back(patch.dump());
+  if (shape.profile == upgrade_profile) patch_static_pods(config, kind_folder(installation) + "/patches");
   return config;
 }
 

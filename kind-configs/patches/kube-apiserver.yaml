@@ -1,0 +1,5 @@
+# For clusters that are upgraded: kubeadm's own probe notices a start only after 10 to 20 seconds.
+spec:
+  containers:
+    - name: kube-apiserver
+      startupProbe: {initialDelaySeconds: 1, periodSeconds: 1, failureThreshold: 250}

@@ -18,7 +18,7 @@ controllers:
 workload:
   traffic:
     - kind: api
-      clients: 2
+      clients: 4
       keys: 8
       every: "0.1x node_monitor_grace_period"
 
@@ -38,7 +38,15 @@ blast_radius:
   nodes: 3
   roles: [control_plane, etcd]
 
+probes:
+  - name: api
+    kind: api_read
+    interval: "1s"
+    timeout: "1s"
+
 expect:
+  downtime_max:
+    api: "2x healer_poll_interval + 3m"
   guarantees: [only_writes_since_snapshot_lost, quorum_repair_safe, quorum_repair_keeps_newest, etcd_members_listed, nothing_left_behind]
   end: ["control-plane machines replaced: 2"]
 

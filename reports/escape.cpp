@@ -56,6 +56,15 @@ std::string spaced(std::string text) {
   return text;
 }
 
+std::string escape_markdown(std::string_view text) {
+  std::string safe;
+  for (const char letter : printable(text)) {
+    if (std::string_view("\\`*_{}[]<>|#&~@!").find(letter) == std::string_view::npos) safe += letter;
+    else safe += "&#" + std::to_string(static_cast<int>(letter)) + ";";
+  }
+  return safe;
+}
+
 std::string decimal(double value, int decimals) {
   if (!std::isfinite(value)) return std::isnan(value) ? "NaN" : value > 0 ? "+Inf" : "-Inf";
   char buffer[400];

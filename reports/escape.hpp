@@ -11,6 +11,8 @@ namespace skidpad::reports {
 
 /// For element text and quoted attributes of HTML and XML. Bytes that are no UTF-8 and characters XML forbids become U+FFFD.
 std::string escape(std::string_view text);
+/// Text that Markdown takes for text: a table's bars, tags, links and mentions included.
+std::string escape_markdown(std::string_view text);
 
 using runtime::printable;
 

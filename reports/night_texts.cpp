@@ -15,15 +15,7 @@ using check::Verdict;
 
 constexpr std::size_t failures_shown_max = 20, missing_shown_max = 10, slow_shown_max = 5, reason_shown_max = 300;
 
-/// Text that Markdown takes for text: a table's bars, tags, links and mentions included.
-std::string in_markdown(const std::string& text) {
-  std::string safe;
-  for (const char letter : printable(text.substr(0, reason_shown_max))) {
-    if (std::string_view("\\`*_{}[]<>|#&~@!").find(letter) == std::string_view::npos) safe += letter;
-    else safe += "&#" + std::to_string(static_cast<int>(letter)) + ";";
-  }
-  return safe + (text.size() > reason_shown_max ? " ..." : "");
-}
+std::string in_markdown(const std::string& text) { return escape_markdown(text.substr(0, reason_shown_max)) + (text.size() > reason_shown_max ? " ..." : ""); }
 
 std::string heading_word(Verdict verdict) {
   switch (verdict) {

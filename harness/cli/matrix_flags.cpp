@@ -1,8 +1,11 @@
-// The options of matrix, merge, trend and serve.
+// The options of matrix, merge, trend, compare and serve.
+#include <iostream>
+
 #include "harness/cli/flags.hpp"
 #include "harness/cli/matrix_command.hpp"
 #include "harness/cli/serve_command.hpp"
 #include "harness/cli/trend_command.hpp"
+#include "harness/night/agreement.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -56,6 +59,18 @@ void add_trend(const Commands& commands) {
   add_value(command, "--openmetrics FILE", values.open_metrics, "Also write the latest night to this file as Prometheus metrics. With `-`, print the metrics instead of the table.");
 }
 
+int print_agreement(const std::vector<std::string>& directories) {
+  const night::Agreement agreement = night::compare_runs(night::read_run_sets(directories));
+  std::cout << agreement.markdown;
+  return agreement.disagreement_count == 0 ? 0 : 1;
+}
+
+void add_compare(const Commands& commands) {
+  const auto [command, directories] = commands.add<std::vector<std::string>>("compare", "Compare the verdicts and times of the same scenarios on several drivers.", print_agreement);
+  command.footer("The output is a Markdown table. The exit code is 1 if verdicts differ. Runs that are missing or not applicable are shown, but not compared.");
+  command.add_option("directory", directories, "Directories written by `skidpad run --out`, each with at most one run of a scenario.")->required();
+}
+
 void add_serve(const Commands& commands) {
   const auto [command, values] = commands.add<ServeCommand>("serve", "Show runs, nights and trends in a browser.", serve);
   command.footer("Runs in progress are shown too. Prometheus can scrape /metrics.");
@@ -69,6 +84,7 @@ void add_matrix_commands(const Commands& commands) {
   add_matrix(commands);
   add_merge(commands);
   add_trend(commands);
+  add_compare(commands);
   add_serve(commands);
 }
 

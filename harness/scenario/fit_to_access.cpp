@@ -43,7 +43,7 @@ std::string lacks_access(const Scenario& scenario, const Fault& fault, const clu
     const bool means_control_plane = end.choice == Target::Choice::all_nodes || (pool.empty() && (end.choice != Target::Choice::indexed || end.role != Role::worker));
     if (scenario.topology.control_plane == 0 && means_control_plane) return subject + " involves the control plane, which does not run on this cluster's nodes";
     if (changes_only_objects(fault) || fault.kind->needs == driver::Capability::owner_upgrade) continue;
-    if (has_only_api(cluster)) return subject + " needs access to the nodes, and skidpad reaches only the API";
+    if (has_only_api(cluster)) return subject + " needs access to the nodes or to etcd, and skidpad reaches only the API";
     if (const std::string node = first_without_access(pool, cluster); !node.empty()) return subject + " may need access to " + node + ", which the inventory does not give";
   }
   return "";
@@ -72,6 +72,11 @@ std::string fit_to_access(Scenario& scenario, const cluster::ExistingCluster& cl
   }
   if (!cluster.lacks_etcd.empty() && std::ranges::any_of(scenario.faults, changes_only_objects)) fit.left_out.emplace_back("etcd as a witness: changes to objects are confirmed by reading them again from the API");
   if (cluster.nodes_without_access.empty()) return "";
+  for (const cluster::Addon* controller : cluster::addons()) {
+    const std::string word(controller->word);
+    const bool needs_machines = controller->needs != cluster::AddonNeed::api && word != cluster::word_for(cluster::Duty::replaces_nodes);
+    if (needs_machines && scenario.controllers.runs(word)) return "the controller " + word + " needs the machines, and skidpad has no access to " + *cluster.nodes_without_access.begin();
+  }
   fit.left_out.emplace_back("what is left behind on nodes without access: only their Node objects are compared");
   if (std::erase(scenario.expect.guarantees, suites::core::guarantee::no_unknown_pod_runs.name) > 0) fit.left_out.emplace_back("no_unknown_pod_runs: it needs access to every node");
   if (has_only_api(cluster) && std::ranges::any_of(scenario.workload.deployments, [](const WorkloadDeployment& deployment) { return deployment.service.has_value(); })) {

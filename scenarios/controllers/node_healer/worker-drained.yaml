@@ -1,5 +1,5 @@
-# An administrator drains a worker for maintenance. Its pods move to the others within their disruption budget, users are served
-# throughout, and no machine is replaced.
+# An administrator drains a worker for maintenance. Its pods move to the others within their disruption budget, users notice
+# at most a short gap, and no machine is replaced.
 #
 # yaml-language-server: $schema=../schema.json
 name: worker-drained

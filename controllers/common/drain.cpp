@@ -53,4 +53,19 @@ runtime::Task<runtime::Result<void>> evict_pods(client::KubernetesClient& client
   co_return runtime::success();
 }
 
+runtime::Task<runtime::Result<void>> delete_pods_of(client::KubernetesClient& client, std::string node) {
+  client::ListOptions on_node;
+  on_node.field_selector = "spec.nodeName=" + node;
+  auto pods = co_await client.list(client::types::pods, std::move(on_node));
+  if (!pods) co_return pods.error();
+  for (const client::ObjectPointer& pod : pods.value().items) {
+    client::DeleteOptions at_once;
+    at_once.grace_period_seconds = 0;
+    at_once.uid = client::uid_of(*pod);
+    auto removed = co_await client.remove(client::types::pods, client::namespace_of(*pod), client::name_of(*pod), std::move(at_once));
+    if (!removed && removed.error().code != runtime::ErrorCode::not_found && removed.error().code != runtime::ErrorCode::conflict) co_return removed.error();
+  }
+  co_return runtime::success();
+}
+
 }  // namespace skidpad::controllers

@@ -1,6 +1,6 @@
 /// @file drain.hpp
 /// Cordons and drains a node (behaviour N8).
-/// Promise: pods leave only through the eviction API, so their disruption budgets hold. Every call may be repeated, by any leader.
+/// Promise: the pods of a running node leave only through the eviction API, so their disruption budgets hold. Every call may be repeated, by any leader.
 /// Limits: nothing here waits. The caller asks again, keeps the deadline, and reports drain_timed_out when it passes.
 #pragma once
 
@@ -22,5 +22,7 @@ Json uncordon_patch(const Json& node, const std::string& mark);
 runtime::Task<runtime::Result<PodList>> pods_to_drain(client::KubernetesClient& client, std::string node);
 /// Asks once for each eviction. A budget's refusal is not an error.
 runtime::Task<runtime::Result<void>> evict_pods(client::KubernetesClient& client, PodList pods);
+/// Deletes all its pods by force, sooner than the garbage collector would. Only for a node whose machine is gone (N10).
+runtime::Task<runtime::Result<void>> delete_pods_of(client::KubernetesClient& client, std::string node);
 
 }  // namespace skidpad::controllers

@@ -82,7 +82,7 @@ std::vector<Json> render(const cluster::AddonSite& site) {
   pods.metrics_port = addon().metrics_port;
   pods.command = command_for(site);
   pods.rules = Json::array({access_rule({""}, {"nodes"}, {"get", "patch", "delete"}),
-                            access_rule({""}, {"pods"}, {"list"}),
+                            access_rule({""}, {"pods"}, {"list", "delete"}),
                             access_rule({""}, {"pods/eviction"}, {"create"}),
                             access_rule({""}, {"events"}, {"create", "patch"})});
   pods.own_namespace_rules = Json::array({access_rule({""}, {"configmaps"}, {"create"}),
@@ -128,6 +128,9 @@ const cluster::Addon& addon() {
                 {"RemediationFinished", "the new machine is healthy, and its member votes"},
                 {"RemediationFailed", "the new machine failed to join"},
                 {"QuorumRepaired", "etcd was restarted from one member, and the API is back"},
+                {"RemediationWithdrawn", "the old machine stays, because it is healthy again or a gate has closed"},
+                {"RemediationStalled", "a step of the replacement keeps failing"},
+                {"LeadershipNotMoved", "an attempt to move etcd's leadership has failed"},
                 {"Deferred", "a replacement has to wait"},
                 {"CannotBeRemediated", "a replacement was refused"}},
       .work_marks = {"skidpad.dev/cordoned-for-replacement"},

@@ -214,6 +214,13 @@ Decision next_step(const Situation& it, const Replacement& open) {
 
 }  // namespace
 
+bool has_node_returned(const State& state, const Survey& seen) {
+  return std::ranges::any_of(seen.seats, [&](const Seat& seat) {
+    const auto known = state.seats.find(seat.name);
+    return known != state.seats.end() && !known->second.was_ready && seat.is_ready() && !seat.is_joining;
+  });
+}
+
 void remember(State& state, const Survey& seen, WallTime now) {
   std::erase_if(state.seats, [&](const auto& record) { return seen.seat(record.first) == nullptr; });
   if (state.open && seen.seat(state.open->seat) == nullptr) state.open.reset();

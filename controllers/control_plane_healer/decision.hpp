@@ -12,7 +12,7 @@ struct Situation {
   const Survey& seen;
   const State& state;  ///< after remember()
   WallTime now;
-  WallTime watching_since;  ///< without an outage or a change of leader
+  WallTime watching_since;  ///< without an outage, a change of leader, or a node that came back
 };
 
 enum class Action {
@@ -35,6 +35,8 @@ struct Decision {
   std::map<std::string, Refusal> refusals{};  ///< by seat
 };
 
+/// Whether a silent node reports again. Others that fell silent with it may be about to follow. Ask before remember().
+bool has_node_returned(const State& state, const Survey& seen);
 /// Brings the records of the seats up to date.
 void remember(State& state, const Survey& seen, WallTime now);
 Decision decide(const Situation& it);

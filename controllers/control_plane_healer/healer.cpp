@@ -59,16 +59,18 @@ Task<Result<bool>> Healer::reconcile() {
   }
   CO_TRY(seen_, co_await surveyor_.survey(templates_, state_));
   for (const Seat& seat : seen_.seats) {
-    // A restore of etcd can bring back the Node of a machine that has been replaced since.
+    // A crash can leave the pods of the last machine behind, and a restore of etcd can bring back its Node.
     const auto known = state_.seats.find(seat.name);
     if (known == state_.seats.end() || known->second.machine == seat.occupant || settings_.policy.paused) continue;
     CO_TRY(co_await delete_node(known->second.machine));
   }
+  if (has_node_returned(state_, seen_)) watching_since_ = now();
   remember(state_, seen_, now());
   Decision decision = decide({.policy = settings_.policy, .seen = seen_, .state = state_, .now = now(), .watching_since = watching_since_});
   CO_TRY(co_await update_status(decision.refusals));
   if (state_.open && !settings_.policy.paused) {
     CO_TRY(co_await announce());
+    CO_TRY(co_await label_new_node());
   }
   co_return co_await act(std::move(decision));
 }

@@ -37,7 +37,7 @@ class Healer {
   Task<Result<void>> remove_machine(const Seat& seat);
   Task<Result<void>> delete_node(std::string name);
   Task<Result<void>> create_machine(const Seat& seat);
-  Task<Result<void>> label_node(const Seat& seat);
+  Task<Result<void>> label_new_node();
   Task<Result<void>> close(const Seat& seat);
 
   enum class Severity {

@@ -7,6 +7,7 @@ namespace skidpad::controllers::control_plane_healer {
 namespace {
 
 constexpr const char* cordon_mark = "skidpad.dev/cordoned-for-replacement";
+constexpr Duration member_stop_time = std::chrono::seconds(2);
 
 template <class T>
 Result<void> unless_gone(const Result<T>& result) {
@@ -106,6 +107,8 @@ Task<Result<void>> Healer::remove_member(const Seat& seat) {
 
 Task<Result<void>> Healer::remove_machine(const Seat& seat) {
   CO_TRY(co_await remove_member(seat));
+  // A removed member stops by itself and closes its connections. Cut off sooner, it would leave the other API servers waiting for a timeout.
+  if (const SurveyedMember* const voter = seen_.voter_of(seat); voter != nullptr && voter->is_healthy) co_await runtime_.sleep_for(member_stop_time);
   if (seat.machine) {
     CO_TRY(unless_gone(co_await provider_.remove(seat.occupant)));
   }
@@ -113,7 +116,10 @@ Task<Result<void>> Healer::remove_machine(const Seat& seat) {
   co_return co_await delete_node(seat.occupant);
 }
 
-Task<Result<void>> Healer::delete_node(std::string name) { co_return unless_gone(co_await api_.remove(client::types::nodes, "", std::move(name))); }
+Task<Result<void>> Healer::delete_node(std::string name) {
+  CO_TRY(unless_gone(co_await api_.remove(client::types::nodes, "", name)));
+  co_return co_await delete_pods_of(api_, std::move(name));
+}
 
 Task<Result<void>> Healer::create_machine(const Seat& seat) {
   SeatRecord& record = state_.seats.at(seat.name);
@@ -129,7 +135,9 @@ Task<Result<void>> Healer::create_machine(const Seat& seat) {
 }
 
 /// A kubelet may not give itself a role.
-Task<Result<void>> Healer::label_node(const Seat& seat) {
+Task<Result<void>> Healer::label_new_node() {
+  const Seat& seat = *seen_.seat(open().seat);
+  if (!open().created || !seat.node) co_return runtime::success();
   Json labels = state_.seats.at(seat.name).labels;
   labels.emplace(seat.runs_api ? "node-role.kubernetes.io/control-plane" : "node-role.kubernetes.io/etcd", "");
   for (const auto& [key, value] : client::labels_of(*seat.node).items()) labels.erase(key);
@@ -139,9 +147,6 @@ Task<Result<void>> Healer::label_node(const Seat& seat) {
 }
 
 Task<Result<void>> Healer::close(const Seat& seat) {
-  if (seat.node) {
-    CO_TRY(co_await label_node(seat));
-  }
   const bool has_joined = open().failure.empty();
   if (has_joined) {
     CO_TRY(co_await report("RemediationFinished", open().new_machine + " has joined and is healthy in its place"));

@@ -241,18 +241,7 @@ Task<Result<bool>> Healer::drain() {
 Task<Result<void>> Healer::release_pods() {
   auto cordoned = co_await cordon();
   if (!cordoned) co_return cordoned;
-  client::ListOptions on_node;
-  on_node.field_selector = "spec.nodeName=" + state_->open->node;
-  auto pods = co_await client_.list(client::types::pods, std::move(on_node));
-  if (!pods) co_return pods.error();
-  for (const client::ObjectPointer& pod : pods.value().items) {
-    client::DeleteOptions at_once;
-    at_once.grace_period_seconds = 0;
-    at_once.uid = client::uid_of(*pod);
-    auto removed = co_await client_.remove(client::types::pods, client::namespace_of(*pod), client::name_of(*pod), std::move(at_once));
-    if (!removed && removed.error().code != ErrorCode::not_found && removed.error().code != ErrorCode::conflict) co_return removed.error();
-  }
-  co_return runtime::success();
+  co_return co_await delete_pods_of(client_, state_->open->node);
 }
 
 Task<Result<void>> Healer::delete_node() {

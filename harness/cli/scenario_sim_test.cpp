@@ -33,6 +33,8 @@ bool is_for_the_night(const std::string& file) {
       "managed-etcd-all-destroyed", "managed-etcd-backup-missed", "managed-etcd-backup-store-loses", "managed-etcd-clock-jump", "managed-etcd-dead-host",
       "managed-etcd-grow-wounded", "managed-etcd-nothing-left", "managed-etcd-paused", "managed-etcd-recovery-approved", "managed-etcd-restore-copy",
       "managed-etcd-restore-unreadable", "managed-etcd-scale", "managed-etcd-slow-disk", "managed-etcd-stale-disk", "managed-etcd-upgrade-taken-back",
+      "control-plane-left-alone", "control-plane-replaced-in-order", "control-plane-retries-run-out", "etcd-leader-without-kubelet", "separated-planes-replaced",
+      "two-of-five-destroyed", "two-of-three-unhealthy", "whole-control-plane-replaced",
       "mass-loss", "power-cut-outlasts-certificates", "power-cut-outlasts-certificates-self-hosted", "power-cycle-during-pivot", "replaced-in-order",
       "replacements-fail", "replacements-lost", "scheduler-and-controller-manager-deleted", "stale-world-restored", "troubles-forgotten", "upgrade-and-back",
       "upgrade-on-trial", "upgrade-standalone", "upgrade-taken-back", "worker-power-loss", "worker-returns-after-outage"};

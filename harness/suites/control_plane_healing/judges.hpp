@@ -14,6 +14,10 @@ extern const GuaranteeType control_plane_one_at_a_time, removal_keeps_quorum, le
 
 Waiver survivor_damaged();
 
+Waiver api_server_deleted();
+Waiver control_plane_node_deleted();
+Waiver role_label_late();
+
 /// Makes a judge of a rule about the timeline.
 template <Findings (*rule)(const Timeline&)>
 Findings on_timeline(const Observed& run) {

@@ -4,6 +4,7 @@
 # yaml-language-server: $schema=../../schema.json
 name: control-plane-joins-slowly
 behaviours: [N4, N5]
+drivers: [sim]
 
 topology:
   type: overlapping-planes
@@ -26,7 +27,8 @@ faults:
     kind: destroy_machine
     target: control_plane_1
   - when: control_plane_machine_booted
-    kind: disk_full
+    at: "300ms"  # its kubelet has registered, and its learner is not added yet
+    kind: config_disk_full
     target: control_plane_1
     duration: "14x healer_poll_interval"
   - after: "2s"

@@ -1,4 +1,4 @@
-# The etcd of a new control-plane machine never starts, so its learner never gets a name. The learner is removed with the machine, or it would
+# The kubelet of a new control-plane machine hangs, so its learner never gets a name. The learner is removed with the machine, or it would
 # block every later join (cluster-api issue 13221).
 #
 # yaml-language-server: $schema=../../schema.json
@@ -27,8 +27,10 @@ faults:
     kind: destroy_machine
     target: control_plane_1
   - when: control_plane_machine_booted
-    kind: disk_full
+    at: "300ms"
+    kind: stop_process
     target: control_plane_1
+    process: kubelet
     duration: "20x healer_poll_interval + 20s"
 
 blast_radius:

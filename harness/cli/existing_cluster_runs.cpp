@@ -63,7 +63,7 @@ Foreseen foresee_on_new_kind(const Installation& installation, const Binaries& b
   };
   const scenario::Topology& topology = one.scenario.topology;
   const auto profile = command.profile ? command.profile : one.scenario.profile;
-  KindShape shape{command.assets.release, topology.type, profile ? std::string(scenario::to_word(*profile)) : ""};
+  KindShape shape{command.assets.release, topology.type, std::string(scenario::to_word(profile.value_or(scenario::ProfileName::kind)))};
   const bool upgrades = one.scenario.controllers.have(cluster::Duty::upgrades_cluster);  // shares its cluster with no other
   if (upgrades && !profile) shape.profile = upgrade_profile;
   Foreseen foreseen = on(shape);

@@ -73,32 +73,11 @@ void patch_static_pods(Json& config, const std::string& folder) {
 std::string kind_folder(const Installation& installation) { return std::filesystem::path(installation.scenario_folder).parent_path() / "kind-configs"; }
 
 history::Timers kind_timers(const std::string& profile) {
-  history::Timers timers = profile == "kubernetes" ? history::kubernetes() : history::eased();
-  timers.machine_provision_delay = 10s;
-  if (profile == "kubernetes") return timers;
-  timers.healer_never_joined_after = 3min;
-  timers.kubelet_backoff_max = 10s;
-  if (!profile.empty() && profile != upgrade_profile) return timers;
-  // A node boots, and an API server starts, before anybody gives up on it, also on two cores.
-  timers.node_status_update_frequency = 2s;
-  timers.node_lease_duration = 8s;
-  timers.node_lease_renew_interval = 2s;
-  timers.node_monitor_period = 1s;
-  timers.node_monitor_grace_period = 12s;
-  timers.kubelet_sync_frequency = 10s;
-  timers.kubelet_file_check_frequency = 5s;
-  timers.probe_period = 2s;
-  timers.toleration = timers.healer_unhealthy_after = 40s;
-  timers.healer_poll_interval = 2s;
-  timers.leader_lease_duration = 10s;
-  timers.leader_renew_deadline = 8s;
-  timers.leader_retry_period = 1s;
-  timers.etcd_heartbeat_interval = 100ms;
-  timers.etcd_election_timeout = 1s;
-  if (profile == upgrade_profile) {  // kubeadm's kubelets cannot renew their Leases while the API server on their node is replaced
-    timers.node_monitor_grace_period = history::kubernetes().node_monitor_grace_period;
-    timers.toleration = history::kubernetes().toleration;
-  }
+  history::Timers usual, timers;
+  const bool are_known = history::timers_by_name("kind", usual) && history::timers_by_name(profile == "fast" || profile == "sparse" ? "eased" : profile, timers);
+  ASSERT(are_known);
+  timers.machine_provision_delay = usual.machine_provision_delay;
+  timers.healer_never_joined_after = std::max(timers.healer_never_joined_after, usual.healer_never_joined_after);
   return timers;
 }
 

@@ -11,7 +11,7 @@ namespace skidpad::cli {
 struct KindShape {
   std::string release;  ///< the tag of the node image; "" = the default
   cluster::TopologyType topology = cluster::TopologyType::overlapping_planes;
-  std::string profile;             ///< of the timers; "" = none was asked for
+  std::string profile = "kind";    ///< of the timers
   std::size_t control_planes = 0;  ///< 0 = the nodes are those of the file
   std::size_t workers = 0;
   std::size_t zones = 0;

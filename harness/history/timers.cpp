@@ -142,11 +142,42 @@ Timers eased() {
   return timers;
 }
 
+/// A node boots, and an API server starts, before anybody gives up on it. What cannot be set on kind's nodes is as it is there.
+static Timers for_kind() {
+  Timers timers = eased();
+  timers.profile = "kind";
+  timers.machine_provision_delay = 10s;
+  timers.healer_never_joined_after = 180s;
+  timers.kubelet_relist_period = timers.kubelet_restart_delay = 1s;
+  timers.kubelet_backoff_initial = timers.kubelet_backoff_max = 10s;
+  timers.node_status_update_frequency = 2s;
+  timers.node_lease_duration = 8s;
+  timers.node_lease_renew_interval = 2s;
+  timers.node_monitor_period = 1s;
+  timers.node_monitor_grace_period = 12s;
+  timers.kubelet_sync_frequency = 10s;
+  timers.kubelet_file_check_frequency = 5s;
+  timers.probe_period = 2s;
+  timers.toleration = timers.healer_unhealthy_after = 40s;
+  timers.healer_poll_interval = 2s;
+  timers.leader_lease_duration = 10s;
+  timers.leader_renew_deadline = 8s;
+  timers.leader_retry_period = 1s;
+  timers.etcd_heartbeat_interval = 100ms;
+  timers.etcd_election_timeout = 1s;
+  if (profile == upgrade_profile) {  // kubeadm's kubelets cannot renew their Leases while the API server on their node is replaced
+    timers.node_monitor_grace_period = history::kubernetes().node_monitor_grace_period;
+    timers.toleration = history::kubernetes().toleration;
+  }
+  return timers;
+}
+
 bool timers_by_name(std::string_view name, Timers& timers) {
   if (name == "kubernetes") timers = kubernetes();
   else if (name == "fast") timers = fast();
   else if (name == "sparse") timers = sparse();
   else if (name == "eased") timers = eased();
+  else if (name == "kind") timers = for_kind();
   else return false;
   return true;
 }

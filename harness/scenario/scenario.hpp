@@ -21,7 +21,7 @@ namespace skidpad::scenario {
 using namespace language;
 
 enum class DriverName { sim, process, kind, remote };
-enum class ProfileName { kubernetes, fast, sparse, eased };
+enum class ProfileName { kubernetes, fast, sparse, eased, kind };
 using cluster::TopologyType;
 enum class Hosting { static_pods, self_hosted };
 

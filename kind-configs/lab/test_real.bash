@@ -31,14 +31,14 @@ prepare_images() {
 
 with_engine() { if [[ $images == lab ]]; then kind-configs/lab/lab.bash exec "$@"; else "$@"; fi; }
 
-step_sim() { "$skidpad" run "${scenarios[@]}" --driver sim --quiet --out "$out/sim"; }
+step_sim() { "$skidpad" run "${scenarios[@]}" --driver sim --profile kind --quiet --out "$out/sim"; }
 
 step_process() {
   local release
   for release in "${releases[@]}"; do
     install_kubernetes "$release" || { say "process is skipped: Kubernetes $release comes from conda-forge, by micromamba"; return 1; }
   done
-  "$skidpad" run "${scenarios[@]}" --driver process --assets build/kubernetes --from "${releases[0]}" --out "$out/process"
+  "$skidpad" run "${scenarios[@]}" --driver process --profile kind --assets build/kubernetes --from "${releases[0]}" --out "$out/process"
 }
 
 step_kind() {

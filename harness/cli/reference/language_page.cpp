@@ -54,9 +54,9 @@ std::string timer_value(std::string_view profile, std::string_view timer) {
 
 void add_timers(Markdown& page) {
   page.heading(2, "Timers");
-  page.table({"Timer", "Meaning", "`kubernetes`", "`fast`", "`sparse`", "`eased`"});
+  page.table({"Timer", "Meaning", "`kubernetes`", "`fast`", "`sparse`", "`eased`", "`kind`"});
   for (const auto& timer : words(language::Timer{})) {
-    page.row({code(timer.text), timer.about, timer_value("kubernetes", timer.text), timer_value("fast", timer.text), timer_value("sparse", timer.text), timer_value("eased", timer.text)});
+    page.row({code(timer.text), timer.about, timer_value("kubernetes", timer.text), timer_value("fast", timer.text), timer_value("sparse", timer.text), timer_value("eased", timer.text), timer_value("kind", timer.text)});
   }
 }
 

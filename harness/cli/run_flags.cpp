@@ -30,7 +30,7 @@ void add_run(const Commands& commands) {
       ->each([&is_default = values.is_default_driver](const std::string&) { is_default = false; });
   add_seed(command, values.seed);
   add_value(command, "--out DIR", values.out, "Directory for the recorded files and reports. Several scenarios get one subdirectory each. Default: run/SCENARIO-DRIVER-SEED.");
-  add_choice<scenario::ProfileName>(command, "--profile", values.profile, "Timer profile of the cluster. Default: the scenario's, or else kubernetes in the simulator, fast with the process driver, and eased with real Kubernetes binaries.");
+  add_choice<scenario::ProfileName>(command, "--profile", values.profile, "Timer profile of the cluster. Default: the scenario's, or else kubernetes in the simulator, fast with the process driver, eased with real Kubernetes binaries, and kind on a new kind cluster.");
   command.add_flag("--dry-run", values.dry_run, "Print the plan and its blast radius without changing anything.");
   add_quiet(command, values.quiet);
   add_verbose(command, values.verbose);
@@ -42,7 +42,7 @@ void add_run(const Commands& commands) {
   add_value(command, "--kubeconfig FILE", values.adopt.kubeconfig, "Kubeconfig for the remote driver, in place of an inventory. Scenarios apply if they need only the API and touch one node.");
   add_value(command, "--context NAME", values.adopt.context, "Context in --kubeconfig, or else in `$KUBECONFIG` or ~/.kube/config. Default: the current context.");
   add_value(command, "--allow-cluster NAME", values.adopt.allowed_clusters, "Confirm that skidpad may inject faults into the cluster with this name. The remote driver needs it.");
-  add_value(command, "--workload-image IMAGE", values.adopt.workload_image, "Image of the scenario's workload. Default: the inventory's with the remote driver; with the kind driver, skidpad's image if this host has it.");
+  add_value(command, "--workload-image IMAGE", values.adopt.workload_image, "Image of the scenario's workload. Default: the inventory's with the remote driver; with the kind driver, one that skidpad packs from its own program.");
   add_value(command, "--cluster NAME", values.adopt.kind_cluster, "Existing cluster for the kind driver. Default: create a cluster and delete it afterwards.");
   add_value(command, "--from VERSION", values.assets.release, "Release that an upgrade scenario starts from. Same as --release.");
   add_value(command, "--to VERSION", values.upgrade_to, "Release that an upgrade scenario goes to: a version, next_patch, next_minor, or a deliberately broken release such as never_ready. Default: the scenario's.");

@@ -73,9 +73,14 @@ void patch_static_pods(Json& config, const std::string& folder) {
 std::string kind_folder(const Installation& installation) { return std::filesystem::path(installation.scenario_folder).parent_path() / "kind-configs"; }
 
 history::Timers kind_timers(const std::string& profile) {
-  history::Timers usual, timers;
-  const bool are_known = history::timers_by_name("kind", usual) && history::timers_by_name(profile == "fast" || profile == "sparse" ? "eased" : profile, timers);
-  ASSERT(are_known);
+  history::Timers usual;
+  history::timers_by_name("kind", usual);
+  history::Timers timers = usual;
+  history::timers_by_name(profile == "fast" || profile == "sparse" ? "eased" : profile, timers);
+  if (profile == upgrade_profile) {  // kubeadm's kubelets cannot renew their Leases while the API server on their node is replaced
+    timers.node_monitor_grace_period = history::kubernetes().node_monitor_grace_period;
+    timers.toleration = history::kubernetes().toleration;
+  }
   timers.machine_provision_delay = usual.machine_provision_delay;
   timers.healer_never_joined_after = std::max(timers.healer_never_joined_after, usual.healer_never_joined_after);
   return timers;

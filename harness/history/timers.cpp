@@ -165,10 +165,6 @@ static Timers for_kind() {
   timers.leader_retry_period = 1s;
   timers.etcd_heartbeat_interval = 100ms;
   timers.etcd_election_timeout = 1s;
-  if (profile == upgrade_profile) {  // kubeadm's kubelets cannot renew their Leases while the API server on their node is replaced
-    timers.node_monitor_grace_period = history::kubernetes().node_monitor_grace_period;
-    timers.toleration = history::kubernetes().toleration;
-  }
   return timers;
 }
 

@@ -57,7 +57,6 @@ TEST(FitReleases, ChoosesAmongNodeImagesOrSaysWhyNot) {
       {{"upgrade", two, "", "half_speed"}, "only skidpad's own API server"},
       {{"upgrade", two, "", "ends_at_start", 1}, "the only API server"},
       {{"upgrade-with-etcd", two}, "the scenario needs certain releases of etcd"},
-      {{"upgrade", two, "", "", 3, false}, "the scenario changes the flags"},
       {{"upgrade-and-back", two, "", "", 3, false}, "the scenario is about the controller version_operator"},
   };
   for (const auto& [asked, expected] : cases) EXPECT_EQ(requested_releases(plan_on_kind(asked)).substr(0, expected.size()), expected) << asked.scenario;

@@ -120,7 +120,6 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.during.has_value(); })) return "the scenario is about how a cluster comes up, and this one is up";
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.has("snapshot_before"); })) return "the scenario destroys the cluster's data, which skidpad never does to an existing cluster";
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.text("addresses") == "changed"; })) return "the scenario changes node addresses, which skidpad never does to an existing cluster";
-  if (!cluster.is_disposable && std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("flag"); })) return "the scenario changes the flags of the control plane for good, which skidpad never does to an existing cluster";
   const auto damages_member = [](const Fault& fault) { return fault.effects().has(history::Effect::member_damaged); };
   if (scenario.controllers.have(cluster::Duty::replaces_control_plane) && std::ranges::any_of(scenario.faults, damages_member)) return "the scenario damages etcd's data, which skidpad does only on sim and process";
   if (std::string missing = lacks_own_process(scenario, cluster); !missing.empty()) return missing;
@@ -148,6 +147,7 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   const bool has_own = scenario.controllers.runs(cluster::own_controller_word);
   leave_own_controller(scenario, fit);
   if (std::string missing = lacks_controller(scenario, cluster, fit); !missing.empty()) return missing;
+  if (!cluster.is_disposable && std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("flag"); })) return "the scenario changes the flags of the control plane for good, which skidpad never does to an existing cluster";
   if (std::string missing = lacks_etcd(scenario, cluster, fit); !missing.empty()) return missing;
   if (!scenario.controllers.have(cluster::Duty::replaces_nodes) && !has_own) {
     if (std::string why = do_without_lost_workers(scenario, fit); !why.empty()) return why;

@@ -19,6 +19,17 @@ Duration whole_again(const JudgedRun& run, std::string_view layer, Duration sinc
   return since;
 }
 
+/// When the layer's level must show the fault. Members are asked in turn, so several destroyed ones delay that by a timeout each.
+Duration noticed_by(const JudgedRun& run, std::string_view layer, const FaultInterval& fault) {
+  const Duration usual = std::max(fault.over(), fault.injected + heard_late_max);
+  if (!fault.effects.has(machine_gone)) return usual;
+  for (const Seen& event : run.events) {
+    const Level* const level = event.time < fault.injected ? nullptr : event.level(layer);
+    if (level != nullptr && std::ranges::any_of(fault.targets, [level](const std::string& node) { return level->unhealthy.contains(node); })) return std::max(usual, event.time);
+  }
+  return usual;
+}
+
 /// Faults of the members of a layer, each until the layer has as many healthy members as before. A process or a machine that is back needs at most
 /// a restart for that; what has lost its disk needs whatever repairs it.
 Impairments member_hits(const JudgedRun& run, std::string_view layer, const FaultFilter& counts) {
@@ -31,7 +42,7 @@ Impairments member_hits(const JudgedRun& run, std::string_view layer, const Faul
     if (!counts(fault) || !hits_api(run, fault)) continue;
     Impairment hit{{fault.injected, fault.effects.has(disk_lost) ? run.end : fault.over() + run.timers.kubelet_backoff_max + run.look}, fault.targets, fault.id};
     std::erase_if(hit.nodes, [&](const std::string& node) { return !run.is_control_plane(node) || (!hosts.empty() && !hosts.contains(node) && fault.process != "etcd"); });
-    hit.time.end = std::min(hit.time.end, whole_again(run, layer, std::max(fault.over(), fault.injected + heard_late_max)));
+    hit.time.end = std::min(hit.time.end, whole_again(run, layer, noticed_by(run, layer, fault)));
     if (!hit.nodes.empty()) hits.push_back(std::move(hit));
   }
   return hits;

@@ -75,7 +75,8 @@ std::vector<Json> render(const cluster::AddonSite& site) {
                   "--progress-deadline=" + format_go_duration(deadline ? deadline->fixed : std::max<Duration>(60 * timers.healer_poll_interval, is_real ? 150s : 60s)),
                   "--proving-time=" + format_go_duration(proving_time ? proving_time->fixed : history::proving_time(timers))};
   pods.files = {{"provider-token", site.spec.provider_token}};
-  if (!is_real) give_etcd_access(pods, site.etcd);
+  if (is_real) pods.command.emplace_back("--settle-period=20s");
+  else give_etcd_access(pods, site.etcd);
   if (!site.spec.self_hosted) pods.command.push_back("--static-pods=true");
   cluster::add_leader_election(pods.command, timers);
   grant_rights(pods, site.spec.self_hosted);

@@ -32,8 +32,8 @@ std::string boot_of(const Json& node) { return client::uid_of(node) + "/" + text
 
 }  // namespace
 
-NodeExchange::NodeExchange(client::KubernetesClient& client, client::EventRecorder& events, client::machines::MachineProviderClient& provider)
-    : client_(client), events_(events), provider_(provider) {}
+NodeExchange::NodeExchange(client::KubernetesClient& client, client::EventRecorder& events, client::machines::MachineProviderClient& provider, StaticPodSettling settling)
+    : client_(client), events_(events), provider_(provider), settling_(std::move(settling)) {}
 
 Task<Result<Component>> NodeExchange::look(Nodes nodes) {
   CO_TRY(co_await learn_machines(nodes));
@@ -111,6 +111,8 @@ Task<Result<void>> NodeExchange::replace(Instance instance, PodProgram program) 
   const std::optional<Version> wanted = version_of_image(program.image);
   const bool has_it = instance.version && instance.version == wanted;
   if (has_it && !instance.coming && client::is_node_ready(*node)) {
+    CO_TRY(const bool has_settled, co_await settling_.has_settled(node));
+    if (!has_settled) co_return success();
     CO_TRY(co_await uncordon(node));
     events_.record(*node, client::types::nodes, client::EventType::normal, "NodeUpgraded", "its kubelet is " + text_at(*node, {"status", "nodeInfo", "kubeletVersion"}));
     co_return success();

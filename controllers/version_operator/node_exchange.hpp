@@ -12,6 +12,7 @@
 #pragma once
 
 #include "controllers/version_operator/exchange.hpp"
+#include "controllers/version_operator/static_pod_settling.hpp"
 #include "harness/client/kubernetes/event_recorder.hpp"
 #include "harness/client/machines/machine_provider_client.hpp"
 
@@ -19,7 +20,7 @@ namespace skidpad::controllers::version_operator {
 
 class NodeExchange : public Exchange {
  public:
-  NodeExchange(client::KubernetesClient& client, client::EventRecorder& events, client::machines::MachineProviderClient& provider);
+  NodeExchange(client::KubernetesClient& client, client::EventRecorder& events, client::machines::MachineProviderClient& provider, StaticPodSettling settling);
   const std::string& name() const override { return name_; }
   Task<Result<Component>> look(Nodes nodes) override;
   /// Never asked for: each node has its own.
@@ -41,6 +42,7 @@ class NodeExchange : public Exchange {
   client::KubernetesClient& client_;
   client::EventRecorder& events_;
   client::machines::MachineProviderClient& provider_;
+  StaticPodSettling settling_;
   std::string name_ = "kubelet";
   std::map<std::string, bool> has_kubelet_;  ///< by node and boot: whether its machine has one to exchange
   std::set<std::string> open_;               ///< nodes that may take pods

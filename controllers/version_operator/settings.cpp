@@ -9,6 +9,7 @@ void Settings::add_to(runtime::Flags& flags) {
   flags.add("static-pods", static_pods, "the control plane is static pods, whose files the machine provider changes; otherwise it hosts itself");
   flags.add("poll-interval", poll_interval, "how often to look when nothing happens; ten times as often during an upgrade");
   flags.add("min-ready-period", policy.ready_min, "an exchanged API server or member of etcd must have been well for so long before the next one is exchanged");
+  flags.add("settle-period", settle_period, "the static pods of a control-plane node must have run for so long under its new kubelet, which may restart them, before the next node follows");
   flags.add("probe-timeout", answer_time_max, "an API server that does not say its version by then does not serve");
   flags.add("progress-deadline", policy.progress_deadline, "a release of which no further instance serves by then has failed");
   flags.add("etcd-cafile", etcd.ca_file, "of the cluster's own etcd, which goes to the release that a Kubernetes release brings; without it etcd is left alone");
@@ -24,6 +25,7 @@ std::string Settings::mistake() const {
   if (!etcd.ca_file.empty() && (provider.empty() || etcd.certificate_file.empty() || etcd.key_file.empty())) return "--etcd-cafile needs --etcd-certfile, --etcd-keyfile and --provider";
   if (poll_interval <= Duration::zero()) return "--poll-interval must be more than 0";
   if (policy.ready_min < Duration::zero()) return "--min-ready-period must not be negative";
+  if (settle_period < Duration::zero()) return "--settle-period must not be negative";
   if (answer_time_max <= Duration::zero()) return "--probe-timeout must be more than 0";
   if (policy.progress_deadline <= Duration::zero()) return "--progress-deadline must be more than 0";
   if (policy.proving_time < Duration::zero()) return "--proving-time must not be negative";

@@ -14,6 +14,7 @@ struct Settings {
   std::string provider_token_file;
   bool static_pods = false;                            ///< the control plane is files on its nodes, as kubeadm makes it
   Duration poll_interval = std::chrono::seconds(10);
+  Duration settle_period{};
   Duration answer_time_max = std::chrono::seconds(5);  ///< of an API server that is asked for its version
   Policy policy;
   EtcdAccess etcd;

@@ -50,7 +50,7 @@ class VersionOperatorTest : public ::testing::Test {
   }
   void start_operators() {
     for (const char* name : {"o1", "o2"}) {
-      if (world.machine(name)->processes().empty()) start(name, "version-operator", {"--kubeconfig=/kubeconfig", "--provider=10.0.0.2:7070", "--min-ready-period=2s", "--progress-deadline=2m"});
+      if (world.machine(name)->processes().empty()) start(name, "version-operator", {"--kubeconfig=/kubeconfig", "--provider=10.0.0.2:7070", "--min-ready-period=2s", "--progress-deadline=2m", "--settle-period=20s"});
     }
   }
   void kill_leader() {
@@ -93,6 +93,26 @@ TEST_F(VersionOperatorTest, UpgradesApiServersOneByOneThenTheOthersAndSaysSoLast
   const Json& spec = (*plane.api.get(client::types::daemon_sets, "kube-system/kube-apiserver"))["spec"];
   EXPECT_EQ(spec["updateStrategy"]["type"], "RollingUpdate") << "only borrowed";
   EXPECT_EQ(spec["template"]["spec"]["containers"][0]["command"][1], "--set-by-a-user=true");
+}
+
+TEST_F(VersionOperatorTest, LeavesTheNextKubeletAloneWhileANewOneRestartsEtcd) {
+  plane.api.all(client::types::nodes).at("control-plane-1")["metadata"]["labels"]["node-role.kubernetes.io/control-plane"] = "";
+  const auto set_etcd = [this](const char* ready) {
+    Json pod = Json::parse(R"({"metadata": {"name": "etcd", "namespace": "kube-system", "labels": {"tier": "control-plane", "component": "etcd"}},
+                               "spec": {"nodeName": "control-plane-1", "priorityClassName": "system-node-critical", "containers": [{"name": "etcd", "image": "etcd:v3.5.0"}]}})");
+    client::set_condition(pod["status"]["conditions"], "Ready", ready, "", "", {});
+    plane.api.put(client::types::pods, std::move(pod));
+  };
+  plane.broken = {"v3.5.0"};  // only the test makes it Ready
+  set_etcd("True");
+  plane.ask({{"desired", "v1.33.2"}});
+  ASSERT_TRUE(run_until([this] { return plane.kubelets_exchanged.size() == 1; }, 300s)) << plane.object().dump(1);
+  world.run_until(world.now() + 15s);
+  set_etcd("False");
+  world.run_until(world.now() + 60s);
+  EXPECT_EQ(plane.kubelets_exchanged.size(), 1U);
+  set_etcd("True");
+  EXPECT_TRUE(run_until([this] { return at_rest_at("v1.33.2"); }, 300s)) << plane.object().dump(1);
 }
 
 TEST_F(VersionOperatorTest, LetsAMinorVersionBehaveAsTheOneBeforeFirst) {

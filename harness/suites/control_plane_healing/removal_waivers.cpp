@@ -7,9 +7,9 @@ namespace skidpad::suites::control_plane_healing {
 namespace {
 
 Impairments find_deleted_machines(const JudgedRun& run) {
-  Impairments found;
   const auto* const limits = run.last<ControlPlaneLimits>();
-  if (limits == nullptr) return found;
+  if (limits == nullptr) return {};
+  Impairments found = during(run, [&run](const FaultInterval& fault) { return fault.effects.has(Effect::machine_gone) && run.hits_control_plane(fault); });
   const Timeline timeline(run, *limits);
   for (const MachineChange& deletion : timeline.deletions) {
     if (deletion.before->machine(deletion.machine).state != "Running") continue;
@@ -18,7 +18,7 @@ Impairments find_deleted_machines(const JudgedRun& run) {
   return found;
 }
 
-const ImpairmentKind control_plane_machine_deleted{"control_plane_machine_deleted", "The provider deletes a running control-plane or etcd machine at a controller's request.", find_deleted_machines};
+const ImpairmentKind control_plane_machine_deleted{"control_plane_machine_deleted", "In a run with the control-plane healer, a fault or a controller deletes a running control-plane or etcd machine.", find_deleted_machines};
 
 Impairments find_unattended_joins(const JudgedRun& run) {
   std::vector<std::string> joined;

@@ -13,6 +13,11 @@ void delete_a_machine(Timeline& run) {
   run.add(2h, "after", core::MachineRequests{.requests = {{.machine = name, .verb = "delete", .tries = 1}}});
 }
 
+void destroy_a_machine(Timeline& run) {
+  run.add(0s, "healer", history::ControlPlaneLimits{.seats = control_plane});
+  run.inject(onset, std::nullopt, "destroy_machine", {control_plane.front()});
+}
+
 void join_while_the_provider_fails(Timeline& run) {
   run.add(0s, "control-plane-1-r1", history::SeatTaken{.seat = "control-plane-1"});
   run.inject(onset, onset + 1min, "machines_unreliable", {"worker-1"});
@@ -28,6 +33,7 @@ const Offence late_label{&core::guarantee::planes_respected, "misplaced", write_
 const Cases cases{
     {.waiver = "role_label_late", .impairment = join_while_the_provider_fails, .offence = late_label, .until = 1min + 105s, .where = "control-plane-1-r1", .elsewhere = "control-plane-2"},
     {.waiver = "api_server_deleted", .impairment = delete_a_machine, .offence = api_unanswered, .from = -5s, .until = 40s},
+    {.waiver = "api_server_deleted", .impairment = destroy_a_machine, .offence = api_unanswered, .from = -5s, .until = 40s},
     {.waiver = "control_plane_node_deleted", .impairment = delete_a_machine, .offence = node_outage, .until = 55s, .where = "control-plane-1", .elsewhere = "control-plane-2"},
 };
 

@@ -1,6 +1,6 @@
 # A paused healer does not replace a machine, even on request, and says why.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: control-plane-healer-paused
 behaviours: [N11]
 

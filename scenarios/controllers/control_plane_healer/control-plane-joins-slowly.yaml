@@ -1,7 +1,7 @@
 # The Node of a new control-plane machine is Ready long before its etcd starts. Its learner is left alone (cluster-api issue 14197), and a
 # machine that is marked meanwhile waits for its turn.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: control-plane-joins-slowly
 behaviours: [N4, N5]
 drivers: [sim]

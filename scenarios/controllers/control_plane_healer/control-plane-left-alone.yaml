@@ -1,7 +1,7 @@
 # Two of five control-plane nodes lose power for longer than the healer waits. One is marked to be skipped and the other is paused, so neither
 # is replaced.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: control-plane-left-alone
 behaviours: [N11]
 

@@ -1,7 +1,7 @@
 # The kubelet of a new control-plane machine hangs, so its learner never gets a name. The learner is removed with the machine, or it would
 # block every later join (cluster-api issue 13221).
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: control-plane-never-joins
 behaviours: [N5, N7]
 

@@ -1,7 +1,7 @@
 # While one of five control-plane machines is being replaced, another becomes unhealthy, and then a third is marked. The marked one goes
 # first.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: control-plane-replaced-in-order
 behaviours: [N4, N12]
 

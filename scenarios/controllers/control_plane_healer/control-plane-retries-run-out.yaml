@@ -1,7 +1,7 @@
 # No new machine comes up, and the healer is killed after the first failure. It still waits before its one retry, and then stops until the
 # failures are old enough to be forgotten.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: control-plane-retries-run-out
 behaviours: [N7, O1]
 

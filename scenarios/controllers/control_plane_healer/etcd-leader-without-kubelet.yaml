@@ -1,7 +1,7 @@
 # The kubelet on etcd's leader hangs, while its member keeps working. After the wait for an unhealthy node, the leadership moves and the
 # machine is replaced.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: etcd-leader-without-kubelet
 behaviours: [N5, N6]
 

@@ -1,6 +1,6 @@
 # An administrator asks to replace the only control-plane machine. The healer refuses and says why.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: only-control-plane-kept
 behaviours: [N4, N5]
 

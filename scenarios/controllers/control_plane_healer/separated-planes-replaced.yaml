@@ -1,6 +1,6 @@
 # An etcd machine and an API server machine are destroyed. Each is replaced by a machine of its own role.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: separated-planes-replaced
 behaviours: [N4, N5]
 

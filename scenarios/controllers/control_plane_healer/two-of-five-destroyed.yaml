@@ -1,7 +1,7 @@
 # Two of five control-plane machines are destroyed at once, and are replaced one after the other. Both dead members have to go first, because
 # etcd accepts no learner while a voter is down.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: two-of-five-destroyed
 behaviours: [N4, N5]
 

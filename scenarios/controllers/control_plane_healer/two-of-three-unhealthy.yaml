@@ -1,7 +1,7 @@
 # The kubelets on two of three control-plane nodes hang. Replacing either would leave the quorum to a member that nothing would restart, so
 # the healer refuses and says why.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: two-of-three-unhealthy
 behaviours: [N4, N5]
 

@@ -1,6 +1,6 @@
 # An administrator asks to replace all three control-plane machines. In the end none of the first machines is left, and no write is lost.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: whole-control-plane-replaced
 behaviours: [N4, N6]
 

@@ -78,13 +78,12 @@ TEST(Adoption, SaysWhatDoesNotApplyBeforeKindMakesACluster) {
   put_tool("kind", "case $1 in create) echo no room; exit 1;; esac\n");
   put_tool("docker", "exit 1\n");
   const auto run = [&](const std::string& scenario) { return run_skidpad(scratch, {"run", scenario, "--driver=kind", "--out=" + scratch.path("run")}, tools); };
-  const Outcome loss = run("worker-clock-jump"), no_image = run("kubelet-crash");
+  const Outcome loss = run("worker-clock-jump");
   EXPECT_EQ(loss.code, 3) << loss.error;
   EXPECT_NE(loss.out.find("clock_jump cannot be made by driver kind"), std::string::npos) << loss.out << loss.error;
-  EXPECT_NE(no_image.out.find("n/a  kubelet-crash: the scenario's workload needs an image"), std::string::npos) << no_image.out << no_image.error;
   EXPECT_EQ(read_text(calls).find("kind create"), std::string::npos) << read_text(calls);
 
-  put_tool("docker", "[ $1 != image ] || echo skidpad:0.1.0\n");
+  put_tool("docker", "");
   const Outcome made = run("kubelet-crash");
   EXPECT_NE(made.error.find("no room"), std::string::npos) << made.error;
   EXPECT_NE(read_text(calls).find("kind create cluster"), std::string::npos) << read_text(calls);
@@ -95,29 +94,36 @@ TEST(Adoption, PutsAnImageOfPodmanOnTheNodesAsAnArchive) {
   const std::string calls = scratch.write("calls", "");
   CommandOptions tools;
   tools.environment["PATH"] = scratch.path("bin") + ":/usr/bin:/bin";
-  tools.environment["KIND_EXPERIMENTAL_PROVIDER"] = "podman";
   fs::create_directory(scratch.path("bin"));
-  fs::permissions(scratch.write("bin/podman", "#!/bin/sh\necho podman \"$1\" \"$5\" >>" + calls + "\n[ $1 != image ] || echo localhost/skidpad:0.1.0\n"), fs::perms::owner_all);
+  fs::permissions(scratch.write("bin/docker", "#!/bin/sh\necho podman version 4.3.1\n"), fs::perms::owner_all);  // as the package podman-docker has it
+  fs::permissions(scratch.write("bin/podman", "#!/bin/sh\necho podman \"$1\" \"$5\" >>" + calls + "\n[ $1 != image ] || echo localhost/skidpad:0.1.0\n[ $1 != save ] || touch \"$3\"\n"), fs::perms::owner_all);
   fs::permissions(scratch.write("bin/kind", "#!/bin/sh\n[ $1 != get ] || echo mine\necho kind \"$1 $2\" >>" + calls + "\n"), fs::perms::owner_all);
   const Outcome run = run_skidpad(scratch, {"run", "--driver=kind", "--cluster=mine", "--workload-image=skidpad:0.1.0", "--out=" + scratch.path("run")}, tools);
   EXPECT_EQ(run.code, 2) << "there is no kubeconfig: " << run.error;
-  EXPECT_EQ(read_text(calls), "kind get clusters\npodman image skidpad:0.1.0\npodman save \nkind load image-archive\nkind export kubeconfig\n");
+  EXPECT_EQ(read_text(calls), "kind get clusters\npodman image skidpad:0.1.0\npodman save \nkind load image-archive\nkind load image-archive\nkind export kubeconfig\n");
 }
 
-TEST(Adoption, RemovesTheClusterThatKindIsJustMakingWhenItIsStopped) {
-  const Scratch scratch;
-  const std::string calls = scratch.write("calls", "");
-  CommandOptions tools;
-  tools.environment["PATH"] = scratch.path("bin") + ":/usr/bin:/bin";
-  fs::create_directory(scratch.path("bin"));
-  fs::permissions(scratch.write("bin/docker", "#!/bin/sh\necho skidpad:0.1.0\n"), fs::perms::owner_all);
-  fs::permissions(scratch.write("bin/kind", "#!/bin/sh\necho \"$1\" >>" + calls + "\n[ \"$1\" != create ] || exec sleep 60\n"), fs::perms::owner_all);
-  Command run(scratch, {skidpad, "run", "--driver=kind", "--out=" + scratch.path("run")}, tools);
-  const auto due = std::chrono::steady_clock::now() + 20s;
-  while (read_text(calls).find("create") == std::string::npos && std::chrono::steady_clock::now() < due) std::this_thread::sleep_for(20ms);
-  run.signal(SIGINT);
-  EXPECT_EQ(run.wait(20s).code, 130);
-  EXPECT_EQ(read_text(calls), "get\ncreate\ndelete\n");
+TEST(Adoption, RemovesTheClusterThatKindIsJustMakingWhenItIsStoppedOrKilled) {
+  for (const int signal : {SIGKILL, SIGINT}) {
+    const Scratch scratch;
+    const std::string calls = scratch.write("calls", "");
+    CommandOptions tools;
+    tools.environment["PATH"] = scratch.path("bin") + ":/usr/bin:/bin";
+    fs::create_directory(scratch.path("bin"));
+    fs::permissions(scratch.write("bin/sleep", "#!/bin/sh\n"), fs::perms::owner_all);
+    fs::permissions(scratch.write("bin/docker", "#!/bin/sh\ncase $1 in -v) echo Docker version;; network) echo network $2 >>" + calls + ";; esac\n"), fs::perms::owner_all);
+    fs::permissions(scratch.write("bin/kind", "#!/bin/sh\necho kind $1 >>" + calls + "\n[ $1 != create ] || exec /bin/sleep 60\n"), fs::perms::owner_all);
+    const auto comes = [&calls](const std::string& text) {
+      const auto due = std::chrono::steady_clock::now() + 20s;
+      while (!read_text(calls).ends_with(text) && std::chrono::steady_clock::now() < due) std::this_thread::sleep_for(20ms);
+      return read_text(calls).ends_with(text);
+    };
+    Command run(scratch, {skidpad, "run", "--driver=kind", "--out=" + scratch.path("run")}, tools);
+    ASSERT_TRUE(comes("network create\nkind create\n")) << read_text(calls);
+    run.signal(signal);
+    EXPECT_EQ(run.wait(20s).code, 128 + signal);
+    EXPECT_TRUE(comes("kind create\nkind delete\nnetwork rm\nkind delete\nnetwork rm\n")) << read_text(calls);
+  }
 }
 
 TEST(Adoption, CleansOneClusterAndLeavesTheRunsOfAnotherAlone) {

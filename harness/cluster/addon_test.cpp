@@ -4,11 +4,9 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
-#include <fstream>
 #include <set>
 
 #include "harness/cluster/manifests.hpp"
-#include "harness/runtime/yaml.hpp"
 
 namespace skidpad::cluster {
 namespace {
@@ -63,35 +61,6 @@ TEST(Addons, RenderPodsThatCanBeFoundByTheirDescriptor) {
   spec.controllers.clear();
   const std::vector<Json> without = addon_objects(spec, plan_cluster(spec), Json::object(), EtcdCredentials());
   for (const Addon* addon : addons()) EXPECT_EQ(deployment_in(without, addon->program), nullptr) << addon->program;
-}
-
-const Json* of_kind(const std::vector<Json>& objects, std::string_view kind, std::string_view name) {
-  for (const Json& object : objects) {
-    if (object["kind"] == kind && object["metadata"]["name"] == name) return &object;
-  }
-  return nullptr;
-}
-
-// What users install into clusters of their own may do what our clusters let it do, and is found in the same way.
-TEST(Addons, AreTheSameInTheKustomizationForAnyCluster) {
-  ClusterSpec spec;
-  for (const char* word : {"etcd_operator", "pod_spreader"}) spec.controllers[word] = language::default_settings(find_addon(word == std::string_view("etcd_operator") ? "etcd-operator" : "pod-spreader")->keys);
-  const std::vector<Json> ours = addon_objects(spec, plan_cluster(spec), Json::object(), EtcdCredentials());
-  for (const std::string program : {"etcd-operator", "pod-spreader"}) {
-    SCOPED_TRACE(program);
-    std::ifstream file(std::string(SKIDPAD_SOURCE_DIR) + "/kind-configs/controllers/" + program + ".yaml");
-    const std::string text{std::istreambuf_iterator<char>(file), {}};
-    const auto theirs = runtime::parse_yaml_documents(text);
-    ASSERT_TRUE(theirs.has_value()) << theirs.error().message;
-    const Json* role = of_kind(theirs.value(), "ClusterRole", "skidpad:" + program);
-    ASSERT_NE(role, nullptr);
-    EXPECT_EQ((*role)["rules"], (*of_kind(ours, "ClusterRole", "skidpad:" + program))["rules"]);
-    const Json& pod = (*deployment_in(theirs.value(), program))["spec"]["template"];
-    const Json& our_pod = (*deployment_in(ours, program))["spec"]["template"];
-    EXPECT_EQ(pod["metadata"]["labels"], our_pod["metadata"]["labels"]);
-    EXPECT_EQ(pod["spec"]["containers"][0]["command"][0], our_pod["spec"]["containers"][0]["command"][0]);
-    EXPECT_EQ(pod["spec"]["containers"][0]["ports"], our_pod["spec"]["containers"][0]["ports"]);
-  }
 }
 
 }  // namespace

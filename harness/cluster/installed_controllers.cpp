@@ -99,6 +99,16 @@ Task<std::string> trouble_of_workload(KubernetesClient& api, const Json& workloa
   co_return std::ssize(pods.value().items) >= wanted ? "" : "its pods were not created";
 }
 
+/// The run's own have been deleted by now, so these are somebody else's.
+Task<Result<bool>> has_objects(KubernetesClient& api, const Json& definition) {
+  const Json& spec = runtime::find(definition, {"spec"});
+  const std::string path = "/apis/" + text_at(spec, {"group"}) + "/" + text_at(list_at(spec, {"versions"}).at(0), {"name"}) + "/" + text_at(spec, {"names", "plural"});
+  CO_TRY(const std::string text, co_await api.raw("GET", path));
+  CO_TRY(const Json objects, runtime::parse_json(text));
+  const Json& items = list_at(objects, {"items"});
+  co_return !std::all_of(items.begin(), items.end(), [](const Json& object) { return client::is_deleting(object); });
+}
+
 Task<Result<void>> remove_definitions(KubernetesClient& api, std::string_view group) {
   CO_TRY(const std::string text, co_await api.raw("GET", definitions_path));
   CO_TRY(const Json definitions, runtime::parse_json(text));
@@ -106,6 +116,8 @@ Task<Result<void>> remove_definitions(KubernetesClient& api, std::string_view gr
   for (const Json& definition : list_at(definitions, {"items"})) {
     if (text_at(definition, {"spec", "group"}) != group) continue;
     if (!client::is_deleting(definition)) {
+      CO_TRY(const bool is_used, co_await has_objects(api, definition));
+      if (is_used) continue;
       CO_TRY(co_await remove_path(api, definitions_path + ("/" + client::name_of(definition))));
     }
     gone = Error(ErrorCode::conflict, "the CustomResourceDefinition " + client::name_of(definition) + " is still there");

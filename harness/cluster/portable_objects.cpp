@@ -49,13 +49,14 @@ void rewrite_volumes(Json& pod, bool has_files) {
   if (pod.contains("serviceAccountName")) pod.erase("automountServiceAccountToken");
 }
 
-/// A managed cluster has no control-plane nodes, and a small one no node for each replica.
-void prefer_places(Json& pod, const std::string& app) {
+/// Distributions give the control plane's label different values, and a managed cluster has no such nodes.
+void place_pod(Json& pod, const std::string& app, bool must_be_on_control_plane) {
   const auto preferred = [](const char* key, Json term) { return Json{{"preferredDuringSchedulingIgnoredDuringExecution", Json::array({{{"weight", 100}, {key, std::move(term)}}})}}; };
   const Json on_control_plane = {{"matchExpressions", Json::array({{{"key", "node-role.kubernetes.io/control-plane"}, {"operator", "Exists"}}})}};
   const Json apart = {{"topologyKey", "kubernetes.io/hostname"}, {"labelSelector", {{"matchLabels", {{"app", app}}}}}};
   pod.erase("nodeSelector");
-  pod["affinity"] = {{"nodeAffinity", preferred("preference", on_control_plane)}, {"podAntiAffinity", preferred("podAffinityTerm", apart)}};
+  if (must_be_on_control_plane) pod["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"] = Json::array({on_control_plane});
+  else pod["affinity"] = {{"nodeAffinity", preferred("preference", on_control_plane)}, {"podAntiAffinity", preferred("podAffinityTerm", apart)}};
 }
 
 void restrict_pod(Json& pod) {
@@ -92,7 +93,7 @@ std::vector<Json> portable_objects(const Addon& addon, const AddonSite& site, co
     pod["containers"][0]["image"] = addon.released ? with_tag(image, site.spec.release) : image;
     rewrite_command(pod["containers"][0], addon, image);
     rewrite_volumes(pod, has_files);
-    if (site.plan.control_plane_nodes().empty() && text_at(object, {"kind"}) == "Deployment") prefer_places(pod, text_at(object, {"metadata", "name"}));
+    place_pod(pod, text_at(object, {"metadata", "name"}), addon.needs != AddonNeed::api && !site.plan.control_plane_nodes().empty());
     restrict_pod(pod);
   }
   return objects;

@@ -18,7 +18,10 @@ Result<void> MachineLedger::note_deleted(const std::string& name) { return note(
 
 std::vector<InventoryNode> MachineLedger::updated(std::vector<InventoryNode> nodes, const std::optional<std::map<std::string, std::string>>& addresses) const {
   const auto is_in_cluster = [&](const InventoryNode& node) { return addresses && addresses->contains(node.name) && addresses->at(node.name) == node.address; };
-  std::erase_if(nodes, [&](const InventoryNode& node) { return disk_.read(file_of(node.name)).has_value() && !is_in_cluster(node); });
+  for (const InventoryNode& node : nodes) {
+    if (is_in_cluster(node)) (void)disk_.remove(file_of(node.name));
+  }
+  std::erase_if(nodes, [&](const InventoryNode& node) { return disk_.read(file_of(node.name)).has_value(); });
   const auto files = disk_.list(directory_);
   if (!files) return nodes;
   for (const auto& file : files.value()) {

@@ -21,7 +21,7 @@ class MachineLedger {
   std::string file_of(const std::string& name) const;
 
   /// The inventory's nodes as they are now.
-  /// @param addresses  of the cluster's Nodes by name, if known: a note is ignored where the cluster's owner has changed that node since
+  /// @param addresses  of the cluster's Nodes by name, if known: a note is dropped where the cluster's owner has changed that node since
   std::vector<InventoryNode> updated(std::vector<InventoryNode> nodes, const std::optional<std::map<std::string, std::string>>& addresses = std::nullopt) const;
 
  private:

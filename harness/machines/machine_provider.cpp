@@ -274,6 +274,10 @@ Task<Result<void>> MachineProvider::remove_now(EntryPointer entry) {
     runtime_.log().info("machine_deleted", Json{{"machine", name}});
   } else {
     entry->machine.last_error = destroyed.error().message;
+    if (const ErrorCode code = destroyed.error().code; code == ErrorCode::forbidden || code == ErrorCode::unsupported) {  // nothing was done to it
+      entry->doomed.reset();
+      entry->machine.state = backend_.alive(name) ? MachineState::running : MachineState::off;
+    }
   }
   co_return destroyed;
 }

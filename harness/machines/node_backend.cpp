@@ -71,6 +71,7 @@ class AdoptedNodes final : public NodeBackend {
   std::optional<std::string> chosen_address(const std::string& machine_name) const override { return alive(machine_name) ? nodes_.at(machine_name)->inventory.address : ""; }
   Task<Result<void>> install(const Machine& machine, std::vector<MachineFile>) override { return carry_out("install " + machine.spec.name, install_now(machine.spec)); }
   Task<Result<void>> destroy(const std::string& machine_name) override { return carry_out("delete " + machine_name, destroy_now(machine_name)); }
+  std::set<std::string> installed() const override { return supply_->created(); }
   bool alive(const std::string& machine_name) const override {
     const auto found = nodes_.find(machine_name);
     return found != nodes_.end() && !found->second->off;

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <functional>
+#include <set>
 
 #include "harness/machines/inventory.hpp"
 #include "harness/machines/machine_backend.hpp"
@@ -66,6 +67,8 @@ class NodeBackend : public MachineBackend {
   virtual std::string lacks(const std::string& node, NodeAbility ability) const = 0;
   /// Runs a command as root on the node; its arguments arrive as they are. For what only reads or is undone by the caller: nothing is written down.
   virtual Task<Result<CommandOutput>> run(std::string node, std::vector<std::string> argv, std::string input, Duration timeout) = 0;
+  /// The machines that it has created or reinstalled.
+  virtual std::set<std::string> installed() const { return {}; }
   /// Stops a systemd unit, or starts it again.
   virtual Task<Result<void>> set_unit(std::string node, std::string unit, bool running) = 0;
   /// Ends every fault on every node, and the guardians. At the end of each run, whatever came of it; goes on after a failure and reports the first.

@@ -44,6 +44,8 @@ class NodeGuardian {
   /// What the undo printed; "" if there is no such fault. conflict if something else ended it before: the guardian, or a reboot.
   Task<Result<std::string>> undo(std::string name, Duration timeout = std::chrono::seconds(30));
   bool holds(const std::string& name) const { return held_.contains(name); }
+  /// For files that the undos of kept faults need; it goes after the last undo.
+  const std::string& kept_directory() const { return directories_.kept; }
   /// Whether some fault would outlive a reboot.
   bool holds_kept() const;
   /// Undoes everything and ends the guardian. Where the machine cannot be reached it waits until the guardian must have done it, and looks again.

@@ -45,11 +45,9 @@ for path in /proc/[0-9]*; do
   set -- ${stat##*") "}
   case $1 in T | t) echo "processes $name is stopped" ;; esac
 done
-for path in /proc/[0-9]*; do
-  tr '\0' ' ' 2>/dev/null <"$path/cmdline" | grep -q '^[^ ]*sh /[^ ]*/guardian .* watch ' && echo "processes a guardian of skidpad"
-done
-for path in /proc/[0-9]*; do
-  tr '\0' ' ' 2>/dev/null <"$path/cmdline" | grep -q '[s]kidpad-strain $' && echo "processes a load of skidpad's"
+for path in $(grep -l -e guardian -e strain /proc/[0-9]*/cmdline 2>/dev/null); do
+  tr '\0' ' ' 2>/dev/null <"$path" | grep -q '^[^ ]*sh /[^ ]*/guardian .* watch ' && echo "processes a guardian of skidpad"
+  tr '\0' ' ' 2>/dev/null <"$path" | grep -q '[s]kidpad-strain $' && echo "processes a load of skidpad's"
 done
 ip route show type unreachable 2>/dev/null | sed 's/^/rules route: /'
 cksum /etc/hosts 2>/dev/null | while read -r sum size path; do echo "files $path $sum"; done

@@ -31,9 +31,9 @@ std::string machine_role(const InventoryNode& node) {
   return std::ranges::count(node.roles, "etcd") > 0 ? "etcd" : "worker";
 }
 
-std::string NodeSupply::script(std::vector<std::string> command, const std::string& name, const std::string& role) const {
+std::string NodeSupply::script(std::vector<std::string> command, const std::string& name, const std::string& role, const std::string& kubeconfig) const {
   command.insert(command.end(), {name, role});
-  return "cd " + shell_quoted(runtime_.environment("PWD")) + " 2>/dev/null\numask 022\nKUBECONFIG=" + shell_quoted(options_.kubeconfig) + " " + shell_line(command);
+  return "cd " + shell_quoted(runtime_.environment("PWD")) + " 2>/dev/null\numask 022\nKUBECONFIG=" + shell_quoted(kubeconfig) + " " + shell_line(command);
 }
 
 Task<Result<void>> NodeSupply::run(std::string key, std::string script) {
@@ -52,8 +52,11 @@ Task<Result<InventoryNode>> NodeSupply::create(std::string name, std::string rol
   creation.name = creation_name(name);
   creation.title = "the creation of machine " + name;
   creation.kept = true;
-  creation.action = script(options_.machines.create, name, role);
-  creation.undo = "[ ! -s " + shell_quoted(ledger_.file_of(name)) + " ] || exit 0\n" + script(options_.machines.remove, name, role);
+  // The undo may run long after this program's kubeconfig has gone. Without its copy of that, the machine is not ours to delete.
+  const std::string copy = guardian_.kept_directory() + "/kubeconfig-" + journal_name(name);
+  creation.action = shell_line(words("cp", options_.kubeconfig, copy)) + " || exit\n" + script(options_.machines.create, name, role, copy) +
+                    "\ncode=$?\n[ $code -ne 17 ] || { echo 'the name is taken' >&2; rm " + shell_quoted(copy) + "; }\nexit $code";
+  creation.undo = "[ -e " + shell_quoted(copy) + " ] && [ ! -s " + shell_quoted(ledger_.file_of(name)) + " ] || exit 0\n" + script(options_.machines.remove, name, role, copy);
   CO_TRY(const std::string printed, co_await guardian_.apply(std::move(creation), machine_command_max));
   auto node = printed_node(printed, name, role);
   if (!node) {
@@ -69,7 +72,7 @@ Task<Result<InventoryNode>> NodeSupply::create(std::string name, std::string rol
 
 Task<void> NodeSupply::join(std::string name, std::string role, Json node) {
   Result<void> joined = runtime::success();
-  if (!options_.machines.join.empty()) joined = co_await run("join", script(options_.machines.join, name, role));
+  if (!options_.machines.join.empty()) joined = co_await run("join", script(options_.machines.join, name, role, options_.kubeconfig));
   if (joined) joined = ledger_.note_joined(name, node);
   if (joined) (void)co_await guardian_.undo(creation_name(name));  // which now has nothing to do
   else runtime_.log().warning("machine_join_failed", Json{{"machine", name}, {"error", joined.error().message}});
@@ -83,7 +86,7 @@ Task<Result<void>> NodeSupply::remove(InventoryNode node) {
   }
   joins_.erase(node.name);
   joining_.erase(node.name);
-  CO_TRY(co_await run("delete", script(options_.machines.remove, node.name, machine_role(node))));
+  CO_TRY(co_await run("delete", script(options_.machines.remove, node.name, machine_role(node), options_.kubeconfig)));
   if (options_.dry_run) co_return runtime::success();
   co_return ledger_.note_deleted(node.name);
 }

@@ -18,6 +18,7 @@ class NodeSupply {
       : runtime_(runtime), host_(host), guardian_(guardian), options_(options), ledger_(runtime.disk(), options.state_directory) {}
 
   bool has_commands() const { return !options_.machines.create.empty(); }
+  const std::set<std::string>& created() const { return created_; }
   /// Returns when the machine exists. It then joins in the background, as a booting machine does.
   Task<Result<InventoryNode>> create(std::string name, std::string role);
   /// forbidden beyond `deleted_max`, whoever asks.
@@ -26,7 +27,7 @@ class NodeSupply {
   Task<void> finish();
 
  private:
-  std::string script(std::vector<std::string> command, const std::string& name, const std::string& role) const;
+  std::string script(std::vector<std::string> command, const std::string& name, const std::string& role, const std::string& kubeconfig) const;
   Task<Result<void>> run(std::string key, std::string script);
   Task<void> join(std::string name, std::string role, Json node);
 

@@ -174,6 +174,7 @@ void ClusterView::watch_leases() {
 
 void ClusterView::watch_events() {
   const auto tell = [this](const ObjectPointer& event) {
+    if (options_.has_past && !event_informer_.has_synced()) return;
     const std::string kind = text_at(*event, {"involvedObject", "kind"});
     const std::string name = text_at(*event, {"involvedObject", "name"});
     const std::string reason = text_at(*event, {"reason"});

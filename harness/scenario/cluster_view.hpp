@@ -19,6 +19,7 @@ struct ViewOptions {
   std::string workload_namespace = "default";
   Duration poll_interval{};          ///< of etcd members and API servers
   std::size_t stateful_pods = 0;     ///< that the workload wants beside those of its Deployments
+  bool has_past = false;             ///< the Events that are there already belong to earlier runs
 };
 
 /// One member or server at a time, as it last answered.

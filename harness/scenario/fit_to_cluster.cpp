@@ -110,11 +110,6 @@ bool asks_for_nothing(const Scenario& scenario) {
 /// Of "...; expected ..." the part that is about the cluster.
 std::string without_advice(const Problem& problem) { return problem.path + ": " + problem.what.substr(0, problem.what.find("; expected")); }
 
-/// A machine is destroyed only where a controller is there to replace it.
-bool gets_machines_back(const Scenario& scenario, const cluster::ExistingCluster& cluster) {
-  return cluster.makes_machines && scenario.controllers.have(hits_workers_alone(scenario) ? cluster::Duty::replaces_nodes : cluster::Duty::replaces_control_plane);
-}
-
 std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, Fit& fit) {
   if (const std::string wanted = asks_for_making(scenario.topology); !wanted.empty()) return "the scenario needs a cluster that is made for it, with " + wanted;
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.during.has_value(); })) return "the scenario is about how a cluster comes up, and this one is up";
@@ -139,7 +134,7 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
     return "the scenario's workload needs an image that the cluster can run; --workload-image, or workload_image in the inventory, names one";
   if (std::string why = hide_workload_registry(scenario, cluster, fit); !why.empty()) return why;
   if (std::string crowded = lacks_room(scenario, cluster); !crowded.empty()) return crowded;
-  if (std::string why = gets_machines_back(scenario, cluster) ? "" : keep_workers_machines(scenario, fit); !why.empty()) return why;
+  if (std::string why = fit_lost_machines(scenario, cluster, fit); !why.empty()) return why;
   const bool drains = std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.kind->word == "drain_node"; });
   const bool has_budget = std::ranges::any_of(scenario.workload.deployments, [](const WorkloadDeployment& deployment) { return deployment.available_min.has_value(); });
   if (drains && has_budget && wants_workers && node_count(topology, Role::worker) == 1) return "the scenario drains a worker, and the cluster has no other worker for its pods";
@@ -147,6 +142,8 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   const bool has_own = scenario.controllers.runs(cluster::own_controller_word);
   leave_own_controller(scenario, fit);
   if (std::string missing = lacks_controller(scenario, cluster, fit); !missing.empty()) return missing;
+  if (const auto etcd = scenario.controllers.kept_etcd(); etcd && etcd->backup_every && !cluster.is_disposable && !cluster.spec.controllers.contains(cluster::word_for(cluster::Duty::keeps_etcd)))
+    return "the scenario needs skidpad's backup store, whose password is public, so it is installed only in a new kind cluster";
   if (!cluster.is_disposable && std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("flag"); })) return "the scenario changes the flags of the control plane for good, which skidpad never does to an existing cluster";
   if (std::string missing = lacks_etcd(scenario, cluster, fit); !missing.empty()) return missing;
   if (!scenario.controllers.have(cluster::Duty::replaces_nodes) && !has_own) {

@@ -2,24 +2,45 @@
 
 #include <algorithm>
 
+#include "harness/cluster/addon.hpp"
+
 namespace skidpad::scenario {
 namespace {
 
 bool loses_power_for_good(const Fault& fault) { return fault.effects().has(history::Effect::power_lost) && !fault.duration; }
 
-}  // namespace
-
-std::string keep_workers_machines(Scenario& scenario, Fit& fit) {
+void keep_workers_machines(Scenario& scenario, Fit& fit) {
   bool kept = false;
   for (Fault& fault : scenario.faults) {
     if (!fault.effects().has(history::Effect::machine_gone)) continue;
-    if (!hits_workers_alone(scenario)) return "the scenario may destroy a machine of the control plane or of etcd, which skidpad never does to an existing cluster";
     fault.kind = fault_kind("power_off");
     fault.settings = default_settings(fault.kind->keys);
     kept = true;
   }
   if (kept) fit.left_out.emplace_back("no machine is destroyed: it stays without power until the run ends");
-  return "";
+}
+
+/// A healer that was there before does not know this run's machine provider.
+bool gets_healer(const Scenario& scenario, const cluster::ExistingCluster& cluster, cluster::Duty duty) {
+  return cluster.makes_machines && scenario.controllers.have(duty) && !cluster.spec.controllers.contains(cluster::word_for(duty));
+}
+
+}  // namespace
+
+std::string fit_lost_machines(Scenario& scenario, const cluster::ExistingCluster& cluster, Fit& fit) {
+  if (hits_workers_alone(scenario)) {
+    if (!gets_healer(scenario, cluster, cluster::Duty::replaces_nodes)) keep_workers_machines(scenario, fit);
+    return "";
+  }
+  std::uint32_t lost = 0;
+  for (const Fault& fault : scenario.faults) {
+    const bool is_reinstalled = cluster.makes_machines && fault.kind->word == "reinstall_machine";
+    if (is_reinstalled || fault.effects().has(history::Effect::machine_gone)) lost += std::max(node_count(scenario.topology, fault.target), 1U);
+  }
+  if (lost == 0) return "";
+  if (!gets_healer(scenario, cluster, cluster::Duty::replaces_control_plane)) return "the scenario may destroy a machine of the control plane or of etcd, which skidpad never does to an existing cluster unless its own healer can replace it";
+  const bool keeps_quorum = 2 * lost < scenario.topology.etcd && lost < scenario.topology.control_plane;
+  return keeps_quorum || cluster.is_disposable ? "" : "the scenario may destroy the quorum of etcd, which skidpad does only to a new kind cluster";
 }
 
 std::string do_without_lost_workers(Scenario& scenario, Fit& fit) {

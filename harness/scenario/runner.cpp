@@ -106,6 +106,7 @@ class Runner::Run {
     ViewOptions view;
     view.workload_namespace = run_.plan.workload_namespace;
     for (const WorkloadDeployment& deployment : run_.plan.scenario.workload.deployments) view.stateful_pods += deployment.stateful ? deployment.replicas : 0;
+    view.has_past = run_.driver.existing() != nullptr;
     view.poll_interval = std::clamp<Duration>(run_.plan.timers.node_monitor_period / 2, 100ms, 1s);
     run_.view = std::make_unique<ClusterView>(run_.runtime, *run_.admin, run_.assets, run_.recorder, run_.start, view);
     run_.all(&Watcher::begin_before_creation);

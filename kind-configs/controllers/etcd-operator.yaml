@@ -1,11 +1,9 @@
-# Keeps etcd clusters at their size; docs/controllers/etcd-operator.md says how it is asked for one.
-apiVersion: v1
-kind: ServiceAccount
-metadata: {name: etcd-operator, namespace: kube-system}
+# Generated from its addon.cpp: etcd-operator manages an etcd cluster on the workers.
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: etcd-operator, namespace: kube-system}}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-metadata: {name: "skidpad:etcd-operator"}
+metadata: {name: skidpad:etcd-operator}
 rules:
   - {apiGroups: [etcd.database.coreos.com], resources: ["*"], verbs: ["*"]}
   - {apiGroups: [""], resources: [nodes], verbs: [get, list, watch]}
@@ -16,51 +14,55 @@ rules:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {name: "skidpad:etcd-operator"}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "skidpad:etcd-operator"}
-subjects:
-  - {kind: ServiceAccount, name: etcd-operator, namespace: kube-system}
+metadata: {name: skidpad:etcd-operator}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: skidpad:etcd-operator}
+subjects: [{kind: ServiceAccount, name: etcd-operator, namespace: kube-system}]
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata:
-  name: etcd-operator
-  namespace: kube-system
-  labels: {app: etcd-operator}   # by which skidpad finds it
+metadata: {labels: {app: etcd-operator}, name: etcd-operator, namespace: kube-system}
 spec:
-  replicas: 2   # one leads
+  replicas: 2
   selector: {matchLabels: {app: etcd-operator}}
   template:
     metadata: {labels: {app: etcd-operator}}
     spec:
-      serviceAccountName: etcd-operator
-      priorityClassName: system-cluster-critical
-      # Beside the control plane where there is one to be seen: a controller that dies with the worker it should mend comes late.
-      tolerations:
-        - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
       affinity:
         nodeAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              preference: {matchExpressions: [{key: node-role.kubernetes.io/control-plane, operator: Exists}]}
+          preferredDuringSchedulingIgnoredDuringExecution: [{preference: {matchExpressions: [{key: node-role.kubernetes.io/control-plane, operator: Exists}]}, weight: 100}]
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: etcd-operator}}}
+            - {podAffinityTerm: {labelSelector: {matchLabels: {app: etcd-operator}}, topologyKey: kubernetes.io/hostname}, weight: 100}
       containers:
-        - name: etcd-operator
-          image: skidpad
-          command:
+        - command:
             - etcd-operator
             - --bind-address=$(POD_IP)
             - --metrics-port=9101
-            - --leader-elect=true
+            - --poll-interval=8s
+            - --probe-timeout=5s
+            - --unhealthy-after=40s
+            - --unstarted-max=50s
+            - --recovery-grace=10m0s
+            - --defragment-bytes-min=10000000
+            - --defragment-percent=45
+            - --defragment-pause=36s
             - --operator-image=$(OPERATOR_IMAGE)
+            - --leader-elect=true
+            - --leader-elect-lease-duration=15s
+            - --leader-elect-renew-deadline=10s
+            - --leader-elect-retry-period=2s
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
             - {name: OPERATOR_IMAGE, value: skidpad}
-          ports:
-            - {name: metrics, containerPort: 9101}
-          readinessProbe:
-            httpGet: {port: 9101, path: /readyz}
+          image: skidpad
+          name: etcd-operator
+          ports: [{containerPort: 9101, name: metrics}]
+          readinessProbe: {httpGet: {path: /readyz, port: 9101}, periodSeconds: 1}
+          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true}
+          volumeMounts: [{mountPath: /tmp, name: temporary}]
+      priorityClassName: system-cluster-critical
+      securityContext: {runAsGroup: 65532, runAsNonRoot: true, runAsUser: 65532, seccompProfile: {type: RuntimeDefault}}
+      serviceAccountName: etcd-operator
+      tolerations: [{effect: NoSchedule, key: node-role.kubernetes.io/control-plane, operator: Exists}]
+      volumes: [{emptyDir: {}, name: temporary}]

@@ -1,11 +1,9 @@
-# Moves pods to nodes that came back or are new.
-apiVersion: v1
-kind: ServiceAccount
-metadata: {name: pod-spreader, namespace: kube-system}
+# Generated from its addon.cpp: pod-spreader moves pods to nodes that came back or are new.
+{apiVersion: v1, kind: ServiceAccount, metadata: {name: pod-spreader, namespace: kube-system}}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-metadata: {name: "skidpad:pod-spreader"}
+metadata: {name: skidpad:pod-spreader}
 rules:
   - {apiGroups: [""], resources: [nodes, pods], verbs: [get, list, watch]}
   - {apiGroups: [""], resources: [pods/eviction], verbs: [create]}
@@ -14,49 +12,47 @@ rules:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {name: "skidpad:pod-spreader"}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "skidpad:pod-spreader"}
-subjects:
-  - {kind: ServiceAccount, name: pod-spreader, namespace: kube-system}
+metadata: {name: skidpad:pod-spreader}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: skidpad:pod-spreader}
+subjects: [{kind: ServiceAccount, name: pod-spreader, namespace: kube-system}]
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata:
-  name: pod-spreader
-  namespace: kube-system
-  labels: {app: pod-spreader}   # by which skidpad finds it
+metadata: {labels: {app: pod-spreader}, name: pod-spreader, namespace: kube-system}
 spec:
-  replicas: 2   # one leads
+  replicas: 2
   selector: {matchLabels: {app: pod-spreader}}
   template:
     metadata: {labels: {app: pod-spreader}}
     spec:
-      serviceAccountName: pod-spreader
-      priorityClassName: system-cluster-critical
-      # Beside the control plane where there is one to be seen: a controller that dies with the worker it should mend comes late.
-      tolerations:
-        - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
       affinity:
         nodeAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              preference: {matchExpressions: [{key: node-role.kubernetes.io/control-plane, operator: Exists}]}
+          preferredDuringSchedulingIgnoredDuringExecution: [{preference: {matchExpressions: [{key: node-role.kubernetes.io/control-plane, operator: Exists}]}, weight: 100}]
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: pod-spreader}}}
+            - {podAffinityTerm: {labelSelector: {matchLabels: {app: pod-spreader}}, topologyKey: kubernetes.io/hostname}, weight: 100}
       containers:
-        - name: pod-spreader
-          image: skidpad
-          command:
+        - command:
             - pod-spreader
             - --bind-address=$(POD_IP)
             - --metrics-port=9102
+            - --poll-interval=10s
+            - --retry-period=10m0s
             - --leader-elect=true
+            - --leader-elect-lease-duration=15s
+            - --leader-elect-renew-deadline=10s
+            - --leader-elect-retry-period=2s
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-          ports:
-            - {name: metrics, containerPort: 9102}
-          readinessProbe:
-            httpGet: {port: 9102, path: /readyz}
+          image: skidpad
+          name: pod-spreader
+          ports: [{containerPort: 9102, name: metrics}]
+          readinessProbe: {httpGet: {path: /readyz, port: 9102}, periodSeconds: 1}
+          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true}
+          volumeMounts: [{mountPath: /tmp, name: temporary}]
+      priorityClassName: system-cluster-critical
+      securityContext: {runAsGroup: 65532, runAsNonRoot: true, runAsUser: 65532, seccompProfile: {type: RuntimeDefault}}
+      serviceAccountName: pod-spreader
+      tolerations: [{effect: NoSchedule, key: node-role.kubernetes.io/control-plane, operator: Exists}]
+      volumes: [{emptyDir: {}, name: temporary}]

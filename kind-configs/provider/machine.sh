@@ -16,6 +16,9 @@ remember() {
   mkdir -p "$folder/addresses" "$folder/balanced"
   "$engine" inspect --format '{{.Image}}' "$first" >"$folder/image"
   "$engine" inspect --format '{{range .Config.Env}}{{println .}}{{end}}' "$first" >"$folder/environment"
+  # What kind adds for some hosts.
+  "$engine" inspect --format '{{if eq (print .HostConfig.UsernsMode) "host"}}--userns=host{{end}}{{range .HostConfig.Devices}} --device={{.PathOnHost}}{{end}}
+    {{range .Mounts}}{{if eq .Destination "/dev/mapper"}}--volume=/dev/mapper:/dev/mapper{{end}}{{end}}' "$first" >"$folder/flags"
   "$engine" exec "$first" cat /kind/kubeadm.conf >"$folder/kubeadm.conf"
   "$engine" exec "$first" tar -C /etc/kubernetes -cf - pki/ca.crt pki/ca.key pki/front-proxy-ca.crt pki/front-proxy-ca.key pki/sa.pub pki/sa.key \
     pki/etcd/ca.crt pki/etcd/ca.key >"$folder/authorities.tar"
@@ -44,9 +47,12 @@ reserve_balanced_name() {
 }
 
 create() {
-  address=$(reserve_address) balanced=
+  ! "$engine" container inspect "$name" >/dev/null 2>&1 || exit 17
+  address=$(reserve_address)
+  balanced=
   [ "$role" = worker ] || balanced=$(reserve_balanced_name)
-  "$engine" run --name "$name" --hostname "$name" --detach --tty --label "io.x-k8s.kind.cluster=$cluster" --label "io.x-k8s.kind.role=$role" \
+  # shellcheck disable=SC2046
+  "$engine" run $(cat "$folder/flags") --name "$name" --hostname "$name" --detach --tty --label "io.x-k8s.kind.cluster=$cluster" --label "io.x-k8s.kind.role=$role" \
     --net "$cluster" --ip "$address" ${balanced:+--network-alias "$balanced"} --env-file "$folder/environment" --init=false --cgroupns=private \
     --privileged --security-opt seccomp=unconfined --security-opt apparmor=unconfined --tmpfs /tmp --tmpfs /run --volume /var \
     --volume /lib/modules:/lib/modules:ro "$(cat "$folder/image")" >&2

@@ -8,6 +8,7 @@
 #include "harness/driver/process/package_advice.hpp"
 #include "harness/driver/process/process_driver.hpp"
 #include "harness/driver/process/user_namespace.hpp"
+#include "harness/machines/machine_ledger.hpp"
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/real/own_environment.hpp"
 
@@ -30,6 +31,17 @@ void forget_exchanged_manifests(std::vector<std::string>& differences) {
     const auto is_its = [path = " /etc/kubernetes/manifests/" + std::string(component) + ".yaml "](const std::string& one) { return one.find(path) != std::string::npos; };
     if (std::ranges::count_if(differences, is_its) == 2) std::erase_if(differences, is_its);  // one checksum went, and one came
   }
+}
+
+/// A machine that was installed during the run has no earlier state, so only what skidpad's faults leave counts there.
+std::vector<std::string> left_on(const std::string& node, const std::map<std::string, machines::NodeSnapshot>& before, const machines::NodeSnapshot& after) {
+  if (before.contains(node)) return machines::differences(before.at(node), after);
+  std::vector<std::string> all = machines::differences({}, after);
+  std::erase_if(all, [](const std::string& line) {
+    const auto has = [&line](const char* text) { return line.find(text) != std::string::npos; };
+    return !(has("skidpad") || has("SKIDPAD") || has(" netem ") || has("route: ") || line.starts_with("processes") || line.starts_with("containers") || line.starts_with("clock"));
+  });
+  return all;
 }
 
 }  // namespace
@@ -132,21 +144,20 @@ Task<Result<void>> AdoptedDriver::switch_on_all() {
   co_return done;
 }
 
-/// A machine that was replaced has nothing to be compared with, and its API server may be gone.
-Task<Result<void>> AdoptedDriver::forget_deleted_machines() {
-  if (!options_.cluster.makes_machines) co_return runtime::success();
-  CO_TRY(const auto machines, co_await machines_->list());
+/// Nodes and API servers are those that the run has left.
+void AdoptedDriver::follow_machines(const std::vector<client::machines::Machine>& machines) {
   std::set<std::string> names;
   std::vector<std::string> servers;
   for (const auto& machine : machines) {
     names.insert(machine.spec.name);
+    if (nodes_->installed().contains(machine.spec.name)) options_.before.erase(machine.spec.name);
     const auto role = machine.spec.labels.find("role");
     if (role != machine.spec.labels.end() && role->second == "control-plane" && !machine.spec.address.empty()) servers.push_back("https://" + machine.spec.address + ":" + std::to_string(options_.cluster.assets.plan.apiserver_port));
   }
+  options_.nodes = machines::MachineLedger(runtime_->disk(), options_.backend.state_directory).updated(std::move(options_.nodes));
   std::erase_if(options_.nodes, [&](const machines::InventoryNode& node) { return !names.contains(node.name); });
   std::erase_if(options_.settings_before, [&](const auto& node) { return !names.contains(node.first); });
   if (options_.cluster.assets.admin.servers.size() > 1 && !servers.empty()) options_.cluster.assets.admin.servers = std::move(servers);
-  co_return runtime::success();
 }
 
 /// A node that has just got its power back still starts its services.
@@ -156,7 +167,7 @@ Task<Result<std::vector<std::string>>> AdoptedDriver::compare_nodes() {
   for (const machines::InventoryNode& node : options_.nodes) {
     for (;;) {
       auto after = co_await machines::inspect_node(*runtime_, node, options_.backend);
-      auto differences = after ? machines::differences(options_.before[node.name], after.value()) : std::vector<std::string>();
+      auto differences = after ? left_on(node.name, options_.before, after.value()) : std::vector<std::string>();
       if (is_upgraded_) std::erase_if(differences, [](const std::string& one) { return one.find(" /etc/kubernetes/") != one.npos; });
       if (!options_.cluster.spec.releases.empty()) forget_exchanged_manifests(differences);
       if (after && differences.empty()) break;
@@ -209,10 +220,10 @@ Task<Leftovers> AdoptedDriver::tear_down() {
     tell("links", healed);
     auto powered = co_await switch_on_all();
     tell("power", powered);
-    auto listed = co_await forget_deleted_machines();
-    tell("machines", listed);
+    auto listed = co_await machines_->list();
     auto taken_back = co_await nodes_->finish(*runtime_);
     tell("faults", taken_back);
+    if (listed && options_.cluster.makes_machines) follow_machines(listed.value());
   } else {
     auto restored = co_await restore_supervised(*machines_, undone);
     tell("faults", restored);

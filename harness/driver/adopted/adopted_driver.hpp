@@ -61,7 +61,7 @@ class AdoptedDriver final : public Driver {
 
  private:
   Task<Result<void>> switch_on_all();
-  Task<Result<void>> forget_deleted_machines();
+  void follow_machines(const std::vector<client::machines::Machine>& machines);
   Task<Result<std::vector<std::string>>> compare_nodes();
   Task<Result<std::vector<std::string>>> compare_node_objects(client::KubernetesClient& api);
 

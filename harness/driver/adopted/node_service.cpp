@@ -135,6 +135,7 @@ void NodeService::serve(const MakeNodeBackend& make, const std::vector<MachineSp
       // The run is over.
     }
   }
+  installed_ = backend->installed();
   ended_.set_value(runtime.run_until_complete(backend->take_back()));
 }
 

@@ -35,6 +35,8 @@ class NodeService {
   const Lacking& lacking() const { return lacking_; }
   /// Ends the service and takes every fault back. @param clock  lets the caller's other tasks go on meanwhile
   Task<Result<void>> finish(runtime::Clock& clock);
+  /// Once finished: the machines that were created or reinstalled.
+  const std::set<std::string>& installed() const { return installed_; }
 
  private:
   NodeService() = default;
@@ -43,6 +45,7 @@ class NodeService {
   client::machines::MachineProviderClientOptions client_;
   client::machines::MachineProviderClientOptions controllers_;
   Lacking lacking_;
+  std::set<std::string> installed_;
   std::function<void()> stop_;  ///< from any thread, while the service runs
   std::promise<Result<void>> ended_;
   std::future<Result<void>> end_ = ended_.get_future();

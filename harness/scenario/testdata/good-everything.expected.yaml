@@ -26,12 +26,14 @@ workload:
       replicas: 1
       slow_to_end: false
       renewed_after_snapshot: false
+      stateful: false
     - name: web
       image: echo
       replicas: 4
       service: web
       slow_to_end: false
       renewed_after_snapshot: false
+      stateful: false
   traffic:
     - kind: http
       service: web

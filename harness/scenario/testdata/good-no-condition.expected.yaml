@@ -23,6 +23,7 @@ workload:
       service: web
       slow_to_end: false
       renewed_after_snapshot: false
+      stateful: false
   traffic:
     - kind: api
       keys: 8

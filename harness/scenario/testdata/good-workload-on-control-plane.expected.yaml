@@ -18,6 +18,7 @@ workload:
       service: web
       slow_to_end: false
       renewed_after_snapshot: false
+      stateful: false
 steady_state:
   hold: "5s"
   within: "1m"

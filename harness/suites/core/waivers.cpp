@@ -24,6 +24,7 @@ Duration noticed_by(const JudgedRun& run, std::string_view layer, const FaultInt
   const Duration usual = std::max(fault.over(), fault.injected + heard_late_max);
   if (!fault.effects.has(machine_gone)) return usual;
   for (const Seen& event : run.events) {
+    if (event.time > usual + heard_late_max * std::ssize(fault.targets)) break;
     const Level* const level = event.time < fault.injected ? nullptr : event.level(layer);
     if (level != nullptr && std::ranges::any_of(fault.targets, [level](const std::string& node) { return level->unhealthy.contains(node); })) return std::max(usual, event.time);
   }

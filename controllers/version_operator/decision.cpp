@@ -219,6 +219,8 @@ const Component* on_trial(const Observation& seen, const Step& step, const Upgra
   if (upgrade.back || !is_held_up(of_step, step, upgrade)) return of_step;
   const auto failing = std::ranges::find_if(seen.components, [&](const Component& component) {
     const auto target = target_of(component, upgrade);
+    // An API server that locks its kubelet out is why that node is lost.
+    if (target && std::ranges::any_of(component.instances, [&](const Instance& instance) { return instance.is(*target) && instance.locks_kubelet_out; })) return true;
     return target && component.kind != "Node" && count_serving(component, *target) == 0 && std::ranges::any_of(component.instances, [&](const Instance& instance) { return instance.is(*target) && !instance.lost; });
   });
   return failing == seen.components.end() ? of_step : &*failing;

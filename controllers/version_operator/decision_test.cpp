@@ -481,5 +481,21 @@ TEST(UpgradeDecision, TriesAFailedReleaseAgainOnlyWhenAskedAnew) {
   EXPECT_TRUE(decide(Policy(), seen).status.upgrade);
 }
 
+TEST(Decision, GivesUpAnApiServerThatCostsAnEarlierComponentItsNode) {
+  for (const bool is_the_cause : {true, false}) {
+    Observation seen = under_way(1);
+    seen.components.insert(seen.components.begin(), component("version-operator", "v1.33.2", 2));
+    for (auto& [version, release] : seen.releases) release.images["version-operator"] = "skidpad:" + version.text();
+    seen.status.upgrade->exchanged = 2;
+    for (Instance* on_the_node : {&seen.components[0].instances[0], &seen.components[1].instances[0]}) {
+      on_the_node->serves = false;
+      on_the_node->lost = true;
+    }
+    seen.components[1].instances[0].locks_kubelet_out = is_the_cause;
+    seen.unchanged_for = Policy().progress_deadline;
+    EXPECT_EQ(decide(Policy(), seen).status.upgrade->back, is_the_cause);
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::controllers::version_operator

@@ -228,6 +228,7 @@ Task<Leftovers> AdoptedDriver::tear_down() {
     auto restored = co_await restore_supervised(*machines_, undone);
     tell("faults", restored);
   }
+  if (options_.cluster.is_disposable && runtime_->stop().stop_requested()) co_return Leftovers();  // it goes as a whole, and the user is waiting
   client::KubernetesClient admin(*runtime_, options_.cluster.assets.admin);
   auto removed = co_await remove_run_namespace(admin, options_.cluster.run_namespace, undone);
   tell("Namespace " + options_.cluster.run_namespace, removed);

@@ -60,6 +60,16 @@ TEST(Judge, GivesEqualBytesAndVerdictsForEqualSeeds) {
   }
 }
 
+TEST(Judge, ReadsThePhasesOfThePodsWhereNothingReplacesTheirNode) {
+  RunRecord record = good_record();
+  drop(record, [](const Event& e) { return e.subject == "Node/worker-6"; });
+  EXPECT_FALSE(judge(record).recovery.milestones.contains(Phase::redundancy_back));
+  record.header.expectations.layers_restored = {"etcd", "api", "workload"};
+  const Recovery recovery = judge(record).recovery;
+  EXPECT_EQ(recovery.milestones.size(), std::size(phases));
+  EXPECT_EQ(recovery.milestones.at(Phase::redundancy_back).time, find_layer(recovery, "workload")->milestones.at(Phase::redundancy_back).time);
+}
+
 TEST(Judge, ReadsTheRecoveryPhasesOfEachLayer) {
   const Judgement judgement = judge(good_record());
   const Recovery& recovery = judgement.recovery;

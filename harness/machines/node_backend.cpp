@@ -479,6 +479,7 @@ Task<bool> AdoptedNodes::answers(NodeState& node) {
 }
 
 Task<Result<void>> AdoptedNodes::switch_off(std::string name) {
+  if (nodes_.contains(name) && !alive(name)) co_return success();
   CO_TRY(NodeState * node, reachable(name));
   if (!lacks(name, NodeAbility::switch_power).empty()) co_return unsupported(name, NodeAbility::switch_power);
   const runtime::Mutex::Held held = co_await node->changing.lock();

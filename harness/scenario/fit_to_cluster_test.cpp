@@ -48,6 +48,26 @@ TEST(FitToCluster, JudgesAnOwnControllerWhereItIsInstalled) {
   EXPECT_EQ(own_controller_of(scenario), nullptr);
 }
 
+TEST(FitToCluster, DestroysOnlyMachinesThatTheRunsOwnHealerCanReplace) {
+  cluster::ExistingCluster cluster = lab();
+  cluster.makes_machines = true;
+  cluster.controller_image = "skidpad";
+  cluster.spec.provider_token = "token";
+  const auto first_fault = [&cluster](const char* name) {
+    Scenario scenario = bundled(name);
+    return fit_to_cluster(scenario, cluster).misfit.empty() ? std::string(scenario.faults.at(0).kind->word) : "none";
+  };
+  EXPECT_EQ(first_fault("node-loss"), "destroy_machine");
+  EXPECT_EQ(first_fault("control-plane-node-replaced"), "destroy_machine");
+  EXPECT_EQ(first_fault("first-control-plane-machine-wiped"), "none");
+  EXPECT_EQ(first_fault("quorum-repaired"), "none");
+  cluster.is_disposable = true;
+  EXPECT_EQ(first_fault("quorum-repaired"), "destroy_machine");
+  cluster.spec.controllers["node_healer"] = cluster.spec.controllers["control_plane_healer"] = {};
+  EXPECT_EQ(first_fault("node-loss"), "power_off");
+  EXPECT_EQ(first_fault("control-plane-node-replaced"), "none");
+}
+
 TEST(FitToCluster, DestroysNoMachineAndAsksWhetherTheWorkloadGetsOverALostWorker) {
   Scenario scenario = bundled("node-loss");
   const Fit fit = fit_to_cluster(scenario, lab());

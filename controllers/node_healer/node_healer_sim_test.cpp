@@ -20,6 +20,7 @@ using runtime::sim::SimProcess;
 using runtime::sim::World;
 using testing::SmallCluster;
 using namespace std::chrono_literals;
+using runtime::Duration;
 
 class HealerTest : public ::testing::Test {
  protected:

@@ -6,11 +6,13 @@
 #   provider
 #   provider-token
 #   templates.json
-{apiVersion: v1, kind: ServiceAccount, metadata: {name: control-plane-healer, namespace: kube-system}}
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: control-plane-healer, namespace: kube-system}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-metadata: {name: skidpad:control-plane-healer}
+metadata: {name: "skidpad:control-plane-healer"}
 rules:
   - {apiGroups: [""], resources: [nodes], verbs: [get, patch, delete]}
   - {apiGroups: [""], resources: [pods], verbs: [list, delete]}
@@ -19,13 +21,13 @@ rules:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {name: skidpad:control-plane-healer}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: skidpad:control-plane-healer}
+metadata: {name: "skidpad:control-plane-healer"}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "skidpad:control-plane-healer"}
 subjects: [{kind: ServiceAccount, name: control-plane-healer, namespace: kube-system}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-metadata: {name: skidpad:control-plane-healer, namespace: kube-system}
+metadata: {name: "skidpad:control-plane-healer", namespace: kube-system}
 rules:
   - {apiGroups: [""], resources: [configmaps], verbs: [create]}
   - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create]}
@@ -34,8 +36,8 @@ rules:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {name: skidpad:control-plane-healer, namespace: kube-system}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: skidpad:control-plane-healer}
+metadata: {name: "skidpad:control-plane-healer", namespace: kube-system}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: "skidpad:control-plane-healer"}
 subjects: [{kind: ServiceAccount, name: control-plane-healer, namespace: kube-system}]
 ---
 apiVersion: apps/v1

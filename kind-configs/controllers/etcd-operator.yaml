@@ -1,9 +1,11 @@
 # Generated from its addon.cpp: etcd-operator manages an etcd cluster on the workers.
-{apiVersion: v1, kind: ServiceAccount, metadata: {name: etcd-operator, namespace: kube-system}}
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: etcd-operator, namespace: kube-system}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-metadata: {name: skidpad:etcd-operator}
+metadata: {name: "skidpad:etcd-operator"}
 rules:
   - {apiGroups: [etcd.database.coreos.com], resources: ["*"], verbs: ["*"]}
   - {apiGroups: [""], resources: [nodes], verbs: [get, list, watch]}
@@ -14,8 +16,8 @@ rules:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {name: skidpad:etcd-operator}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: skidpad:etcd-operator}
+metadata: {name: "skidpad:etcd-operator"}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "skidpad:etcd-operator"}
 subjects: [{kind: ServiceAccount, name: etcd-operator, namespace: kube-system}]
 ---
 apiVersion: apps/v1

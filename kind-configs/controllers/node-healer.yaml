@@ -3,11 +3,13 @@
 #   provider
 #   provider-token
 #   worker-template.json
-{apiVersion: v1, kind: ServiceAccount, metadata: {name: node-healer, namespace: kube-system}}
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: node-healer, namespace: kube-system}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-metadata: {name: skidpad:node-healer}
+metadata: {name: "skidpad:node-healer"}
 rules:
   - {apiGroups: [""], resources: [nodes], verbs: [get, list, watch, patch, delete]}
   - {apiGroups: [""], resources: [pods], verbs: [list, delete]}
@@ -16,21 +18,21 @@ rules:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {name: skidpad:node-healer}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: skidpad:node-healer}
+metadata: {name: "skidpad:node-healer"}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "skidpad:node-healer"}
 subjects: [{kind: ServiceAccount, name: node-healer, namespace: kube-system}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-metadata: {name: skidpad:node-healer, namespace: kube-system}
+metadata: {name: "skidpad:node-healer", namespace: kube-system}
 rules:
   - {apiGroups: [""], resources: [configmaps], verbs: [get, create, update]}
   - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, update]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {name: skidpad:node-healer, namespace: kube-system}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: skidpad:node-healer}
+metadata: {name: "skidpad:node-healer", namespace: kube-system}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: "skidpad:node-healer"}
 subjects: [{kind: ServiceAccount, name: node-healer, namespace: kube-system}]
 ---
 apiVersion: apps/v1

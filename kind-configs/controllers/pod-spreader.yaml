@@ -1,9 +1,11 @@
 # Generated from its addon.cpp: pod-spreader moves pods to nodes that came back or are new.
-{apiVersion: v1, kind: ServiceAccount, metadata: {name: pod-spreader, namespace: kube-system}}
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: pod-spreader, namespace: kube-system}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-metadata: {name: skidpad:pod-spreader}
+metadata: {name: "skidpad:pod-spreader"}
 rules:
   - {apiGroups: [""], resources: [nodes, pods], verbs: [get, list, watch]}
   - {apiGroups: [""], resources: [pods/eviction], verbs: [create]}
@@ -12,8 +14,8 @@ rules:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {name: skidpad:pod-spreader}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: skidpad:pod-spreader}
+metadata: {name: "skidpad:pod-spreader"}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "skidpad:pod-spreader"}
 subjects: [{kind: ServiceAccount, name: pod-spreader, namespace: kube-system}]
 ---
 apiVersion: apps/v1

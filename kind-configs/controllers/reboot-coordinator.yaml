@@ -5,11 +5,13 @@
 #   etcd-client.key
 #   provider
 #   provider-token
-{apiVersion: v1, kind: ServiceAccount, metadata: {name: reboot-coordinator, namespace: kube-system}}
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: reboot-coordinator, namespace: kube-system}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-metadata: {name: skidpad:reboot-coordinator}
+metadata: {name: "skidpad:reboot-coordinator"}
 rules:
   - {apiGroups: [""], resources: [nodes], verbs: [list, patch]}
   - {apiGroups: [""], resources: [pods], verbs: [list]}
@@ -19,19 +21,19 @@ rules:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {name: skidpad:reboot-coordinator}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: skidpad:reboot-coordinator}
+metadata: {name: "skidpad:reboot-coordinator"}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "skidpad:reboot-coordinator"}
 subjects: [{kind: ServiceAccount, name: reboot-coordinator, namespace: kube-system}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-metadata: {name: skidpad:reboot-coordinator, namespace: kube-system}
+metadata: {name: "skidpad:reboot-coordinator", namespace: kube-system}
 rules: [{apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create, update]}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: {name: skidpad:reboot-coordinator, namespace: kube-system}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: skidpad:reboot-coordinator}
+metadata: {name: "skidpad:reboot-coordinator", namespace: kube-system}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: "skidpad:reboot-coordinator"}
 subjects: [{kind: ServiceAccount, name: reboot-coordinator, namespace: kube-system}]
 ---
 apiVersion: apps/v1

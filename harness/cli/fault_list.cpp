@@ -44,7 +44,7 @@ FaultSupport support_of(const fault::FaultType& type, const Home& home) {
   if (home.is_adopted && type.self_hosted_only) return never("the control plane of an existing cluster is treated as static pods");
   if (home.is_adopted && !type.needs_our.empty()) return never(type.needs_our_because);
   const bool cuts_power_instead = home.is_adopted && type.effects.has(history::Effect::machine_gone);
-  if (cuts_power_instead) depend("it targets only workers, which are powered off instead");
+  if (cuts_power_instead) depend("the run installs a healer; otherwise only workers, which are powered off instead");
   if (type.needs) {
     const Prospect prospect = home.prospect(cuts_power_instead ? Capability::power_machines : *type.needs);
     if (prospect.kind == Prospect::Kind::no) return never(prospect.why);

@@ -26,12 +26,12 @@ TEST(ListFaults, SaysForEachFaultWhichDriverCanAndWhyAnotherCannot) {
   EXPECT_EQ(cell(cells, "clock_jump", "remote").support, Support::depends);
   EXPECT_EQ(cell(cells, "power_off", "kind").support, Support::yes);
   EXPECT_EQ(cell(cells, "destroy_machine", "remote").support, Support::depends);
-  EXPECT_EQ(cell(cells, "reinstall_machine", "remote").support, Support::no);
+  EXPECT_EQ(cell(cells, "reinstall_machine", "remote").support, Support::depends);
   EXPECT_EQ(cell(cells, "disk_full", "remote").support, Support::depends);
   EXPECT_EQ(cell(cells, "slow_disk", "remote").support, Support::no);
   std::ostringstream printed;
   EXPECT_EQ(list_faults(printed), 0);
-  EXPECT_NE(printed.str().find("skidpad does not create or delete the machines of an existing cluster (kind, remote)\n      reinstall_machine"), std::string::npos) << printed.str();
+  EXPECT_NE(printed.str().find("the inventory says how (`machines`) (remote)"), std::string::npos) << printed.str();
 }
 
 // What the list calls impossible is what a run refuses, and the other way round.

@@ -48,7 +48,7 @@ TEST_F(Installed, FindsItsProgramsAndScenarios) {
 
 TEST_F(Installed, IsEveryComponentByItsName) {
   for (const auto& [name, program] : driver::sim::bundled_programs()) {
-    if (name == "etcdctl") continue;  // only simulated machines have it
+    if (name == "etcdctl" || name == "etcdutl") continue;  // only simulated machines have them
     const std::string fake = path("libexec/skidpad/fakes/" + name), link = fs::exists(fake) ? fake : path("libexec/skidpad/controllers/" + name);
     EXPECT_EQ(fs::canonical(link), path("bin/skidpad"));
     const Outcome help = run({link, "--help"});

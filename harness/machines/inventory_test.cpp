@@ -41,6 +41,19 @@ TEST(Inventory, ReadsPowerAndStopConditions) {
   EXPECT_FALSE(inventory_from_json(good()).value().stop_when.any());
 }
 
+TEST(Inventory, TakesMachineCommandsOnlyInPairsAndWithAnImage) {
+  Json json = good();
+  json["machines"]["create"] = Json::array({"./machine", "new"});
+  EXPECT_TRUE(inventory_from_json(json).error().message.starts_with("machines.delete: "));
+  json["machines"]["delete"] = Json::array({"./machine", "delete"});
+  EXPECT_NE(inventory_from_json(json).error().message.find("controller_image"), std::string::npos);
+  json["workload_image"] = "skidpad:1";
+  EXPECT_EQ(inventory_from_json(json).value().controller_image, "skidpad:1");
+  EXPECT_EQ(inventory_from_json(json).value().machines.remove.back(), "delete");
+  json.erase("machines");
+  EXPECT_EQ(inventory_from_json(json).value().controller_image, "");
+}
+
 struct Mistake {
   const char* name;
   const char* patch;

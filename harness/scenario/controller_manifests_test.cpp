@@ -18,6 +18,7 @@ cluster::ExistingCluster stock_cluster() {
   existing.spec.timers = history::kubernetes();
   existing.spec.provider_token = "token";
   existing.assets.plan = cluster::plan_cluster(existing.spec);
+  existing.spec.components["kubelet"].owner = "cluster";
   existing.controller_image = "skidpad";
   existing.makes_machines = existing.is_disposable = true;
   return existing;

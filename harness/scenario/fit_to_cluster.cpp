@@ -116,7 +116,7 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.has("snapshot_before"); })) return "the scenario destroys the cluster's data, which skidpad never does to an existing cluster";
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.settings.text("addresses") == "changed"; })) return "the scenario changes node addresses, which skidpad never does to an existing cluster";
   const auto damages_member = [](const Fault& fault) { return fault.effects().has(history::Effect::member_damaged); };
-  if (scenario.controllers.have(cluster::Duty::replaces_control_plane) && std::ranges::any_of(scenario.faults, damages_member)) return "the scenario damages etcd's data, which skidpad does only on sim and process";
+  if ((cluster.makes_machines || scenario.controllers.have(cluster::Duty::replaces_control_plane)) && std::ranges::any_of(scenario.faults, damages_member)) return "the scenario damages etcd's data, which skidpad does only on sim and process";
   if (std::string missing = lacks_own_process(scenario, cluster); !missing.empty()) return missing;
   Topology& topology = scenario.topology;
   const bool wants_zones = topology.zones > 0;

@@ -32,13 +32,10 @@ std::string fit_lost_machines(Scenario& scenario, const cluster::ExistingCluster
     if (!gets_healer(scenario, cluster, cluster::Duty::replaces_nodes)) keep_workers_machines(scenario, fit);
     return "";
   }
-  std::uint32_t lost = 0;
-  for (const Fault& fault : scenario.faults) {
-    const bool is_reinstalled = cluster.makes_machines && fault.kind->word == "reinstall_machine";
-    if (is_reinstalled || fault.effects().has(history::Effect::machine_gone)) lost += std::max(node_count(scenario.topology, fault.target), 1U);
-  }
-  if (lost == 0) return "";
+  const auto deletes_machine = [&cluster](const Fault& fault) { return fault.effects().has(history::Effect::machine_gone) || (cluster.makes_machines && fault.kind->word == "reinstall_machine"); };
+  if (std::ranges::none_of(scenario.faults, deletes_machine)) return "";
   if (!gets_healer(scenario, cluster, cluster::Duty::replaces_control_plane)) return "the scenario may destroy a machine of the control plane or of etcd, which skidpad never does to an existing cluster unless its own healer can replace it";
+  const std::uint32_t lost = scenario.blast_radius.nodes;  // at most: only the run knows its targets
   const bool keeps_quorum = 2 * lost < scenario.topology.etcd && lost < scenario.topology.control_plane;
   return keeps_quorum || cluster.is_disposable ? "" : "the scenario may destroy the quorum of etcd, which skidpad does only to a new kind cluster";
 }

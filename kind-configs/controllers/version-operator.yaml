@@ -1,8 +1,5 @@
 # Generated from its addon.cpp: version-operator upgrades the cluster to another Kubernetes release, and rolls it back.
 # First create the Secret kube-system/version-operator with these keys, which kustomization.yaml explains:
-#   etcd-ca.crt
-#   etcd-client.crt
-#   etcd-client.key
 #   provider
 #   provider-token
 apiVersion: v1
@@ -72,10 +69,7 @@ spec:
             - --min-ready-period=10s
             - --progress-deadline=10m0s
             - --proving-time=5m0s
-            - --etcd-cafile=/etc/version-operator/etcd-ca.crt
-            - --etcd-certfile=/etc/version-operator/etcd-client.crt
-            - --etcd-keyfile=/etc/version-operator/etcd-client.key
-            - --etcd-backup-dir=/var/lib/etcd-backups
+            - --settle-period=20s
             - --static-pods=true
             - --leader-elect=true
             - --leader-elect-lease-duration=15s
@@ -90,15 +84,9 @@ spec:
           ports: [{containerPort: 9104, name: metrics}]
           readinessProbe: {httpGet: {path: /readyz, port: 9104}, periodSeconds: 1}
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}, readOnlyRootFilesystem: true}
-          volumeMounts:
-            - {mountPath: /etc/version-operator, name: config}
-            - {mountPath: /var/lib/etcd-backups, name: etcd-backups}
-            - {mountPath: /tmp, name: temporary}
+          volumeMounts: [{mountPath: /etc/version-operator, name: config}, {mountPath: /tmp, name: temporary}]
       priorityClassName: system-cluster-critical
-      securityContext: {seccompProfile: {type: RuntimeDefault}}
+      securityContext: {runAsGroup: 65532, runAsNonRoot: true, runAsUser: 65532, seccompProfile: {type: RuntimeDefault}}
       serviceAccountName: version-operator
       tolerations: [{effect: NoSchedule, key: node-role.kubernetes.io/control-plane, operator: Exists}]
-      volumes:
-        - {name: config, projected: {sources: [{secret: {name: version-operator}}]}}
-        - {hostPath: {path: /var/lib/etcd-backups, type: DirectoryOrCreate}, name: etcd-backups}
-        - {emptyDir: {}, name: temporary}
+      volumes: [{name: config, projected: {sources: [{secret: {name: version-operator}}]}}, {emptyDir: {}, name: temporary}]

@@ -45,6 +45,7 @@ class Order {
     std::string what;
     std::string cleared_by;  ///< the node whose API server may turn out to be back
     Duration patience{};
+    int minor_needed = 0;  ///< which that API server must behave as
   };
 
   /// A program has started in a version.
@@ -64,8 +65,8 @@ class Order {
       if (skew.empty() && !is_ahead) continue;
       const std::string name = one.component + " " + one.version + " on " + one.node, api_name = "kube-apiserver " + api.version + " on " + api.node;
       // After the exchange of an API server our watch of Nodes may be back before that of pods.
-      const bool may_be_cleared = is_ahead && now.component == "kubelet";
-      suspicions_.push_back({{"skew", other.place()}, {other.time, now.time}, skew.empty() ? name + " was upgraded before " + api_name : name + " ran beside " + api_name + ", which it is " + skew, may_be_cleared ? api.node : "", may_be_cleared ? heard_late_max : 0s});
+      const bool may_be_cleared = (is_ahead || (is_later && now.effective_minor() > api.effective_minor())) && now.component == "kubelet";
+      suspicions_.push_back({{"skew", other.place()}, {other.time, now.time}, skew.empty() ? name + " was upgraded before " + api_name : name + " ran beside " + api_name + ", which it is " + skew, may_be_cleared ? api.node : "", may_be_cleared ? heard_late_max : 0s, now.effective_minor()});
     }
   }
 
@@ -73,7 +74,7 @@ class Order {
   void judge_exchange(const InstanceChange& change, Duration time) {
     if (change.now != nullptr && change.now->ready && !change.now->leaves) {
       exchanged_.erase(change.now->node);
-      std::erase_if(suspicions_, [&change](const Suspicion& one) { return one.cleared_by == change.now->node; });
+      std::erase_if(suspicions_, [&change](const Suspicion& one) { return one.cleared_by == change.now->node && one.minor_needed <= change.now->effective_minor(); });
     }
     if (!change.is_taken()) return;
     // A watch that begins anew shows all that happened meanwhile at once, in the order of names.

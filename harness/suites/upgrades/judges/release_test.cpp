@@ -113,6 +113,18 @@ TEST(ReleaseOrder, IsKeptByWhoeverGoesStepByStep) {
          for (const char* node : planes) s.runs("kube-apiserver", node, new_release, true, "1.32");
          s.runs("kubelet", "worker", new_release);
        }},
+      {"a kubelet that is heard of just before the end of the emulation", Verdict::pass,
+       [](UpgradeStory& s) {
+         for (const char* node : planes) s.runs("kube-apiserver", node, new_release, true, node == planes[0] ? "1.32" : "");
+         s.runs("kubelet", "worker", new_release);
+         s.runs("kube-apiserver", planes[0], new_release);
+       }},
+      {"a kubelet that is heard of just before an API server that still emulates", Verdict::fail,
+       [](UpgradeStory& s) {
+         for (const char* node : planes) s.runs("kube-apiserver", node, new_release, true, node == planes[0] ? "1.32" : "");
+         s.runs("kubelet", "worker", new_release);
+         s.runs("kube-apiserver", planes[0], new_release, true, "1.32");
+       }},
       {"a scheduler that emulates the same version as the API servers", Verdict::pass,
        [](UpgradeStory& s) {
          for (const char* node : planes) s.runs("kube-apiserver", node, new_release, true, "1.32");

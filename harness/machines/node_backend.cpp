@@ -404,7 +404,7 @@ Task<Result<void>> AdoptedNodes::find_neighbours() {
   const auto own_boot = runtime_.disk().read("/proc/sys/kernel/random/boot_id");
   const std::string own_kernel = own_boot ? own_boot.value().substr(0, own_boot.value().find('\n')) : "";
   std::set<std::string> own_disks;
-  const bool with_us = std::any_of(nodes_.begin(), nodes_.end(), [&](const auto& node) { return node.second->facts.boot_id == own_kernel; });
+  const bool with_us = std::any_of(nodes_.begin(), nodes_.end(), [&](const auto& node) { return node.second->facts.is_container || node.second->facts.boot_id == own_kernel; });
   if (with_us) {
     const std::string script = "for path in / /home /tmp /var /var/lib /var/lib/docker /var/lib/containers /var/lib/containerd \"$1\"; do stat -c 'device %d' \"$path\"; stat -f -c 'id %i' \"$path\"; done 2>/dev/null";
     auto printed = co_await host_->run(words("/bin/sh", "-c", script, "skidpad", directory_), "", read_time);
@@ -412,20 +412,9 @@ Task<Result<void>> AdoptedNodes::find_neighbours() {
     std::istringstream lines(printed.value().output);
     for (std::string line; std::getline(lines, line);) own_disks.insert(line);
   }
-  for (const auto& [name, node] : nodes_) {
-    const NodeFacts& facts = node->facts;
-    node->neighbours = Neighbours();
-    if (facts.boot_id == own_kernel) {
-      node->neighbours.on_kernel = "this host";
-      if (own_disks.contains("device " + facts.disk_device) || (!facts.disk_id.empty() && own_disks.contains("id " + facts.disk_id))) node->neighbours.on_disk = "this host";
-    }
-    for (const auto& [other_name, other] : nodes_) {
-      if (other == node || other->facts.boot_id != facts.boot_id) continue;
-      if (node->neighbours.on_kernel.empty()) node->neighbours.on_kernel = other_name;
-      const bool same_disk = other->facts.disk_device == facts.disk_device || (!facts.disk_id.empty() && other->facts.disk_id == facts.disk_id);
-      if (same_disk && node->neighbours.on_disk.empty()) node->neighbours.on_disk = other_name;
-    }
-  }
+  std::map<std::string, const NodeFacts*> all;
+  for (const auto& [name, node] : nodes_) all[name] = &node->facts;
+  for (const auto& [name, node] : nodes_) node->neighbours = neighbours_of(node->facts, all, own_kernel, own_disks);
   co_return success();
 }
 

@@ -8,6 +8,8 @@ using runtime::Error;
 using runtime::ErrorCode;
 
 const std::string facts_script = std::string(list_addresses_script) + R"SH(echo "boot $(cat /proc/sys/kernel/random/boot_id)"
+# Linux gives its first namespace a fixed number.
+case $(readlink /proc/self/ns/pid 2>/dev/null) in '' | 'pid:[4026531836]') ;; *) echo "container" ;; esac
 echo "uid $(id -u)"
 echo "ssh $SSH_CONNECTION"
 ip -o -4 addr show 2>/dev/null | while read -r number device family address rest; do echo "address ${address%/*}"; done
@@ -122,6 +124,7 @@ Result<NodeFacts> parse_facts(std::string_view printed) {
     const std::string key = line.substr(0, space);
     const std::string value = space < line.size() ? line.substr(space + 1) : "";
     if (key == "boot") facts.boot_id = facts.clock.boot_id = value;
+    if (key == "container") facts.is_container = true;
     if (key == "uid") facts.root = value == "0";
     if (key == "ssh") facts.ssh_connection = value;
     if (key == "address") facts.addresses.push_back(value);
@@ -152,6 +155,22 @@ Result<NodeFacts> parse_facts(std::string_view printed) {
   }
   if (!whole || facts.boot_id.empty()) return Error(ErrorCode::corrupt, "its shell does not answer as one of Linux does");
   return facts;
+}
+
+Neighbours neighbours_of(const NodeFacts& facts, const std::map<std::string, const NodeFacts*>& nodes, const std::string& host_boot_id, const std::set<std::string>& host_disks) {
+  // Clones of one virtual machine have equal disk numbers too, so these count only where the kernel may be the same.
+  const auto may_share_kernel = [&facts](const std::string& boot_id) { return facts.is_container || facts.boot_id == boot_id; };
+  Neighbours found;
+  if (facts.boot_id == host_boot_id) found.on_kernel = "this host";
+  if (may_share_kernel(host_boot_id) && (host_disks.contains("device " + facts.disk_device) || (!facts.disk_id.empty() && host_disks.contains("id " + facts.disk_id)))) found.on_disk = "this host";
+  for (const auto& [name, other] : nodes) {
+    if (other == &facts || !may_share_kernel(other->boot_id)) continue;
+    if (found.on_kernel.empty() && other->boot_id == facts.boot_id) found.on_kernel = name;
+    const bool same_disk = other->disk_device == facts.disk_device || (!facts.disk_id.empty() && other->disk_id == facts.disk_id);
+    if (same_disk && found.on_disk.empty()) found.on_disk = name;
+  }
+  if (found.on_kernel.empty() && facts.is_container) found.on_kernel = "the host of its container";
+  return found;
 }
 
 std::string lacking(const NodeFacts& facts, const Neighbours& neighbours, NodeAbility ability) {

@@ -9,7 +9,8 @@
 namespace skidpad::machines {
 
 struct NodeFacts {
-  std::string boot_id;               ///< the same for all that share a kernel
+  std::string boot_id;               ///< the same for all that share a kernel, but for containers that get their own, as in LXC
+  bool is_container = false;
   bool root = false;
   std::string ssh_connection;        ///< as sshd says it; "" without ssh
   std::vector<std::string> addresses;
@@ -43,6 +44,8 @@ struct Neighbours {
   std::string on_kernel;
   std::string on_disk;
 };
+/// @param host_disks  lines "device N" and "id N" of this host's file systems
+Neighbours neighbours_of(const NodeFacts& facts, const std::map<std::string, const NodeFacts*>& nodes, const std::string& host_boot_id, const std::set<std::string>& host_disks);
 /// Why a node cannot do it; "" if it can. Power is not the node's own matter.
 std::string lacking(const NodeFacts& facts, const Neighbours& neighbours, NodeAbility ability);
 

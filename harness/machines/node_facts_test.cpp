@@ -7,6 +7,17 @@ namespace {
 
 using runtime::ErrorCode;
 
+TEST(NodeFacts, ShowSharedKernelsAndDisksThoughContainersHaveTheirOwnBootIds) {
+  for (const bool containers : {true, false}) {
+    const std::string rest = std::string(containers ? "container\n" : "") + "disk 47 ab /var/lib/etcd\nend\n";
+    const NodeFacts a = parse_facts("boot 1\n" + rest).value(), b = parse_facts("boot 2\n" + rest).value();
+    const Neighbours found = neighbours_of(a, {{"a", &a}, {"b", &b}}, "3", {});
+    EXPECT_EQ(found.on_kernel, containers ? "the host of its container" : "");
+    EXPECT_EQ(found.on_disk, containers ? "b" : "");
+    EXPECT_EQ(neighbours_of(a, {{"a", &a}}, "3", {"id ab"}).on_disk, containers ? "this host" : "");
+  }
+}
+
 TEST(NodeFacts, GiveTheReasonForEachThingThatIsMissing) {
   const auto facts = parse_facts(R"SH(boot 1234
 uid 0

@@ -44,7 +44,9 @@ start_with() {
       *"- --data-dir="*) for added; do printf '%s- %s\n' "${line%%-*}" "$added"; done ;;
     esac
     printf '%s\n' "$line"
-  done >"$new" && mv "$new" "$manifest"
+  done >"$new" && mv "$new" "$manifest" || return 1
+  # The kubelet first deletes the old mirror pod, and would wait minutes for an API server that has no etcd.
+  renew_api_servers KILL
 }
 etcd_reset() { start_with --force-new-cluster=true "--initial-cluster=$(etcd_member)"; }
 etcd_join() { start_with "--initial-cluster=$1" --initial-cluster-state=existing; }
@@ -87,7 +89,7 @@ etcd_settle() {
 // API servers remember what later data said, and would keep it from whoever watches. Those inside a server of k3s begin anew with it.
 constexpr const char* renew_api_servers = R"SH(renew_api_servers() {
   for path in /proc/[0-9]*; do
-    { read -r name <"$path/comm"; } 2>/dev/null && [ "$name" = kube-apiserver ] && kill "${path#/proc/}"
+    { read -r name <"$path/comm"; } 2>/dev/null && [ "$name" = kube-apiserver ] && kill -s "${1:-TERM}" "${path#/proc/}"
   done
   return 0
 }

@@ -21,7 +21,11 @@ std::vector<Remediation> remediations(const Observed& run);
 /// Nodes that their administrator marked to be left alone and then deleted, and that did not come back: nobody need replace them.
 std::size_t count_retired_workers(const Observed& run);
 
-/// "worker-1" of "worker-1-r2".
-inline std::string place_of(const std::string& worker) { return worker.substr(0, worker.rfind("-r")); }
+/// "worker-1" of "worker-1-r2", but "my-rack-1" of "my-rack-1".
+inline std::string place_of(const std::string& worker) {
+  const std::size_t digits = worker.find_last_not_of("0123456789") + 1;
+  const bool is_replacement = digits < worker.size() && std::string_view(worker).substr(0, digits).ends_with("-r");
+  return is_replacement ? worker.substr(0, digits - 2) : worker;
+}
 
 }  // namespace skidpad::check

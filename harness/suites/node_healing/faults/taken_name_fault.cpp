@@ -3,6 +3,7 @@
 /// Witness: the provider's answers about these machines.
 #include <algorithm>
 
+#include "harness/check/remediations.hpp"
 #include "harness/fault/fault_type.hpp"
 
 namespace skidpad::fault {
@@ -12,9 +13,8 @@ using runtime::ErrorCode;
 
 /// "worker-1-r1" after "worker-1", and "worker-1-r2" after that.
 std::string name_after(const std::string& worker) {
-  const std::size_t digits = worker.find_last_not_of("0123456789") + 1;
-  const bool is_replacement = digits < worker.size() && std::string_view(worker).substr(0, digits).ends_with("-r");
-  return is_replacement ? worker.substr(0, digits) + std::to_string(std::stoul(worker.substr(digits)) + 1) : worker + "-r1";
+  const std::string place = check::place_of(worker);
+  return place + "-r" + std::to_string(place == worker ? 1 : std::stoul(worker.substr(place.size() + 2)) + 1);
 }
 
 class TakenNames final : public Fault {

@@ -32,9 +32,6 @@ std::vector<std::string> command_for(const cluster::AddonSite& site) {
                                       "--provider=" + runtime::to_text(site.spec.provider),
                                       "--provider-token-file=/etc/control-plane-healer/provider-token",
                                       "--templates=/etc/control-plane-healer/templates.json",
-                                      "--etcd-cafile=/etc/control-plane-healer/etcd-ca.crt",
-                                      "--etcd-certfile=/etc/control-plane-healer/etcd-client.crt",
-                                      "--etcd-keyfile=/etc/control-plane-healer/etcd-client.key",
                                       "--bind-address=$(POD_IP)",
                                       "--metrics-port=" + std::to_string(addon().metrics_port),
                                       "--poll-interval=" + format_go_duration(timers.healer_poll_interval),
@@ -90,10 +87,8 @@ std::vector<Json> render(const cluster::AddonSite& site) {
                                           own_object_rule("", "configmaps", pods.name + "-state"),
                                           own_object_rule("coordination.k8s.io", "leases", pods.name)});
   pods.files = {{"templates.json", templates_for(site).dump()},
-                {"provider-token", site.spec.provider_token},
-                {"etcd-ca.crt", site.etcd.ca_pem},
-                {"etcd-client.crt", site.etcd.client.certificate_pem},
-                {"etcd-client.key", site.etcd.client.key_pem}};
+                {"provider-token", site.spec.provider_token}};
+  cluster::give_etcd_access(pods, site.etcd);
   pods.secret_files = true;
   std::vector<Json> objects = controller_objects(site.plan, std::move(pods));
   put_one_on_each_node(objects.back());

@@ -22,9 +22,6 @@ std::vector<Json> render(const cluster::AddonSite& site) {
                   "--kubeconfig=/etc/reboot-coordinator/kubeconfig.conf",
                   "--provider=" + runtime::to_text(site.spec.provider),
                   "--provider-token-file=/etc/reboot-coordinator/provider-token",
-                  "--etcd-cafile=/etc/reboot-coordinator/etcd-ca.crt",
-                  "--etcd-certfile=/etc/reboot-coordinator/etcd-client.crt",
-                  "--etcd-keyfile=/etc/reboot-coordinator/etcd-client.key",
                   "--bind-address=$(POD_IP)",
                   "--metrics-port=" + std::to_string(pods.metrics_port),
                   "--poll-interval=" + format_go_duration(timers.healer_poll_interval),
@@ -38,10 +35,8 @@ std::vector<Json> render(const cluster::AddonSite& site) {
                             access_rule({""}, {"events"}, {"create", "patch"}),
                             access_rule({"coordination.k8s.io"}, {"leases"}, {"get"})});
   pods.own_namespace_rules = Json::array({access_rule({"coordination.k8s.io"}, {"leases"}, {"create", "update"})});
-  pods.files = {{"provider-token", site.spec.provider_token},
-                {"etcd-ca.crt", site.etcd.ca_pem},
-                {"etcd-client.crt", site.etcd.client.certificate_pem},
-                {"etcd-client.key", site.etcd.client.key_pem}};
+  pods.files = {{"provider-token", site.spec.provider_token}};
+  cluster::give_etcd_access(pods, site.etcd);
   pods.secret_files = true;
   std::vector<Json> objects = controller_objects(site.plan, std::move(pods));
   for (Json& object : objects) {

@@ -23,14 +23,8 @@ void mount_backups(Json& pod_spec) {
   pod_spec["containers"][0]["volumeMounts"].push_back({{"name", "etcd-backups"}, {"mountPath", cluster::upgrade_backup_directory}});
 }
 
-void give_etcd_access(cluster::ControllerPods& pods, const cluster::EtcdCredentials& etcd) {
-  const auto give = [&pods](const std::string& flag, const std::string& file, const std::string& content) {
-    pods.command.push_back(flag + "=/etc/version-operator/" + file);
-    pods.files[file] = content;
-  };
-  give("--etcd-cafile", "etcd-ca.crt", etcd.ca_pem);
-  give("--etcd-certfile", "etcd-client.crt", etcd.client.certificate_pem);
-  give("--etcd-keyfile", "etcd-client.key", etcd.client.key_pem);
+void allow_etcd_backups(cluster::ControllerPods& pods, const cluster::EtcdCredentials& etcd) {
+  cluster::give_etcd_access(pods, etcd);
   pods.command.push_back(std::string("--etcd-backup-dir=") + cluster::upgrade_backup_directory);
 }
 
@@ -76,7 +70,7 @@ std::vector<Json> render(const cluster::AddonSite& site) {
                   "--proving-time=" + format_go_duration(proving_time ? proving_time->fixed : history::proving_time(timers))};
   pods.files = {{"provider-token", site.spec.provider_token}};
   if (is_real) pods.command.emplace_back("--settle-period=20s");
-  else give_etcd_access(pods, site.etcd);
+  else allow_etcd_backups(pods, site.etcd);
   if (!site.spec.self_hosted) pods.command.push_back("--static-pods=true");
   cluster::add_leader_election(pods.command, timers);
   grant_rights(pods, site.spec.self_hosted);

@@ -3,7 +3,7 @@
 /// Promise: one that is made has a network of its own, and machines can be added to it. All of that goes with this program, even if it is killed.
 #pragma once
 
-#include "harness/cli/guard_process.hpp"
+#include "harness/runtime/real/guard_process.hpp"
 #include "harness/cli/kind_config.hpp"
 #include "harness/cli/kind_releases.hpp"
 #include "harness/machines/inventory.hpp"
@@ -50,7 +50,7 @@ class KindCluster {
   std::string program_;
   std::string engine_;
   std::string directory_;
-  std::optional<GuardProcess> guard_;  ///< of one that was made
+  std::optional<runtime::GuardProcess> guard_;  ///< of one that was made
   machines::Inventory inventory_;
 };
 

@@ -15,8 +15,6 @@ namespace {
 /// The node images that came with kind 0.30.
 constexpr const char* published_node_releases[] = {"v1.34.0", "v1.33.4", "v1.32.8", "v1.31.12"};
 
-std::string as_node_tag(const std::string& release) { return release.starts_with('v') ? release : "v" + release; }
-
 /// The newest first.
 std::vector<std::string> releases_in_engine(const std::string& repository) {
   const std::string engine = find_engine();
@@ -66,8 +64,9 @@ std::vector<StagedRelease> releases_to_stage(const scenario::RunPlan& plan) {
 }
 
 void pull_node_images(const scenario::RunPlan& plan) {
+  const std::string engine = find_engine();
   for (const StagedRelease& release : releases_to_stage(plan)) {
-    const std::string engine = find_engine(), image = node_image(release.version);
+    const std::string image = node_image(release.version);
     if (release.verb == "break" || run_tool({engine, "image", "inspect", image}).code == 0) continue;
     runtime::print_line(std::cerr, "pulling " + image);
     const CommandEnd pulled = run_tool({engine, "pull", "--quiet", image});

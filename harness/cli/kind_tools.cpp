@@ -54,11 +54,13 @@ std::string find_kind() {
   return program;
 }
 
+std::string as_node_tag(const std::string& release) { return release.starts_with('v') ? release : "v" + release; }
+
 std::string node_image(const std::string& release) {
   const char* variable = std::getenv("SKIDPAD_NODE_IMAGE");
   std::string chosen = variable == nullptr ? "" : variable;
   if (release.empty()) return chosen;
-  return cluster::with_tag(chosen.empty() ? "kindest/node" : chosen, release.starts_with('v') ? release : "v" + release);
+  return cluster::with_tag(chosen.empty() ? "kindest/node" : chosen, as_node_tag(release));
 }
 
 }  // namespace skidpad::cli

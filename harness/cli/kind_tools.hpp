@@ -25,5 +25,7 @@ std::string find_kind();
 
 /// Of a release, or of kind's default for "": "kindest/node:v1.33.4", or as SKIDPAD_NODE_IMAGE says. "" leaves the choice to kind.
 std::string node_image(const std::string& release);
+/// "v1.34.3" of "1.34.3".
+std::string as_node_tag(const std::string& release);
 
 }  // namespace skidpad::cli

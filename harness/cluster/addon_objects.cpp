@@ -1,5 +1,6 @@
 #include "harness/cluster/addon_objects.hpp"
 
+#include "harness/cluster/addon.hpp"
 #include "harness/client/kubernetes/kubeconfig.hpp"
 #include "harness/runtime/base64.hpp"
 
@@ -61,6 +62,16 @@ std::vector<Json> controller_objects(const ClusterPlan& plan, ControllerPods pod
 
 Json access_rule(Json groups, Json resources, Json verbs) {
   return {{"apiGroups", std::move(groups)}, {"resources", std::move(resources)}, {"verbs", std::move(verbs)}};
+}
+
+void give_etcd_access(ControllerPods& pods, const EtcdCredentials& etcd) {
+  const auto give = [&pods](const std::string& flag, const std::string& file, const std::string& content) {
+    pods.command.push_back(flag + "=/etc/" + pods.name + "/" + file);
+    pods.files[file] = content;
+  };
+  give("--etcd-cafile", "etcd-ca.crt", etcd.ca_pem);
+  give("--etcd-certfile", "etcd-client.crt", etcd.client.certificate_pem);
+  give("--etcd-keyfile", "etcd-client.key", etcd.client.key_pem);
 }
 
 void add_leader_election(std::vector<std::string>& command, const history::Timers& timers) {

@@ -7,6 +7,8 @@
 
 namespace skidpad::cluster {
 
+struct EtcdCredentials;
+
 /// A controller that runs on the control plane.
 struct ControllerPods {
   std::string name;                          ///< account, Deployment and label "app"; its files are in /etc/NAME
@@ -27,6 +29,8 @@ std::vector<Json> controller_objects(const ClusterPlan& plan, ControllerPods pod
 /// One of ControllerPods::rules.
 Json access_rule(Json groups, Json resources, Json verbs);
 void add_leader_election(std::vector<std::string>& command, const history::Timers& timers);
+/// The flags of an etcd client, with their files.
+void give_etcd_access(ControllerPods& pods, const EtcdCredentials& etcd);
 
 // The parts, for add-ons of another shape. All are in kube-system.
 

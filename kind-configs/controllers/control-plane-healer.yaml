@@ -61,9 +61,6 @@ spec:
             - --provider=$(PROVIDER)
             - --provider-token-file=/etc/control-plane-healer/provider-token
             - --templates=/etc/control-plane-healer/templates.json
-            - --etcd-cafile=/etc/control-plane-healer/etcd-ca.crt
-            - --etcd-certfile=/etc/control-plane-healer/etcd-client.crt
-            - --etcd-keyfile=/etc/control-plane-healer/etcd-client.key
             - --bind-address=$(POD_IP)
             - --metrics-port=9100
             - --poll-interval=10s
@@ -79,6 +76,9 @@ spec:
             - --leader-elect-lease-duration=15s
             - --leader-elect-renew-deadline=10s
             - --leader-elect-retry-period=2s
+            - --etcd-cafile=/etc/control-plane-healer/etcd-ca.crt
+            - --etcd-certfile=/etc/control-plane-healer/etcd-client.crt
+            - --etcd-keyfile=/etc/control-plane-healer/etcd-client.key
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}

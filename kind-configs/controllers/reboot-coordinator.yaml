@@ -55,9 +55,6 @@ spec:
             - reboot-coordinator
             - --provider=$(PROVIDER)
             - --provider-token-file=/etc/reboot-coordinator/provider-token
-            - --etcd-cafile=/etc/reboot-coordinator/etcd-ca.crt
-            - --etcd-certfile=/etc/reboot-coordinator/etcd-client.crt
-            - --etcd-keyfile=/etc/reboot-coordinator/etcd-client.key
             - --bind-address=$(POD_IP)
             - --metrics-port=9109
             - --poll-interval=10s
@@ -68,6 +65,9 @@ spec:
             - --leader-elect-lease-duration=15s
             - --leader-elect-renew-deadline=10s
             - --leader-elect-retry-period=2s
+            - --etcd-cafile=/etc/reboot-coordinator/etcd-ca.crt
+            - --etcd-certfile=/etc/reboot-coordinator/etcd-client.crt
+            - --etcd-keyfile=/etc/reboot-coordinator/etcd-client.key
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}

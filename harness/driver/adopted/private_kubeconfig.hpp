@@ -3,9 +3,7 @@
 /// Promise: only this user can read the file. It is removed with this object, and also if this process is killed.
 #pragma once
 
-#include <sys/types.h>
-
-#include "harness/runtime/real/file_descriptor.hpp"
+#include "harness/runtime/real/guard_process.hpp"
 #include "harness/runtime/runtime.hpp"
 
 namespace skidpad::driver::adopted {
@@ -22,12 +20,10 @@ class PrivateKubeconfig {
   std::string path() const { return directory_ + "/kubeconfig"; }
 
  private:
-  explicit PrivateKubeconfig(std::string directory) : directory_(std::move(directory)) {}
-  runtime::Result<void> start_remover();
+  explicit PrivateKubeconfig(std::string directory);
 
   std::string directory_;
-  pid_t remover_ = 0;  ///< a shell that removes the directory when `lifeline_` closes
-  runtime::FileDescriptor lifeline_;
+  runtime::GuardProcess remover_;
 };
 
 }  // namespace skidpad::driver::adopted

@@ -1,4 +1,4 @@
-#include "harness/cli/guard_process.hpp"
+#include "harness/runtime/real/guard_process.hpp"
 
 #include <fcntl.h>
 #include <spawn.h>
@@ -9,13 +9,13 @@
 #include <array>
 #include <system_error>
 
-namespace skidpad::cli {
+namespace skidpad::runtime {
 
 GuardProcess::GuardProcess(std::vector<std::string> command) {
   std::array<int, 2> ends{};
   if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) throw std::system_error(errno, std::generic_category(), "starting " + command.front());
-  const runtime::FileDescriptor theirs(ends[0]);
-  input_ = runtime::FileDescriptor(ends[1]);
+  const FileDescriptor theirs(ends[0]);
+  input_ = FileDescriptor(ends[1]);
   std::vector<char*> arguments(command.size() + 1, nullptr);
   for (std::size_t i = 0; i < command.size(); ++i) arguments[i] = command[i].data();
   posix_spawn_file_actions_t files;
@@ -36,7 +36,7 @@ GuardProcess::GuardProcess(std::vector<std::string> command) {
 bool GuardProcess::finish(const std::string& last_line) {
   const std::string line = last_line + "\n";
   (void)::send(input_.number(), line.data(), line.size(), MSG_NOSIGNAL);
-  input_ = runtime::FileDescriptor();
+  input_ = FileDescriptor();
   int status = 0;
   while (::waitpid(process_, &status, 0) < 0) {
     if (errno != EINTR) return false;
@@ -44,4 +44,4 @@ bool GuardProcess::finish(const std::string& last_line) {
   return status == 0;
 }
 
-}  // namespace skidpad::cli
+}  // namespace skidpad::runtime

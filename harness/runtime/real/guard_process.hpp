@@ -9,7 +9,7 @@
 
 #include "harness/runtime/real/file_descriptor.hpp"
 
-namespace skidpad::cli {
+namespace skidpad::runtime {
 
 class GuardProcess {
  public:
@@ -21,7 +21,7 @@ class GuardProcess {
 
  private:
   pid_t process_ = 0;
-  runtime::FileDescriptor input_;
+  FileDescriptor input_;
 };
 
-}  // namespace skidpad::cli
+}  // namespace skidpad::runtime

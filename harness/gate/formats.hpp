@@ -19,7 +19,7 @@ inline runtime::FormatTable policy_format() {
           {"topologies", "each must be the topology of some run on each driver"},
           {"releases", "Kubernetes releases; `template` stands for the template's own, which is the default"},
           {"seeds", "numbers, or ranges such as `1-20`; 1 when absent"},
-          {"profile", "timers: `kubernetes`, `fast` or `eased`; the scenario's or the driver's when absent. Clusters of `kind` and `remote` keep their own"},
+          {"profile", "timers: `kubernetes`, `fast`, `eased` or `kind`; the scenario's or the driver's when absent. Clusters of `kind` and `remote` keep their own"},
           {"binaries", "components, such as `kube-apiserver`, that must be the release's real binaries on driver `process`. Otherwise skidpad's own count, which behave the same for every release"},
           {"guarantees", "each must have been judged on each driver. All other guarantees of a run must hold as well"},
           {"recovery_max", "longest recovery time, for all scenarios or as a map by scenario, in addition to their own limits. A scenario's entry overrides its group's"},

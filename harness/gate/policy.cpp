@@ -137,7 +137,7 @@ void read_into(const PolicyValue& document, Policy& policy) {
     refuse_twice(*seeds, policy.seeds);
   }
   if (policy.scenarios.size() * policy.drivers.size() * std::max<std::size_t>(1, policy.releases.size()) * policy.seeds.size() > run_count_max) document.refuse("asks for more than " + std::to_string(run_count_max) + " runs; expected fewer scenarios, drivers, releases or seeds");
-  constexpr std::string_view profiles[] = {"kubernetes", "fast", "eased"};
+  constexpr std::string_view profiles[] = {"kubernetes", "fast", "eased", "kind"};
   if (const auto profile = document.find("profile")) {
     policy.profile = profile->word(profiles);
     policy.profile_place = profile->place();

@@ -1,7 +1,6 @@
 #include "harness/driver/adopted/adopted_driver.hpp"
 
 #include "harness/cluster/installed_controllers.hpp"
-#include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/driver/adopted/killed_runs.hpp"
 #include "harness/driver/adopted/supervised_machines.hpp"
 #include "harness/driver/process/disk_trouble.hpp"
@@ -24,25 +23,6 @@ namespace {
 constexpr Duration node_settled_max = 2min;
 /// A controller that has marked a node while it was away has to see that it is back.
 constexpr int object_settled_in_graces = 2;
-
-/// An upgrade rewrites three manifests. They must still be there, and every other file must be as it was.
-void forget_exchanged_manifests(std::vector<std::string>& differences) {
-  for (const std::string_view component : cluster::built_components) {
-    const auto is_its = [path = " /etc/kubernetes/manifests/" + std::string(component) + ".yaml "](const std::string& one) { return one.find(path) != std::string::npos; };
-    if (std::ranges::count_if(differences, is_its) == 2) std::erase_if(differences, is_its);  // one checksum went, and one came
-  }
-}
-
-/// A machine that was installed during the run has no earlier state, so only what skidpad's faults leave counts there.
-std::vector<std::string> left_on(const std::string& node, const std::map<std::string, machines::NodeSnapshot>& before, const machines::NodeSnapshot& after) {
-  if (before.contains(node)) return machines::differences(before.at(node), after);
-  std::vector<std::string> all = machines::differences({}, after);
-  std::erase_if(all, [](const std::string& line) {
-    const auto has = [&line](const char* text) { return line.find(text) != std::string::npos; };
-    return !(has("skidpad") || has("SKIDPAD") || has(" netem ") || has("route: ") || line.starts_with("processes") || line.starts_with("containers") || line.starts_with("clock"));
-  });
-  return all;
-}
 
 }  // namespace
 
@@ -154,29 +134,34 @@ void AdoptedDriver::follow_machines(const std::vector<client::machines::Machine>
     const auto role = machine.spec.labels.find("role");
     if (role != machine.spec.labels.end() && role->second == "control-plane" && !machine.spec.address.empty()) servers.push_back("https://" + machine.spec.address + ":" + std::to_string(options_.cluster.assets.plan.apiserver_port));
   }
+  std::set<std::string> known(nodes_->installed().begin(), nodes_->installed().end());
+  for (const machines::InventoryNode& node : options_.nodes) known.insert(node.name);
+  std::ranges::set_difference(known, names, std::inserter(deleted_, deleted_.end()));
   options_.nodes = machines::MachineLedger(runtime_->disk(), options_.backend.state_directory).updated(std::move(options_.nodes));
   std::erase_if(options_.nodes, [&](const machines::InventoryNode& node) { return !names.contains(node.name); });
-  std::erase_if(options_.settings_before, [&](const auto& node) { return !names.contains(node.first); });
+  std::erase_if(options_.settings_before, [&](const auto& node) { return deleted_.contains(node.first); });
   if (options_.cluster.assets.admin.servers.size() > 1 && !servers.empty()) options_.cluster.assets.admin.servers = std::move(servers);
 }
 
 /// A node that has just got its power back still starts its services.
-Task<Result<std::vector<std::string>>> AdoptedDriver::compare_nodes() {
-  std::vector<std::string> left;
+Task<Result<NodeChanges>> AdoptedDriver::compare_nodes() {
+  NodeChanges left;
   const runtime::Instant due = runtime_->now() + node_settled_max;
+  const Upgrader upgrader = is_upgraded_ ? Upgrader::owner : options_.cluster.spec.releases.empty() ? Upgrader::none
+                                                                                                    : Upgrader::version_operator;
   for (const machines::InventoryNode& node : options_.nodes) {
+    const auto before = options_.before.find(node.name);
     for (;;) {
       auto after = co_await machines::inspect_node(*runtime_, node, options_.backend);
-      auto differences = after ? left_on(node.name, options_.before, after.value()) : std::vector<std::string>();
-      if (is_upgraded_) std::erase_if(differences, [](const std::string& one) { return one.find(" /etc/kubernetes/") != one.npos; });
-      if (!options_.cluster.spec.releases.empty()) forget_exchanged_manifests(differences);
-      if (after && differences.empty()) break;
-      if (runtime_->now() < due) {
+      const NodeChanges changes = after ? changes_on_node(before == options_.before.end() ? nullptr : &before->second, after.value(), upgrader) : NodeChanges();
+      if ((!after || changes.contains(unexpected_changes)) && runtime_->now() < due) {
         co_await runtime_->sleep_for(1s);
         continue;
       }
       if (!after) co_return wrap(after.error(), "inspecting node " + node.name);
-      for (const std::string& difference : differences) left.push_back(node.name + ": " + difference);
+      for (const auto& [group, lines] : changes) {
+        for (const std::string& line : lines) left[group].push_back(node.name + ": " + line);
+      }
       break;
     }
   }
@@ -189,6 +174,7 @@ Task<Result<std::vector<std::string>>> AdoptedDriver::compare_node_objects(clien
   for (;;) {
     auto after = co_await settings_of_nodes(api);
     std::vector<std::string> left;
+    if (after && options_.cluster.makes_machines) left = left_by_replacements(options_.settings_before, after.value(), deleted_);
     for (const auto& [name, before] : options_.settings_before) {
       if (!after) break;
       const std::string subject = "Node " + name + ": ";
@@ -233,12 +219,14 @@ Task<Leftovers> AdoptedDriver::tear_down() {
   auto removed = co_await remove_run_namespace(admin, options_.cluster.run_namespace, undone);
   tell("Namespace " + options_.cluster.run_namespace, removed);
   auto compared = co_await compare_nodes();
-  if (compared) left.insert(left.end(), compared.value().begin(), compared.value().end());
+  NodeChanges changes = compared ? compared.value() : NodeChanges();
+  std::ranges::move(changes[unexpected_changes], std::back_inserter(left));
   auto objects = co_await compare_node_objects(admin);
   if (objects) left.insert(left.end(), objects.value().begin(), objects.value().end());
   Leftovers leftovers;
   leftovers.checked = compared && objects;
-  leftovers.found = {{"changes_to_nodes_and_namespaces", left}};
+  changes[unexpected_changes] = std::move(left);
+  leftovers.found = changes;
   co_return leftovers;
 }
 

@@ -6,8 +6,8 @@
 
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/cluster/existing_cluster.hpp"
-#include "harness/cluster/node_settings.hpp"
 #include "harness/driver/adopted/etcd_tunnels.hpp"
+#include "harness/driver/adopted/node_changes.hpp"
 #include "harness/driver/adopted/node_service.hpp"
 #include "harness/driver/adopted/private_kubeconfig.hpp"
 #include "harness/driver/driver.hpp"
@@ -16,7 +16,6 @@
 
 namespace skidpad::driver::adopted {
 
-using SettingsOfNodes = std::map<std::string, cluster::NodeSettings>;
 Task<Result<SettingsOfNodes>> settings_of_nodes(client::KubernetesClient& api);
 
 struct AdoptedDriverOptions {
@@ -62,7 +61,7 @@ class AdoptedDriver final : public Driver {
  private:
   Task<Result<void>> switch_on_all();
   void follow_machines(const std::vector<client::machines::Machine>& machines);
-  Task<Result<std::vector<std::string>>> compare_nodes();
+  Task<Result<NodeChanges>> compare_nodes();
   Task<Result<std::vector<std::string>>> compare_node_objects(client::KubernetesClient& api);
 
   std::unique_ptr<runtime::RealRuntime> runtime_;
@@ -71,6 +70,7 @@ class AdoptedDriver final : public Driver {
   std::unique_ptr<MachineProviderClient> machines_;
   AdoptedDriverOptions options_;
   std::string log_directory_;
+  std::set<std::string> deleted_;  ///< machines
   bool is_upgraded_ = false;  ///< the distribution's own files on the nodes are others
 };
 

@@ -16,6 +16,7 @@ Waiver survivor_damaged();
 
 Waiver api_server_deleted();
 Waiver control_plane_node_deleted();
+Waiver loss_unconfirmed();
 Waiver role_label_late();
 
 /// Makes a judge of a rule about the timeline.

@@ -51,6 +51,15 @@ Waiver control_plane_node_deleted() {
           .after = {.fixed = 40s, .leases = 1}};
 }
 
+Waiver loss_unconfirmed() {
+  return {.name = "loss_unconfirmed",
+          .because = "The healer believes that a machine is gone only when its Node is not Ready, and the controller-manager may first need a new leader.",
+          .covers = {{&guarantee::refusals_explained, "unexplained"}},
+          .impairment = &control_plane_machine_deleted,
+          .scope = Scope::subject,
+          .after = {.leases = 1, .graces = 1}};
+}
+
 Waiver role_label_late() {
   return {.name = "role_label_late",
           .because = "A kubelet may not label its Node with a role, so a new machine's static pods run there before the healer can do that.",

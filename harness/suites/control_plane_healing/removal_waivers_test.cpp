@@ -1,5 +1,5 @@
 // What the replacement of a control-plane machine excuses.
-#include "harness/history/control_plane_events.hpp"
+#include "harness/suites/control_plane_healing/judges.hpp"
 #include "harness/suites/testing/waiver_case.hpp"
 
 namespace skidpad::suites::waiver_cases::of_control_plane_removals {
@@ -30,7 +30,16 @@ void write_late_label(Timeline& run, const Spot& spot) {
 }
 const Offence late_label{&core::guarantee::planes_respected, "misplaced", write_late_label};
 
+void write_unexplained_wait(Timeline& run, const Spot& spot) {
+  const Interval time = spot.over(90s);
+  run.add(0s, "healer", history::ControlPlaneLimits{.seats = control_plane});
+  run.add(time.begin, "seats", history::ControlPlaneLook{.machines = {{spot.where, {.seat = spot.where, .node = "Ready"}}}});
+  run.add(time.end, "seats", history::ControlPlaneLook{.machines = {{spot.where, {.seat = spot.where, .state = "Running"}}}, .members = {{"1", {}}}});
+}
+const Offence unexplained_wait{&control_plane_healing::guarantee::refusals_explained, "unexplained", write_unexplained_wait};
+
 const Cases cases{
+    {.waiver = "loss_unconfirmed", .impairment = destroy_a_machine, .offence = unexplained_wait, .until = 65s, .where = "control-plane-1", .elsewhere = "control-plane-2"},
     {.waiver = "role_label_late", .impairment = join_while_the_provider_fails, .offence = late_label, .until = 1min + 105s, .where = "control-plane-1-r1", .elsewhere = "control-plane-2"},
     {.waiver = "api_server_deleted", .impairment = delete_a_machine, .offence = api_unanswered, .from = -5s, .until = 40s},
     {.waiver = "api_server_deleted", .impairment = destroy_a_machine, .offence = api_unanswered, .from = -5s, .until = 40s},

@@ -48,7 +48,7 @@ const Suite& suite() {
       .name = "control-plane healing",
       .guarantees = {&control_plane_one_at_a_time, &removal_keeps_quorum, &leadership_moved_first, &members_match_machines, &control_plane_patient,
                      &control_plane_retries_limited, &control_plane_in_order, &refusals_explained, &quorum_repair_safe, &quorum_repair_keeps_newest},
-      .waivers = {api_server_deleted(), control_plane_node_deleted(), role_label_late(), survivor_damaged()},
+      .waivers = {api_server_deleted(), control_plane_node_deleted(), loss_unconfirmed(), role_label_late(), survivor_damaged()},
       .event_formats = event_formats,
       .watcher = watcher_for,
       .faults = {fault::types::damage_etcd_log},

@@ -49,6 +49,11 @@ Impairments find_upgrading(const JudgedRun& run) {
 }
 const ImpairmentKind upgrading{"upgrading", "The ClusterVersion says that an upgrade or a rollback is under way, and something has changed in the last 15 minutes; or an administrator changes a component.", find_upgrading};
 
+const ImpairmentKind owner_upgrading{
+    "owner_upgrading",
+    "The inventory's `upgrade` command runs.",
+    [](const JudgedRun& run) { return during(run, [](const FaultInterval& fault) { return fault.kind == "owner_upgrade"; }); }};
+
 const ImpairmentKind upgrading_sole_instance{
     "upgrading_sole_instance",
     "An upgrade is under way in a cluster with one API server or one member of etcd.",
@@ -106,6 +111,14 @@ std::vector<Waiver> waivers() {
        .impairment = &upgrading,
        .before = {.fixed = 3s},
        .after = {.fixed = 10s}},
+      {.name = "manifests_upgraded",
+       .because = "An upgrade rewrites the manifests of the API server, the controller-manager and the scheduler.",
+       .covers = {{&nothing_left_behind, "manifest"}},
+       .impairment = &upgrading},
+      {.name = "files_upgraded",
+       .because = "An administrator's upgrade may change any file in /etc/kubernetes.",
+       .covers = {{&nothing_left_behind, "kubernetes_file"}},
+       .impairment = &owner_upgrading},
       {.name = "instance_exchanged",
        .because = "Clients of a pod or an API server that is replaced have to fail over.",
        .covers = {{&no_outage_without_cause, "service"}, {&no_outage_without_cause, "api_client"}},

@@ -69,7 +69,13 @@ void write_rolled_back(Timeline& run, const Spot& spot) {
 }
 const Offence rolled_back{&upgrades_whole, "sound_release", write_rolled_back};
 
+void write_leftover(Timeline& run, const Spot& spot, const char* group) { run.add(spot.at, "", history::CleanupDone{.checked = true, .left = {{group, {"a file"}}}}); }
+const Offence manifest_left{&core::guarantee::nothing_left_behind, "manifest", [](Timeline& run, const Spot& spot) { write_leftover(run, spot, "rewritten_manifests"); }};
+const Offence file_left{&core::guarantee::nothing_left_behind, "kubernetes_file", [](Timeline& run, const Spot& spot) { write_leftover(run, spot, "kubernetes_files"); }};
+
 const Cases cases{
+    {.waiver = "manifests_upgraded", .impairment = upgraded_in_a_minute, .offence = manifest_left},
+    {.waiver = "files_upgraded", .impairment = fault_once("owner_upgrade", {"worker-1"}), .offence = file_left},
     {.waiver = "instance_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = claimed_early, .until = 1min, .elsewhere = "worker-2"},
     {.waiver = "being_upgraded", .impairment = upgraded_in_a_minute, .offence = whole_late, .from = -3s, .until = 1min + 10s},
     {.waiver = "instance_exchanged", .impairment = upgraded_in_a_minute, .offence = api_unanswered, .until = 1min + 10s, .longest = 60s},

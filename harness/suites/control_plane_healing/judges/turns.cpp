@@ -46,7 +46,7 @@ Findings judge_refusals(const Timeline& it) {
         found.lasted({"unexplained", name}, time, patience + reaction, name + " was not replaced, and no Event gave a reason");
       }
     };
-    require_within(0s, [](const Machine& machine, bool) { return machine.wish == "replace" || (machine.state.empty() && machine.node != "Ready"); });
+    require_within(0s, [](const Machine& machine, bool) { return machine.wish == "replace" || machine.state.empty(); });
     require_within(it.limits.unhealthy_after, [](const Machine& machine, bool) { return machine.node == "NotReady"; });
   }
   if (refusals == 0 && found.violations.empty()) return found.nothing_to_judge("no replacement was refused");

@@ -19,7 +19,13 @@ std::size_t troubled_workers(const Observed& run) {
   return troubled.size() + run.premises({Effect::worker_added}).size();
 }
 
-/// Whether it took a seat of the control plane. Those have a guarantee of their own, with the retry limit that the scenario sets.
+/// Seats of the control plane whose first machine was unhealthy, gone, or to be replaced.
+std::size_t troubled_seats(const Observed& run, const history::ControlPlaneLimits& limits) {
+  return std::size_t(std::ranges::count_if(limits.seats, [&run](const std::string& seat) {
+    return std::ranges::any_of(run.all<history::ControlPlaneLook>(), [&seat](const auto* look) { return !look->machine(seat).is_healthy() || look->machine(seat).wish == "replace"; });
+  }));
+}
+
 bool is_in_a_seat(const Observed& run, const std::string& machine) {
   return std::ranges::any_of(run.all<history::ControlPlaneLook>(), [&](const auto* look) { return look->machines.contains(machine); });
 }
@@ -42,6 +48,10 @@ Findings judge_bounded(const Observed& run) {
   }
   const std::size_t troubled = troubled_workers(run);
   if (ordered - seated > machines_per_worker_max * std::int64_t(troubled)) found.at({"too_many", "machines"}, asked->time, counted(std::size_t(ordered), "machine") + " requested, where " + counted(troubled, "worker") + " had to be replaced");
+  const auto* const limits = run.last<history::ControlPlaneLimits>();
+  const std::size_t seats = limits == nullptr ? 0 : troubled_seats(run, *limits);
+  const std::int64_t machines_per_seat_max = std::max(machines_per_worker_max, limits == nullptr ? 0 : limits->max_retry + 2);
+  if (seated > machines_per_seat_max * std::int64_t(seats)) found.at({"too_many", "control plane"}, asked->time, counted(std::size_t(seated), "control-plane machine") + " requested, where " + std::to_string(seats) + " had to be replaced");
   return found.held(counted(std::size_t(ordered), "machine") + " requested, the same request made at most " + std::to_string(tries_most) + " times");
 }
 

@@ -37,9 +37,14 @@ Findings judge_leftovers(const JudgedRun& run) {
   std::vector<std::string> looked_for;
   for (const auto& [what, items] : cleanup->left) {
     looked_for.push_back(what);
-    for (const std::string& item : items) found.at({"leftover", item}, cleanup->time, "left behind: " + what + ": " + item);
+    for (const std::string& item : items) {
+      const std::string evidence = "left behind: " + what + ": " + item;
+      if (what == "rewritten_manifests") found.within({"manifest", item}, {{}, cleanup->time}, evidence);
+      else if (what == "kubernetes_files") found.within({"kubernetes_file", item}, {{}, cleanup->time}, evidence);
+      else found.at({"leftover", item}, cleanup->time, evidence);
+    }
   }
-  return looked_for.empty() ? found.cannot_tell("the driver does not report what it checked") : found.held("checked for " + listed(looked_for, 12) + "; found none");
+  return looked_for.empty() ? found.cannot_tell("the driver does not report what it checked") : found.held("checked for " + listed(looked_for, 12) + (found.violations.empty() ? "; found none" : ""));
 }
 
 }  // namespace

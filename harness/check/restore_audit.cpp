@@ -48,12 +48,16 @@ void audit_writes(const std::vector<Operation>& operations, const std::string& s
 
 std::vector<RestoreAudit> audit_restores(const Observed& run) {
   std::vector<RestoreAudit> audits;
+  const bool is_of_control_plane = run.last<history::EtcdMembers>() == nullptr;
   std::optional<Duration> silent_since;
   std::optional<Duration> outage;  ///< the last that ended
   for (const Seen& event : run.events) {
-    if (const auto* const members = event.as<history::EtcdMembers>()) {
-      if (!members->serves && !silent_since) silent_since = event.time;
-      if (!members->serves || !silent_since) continue;
+    const auto* const members = event.as<history::EtcdMembers>();
+    const auto* const level = is_of_control_plane ? event.level("etcd") : nullptr;
+    if (members != nullptr || level != nullptr) {
+      const bool serves = members != nullptr ? members->serves : level->healthy > 0;  // a repaired member is a quorum by itself
+      if (!serves && !silent_since) silent_since = event.time;
+      if (!serves || !silent_since) continue;
       outage = event.time - *silent_since;
       silent_since.reset();
       if (!audits.empty() && !audits.back().recovery_time) audits.back().recovery_time = outage;

@@ -32,8 +32,12 @@ struct Foreseen {
   KindShape shape;  ///< of the cluster that kind makes for it
 };
 
-/// An upgraded cluster is not the one that the next scenario asks for.
-bool uses_cluster_up(const RunPlan& plan) { return plan.scenario.controllers.have(cluster::Duty::upgrades_cluster); }
+bool upgrades_its_cluster(const RunPlan& plan) { return plan.scenario.controllers.have(cluster::Duty::upgrades_cluster); }
+
+/// An upgraded or larger cluster is not the one that the next scenario asks for.
+bool uses_cluster_up(const RunPlan& plan) {
+  return upgrades_its_cluster(plan) || std::ranges::any_of(plan.scenario.faults, [](const scenario::Fault& fault) { return fault.effects().has(history::Effect::worker_added); });
+}
 
 /// Those that apply, the shortest first, so that whoever stops early has most results. Where clusters are made, those for the same one are neighbours.
 std::vector<Foreseen> applying(GradedRuns& graded, std::vector<Foreseen> all) {
@@ -150,7 +154,7 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
     check_run_directory(new_run_directory(own, name, 1));
     std::optional<RunPlan> plan;
     try {
-      if (cluster.is_made() && uses_cluster_up(one.plan)) cluster.make_for_upgrade(one.shape, one.plan);
+      if (cluster.is_made() && upgrades_its_cluster(one.plan)) cluster.make_for_upgrade(one.shape, one.plan);
       const driver::Driver& driver = cluster.driver(one.shape);
       plan = plan_of(installation, binaries, command, std::move(one.wanted), driver.existing());
     } catch (const UsageError& refused) {

@@ -78,6 +78,17 @@ std::string lacks_own_process(const Scenario& scenario, const cluster::ExistingC
   return "";
 }
 
+/// The commands under `machines` make only nodes that join, and nothing removes an additional one.
+std::string lacks_added_worker(const Scenario& scenario, const cluster::ExistingCluster& cluster) {
+  if (!cluster.makes_machines) return "";
+  for (const Fault& fault : scenario.faults) {
+    const bool adds = fault.effects().has(history::Effect::worker_added);
+    if (adds ? !fault.settings.flag("joins") : fault.kind->word == "abandon_worker" || fault.kind->word == "name_taken") return "the scenario needs a machine that never joins, which skidpad creates only on sim and process";
+    if (adds && !cluster.is_disposable) return "the scenario adds a worker for good, which skidpad does only to a new kind cluster";
+  }
+  return "";
+}
+
 /// Pods ask for less CPU where there is little, but each takes a place.
 std::string lacks_room(const Scenario& scenario, const cluster::ExistingCluster& cluster) {
   if (cluster.rooms.empty()) return "";
@@ -118,6 +129,7 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   const auto damages_member = [](const Fault& fault) { return fault.effects().has(history::Effect::member_damaged); };
   if ((cluster.makes_machines || scenario.controllers.have(cluster::Duty::replaces_control_plane)) && std::ranges::any_of(scenario.faults, damages_member)) return "the scenario damages etcd's data, which skidpad does only on sim and process";
   if (std::string missing = lacks_own_process(scenario, cluster); !missing.empty()) return missing;
+  if (std::string missing = lacks_added_worker(scenario, cluster); !missing.empty()) return missing;
   Topology& topology = scenario.topology;
   const bool wants_zones = topology.zones > 0;
   const bool wants_workers = topology.workers > 1;

@@ -68,6 +68,23 @@ TEST(FitToCluster, DestroysOnlyMachinesThatTheRunsOwnHealerCanReplace) {
   EXPECT_EQ(first_fault("control-plane-node-replaced"), "none");
 }
 
+TEST(FitToCluster, AddsAWorkerOnlyIfItJoinsAClusterThatIsDeletedAfterwards) {
+  for (const bool is_disposable : {false, true}) {
+    for (const bool joins : {false, true}) {
+      cluster::ExistingCluster cluster = lab();
+      cluster.makes_machines = true;
+      cluster.is_disposable = is_disposable;
+      Scenario scenario = bundled("node-loss");
+      Fault& fault = scenario.faults.at(0);
+      fault.kind = fault_kind("add_worker");
+      fault.settings.set("joins", joins);
+      scenario.expect = {.guarantees = {"nothing_left_behind"}};
+      const std::string misfit = fit_to_cluster(scenario, cluster).misfit;
+      EXPECT_EQ(misfit.empty(), is_disposable && joins) << misfit;
+    }
+  }
+}
+
 TEST(FitToCluster, DestroysNoMachineAndAsksWhetherTheWorkloadGetsOverALostWorker) {
   Scenario scenario = bundled("node-loss");
   const Fit fit = fit_to_cluster(scenario, lab());

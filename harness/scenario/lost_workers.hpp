@@ -1,6 +1,7 @@
 /// @file lost_workers.hpp
 /// Nodes that a scenario loses for good, on a cluster whose machines are its owner's.
 /// Promise: a machine is destroyed only if the run installs a healer for it. Otherwise it stays without power until the run ends, which the cluster cannot tell apart.
+/// A reinstalled worker needs no healer: the provider itself creates it again.
 #pragma once
 
 #include "harness/scenario/fit_to_cluster.hpp"

@@ -11,6 +11,8 @@ namespace {
 
 /// For the workload to begin and end, and for the last look at each node: 30 to 170 s on clusters of kind.
 constexpr Duration around_faults = 90s;
+/// To the next minor release, on clusters of kind.
+constexpr Duration upgrade_of_node = 3min;
 
 }  // namespace
 
@@ -18,7 +20,9 @@ RunLength length_of(const RunPlan& plan) {
   Duration calm = plan.resolved(plan.scenario.steady_state.hold) + around_faults;
   const auto& faults = plan.scenario.faults;
   if (!faults.empty() && faults.front().at) calm += plan.resolved(*faults.front().at);
-  return {calm + plan.faults_last, calm + plan.resolved(plan.scenario.deadline)};
+  const Duration deadline = plan.resolved(plan.scenario.deadline);
+  const Duration upgrade = plan.scenario.controllers.have(cluster::Duty::upgrades_cluster) ? upgrade_of_node * node_count(plan.scenario.topology) : 0s;
+  return {calm + std::max(plan.faults_last, std::min(upgrade, deadline)), calm + deadline};
 }
 
 std::string in_minutes(Duration duration) { return check::describe(std::chrono::ceil<std::chrono::minutes>(duration)); }

@@ -58,6 +58,22 @@ void expect_workload_admitted(const std::string& kubeconfig) {
   }
 }
 
+/// A run installs the controller that its scenario names, and removes it with its Lease and its rights.
+void expect_controller_installed_and_removed(const Scratch& scratch, const std::string& inventory, const CommandOptions& shell) {
+  scratch.write("installs.yaml", inventory + "controller_image: skidpad/pod-spreader:1\n");
+  scratch.write("spread.yaml", R"(controllers: {pod_spreader: {}}
+steady_state: {hold: 1s, within: 1m, nodes_ready: all}
+faults: [{at: 1ms, kind: drain_node, target: one_worker, duration: 1s}]
+blast_radius: {nodes: 1, roles: [worker], objects: [Pod]}
+)");
+  EXPECT_TRUE(ends_saying(run_skidpad(scratch, {"run", "spread.yaml", "--driver=remote", "--inventory=installs.yaml", "--allow-cluster=mine", "--out=spread"}, shell, 200s), 0, "PASS"));
+  EXPECT_NE(read_text(scratch.path("spread/trace.jsonl")).find("Pod/kube-system/pod-spreader"), std::string::npos);
+  const std::string kinds = "deployments,pods,leases,serviceaccounts,roles,rolebindings,clusterroles,clusterrolebindings";
+  const Outcome left = Command(scratch, {"/usr/bin/env", "kubectl", "--kubeconfig=state/default/kubeconfig", "get", kinds, "--all-namespaces", "--output=name"}, shell).wait();
+  EXPECT_TRUE(ends_saying(left, 0, "kube-scheduler"));
+  EXPECT_EQ(left.out.find("pod-spreader"), std::string::npos) << left.out;
+}
+
 /// Goal: plan, run and cleanup work from a kubeconfig, and nothing goes to its current context, which is another cluster's.
 TEST(ApiOnly, DrainsAWorkerAndGivesTheUpgradeCommandOneContext) {
   if (::geteuid() != 0) GTEST_SKIP() << "needs root";
@@ -72,6 +88,7 @@ TEST(ApiOnly, DrainsAWorkerAndGivesTheUpgradeCommandOneContext) {
   EXPECT_TRUE(ends_saying(run("worker-drained", "--verbose"), 0, "PASS     disruption_budget_kept"));
 
   const std::string found = run_skidpad(scratch, {"discover", "--api-only", "--name=mine", "--context=" + context}, shell).out;
+  expect_controller_installed_and_removed(scratch, found, shell);
   scratch.write("mine.yaml", found + "upgrade: [sh, -c, 'kubectl get nodes && kubectl config get-contexts -o name >contexts; echo -n $KUBECONFIG >path; while [ -e $KUBECONFIG ]; do sleep 0.1; done']\n");
   scratch.write("upgrade.yaml", "steady_state: {hold: 1ms, within: 1m, nodes_ready: all}\nfaults: [{at: 1ms, kind: owner_upgrade, target: one_worker}]\nblast_radius: {nodes: 1, roles: [worker]}\n");
   Command upgrade(scratch, {skidpad, "run", "upgrade.yaml", "--driver=remote", "--inventory=mine.yaml", "--allow-cluster=mine"}, shell);

@@ -373,6 +373,7 @@ std::vector<workload::ScrapeTarget> ClusterView::scrape_targets() const {
     workload::ScrapeTarget target;
     target.job = controller->program;
     target.pod = client::name_of(*pod);
+    target.node_address = text_at(*pod, {"status", "hostIP"});
     target.at = runtime::Endpoint{text_at(*pod, {"status", "podIP"}), controller->metrics_port};
     targets.push_back(std::move(target));
   }

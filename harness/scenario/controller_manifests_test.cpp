@@ -3,6 +3,7 @@
 #include <yaml-cpp/yaml.h>
 
 #include "harness/cluster/installed_controllers.hpp"
+#include "harness/cluster/metrics_ports.hpp"
 #include "harness/runtime/yaml.hpp"
 #include "harness/scenario/scenario_testing.hpp"
 
@@ -91,6 +92,14 @@ TEST(ControllerManifests, MeetPodSecurityRestricted) {
     }
   }
   EXPECT_GE(pods, 6);
+}
+
+TEST(ControllerManifests, GetOneServiceForTheirMetrics) {
+  const cluster::Addon& healer = *cluster::find_addon("node-healer");
+  const std::vector<Json> services = cluster::metrics_services(installed_with(healer));
+  ASSERT_EQ(services.size(), 1U);
+  EXPECT_EQ(text_at(services[0], {"spec", "selector", "app"}), "node-healer");
+  EXPECT_EQ(services[0]["spec"]["ports"][0]["port"], healer.metrics_port);
 }
 
 TEST(ControllerManifests, AreInstalledOnlyWhereTheyAreMissingAndCanWork) {

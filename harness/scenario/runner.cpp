@@ -6,6 +6,7 @@
 #include "harness/cluster/cluster_maker.hpp"
 #include "harness/cluster/existing_cluster.hpp"
 #include "harness/cluster/managed_etcd.hpp"
+#include "harness/cluster/metrics_ports.hpp"
 #include "harness/cluster/own_etcd.hpp"
 #include "harness/history/rescue_patience.hpp"
 #include "harness/scenario/diagnosis.hpp"
@@ -153,6 +154,7 @@ class Runner::Run {
     scraper_.interval = scrape_interval(run_.plan.timers);
     scraper_.timeout = 1s;
     if (run_.driver.existing() != nullptr && !run_.driver.existing()->spec.components.empty()) scraper_.proxy = run_.admin.get();  // only our own pod network is routed to this machine
+    if (scraper_.proxy != nullptr) scraper_.node_ports = co_await cluster::find_metrics_ports(*run_.admin);
     scraper_.prefixes = {"leader_election_", "etcd_server_has_leader", "etcd_server_leader_changes_seen_total", "process_resident_memory_bytes"};
     for (const cluster::Addon* controller : cluster::addons()) scraper_.prefixes.emplace_back(controller->metrics_prefix);
     scraper_.targets = [this] { return run_.view->scrape_targets(); };

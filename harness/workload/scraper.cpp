@@ -32,6 +32,11 @@ Task<Result<std::vector<MetricLine>>> read_metrics_through(client::KubernetesCli
 Task<void> ask(Runtime& runtime, history::Recorder& recorder, Instant start, const ScraperOptions& options, ScrapeTarget target) {
   auto reading = options.proxy != nullptr && !target.pod.empty() ? read_metrics_through(*options.proxy, target, options.timeout) : read_metrics(runtime, target, options.timeout);
   auto metrics = co_await std::move(reading);
+  if (!metrics && !target.node_address.empty() && options.node_ports.contains(target.job)) {
+    ScrapeTarget on_node;
+    on_node.at = runtime::Endpoint{target.node_address, options.node_ports.at(target.job)};
+    metrics = co_await read_metrics(runtime, on_node, options.timeout);
+  }
   history::MetricSample sample;
   sample.time = runtime.now() - start;
   sample.target = runtime::to_text(target.at);
@@ -57,7 +62,12 @@ Task<void> ask(Runtime& runtime, history::Recorder& recorder, Instant start, con
 Task<void> scrape_once(Runtime& runtime, history::Recorder& recorder, Instant start, const ScraperOptions& options) {
   // Side by side: one that is gone must not keep the others from being heard.
   runtime::TaskGroup asking(co_await runtime::CurrentStop());
-  for (const ScrapeTarget& target : options.targets()) asking.spawn("scrape", ask(runtime, recorder, start, options, target));
+  const std::vector<ScrapeTarget> targets = options.targets();
+  for (ScrapeTarget target : targets) {
+    const auto shares_port = [&target](const ScrapeTarget& other) { return other.job == target.job && other.node_address == target.node_address; };
+    if (std::ranges::count_if(targets, shares_port) > 1) target.node_address.clear();  // either of them might answer
+    asking.spawn("scrape", ask(runtime, recorder, start, options, std::move(target)));
+  }
   co_await asking.join();
 }
 

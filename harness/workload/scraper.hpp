@@ -17,6 +17,7 @@ struct ScrapeTarget {
   std::string job;                       ///< "node-healer"
   runtime::Endpoint at;
   std::string pod;                       ///< its name, which its Lease has for a holder; "" if it is no pod
+  std::string node_address;
   friend auto operator<=>(const ScrapeTarget&, const ScrapeTarget&) = default;
 };
 
@@ -27,6 +28,7 @@ struct ScraperOptions {
   /// The instances there are at the moment.
   std::function<std::vector<ScrapeTarget>()> targets;
   client::KubernetesClient* proxy = nullptr;  ///< if set, pods of kube-system are asked through this API
+  std::map<std::string, std::uint16_t> node_ports;  ///< by job: where a pod is asked if the API does not reach it
 };
 
 /// One sample of each. Run time is counted from `start`.

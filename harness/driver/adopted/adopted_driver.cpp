@@ -1,6 +1,7 @@
 #include "harness/driver/adopted/adopted_driver.hpp"
 
 #include "harness/cluster/installed_controllers.hpp"
+#include "harness/cluster/metrics_ports.hpp"
 #include "harness/driver/adopted/killed_runs.hpp"
 #include "harness/driver/adopted/supervised_machines.hpp"
 #include "harness/driver/process/disk_trouble.hpp"
@@ -84,6 +85,7 @@ std::string AdoptedDriver::lacks(Capability capability) const {
 Task<Result<void>> AdoptedDriver::install_controllers(const cluster::ClusterSpec& wanted) {
   client::KubernetesClient admin(*runtime_, options_.cluster.assets.admin);
   std::vector<Json> objects = cluster::objects_to_install(options_.cluster, wanted);
+  if (!options_.nodes.empty()) std::ranges::move(cluster::metrics_services(objects), std::back_inserter(objects));
   options_.cluster.spec.controllers = wanted.controllers;
   options_.cluster.spec.releases = wanted.releases;
   co_return co_await cluster::install_controllers(admin, options_.cluster.run_namespace, std::move(objects));

@@ -96,6 +96,17 @@ const ImpairmentKind api_stopped{
     "A fault stops or cuts off a control plane node, etcd or an API server; or no API server is ready.",
     [](const JudgedRun& run) { return during(run, [&run](const FaultInterval& fault) { return hits_api(run, fault) && !is_mild(fault); }) + run.impairments(impairment::api_outage); }};
 
+const ImpairmentKind existing_api_away{
+    "existing_api_away",
+    "No API server of an existing cluster is ready. It lasts until all are, but at most 30 s longer, because a kubelet may know only one.",
+    [](const JudgedRun& run) {
+      const auto kubelet = run.header.binaries.find("kubelet");
+      if (kubelet == run.header.binaries.end() || kubelet->second.owner != "cluster") return Impairments();
+      Impairments outages = run.impairments(impairment::api_outage);
+      for (Impairment& outage : outages) outage.time.end = std::min<Duration>(whole_again(run, "api", outage.time.end), outage.time.end + 30s);
+      return outages;
+    }};
+
 const ImpairmentKind workload_hit{
     "workload_hit",
     "A fault affects nodes, their links, their pods or the cluster's DNS.",
@@ -263,6 +274,11 @@ std::vector<Waiver> waivers() {
        .covers = {{&blast_radius_kept, "not_ready"}, {&no_outage_without_cause, "node"}, {&no_outage_without_cause, "service"}},
        .impairment = &api_stopped,
        .after = {.fixed = 10s, .leases = 1, .graces = 1}},
+      {.name = "real_kubelets_back_off",
+       .because = "A real kubelet learns from a watch that its Node is not Ready, and retries that watch after up to 60 s.",
+       .covers = {{&no_outage_without_cause, "node"}},
+       .impairment = &existing_api_away,
+       .after = {.fixed = 60s, .graces = 1}},
       {.name = "kubelets_heard_late",
        .because = "Heartbeats that go through a slow API server may be late.",
        .covers = {{&blast_radius_kept, "not_ready"}, {&no_outage_without_cause, "node"}},
@@ -301,6 +317,11 @@ std::vector<Waiver> waivers() {
        .covers = {{&controllers_up, ""}},
        .impairment = &all_instances_down,
        .scope = Scope::subject},
+      {.name = "metrics_out_of_reach",
+       .because = "Without the API server's proxy, a controller's metrics may be out of reach.",
+       .covers = {{&controllers_up, ""}},
+       .impairment = &existing_api_away,
+       .leaves_doubt = true},
       {.name = "reconciles_hindered",
        .because = "A reconcile fails, and is retried soon, while a fault affects something that it calls.",
        .covers = {{&looks_succeed, ""}, {&controllers_rest, "restless"}},

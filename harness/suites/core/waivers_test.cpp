@@ -11,6 +11,12 @@ void real_api_server_away(Timeline& run) {
   write_outage(run, {onset, onset + 1min}, "api");
 }
 
+void api_away_from_real_kubelets(Timeline& run) {
+  run.record.header.binaries["kubelet"].owner = "cluster";
+  run.inject(onset, onset + 1min, "kill_process", control_plane, "kube_apiserver");
+  write_outage(run, {onset, onset + 1min}, "api");
+}
+
 void member_never_back(Timeline& run) {
   run.inject(onset, onset + 1min, "power_off", {"control-plane-1"});
   run.add(onset + 30s, "etcd", history::Level{.healthy = 2, .wanted = 3});
@@ -79,12 +85,14 @@ const Cases cases{
     {.waiver = "api_failover", .impairment = fault_for(1min, "power_off", one), .offence = api_unanswered, .from = -3s, .until = 1min + 10s, .longest = 60s},
     {.waiver = "api_failover", .impairment = fault_for(5min, "power_off", one), .offence = api_unanswered, .from = -3s, .until = 2min},
     {.waiver = "kubelets_unheard", .impairment = fault_for(1min, "power_off", one), .offence = node_outage, .until = 1min + 75s, .lasts = 90s},
+    {.waiver = "real_kubelets_back_off", .impairment = api_away_from_real_kubelets, .offence = node_outage, .from = std::nullopt, .until = 1min + 110s, .lasts = 90s},
     {.waiver = "kubelets_heard_late", .impairment = fault_for(1min, "slow_disk", one), .offence = node_outage, .until = 1min + 50s, .longest = 80s},
     {.waiver = "node_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_outage, .until = 1min + 125s, .elsewhere = "worker-2"},
     {.waiver = "service_hit", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = service_outage, .from = -3s, .until = 1min + 110s},
     {.waiver = "pods_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = overdrawn, .until = 1min + 100s, .elsewhere = "worker-2"},
     {.waiver = "cordon_held", .impairment = fault_for(1min, "drain_node", {"worker-1"}), .offence = cordon_left, .until = 1min, .elsewhere = "worker-2"},
     {.waiver = "wiped_with_disk", .impairment = wiped_after_files_were_left, .offence = file_gone, .elsewhere = "worker-2"},
+    {.waiver = "metrics_out_of_reach", .impairment = api_away_from_real_kubelets, .offence = controller_down, .until = 1min, .where = "node-healer", .leaves_doubt = true},
     {.waiver = "instances_stopped", .impairment = fault_for(1min, "kill_process", two, "node_healer"), .offence = controller_down, .until = 1min + 91s, .where = "node-healer", .elsewhere = "etcd-operator"},
     {.waiver = "reconciles_hindered", .impairment = fault_for(1min, "machines_unlisted", {}), .offence = failing_reconciles, .until = 1min + 25s},
     {.waiver = "nobody_to_report", .impairment = fault_for(1min, "stop_process", one, "node_healer"), .offence = unreported_error, .until = 1min + 15s},

@@ -157,9 +157,9 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
       if (cluster.is_made() && upgrades_its_cluster(one.plan)) cluster.make_for_upgrade(one.shape, one.plan);
       const driver::Driver& driver = cluster.driver(one.shape);
       plan = plan_of(installation, binaries, command, std::move(one.wanted), driver.existing());
-    } catch (const UsageError& refused) {
+    } catch (const std::runtime_error& refused) {  // the runs so far still get their report
       if (worst == 3) throw;
-      std::cerr << "error: " << runtime::printable(refused.what()) << "; " << name << " and what comes after it is not run" << std::endl;
+      std::cerr << "error: " << runtime::printable(refused.what()) << "; " << name << " and what comes after it is not run; the same command resumes here" << std::endl;
       worst = worse_exit_code(worst, check::exit_code(check::Verdict::unknown));
       break;
     }

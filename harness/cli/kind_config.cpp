@@ -56,7 +56,7 @@ Json nodes_of_shape(const KindShape& shape) {
   for (std::size_t i = 0; i < shape.control_planes; ++i) nodes.push_back({{"role", "control-plane"}});
   for (std::size_t i = 0; i < shape.workers; ++i) {
     nodes.push_back({{"role", "worker"}});
-    if (shape.zones > 0) nodes.back()["labels"]["topology.kubernetes.io/zone"] = "zone-" + std::to_string(i % shape.zones + 1);
+    if (shape.zones > 0) nodes.back()["labels"]["topology.kubernetes.io/zone"] = "zone-" + std::to_string(i * shape.zones / shape.workers + 1);
   }
   return nodes;
 }

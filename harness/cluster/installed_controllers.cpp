@@ -99,6 +99,18 @@ Task<std::string> trouble_of_workload(KubernetesClient& api, const Json& workloa
   co_return std::ssize(pods.value().items) >= wanted ? "" : "its pods were not created";
 }
 
+/// A controller numbers its Events by its state. Without that state, the next one would take them for its own, and not report the same again.
+Task<Result<void>> remove_events(KubernetesClient& api, std::string controller, std::string since) {
+  client::ListOptions options;
+  options.namespace_name = "default";
+  CO_TRY(const client::ObjectList events, co_await api.list_all(client::types::events, std::move(options)));
+  for (const auto& event : events.items) {
+    if (text_at(*event, {"source", "component"}) != controller || text_at(*event, {"metadata", "creationTimestamp"}) < since) continue;
+    CO_TRY(co_await remove_path(api, client::types::events.path("default", client::name_of(*event))));
+  }
+  co_return runtime::success();
+}
+
 /// The run's own have been deleted by now, so these are somebody else's.
 Task<Result<bool>> has_objects(KubernetesClient& api, const Json& definition) {
   const Json& spec = runtime::find(definition, {"spec"});
@@ -197,6 +209,10 @@ Task<Result<void>> uninstall_controllers(KubernetesClient& api, Json run_namespa
     for (const std::string& path : state_paths(*addon)) {
       if (!is_noted("states", path)) continue;
       CO_TRY(co_await remove_path(api, path));
+    }
+    if (is_noted("states", state_paths(*addon).back())) {
+      const std::string since = text_at(run_namespace, {"metadata", "creationTimestamp"});
+      CO_TRY(co_await remove_events(api, std::string(addon->program), since));
     }
     if (!is_noted("groups", addon->api_group)) continue;
     CO_TRY(co_await remove_definitions(api, addon->api_group));

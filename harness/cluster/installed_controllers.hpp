@@ -18,7 +18,7 @@ std::vector<Json> objects_to_install(const ExistingCluster& cluster, const Clust
 /// Returns when their pods are Ready.
 runtime::Task<runtime::Result<void>> install_controllers(client::KubernetesClient& api, std::string run_namespace, std::vector<Json> objects);
 
-/// Removes them with their Leases, their state and the CustomResourceDefinitions that they brought, unless those are in use. Fails while their pods are still ending; call it again.
+/// Removes them with their Leases, their state, their Events and the CustomResourceDefinitions that they brought, unless those are in use. Fails while their pods are still ending; call it again.
 runtime::Task<runtime::Result<void>> uninstall_controllers(client::KubernetesClient& api, Json run_namespace);
 
 }  // namespace skidpad::cluster

@@ -154,6 +154,8 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   const bool has_own = scenario.controllers.runs(cluster::own_controller_word);
   leave_own_controller(scenario, fit);
   if (std::string missing = lacks_controller(scenario, cluster, fit); !missing.empty()) return missing;
+  const bool is_about_zones = wants_zones && scenario.controllers.have(cluster::Duty::replaces_nodes) && std::ranges::count(scenario.expect.guarantees, "dark_zone_left_alone") > 0;
+  if (is_about_zones && topology.zones < 2) return "the scenario is about the outage of one zone, and the cluster's workers are not in several zones";
   if (const auto etcd = scenario.controllers.kept_etcd(); etcd && etcd->backup_every && !cluster.is_disposable && !cluster.spec.controllers.contains(cluster::word_for(cluster::Duty::keeps_etcd)))
     return "the scenario needs skidpad's backup store, whose password is public, so it is installed only in a new kind cluster";
   if (!cluster.is_disposable && std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("flag"); })) return "the scenario changes the flags of the control plane for good, which skidpad never does to an existing cluster";

@@ -61,6 +61,9 @@ TEST(FitToCluster, DestroysOnlyMachinesThatTheRunsOwnHealerCanReplace) {
   EXPECT_EQ(first_fault("control-plane-node-replaced"), "destroy_machine");
   EXPECT_EQ(first_fault("first-control-plane-machine-wiped"), "none");
   EXPECT_EQ(first_fault("quorum-repaired"), "none");
+  EXPECT_EQ(first_fault("zone-away"), "none");
+  cluster.spec.zone_count = 2;
+  EXPECT_EQ(first_fault("zone-away"), "power_off");
   cluster.is_disposable = true;
   EXPECT_EQ(first_fault("quorum-repaired"), "destroy_machine");
   cluster.spec.controllers["node_healer"] = cluster.spec.controllers["control_plane_healer"] = {};

@@ -3,18 +3,12 @@
 set -euo pipefail
 source kind-configs/lab/versions.bash
 readonly cluster=kubeadm first=kubeadm-control-plane network=10.89.0 inventory=build/lab/inventory.yaml kubeconfig=$PWD/build/lab/kubeadm.kubeconfig
+readonly machine=$PWD/kind-configs/lab/kubeadm_machine.bash
 
 remove_cluster() {
   docker ps --all --quiet --filter "label=skidpad.lab=$cluster" | xargs --no-run-if-empty docker rm --force --volumes >/dev/null
   docker network rm "$cluster" &>/dev/null || true
   rm -f "$inventory" "$kubeconfig"
-}
-
-# start_node NAME ADDRESS
-start_node() {
-  docker run --detach --tty --name "$1" --hostname "$1" --label "skidpad.lab=$cluster" --network "$cluster" --ip "$2" --privileged --cgroupns=private \
-    --tmpfs /tmp --tmpfs /run --volume /var "$SKIDPAD_NODE_IMAGE" >/dev/null
-  docker save "$skidpad_image" | docker exec --interactive "$1" ctr --connect-timeout 60s --namespace k8s.io images import - >/dev/null
 }
 
 # The host's swap, disk and connection table are not the nodes' to manage. Preflight checks would look at the host's kernel.
@@ -45,16 +39,22 @@ remove_cluster
 trap remove_cluster EXIT
 docker network create --subnet "$network.0/24" "$cluster" >/dev/null
 echo "creating $first"
-start_node "$first" "$network.10"
+"$machine" create "$first" control-plane >/dev/null
 initialise
-join=$(docker exec "$first" kubeadm token create --print-join-command)
 for number in $(seq "${1:-2}"); do
   echo "creating $cluster-worker-$number"
-  start_node "$cluster-worker-$number" "$network.1$number"
-  docker exec "$cluster-worker-$number" sh -c "$join --skip-phases preflight" >/dev/null
+  for verb in create join; do "$machine" "$verb" "$cluster-worker-$number" worker >/dev/null; done
 done
 kubectl --kubeconfig "$kubeconfig" wait nodes --all --for condition=Ready --timeout 5m
 skidpad discover --kubeconfig "$kubeconfig" --name "$cluster" --out "$inventory"
-sed -i -e "\$a workload_image: $skidpad_image" -e '/^workload_image:/d' "$inventory"
+sed -i '/^workload_image:/d' "$inventory"
+cat >>"$inventory" <<YAML
+workload_image: $skidpad_image
+controller_image: $skidpad_image
+machines:
+  create: ["$machine", create]
+  join: ["$machine", join]
+  delete: ["$machine", delete]
+YAML
 trap - EXIT
-echo "try: ./dev lab exec skidpad run kubelet-crash --driver remote --inventory $inventory --allow-cluster $cluster"
+echo "try: ./dev lab exec skidpad run node-loss --driver remote --inventory $inventory --allow-cluster $cluster"

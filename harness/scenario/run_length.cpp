@@ -22,7 +22,7 @@ RunLength length_of(const RunPlan& plan) {
   if (!faults.empty() && faults.front().at) calm += plan.resolved(*faults.front().at);
   const Duration deadline = plan.resolved(plan.scenario.deadline);
   const Duration upgrade = plan.scenario.controllers.have(cluster::Duty::upgrades_cluster) ? upgrade_of_node * node_count(plan.scenario.topology) : 0s;
-  return {calm + std::max(plan.faults_last, std::min(upgrade, deadline)), calm + deadline};
+  return {calm + std::min(std::max(plan.faults_last, upgrade), deadline), calm + deadline};
 }
 
 std::string in_minutes(Duration duration) { return check::describe(std::chrono::ceil<std::chrono::minutes>(duration)); }

@@ -1,6 +1,9 @@
 #include "harness/cli/cluster_of_runs.hpp"
 
+#include <iostream>
+
 #include "harness/cli/kind_tools.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::cli {
@@ -15,9 +18,20 @@ ClusterOfRuns::ClusterOfRuns(const Installation& installation, const RunCommand&
 driver::adopted::AdoptedDriver& ClusterOfRuns::driver(const KindShape& shape) {
   if (shape != shape_) discard();
   shape_ = shape;
+  if (is_made() && is_used_) adopt_again();
   if (is_kinds_ && !kind_) kind_.emplace(installation_, KindOptions{command_.adopt.kind_cluster, shape, command_.adopt.workload_image, command_.dry_run});
   if (!driver_) driver_ = adopt_cluster(installation_, to_adopt());
   return *driver_;
+}
+
+void ClusterOfRuns::adopt_again() {
+  is_used_ = false;
+  try {
+    driver_ = adopt_cluster(installation_, to_adopt());
+  } catch (const std::runtime_error& error) {
+    runtime::print_line(std::cerr, std::string("the cluster cannot be used again: ") + error.what());
+    discard();
+  }
 }
 
 void ClusterOfRuns::make_for_upgrade(const KindShape& shape, const scenario::RunPlan& plan) {
@@ -28,10 +42,14 @@ void ClusterOfRuns::make_for_upgrade(const KindShape& shape, const scenario::Run
   for (const StagedRelease& release : releases_to_stage(plan)) kind_->stage(release);
 }
 
-std::unique_ptr<driver::Driver> ClusterOfRuns::take() { return std::move(driver_); }
+std::unique_ptr<driver::Driver> ClusterOfRuns::take() {
+  is_used_ = true;
+  return std::move(driver_);
+}
 
 void ClusterOfRuns::discard() {
   if (!is_made()) return;
+  is_used_ = false;
   driver_.reset();
   kind_.reset();
 }

@@ -27,6 +27,8 @@ class ClusterOfRuns {
   void discard();
 
  private:
+  /// Discards the cluster if the last run has changed it.
+  void adopt_again();
   ClusterToAdopt to_adopt() const;
 
   const Installation& installation_;
@@ -35,6 +37,7 @@ class ClusterOfRuns {
   KindShape shape_;  ///< of the one that kind made
   std::optional<KindCluster> kind_;
   std::unique_ptr<driver::adopted::AdoptedDriver> driver_;  ///< before its cluster goes
+  bool is_used_ = false;  ///< by a run, since it was last adopted
 };
 
 }  // namespace skidpad::cli

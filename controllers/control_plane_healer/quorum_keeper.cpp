@@ -69,7 +69,7 @@ QuorumKeeper::Done QuorumKeeper::reconcile() {
   VoterAnswers answers;
   runtime::TaskGroup asking(co_await runtime::CurrentStop());
   for (const Machine& machine : machines) {
-    if (runs_etcd(machine)) asking.spawn(machine.spec.name, ask_voter(machine, machines, answers));
+    if (runs_etcd(machine) && !machine.spec.address.empty()) asking.spawn(machine.spec.name, ask_voter(machine, machines, answers));
   }
   co_await asking.join();
   for (const Machine& machine : machines) {

@@ -432,7 +432,7 @@ Task<bool> FaultSchedule::await_new_worker(std::string id, Instant due) {
     auto machines = co_await run_.driver.machines().list();
     if (!machines) run_.abort("fault " + id + ": the machines could not be listed: " + machines.error().message);
     std::erase_if(machines.value(), [&](const auto& machine) {
-      return !is_worker_machine(machine.spec.labels) || is_known(machine.spec.name) || machine.state == client::machines::MachineState::deleting;
+      return !is_worker_machine(machine.spec.labels) || is_known(machine.spec.name) || machine.spec.address.empty() || machine.state == client::machines::MachineState::deleting;
     });
     const auto newest = std::max_element(machines.value().begin(), machines.value().end(), [](const auto& a, const auto& b) { return a.created < b.created; });
     if (newest != machines.value().end()) {

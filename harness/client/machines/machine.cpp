@@ -192,7 +192,6 @@ Result<Machine> machine_from_json(const Json& json) {
   JsonReader reader(json, "machine");
   Machine machine;
   machine.spec.name = reader.text("name", true);
-  machine.spec.address = reader.text("address", true);
   machine.spec.labels = reader.text_map("labels");
   machine.root = reader.text("root");
   machine.boot_count = static_cast<std::uint64_t>(reader.integer("boot_count", 0, 0, INT64_MAX));
@@ -205,6 +204,7 @@ Result<Machine> machine_from_json(const Json& json) {
   } else {
     machine.state = static_cast<MachineState>(found - std::begin(state_names));
   }
+  machine.spec.address = reader.text("address", machine.state == MachineState::running);  // a provider may choose it only as it creates the machine
   std::vector<MachineFile> no_files;
   read_install(reader, no_files, machine.spec.units);
   TRY(reader.finish());

@@ -75,6 +75,15 @@ TEST(Machine, SurvivesItsJsonForm) {
   EXPECT_EQ(to_json(machine_from_json(to_json(machine)).value()), to_json(machine));
 }
 
+TEST(Machine, NeedsAnAddressOnlyToRun) {
+  Machine machine;
+  machine.spec.name = "a";
+  for (const MachineState state : {MachineState::provisioning, MachineState::running, MachineState::deleting}) {
+    machine.state = state;
+    EXPECT_EQ(machine_from_json(to_json(machine)).has_value(), state != MachineState::running);
+  }
+}
+
 TEST(MachineExpand, ReplacesOnlyTheThreeVariables) {
   EXPECT_EQ(expand("${ROOT}/etc ${NAME}@${ADDRESS} ${HOME} $NAME ${NAM", machine_at("/d")), "/d/etc worker-1@10.240.1.4 ${HOME} $NAME ${NAM");
   EXPECT_EQ(expand("${ROOT}/etc", machine_at("")), "/etc");

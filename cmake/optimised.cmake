@@ -47,7 +47,6 @@ set(optimised
   fakes/kube_apiserver/api/defaults
   fakes/kube_apiserver/api/gated_fields
   fakes/kube_apiserver/api/managed_fields
-  fakes/kube_apiserver/api/names
   fakes/kube_apiserver/api/patch
   fakes/kube_apiserver/api/pod_references
   fakes/kube_apiserver/api/quantity
@@ -57,7 +56,6 @@ set(optimised
   fakes/kube_apiserver/api/strategy
   fakes/kube_apiserver/api/utf8
   fakes/kube_apiserver/api/validation
-  fakes/kube_apiserver/cel/text_patterns
   fakes/kube_apiserver/crd/structural_schema
   fakes/kube_apiserver/server/admission
   fakes/kube_apiserver/server/aggregation

@@ -7,8 +7,6 @@ set(SKIDPAD_COMPILED_ALONE "" CACHE STRING "files to compile alone: ./dev names 
 set(compiled_apart
   fakes/etcd/gateway_codec.cpp
   fakes/kube_apiserver/api/descriptions.cpp
-  fakes/kube_apiserver/cel/cel_functions.cpp
-  fakes/kube_apiserver/cel/cel_parser.cpp
   fakes/kube_apiserver/server/admission_match.cpp
   fakes/kube_apiserver/server/flow_control.cpp
   fakes/kube_apiserver/server/resource_metrics.cpp
@@ -20,6 +18,8 @@ set(compiled_apart
   fakes/kube_controller_manager/replica_set.cpp
   fakes/kubelet/pod_status.cpp
   fakes/kubelet/probe_test.cpp
+  harness/client/cel/cel_functions.cpp
+  harness/client/cel/cel_parser.cpp
   harness/driver/process/switch.cpp
   harness/driver/rest_client.cpp
   harness/driver/sim/sim_driver.cpp

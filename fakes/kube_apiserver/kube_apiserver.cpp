@@ -401,11 +401,18 @@ Task<int> kube_apiserver_main(Runtime& runtime, std::vector<std::string> argumen
   const runtime::HttpHandler serve = [&server, &wrong_answers](const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
     return wrong_answers.concerns(request) ? wrong_answers.handle(request, responder) : server.handle(request, responder);
   };
-  CallTrouble call_trouble(runtime, store, authenticator, serve);
+  const auto has_account_of = [&authenticator](const runtime::HttpRequest& request, const std::string& program) {
+    try {
+      return authenticator.authenticate(request).name == "system:serviceaccount:kube-system:" + program;
+    } catch (const ApiError&) {  // the server itself will say so
+      return false;
+    }
+  };
+  CallTrouble call_trouble(runtime, {.revision = [&store] { return store.revision(); }, .is_of_program = has_account_of});
   FlawedRelease flawed_release(runtime, server);
   runtime::HttpHandler handler = [&serve, &call_trouble, &flawed_release](const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
     if (flawed_release.concerns(request)) return flawed_release.handle(request, responder);
-    return call_trouble.concerns(request) ? call_trouble.handle(request, responder) : serve(request, responder);
+    return call_trouble.concerns(request) ? call_trouble.handle(request, responder, serve) : serve(request, responder);
   };
   runtime::HttpServerLimits limits;
   limits.body_bytes_max = 8 << 20;  // a little over the API's own limit is read, so that the client hears why it is refused

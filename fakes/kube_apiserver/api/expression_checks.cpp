@@ -34,12 +34,12 @@ std::string compilation_problem(const std::string& text, const Json& variables, 
   std::vector<std::string> names;
   for (const auto& [name, known] : variables.items()) names.push_back(name);
   try {
-    const cel::CelProgram program = cel::CelProgram::compile(text, names);
+    const client::cel::CelProgram program = client::cel::CelProgram::compile(text, names);
     const RuleTypes types(text, program.root(), variables);
     if (!types.complaints().empty()) return "compilation failed: " + types.complaints();
     if (title != nullptr && !types.result_title().empty()) *title = types.result_title();
     if (schema != nullptr) *schema = types.result_schema();
-  } catch (const cel::CelError& error) {
+  } catch (const client::cel::CelError& error) {
     return "compilation failed: " + error.message;
   }
   return "";

@@ -1,23 +1,19 @@
 /// @file names.hpp
-/// What counts as a name, a label, a qualified name; each function gives the real server's complaints, none if all is well.
-/// Source: k8s.io/apimachinery/pkg/util/validation (documented forms of RFC 1123 and RFC 1035 names).
+/// The checks of names, for the validation of objects.
 #pragma once
 
-#include <string>
-#include <string_view>
-#include <vector>
+#include "harness/client/kubernetes/names.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 
-using Problems = std::vector<std::string>;
-
-Problems dns1123_label_problems(std::string_view text);
-Problems dns1123_subdomain_problems(std::string_view text);
-Problems dns1035_label_problems(std::string_view text);
-Problems qualified_name_problems(std::string_view text);
-Problems label_value_problems(std::string_view text);
-Problems config_map_key_problems(std::string_view text);
-Problems path_segment_problems(std::string_view text);
-Problems port_name_problems(std::string_view text);
+using client::Problems;
+using client::dns1123_label_problems;
+using client::dns1123_subdomain_problems;
+using client::dns1035_label_problems;
+using client::qualified_name_problems;
+using client::label_value_problems;
+using client::config_map_key_problems;
+using client::path_segment_problems;
+using client::port_name_problems;
 
 }  // namespace skidpad::fakes::kube_apiserver

@@ -3,7 +3,7 @@
 #include "fakes/kube_apiserver/api/field_checks.hpp"
 #include "fakes/kube_apiserver/api/kind_validation.hpp"
 #include "fakes/kube_apiserver/api/names.hpp"
-#include "fakes/kube_apiserver/cel/text_patterns.hpp"
+#include "harness/client/cel/text_patterns.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -44,7 +44,7 @@ void check_iscsi_name(const std::string& name, const std::string& path, VolumeHo
                                         : nullptr;
   if (pattern == nullptr) {
     errors.push_back(invalid_text(path, name, holder == VolumeHolder::pod ? "must be valid format starting with iqn, eui, or naa" : "must be valid format"));
-  } else if (!cel::has_match(name, pattern)) {
+  } else if (!client::cel::has_match(name, pattern)) {
     errors.push_back(invalid_text(path, name, "must be valid format"));
   }
 }

@@ -6,8 +6,8 @@ namespace skidpad::fakes::kube_apiserver {
 
 namespace {
 
-using cel::Node;
-using cel::NodeKind;
+using client::cel::Node;
+using client::cel::NodeKind;
 using runtime::find;
 using runtime::text_at;
 
@@ -166,7 +166,7 @@ std::string RuleTypes::title_of(const Known& known, bool short_title) {
   return text_at(*known.schema, {"title"}, "object");
 }
 
-void RuleTypes::complain(const Node& node, const std::string& message) { complaints_ += (complaints_.empty() ? "" : "\n") + cel::complaint(text_, node.at, message); }
+void RuleTypes::complain(const Node& node, const std::string& message) { complaints_ += (complaints_.empty() ? "" : "\n") + client::cel::complaint(text_, node.at, message); }
 
 void RuleTypes::complain_of_types(const Node& node, const std::string& function, const std::vector<Known>& operands, bool method) {
   std::vector<std::string> titles;

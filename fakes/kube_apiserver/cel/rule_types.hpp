@@ -6,7 +6,7 @@
 
 #include <deque>
 
-#include "fakes/kube_apiserver/cel/cel_program.hpp"
+#include "harness/client/cel/cel_program.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 
@@ -16,10 +16,10 @@ class RuleTypes {
   /// @param node  of the text; outlives this, as the schema does
   /// @param schema  of self and oldSelf
   /// @param root  self is the whole object, whose kind and name are known without a schema
-  RuleTypes(const std::string& text, const cel::Node& node, const Json& schema, bool root, bool optional_old);
+  RuleTypes(const std::string& text, const client::cel::Node& node, const Json& schema, bool root, bool optional_old);
   /// Of any other expression.
   /// @param variables  their schemas by name; anything_schema for one that may be anything. Outlive this.
-  RuleTypes(const std::string& text, const cel::Node& node, const Json& variables);
+  RuleTypes(const std::string& text, const client::cel::Node& node, const Json& variables);
   /// "int", "bool", "string", "dyn"...
   const std::string& result() const { return result_.type; }
   /// As the real compiler writes it: "list(string)", "google.protobuf.Duration"; "" if it is not worked out.
@@ -29,13 +29,13 @@ class RuleTypes {
   /// Empty if all is well.
   const std::string& complaints() const { return complaints_; }
   /// Of a part of the expression.
-  const std::string& type_of(const cel::Node& node) const { return types_.at(&node).type; }
+  const std::string& type_of(const client::cel::Node& node) const { return types_.at(&node).type; }
   /// A point in time or a span of it.
-  bool is_time(const cel::Node& node) const;
+  bool is_time(const client::cel::Node& node) const;
   /// A list whose items are texts.
-  bool holds_texts(const cel::Node& node) const;
+  bool holds_texts(const client::cel::Node& node) const;
   /// "sets" and its like: no value, but the beginning of a function's name.
-  bool is_library(const cel::Node& node) const { return type_of(node) == "library"; }
+  bool is_library(const client::cel::Node& node) const { return type_of(node) == "library"; }
   /// Of self, with the fields that every object has.
   const Json& schema() const { return schema_; }
 
@@ -55,26 +55,26 @@ class RuleTypes {
   static Json schema_of(const Known& known);
   static std::string title_of(const Known& known, bool short_title = false);
   Known list_of(const Known& item);
-  Known result_of_method(const cel::Node& node, const std::vector<Known>& operands);
-  Known of(const cel::Node& node, const Names* names);
-  Known judge(const cel::Node& node, const Names* names);
+  Known result_of_method(const client::cel::Node& node, const std::vector<Known>& operands);
+  Known of(const client::cel::Node& node, const Names* names);
+  Known judge(const client::cel::Node& node, const Names* names);
   /// A value of the authorizer library.
   Known access_step(const std::string& title);
-  Known field_of(const cel::Node& node, const Known& object);
-  Known call(const cel::Node& node, const Names* names);
-  Known comprehension(const cel::Node& node, const Names* names);
-  Known choice(const cel::Node& node, const Names* names);
-  void need_bool(const cel::Node& node, const Known& known);
-  void complain(const cel::Node& node, const std::string& message);
+  Known field_of(const client::cel::Node& node, const Known& object);
+  Known call(const client::cel::Node& node, const Names* names);
+  Known comprehension(const client::cel::Node& node, const Names* names);
+  Known choice(const client::cel::Node& node, const Names* names);
+  void need_bool(const client::cel::Node& node, const Known& known);
+  void complain(const client::cel::Node& node, const std::string& message);
   /// The sign or function has no meaning with these operands.
-  void complain_of_types(const cel::Node& node, const std::string& function, const std::vector<Known>& operands, bool method = false);
+  void complain_of_types(const client::cel::Node& node, const std::string& function, const std::vector<Known>& operands, bool method = false);
 
   const std::string& text_;
   const Json whole_;  ///< the schema with what every object has; null if self is none
   const Json& schema_;
   std::deque<Json> made_;  ///< schemas of lists that the expression makes
-  std::map<const cel::Node*, Known> types_;
-  std::map<const cel::Node*, Known> optionals_;  ///< what is in them
+  std::map<const client::cel::Node*, Known> types_;
+  std::map<const client::cel::Node*, Known> optionals_;  ///< what is in them
   Known result_;
   std::string complaints_;
 };

@@ -1,15 +1,15 @@
 #include "fakes/kube_apiserver/crd/cel_rules.hpp"
 
 #include "fakes/kube_apiserver/api/field_checks.hpp"
-#include "fakes/kube_apiserver/cel/cel_program.hpp"
 #include "fakes/kube_apiserver/crd/schema_bounds.hpp"
 #include "fakes/kube_apiserver/crd/schema_validation.hpp"
+#include "harness/client/cel/cel_program.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
 
-using cel::CelError;
-using cel::CelProgram;
+using client::cel::CelError;
+using client::cel::CelProgram;
 using runtime::find;
 using runtime::list_at;
 using runtime::text_at;
@@ -23,7 +23,7 @@ std::string trimmed(const std::string& text) {
 }
 
 /// From messageExpression if that gives a line of text, else from message, else from the rule itself.
-std::string detail_of(const Json& rule, const cel::Variables& variables) {
+std::string detail_of(const Json& rule, const client::cel::Variables& variables) {
   const std::string expression = text_at(rule, {"messageExpression"});
   if (!expression.empty()) {
     try {
@@ -53,7 +53,7 @@ Json with_times(const Json& value, const Json& schema) {
   if (value.is_string()) {
     const std::string format = text_at(schema, {"format"});
     const char* function = format == "date-time" || format == "date" ? "timestamp" : format == "duration" ? "duration" : nullptr;
-    return function == nullptr ? value : cel::call_function(function, {format == "date" ? Json(value.get<std::string>() + "T00:00:00Z") : value});
+    return function == nullptr ? value : client::cel::call_function(function, {format == "date" ? Json(value.get<std::string>() + "T00:00:00Z") : value});
   }
   if (!value.is_structured()) return value;
   Json made = value;
@@ -68,7 +68,7 @@ Json with_times(const Json& value, const Json& schema) {
 
 /// One look at an object.
 struct RuleLook {
-  cel::Budget budget;
+  client::cel::Budget budget;
   FieldErrors& errors;
   std::vector<std::string>* warnings;
 };
@@ -76,7 +76,7 @@ struct RuleLook {
 /// @param same  the value, or what it lies in if it cannot be told from others there, is as it was
 void check_rule(const Json& rule, const Json& value, const Json& old, const Json& schema, const std::string& path, bool same, RuleLook& look) {
   const std::string type = text_at(schema, {"type"});  // int-or-string has none
-  cel::Budget& budget = look.budget;
+  client::cel::Budget& budget = look.budget;
   FieldErrors& errors = look.errors;
   const std::string text = text_at(rule, {"rule"});
   const std::string named = trimmed(text_at(rule, {"message"}).empty() ? text : text_at(rule, {"message"}));
@@ -85,10 +85,10 @@ void check_rule(const Json& rule, const Json& value, const Json& old, const Json
     const bool optional_old = runtime::bool_at(rule, {"optionalOldSelf"});
     const bool transition = program.mentions("oldSelf");
     if (old.is_null() && !optional_old && transition) return;
-    cel::Variables variables;
+    client::cel::Variables variables;
     variables["self"] = with_times(value, schema);
     const Json before = with_times(old, schema);
-    variables["oldSelf"] = !optional_old ? before : old.is_null() ? cel::nothing() : cel::some(before);
+    variables["oldSelf"] = !optional_old ? before : old.is_null() ? client::cel::nothing() : client::cel::some(before);
     bool holds = false;
     try {
       holds = program.evaluate(variables, &budget) == true;
@@ -96,7 +96,7 @@ void check_rule(const Json& rule, const Json& value, const Json& old, const Json
       std::string detail = error.message;
       if (budget.is_spent) {
         // says it all
-      } else if (error.message == cel::too_costly) {
+      } else if (error.message == client::cel::too_costly) {
         detail = "'" + error.message + "': no further validation rules will be run due to call cost exceeds limit for rule: " + named;
         budget.is_spent = true;
       } else if (error.message.starts_with("no such overload")) {

@@ -7,8 +7,8 @@
 namespace skidpad::fakes::kube_apiserver {
 namespace {
 
-using cel::Node;
-using cel::NodeKind;
+using client::cel::Node;
+using client::cel::NodeKind;
 using runtime::find;
 
 constexpr std::uint64_t no_limit = UINT64_MAX;

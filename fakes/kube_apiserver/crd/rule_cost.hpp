@@ -9,7 +9,7 @@
 namespace skidpad::fakes::kube_apiserver {
 
 /// @param types  of the same expression
-std::uint64_t rule_cost_max(const cel::Node& rule, const RuleTypes& types);
+std::uint64_t rule_cost_max(const client::cel::Node& rule, const RuleTypes& types);
 
 /// Counts what all rules of one schema may cost together.
 class RuleBudget {

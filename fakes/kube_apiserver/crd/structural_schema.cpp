@@ -2,14 +2,14 @@
 
 #include <cmath>
 
-#include "fakes/kube_apiserver/cel/text_patterns.hpp"
-#include "fakes/kube_apiserver/crd/cel_rules.hpp"
-#include "fakes/kube_apiserver/crd/custom_resources.hpp"
-#include "fakes/kube_apiserver/crd/embedded_objects.hpp"
 #include "fakes/kube_apiserver/api/field_checks.hpp"
 #include "fakes/kube_apiserver/api/go_decoder.hpp"
 #include "fakes/kube_apiserver/api/names.hpp"
 #include "fakes/kube_apiserver/api/validation.hpp"
+#include "fakes/kube_apiserver/crd/cel_rules.hpp"
+#include "fakes/kube_apiserver/crd/custom_resources.hpp"
+#include "fakes/kube_apiserver/crd/embedded_objects.hpp"
+#include "harness/client/cel/text_patterns.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -52,10 +52,10 @@ bool has_format(const std::string& text, const std::string& format) {
   runtime::Duration length{};
   if (format == "duration") {  // "1h5m" as well as "1 day 3 hours"
     static const std::string spelled = R"((?i)\d\s*(ns|us|µs|ms|[smhdw]|hr|wk|nano\w*|micro\w*|milli\w*|sec\w*|min\w*|hour\w*|day\w*|week\w*)\b)";
-    return runtime::parse_go_duration(text, length) || cel::has_match(text, spelled);
+    return runtime::parse_go_duration(text, length) || client::cel::has_match(text, spelled);
   }
   const auto found = patterns.find(format);
-  return found == patterns.end() || cel::is_full_match(text, found->second);
+  return found == patterns.end() || client::cel::is_full_match(text, found->second);
 }
 
 /// Complaints about the whole carry no path of their own.
@@ -131,8 +131,8 @@ std::optional<FieldError> text_fault(const std::string& text, const Json& schema
   const Json& pattern = find(schema, {"pattern"});
   if (!pattern.is_string()) return std::nullopt;
   try {
-    if (cel::has_match(text, pattern.get<std::string>())) return std::nullopt;
-  } catch (const cel::PatternError&) {
+    if (client::cel::has_match(text, pattern.get<std::string>())) return std::nullopt;
+  } catch (const client::cel::PatternError&) {
     return std::nullopt;
   }
   return invalid_value(path, in_quotes(text), path + " in body should match '" + pattern.get<std::string>() + "'");

@@ -1,10 +1,10 @@
 #include "fakes/kube_apiserver/crd/structure_validation.hpp"
 
 #include "fakes/kube_apiserver/api/field_checks.hpp"
-#include "fakes/kube_apiserver/cel/text_patterns.hpp"
 #include "fakes/kube_apiserver/crd/cel_rules.hpp"
 #include "fakes/kube_apiserver/crd/embedded_objects.hpp"
 #include "fakes/kube_apiserver/crd/structural_schema.hpp"
+#include "harness/client/cel/text_patterns.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -66,7 +66,7 @@ void check_choices(const Json& schema, const std::string& path, FieldErrors& err
   for (const Json& part : list_at(schema, {"oneOf"})) check_choice(part, at_index(path + ".oneOf", position++), errors);
   if (find(schema, {"not"}).is_object()) check_choice(schema["not"], path + ".not", errors);
   const std::string pattern = text_at(schema, {"pattern"});
-  const std::string problem = cel::pattern_problem(pattern);
+  const std::string problem = client::cel::pattern_problem(pattern);
   if (!problem.empty()) errors.push_back(invalid_text(path + ".pattern", pattern, "must be a valid regular expression, but isn't: " + problem));
 }
 

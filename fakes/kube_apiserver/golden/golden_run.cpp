@@ -4,7 +4,7 @@
 #include <sstream>
 
 #include "fakes/kube_apiserver/api/utf8.hpp"
-#include "fakes/kube_apiserver/cel/text_patterns.hpp"
+#include "harness/client/cel/text_patterns.hpp"
 
 namespace skidpad::fakes::kube_apiserver::golden {
 namespace {
@@ -226,7 +226,7 @@ void GoldenRun::take(const Json& step, const Reply& reply, const Json& body, run
       std::vector<std::string> lines;
       for (std::string line; std::getline(text, line);) lines.push_back(line);
       for (const Json& pattern : step.at("lines")) {
-        if (std::none_of(lines.begin(), lines.end(), [&](const std::string& line) { return cel::is_full_match(line, pattern.get<std::string>()); })) throw Mismatch("no line matches " + pattern.dump());
+        if (std::none_of(lines.begin(), lines.end(), [&](const std::string& line) { return client::cel::is_full_match(line, pattern.get<std::string>()); })) throw Mismatch("no line matches " + pattern.dump());
       }
     } else if (wanted.contains("body")) {
       const Json got = shape(body, step);
@@ -262,7 +262,7 @@ void GoldenRun::check(const Json& check, const Json& body, runtime::WallTime sen
   if (operation == "absent") good = a.is_null();
   if (operation == "present") good = !a.is_null();
   if (operation == "count") good = a.is_structured() && a.size() == check.at("is").get<std::size_t>();
-  if (operation == "matches") good = a.is_string() && cel::is_full_match(a.get<std::string>(), check.at("pattern").get<std::string>());
+  if (operation == "matches") good = a.is_string() && client::cel::is_full_match(a.get<std::string>(), check.at("pattern").get<std::string>());
   if (operation == "within") good = a.is_number() && a >= check.at("min") && a <= check.at("max");
   if (operation == "seconds" && a.is_string() && b.is_string()) {
     runtime::WallTime first;

@@ -2,9 +2,9 @@
 
 #include "fakes/kube_apiserver/api/conversion.hpp"
 #include "fakes/kube_apiserver/api/selector.hpp"
-#include "fakes/kube_apiserver/cel/access_values.hpp"
 #include "fakes/kube_apiserver/crd/conversions.hpp"
 #include "fakes/kube_apiserver/crd/custom_resources.hpp"
+#include "harness/client/cel/access_values.hpp"
 #include "harness/runtime/joined.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
@@ -177,10 +177,10 @@ Json admission_request(const AdmissionAttributes& admission, const std::string& 
   return review;
 }
 
-cel::Variables admission_variables(const AdmissionAttributes& admission, Authorizer& authorizer) {
+client::cel::Variables admission_variables(const AdmissionAttributes& admission, Authorizer& authorizer) {
   const RequestInfo& info = admission.request.info;
   const Json wanted = {{"group", admission.request.resource->group}, {"resource", info.resource}, {"subresource", info.subresource}, {"namespace", info.object_namespace}, {"name", admission.name()}};
-  cel::Variables variables = {{"object", admission.object}, {"oldObject", admission.old}, {"request", admission_request(admission, "")}, {"namespaceObject", admission.home}, {"authorizer", cel::authorizer_value(wanted)}};
+  client::cel::Variables variables = {{"object", admission.object}, {"oldObject", admission.old}, {"request", admission_request(admission, "")}, {"namespaceObject", admission.home}, {"authorizer", client::cel::authorizer_value(wanted)}};
   variables.may = [&authorizer, user = admission.request.user](const Json& asked) {
     const Decision decision = authorizer.decide(attributes_of(asked, user));
     return Json{{"allowed", decision.allowed}, {"reason", decision.reason}};
@@ -188,19 +188,19 @@ cel::Variables admission_variables(const AdmissionAttributes& admission, Authori
   return variables;
 }
 
-bool meets_conditions(const Json& conditions, const cel::Variables& variables) {
+bool meets_conditions(const Json& conditions, const client::cel::Variables& variables) {
   std::vector<std::string> names;
   for (const auto& [name, value] : variables) names.push_back(name);
   std::vector<std::string> failures;
   for (const Json& condition : conditions) {
     const std::string expression = text_at(condition, {"expression"});
     try {
-      if (cel::CelProgram::compile(expression, names).evaluate(variables) != true) return false;
-    } catch (const cel::CelError& error) {
+      if (client::cel::CelProgram::compile(expression, names).evaluate(variables) != true) return false;
+    } catch (const client::cel::CelError& error) {
       failures.push_back("expression '" + expression + "' resulted in error: " + error.message);
     }
   }
-  if (!failures.empty()) throw cel::CelError(failures.size() == 1 ? failures[0] : "[" + runtime::joined(failures, ", ") + "]");
+  if (!failures.empty()) throw client::cel::CelError(failures.size() == 1 ? failures[0] : "[" + runtime::joined(failures, ", ") + "]");
   return true;
 }
 

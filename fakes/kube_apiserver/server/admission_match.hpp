@@ -3,9 +3,9 @@
 #pragma once
 
 #include "fakes/kube_apiserver/access/authorizer.hpp"
-#include "fakes/kube_apiserver/cel/cel_program.hpp"
 #include "fakes/kube_apiserver/server/request.hpp"
 #include "fakes/kube_apiserver/storage/store.hpp"
+#include "harness/client/cel/cel_program.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 
@@ -39,8 +39,8 @@ Json seen_in(const Request& request, Json object, const Resource& from, const Re
 /// AdmissionRequest without its objects.
 Json admission_request(const AdmissionAttributes& admission, const std::string& uid);
 /// object, oldObject, request, namespaceObject and authorizer, for expressions. The authorizer outlives them, as the request does.
-cel::Variables admission_variables(const AdmissionAttributes& admission, Authorizer& authorizer);
-/// All conditions hold. Throws cel::CelError if one fails and none is false.
-bool meets_conditions(const Json& conditions, const cel::Variables& variables);
+client::cel::Variables admission_variables(const AdmissionAttributes& admission, Authorizer& authorizer);
+/// All conditions hold. Throws client::cel::CelError if one fails and none is false.
+bool meets_conditions(const Json& conditions, const client::cel::Variables& variables);
 
 }  // namespace skidpad::fakes::kube_apiserver

@@ -32,11 +32,12 @@ std::string_view program_of(const HttpRequest& request) {
 bool is_change(const RequestInfo& info) { return info.verb == "update" || info.verb == "patch"; }
 bool is_write(const RequestInfo& info) { return is_change(info) || info.verb == "create" || info.verb == "delete" || info.verb == "deletecollection"; }
 /// What programs write all the time, whatever they are about.
-bool is_routine(const RequestInfo& info) { return info.resource == "leases" || info.resource == "events"; }
+bool is_routine(const CallTrouble::Host& host, const RequestInfo& info) { return info.resource == "leases" || info.resource == "events" || (host.is_also_routine && host.is_also_routine(info)); }
 
 /// From other calls of its kind. To remove one pod is the same step as to remove the next, and a Secret gets a new key at each try.
-std::string what_sets_apart(const HttpRequest& request, const RequestInfo& info) {
-  if (is_change(info)) return info.resource == "secrets" ? info.name : request.body;
+std::string what_sets_apart(const CallTrouble::Host& host, const HttpRequest& request, const RequestInfo& info) {
+  if (is_change(info) && info.resource == "secrets") return info.name;
+  if (is_change(info)) return host.body_as_text ? host.body_as_text(request) : request.body;
   std::string selectors;
   for (const auto& [key, value] : runtime::parse_query(request.query())) {
     if (key.ends_with("Selector")) selectors += value;
@@ -44,7 +45,8 @@ std::string what_sets_apart(const HttpRequest& request, const RequestInfo& info)
   return selectors;
 }
 
-HttpResponse refusal(ApiError error) {
+HttpResponse refusal(CallTrouble::Met* met, ApiError error) {
+  if (met != nullptr) met->status = error.code;
   HttpResponse response;
   response.status = error.code;
   response.headers.add("Content-Type", "application/json");
@@ -87,7 +89,11 @@ class Keeping final : public Passing {
 }  // namespace
 
 struct CallTrouble::Rule {
+  explicit Rule(const Host& host) : host(host) {}
+
+  const Host& host;
   Kind kind = Kind::conflict;
+  std::string_view word;
   std::string program;
   std::vector<std::string> addresses;
   std::string ordered_from, trial;  ///< where the order came from, and the User-Agent to try it with
@@ -99,22 +105,24 @@ struct CallTrouble::Rule {
   runtime::CallDice dice;
   runtime::CallDice steps, reads;  ///< writes that have gone through, and reads since the last different one
   CallChoice choice;
-  Revision begun_at = 0;
+  std::int64_t begun_at = 0;
   std::int64_t writes_left = 0;  ///< until the one that is held
   std::multiset<std::string> held;  ///< addresses of callers whose write is
+  std::map<std::string, int> releases;  ///< how often those of an address were let go
   runtime::Instant until{}, spared_until{};
   runtime::Event over;
 
   bool is_trial(const HttpRequest& request) const { return request.remote.address == ordered_from && request.headers.get("User-Agent") == trial; }
   bool is_from_there(const HttpRequest& request) const {
-    return is_trial(request) || std::find(addresses.begin(), addresses.end(), request.remote.address) != addresses.end();
+    const auto is_there = [&](const std::string& address) { return address == request.remote.address || (host.is_also_at && host.is_also_at(request, address)); };
+    return is_trial(request) || std::ranges::any_of(addresses, is_there);
   }
   bool draws(const HttpRequest& request, const RequestInfo& info, runtime::Instant now) {
     if (is_trial(request)) return true;
     const std::string call = info.verb + " " + info.resource + "/" + info.subresource;
     const std::string named = info.subresource.empty() ? call.substr(0, call.size() - 1) : call;
     if (!is_each_once) return choice.is_about(named) && dice.hits(call, share) && choice.takes(named);
-    const std::string content = what_sets_apart(request, info);
+    const std::string content = what_sets_apart(host, request, info);
     const std::string read = hits_reads_again && !is_write(info) ? call + info.name + content : "";
     if (!read.empty() && read == missed_read) spared_until = now;
     runtime::CallDice& known = read.empty() ? dice : reads;
@@ -131,8 +139,8 @@ struct CallTrouble::Rule {
   }
   /// Whether it is this write.
   bool counts_down_to(const HttpRequest& request, const RequestInfo& info, runtime::Instant now) {
-    if (is_each_once) return is_write(info) && !is_routine(info) && draws(request, info, now);
-    if (is_trial(request) || !is_write(info) || is_routine(info) || writes_left == 0) return false;
+    if (is_each_once) return is_write(info) && !is_routine(host, info) && draws(request, info, now);
+    if (is_trial(request) || !is_write(info) || is_routine(host, info) || writes_left == 0) return false;
     return --writes_left == 0;
   }
 };
@@ -160,17 +168,13 @@ class CallTrouble::EventGate final : public Passing {
   const HttpRequest& request_;
 };
 
-CallTrouble::CallTrouble(runtime::Runtime& runtime, const Store& store, Authenticator& authenticator, runtime::HttpHandler serve)
-    : runtime_(runtime), store_(store), authenticator_(authenticator), serve_(std::move(serve)) {}
-
 bool CallTrouble::means(const Rule& rule, const HttpRequest& request) const {
-  if (!rule.is_from_there(request)) return false;
-  if (program_of(request) == rule.program) return true;
-  try {
-    return authenticator_.authenticate(request).name == "system:serviceaccount:kube-system:" + rule.program;
-  } catch (const ApiError&) {  // the server itself will say so
-    return false;
-  }
+  return rule.is_from_there(request) && (program_of(request) == rule.program || host_.is_of_program(request, rule.program));
+}
+
+bool CallTrouble::overtakes_held_write(const HttpRequest& request, const RequestInfo& info) const {
+  const auto holds = [&](const auto& rule) { return rule.second->until > runtime_.now() && rule.second->held.contains(request.remote.address); };
+  return std::ranges::any_of(rules_, holds) && is_write(info) && !is_routine(host_, info);
 }
 
 bool CallTrouble::concerns(const HttpRequest& request) const {
@@ -189,7 +193,7 @@ CallTrouble::RulePointer CallTrouble::watched_by(const HttpRequest& request) con
 CallTrouble::RulePointer CallTrouble::met_by(const HttpRequest& request, const RequestInfo& info) const {
   if (!info.is_resource) return nullptr;
   const auto meets = [&](Rule& rule) {
-    if (rule.spares_leases && is_routine(info)) return false;
+    if (rule.spares_leases && is_routine(host_, info)) return false;
     switch (rule.kind) {
       case Kind::conflict: return (is_change(info) || info.subresource == "eviction") && rule.draws(request, info, runtime_.now());
       case Kind::failing:
@@ -216,13 +220,14 @@ Task<void> CallTrouble::wait_until_over(RulePointer rule) const {
 }
 
 Task<void> CallTrouble::hold(RulePointer rule, std::string address, runtime::Event& caller_gone) const {
-  const auto entry = rule->held.insert(std::move(address));
+  rule->held.insert(address);
   if (!rule->is_each_once) co_return co_await wait_until_over(rule);
-  while (!caller_gone.is_set() && !rule->over.is_set() && rule->until > runtime_.now()) (void)co_await caller_gone.wait_for(runtime_, std::chrono::milliseconds(100));
-  rule->held.erase(entry);
+  const int releases = rule->releases[address];
+  while (rule->releases[address] == releases && !caller_gone.is_set() && !rule->over.is_set() && rule->until > runtime_.now()) (void)co_await caller_gone.wait_for(runtime_, std::chrono::milliseconds(100));
+  if (rule->releases[address] == releases) rule->held.erase(rule->held.find(address));
 }
 
-Task<void> CallTrouble::handle(const HttpRequest& request, HttpResponder& responder) {
+Task<void> CallTrouble::handle(const HttpRequest& request, HttpResponder& responder, const runtime::HttpHandler& serve, Met* met) {
   if (is_test_order(request, trouble_path)) {
     (void)co_await responder.send(obey(request));
     co_return;
@@ -231,37 +236,38 @@ Task<void> CallTrouble::handle(const HttpRequest& request, HttpResponder& respon
   const RulePointer rule = met_by(request, info);
   if (rule == nullptr) {
     EventGate gate(*this, request, responder);
-    co_await serve_(request, gate);
+    co_await serve(request, gate);
     co_return;
   }
+  if (met != nullptr) met->trouble = rule->word;
   HttpRequest instead = request;
   Keeping unheard(responder);
   switch (rule->kind) {
     case Kind::conflict: {
       const std::string what = "Operation cannot be fulfilled on " + info.resource + (info.group.empty() ? "" : "." + info.group) + " " + in_quotes(info.name) + ": ";
-      (void)co_await responder.send(refusal(ApiError(409, "Conflict", what + object_modified)));
+      (void)co_await responder.send(refusal(met, ApiError(409, "Conflict", what + object_modified)));
       co_return;
     }
-    case Kind::throttled: (void)co_await responder.send(refusal(too_many_requests())); co_return;
-    case Kind::failing: (void)co_await responder.send(refusal(ApiError(500, "InternalError", "etcdserver: leader changed"))); co_return;
-    case Kind::timed_out: (void)co_await responder.send(refusal(ApiError(504, "Timeout", "Timeout: request did not complete within requested timeout - context deadline exceeded"))); co_return;
-    case Kind::answer_lost: co_await serve_(request, unheard); co_return;
+    case Kind::throttled: (void)co_await responder.send(refusal(met, too_many_requests())); co_return;
+    case Kind::failing: (void)co_await responder.send(refusal(met, ApiError(500, "InternalError", "etcdserver: leader changed"))); co_return;
+    case Kind::timed_out: (void)co_await responder.send(refusal(met, ApiError(504, "Timeout", "Timeout: request did not complete within requested timeout - context deadline exceeded"))); co_return;
+    case Kind::answer_lost: co_await serve(request, unheard); co_return;
     case Kind::lists_late:
       instead.target += std::string(request.query().empty() ? "?" : "&") + "resourceVersionMatch=Exact&resourceVersion=" + std::to_string(rule->begun_at);
-      co_await serve_(instead, responder);
+      co_await serve(instead, responder);
       co_return;
     case Kind::pages_expire: {
       if (request.query().find("continue=") != std::string_view::npos) {
-        (void)co_await responder.send(refusal(expired("The provided continue parameter is too old to display a consistent list result.")));
+        (void)co_await responder.send(refusal(met, expired("The provided continue parameter is too old to display a consistent list result.")));
         co_return;
       }
       const std::size_t begin = instead.target.find("limit=") + std::string_view("limit=").size();
       instead.target.replace(begin, std::min(instead.target.find('&', begin), instead.target.size()) - begin, "1");
-      co_await serve_(instead, responder);
+      co_await serve(instead, responder);
       co_return;
     }
     case Kind::hold_after:
-      co_await serve_(request, unheard);
+      co_await serve(request, unheard);
       co_await hold(rule, request.remote.address, responder.disconnected());
       if (unheard.kept) (void)co_await responder.send(std::move(*unheard.kept));
       co_return;
@@ -306,7 +312,8 @@ HttpResponse CallTrouble::obey(const HttpRequest& request) {
     return response;
   }
   if (known == rules_.end()) {
-    auto rule = std::make_shared<Rule>();
+    auto rule = std::make_shared<Rule>(host_);
+    rule->word = word->first;
     rule->kind = word->second;
     rule->program = text_at(told.value(), {"program"});
     for (const Json& address : runtime::list_at(told.value(), {"addresses"})) {
@@ -320,12 +327,15 @@ HttpResponse CallTrouble::obey(const HttpRequest& request) {
     rule->hits_reads_again = runtime::bool_at(told.value(), {"reads_again"});
     rule->dice = runtime::CallDice(static_cast<std::uint32_t>(runtime::integer_at(told.value(), {"seed"})));
     rule->choice = CallChoice(told.value());
-    rule->begun_at = store_.revision();
+    rule->begun_at = host_.revision();
     rule->writes_left = runtime::integer_at(told.value(), {"write"});
     rules_[id] = std::move(rule);
   }
   Rule& rule = *rules_[id];
   rule.until = runtime_.now() + lifetime;
+  for (const Json& address : runtime::list_at(told.value(), {"release"})) {
+    if (address.is_string() && rule.held.erase(address.get<std::string>()) > 0) ++rule.releases[address.get<std::string>()];
+  }
   response.headers.add("Content-Type", "application/json");
   answer["held"] = rule.held;
   rule.choice.answer(runtime::integer_at(told.value(), {"counted"}), answer);

@@ -4,27 +4,46 @@
 /// An administrator says so at /debug/call-trouble/ID: PUT {"program": "node-healer", "addresses": [...], "trouble": WORD, "share": CHANCE, "spares_leases": true, "write": N} begins
 /// it; with "each_once": true every different call meets it once, and a write is held until its caller is gone; with "reads_again": true as well, reads meet it again after each different write.
 /// It must be repeated within lifetime; the answer
-/// tells whose write is held: {"held": [ADDRESS, ...]}. DELETE ends it. A program is known by its User-Agent, or by its account in kube-system.
+/// tells whose write is held: {"held": [ADDRESS, ...]}. "release": [ADDRESS, ...] lets go of those writes. DELETE ends it. A program is known by its User-Agent, or by its account in kube-system.
 /// call_choice.hpp has what narrows it to some calls, and what both answers tell of those that were hit.
 /// Whoever gave the order meets it, too, and for certain, by calls as "PROGRAM/ID".
+/// The proxy in harness/driver/proxy does the same in front of any API server.
 /// Promise: no answer is a lie. A client that keeps to the API's contract gets over each of them.
 #pragma once
 
-#include "fakes/kube_apiserver/access/authenticator.hpp"
-#include "fakes/kube_apiserver/server/api_server.hpp"
+#include "fakes/kube_apiserver/server/request_info.hpp"
+#include "harness/runtime/http/http_server.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
+
+using runtime::Task;
 
 class CallTrouble {
  public:
   static constexpr runtime::Duration lifetime = std::chrono::seconds(10);  ///< whoever ordered it may have died
   static constexpr runtime::Duration lateness = std::chrono::seconds(5);   ///< of events
 
-  /// @param serve  answers what gets through
-  CallTrouble(runtime::Runtime& runtime, const Store& store, Authenticator& authenticator, runtime::HttpHandler serve);
+  /// What an API server and a proxy know in different ways. The last three may be null.
+  struct Host {
+    std::function<std::int64_t()> revision;
+    std::function<bool(const runtime::HttpRequest&, const std::string& program)> is_of_program;  ///< whatever its User-Agent says
+    std::function<bool(const runtime::HttpRequest&, const std::string& address)> is_also_at;     ///< beside the address that it comes from
+    std::function<bool(const RequestInfo&)> is_also_routine;                                     ///< beside Leases and Events
+    std::function<std::string(const runtime::HttpRequest&)> body_as_text;
+  };
+  /// What one call has met. It is filled in before the call is served.
+  struct Met {
+    std::string_view trouble;  ///< its word; "" for none
+    int status = 0;            ///< of an answer that was made up
+  };
+
+  CallTrouble(runtime::Runtime& runtime, Host host) : runtime_(runtime), host_(std::move(host)) {}
   /// Whether a request is to be handled here and not by the server itself.
   bool concerns(const runtime::HttpRequest& request) const;
-  Task<void> handle(const runtime::HttpRequest& request, runtime::HttpResponder& responder);
+  /// @param serve  answers what gets through
+  Task<void> handle(const runtime::HttpRequest& request, runtime::HttpResponder& responder, const runtime::HttpHandler& serve, Met* met = nullptr);
+  /// Whether this is a write of a caller that has another one held back.
+  bool overtakes_held_write(const runtime::HttpRequest& request, const RequestInfo& info) const;
 
  private:
   struct Rule;
@@ -53,9 +72,7 @@ class CallTrouble {
   Task<void> hold(RulePointer rule, std::string address, runtime::Event& caller_gone) const;
 
   runtime::Runtime& runtime_;
-  const Store& store_;
-  Authenticator& authenticator_;
-  runtime::HttpHandler serve_;
+  Host host_;
   std::map<std::string, RulePointer> rules_;
 };
 

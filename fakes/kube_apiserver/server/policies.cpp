@@ -1,9 +1,9 @@
 #include "fakes/kube_apiserver/server/policies.hpp"
 
 #include "fakes/kube_apiserver/api/selector.hpp"
-#include "fakes/kube_apiserver/cel/cel_program.hpp"
 #include "fakes/kube_apiserver/crd/custom_resources.hpp"
 #include "fakes/kube_apiserver/server/admission_match.hpp"
+#include "harness/client/cel/cel_program.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -12,8 +12,8 @@ using runtime::find;
 using runtime::list_at;
 using runtime::text_at;
 
-using cel::CelError;
-using cel::CelProgram;
+using client::cel::CelError;
+using client::cel::CelProgram;
 
 constexpr const char* policies_prefix = "/registry/validatingadmissionpolicies/";
 constexpr const char* bindings_prefix = "/registry/validatingadmissionpolicybindings/";
@@ -35,7 +35,7 @@ std::string one_line(const std::string& text) {
   return start == std::string::npos ? "" : text.substr(start, text.find_last_not_of(" \t\r\n") - start + 1);
 }
 
-std::string message_of(const Json& validation, const std::vector<std::string>& names, const cel::Variables& variables) {
+std::string message_of(const Json& validation, const std::vector<std::string>& names, const client::cel::Variables& variables) {
   const std::string expression = text_at(validation, {"messageExpression"});
   if (!expression.empty()) {
     try {
@@ -50,7 +50,7 @@ std::string message_of(const Json& validation, const std::vector<std::string>& n
 }
 
 /// What one policy says with one parameter.
-std::vector<Denial> evaluate(const Json& spec, cel::Variables variables) {
+std::vector<Denial> evaluate(const Json& spec, client::cel::Variables variables) {
   std::vector<Denial> denials;
   const bool ignore = text_at(spec, {"failurePolicy"}, "Fail") == "Ignore";
   try {
@@ -77,7 +77,7 @@ std::vector<Denial> evaluate(const Json& spec, cel::Variables variables) {
       failures[name] = "composited variable " + in_quotes(name) + " fails to evaluate: " + explained(error.message);
     }
   }
-  cel::Budget budget;
+  client::cel::Budget budget;
   for (const Json& validation : list_at(spec, {"validations"})) {
     const std::string expression = text_at(validation, {"expression"});
     try {
@@ -146,7 +146,7 @@ void admit_by_policies(ServerContext& context, Request& request, const char* ope
     std::vector<Denial> denials;
     try {
       for (const Json& parameter : policy_parameters(context.store, request, spec, binding)) {
-        cel::Variables variables = admission_variables(seen, context.authorizer);
+        client::cel::Variables variables = admission_variables(seen, context.authorizer);
         variables["params"] = parameter;
         for (Denial& denial : evaluate(spec, std::move(variables))) denials.push_back(std::move(denial));
       }

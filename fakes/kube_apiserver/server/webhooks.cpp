@@ -87,7 +87,7 @@ ServedVersion Webhooks::version_for(const Request& request, const Json& hook, co
   seen.resource = version.get();
   try {
     return meets_conditions(conditions, admission_variables(seen, context_.authorizer)) ? version : nullptr;
-  } catch (const cel::CelError& error) {
+  } catch (const client::cel::CelError& error) {
     if (text_at(hook, {"failurePolicy"}, "Fail") == "Ignore") return nullptr;
     throw forbidden(request.resource->group, request.resource->plural, request.info.name, error.message);
   }

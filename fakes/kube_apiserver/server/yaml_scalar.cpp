@@ -4,7 +4,7 @@
 #include <set>
 
 #include "fakes/kube_apiserver/api/utf8.hpp"
-#include "fakes/kube_apiserver/cel/text_patterns.hpp"
+#include "harness/client/cel/text_patterns.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -64,7 +64,7 @@ bool reads_as_other_type(std::string_view text) {
   constexpr std::size_t time_size_max = 64;
   static const std::string times(R"([-+]?\d[\d_]*(:[0-5]?\d)+(\.[\d_]*)?|)"  // 1:30, a number to base 60 for old readers
                                  R"(\d{4}-\d\d?-\d\d?([Tt]\d\d?:\d\d?:\d\d?(\.\d+)?(Z|[-+]\d\d:\d\d)| \d\d?:\d\d?:\d\d?(\.\d+)?)?)");
-  return text.size() <= time_size_max && cel::is_full_match(std::string(text), times);
+  return text.size() <= time_size_max && client::cel::is_full_match(std::string(text), times);
 }
 
 /// The styles in which the text would still be itself; double quotes always do.

@@ -4,11 +4,11 @@
 
 #include "harness/runtime/json.hpp"
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 
 /// @param operands  of a function, or a method's target and arguments
 std::uint64_t cost_of_call(const std::string& name, const std::vector<Json>& operands);
 /// What one step of a macro's loop costs beside the expression in it.
 std::uint64_t cost_of_step(const std::string& macro);
 
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 
 /// What the searches throw for an invalid pattern, in Go's words: "error parsing regexp: missing closing ): `(`".
 struct PatternError : std::runtime_error {
@@ -26,4 +26,4 @@ std::string first_match(const std::string& text, const std::string& pattern);
 /// @param limit  how many at most; below 0 all
 std::vector<std::string> all_matches(const std::string& text, const std::string& pattern, std::int64_t limit);
 
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

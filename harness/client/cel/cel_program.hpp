@@ -12,7 +12,7 @@
 
 #include "harness/runtime/json.hpp"
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 
 /// What the real evaluator says: "no such key: x", "index out of bounds: 3". Or, from compile(), what is wrong with the text.
 class CelError : public std::exception {
@@ -89,4 +89,4 @@ const Json& nothing();
 /// Null if it is no optional; else the list of its none or one values.
 const Json* optional_of(const Json& value);
 
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

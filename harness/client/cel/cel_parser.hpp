@@ -2,11 +2,11 @@
 /// Text of the Common Expression Language to a tree. Macros are recognised here; names are not looked up.
 #pragma once
 
-#include "fakes/kube_apiserver/cel/cel_program.hpp"
+#include "harness/client/cel/cel_program.hpp"
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 
 /// Throws CelError with "Syntax error: ...". Depth is bounded.
 Node parse_expression(const std::string& text);
 
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

@@ -1,8 +1,8 @@
-#include "fakes/kube_apiserver/cel/text_patterns.hpp"
+#include "harness/client/cel/text_patterns.hpp"
 
 #include <gtest/gtest.h>
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 namespace {
 
 TEST(TextPatterns, HaveTheSyntaxOfGo) {
@@ -29,4 +29,4 @@ TEST(TextPatterns, AreRefusedWithTheErrorsOfGo) {
 }
 
 }  // namespace
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

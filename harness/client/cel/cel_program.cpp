@@ -1,11 +1,11 @@
-#include "fakes/kube_apiserver/cel/cel_program.hpp"
+#include "harness/client/cel/cel_program.hpp"
 
-#include "fakes/kube_apiserver/cel/access_values.hpp"
-#include "fakes/kube_apiserver/cel/cel_cost.hpp"
-#include "fakes/kube_apiserver/cel/cel_parser.hpp"
-#include "fakes/kube_apiserver/cel/library_values.hpp"
+#include "harness/client/cel/access_values.hpp"
+#include "harness/client/cel/cel_cost.hpp"
+#include "harness/client/cel/cel_parser.hpp"
+#include "harness/client/cel/library_values.hpp"
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 namespace {
 
 constexpr const char* optional_key = "\1optional";
@@ -296,4 +296,4 @@ Json CelProgram::evaluate(const Variables& variables, Budget* budget) const {
 
 bool CelProgram::mentions(const std::string& variable) const { return speaks_of(root_, variable); }
 
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

@@ -1,8 +1,8 @@
-#include "fakes/kube_apiserver/cel/library_values.hpp"
+#include "harness/client/cel/library_values.hpp"
 
 #include <gtest/gtest.h>
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 namespace {
 
 std::string result_of(const std::string& text) {
@@ -45,4 +45,4 @@ TEST(LibraryValues, ComeToWhatKubernetesDocuments) {
 }
 
 }  // namespace
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

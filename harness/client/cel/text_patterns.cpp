@@ -1,4 +1,4 @@
-#include "fakes/kube_apiserver/cel/text_patterns.hpp"
+#include "harness/client/cel/text_patterns.hpp"
 
 #include <re2/re2.h>
 
@@ -7,7 +7,7 @@
 
 #include "harness/runtime/plain_text.hpp"
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 namespace {
 
 std::string as_go_reports(const RE2& invalid) {
@@ -81,4 +81,4 @@ std::vector<std::string> all_matches(const std::string& text, const std::string&
   return found;
 }
 
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

@@ -1,6 +1,6 @@
-#include "fakes/kube_apiserver/cel/cel_parser.hpp"
+#include "harness/client/cel/cel_parser.hpp"
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 namespace {
 
 constexpr int depth_max = 100;
@@ -439,4 +439,4 @@ Node parse_expression(const std::string& text) {
   throw CelError(unknown.complaints + problem);
 }
 
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

@@ -1,8 +1,8 @@
-#include "fakes/kube_apiserver/cel/cel_cost.hpp"
+#include "harness/client/cel/cel_cost.hpp"
 
 #include <cmath>
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 namespace {
 
 double size_of_operand(const Json& value) {
@@ -42,4 +42,4 @@ std::uint64_t cost_of_step(const std::string& macro) {
   return macro == "map" ? 12 : 1;
 }
 
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

@@ -3,9 +3,9 @@
 /// Source: the Kubernetes documentation of these libraries; Go's net/netip and net/url, whose forms they take.
 #pragma once
 
-#include "fakes/kube_apiserver/cel/cel_program.hpp"
+#include "harness/client/cel/cel_program.hpp"
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 
 /// Whether ip(text), cidr(text) or url(text) gives a value.
 bool is_library_value(const std::string& function, const std::string& text);
@@ -23,4 +23,4 @@ const std::string* text_of_library_value(const Json& value);
 /// None if the target is no such value. Throws CelError for a method it lacks.
 std::optional<Json> call_library_method(const Json& target, const std::string& name, const std::vector<Json>& arguments);
 
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

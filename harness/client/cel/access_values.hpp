@@ -3,13 +3,13 @@
 /// Source: the Kubernetes documentation of the authorizer library. Not here: the decisions (Variables::may).
 #pragma once
 
-#include "fakes/kube_apiserver/cel/cel_program.hpp"
+#include "harness/client/cel/cel_program.hpp"
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 
 /// @param request  of the resource that is admitted: group, resource, subresource, namespace, name
 Json authorizer_value(Json request);
 /// None if the target is no such value. Throws CelError for a method it lacks.
 std::optional<Json> call_access_method(const Json& target, const std::string& name, const std::vector<Json>& arguments, const AccessCheck& may);
 
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

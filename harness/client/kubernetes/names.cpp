@@ -1,29 +1,29 @@
-#include "fakes/kube_apiserver/api/names.hpp"
+#include "harness/client/kubernetes/names.hpp"
 
 #include <algorithm>
 #include <cctype>
 
-namespace skidpad::fakes::kube_apiserver {
+namespace skidpad::client {
 namespace {
 
 bool lower_or_digit(char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'); }
 bool letter_or_digit(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; }
 
-bool is_label(std::string_view text) {
+bool has_label_form(std::string_view text) {
   if (text.empty() || !lower_or_digit(text.front()) || !lower_or_digit(text.back())) return false;
   return std::all_of(text.begin(), text.end(), [](char c) { return lower_or_digit(c) || c == '-'; });
 }
 
-bool is_subdomain(std::string_view text) {
+bool has_subdomain_form(std::string_view text) {
   for (;;) {
     const std::size_t dot = text.find('.');
-    if (!is_label(text.substr(0, dot))) return false;
+    if (!has_label_form(text.substr(0, dot))) return false;
     if (dot == std::string_view::npos) return true;
     text.remove_prefix(dot + 1);
   }
 }
 
-bool is_name_part(std::string_view text) {
+bool has_name_part_form(std::string_view text) {
   if (text.empty() || !letter_or_digit(text.front()) || !letter_or_digit(text.back())) return false;
   return std::all_of(text.begin(), text.end(), [](char c) { return letter_or_digit(c) || c == '-' || c == '_' || c == '.'; });
 }
@@ -35,8 +35,8 @@ std::string no_more_than(std::size_t count) { return "must be no more than " + s
 Problems dns1123_label_problems(std::string_view text) {
   Problems problems;
   if (text.size() > 63) problems.push_back(no_more_than(63));
-  if (!is_label(text)) {
-    if (is_subdomain(text)) {
+  if (!has_label_form(text)) {
+    if (has_subdomain_form(text)) {
       problems.push_back("must not contain dots");
     } else {
       problems.push_back(
@@ -50,7 +50,7 @@ Problems dns1123_label_problems(std::string_view text) {
 Problems dns1123_subdomain_problems(std::string_view text) {
   Problems problems;
   if (text.size() > 253) problems.push_back(no_more_than(253));
-  if (!is_subdomain(text)) {
+  if (!has_subdomain_form(text)) {
     problems.push_back(
         "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric "
         "character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')");
@@ -61,7 +61,7 @@ Problems dns1123_subdomain_problems(std::string_view text) {
 Problems dns1035_label_problems(std::string_view text) {
   Problems problems;
   if (text.size() > 63) problems.push_back(no_more_than(63));
-  if (!is_label(text) || !(text.front() >= 'a' && text.front() <= 'z')) {
+  if (!has_label_form(text) || !(text.front() >= 'a' && text.front() <= 'z')) {
     problems.push_back(
         "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric "
         "character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')");
@@ -92,7 +92,7 @@ Problems qualified_name_problems(std::string_view text) {
   } else if (name.size() > 63) {
     problems.push_back("name part " + no_more_than(63));
   }
-  if (!is_name_part(name)) {
+  if (!has_name_part_form(name)) {
     problems.push_back(
         "name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or "
         "'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')");
@@ -103,7 +103,7 @@ Problems qualified_name_problems(std::string_view text) {
 Problems label_value_problems(std::string_view text) {
   Problems problems;
   if (text.size() > 63) problems.push_back(no_more_than(63));
-  if (!text.empty() && !is_name_part(text)) {
+  if (!text.empty() && !has_name_part_form(text)) {
     problems.push_back(
         "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric "
         "character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')");
@@ -145,4 +145,4 @@ Problems port_name_problems(std::string_view text) {
   return problems;
 }
 
-}  // namespace skidpad::fakes::kube_apiserver
+}  // namespace skidpad::client

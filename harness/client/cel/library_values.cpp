@@ -1,15 +1,15 @@
-#include "fakes/kube_apiserver/cel/library_values.hpp"
+#include "harness/client/cel/library_values.hpp"
 
 #include <algorithm>
 #include <array>
 #include <charconv>
 
-#include "fakes/kube_apiserver/api/names.hpp"
+#include "harness/client/kubernetes/names.hpp"
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/http/http.hpp"
 #include "harness/runtime/time.hpp"
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 namespace {
 
 constexpr const char* ip_key = "\1ip";
@@ -330,4 +330,4 @@ std::optional<Json> call_library_method(const Json& target, const std::string& n
   return problems.empty() ? nothing() : some(Json(problems));
 }
 
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

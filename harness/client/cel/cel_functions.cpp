@@ -1,12 +1,12 @@
 #include <cmath>
 
-#include "fakes/kube_apiserver/api/schema.hpp"
-#include "fakes/kube_apiserver/cel/cel_program.hpp"
-#include "fakes/kube_apiserver/cel/library_values.hpp"
-#include "fakes/kube_apiserver/cel/text_patterns.hpp"
+#include "harness/client/cel/cel_program.hpp"
+#include "harness/client/cel/library_values.hpp"
+#include "harness/client/cel/text_patterns.hpp"
+#include "harness/client/kubernetes/exact_quantity.hpp"
 #include "harness/runtime/time.hpp"
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 namespace {
 
 constexpr const char* quantity_key = "\1quantity";
@@ -34,10 +34,16 @@ std::int64_t integer_of(const Json& value) {
 
 bool is_quantity(const std::string& text) {
   try {
-    return !canonical_quantity(text).empty();
-  } catch (const DecodeError&) {
+    exact_quantity::parse(text);
+    return true;
+  } catch (const std::invalid_argument&) {
     return false;
   }
+}
+
+int compare_quantities(std::string_view a, std::string_view b) {
+  const auto left = exact_quantity::parse(a).nano, right = exact_quantity::parse(b).nano;
+  return left < right ? -1 : left > right ? 1 : 0;
 }
 
 /// Positions in text count characters, not bytes.
@@ -431,4 +437,4 @@ Json call_method(const Json& target, const std::string& name, const std::vector<
   no_overload();
 }
 
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

@@ -1,8 +1,8 @@
-// Instrumented: fakes/kube_apiserver/cel
-#include "fakes/kube_apiserver/cel/cel_program.hpp"
+// Instrumented: harness/client/cel
+#include "harness/client/cel/cel_program.hpp"
 #include "harness/runtime/fuzz_testing.hpp"
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 
 SKIDPAD_FUZZ(cel, {"self.min <= self.max && size(self.tags) == 2", "!has(self.none) || self.fix.startsWith('f')", "self.tags.all(t, t.matches('^[a-z]$'))",
                    "self.map.filter(k, self.map[k].v > 1).map(k, k + '!').join(',')", "self.?none.orValue({'a': [1, 2.5, b'x']}) != null ? -7 / 2 + 7 % 4 : 3",
@@ -19,4 +19,4 @@ SKIDPAD_FUZZ(cel, {"self.min <= self.max && size(self.tags) == 2", "!has(self.no
   }
 }
 
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

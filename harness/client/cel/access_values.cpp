@@ -1,6 +1,6 @@
-#include "fakes/kube_apiserver/cel/access_values.hpp"
+#include "harness/client/cel/access_values.hpp"
 
-namespace skidpad::fakes::kube_apiserver::cel {
+namespace skidpad::client::cel {
 namespace {
 
 constexpr const char* access_key = "\1access";  // what kind of value it is
@@ -49,4 +49,4 @@ std::optional<Json> call_access_method(const Json& target, const std::string& na
   throw CelError("no such overload");
 }
 
-}  // namespace skidpad::fakes::kube_apiserver::cel
+}  // namespace skidpad::client::cel

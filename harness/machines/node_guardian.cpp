@@ -54,6 +54,7 @@ void NodeGuardian::show(const std::string& text) const {
 }
 
 Task<Result<void>> NodeGuardian::arm() {
+  const runtime::Mutex::Held held = co_await arming_.lock();
   if (armed_) co_return success();
   if (!deadline_) deadline_ = runtime_.now() + options_.guardian_deadline;
   const Duration left = *deadline_ - runtime_.now();

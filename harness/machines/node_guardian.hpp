@@ -5,6 +5,7 @@
 #pragma once
 
 #include "harness/machines/node_access.hpp"
+#include "harness/runtime/sync.hpp"
 
 namespace skidpad::machines {
 
@@ -68,6 +69,7 @@ class NodeGuardian {
   GuardedDirectories directories_;
   std::string journal_;
   std::map<std::string, bool> held_;  ///< by name: whether it is kept
+  runtime::Mutex arming_;             ///< faults that come at once must start one guardian
   bool armed_ = false;
   std::optional<runtime::Instant> deadline_;
   std::unique_ptr<runtime::TaskGroup> heart_;

@@ -1,6 +1,7 @@
 #include "harness/check/causes.hpp"
 
 #include "harness/check/describe.hpp"
+#include "harness/history/object_events.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -57,6 +58,9 @@ std::vector<std::string> causes_of(const JudgedRun& run) {
   add_unhealthy_members(run, "etcd", "etcd", lines);
   add_unhealthy_members(run, "api", "the API server", lines);
   std::set<std::string> diagnosed;
+  for (const auto* const stuck : run.all<history::StuckObject>()) {
+    if (diagnosed.insert(stuck->subject).second) lines.push_back(stuck->text());
+  }
   for (const auto* const diagnosis : run.all<history::Diagnosis>()) {
     lines.push_back(diagnosis->subject + ": " + diagnosis->why);
     diagnosed.insert(diagnosis->subject);

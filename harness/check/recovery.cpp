@@ -4,6 +4,7 @@
 
 #include "harness/check/judged_run.hpp"
 #include "harness/check/remediations.hpp"
+#include "harness/history/object_events.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -105,6 +106,31 @@ class LayerTracker {
   std::map<Phase, Milestone> stated_;
 };
 
+/// ": StatefulSet shop/db (1 of 2 ready): pod ..." for the layer of objects, and "" for the others.
+std::string what_is_stuck(const JudgedRun& run, std::string_view layer) {
+  if (layer != history::objects_layer) return "";
+  std::string wrong;
+  for (const Seen& event : run.events) {
+    if (const Level* const level = event.level(layer)) wrong = level->unhealthy.empty() ? "" : ": " + level->unhealthy.begin()->second;
+    if (const auto* const stuck = event.as<history::StuckObject>(); stuck != nullptr && !stuck->pods.empty() && wrong.ends_with(stuck->summary)) wrong += ": " + stuck->pods.front();
+  }
+  return wrong;
+}
+
+/// Steps add objects to the steady state and take others away. The layer is as large as it ever was, and lacks only those that are broken.
+std::int64_t most_objects(const JudgedRun& run) {
+  std::int64_t most = 0;
+  for (const Seen& event : run.events) {
+    if (const Level* const level = event.level(history::objects_layer)) most = std::max(most, level->wanted);
+  }
+  return most;
+}
+
+Level among_objects(Level level, std::int64_t count) {
+  level.healthy += count - std::exchange(level.wanted, count);
+  return level;
+}
+
 /// Collects what was disturbed from the first fault on, and when the last of it came back.
 class Return {
  public:
@@ -140,10 +166,10 @@ class Return {
     layer.lacking = lacking.until(run_.end);
     std::erase_if(layer.lacking, [this](Interval time) { return time.end == *recovery_.injected && time.end < run_.end; });
     layer.is_whole = !lacking.is_open();
-    layer.is_judged = !layer.levels.empty() && (named.empty() || std::ranges::count(named, layer.layer) > 0);
+    layer.is_judged = !layer.levels.empty() && (named.empty() || layer.layer == history::objects_layer || std::ranges::count(named, layer.layer) > 0);
     if (!layer.is_judged) return;
     for (const Interval time : layer.lacking) (is_only_held(layer.layer, time) ? held_ : disturbed_).push_back(time);
-    if (!layer.is_whole) recovery_.missing.push_back(layer.layer + " " + std::to_string(layer.last) + "/" + std::to_string(layer.wanted));
+    if (!layer.is_whole) recovery_.missing.push_back(layer.layer + " " + std::to_string(layer.last) + "/" + std::to_string(layer.wanted) + what_is_stuck(run_, layer.layer));
     // Another instance took a Lease over, though no pod was seen to fail.
     if (const auto led = layer.milestones.find(Phase::converged); led != layer.milestones.end() && layer.lacking.empty()) disturbed_.push_back({led->second.time, led->second.time});
   }
@@ -169,7 +195,7 @@ class Return {
   bool is_only_held(std::string_view layer, Interval time) const {
     static const std::map<std::string_view, std::string_view> conditions{{"nodes", "nodes_ready"}, {"workload", "pods_ready"}, {"etcd", "etcd_healthy"}, {"api", "api_servers_ready"}};
     const auto* const look = run_.last<history::SteadyStateLook>();
-    if (look == nullptr || (conditions.contains(layer) && std::ranges::count(look->conditions, conditions.at(layer), &history::SteadyStateLook::Condition::name) > 0)) return false;
+    if (look == nullptr || layer == history::objects_layer || (conditions.contains(layer) && std::ranges::count(look->conditions, conditions.at(layer), &history::SteadyStateLook::Condition::name) > 0)) return false;
     return std::ranges::any_of(run_.faults, [time](const FaultInterval& fault) { return fault.healed && Interval{fault.injected, *fault.healed}.contains(time.begin); });
   }
 
@@ -241,6 +267,8 @@ Recovery recovery_of(const JudgedRun& run) {
 
   Recovery recovery;
   bool was_hit = false;
+  const std::int64_t objects = most_objects(run);
+  if (objects > 0) tracker(std::string(history::objects_layer)).level({{run.phase("faults").value_or(run.end), ""}, objects, objects}, false);
   for (const Seen& event : run.events) {
     const bool after_fault = recovery.injected.has_value();
     if (const FaultInterval* const fault = run.fault_at(event)) {
@@ -250,7 +278,7 @@ Recovery recovery_of(const JudgedRun& run) {
     } else if (const auto* const object = event.as<ObjectSeen>()) {
       if (!object->layer.empty()) tracker(object->layer).object(*object, after_fault);
     } else if (const auto* const level = event.as<Level>()) {
-      tracker(level->subject).level(*level, after_fault);
+      tracker(level->subject).level(level->subject == history::objects_layer ? among_objects(*level, objects) : *level, after_fault);
     } else if (!after_fault) {
       continue;
     } else if (const auto* const told = event.as<KubernetesEvent>()) {

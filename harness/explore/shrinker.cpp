@@ -165,7 +165,7 @@ std::vector<Shrinker::Candidate> Shrinker::simpler() const {
     if (!scenario || vain_steps_.contains(step) || *scenario == smallest_ || std::any_of(all.begin(), all.end(), is_same)) return;
     if (find_contradiction(*scenario) || find_contradiction(*scenario, timer_value_) || (strands_worker(*scenario) && !strands_worker(smallest_))) return;
     if (faults_of_creation(*scenario) != faults_of_creation(smallest_)) return;
-    if (!smallest_.expect.end.empty() && scenario->faults != smallest_.faults) return;  // other faults have another end
+    if (!(smallest_.expect.end.empty() && smallest_.expect.objects.empty()) && scenario->faults != smallest_.faults) return;  // other faults have another end
     if (drops_withdrawal(*scenario, smallest_)) return;
     if (unapproved_losses(*scenario) > unapproved_losses(smallest_)) return;
     all.push_back({std::move(*scenario), std::move(step)});

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/cluster/addon.hpp"
+#include "harness/scenario/objects/planned_objects.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -41,6 +42,7 @@ std::string fit_lost_machines(Scenario& scenario, const cluster::ExistingCluster
 }
 
 std::string do_without_lost_workers(Scenario& scenario, Fit& fit) {
+  if (is_about_objects(scenario)) return "";  // its own `nodes_ready` says whether they must come back, as on any other cluster
   std::uint32_t lost = 0;
   for (const Fault& fault : scenario.faults) {
     if (loses_power_for_good(fault)) lost += node_count(scenario.topology, fault.target);

@@ -382,6 +382,16 @@ bool is_function(const std::string& name) {
   return names.contains(name);
 }
 
+bool is_method(const std::string& name) {
+  static const std::set<std::string> names = {
+      "charAt", "compareTo", "contains", "containsCIDR", "containsIP", "endsWith", "equivalent", "family", "find", "findAll", "format", "getEscapedPath",
+      "getHost", "getHostname", "getHours", "getMilliseconds", "getMinutes", "getPort", "getQuery", "getScheme", "getSeconds", "hasValue", "indexOf", "intersects",
+      "ip", "isCanonical", "isGlobalUnicast", "isGreaterThan", "isLessThan", "isLinkLocalMulticast", "isLinkLocalUnicast", "isLoopback", "isSorted", "isUnspecified", "join", "lastIndexOf",
+      "lowerAscii", "masked", "matches", "max", "min", "named", "none", "of", "ofNonZeroValue", "or", "orValue", "prefixLength",
+      "replace", "sign", "size", "split", "startsWith", "substring", "sum", "trim", "upperAscii", "validate", "value"};
+  return names.contains(name) || is_named_format(name);
+}
+
 bool is_type_name(const std::string& name) {
   static const std::set<std::string> names = {"int", "uint", "double", "bool", "string", "bytes", "list", "map", "null_type", "type"};
   return names.contains(name);

@@ -79,6 +79,8 @@ std::string complaint(const std::string& text, std::size_t at, const std::string
 Json call_function(const std::string& name, const std::vector<Json>& arguments);
 Json call_method(const Json& target, const std::string& name, const std::vector<Json>& arguments);
 bool is_function(const std::string& name);
+/// Of any value but an `authorizer`.
+bool is_method(const std::string& name);
 /// "string", "int": names that stand for types in rules, and their values.
 bool is_type_name(const std::string& name);
 Json type_value(const std::string& name);

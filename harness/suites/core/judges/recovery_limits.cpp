@@ -6,7 +6,7 @@ namespace {
 
 /// The layers and the probes are followed all along. Other conditions of a steady state are looked at only when all faults are made.
 std::string condition_seen_too_late(const JudgedRun& run, Duration limit) {
-  constexpr std::string_view followed[] = {"nodes_ready", "pods_ready", "etcd_healthy", "api_servers_ready", "probe_success"};
+  constexpr std::string_view followed[] = {"nodes_ready", "pods_ready", "etcd_healthy", "api_servers_ready", "objects", "probe_success"};
   const auto* const last = run.last<history::SteadyStateLook>();
   if (last == nullptr || !run.recovery.steady_again || run.recovery.since_fault(*run.recovery.steady_again) <= limit) return "";
   const auto other = std::ranges::find_if(last->conditions, [&](const auto& condition) { return std::ranges::count(followed, condition.name) == 0; });

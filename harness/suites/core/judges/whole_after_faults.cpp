@@ -1,4 +1,5 @@
 // Whether every layer is whole soon after the faults, and stays so, by the timers alone: no scenario has to say how soon.
+#include "harness/history/object_events.hpp"
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -29,7 +30,7 @@ Findings judge_whole_after_faults(const JudgedRun& run) {
     if (!floors.at(round)) continue;
     within = whole_again_within(run.timers, *floors[round]);
     for (const LayerRecovery& layer : run.recovery.layers) {
-      if (!layer.is_judged) continue;
+      if (!layer.is_judged || layer.layer == history::objects_layer) continue;
       Duration until = over;
       for (const Interval lack : layer.lacking) until = lack.begin < end ? std::max(until, std::min(lack.end, end)) : until;
       latest = std::max(latest.value_or(Duration::zero()), until - over);
@@ -48,7 +49,7 @@ const GuaranteeType guarantee::whole_after_faults{
     .name = "whole_after_faults",
     .claim = "Every layer was healthy soon after the last fault, and stayed healthy",
     .when = "the timers bound the recovery from the faults",
-    .details = "The limit is three times what the timers explain, plus time for the work. If a replacement is lost before the node healer has seen it join, `healer_never_joined_after` is added.",
+    .details = "The limit is three times what the timers explain, plus time for the work. If a replacement is lost before the node healer has seen it join, `healer_never_joined_after` is added. The layer `objects` is left to `recovery_within_limit`, because no timer of the cluster bounds an application.",
     .extent = Extent::outcome,
     .judge_faults = judge_whole_after_faults,
     .traits = about_recovery};

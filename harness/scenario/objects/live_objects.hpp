@@ -1,0 +1,42 @@
+/// @file live_objects.hpp
+/// The objects of one kind, by list and watch. Unlike an informer it knows when its copy may be stale: a watch can stay open and silent on an
+/// API server that has lost etcd, so only a consistent list counts as contact.
+#pragma once
+
+#include "harness/client/kubernetes/informer.hpp"
+
+namespace skidpad::scenario {
+
+class LiveObjects {
+ public:
+  LiveObjects(client::KubernetesClient& api, client::ResourceType type, client::ListOptions which) : api_(api), type_(std::move(type)), which_(std::move(which)) {}
+
+  /// With the keys that changed together, also after a list that changed nothing or failed. Must not wait.
+  std::function<void(const std::vector<std::string>& keys, bool after_list)> on_change;
+
+  /// Until stopped.
+  runtime::Task<void> run();
+  /// Gives up the watch, and lists again.
+  void refresh();
+  /// Until the list that is due has been answered, or trouble() says why not.
+  runtime::Event& settled() { return settled_; }
+  /// Why the copy is no evidence; "" if it is.
+  const std::string& trouble() const { return trouble_; }
+  const client::Store& store() const { return store_; }
+
+ private:
+  runtime::Task<std::string> list_until_answered();
+  void replace(const std::vector<client::ObjectPointer>& objects);
+  runtime::Task<void> watch(std::string version);
+  runtime::Task<void> watch_until_refreshed(std::string version);
+
+  client::KubernetesClient& api_;
+  const client::ResourceType type_;
+  const client::ListOptions which_;
+  client::Store store_;
+  std::string trouble_ = "not listed yet";
+  runtime::Event settled_;
+  runtime::StopState* watching_ = nullptr;
+};
+
+}  // namespace skidpad::scenario

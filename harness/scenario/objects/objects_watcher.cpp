@@ -1,0 +1,159 @@
+#include "harness/scenario/objects/objects_watcher.hpp"
+
+#include "harness/scenario/objects/check_problems.hpp"
+#include "harness/scenario/objects/readiness.hpp"
+#include "harness/scenario/objects/steady_objects.hpp"
+#include "harness/scenario/objects/stuck.hpp"
+#include "harness/scenario/run_context.hpp"
+
+namespace skidpad::scenario {
+namespace {
+
+using namespace std::chrono_literals;
+
+class ObjectsWatcher final : public Watcher {
+ public:
+  using Watcher::Watcher;
+
+  void begin_before_creation() override {
+    watch_.emplace(run_);
+    run_.objects = &steady_.emplace(run_, *watch_);
+    watch_->on_change = [this](std::size_t id) {
+      steady_->update(id);
+      if (const auto found = expected_by_id_.find(id); found != expected_by_id_.end()) update(expected_[found->second]);
+    };
+  }
+
+  Task<void> prepare() override {
+    const Scenario& scenario = run_.plan.scenario;
+    for (const Manifest& manifest : run_.installed) {
+      if (manifest.is_steady) co_await steady_->join(manifest.object);
+    }
+    for (const OwnDeployment& own : scenario.controllers.own) {
+      const client::NamespacedName place = client::split_key(own.deployment);
+      const Json deployment = {{"apiVersion", "apps/v1"}, {"kind", "Deployment"}, {"metadata", {{"namespace", place.namespace_name}, {"name", place.name}}}};
+      co_await steady_->join(deployment);
+    }
+    for (std::size_t i = 0; i < scenario.steady_state.objects.size(); ++i) {
+      const auto id = co_await add(scenario.steady_state.objects[i]);
+      if (!id) give_up(scenario.steady_state.objects[i], object_check_path("steady_state", i), id.error());
+      steady_->include(id.value());
+    }
+    for (const ObjectExpectation& expectation : scenario.expect.objects) co_await expect(expectation);
+  }
+
+  /// What must hold always has to begin with the steady state.
+  void add_conditions(std::vector<Condition>& conditions) const override {
+    steady_->add_condition(conditions);
+    for (const Expected& one : expected_) {
+      if (one.seen.always && !is_recording_) conditions.push_back({.name = one.seen.subject, .ok = one.seen.holds == true, .observed = one.seen.observed});
+    }
+  }
+
+  void begin_in_steady_state() override {
+    is_recording_ = true;
+    steady_->record();
+    for (const Expected& one : expected_) record(one);
+  }
+
+  Task<void> settle() override {
+    while (std::ranges::any_of(expected_, [this](const Expected& one) { return is_awaited(one); })) co_await run_.runtime.sleep_for(100ms);
+  }
+
+  Task<void> audit() override {
+    co_await watch_->confirm();
+    if (!steady_->culprits().empty()) steady_->record();
+    for (Expected& one : expected_) {
+      one.seen.last = true;
+      record(one);
+    }
+    watch_->on_change = nullptr;
+    co_await diagnose();
+  }
+
+  Task<void> diagnose() override {
+    constexpr std::size_t explained_max = 5;
+    if (!watch_) co_return;
+    std::vector<Culprit> culprits = steady_->culprits();
+    for (const auto& [id, index] : expected_by_id_) {
+      if (expected_[index].seen.last || expected_[index].seen.always) std::ranges::copy(watch_->holding(id).culprits, std::back_inserter(culprits));
+    }
+    for (const Culprit& culprit : culprits) {
+      if (explained_.size() == explained_max || !explained_.insert(object_title(*culprit.object)).second) continue;
+      const history::StuckObject stuck = co_await explain_stuck(*run_.admin, culprit.type, *culprit.object, culprit.summary);
+      run_.recorder.event(run_.now(), stuck.subject, stuck);
+    }
+  }
+
+ private:
+  struct Expected {
+    std::size_t id = 0;
+    history::ExpectedObjects seen;
+    Instant since{};
+  };
+
+  /// An operator may create its definitions when it starts.
+  Task<runtime::Result<std::size_t>> add(const ObjectCheck& check) { return watch_->add(check, run_.installed.empty() ? 0s : 10s); }
+
+  [[noreturn]] void give_up(const ObjectCheck& check, const std::string& path, const runtime::Error& error) const {
+    if (is_bad_kind(error)) run_.refuse(path + (check.kind ? ".kind" : ""), error.message);
+    run_.abort(path + ": " + error.message);
+  }
+
+  Task<void> expect(const ObjectExpectation& expectation) {
+    const std::size_t index = expected_.size();
+    history::ExpectedObjects& seen = expected_.emplace_back().seen;
+    seen.subject = object_check_path("expect", index);
+    seen.always = expectation.always.value_or(false);
+    if (expectation.within) seen.within = std::max<Duration>(run_.plan.resolved(*expectation.within), 1ms);
+    const auto id = co_await add(expectation.check);
+    if (id) co_return follow(index, id.value());
+    const bool may_come = std::ranges::any_of(run_.plan.scenario.faults, [](const Fault& fault) { return fault.kind->word == "apply"; });
+    if (!may_come || seen.always || id.error().code != runtime::ErrorCode::not_found) give_up(expectation.check, seen.subject, id.error());
+    seen.observed = id.error().message;
+    run_.tasks.spawn("awaited kind", follow_once_served(index, expectation.check));
+  }
+
+  Task<void> follow_once_served(std::size_t index, ObjectCheck check) {
+    const auto id = co_await watch_->add(std::move(check), 999h);
+    if (id) follow(index, id.value());
+  }
+
+  void follow(std::size_t index, std::size_t id) {
+    expected_by_id_[id] = index;
+    expected_[index].id = id;
+    update(expected_[index]);
+  }
+
+  void update(Expected& one) {
+    Holding holding = watch_->holding(one.id);
+    const std::optional<bool> holds = holding.known ? std::optional(holding.holds) : std::nullopt;
+    one.seen.observed = std::move(holding.observed);
+    if (std::exchange(one.seen.holds, holds) == holds) return;
+    one.since = run_.runtime.now();
+    if (is_recording_) record(one);
+  }
+
+  void record(const Expected& one) const { run_.recorder.event(run_.now(), one.seen.subject, one.seen); }
+
+  /// Until it has held for as long as a steady state must, or its time is up.
+  bool is_awaited(const Expected& one) const {
+    const Duration hold = run_.plan.resolved(run_.plan.scenario.steady_state.hold);
+    const Duration limit = one.seen.within > Duration::zero() ? one.seen.within : run_.plan.resolved(run_.plan.scenario.deadline);
+    const Instant now = run_.runtime.now();
+    return !one.seen.always && now <= run_.first_fault.value_or(*run_.faults_began) + limit + hold && (one.seen.holds != true || now < one.since + hold);
+  }
+
+  std::optional<ObjectWatch> watch_;
+  std::optional<SteadyObjects> steady_;
+  std::deque<Expected> expected_;
+  std::map<std::size_t, std::size_t> expected_by_id_;
+  std::set<std::string> explained_;
+  bool is_recording_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Watcher> objects_watcher_for(RunContext& run) { return std::make_unique<ObjectsWatcher>(run); }
+
+}  // namespace skidpad::scenario

@@ -1,0 +1,86 @@
+#include "harness/scenario/objects/steady_objects.hpp"
+
+#include "harness/history/object_events.hpp"
+#include "harness/scenario/objects/readiness.hpp"
+#include "harness/scenario/run_context.hpp"
+
+namespace skidpad::scenario {
+namespace {
+
+constexpr std::size_t broken_members_named_max = 5;
+
+std::string steady_key_of(const Json& object) { return api_group_of(object) + " " + object_title(object); }
+
+}  // namespace
+
+Task<void> SteadyObjects::join(Json object) {
+  if (joined_.contains(steady_key_of(object))) co_return;
+  ObjectCheck ready{.kind = runtime::text_at(object, {"kind"}), .api_version = runtime::text_at(object, {"apiVersion"}), .namespace_name = client::namespace_of(object), .name = client::name_of(object)};
+  CompiledCheck check = compile_check(ready, "");
+  check.rules.front().may_be_gone = !runtime::find(object, {"spec", "ttlSecondsAfterFinished"}).is_null();
+  const auto id = co_await watch_.add(std::move(check), std::chrono::seconds(10));
+  if (!id) {
+    unwatched_ = object_title(object) + " (cannot be watched: " + id.error().message + ")";
+    co_return;
+  }
+  const client::ResourceType& type = watch_.first_type(id.value());
+  joined_[steady_key_of(object)] = {id.value(), type.namespaced() ? client::namespace_of(object) : "", type.plural + "." + type.group};
+  include(id.value());
+}
+
+void SteadyObjects::leave(const Json& object) {
+  const std::string kind = runtime::text_at(object, {"kind"}), name = client::name_of(object), key = steady_key_of(object);
+  const std::size_t count = std::erase_if(joined_, [&](const auto& entry) {
+    const Joined& member = entry.second;
+    if (entry.first != key && !(kind == "Namespace" && member.namespace_name == name) && !(kind == "CustomResourceDefinition" && member.definition == name)) return false;
+    members_.erase(member.id);
+    broken_.erase(member.id);
+    unread_.erase(member.id);
+    return true;
+  });
+  if (count > 0 && is_recording_) record();
+}
+
+void SteadyObjects::include(std::size_t id) {
+  members_.insert(id);
+  update(id);
+  if (is_recording_ && !broken_.contains(id)) record();
+}
+
+void SteadyObjects::update(std::size_t id) {
+  if (!members_.contains(id)) return;
+  Holding holding = watch_.holding(id);
+  if (!holding.known) {
+    unread_[id] = std::move(holding.observed);
+    return;
+  }
+  unread_.erase(id);
+  const bool has_changed = holding.holds ? broken_.erase(id) > 0 : broken_.insert_or_assign(id, std::move(holding)).second;
+  if (has_changed && is_recording_) record();
+}
+
+void SteadyObjects::record() {
+  if (!std::exchange(is_recording_, true) && members_.empty()) return;
+  history::Level level{.healthy = std::ssize(members_) - std::ssize(broken_), .wanted = std::ssize(members_)};
+  for (auto one = broken_.begin(); one != broken_.end() && level.unhealthy.size() < broken_members_named_max; ++one) {
+    const Holding& holding = one->second;
+    level.unhealthy.try_emplace(holding.culprits.empty() ? "check " + std::to_string(one->first) : object_title(*holding.culprits.front().object), holding.observed);
+  }
+  run_.recorder.event(run_.now(), std::string(history::objects_layer), level);
+}
+
+void SteadyObjects::add_condition(std::vector<Condition>& conditions) const {
+  if (members_.empty() && unwatched_.empty()) return;
+  std::string wrong = unread_.empty() ? unwatched_ : unread_.begin()->second;
+  if (wrong.empty() && !broken_.empty()) wrong = broken_.begin()->second.observed;
+  const std::string count = std::to_string(members_.size() - broken_.size()) + " of " + std::to_string(members_.size());
+  conditions.push_back({.name = std::string(history::objects_layer), .ok = wrong.empty(), .observed = wrong.empty() ? count : count + ": " + wrong, .expected = "all"});
+}
+
+std::vector<Culprit> SteadyObjects::culprits() const {
+  std::vector<Culprit> all;
+  for (const auto& [id, holding] : broken_) all.insert(all.end(), holding.culprits.begin(), holding.culprits.end());
+  return all;
+}
+
+}  // namespace skidpad::scenario

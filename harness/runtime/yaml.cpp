@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "harness/runtime/plain_text.hpp"
+#include "harness/runtime/yaml_scalar.hpp"
 
 namespace skidpad::runtime {
 namespace {
@@ -155,6 +156,15 @@ Result<Json> parse_yaml(std::string_view text, std::vector<std::string>& doubled
   TRY(auto documents, read_documents(text, values_max_default, &doubled));
   return only_one(std::move(documents));
 }
+
+Json yaml_scalar_as_json(const YamlValue& scalar) { return scalar_as_json(scalar); }
+
+Result<std::vector<YamlValue>> parse_yaml_documents_as_written(std::string_view bytes, std::size_t values_max) {
+  TRY(const std::string text, yaml_text_of(bytes));
+  return trees_of(text, values_max);
+}
+
+Result<Json> yaml_as_json(const YamlValue& tree) { return tree_as_json(tree, nullptr); }
 
 Result<YamlValue> parse_yaml_as_written(std::string_view bytes) {
   TRY(const std::string text, yaml_text_of(bytes));

@@ -4,6 +4,7 @@
 
 #include "harness/cluster/existing_cluster.hpp"
 #include "harness/cluster/installed_controllers.hpp"
+#include "harness/cluster/installed_objects.hpp"
 #include "harness/cluster/object_undo.hpp"
 #include "harness/driver/process/process_table.hpp"
 
@@ -47,16 +48,23 @@ Task<Result<std::vector<RunNamespace>>> namespaces_of_runs(client::KubernetesCli
 }
 
 Task<Result<void>> remove_run_namespace(client::KubernetesClient& api, std::string name, std::vector<std::string>& undone) {
-  const runtime::Instant due = api.runtime().now() + namespace_gone_max;
+  runtime::Instant due = api.runtime().now() + namespace_gone_max;
   std::string last = "it is still there";
   bool is_undone = false;
+  Result<void> uninstalled = Error(ErrorCode::unavailable, "not tried yet");
   while (api.runtime().now() < due) {
     auto there = co_await api.get(client::types::namespaces, "", name);
     if (!there && there.error().code == ErrorCode::not_found) co_return runtime::success();
     if (!there) last = there.error().message;
     if (there && !is_undone) {
       auto taken_back = co_await cluster::undo_all(api, there.value(), undone);
+      if (!uninstalled && uninstalled.error().code != ErrorCode::invalid) {  // also if an undo has failed: an installed webhook may be in its way
+        uninstalled = co_await cluster::remove_installed(api, there.value(), undone);
+        if (uninstalled || uninstalled.error().code == ErrorCode::invalid) due = api.runtime().now() + namespace_gone_max;
+        if (!taken_back && uninstalled) continue;
+      }
       if (taken_back) taken_back = co_await cluster::uninstall_controllers(api, there.value());
+      if (taken_back) taken_back = uninstalled;
       is_undone = taken_back.has_value();
       if (!is_undone && taken_back.error().code == ErrorCode::invalid) co_return taken_back.error();
       if (!is_undone) last = taken_back.error().message;

@@ -1,0 +1,31 @@
+/// @file installed_objects.hpp
+/// The user's objects in an existing cluster, for the time of one run.
+/// Promise: each is noted on the run's Namespace before it is created, so that it is also removed after a killed run. Only what bears the run's mark is
+/// deleted, with the contents of such a Namespace and the instances of such a CustomResourceDefinition.
+#pragma once
+
+#include "harness/client/kubernetes/kubernetes_client.hpp"
+
+namespace skidpad::cluster {
+
+/// Also marks the claims that a StatefulSet will make.
+void mark_as_installed(Json& object, const std::string& run_namespace);
+bool is_installed_by(const Json& object, const std::string& run_namespace);
+
+/// Objects that are about to be created together.
+class InstallNote {
+ public:
+  void add(const client::ResourceType& type, const Json& object);
+  /// @param time  of the run; later notes are undone first
+  runtime::Task<runtime::Result<void>> write_down(client::KubernetesClient& api, std::string run_namespace, runtime::Duration time) const;
+
+ private:
+  Json names_ = Json::object();  ///< by the path of their collection
+};
+
+/// Webhooks go first, custom resources before the operators that finalize them, and the rest in reverse order.
+/// @param undone  gets a line if something was removed
+/// @return `invalid`, naming what stays; after any other error, call it again
+runtime::Task<runtime::Result<void>> remove_installed(client::KubernetesClient& api, Json run_namespace, std::vector<std::string>& undone);
+
+}  // namespace skidpad::cluster

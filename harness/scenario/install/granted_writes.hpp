@@ -1,0 +1,22 @@
+/// @file granted_writes.hpp
+/// What the roles among some manifests let their pods write. It tells which operators make their own certificates or definitions.
+#pragma once
+
+#include <map>
+
+#include "harness/runtime/json.hpp"
+
+namespace skidpad::scenario {
+
+class GrantedWrites {
+ public:
+  /// Any object, with its namespace; only roles and bindings are kept.
+  void add(const Json& object);
+  bool allows(const Json& workload, const std::string& group, const std::string& resource) const;
+
+ private:
+  std::map<std::string, Json> rules_;             ///< by key of the role
+  std::multimap<std::string, std::string> roles_;  ///< their keys, by key of the ServiceAccount
+};
+
+}  // namespace skidpad::scenario

@@ -1,0 +1,61 @@
+#include "harness/scenario/install/install_order.hpp"
+
+#include <set>
+
+#include "harness/client/kubernetes/object.hpp"
+#include "harness/scenario/objects/readiness.hpp"
+
+namespace skidpad::scenario {
+namespace {
+
+InstallStage built_in_stage_of(const Json& object) {
+  static const std::set<std::string> accounts{"ServiceAccount", "Role", "ClusterRole", "PriorityClass", "StorageClass", "RuntimeClass", "IngressClass", "ResourceQuota", "LimitRange", "PersistentVolume"};
+  const std::string kind = runtime::text_at(object, {"kind"}), group = api_group_of(object);
+  if (group.empty() && kind == "Namespace") return InstallStage::namespaces;
+  if (group == "apiextensions.k8s.io") return InstallStage::definitions;
+  if (group == "admissionregistration.k8s.io" || group == "apiregistration.k8s.io") return InstallStage::webhooks;
+  if (is_workload_object(object)) return InstallStage::workloads;
+  return accounts.contains(kind) ? InstallStage::accounts : InstallStage::settings;
+}
+
+}  // namespace
+
+HelmHook hook_of(const Json& object) {
+  const std::string hooks = client::annotation(object, "helm.sh/hook");
+  if (hooks.empty() || hooks.find("crd-install") != std::string::npos) return HelmHook::none;
+  if (hooks.find("pre-install") != std::string::npos) return HelmHook::pre_install;
+  return hooks.find("post-install") != std::string::npos ? HelmHook::post_install : HelmHook::other;
+}
+
+std::string object_identity(const Json& object) { return api_group_of(object) + "/" + manifest_title(object); }
+
+bool is_workload_object(const Json& object) {
+  static const std::set<std::string> kinds{"/Pod", "/ReplicationController", "apps/Deployment", "apps/StatefulSet", "apps/DaemonSet", "apps/ReplicaSet", "batch/Job"};
+  return kinds.contains(api_group_of(object) + "/" + runtime::text_at(object, {"kind"}));
+}
+
+const Json& pod_template_in(const Json& workload) { return runtime::text_at(workload, {"kind"}) == "Pod" ? workload : runtime::find(workload, {"spec", "template"}); }
+
+std::vector<InstallWave> waves_of(std::vector<Manifest> manifests) {
+  std::set<std::string> own_groups;
+  std::map<std::pair<HelmHook, std::string>, const Manifest*> last;
+  for (const Manifest& manifest : manifests) {
+    const std::string kind = runtime::text_at(manifest.object, {"kind"}), group = runtime::text_at(manifest.object, {"spec", "group"});
+    if ((kind == "CustomResourceDefinition" || kind == "APIService") && !group.empty()) own_groups.insert(group);
+    last[{hook_of(manifest.object), object_identity(manifest.object)}] = &manifest;
+  }
+  std::map<std::tuple<bool, HelmHook, long, InstallStage>, InstallWave> ordered;
+  for (Manifest& manifest : manifests) {
+    if (last.at({hook_of(manifest.object), object_identity(manifest.object)}) != &manifest) continue;
+    const InstallStage stage = own_groups.contains(api_group_of(manifest.object)) ? InstallStage::custom_resources : built_in_stage_of(manifest.object);
+    const bool is_later = stage > InstallStage::definitions;  // hooks need the first two
+    const HelmHook hook = is_later ? hook_of(manifest.object) : HelmHook::none;
+    const long weight = hook == HelmHook::none ? 0 : std::strtol(client::annotation(manifest.object, "helm.sh/hook-weight").c_str(), nullptr, 10);
+    ordered.try_emplace({is_later, hook, weight, stage}, InstallWave{hook, stage, {}}).first->second.manifests.push_back(std::move(manifest));
+  }
+  std::vector<InstallWave> waves;
+  for (auto& [place, wave] : ordered) waves.push_back(std::move(wave));
+  return waves;
+}
+
+}  // namespace skidpad::scenario

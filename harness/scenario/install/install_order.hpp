@@ -1,0 +1,39 @@
+/// @file install_order.hpp
+/// The order in which the objects of one entry are applied: what others need comes first, whatever the order in the files.
+#pragma once
+
+#include "harness/scenario/install/manifest_file.hpp"
+
+namespace skidpad::scenario {
+
+enum class HelmHook { pre_install, none, post_install, other };
+HelmHook hook_of(const Json& object);
+
+enum class InstallStage {
+  namespaces,
+  definitions,
+  accounts,  ///< and roles, classes and quotas
+  settings,  ///< all that no other stage has
+  workloads,
+  webhooks,          ///< after the workloads, whose pods they might refuse
+  custom_resources,  ///< of the entry's own definitions and APIServices
+};
+
+/// Objects that are applied at the same time.
+struct InstallWave {
+  HelmHook hook = HelmHook::none;
+  InstallStage stage = InstallStage::settings;
+  std::vector<Manifest> manifests;
+};
+
+/// Of an object that is there twice, the last counts.
+std::vector<InstallWave> waves_of(std::vector<Manifest> manifests);
+
+/// "apps/Deployment shop/web"
+std::string object_identity(const Json& object);
+/// A Pod, or a built-in kind that runs pods now.
+bool is_workload_object(const Json& object);
+/// With its metadata and spec; a Pod is its own.
+const Json& pod_template_in(const Json& workload);
+
+}  // namespace skidpad::scenario

@@ -1,0 +1,148 @@
+#include "harness/scenario/install/installer.hpp"
+
+#include "harness/check/describe.hpp"
+#include "harness/scenario/install/install_language.hpp"
+#include "harness/scenario/install/install_order.hpp"
+#include "harness/scenario/install/preparation.hpp"
+#include "harness/scenario/install/readiness_wait.hpp"
+
+namespace skidpad::scenario {
+namespace installing {
+namespace {
+
+using runtime::Result;
+using namespace std::chrono_literals;
+
+constexpr std::size_t calls_at_once = 16;
+constexpr Duration cache_patience = 5s;      ///< until every API server knows of a new kind, Namespace or ServiceAccount
+constexpr Duration operator_patience = 30s;  ///< until an operator has defined a kind, or is ready for its first custom resource
+
+/// For how long the same call may fail so.
+Duration patience_with(const runtime::Error& error) {
+  if (is_outage(error)) return Duration::max();
+  if (error.code == runtime::ErrorCode::not_found) return error.http_status == 0 ? operator_patience : cache_patience;
+  return error.code == runtime::ErrorCode::forbidden ? cache_patience : Duration::zero();
+}
+
+class EntryInstaller {
+ public:
+  EntryInstaller(RunContext& run, ObjectApplier& applier, std::size_t index)
+      : run_(run), applier_(applier), entry_(run.plan.scenario.install[index]), field_(install_field(index)), due_(run.runtime.now() + run.plan.resolved(entry_.within.value_or(run.plan.scenario.steady_state.within))), objects_(run, field_, due_) {}
+
+  Task<void> install(std::vector<Manifest> manifests) {
+    const Instant began = run_.runtime.now();
+    const std::size_t before = run_.installed.size();
+    for (InstallWave& wave : waves_of(std::move(manifests))) co_await install(wave);
+    co_await objects_.until_ready();
+    const auto took = std::chrono::duration_cast<std::chrono::milliseconds>(run_.runtime.now() - began);
+    const std::string text = check::counted(run_.installed.size() - before, "object") + (entry_.is_awaited ? " ready" : " applied") + " after " + to_text(Duration(took));
+    run_.recorder.event(run_.now(), history::event_kind::note, field_, {{"text", text}});
+    run_.observer.note(field_ + ": " + text);
+  }
+
+ private:
+  /// The calls of one wave. After a failure no more are begun, so the first failure among the answers is that of the first bad object.
+  struct Calls {
+    const std::vector<Manifest>& manifests;
+    std::map<std::size_t, Result<Json>> answers{};
+    std::size_t next = 0;
+    bool has_failed = false;
+  };
+
+  Task<Result<Json>> apply_patiently(const Json& object) {
+    const Instant began = run_.runtime.now();
+    for (;;) {
+      auto answer = co_await applier_.apply(object);
+      if (answer || run_.runtime.now() >= due_ || run_.runtime.now() - began >= patience_with(answer.error())) co_return answer;
+      co_await run_.runtime.sleep_for(250ms);
+    }
+  }
+
+  Task<void> work_on(Calls& calls) {
+    while (!calls.has_failed && calls.next < calls.manifests.size()) {
+      const std::size_t index = calls.next++;
+      auto answer = co_await apply_patiently(calls.manifests[index].object);
+      calls.has_failed = calls.has_failed || !answer;
+      calls.answers.emplace(index, std::move(answer));
+    }
+  }
+
+  /// What the API has stored of each.
+  Task<std::vector<Json>> apply_all(const std::vector<Manifest>& manifests) {
+    std::vector<const Json*> objects;
+    for (const Manifest& manifest : manifests) objects.push_back(&manifest.object);
+    (void)co_await applier_.announce(std::move(objects));  // if this fails, each is announced by itself
+    Calls calls{manifests};
+    runtime::StopState& stop = co_await runtime::CurrentStop();
+    runtime::TaskGroup workers(stop);
+    for (std::size_t i = 0; i < calls_at_once; ++i) workers.spawn("install", work_on(calls));
+    co_await workers.join();
+    if (stop.stop_requested()) throw runtime::Cancelled();
+    std::vector<Json> stored;
+    for (auto& [index, answer] : calls.answers) {
+      if (!answer && is_outage(answer.error())) co_await objects_.until_ready();  // a webhook's pod that is stuck explains more
+      if (!answer) give_up_manifest(run_, manifests[index], answer.error());
+      stored.push_back(std::move(answer.value()));
+    }
+    co_return stored;
+  }
+
+  /// These waits are bounded, as a workload may become ready only with its webhook configuration, its custom resource or the work of a hook.
+  Task<void> wait_before(const InstallWave& wave) {
+    if (wave.stage == InstallStage::webhooks) co_await objects_.until_pods_exist_or(10s);
+    if (wave.stage == InstallStage::custom_resources && has_webhooks_) co_await objects_.until_ready_or(operator_patience);
+    if (wave.hook == HelmHook::post_install) co_await objects_.until_ready_or(operator_patience);
+  }
+
+  Task<void> install(InstallWave& wave) {
+    co_await wait_before(wave);
+    std::vector<Json> stored = co_await apply_all(wave.manifests);
+    ReadinessWait prerequisites(run_, field_, due_);
+    for (std::size_t i = 0; i < stored.size(); ++i) {
+      Manifest& manifest = wave.manifests[i];
+      const auto resolved = co_await applier_.type_of(manifest.object);
+      const client::ResourceType& type = resolved.value();
+      const bool is_hook = wave.hook != HelmHook::none, is_job = type == client::types::jobs;
+      if (wave.stage == InstallStage::definitions || (is_hook && (is_job || type == client::types::pods))) prerequisites.add(type, std::move(stored[i]));
+      else if (entry_.is_awaited) objects_.add(type, std::move(stored[i]));
+      place_in_namespace(manifest.object, type.scope, run_.plan.workload_namespace);
+      manifest.is_steady = entry_.is_steady && !is_job && !(is_hook && type.group != "apps");
+      run_.installed.push_back(std::move(manifest));
+    }
+    co_await prerequisites.until_ready();
+    if (wave.stage != InstallStage::webhooks) co_return;
+    has_webhooks_ = true;
+    co_await run_.runtime.sleep_for(1s);  // nothing tells when the API servers have taken them up
+  }
+
+  RunContext& run_;
+  ObjectApplier& applier_;
+  const InstallEntry& entry_;
+  std::string field_;
+  Instant due_;
+  ReadinessWait objects_;
+  bool has_webhooks_ = false;
+};
+
+/// Of an object that several entries have applied, the last counts.
+void keep_last_of_each(std::vector<Manifest>& installed) {
+  std::map<std::string, std::size_t> counts;
+  for (const Manifest& manifest : installed) ++counts[object_identity(manifest.object)];
+  std::erase_if(installed, [&counts](const Manifest& manifest) { return --counts[object_identity(manifest.object)] > 0; });
+}
+
+}  // namespace
+}  // namespace installing
+
+Task<void> install_all(RunContext& run) {
+  if (!run.plan.scenario.loaded.files) run.abort("the files of `install` were not loaded");
+  ObjectApplier applier(run);
+  std::vector<InstallBatch> batches = co_await prepare_install(run, applier);
+  for (std::size_t i = 0; i < batches.size(); ++i) {
+    installing::EntryInstaller installer(run, applier, i);
+    co_await installer.install(std::move(batches[i].manifests));
+  }
+  installing::keep_last_of_each(run.installed);
+}
+
+}  // namespace skidpad::scenario

@@ -1,0 +1,81 @@
+#include "harness/scenario/install/recorded_files.hpp"
+
+#include <set>
+
+#include "harness/history/run_directory.hpp"
+#include "harness/scenario/install/install_language.hpp"
+#include "harness/scenario/install/user_files.hpp"
+#include "harness/scenario/probes/probe_checks.hpp"
+#include "harness/scenario/probes/secrets.hpp"
+
+namespace skidpad::scenario {
+namespace {
+
+void add_changes_of_folder(const std::filesystem::path& inner, const std::filesystem::path& folder, const std::map<std::string, std::string>& digests, std::set<std::string>& changed) {
+  std::error_code ignored;
+  if (!std::filesystem::exists(inner, ignored)) return;
+  for (const std::filesystem::path& file : manifest_files_in(inner)) {
+    if (!digests.contains(digest_name(file, folder))) changed.insert(digest_name(file, folder));
+  }
+  const std::string prefix = digest_name(inner / "", folder);
+  for (const auto& [name, digest] : digests) {
+    if (name.starts_with(prefix) && !std::filesystem::exists(folder / name, ignored)) changed.insert(name);
+  }
+}
+
+bool reaches_beyond_cluster(const Probe& probe) { return !probe.command.empty() || probe.url || (probe.host && probe.kind != ProbeKind::dns) || !secrets_of(probe).empty(); }
+
+}  // namespace
+
+void keep_copies(const Scenario& scenario, const std::filesystem::path& run_directory) {
+  if (!scenario.loaded.files) return;
+  for (const auto& [name, bytes] : scenario.loaded.files->copies) {
+    const std::filesystem::path file = run_directory / copies_folder / name;
+    std::filesystem::create_directories(file.parent_path());
+    history::write_whole_file(file, bytes);
+  }
+}
+
+std::vector<std::string> changed_user_files(Scenario scenario, const std::filesystem::path& folder, const std::map<std::string, std::string>& digests) {
+  std::set<std::string> changed;
+  for (const auto& [name, then] : digests) {
+    if (const std::string now = digest_of_user_file(folder / name); !now.empty() && now != then) changed.insert(name);
+  }
+  for (const NamedFile& named : files_named_by(scenario)) {
+    if (named.use == FileUse::manifests) add_changes_of_folder(folder / *named.path, folder, digests, changed);
+    if (named.field.ends_with(".chart")) add_changes_of_folder(folder / *named.path / "templates", folder, digests, changed);
+  }
+  return {changed.begin(), changed.end()};
+}
+
+std::vector<std::string> use_copies(Scenario& scenario, const std::map<std::string, std::string>& run_files, const std::filesystem::path& run_directory, const std::filesystem::path& folder) {
+  const auto copy_for = [&](const std::string& field) {
+    const std::string prefix = std::string(copies_folder) + "/" + field + "/";
+    const auto found = run_files.lower_bound(prefix);
+    return found != run_files.end() && found->first.starts_with(prefix) ? (run_directory / found->first).string() : "";
+  };
+  std::vector<std::string> lacking;
+  for (std::size_t i = 0; i < scenario.install.size(); ++i) {
+    InstallEntry& entry = scenario.install[i];
+    if (const std::string copy = copy_for(install_field(i) + ".file"); !copy.empty()) {
+      entry.namespace_name = entry.home();
+      entry.file = copy;
+      entry.kustomize.reset();
+      entry.helm.reset();
+    }
+    if (entry.helm) lacking.push_back(install_field(i) + ".helm");
+  }
+  for (const NamedFile& named : files_named_by(scenario)) {
+    const std::string copy = named.use == FileUse::manifests ? copy_for(named.field) : "";
+    std::error_code ignored;
+    const bool is_on_path = named.use == FileUse::program && named.path->find('/') == std::string::npos && !std::filesystem::exists(folder / *named.path, ignored);
+    if (copy.empty()) lacking.push_back(named.field);
+    if (!is_on_path) *named.path = copy.empty() ? (folder / *named.path).string() : copy;
+  }
+  for (std::size_t i = 0; i < scenario.probes.size(); ++i) {
+    if (reaches_beyond_cluster(scenario.probes[i])) lacking.push_back(probe_key(i));
+  }
+  return lacking;
+}
+
+}  // namespace skidpad::scenario

@@ -1,0 +1,25 @@
+/// @file renderers.hpp
+/// Kustomizations and charts as objects, by the user's own tools. No tool talks to a cluster.
+/// Each object is traced back to the file that it came from, where that can be told; else its `file` is "".
+#pragma once
+
+#include "harness/scenario/install/install_entry.hpp"
+#include "harness/scenario/install/manifest_file.hpp"
+
+namespace skidpad::scenario {
+
+struct Rendered {
+  std::vector<Manifest> manifests;
+  std::vector<std::filesystem::path> sources{};  ///< the files that went into it, but for those of a secretGenerator
+  bool has_remote_source = false;
+};
+
+/// "" if the folder has none.
+std::filesystem::path kustomization_in(const std::filesystem::path& folder);
+
+/// An error ends "; expected ...".
+runtime::Result<Rendered> render_kustomization(std::filesystem::path folder);
+/// @param release  of Kubernetes
+runtime::Result<Rendered> render_chart(const HelmChart& chart, const std::string& namespace_name, const std::string& release);
+
+}  // namespace skidpad::scenario

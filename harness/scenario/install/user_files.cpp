@@ -1,0 +1,117 @@
+#include "harness/scenario/install/user_files.hpp"
+
+#include <openssl/evp.h>
+#include <unistd.h>
+
+#include <fstream>
+
+#include "harness/runtime/printable.hpp"
+#include "harness/runtime/sha256.hpp"
+#include "harness/runtime/yaml.hpp"
+#include "harness/scenario/images/image_files.hpp"
+#include "harness/scenario/install/install_sources.hpp"
+#include "harness/scenario/loader.hpp"
+#include "harness/scenario/objects/check_problems.hpp"
+#include "harness/scenario/probes/probe_files.hpp"
+#include "harness/scenario/steps/step_types.hpp"
+
+namespace skidpad::scenario {
+namespace {
+
+std::string trouble_with_named_file(const NamedFile& named) {
+  const bool may_be_folder = named.use == FileUse::manifests || named.use == FileUse::source;
+  const std::string expected = may_be_folder ? "; expected a file or folder" : "; expected a file";
+  std::error_code error;
+  const std::filesystem::file_type type = std::filesystem::status(*named.path, error).type();
+  if (type == std::filesystem::file_type::not_found) return " does not exist" + expected + ", relative to the scenario's folder";
+  if (error || ::access(named.path->c_str(), R_OK) != 0) return " cannot be read" + expected + " that you may read";
+  if (type == std::filesystem::file_type::directory) return may_be_folder ? "" : " is a folder" + expected;
+  return type == std::filesystem::file_type::regular ? "" : " is not a regular file" + expected;
+}
+
+void resolve_named_file(const Scenario& scenario, const NamedFile& named, UserFiles& files) {
+  if (named.path->find("://") != std::string::npos) throw UsageError(scenario_error(scenario, named.field, "is a URL; expected a path on this machine, so download it first"));
+  const std::filesystem::path joined = files.folder / *named.path;
+  std::error_code error;
+  const bool leaves_link = std::filesystem::exists(joined, error) && !std::filesystem::equivalent(joined, joined.lexically_normal(), error) && named.path->find("..") != std::string::npos;
+  *named.path = leaves_link ? std::filesystem::weakly_canonical(joined, error) : joined.lexically_normal();
+  if (const std::string trouble = trouble_with_named_file(named); !trouble.empty()) throw UsageError(scenario_error(scenario, named.field, *named.path + trouble));
+}
+
+void digest_named_file(const NamedFile& named, UserFiles& files) {
+  if (named.use == FileUse::secret || named.use == FileUse::source) return;  // rendering knows which sources count
+  for (const std::filesystem::path& file : manifest_files_in(*named.path)) {
+    const auto [digest, is_new] = files.digests.try_emplace(digest_name(file, files.folder));
+    if (is_new) digest->second = digest_of_user_file(file);
+  }
+}
+
+/// Those of `install` are kept as they were rendered.
+void copy_named_file(const NamedFile& named, UserFiles& files) {
+  const std::filesystem::path file = *named.path;
+  if (named.use != FileUse::manifests || named.field.starts_with("install[") || std::filesystem::is_directory(file)) return;
+  std::string bytes = read_manifest_bytes(file);
+  const auto documents = runtime::parse_yaml_documents(bytes);
+  if (documents && std::ranges::none_of(documents.value(), may_hold_secret)) files.copies[named.field + "/" + file.filename().string()] = std::move(bytes);
+}
+
+}  // namespace
+
+std::vector<NamedFile> files_named_by(Scenario& scenario) {
+  std::vector<NamedFile> files;
+  add_install_files(scenario, files);
+  add_image_files(scenario, files);
+  add_assert_files(scenario, files);
+  for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+    if (auto& file = scenario.faults[i].step.file) files.push_back({"faults[" + std::to_string(i) + "].file", &*file, FileUse::manifests});
+  }
+  add_probe_files(scenario, files);
+  return files;
+}
+
+void load_user_files(Scenario& scenario, const std::filesystem::path& file, Value document) {
+  const auto files = std::make_shared<UserFiles>();
+  files->scenario_file = file.string();
+  files->folder = std::filesystem::absolute(file).lexically_normal().parent_path();
+  files->document = std::move(document);
+  scenario.loaded.files = files;
+  find_image_programs(scenario, files->folder);
+  const std::vector<NamedFile> named_files = files_named_by(scenario);
+  for (const NamedFile& named : named_files) resolve_named_file(scenario, named, *files);
+  // What the files hold is checked from here on.
+  check_probe_files(scenario);
+  read_install_sources(scenario, *files);
+  check_assert_files(scenario, *files);
+  for (const Fault& fault : scenario.faults) (void)manifests_of_step(fault.step);
+  for (const NamedFile& named : named_files) {
+    digest_named_file(named, *files);
+    copy_named_file(named, *files);
+  }
+  check_image_files(scenario);  // last, since it may move a path that `named_files` points to
+}
+
+std::string scenario_error(const Scenario& scenario, const std::string& field, const std::string& what) {
+  const UserFiles* files = scenario.loaded.files.get();
+  const Refusal refusal{Stage::sense, files != nullptr ? locate(files->document, field) : Position{}, field, what};
+  return runtime::printable(ScenarioError(files != nullptr ? files->scenario_file : scenario.name + ".yaml", refusal).what());
+}
+
+std::string digest_name(const std::filesystem::path& file, const std::filesystem::path& folder) { return runtime::printable(file.lexically_normal().lexically_proximate(folder).string()); }
+
+std::string digest_of_user_file(const std::filesystem::path& file) {
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(file, error)) return "";
+  if (std::filesystem::file_size(file, error) == 0) return runtime::to_hex(runtime::sha256(""));  // also those of /proc, which may never end
+  std::ifstream stream(file, std::ios::binary);
+  const std::unique_ptr<EVP_MD_CTX, void (*)(EVP_MD_CTX*)> context(::EVP_MD_CTX_new(), &::EVP_MD_CTX_free);
+  bool is_good = ::EVP_DigestInit_ex(context.get(), ::EVP_sha256(), nullptr) == 1;
+  std::vector<char> chunk(1 << 16);
+  while (is_good && stream) {
+    stream.read(chunk.data(), std::ssize(chunk));
+    is_good = ::EVP_DigestUpdate(context.get(), chunk.data(), static_cast<std::size_t>(stream.gcount())) == 1;
+  }
+  runtime::Sha256 digest{};
+  return is_good && stream.eof() && ::EVP_DigestFinal_ex(context.get(), digest.data(), nullptr) == 1 ? runtime::to_hex(digest) : "";
+}
+
+}  // namespace skidpad::scenario

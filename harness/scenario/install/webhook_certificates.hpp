@@ -1,0 +1,36 @@
+/// @file webhook_certificates.hpp
+/// Does for manifests what cert-manager, OpenShift's service CA and OLM would do on a cluster: it issues certificates as Secrets, and puts their
+/// authority into webhook configurations, conversion webhooks and APIServices.
+/// Promise: a caBundle that the user wrote stays, unless an annotation asks for another. Not here: renewal; all are valid for ten years, from one authority.
+#pragma once
+
+#include <set>
+
+#include "harness/runtime/pki.hpp"
+#include "harness/scenario/install/manifest_file.hpp"
+
+namespace skidpad::scenario {
+
+/// The objects of one entry of `install`.
+struct InstallBatch {
+  std::vector<Manifest> manifests;
+  std::optional<bool> certificates{};  ///< as the entry has it
+};
+
+/// What the cluster has, or will have by the installation.
+struct CertificateSources {
+  bool has_cert_manager = false;
+  bool has_service_ca = false;
+  std::set<std::string> secrets{};  ///< keys of those among mounted_secrets() that are there
+};
+
+/// Whether provide_certificates() will take it out: a Certificate or an issuer that no cert-manager would act on.
+bool is_stood_in_for(const Json& object, const InstallBatch& batch, const CertificateSources& sources);
+
+/// Keys of the Secrets in the volumes of a workload.
+std::vector<std::string> mounted_secrets(const Json& workload);
+
+/// Each object must have its namespace. @return the keys of the Secrets that were issued
+runtime::Result<std::vector<std::string>> provide_certificates(std::vector<InstallBatch>& batches, const CertificateSources& sources, runtime::Pki& pki);
+
+}  // namespace skidpad::scenario

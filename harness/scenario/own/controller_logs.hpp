@@ -1,0 +1,13 @@
+/// @file controller_logs.hpp
+/// Fetches the logs of the pods of `controllers.own` through the API, for the run directory.
+/// Limits: the last 50,000 lines of each container and of its previous instance. Pods that are gone, or on a node that is not Ready, have no logs.
+#pragma once
+
+#include "harness/scenario/run_context.hpp"
+
+namespace skidpad::scenario {
+
+/// As CONTROLLER/POD_CONTAINER.log and CONTROLLER/POD_CONTAINER.previous.log. Takes at most 30 s.
+Task<void> keep_controller_logs(RunContext& run);
+
+}  // namespace skidpad::scenario

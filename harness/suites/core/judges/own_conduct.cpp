@@ -1,0 +1,195 @@
+// How a controller of the user's behaves, from its calls: it writes only with its Lease, does not spin, stays within its RBAC rules, and comes to rest.
+#include "harness/suites/core/own_conduct.hpp"
+
+#include "harness/check/conduct/election.hpp"
+#include "harness/suites/core/judges.hpp"
+
+namespace skidpad::suites::core {
+namespace {
+
+using CallList = std::vector<const ControllerCall*>;
+
+/// What to say of one controller if it has no violation.
+struct ConductResult {
+  std::string held, doubt;
+};
+
+template <ConductResult (*judge_one)(const Observed&, const CallRecord&, Findings&)>
+Findings judge_each_controller(const Observed& run) {
+  Findings found;
+  std::string held, doubt;
+  for (const CallRecord& controller : call_records(run)) {
+    const ConductResult result = judge_one(run, controller, found);
+    held += (held.empty() ? "" : "; ") + controller.name + ": " + result.held;
+    if (doubt.empty()) doubt = controller.gap.empty() ? result.doubt : controller.gap;
+    if (const auto adjusted = adjustments(controller.asked); !adjusted.empty()) found.notes.push_back("adjusted limits of " + controller.name + ": " + listed(adjusted, 10));
+  }
+  if (held.empty()) return found.left_out();
+  return doubt.empty() ? found.held(held) : found.cannot_tell(doubt);
+}
+
+std::string caller_of(const ControllerCall& call) { return call.subject + (call.pod.empty() ? "" : " (pod " + call.pod + ")"); }
+
+// Only the holder of the Lease writes.
+
+/// Older libraries elect their leader by a ConfigMap or Endpoints.
+bool is_legacy_lock(const ControllerCall* call) { return call->is_write() && (call->resource == "configmaps" || call->resource == "endpoints") && (call->name.ends_with("-lock") || call->name.find("leader") != std::string::npos); }
+
+/// One pod may succeed another, whose last writes may still be on their way. Replicas must not write side by side.
+void accuse_unelected_writers(const CallRecord& controller, Findings& found) {
+  const bool are_rivals = controller.began.replicas > 1 && std::ranges::none_of(controller.calls, is_legacy_lock);
+  std::set<std::string> writers;
+  const ControllerCall* newest = nullptr;  ///< the first write of the pod that began last
+  for (const ControllerCall* const call : controller.calls) {
+    if (!needs_lease(controller, *call) || is_legacy_lock(call) || call->pod.empty()) continue;
+    const bool is_new = writers.insert(call->pod).second;
+    if (newest != nullptr && newest->pod != call->pod && (are_rivals || (!is_new && call->sent() - newest->sent() > heard_late_max))) {
+      return found.at({"no_election", call->pod, call->node}, call->sent(), "pods " + newest->pod + " and " + call->pod + " of " + controller.name + " both wrote, and neither held a Lease: " + call->in_words());
+    }
+    if (is_new) newest = call;
+  }
+}
+
+ConductResult judge_lease_holder(const Observed&, const CallRecord& controller, Findings& found) {
+  const Election election = election_of(controller);
+  const std::string leases = listed({election.leases.begin(), election.leases.end()});
+  const auto writes = std::ranges::count_if(controller.calls, [&controller](const ControllerCall* call) { return needs_lease(controller, *call); });
+  ConductResult result{counted(std::size_t(writes), "write") + (election.leases.empty() ? " without an election, by one pod at a time" : " under the Lease " + leases)};
+  if (election.leases.empty()) accuse_unelected_writers(controller, found);
+  for (const WritesWithoutLease& row : election.unleased) {
+    const ControllerCall& last = *row.last;
+    const std::string leader = election.leader_at(last.sent());
+    found.at({"not_the_holder", last.pod}, last.sent(),
+             caller_of(last) + " made " + counted(row.count, "write") + " since " + describe(row.first->sent()) + " without the Lease " + leases + (leader.empty() ? "" : ", which " + leader + " held") + "; the last: " + last.in_words());
+    if (row.in_doubt_until() > controller.end) result.doubt = "the run ended before " + caller_of(last) + " had to notice that its Lease was lost";
+  }
+  std::set<std::string> usurpers;
+  for (const LeaseTerm& term : election.terms) {
+    if (!term.taken_from.empty() && !term.pod.empty() && usurpers.insert(term.pod).second) found.at({"lease_taken_early", term.pod}, term.time.begin, term.pod + " took the Lease " + term.lease + " from " + term.taken_from + " before it had expired");
+  }
+  if (std::ranges::any_of(controller.calls, [](const ControllerCall* call) { return call->pod.empty() && call->is_write(); })) result.doubt = "the record does not show which pod of " + controller.name + " made some writes";
+  return result;
+}
+
+// No hot loop.
+
+constexpr Duration hot_loop_window = 10s;
+
+/// The most calls in any window. A burst that pauses, as retries with a backoff do, counts a tenth.
+struct HottestWindow {
+  std::size_t weight = 0, count = 0;
+  const ControllerCall* last = nullptr;
+};
+
+HottestWindow hottest_window(const CallList& calls) {
+  HottestWindow hottest;
+  Duration busy_since = calls.front()->sent();
+  for (std::size_t first = 0, last = 0; last < calls.size(); ++last) {
+    const Duration now = calls[last]->sent();
+    if (last > 0 && now - calls[last - 1]->sent() > 1500ms) busy_since = now;
+    while (now - calls[first]->sent() >= hot_loop_window) ++first;
+    const std::size_t count = last - first + 1, weight = now - busy_since >= hot_loop_window * 7 / 10 ? count : count / 10;
+    if (weight > hottest.weight) hottest = {weight, count, calls[last]};
+  }
+  return hottest;
+}
+
+/// Reads, and what runs on a timer of its own, may come three times as often as writes and errors.
+std::size_t repeats_allowed(const CallRecord& controller, const ControllerCall& call) {
+  const bool is_cheap = call.is_of_lease() || (!call.is_write() && (call.succeeded() || call.status == 404));
+  return std::size_t(controller.asked.writes_per_second_max() * (hot_loop_window / 1s) * (is_cheap ? 3 : 1));
+}
+
+ConductResult judge_hot_loop(const Observed&, const CallRecord& controller, Findings& found) {
+  std::map<std::string, CallList> repeats;
+  for (const ControllerCall* const call : controller.calls) {
+    if (!call->is_review()) repeats[call->pod + " " + call->group + " " + call->in_words() + " " + call->selector + " " + std::to_string(repeats_allowed(controller, *call))].push_back(call);
+  }
+  for (const auto& [key, calls] : repeats) {
+    const HottestWindow hottest = hottest_window(calls);
+    const std::size_t allowed = repeats_allowed(controller, *calls.front());
+    if (hottest.weight <= allowed) continue;
+    const ControllerCall& last = *hottest.last;
+    found.at({"hot_loop", last.pod, last.node}, last.sent(),
+             caller_of(last) + " repeated " + last.in_words() + " " + std::to_string(hottest.count) + " times within " + describe(hot_loop_window) + (last.status >= 400 ? ", with status " + std::to_string(last.status) : "") + "; at most " + std::to_string(allowed) + " are allowed");
+  }
+  return {counted(controller.calls.size(), "call") + ", none repeated too often"};
+}
+
+// No forbidden call.
+
+ConductResult judge_forbidden(const Observed& run, const CallRecord& controller, Findings& found) {
+  std::map<std::string, CallList> denials;  ///< since that call was last allowed
+  const Duration installed = run.phase("faults").value_or(run.end);
+  const auto accuse = [&found](std::string_view rule, const CallList& calls) {
+    found.at({rule, calls.back()->pod}, calls.back()->time, caller_of(*calls.back()) + " was denied " + calls.back()->in_words() + " " + counted(calls.size(), "time") + ": " + calls.back()->denied);
+  };
+  for (const ControllerCall* const call : controller.calls) {
+    const std::string permission = call->verb + " " + call->group + "/" + call->resource + "/" + call->subresource + " " + call->namespace_name;
+    if (!call->denied.empty() && !is_exempt(*call, controller.asked.may_be_forbidden)) denials[permission].push_back(call);
+    const auto denied = denials.find(permission);
+    const bool is_allowed = call->succeeded() || (call->injected.empty() && (call->status == 404 || call->status == 409));
+    if (denied == denials.end() || !is_allowed || (call->verb != "create" && denied->second.back()->name != call->name)) continue;
+    // During an install, a pod may start before its RoleBinding is there.
+    if (denied->second.back()->time >= installed) accuse("denied_for_a_time", denied->second);
+    denials.erase(denied);
+  }
+  for (const auto& [permission, calls] : denials) accuse("denied", calls);
+  return {"RBAC allowed what it needs"};
+}
+
+// It comes to rest.
+
+ConductResult judge_coming_to_rest(const Observed& run, const CallRecord& controller, Findings& found) {
+  const auto* const idle = run.last<history::ControllersIdle>();
+  if (idle == nullptr) return {.doubt = controller.name + " was not watched after a recovery"};
+  const Interval time{idle->time - idle->watched, std::min(idle->time, controller.end)};
+  const Rest rest = rest_of(controller, time);
+  if (rest == Rest::undecided) return {.doubt = controller.name + " was watched for only " + describe(idle->watched) + " after the recovery"};
+  if (rest == Rest::missed) {
+    CallList changes = controller.calls;
+    std::erase_if(changes, [&](const ControllerCall* call) { return !time.contains(call->time) || !call->is_change() || is_exempt(*call, controller.asked.periodic); });
+    const ControllerCall& last = *changes.back();
+    found.at({"restless", last.pod, last.node}, last.time, caller_of(last) + " still changed objects " + describe(last.time - time.begin) + " after the recovery, " + counted(changes.size(), "time") + " in all; the last: " + last.in_words());
+  }
+  return {"changed nothing for " + describe(controller.asked.rests_for())};
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::only_lease_holder_writes{
+    .name = "only_lease_holder_writes",
+    .claim = "Of each of your controllers, only the pod that held the Lease wrote",
+    .when = "you run your own controllers",
+    .details =
+        "Reads `call`. A write counts when it is sent, even if it fails. The Lease must not have expired, and no pod may take it early. Without a Lease, only one replica may write. Any pod may make dry runs and reviews, and write Events, Leases, "
+        "webhook configurations, CRDs, APIServices, Secrets in its namespace named `*webhook*`, `*cert*` or `*-ca`, and what `limits.without_lease` lists. In the 30 s before a pod first asks for the Lease, it may write if that changes nothing or nobody leads.",
+    .requestable = true,
+    .judge = judge_each_controller<judge_lease_holder>};
+
+const GuaranteeType guarantee::no_hot_loop{
+    .name = "no_hot_loop",
+    .claim = "None of your controllers kept repeating a call without a pause",
+    .when = "you run your own controllers",
+    .details = "Reads `call`. Within 10 s, a pod may make 40 writes or failing calls with the same verb and object, or 120 reads or calls on a Lease; see `limits.writes_per_second`. A burst of less than 7 s may have ten times as many.",
+    .requestable = true,
+    .judge = judge_each_controller<judge_hot_loop>};
+
+const GuaranteeType guarantee::no_forbidden_call{
+    .name = "no_forbidden_call",
+    .claim = "RBAC denied none of your controllers a call",
+    .when = "you run your own controllers",
+    .details = "Reads `call`. A 403 does not count if it was injected or came from admission, a quota or a terminating namespace; nor if it came before the faults and the call was allowed later. See `limits.may_be_forbidden`.",
+    .requestable = true,
+    .judge = judge_each_controller<judge_forbidden>};
+
+const GuaranteeType guarantee::comes_to_rest{
+    .name = "comes_to_rest",
+    .claim = "After the recovery, your controllers stopped changing objects",
+    .when = "you run your own controllers",
+    .details = "Reads `call` and `controllers_idle`. Within 30 s, a time of 10 s without a change must begin. Leases, Events and writes that leave the resource version as it was do not count. See `limits.rests_within`, `rests_for` and `periodic`.",
+    .requestable = true,
+    .extent = Extent::outcome,
+    .judge = judge_each_controller<judge_coming_to_rest>};
+
+}  // namespace skidpad::suites::core

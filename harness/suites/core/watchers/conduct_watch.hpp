@@ -1,0 +1,35 @@
+/// @file conduct_watch.hpp
+/// Records what the judges of users' controllers need beside their calls, and keeps the run going until they can tell.
+#pragma once
+
+#include <deque>
+
+#include "harness/check/conduct/call_record.hpp"
+#include "harness/scenario/change_log.hpp"
+#include "harness/scenario/run_context.hpp"
+
+namespace skidpad::scenario {
+
+class ConductWatch final : history::EventListener {
+ public:
+  /// Before the run's view starts.
+  explicit ConductWatch(RunContext& run);
+  ConductWatch(const ConductWatch&) = delete;
+  ~ConductWatch() { recorder_.remove_listener(*this); }
+
+  /// Until each controller rests or has had its time, and each former leader must have stopped.
+  Task<void> await_rest();
+  Task<void> look_at_machine_actions();
+
+ private:
+  void recorded(const history::Event& event) override;
+  Duration leaders_in_doubt_until();
+
+  RunContext& run_;
+  history::Recorder& recorder_;
+  ChangeLog log_;
+  std::deque<history::ControllerCall> calls_;
+  std::map<std::string, check::CallRecord> controllers_;  ///< point into `calls_`
+};
+
+}  // namespace skidpad::scenario

@@ -12,6 +12,7 @@ foreach(link ${component_links})
     file(CREATE_LINK ../../../bin/skidpad "${link}" SYMBOLIC)]])
 endforeach()
 install(DIRECTORY scenarios kind-configs DESTINATION share/skidpad)
+install(DIRECTORY examples DESTINATION share/skidpad REGEX "/examples/(bin|public/[^/.]+)$" EXCLUDE)
 install(FILES reports/grafana-dashboard.json reports/prometheus-alerts.yaml DESTINATION share/skidpad/reports)
 install(FILES README.md DESTINATION share/doc/skidpad)
 install(DIRECTORY docs DESTINATION share/doc/skidpad)
@@ -50,7 +51,7 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_COMPRESSION_TYPE zstd)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "etcd-server, etcd-client, kubernetes-client, strace, curl")  # simulated runs need none of them
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "etcd-server, etcd-client, kubernetes-client, strace, crun | runc, curl")  # simulated runs need none of them
 if(NOT CPACK_PACKAGE_CONTACT)
   set(CPACK_PACKAGE_CONTACT "skidpad <root@localhost>")  # dpkg wants one
 endif()

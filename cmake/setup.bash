@@ -4,7 +4,7 @@ readonly tool_packages=(clang-19 lld cmake ninja-build ccache libgtest-dev libgm
 readonly library_packages=(libboost-dev libboost-system-dev libboost-context-dev libcpprest-dev nlohmann-json3-dev prometheus-cpp-dev libyaml-cpp-dev libcli11-dev
   libspdlog-dev libfmt-dev libssl-dev libmimalloc-dev libnghttp2-dev zlib1g-dev libsodium-dev libarchive-dev libre2-dev)
 # shellcheck disable=SC2034
-readonly test_packages=(libclang-rt-19-dev nftables iptables openssh-client curl)
+readonly test_packages=(libclang-rt-19-dev nftables iptables openssh-client busybox-static curl)
 
 has_apt() { command -v apt-get >/dev/null && command -v dpkg-query >/dev/null; }
 is_debian_12() { has_apt && grep -qsx VERSION_CODENAME=bookworm /etc/os-release; }
@@ -59,6 +59,7 @@ setup() {
   command -v etcdctl >/dev/null || wanted+=(etcd-client)
   command -v kubectl >/dev/null || wanted+=(kubernetes-client)
   command -v strace >/dev/null || wanted+=(strace)
+  command -v crun >/dev/null || command -v runc >/dev/null || wanted+=(crun)
   install_packages "${wanted[@]}"
   for tool in cmake ninja "$(compiler || echo clang++)"; do
     command -v "$tool" >/dev/null || die "$tool is missing; install it, and run this again"

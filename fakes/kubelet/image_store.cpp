@@ -53,14 +53,6 @@ std::string search_path(const Image& image) {
   return (":" + usual + ":").find(":" + own + ":") == std::string::npos ? usual + ":" + own : usual;
 }
 
-std::string full_image_name(const std::string& image) {
-  const std::string tagged = has_tag(image) ? image : image + ":latest";
-  const auto slash = tagged.find('/');
-  if (slash == std::string::npos) return "docker.io/library/" + tagged;
-  const std::string first = tagged.substr(0, slash);
-  return first.find_first_of(".:") == std::string::npos && first != "localhost" ? "docker.io/" + tagged : tagged;
-}
-
 Result<std::map<std::string, Image>> parse_images(std::string_view text) {
   TRY(Json json, runtime::parse_json(text));
   if (!json.is_object()) return Error(ErrorCode::invalid, "expected an object of images");
@@ -85,10 +77,34 @@ Result<std::map<std::string, Image>> parse_images(std::string_view text) {
 }
 
 ImageStore::ImageStore(runtime::Disk& disk, runtime::Log& log, std::string directory)
-    : disk_(disk), log_(log), path_(directory.empty() ? "" : directory + "/images.json") {}
+    : disk_(disk), log_(log), path_(directory.empty() ? "" : directory + "/images.json") {
+  if (directory.empty()) return;
+  if (const auto text = disk.read(directory + "/" + client::machines::image_patterns_file)) patterns_ = client::machines::parse_image_patterns(text.value());
+}
 
 std::optional<Image> ImageStore::find(const std::string& name) {
   refresh();
+  auto bundled = find_bundled(name);
+  return bundled ? bundled : find_substitute(name);
+}
+
+std::optional<Image> ImageStore::find_substitute(const std::string& name) const {
+  const auto* match = patterns_ ? client::machines::best_image_match(patterns_->substitutes, name) : nullptr;
+  if (match == nullptr) return std::nullopt;
+  // A missing release of a component must stay missing, unless the pattern names that very repository.
+  const std::string repository = client::machines::image_repository(name);
+  const auto other_tag = images_.lower_bound(repository + ":");
+  if (other_tag != images_.end() && other_tag->first.starts_with(repository + ":") && !match->first.starts_with(repository)) return std::nullopt;
+  Image image;
+  image.name = name;
+  image.substitute = &match->second;
+  image.kind = image.substitute->kind;
+  image.executable = image.kind == ImageKind::program ? image.substitute->path : "/bin/sleep";
+  image.environment = image.substitute->config.environment;
+  return image;
+}
+
+std::optional<Image> ImageStore::find_bundled(const std::string& name) const {
   auto found = images_.find(name);
   if (found == images_.end() && !has_tag(name)) found = images_.find(name + ":latest");
   if (found == images_.end()) found = images_.find(full_image_name(name));

@@ -8,6 +8,7 @@
 /// A container's command replaces the entry point as in Kubernetes, with one rule on top: a command that names the image's own
 /// program (base name of the executable, or the last part of the image's repository) runs the image's executable.
 /// The file is read again whenever it has changed, so images can be added to a running node.
+/// DIR/patterns.json says what stands for all other images; see image_patterns.hpp.
 #pragma once
 
 #include <map>
@@ -15,9 +16,13 @@
 #include <string>
 #include <vector>
 
+#include "harness/client/machines/image_patterns.hpp"
 #include "harness/runtime/runtime.hpp"
 
 namespace skidpad::fakes::kubelet {
+
+using client::machines::full_image_name;
+using client::machines::ImageKind;
 
 struct Image {
   std::string name;
@@ -25,6 +30,8 @@ struct Image {
   std::vector<std::string> arguments;
   std::map<std::string, std::string> environment;
   std::string sha256;  ///< that was published for the executable; "" = it is not compared
+  ImageKind kind = ImageKind::bundled;
+  const client::machines::ImageSubstitute* substitute = nullptr;  ///< unless it is bundled; lives as long as the store
 };
 
 struct CommandLine {
@@ -36,8 +43,6 @@ struct CommandLine {
 CommandLine command_line(const Image& image, const std::vector<std::string>& command, const std::vector<std::string>& arguments);
 /// Where a container's commands are looked up: the host's usual folders, and that of the image's own program.
 std::string search_path(const Image& image);
-/// "docker.io/library/nginx:1" for "nginx:1", as container runtimes spell it out in messages.
-std::string full_image_name(const std::string& image);
 /// Reads images.json. Errors name the image and the field.
 runtime::Result<std::map<std::string, Image>> parse_images(std::string_view text);
 
@@ -51,12 +56,18 @@ class ImageStore {
   /// Why an image is not what was published, as a container runtime says it; "" if it is.
   std::string alteration_of(const Image& image);
 
+  /// None unless the cluster was made for users' applications.
+  const std::optional<client::machines::ImagePatterns>& patterns() const { return patterns_; }
+
  private:
+  std::optional<Image> find_bundled(const std::string& name) const;
+  std::optional<Image> find_substitute(const std::string& name) const;
   void refresh();
   runtime::Disk& disk_;
   runtime::Log& log_;
   std::string path_;
   std::string text_;
+  std::optional<client::machines::ImagePatterns> patterns_;
   std::map<std::string, Image> images_;
 };
 

@@ -1,6 +1,7 @@
 #include "fakes/kubelet/exec_session.hpp"
 #include "fakes/kubelet/pod_container.hpp"
 #include "fakes/kubelet/prober.hpp"
+#include "fakes/kubelet/user_container.hpp"
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/runtime/interactive.hpp"
 
@@ -73,19 +74,20 @@ Task<void> Pod::start(Container& container) {
   if (!image || !altered.empty()) {
     const std::string name = container.state.image;
     const std::string full = full_image_name(name);
+    const std::string advice = !image && services_.images.patterns() ? "; nothing stands for it: name it under `images` in the scenario" : "";
     if (text_at(container.spec, {"imagePullPolicy"}) == "Never") {
-      fail_with(container, "ErrImageNeverPull", "Container image \"" + name + "\" is not present with pull policy of Never");
+      fail_with(container, "ErrImageNeverPull", "Container image \"" + name + "\" is not present with pull policy of Never" + advice);
       event(true, "ErrImageNeverPull", container.state.waiting_message, &container);
       container.retry_at = now + 10s;
     } else if (container.state.waiting_reason == "ErrImagePull") {
       // The failed pull was shown; the wait until the next one has its own name.
-      fail_with(container, "ImagePullBackOff", "Back-off pulling image \"" + name + "\"");
+      fail_with(container, "ImagePullBackOff", "Back-off pulling image \"" + name + "\"" + advice);
       event(false, "BackOff", container.state.waiting_message, &container);
       event(true, "Failed", "Error: ImagePullBackOff", &container);
       container.retry_at = now + container.image_backoff.delay();
     } else {
       const std::string what = image ? "failed commit on ref \"" + full + "\": " + altered : "failed to resolve reference \"" + full + "\": " + full + ": not found";
-      const std::string why = std::string("rpc error: code = ") + (image ? "FailedPrecondition" : "NotFound") + " desc = failed to pull and unpack image \"" + full + "\": " + what;
+      const std::string why = std::string("rpc error: code = ") + (image ? "FailedPrecondition" : "NotFound") + " desc = failed to pull and unpack image \"" + full + "\": " + what + advice;
       event(false, "Pulling", "Pulling image \"" + name + "\"", &container);
       event(true, "Failed", "Failed to pull image \"" + name + "\": " + why, &container);
       event(true, "Failed", "Error: ErrImagePull", &container);
@@ -164,7 +166,7 @@ void Pod::started(Container& container) {
 
 Task<Result<Environment>> Pod::container_environment(Container& container, Image image) {
   Environment base;
-  auto services = services_.service_environment(pod_);
+  auto services = image.kind == ImageKind::stand_in ? Result<Environment>(Environment()) : services_.service_environment(pod_);
   if (services) {
     base = std::move(services.value());
   } else if (!static_) {
@@ -188,6 +190,10 @@ Task<Result<Environment>> Pod::container_environment(Container& container, Image
   Environment environment = image.environment;
   environment.emplace("PATH", search_path(image));
   environment["HOSTNAME"] = runtime::bool_at(pod_, {"spec", "hostNetwork"}) ? services_.node_name : text_at(pod_, {"spec", "hostname"}, client::name_of(pod_));
+  if (image.kind != ImageKind::bundled) {
+    made.value().merge(environment);
+    co_return made;
+  }
   // Ours: a container has no network namespace, so it must be told which address is its own.
   environment["POD_IP"] = address_;
   environment["HOST_IP"] = services_.node_address;
@@ -206,6 +212,8 @@ Task<Result<Environment>> Pod::container_environment(Container& container, Image
 
 Task<Result<ProcessSpec>> Pod::make_process(Container& container, Image image) {
   CO_TRY(Environment environment, co_await container_environment(container, image));
+  if (image.kind == ImageKind::stand_in) co_return stand_in_process(pod_, container.state.kind, environment);
+  if (is_launched(container)) co_return make_launch(container, image, std::move(environment));
   container.mappings = mount_mappings(container.spec, volume_paths_, environment);
   const std::string own_directory = container_directory(container);
   CO_TRY(services_.runtime.disk().make_directories(own_directory));
@@ -236,6 +244,38 @@ Task<Result<ProcessSpec>> Pod::make_process(Container& container, Image image) {
   co_return spec;
 }
 
+ImageKind Pod::image_kind(const Container& container) const {
+  if (!services_.images.patterns() || services_.hollow) return ImageKind::bundled;
+  const auto image = services_.images.find(container.state.image);
+  return image ? image->kind : ImageKind::bundled;
+}
+
+bool Pod::is_launched(const Container& container) const {
+  const auto& patterns = services_.images.patterns();
+  if (!patterns || patterns->launcher.empty()) return false;
+  const ImageKind kind = image_kind(container);
+  return kind == ImageKind::bundled ? !network_namespace().empty() : kind != ImageKind::stand_in;
+}
+
+Result<ProcessSpec> Pod::make_launch(Container& container, const Image& image, Environment environment) {
+  const ContainerSite site{pod_, container.spec, volume_paths_, *services_.images.patterns(), container_directory(container), network_namespace()};
+  TRY(const auto launch, plan_launch(site, image, std::move(environment)));
+  auto& disk = services_.runtime.disk();
+  std::string resolver = resolver_configuration();
+  if (resolver.empty()) {
+    TRY(resolver, disk.read("/etc/resolv.conf"));
+  }
+  TRY(disk.make_directories(site.directory));
+  (void)disk.remove(site.directory + client::machines::container_pid_file);
+  TRY(disk.write_atomically(site.directory + "/resolv.conf", resolver, 0644));
+  TRY(disk.write_atomically(site.directory + "/hosts", hosts_file_of(pod_, address_, launch.hostname), 0644));
+  TRY(disk.write_atomically(site.directory + "/termination-log", "", 0666));
+  TRY(disk.write_atomically(site.directory + client::machines::container_launch_file, to_text(launch), 0600));
+  ProcessSpec spec = launcher_process(site.patterns.launcher, site.directory);
+  if (const std::string pipe = input_pipe(container.state.name); !pipe.empty()) read_input_from_pipe(spec, pipe, runtime::bool_at(container.spec, {"stdinOnce"}));
+  return spec;
+}
+
 std::string Pod::input_pipe(const std::string& name) const {
   // Simulated programs do not read, and no shell starts them.
   if (dynamic_cast<runtime::InteractiveProcesses*>(&services_.runtime.processes()) == nullptr) return "";
@@ -246,6 +286,7 @@ std::string Pod::input_pipe(const std::string& name) const {
 }
 
 ProcessSpec Pod::command_in(const Container& container, const std::vector<std::string>& command) const {
+  if (!command.empty() && is_launched(container)) return launcher_process(services_.images.patterns()->launcher, container_directory(container), command);
   ProcessSpec spec;
   spec.environment = container.environment;
   spec.working_directory = container_directory(container);
@@ -260,7 +301,7 @@ ProcessSpec Pod::command_beside(const std::string& name, const std::vector<std::
     if (container->state.name != name) continue;
     ProcessSpec spec = command_in(*container, command);
     const std::string directory = text_at(container->spec, {"workingDir"});
-    if (!directory.empty()) spec.working_directory = container->mappings.rewrite(directory);
+    if (!directory.empty() && !is_launched(*container)) spec.working_directory = container->mappings.rewrite(directory);
     return spec;
   }
   return ProcessSpec();
@@ -305,7 +346,7 @@ void Pod::ended(Container& container, runtime::ExitStatus status) {
   end.finished_at = services_.runtime.wall_now();
   end.container_id = container.state.container_id;
   auto& disk = services_.runtime.disk();
-  if (auto message = disk.read(container_directory(container) + "/termination-log")) {
+  if (auto message = disk.read(container_directory(container) + "/termination-log"); message && !message.value().empty()) {
     end.message = message.value().substr(0, termination_message_bytes_max);
   } else if (end.exit_code != 0 && text_at(container.spec, {"terminationMessagePolicy"}) == "FallbackToLogsOnError") {
     const std::string path = log_path_of(container, container.state.restart_count);
@@ -368,6 +409,7 @@ Task<void> Pod::kill(Container& container, Duration grace) {
 
 Task<void> Pod::run_hook(Container& container, std::string hook, Duration timeout) {
   const Json& action = find(container.spec, {"lifecycle", hook});
+  if (!action.contains("sleep") && image_kind(container) == ImageKind::stand_in) co_return;
   Runtime& runtime = services_.runtime;
   const std::uint64_t instance = container.instance;
   ProbeAnswer answer;
@@ -406,7 +448,7 @@ void Pod::start_probes(Container& container) {
   const bool was_started = container.state.started;
   for (const ProbeKind kind : {ProbeKind::startup, ProbeKind::liveness, ProbeKind::readiness}) {
     auto spec = read_probe(container.spec, kind);
-    if (!spec || services_.hollow || container.state.kind == ContainerKind::init) continue;
+    if (!spec || services_.hollow || container.state.kind == ContainerKind::init || image_kind(container) == ImageKind::stand_in) continue;
     ProbeState state(kind, spec->success_threshold, spec->failure_threshold);
     if (kind == ProbeKind::startup && was_started) state.assume_success();
     container.probes.emplace(kind, Container::Probe(std::move(*spec), state));

@@ -42,6 +42,12 @@ void ClusterOfRuns::make_for_upgrade(const KindShape& shape, const scenario::Run
   for (const StagedRelease& release : releases_to_stage(plan)) kind_->stage(release);
 }
 
+void ClusterOfRuns::load_archives(const scenario::Scenario& scenario) const {
+  for (const auto& [pattern, source] : scenario.images) {
+    if (kind_ && source.archive) kind_->load_archive(*source.archive);
+  }
+}
+
 std::unique_ptr<driver::Driver> ClusterOfRuns::take() {
   is_used_ = true;
   return std::move(driver_);

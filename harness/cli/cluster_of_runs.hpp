@@ -21,6 +21,8 @@ class ClusterOfRuns {
   driver::adopted::AdoptedDriver& driver(const KindShape& shape = {});
   /// Makes a new cluster with the releases of an upgrade on its nodes. Call it before driver().
   void make_for_upgrade(const KindShape& shape, const scenario::RunPlan& plan);
+  /// Loads the archives of `images` into a cluster of kind's. Call it after driver().
+  void load_archives(const scenario::Scenario& scenario) const;
   /// Gives it away: a run ends its driver.
   std::unique_ptr<driver::Driver> take();
   /// Of one that is made: the next run gets a new one.

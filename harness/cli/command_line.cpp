@@ -16,6 +16,7 @@
 #include "harness/cli/list_command.hpp"
 #include "harness/cli/manual_page.hpp"
 #include "harness/cli/reference/reference.hpp"
+#include "harness/driver/process/container/container_init.hpp"
 #include "harness/driver/process/node_init.hpp"
 #include "harness/driver/process/supervisor.hpp"
 #include "harness/language/values.hpp"
@@ -147,9 +148,12 @@ int parse_and_run(int argument_count, char** arguments) {
 
 int command_line_main(int argument_count, char** arguments) {
   open_standard_streams();
-  // The two halves of driver process that are this program again, under hidden verbs.
+  // The parts of driver process that are this program again, under hidden verbs.
   if (argument_count > 1 && std::string_view(arguments[1]) == "supervisor") {
     return driver::process::supervisor_main(std::vector<std::string>(arguments + 2, arguments + argument_count));
+  }
+  if (argument_count > 1 && std::string_view(arguments[1]) == "container-init") {
+    return driver::process::container_init_main(std::vector<std::string>(arguments + 2, arguments + argument_count));
   }
   if (argument_count > 1 && std::string_view(arguments[1]) == "node-init") {
     return driver::process::node_init_main(std::vector<std::string>(arguments + 2, arguments + argument_count));

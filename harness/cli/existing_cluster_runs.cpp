@@ -157,6 +157,7 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
       if (cluster.is_made() && upgrades_its_cluster(one.plan)) cluster.make_for_upgrade(one.shape, one.plan);
       const driver::Driver& driver = cluster.driver(one.shape);
       plan = plan_of(installation, binaries, command, std::move(one.wanted), driver.existing());
+      if (plan->not_applicable.empty()) cluster.load_archives(plan->scenario);
     } catch (const std::runtime_error& refused) {  // the runs so far still get their report
       if (worst == 3) throw;
       std::cerr << "error: " << runtime::printable(refused.what()) << "; " << name << " and what comes after it is not run; the same command resumes here" << std::endl;

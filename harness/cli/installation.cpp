@@ -7,6 +7,7 @@
 
 #include "harness/cluster/addon.hpp"
 #include "harness/runtime/real/own_file.hpp"
+#include "harness/runtime/real/path_search.hpp"
 
 namespace skidpad::cli {
 namespace {
@@ -93,17 +94,7 @@ void complete_environment() {
   if (::access("/tmp", W_OK) != 0) ::setenv("TMPDIR", fs::current_path(error).c_str(), 0);
 }
 
-std::string find_on_path(const std::string& program) {
-  std::string path = environment("PATH");
-  for (std::size_t begin = 0; begin <= path.size();) {
-    const std::size_t end = std::min(path.find(':', begin), path.size());
-    const fs::path candidate = fs::path(path.substr(begin, end - begin)) / program;
-    std::error_code error;
-    if (fs::is_regular_file(candidate, error)) return candidate.string();
-    begin = end + 1;
-  }
-  return "";
-}
+std::string find_on_path(const std::string& program) { return runtime::find_on_path(program); }
 
 std::string find_etcd() {
   if (const fs::path launchers = archive_launchers(); !launchers.empty()) return launchers / "etcd";

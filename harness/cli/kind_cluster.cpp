@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <filesystem>
+#include <fstream>
 #include <iostream>
 #include <set>
 #include <sstream>
@@ -11,8 +12,10 @@
 #include "harness/cli/kind_tools.hpp"
 #include "harness/cluster/addon.hpp"
 #include "harness/driver/adopted/discovery.hpp"
+#include "harness/driver/images/tar_stream.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/printable.hpp"
+#include "harness/runtime/sha256.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/runtime/version.hpp"
 
@@ -128,6 +131,19 @@ void KindCluster::load_images() {
   }
   must_run(guarded(pack), "packing skidpad as an image");
   for (const auto& archive : fs::directory_iterator(directory_ + "/images")) must_run({program_, "load", "image-archive", archive.path(), "--name", options_.name}, "putting images on the nodes");
+}
+
+void KindCluster::load_archive(const std::string& archive) const {
+  const std::string plain = directory_ + "/images/" + runtime::to_hex(runtime::sha256(archive)) + ".tar";  // not every containerd reads gzip
+  std::ofstream copy(plain, std::ios::binary);
+  try {
+    const auto source = driver::images::without_gzip(driver::images::file_bytes(archive));
+    for (std::string_view piece = source(); !piece.empty(); piece = source()) copy << piece;
+  } catch (const driver::images::ImageDamage& damage) {
+    throw UsageError(archive + " " + damage.what);
+  }
+  if (!copy.flush()) throw std::runtime_error("cannot write " + plain);
+  must_run({program_, "load", "image-archive", plain, "--name", options_.name}, "putting " + archive + " on the nodes");
 }
 
 void KindCluster::stage(const StagedRelease& release) const {

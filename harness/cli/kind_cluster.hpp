@@ -33,6 +33,8 @@ class KindCluster {
   const std::string& directory() const { return directory_; }
   /// Puts it on every node of a cluster that was made.
   void stage(const StagedRelease& release) const;
+  /// Puts a user's image on every node, and on those that join later.
+  void load_archive(const std::string& archive) const;
 
  private:
   /// Of kind-configs/provider/.

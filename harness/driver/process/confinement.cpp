@@ -35,8 +35,13 @@ Result<void> copy_device(const std::string& host, const std::string& own) {
 }  // namespace
 
 Result<void> bind_mount(const std::string& source, const std::string& target, Access access) {
+  if (::mount(source.c_str(), target.c_str(), nullptr, MS_BIND, nullptr) != 0) return system_error("bind " + target);
+  return protect_mount(target, access);
+}
+
+Result<void> protect_mount(const std::string& target, Access access) {
   struct statvfs facts{};
-  if (::mount(source.c_str(), target.c_str(), nullptr, MS_BIND, nullptr) != 0 || ::statvfs(target.c_str(), &facts) != 0) return system_error("bind " + target);
+  if (::statvfs(target.c_str(), &facts) != 0) return system_error("protect " + target);
   const unsigned long as_before = facts.f_flag & (MS_RDONLY | MS_NOSUID | MS_NOEXEC);  // the same bits in both calls
   if (::mount(nullptr, target.c_str(), nullptr, MS_REMOUNT | MS_BIND | MS_NODEV | as_before | (access == Access::read_only ? MS_RDONLY : 0), nullptr) != 0) return system_error("protect " + target);
   return success();

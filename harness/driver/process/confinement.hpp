@@ -13,6 +13,8 @@ enum class Access {
 };
 /// Without what is mounted below `source`. Devices on it cannot be opened.
 Result<void> bind_mount(const std::string& source, const std::string& target, Access access);
+/// The same for a mount that is there.
+Result<void> protect_mount(const std::string& target, Access access);
 
 /// A /dev with null, zero, random and the like, and terminals and shared memory of its own. @param host_devices  where the host's /dev is to be seen
 Result<void> make_own_devices(const std::string& host_devices);

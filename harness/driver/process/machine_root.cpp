@@ -185,6 +185,13 @@ Result<void> enter_machine_root(const MachineBoot& boot) {
   return protect_kernel_settings();
 }
 
+Result<void> mount_copy_on_write(const std::string& files, const std::string& changes, const std::string& target) {
+  for (const std::string& directory : {changes, changes + ".work", target}) TRY(make_directories(directory));
+  const OpenMount mount{.plan = {}, .source = handle_of(files), .changes = handle_of(changes), .scratch = handle_of(changes + ".work")};
+  if (!lay_changes_over(mount, target)) return system_error("mount an overlay of " + files);
+  return success();
+}
+
 Result<void> try_own_mounts() {
   TRY(make_mounts_private());
   return mount_own_proc();

@@ -11,6 +11,9 @@ namespace skidpad::driver::process {
 /// In new mount, pid and network namespaces.
 Result<void> enter_machine_root(const MachineBoot& boot);
 
+/// Shows `files` at `target`, and keeps what is written there in `changes`. Creates the last two.
+Result<void> mount_copy_on_write(const std::string& files, const std::string& changes, const std::string& target);
+
 /// In new mount and pid namespaces: whether a machine can have mounts and a /proc of its own.
 Result<void> try_own_mounts();
 /// In a new mount namespace: whether changes can be laid over the host's files.

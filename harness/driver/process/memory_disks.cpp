@@ -30,6 +30,8 @@ void move_file(const fs::path& from, const fs::path& to) {
 
 std::string machines_directory(const std::string& state_directory) { return state_directory + "/machines"; }
 
+std::string volumes_directory(const std::string& state_directory) { return machines_directory(state_directory) + "/.volumes"; }
+
 bool memory_for_disks() {
   std::ifstream file("/proc/meminfo");
   std::uint64_t kib = 0;
@@ -75,7 +77,7 @@ Result<void> unmount_memory_disks(const std::string& state_directory) {
   const std::string path = machines_directory(state_directory);
   std::error_code error;
   for (fs::directory_iterator machine(path, error), end; !error && machine != end; machine.increment(error)) {
-    keep_logs(state_directory, machine->path().filename().string());
+    if (machine->path() != volumes_directory(state_directory)) keep_logs(state_directory, machine->path().filename().string());
   }
   // What still looks at a file in there keeps it until it closes it; the path is free at once.
   if (::umount2(path.c_str(), MNT_DETACH) != 0) return system_error("unmount " + path);
@@ -105,7 +107,8 @@ void keep_logs(const std::string& state_directory, const std::string& machine_na
   const fs::path kept = fs::path(state_directory) / "logs" / machine_name;
   std::error_code error;
   for (fs::recursive_directory_iterator entry(from, fs::directory_options::skip_permission_denied, error), end; !error && entry != end; entry.increment(error)) {
-    if (entry->path().extension() != ".log" || !entry->is_regular_file(error)) continue;
+    if (entry->path().filename() == "containers" && entry->path().parent_path().parent_path().native().ends_with("/kubelet/pods")) entry.disable_recursion_pending();  // their own files
+    if (entry->path().extension() != ".log" || entry->is_symlink(error) || !entry->is_regular_file(error)) continue;
     const fs::path to = kept / fs::relative(entry->path(), from, error);
     fs::create_directories(to.parent_path(), error);
     move_file(entry->path(), to);

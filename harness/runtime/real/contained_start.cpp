@@ -9,6 +9,8 @@
 #include <filesystem>
 #include <thread>
 
+#include "harness/runtime/mounting_process.hpp"
+
 namespace skidpad::runtime {
 namespace {
 
@@ -32,10 +34,11 @@ void hand_no_capability_down() {
 }
 
 void start_contained(const ProcessSpec& spec, const std::function<void()>& start) {
-  hand_no_capability_down();
-  if (!spec.run_folder) return start();
+  if (may_mount(spec)) return start();
+  // In a thread, since a capability that is given up cannot be taken back.
   std::thread([&] {
-    mount_run_folder(*spec.run_folder);
+    hand_no_capability_down();
+    if (spec.run_folder) mount_run_folder(*spec.run_folder);
     start();
   }).join();
 }

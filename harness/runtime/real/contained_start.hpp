@@ -12,6 +12,7 @@ namespace skidpad::runtime {
 void hand_no_capability_down();
 
 /// Calls `start` so that the process which it starts inherits no capability, and has the spec's `run_folder`. Where that cannot be mounted, it starts without.
+/// mounting_process.hpp describes the one exception.
 void start_contained(const ProcessSpec& spec, const std::function<void()>& start);
 
 }  // namespace skidpad::runtime

@@ -1,0 +1,43 @@
+/// @file container_launch.hpp
+/// What skidpad's kubelet asks of `skidpad container-init DIRECTORY [COMMAND...]`, which runs a user's container, or a command in it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace skidpad::client::machines {
+
+inline constexpr char container_init_verb[] = "container-init";
+/// In the container's directory. The second exists while its first process runs.
+inline constexpr char container_launch_file[] = "/launch.json", container_pid_file[] = "/pid";
+
+struct ContainerMount {
+  std::string source, destination;
+  bool is_read_only = false;
+  bool takes_fs_group = false;
+};
+
+struct ContainerLaunch {
+  std::vector<std::string> command;
+  std::string replaced_word;  ///< of the manifest's command, for which command[0] stands
+  std::map<std::string, std::string> environment;
+  std::string working_directory;
+  std::string image_root;   ///< "" for a program, which sees the machine's files
+  std::string oci_runtime;  ///< for an image
+  bool is_root_read_only = false;
+  std::vector<ContainerMount> mounts;  ///< each after those that it lies in
+  std::string network_namespace;       ///< "" = the node's
+  std::string hostname;
+  std::string user, group;  ///< numbers, or names of the image; "" = root, and the user's own group
+  std::vector<std::uint32_t> further_groups;
+  std::int64_t fs_group = -1;
+  std::string stop_signal;  ///< "SIGQUIT"; "" = SIGTERM
+};
+
+std::string to_text(const ContainerLaunch& launch);
+std::optional<ContainerLaunch> parse_container_launch(std::string_view text);
+
+}  // namespace skidpad::client::machines

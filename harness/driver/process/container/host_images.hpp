@@ -1,0 +1,13 @@
+/// @file host_images.hpp
+/// Makes the programs and archives of a scenario's `images` available to the machines of driver `process`.
+#pragma once
+
+#include "harness/client/machines/image_patterns.hpp"
+#include "harness/driver/process/system_call.hpp"
+
+namespace skidpad::driver::process {
+
+/// Unpacks each archive below `directory`, which only its owner can enter, and puts the result in its place.
+Result<void> unpack_archives(client::machines::ImagePatterns& patterns, const std::string& directory);
+
+}  // namespace skidpad::driver::process

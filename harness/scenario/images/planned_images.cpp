@@ -1,0 +1,50 @@
+#include "harness/scenario/images/planned_images.hpp"
+
+namespace skidpad::scenario {
+namespace {
+
+std::string what_runs_for_image(const ImageSource& source, DriverName driver) {
+  if (driver == DriverName::kind && source.archive) return "archive " + *source.archive + ", loaded into the nodes";
+  if (driver == DriverName::kind || driver == DriverName::remote) return "the cluster's real images";
+  if (source.is_stand_in()) return "stand_in, which runs nothing and is Ready without probes";
+  return source.program ? "program " + *source.program : "archive " + *source.archive;
+}
+
+}  // namespace
+
+std::string image_key(const std::string& pattern) { return "images.\"" + pattern + "\""; }
+
+bool is_stand_in(const Images& images, const std::string& image) {
+  const auto* match = client::machines::best_image_match(images, image);
+  return match != nullptr && match->second.is_stand_in() && !image.starts_with("skidpad/");
+}
+
+bool runs_own_images(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.images, [](const auto& image) { return !image.second.is_stand_in(); });
+}
+
+client::machines::ImagePatterns image_patterns_of(const Images& images) {
+  using client::machines::ImageKind;
+  client::machines::ImagePatterns patterns;
+  for (const auto& [pattern, source] : images) {
+    client::machines::ImageSubstitute& substitute = patterns.substitutes[pattern];
+    if (source.is_stand_in()) continue;
+    substitute.kind = source.program ? ImageKind::program : ImageKind::archive;
+    substitute.path = source.program ? *source.program : *source.archive;
+    substitute.arguments = source.args;
+    substitute.replaces_arguments = source.replace_args.value_or(false);
+    substitute.environment = source.env;
+  }
+  return patterns;
+}
+
+void plan_images(RunPlan& plan, DriverName driver) {
+  for (const auto& [pattern, source] : plan.scenario.images) {
+    plan.header.images[pattern] = what_runs_for_image(source, driver);
+    if (driver != DriverName::sim || source.is_stand_in()) continue;
+    plan.not_applicable = image_key(pattern) + " is " + (source.program ? "a program" : "an archive") + ", which the simulator cannot run; use --driver process, or stand_in";
+  }
+  if (!plan.options.existing && (plan.cluster.for_applications || !plan.scenario.images.empty())) plan.cluster.image_patterns = to_text(image_patterns_of(plan.scenario.images));
+}
+
+}  // namespace skidpad::scenario

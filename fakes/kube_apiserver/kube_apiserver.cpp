@@ -415,6 +415,7 @@ Task<int> kube_apiserver_main(Runtime& runtime, std::vector<std::string> argumen
     return call_trouble.concerns(request) ? call_trouble.handle(request, responder, serve) : serve(request, responder);
   };
   runtime::HttpServerLimits limits;
+  limits.connections_max = 100'000;  // a node has one for each watch
   limits.body_bytes_max = 8 << 20;  // a little over the API's own limit is read, so that the client hears why it is refused
   runtime::HttpServer http(runtime, std::move(handler), limits);
   bool died = false;

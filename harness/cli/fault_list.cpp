@@ -42,7 +42,9 @@ FaultSupport support_of(const fault::FaultType& type, const Home& home) {
     cell.reasons.emplace_back(on);
   };
   if (home.is_adopted && type.self_hosted_only) return never("the control plane of an existing cluster is treated as static pods");
-  if (home.is_adopted && !type.needs_our.empty()) return never(type.needs_our_because);
+  const bool has_proxy = type.takes_process && type.needs_our == "kube-apiserver";
+  if (home.is_adopted && has_proxy) depend("the process is one of `controllers.own`");
+  else if (home.is_adopted && !type.needs_our.empty()) return never(type.needs_our_because);
   const bool cuts_power_instead = home.is_adopted && type.effects.has(history::Effect::machine_gone);
   if (cuts_power_instead) depend("the run installs a healer; otherwise only workers, which are powered off instead");
   if (type.needs) {
@@ -50,7 +52,7 @@ FaultSupport support_of(const fault::FaultType& type, const Home& home) {
     if (prospect.kind == Prospect::Kind::no) return never(prospect.why);
     if (prospect.kind == Prospect::Kind::depends) depend(prospect.why);
   }
-  if (!type.needs_our.empty() && home.driver == std::string_view("process")) depend("the " + std::string(type.needs_our) + " is skidpad's own");
+  if (!type.needs_our.empty() && home.driver == std::string_view("process")) depend("the " + std::string(type.needs_our) + " is skidpad's own" + (has_proxy ? ", or the process is a controller behind skidpad's proxy" : ""));
   if (!type.needs_in_cluster.empty()) depend("the cluster has " + std::string(type.needs_in_cluster));
   return cell;
 }

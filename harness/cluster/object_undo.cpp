@@ -1,6 +1,8 @@
 #include "harness/cluster/object_undo.hpp"
 
 #include "harness/cluster/existing_cluster.hpp"
+#include "harness/cluster/proxy_routing.hpp"
+#include "harness/cluster/step_undo.hpp"
 #include "harness/runtime/sha256.hpp"
 
 namespace skidpad::cluster {
@@ -82,10 +84,21 @@ Task<Result<bool>> delete_if_ours(KubernetesClient& api, Json steps) {
   co_return object.has_value();
 }
 
+Task<Result<bool>> unroute_if_ours(KubernetesClient& api, Json steps) {
+  bool is_changed = false;
+  KubernetesClient::Change change = [&](Json& deployment) { return is_changed = proxy_of(deployment) == text_at(steps, {"proxy"}) && remove_proxy_route(deployment); };
+  const std::string namespace_name = text_at(steps, {"namespace"}), name = text_at(steps, {"name"});
+  const auto updated = co_await api.update_with_retry(client::types::deployments, namespace_name, name, std::move(change));
+  if (!updated && updated.error().code != ErrorCode::not_found) co_return updated.error();
+  co_return updated.has_value() && is_changed;
+}
+
 Task<Result<bool>> carry_out_undo(KubernetesClient& api, Json steps) {
   const std::string verb = text_at(steps, {"do"});
   if (verb == "set") co_return co_await put_setting_back(api, std::move(steps));
   if (verb == "restore") co_return co_await put_node_back(api, std::move(steps));
+  if (verb == "unroute") co_return co_await unroute_if_ours(api, std::move(steps));
+  if (verb == "revert") co_return co_await revert_steps(api, std::move(steps));
   if (verb == "delete") co_return co_await delete_if_ours(api, std::move(steps));
   co_return runtime::Error(ErrorCode::invalid, "this version of skidpad cannot read its undo");
 }
@@ -115,6 +128,10 @@ ObjectUndo undo_of_failure(const std::string& namespace_name, const std::string&
   ObjectUndo undo{"failed Pod " + namespace_name + "/" + pod, removal_steps(client::types::pods, namespace_name, pod)};
   undo.steps["uid"] = uid;
   return undo;
+}
+
+ObjectUndo undo_of_proxy_route(const Json& deployment, const std::string& proxy) {
+  return {"proxy of Deployment " + client::key_of(deployment), {{"do", "unroute"}, {"namespace", client::namespace_of(deployment)}, {"name", client::name_of(deployment)}, {"proxy", proxy}}};
 }
 
 Task<Result<void>> write_down(KubernetesClient& api, const ExistingCluster* cluster, ObjectUndo undo) {

@@ -33,6 +33,9 @@ ObjectUndo undo_of_creation(const ExistingCluster* cluster, const client::Resour
 /// The pod is deleted if it has failed, or is about to.
 ObjectUndo undo_of_failure(const std::string& namespace_name, const std::string& pod, const std::string& uid);
 
+/// The Deployment's pods call the API directly again, if they still use this proxy: see proxy_routing.hpp.
+ObjectUndo undo_of_proxy_route(const Json& deployment, const std::string& proxy);
+
 /// Before the change. Does nothing without a cluster.
 runtime::Task<runtime::Result<void>> write_down(client::KubernetesClient& api, const ExistingCluster* cluster, ObjectUndo undo);
 /// After the change was taken back: from now on the same change is somebody else's.

@@ -2,7 +2,7 @@
 /// What may come between two calls of a controller to the API: an answer that is lost, late or a refusal.
 /// Promise: only the calls of one program on the targets are hit, and no answer is a lie: a client that keeps to the API's contract gets over each.
 /// Witness: a call that the harness makes as that program.
-/// Limits: only skidpad's own kube-apiserver does this. It knows a program by its User-Agent.
+/// Limits: it takes skidpad's proxy, or its own kube-apiserver, which knows a program by its User-Agent.
 #include "harness/fault/chosen_calls.hpp"
 #include "harness/fault/each_once.hpp"
 #include "harness/fault/troubled_servers.hpp"
@@ -68,7 +68,7 @@ Json for_servers(const Order& order) {
 class CallFault final : public ServersFault {
  public:
   explicit CallFault(const Order& order)
-      : ServersFault(TroubledServers(order.scene, order.id, order.program, order.targets, for_servers(order))), trouble_(order.settings.text("how")), program_(order.program) {}
+      : ServersFault(TroubledServers(order, for_servers(order))), trouble_(order.settings.text("how")), program_(order.program) {}
 
   Task<void> uphold() override { return servers().keep_telling(); }
   std::optional<CallCounts> calls_hit() const override { return hits_all_alike(trouble_) ? std::nullopt : ServersFault::calls_hit(); }
@@ -125,7 +125,7 @@ namespace types {
 
 FaultType disturb_calls() {
   return {.word = "disturb_calls",
-          .about = "errors or delays are injected into a process's calls to the API; needs skidpad's own kube-apiserver",
+          .about = "errors or delays are injected into a process's calls to the API; needs a controller of yours, or skidpad's own kube-apiserver",
           .details = "All values of `how` except `lists_late` are within the API's contract; real API servers return stale lists only for `resourceVersion=0`. The run reports which calls it failed.",
           .witness = "a test call as that process",
           .takes_process = true,

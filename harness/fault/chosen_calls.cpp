@@ -20,7 +20,7 @@ std::vector<std::string_view> calls_in(std::string_view text) {
 }
 
 bool is_name(std::string_view text) {
-  return !text.empty() && text.find_first_not_of("-abcdefghijklmnopqrstuvwxyz0123456789") == std::string_view::npos;
+  return !text.empty() && text.find_first_not_of("-.abcdefghijklmnopqrstuvwxyz0123456789") == std::string_view::npos;
 }
 
 bool is_call(std::string_view call) {
@@ -31,7 +31,7 @@ bool is_call(std::string_view call) {
 }
 
 language::TextRule calls_rule() {
-  return {"^(?:(?:get|list|watch|create|update|patch|delete|deletecollection) [-a-z0-9]+(?:/[-a-z0-9]+)?(?:, *(?!$)|$))+$",
+  return {"^(?:(?:get|list|watch|create|update|patch|delete|deletecollection) [-.a-z0-9]+(?:/[-.a-z0-9]+)?(?:, *(?!$)|$))+$",
           [](std::string_view text) { return std::ranges::all_of(calls_in(text), is_call); },
           "verbs of the API with their resources, in lower case, such as \"patch nodes, create pods/eviction\""};
 }
@@ -39,7 +39,7 @@ language::TextRule calls_rule() {
 }  // namespace
 
 std::vector<Key> with_keys_to_choose_calls(std::vector<Key> keys) {
-  keys.push_back({calls_key, Need::optional, "only these calls are affected, given as verb and resource: `patch nodes, create pods/eviction`", calls_rule()});
+  keys.push_back({calls_key, Need::optional, "only these calls are affected, given as verb and resource: `patch nodes, create pods/eviction, update databases.example.com/status`. The group is optional. A resource that the cluster does not serve is refused", calls_rule()});
   keys.push_back({skip_key, Need::optional, "number of matching calls that pass before the first is affected", language::CountRule{1, count_max}});
   keys.push_back({times_key, Need::optional, "maximum number of affected calls. API servers share their counts once a second, so it can be exceeded", language::CountRule{1, count_max}});
   return keys;
@@ -50,6 +50,14 @@ std::string_view first_choice_of_calls(const language::Settings& settings) {
     if (settings.has(key)) return key;
   }
   return "";
+}
+
+std::vector<std::string> called_resources(const language::Settings& settings) {
+  std::vector<std::string> resources;
+  if (const std::string text = settings.text(calls_key); !text.empty()) {
+    for (const std::string_view call : calls_in(text)) resources.emplace_back(call.substr(call.find(' ') + 1));
+  }
+  return resources;
 }
 
 Json with_chosen_calls(Json order, const language::Settings& settings) {

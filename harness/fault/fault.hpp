@@ -41,6 +41,8 @@ struct Harm {
   std::string what;  ///< "/etc/kubernetes/manifests/notes.json was removed"
 };
 
+class ProxiedController;
+
 /// What faults act on; outlives them.
 struct Scene {
   driver::Driver& driver;
@@ -48,6 +50,8 @@ struct Scene {
   client::EtcdClient& etcd;  ///< the cluster's store, beside its API servers
   InForce& in_force;
   std::string fault_id = "fault";  ///< of the fault that is made with it
+  const ProxiedController* proxied = nullptr;  ///< the fault's process, if that calls the API through a proxy
+  bool follows_leader = false;                 ///< the target is the leader of that controller, and not certain nodes
 };
 
 class Fault {

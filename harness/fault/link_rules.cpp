@@ -43,11 +43,17 @@ LinkRules::Changes LinkRules::change(std::string_view fault, const std::vector<L
     auto& here = rules_[link];
     if (rule.healthy()) here.erase(std::string(fault));
     else here[std::string(fault)] = rule;
-    LinkRule now;
-    for (const auto& [name, theirs] : here) now = added_up(now, theirs);
-    changes.push_back({link, now});
+    changes.push_back({link, rule_on(link)});
   }
   return changes;
+}
+
+LinkRule LinkRules::rule_on(const LinkName& link) const {
+  LinkRule sum;
+  if (const auto here = rules_.find(link); here != rules_.end()) {
+    for (const auto& [name, theirs] : here->second) sum = added_up(sum, theirs);
+  }
+  return sum;
 }
 
 std::string LinkRules::hidden_by(std::string_view fault, const LinkName& link) const {

@@ -17,6 +17,8 @@ class LinkRules {
   using Changes = std::vector<client::machines::LinkChange>;
   /// What the links become once `fault` puts this rule on them; a healthy rule takes its rule away.
   Changes change(std::string_view fault, const std::vector<client::machines::LinkName>& links, const client::machines::LinkRule& rule);
+  /// The sum of all rules on it.
+  client::machines::LinkRule rule_on(const client::machines::LinkName& link) const;
   /// Another fault that makes packets on this link fare the same with and without this one: by a cut, a certain loss or a lower rate. "" if there is none.
   std::string hidden_by(std::string_view fault, const client::machines::LinkName& link) const;
 

@@ -29,6 +29,7 @@ std::span<const ProcessType> process_types() {
     }
     types.push_back(ProcessType{.word = bootstrapping_process(), .runs_on = Role::control_plane, .self_hosted_only = true});
     types.push_back(ProcessType{.word = "workload", .runs_on = Role::worker, .layer = "workload"});  // every process of the workload's pods on the node
+    for (const std::string_view service : {"cluster_dns", "kube_proxy"}) types.push_back(ProcessType{.word = service, .runs_on = std::nullopt, .layer = "workload"});
     return types;
   }();
   return all;
@@ -38,6 +39,11 @@ const ProcessType* find_process(std::string_view word) {
   for (const ProcessType& type : process_types())
     if (type.word == word) return &type;
   return nullptr;
+}
+
+std::string_view layer_of_process(std::string_view word) {
+  const ProcessType* const type = find_process(word);
+  return type == nullptr ? "controllers" : type->layer;
 }
 
 std::string program_of(std::string_view process) {

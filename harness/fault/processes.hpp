@@ -25,6 +25,8 @@ const std::string& bootstrapping_process();
 std::span<const ProcessType> process_types();
 /// Null if there is none of that name.
 const ProcessType* find_process(std::string_view word);
+/// Also of a controller that a scenario names itself.
+std::string_view layer_of_process(std::string_view word);
 
 /// "kube_apiserver" -> "kube-apiserver", as the program is called.
 std::string program_of(std::string_view process);

@@ -2,7 +2,9 @@
 
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/self_hosted.hpp"
+#include "harness/driver/proxy/call_proxy.hpp"
 #include "harness/fault/processes.hpp"
+#include "harness/fault/proxied_controller.hpp"
 
 namespace skidpad::fault {
 
@@ -25,6 +27,18 @@ std::vector<std::string> temporary_servers(const std::vector<TargetMachine>& tar
   return servers;
 }
 
+/// Another pod may lead by the time that the call comes.
+std::vector<std::string> addresses_of_callers(const Order& fault) {
+  if (fault.scene.follows_leader) return {driver::proxy::leading_pod};
+  std::vector<std::string> addresses;
+  if (fault.scene.proxied != nullptr && !fault.pods.empty()) {
+    for (const client::ObjectPointer& pod : fault.pods) addresses.push_back(client::name_of(*pod));
+  } else {
+    for (const TargetMachine& target : fault.targets) addresses.push_back(target.address);
+  }
+  return addresses;
+}
+
 }  // namespace
 
 std::optional<Objection> needs_a_caller(const Circumstances& it) {
@@ -32,16 +46,16 @@ std::optional<Objection> needs_a_caller(const Circumstances& it) {
   return Objection{"process", std::string(it.process) + " does not call the API; expected a controller, kube_scheduler, kube_controller_manager or kubelet"};
 }
 
-TroubledServers::TroubledServers(Scene scene, const std::string& id, const std::string& program, const std::vector<TargetMachine>& targets, Json order)
-    : runtime_(scene.driver.runtime()), path_("/debug/call-trouble/" + id), order_(std::move(order)), are_temporary_(program == program_of(bootstrapping_process())) {
-  order_["program"] = caller_name(program);
-  order_["addresses"] = Json::array();
-  for (const TargetMachine& target : targets) order_["addresses"].push_back(target.address);
+TroubledServers::TroubledServers(const Order& fault, Json order)
+    : runtime_(fault.scene.driver.runtime()), path_("/debug/call-trouble/" + fault.id), order_(std::move(order)), are_temporary_(fault.scene.proxied == nullptr && fault.program == program_of(bootstrapping_process())) {
+  order_["program"] = caller_name(fault.program);
+  order_["addresses"] = addresses_of_callers(fault);
   client::ClientOptions as_program;
-  as_program.user_agent = caller_name(program) + "/" + id;
+  as_program.user_agent = caller_name(fault.program) + "/" + fault.id;
   as_program.request_timeout = as_program.connect_timeout = 2s;
-  for (const std::string& server : are_temporary_ ? temporary_servers(targets) : scene.admin.config().servers) {
-    client::Kubeconfig config = scene.admin.config();
+  const client::Kubeconfig& access = fault.scene.proxied != nullptr ? fault.scene.proxied->proxy() : fault.scene.admin.config();
+  for (const std::string& server : are_temporary_ ? temporary_servers(fault.targets) : access.servers) {
+    client::Kubeconfig config = access;
     config.servers = {server};
     callers_.push_back(std::make_unique<KubernetesClient>(runtime_, std::move(config), as_program));
   }
@@ -88,6 +102,12 @@ Task<void> TroubledServers::call_off() {
     if (!answer) continue;
     if (const auto status = runtime::parse_json(answer.value())) count(status.value());
   }
+}
+
+Task<void> TroubledServers::release(std::string address) {
+  order_["release"].push_back(std::move(address));
+  (void)co_await tell();
+  order_.erase("release");
 }
 
 void TroubledServers::count(const Json& answer) {

@@ -1,17 +1,18 @@
 /// @file troubled_servers.hpp
 /// The API servers, told one by one what the calls of a program meet: see fakes/kube_apiserver/server/call_trouble.hpp. One that is down has no calls to trouble.
+/// For a controller behind a proxy, that proxy is told instead, and the names of pods stand for addresses.
 #pragma once
 
 #include "harness/fault/fault_type.hpp"
 
 namespace skidpad::fault {
 
-inline constexpr std::string_view only_ours_troubles_calls = "errors cannot be injected into the real kube-apiserver";
+inline constexpr std::string_view only_ours_troubles_calls = "errors cannot be injected into the real kube-apiserver, and this process does not call it through skidpad's proxy";
 std::optional<Objection> needs_a_caller(const Circumstances& it);
 
 class TroubledServers {
  public:
-  TroubledServers(Scene scene, const std::string& id, const std::string& program, const std::vector<TargetMachine>& targets, Json order);
+  TroubledServers(const Order& fault, Json order);
 
   /// Begins it, and keeps it up: servers forget it after some seconds, and when they start anew.
   /// @return  the addresses of those whose write is held back
@@ -21,6 +22,8 @@ class TroubledServers {
   bool was_told_within(Duration time) const { return runtime_.now() - last_told_ < time; }
   Task<void> keep_telling();
   Task<void> call_off();
+  /// Lets go of the writes that are held back from this address.
+  Task<void> release(std::string address);
   /// One for each server, which takes it for the program.
   const std::vector<std::unique_ptr<client::KubernetesClient>>& callers() const { return callers_; }
   /// As far as the servers have told: what one hit in the second before its end is missing.

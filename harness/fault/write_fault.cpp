@@ -1,9 +1,10 @@
 /// @file write_fault.cpp
 /// A program ends, or is frozen, between two of its writes to the API: at one of them, or at each.
 /// Promise: only that program on the targets is hit. Witness: the machine's process table; where it is hit again and again, a write that the harness makes as that program.
-/// Limits: only skidpad's own kube-apiserver holds a write back.
+/// Limits: only skidpad's proxy and its own kube-apiserver hold a write back.
 #include "harness/fault/chosen_calls.hpp"
 #include "harness/fault/process_fault.hpp"
+#include "harness/fault/proxied_controller.hpp"
 #include "harness/fault/troubled_servers.hpp"
 
 namespace skidpad::fault {
@@ -16,8 +17,6 @@ using namespace std::chrono_literals;
 constexpr std::string_view not_done = "lost", done = "done";
 
 struct WriteFaultOptions {
-  std::string id;
-  std::string program;
   int signal = kill_signal;  ///< stop_signal pauses it until healed
   std::uint32_t write = 1;   ///< at which, from now on
   bool write_is_done = true;
@@ -28,19 +27,22 @@ struct WriteFaultOptions {
 /// At a write, which an API server holds back until the signal has arrived.
 class WriteFault final : public Fault {
  public:
-  WriteFault(Scene scene, WriteFaultOptions options, std::vector<TargetMachine> targets)
-      : runtime_(scene.driver.runtime()),
-        program_(options.program),
+  WriteFault(const Order& order, WriteFaultOptions options)
+      : scene_(order.scene),
+        runtime_(scene_.driver.runtime()),
+        program_(order.program),
+        signal_number_(options.signal),
         patience_(options.patience),
         strikes_anyway_(options.strikes_anyway),
-        servers_(scene, options.id, options.program, targets, {{"trouble", options.write_is_done ? "hold_after" : "hold_before"}, {"write", options.write}}),
-        signal_(make_process_fault(scene, {options.program, options.signal}, std::move(targets))) {}
+        servers_(order, {{"trouble", options.write_is_done ? "hold_after" : "hold_before"}, {"write", options.write}}),
+        signal_(make_process_fault(scene_, {.program = program_, .signal = options.signal, .pods = scene_.proxied != nullptr ? order.pods : std::vector<client::ObjectPointer>()}, order.targets)) {}
 
   Task<Result<void>> inject() override {
     const Instant due = runtime_.now() + patience_;
     while (!is_hit_ && runtime_.now() < due) {
       auto held = co_await servers_.tell();
       is_hit_ = held && !held.value().empty();
+      if (is_hit_ && scene_.proxied != nullptr) aim_at(scene_.proxied->find_pod(*held.value().begin()));
       if (!is_hit_) co_await runtime_.sleep_for(100ms);
     }
     is_hit_ = is_hit_ || strikes_anyway_;
@@ -61,15 +63,21 @@ class WriteFault final : public Fault {
   Task<Sighting> witness() override {
     if (is_hit_) co_return co_await signal_->witness();
     Sighting sighting;
-    sighting.witness = "API servers";
+    sighting.witness = scene_.proxied != nullptr ? "proxy" : "API servers";
     sighting.evidence = program_ + " wrote nothing";
     sighting.independent = true;
     co_return sighting;
   }
 
  private:
+  void aim_at(const client::ObjectPointer& writer) {
+    if (writer) signal_ = make_process_fault(scene_, {.program = program_, .signal = signal_number_, .pods = {writer}}, {});
+  }
+
+  Scene scene_;
   Runtime& runtime_;
   std::string program_;
+  int signal_number_;
   runtime::Duration patience_;
   bool strikes_anyway_;
   TroubledServers servers_;
@@ -82,7 +90,10 @@ class EachWriteFault final : public ServersFault {
  public:
   /// @param frozen_for  none: it is killed
   EachWriteFault(Order order, std::optional<Duration> frozen_for)
-      : ServersFault(TroubledServers(order.scene, order.id, order.program, order.targets, for_servers(order.settings))), scene_(order.scene), processes_(order.scene), program_(order.program), frozen_for_(frozen_for), targets_(std::move(order.targets)) {}
+      : ServersFault(TroubledServers(order, for_servers(order.settings))), scene_(order.scene), processes_(order.scene), program_(order.program), frozen_for_(frozen_for), containers_(order.containers) {
+    if (scene_.proxied != nullptr) return;
+    for (const TargetMachine& target : order.targets) writers_.push_back({target.name, target.address, nullptr});
+  }
 
   Task<void> uphold() override {
     if (servers().was_told_within(400ms)) co_return;
@@ -90,7 +101,8 @@ class EachWriteFault final : public ServersFault {
     co_await thaw(now);
     const auto held = co_await servers().tell();
     if (!held) co_return;
-    for (const TargetMachine& target : targets_) {
+    if (scene_.proxied != nullptr) add_pods(held.value());
+    for (const Writer& target : writers_) {
       // Who has just been continued has not given its write up yet.
       const bool was_just_hit = thawed_at_.contains(target.name) && now < thawed_at_.at(target.name) + 1s;
       if (!held.value().contains(target.address) || was_just_hit) continue;
@@ -99,7 +111,7 @@ class EachWriteFault final : public ServersFault {
         frozen_.insert(target.name);
         thawed_at_[target.name] = now + *frozen_for_;
       }
-      co_await signal_now(scene_, processes_, target.name, program_, signal);
+      co_await send(target, signal);
     }
   }
 
@@ -127,10 +139,25 @@ class EachWriteFault final : public ServersFault {
     return with_chosen_calls({{"trouble", settings.text("write_is") == not_done ? "hold_before" : "hold_after"}, {"each_once", true}}, settings);
   }
 
+  /// The program on a node; behind a proxy, a pod.
+  struct Writer {
+    std::string name, address;
+    client::ObjectPointer pod;
+  };
+
+  void add_pods(const std::set<std::string>& names) {
+    for (const std::string& name : names) {
+      if (auto pod = scene_.proxied->find_pod(name); pod && std::ranges::count(writers_, name, &Writer::name) == 0) writers_.push_back({name, name, std::move(pod)});
+    }
+  }
+
+  Task<void> send(const Writer& to, int signal) { return to.pod ? signal_now(scene_, processes_, to.pod, containers_, signal) : signal_now(scene_, processes_, to.name, program_, signal); }
+
   Task<void> thaw(Instant now) {
-    for (const TargetMachine& target : targets_) {
+    for (const Writer& target : writers_) {
       if (!frozen_.contains(target.name) || now < thawed_at_.at(target.name)) continue;
-      co_await signal_now(scene_, processes_, target.name, program_, continue_signal);
+      if (target.pod && now != Instant::max()) co_await servers().release(target.address);  // most controllers would wait for it for ever
+      co_await send(target, continue_signal);
       frozen_.erase(target.name);
     }
   }
@@ -139,12 +166,16 @@ class EachWriteFault final : public ServersFault {
   SharedStates processes_;
   std::string program_;
   std::optional<Duration> frozen_for_;
-  std::vector<TargetMachine> targets_;
-  std::set<std::string> frozen_;              ///< nodes
-  std::map<std::string, Instant> thawed_at_;  ///< by node: when it was, or will be
+  std::vector<std::string> containers_;
+  std::vector<Writer> writers_;
+  std::set<std::string> frozen_;              ///< their names
+  std::map<std::string, Instant> thawed_at_;  ///< by name: when it was, or will be
 };
 
 constexpr std::string_view strike = "strike", leave = "leave";
+constexpr std::string_view about_waiting =
+    "Later faults also wait for the write. For a controller of `controllers.own`, a fault without `at`, `after` or `when` counts writes from just before the previous fault. "
+    "If it is the first fault or has such a key, a step that follows it at once is made first, and the writes that it causes count.";
 constexpr int patience_in_graces = 4;  ///< a silent node is noticed after one
 
 Key write_is_key() { return {"write_is", Need::optional, "`done`: the write takes effect, but the process does not get the response; `lost`: it never arrives", language::ChoiceRule{{done, not_done}}, std::string(done)}; }
@@ -152,12 +183,14 @@ Key write_is_key() { return {"write_is", Need::optional, "`done`: the write take
 std::vector<Key> keys_of_a_write() {
   return {Key{"write", Need::optional, "which of its next writes to wait for, not counting Leases and Events", language::CountRule{1, 1000}, std::uint32_t{1}},
           write_is_key(),
-          Key{"if_unwritten", Need::optional, "what happens if the write does not come within four times `node_monitor_grace_period`. `leave`: nothing, and the run is unknown; `strike`: the fault is injected anyway", language::ChoiceRule{{leave, strike}}, std::string(leave)}};
+          Key{"if_unwritten", Need::optional, "what happens if the write does not come within four times `node_monitor_grace_period`; a controller of `controllers.own` has until the deadline, or with `strike` 1m and its `unhealthy_after` more. `leave`: nothing, and the run is unknown; `strike`: the fault is injected anyway", language::ChoiceRule{{leave, strike}}, std::string(leave)}};
 }
 
 WriteFaultOptions write_options(const Order& order, int signal) {
-  const runtime::Duration patience = patience_in_graces * order.spec.timers.node_monitor_grace_period;
-  return {order.id, order.program, signal, order.settings.count("write").value_or(1), order.settings.text("write_is") != not_done, patience, order.settings.text("if_unwritten") == strike};
+  runtime::Duration patience = patience_in_graces * order.spec.timers.node_monitor_grace_period;
+  const Duration own_delay = order.scene.proxied != nullptr ? order.scene.proxied->own_delay() : Duration::zero();
+  if (own_delay > Duration::zero()) patience += order.settings.text("if_unwritten") == strike ? own_delay : Duration(1000h);  // the run's deadline ends it
+  return {signal, order.settings.count("write").value_or(1), order.settings.text("write_is") != not_done, patience, order.settings.text("if_unwritten") == strike};
 }
 
 }  // namespace
@@ -166,8 +199,8 @@ namespace types {
 
 FaultType kill_at_write() {
   return {.word = "kill_at_write",
-          .about = "waits for a write of a process to the API, and kills the process before its next one; needs skidpad's own kube-apiserver",
-          .details = "Later faults also wait for the write.",
+          .about = "waits for a write of a process to the API, and kills the process before its next one; needs a controller of yours, or skidpad's own kube-apiserver",
+          .details = about_waiting,
           .witness = "the API servers' own report",
           .takes_process = true,
           .keys = keys_of_a_write(),
@@ -176,13 +209,13 @@ FaultType kill_at_write() {
           .needs_our_because = only_ours_troubles_calls,
           .effects = {history::Effect::process_ended},
           .object = needs_a_caller,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<WriteFault>(order.scene, write_options(order, kill_signal), std::move(order.targets)); }};
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<WriteFault>(order, write_options(order, kill_signal)); }};
 }
 
 FaultType stop_at_write() {
   return {.word = "stop_at_write",
-          .about = "waits for a write of a process to the API, freezes the process before its next one, and later continues it; needs skidpad's own kube-apiserver",
-          .details = "Later faults also wait for the write.",
+          .about = "waits for a write of a process to the API, freezes the process before its next one, and later continues it; needs a controller of yours, or skidpad's own kube-apiserver",
+          .details = about_waiting,
           .witness = "the API servers' own report",
           .takes_process = true,
           .lasts = Lasts::always_for_a_time,
@@ -192,12 +225,12 @@ FaultType stop_at_write() {
           .needs_our_because = only_ours_troubles_calls,
           .effects = {history::Effect::process_frozen},
           .object = needs_a_caller,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<WriteFault>(order.scene, write_options(order, stop_signal), std::move(order.targets)); }};
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<WriteFault>(order, write_options(order, stop_signal)); }};
 }
 
 FaultType kill_at_each_write() {
   return {.word = "kill_at_each_write",
-          .about = "kills a process at each of its different writes to the API, and lets the write through when it is repeated; needs skidpad's own kube-apiserver",
+          .about = "kills a process at each of its different writes to the API, and lets the write through when it is repeated; needs a controller of yours, or skidpad's own kube-apiserver",
           .details = "Each step is then taken by a new process that knows only what was persisted. If the process keeps exiting, its kubelet backs off for up to five minutes; set `topology.restart_wait_max` to prevent that.",
           .witness = "a test call as that process",
           .takes_process = true,
@@ -214,7 +247,7 @@ FaultType kill_at_each_write() {
 
 FaultType stop_at_each_write() {
   return {.word = "stop_at_each_write",
-          .about = "freezes a process at each of its different writes to the API until it has lost its Lease, and lets the write through when it is repeated; needs skidpad's own kube-apiserver",
+          .about = "freezes a process at each of its different writes to the API until it has lost its Lease, and lets the write through when it is repeated; needs a controller of yours, or skidpad's own kube-apiserver",
           .details = "This tests that a process does not trust its cached state when it becomes the leader again.",
           .witness = "a test call as that process",
           .takes_process = true,
@@ -227,7 +260,8 @@ FaultType stop_at_each_write() {
           .effects = {history::Effect::process_frozen},
           .object = needs_a_caller,
           .make = [](Order order) -> std::unique_ptr<Fault> {
-            const Duration frozen_for = order.spec.timers.leader_lease_duration + 3 * order.spec.timers.leader_retry_period;
+            Duration frozen_for = order.spec.timers.leader_lease_duration + 3 * order.spec.timers.leader_retry_period;
+            if (order.scene.proxied != nullptr) frozen_for = std::max(frozen_for, order.scene.proxied->lease_duration() * 5 / 3);
             return std::make_unique<EachWriteFault>(std::move(order), frozen_for);
           }};
 }

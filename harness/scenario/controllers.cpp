@@ -10,6 +10,11 @@ const Settings* settings_of(const Controllers& controllers, std::string_view wor
 
 }  // namespace
 
+const OwnDeployment* Controllers::find_own(std::string_view name) const {
+  const auto found = std::ranges::find(own, name, &OwnDeployment::name);
+  return found == own.end() ? nullptr : &*found;
+}
+
 bool Controllers::runs(std::string_view word) const {
   const Settings* named = settings_of(*this, word);
   return named != nullptr && (!named->has("enabled") || named->flag("enabled"));

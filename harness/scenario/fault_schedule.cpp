@@ -7,7 +7,12 @@
 #include "harness/fault/asking_again.hpp"
 #include "harness/history/etcd_events.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/scenario/own/called_resources.hpp"
+#include "harness/scenario/own/own_controllers.hpp"
+#include "harness/scenario/own/own_rules.hpp"
 #include "harness/scenario/prepare_fault.hpp"
+#include "harness/scenario/selectors/preflight.hpp"
+#include "harness/scenario/steps/step_types.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/suites/core/events.hpp"
 
@@ -26,6 +31,19 @@ constexpr int heal_tries_max = 30;
 FaultSchedule::FaultSchedule(RunContext& run, SteadyStateWatch& steady_state) : run_(run), steady_state_(steady_state), healers_(run.background) {
   const auto& faults = run_.plan.scenario.faults;
   if (run_.change_faults || std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.when.has_value(); })) triggers_.emplace(run_.recorder);
+  if (run_.own != nullptr) run_.own->follow_links(in_force_.links);
+}
+
+FaultSchedule::~FaultSchedule() = default;
+
+ObjectAccess& FaultSchedule::objects() {
+  if (!objects_) objects_ = std::make_unique<ObjectAccess>(run_);
+  return *objects_;
+}
+
+Task<void> FaultSchedule::check_on_cluster() {
+  co_await check_called_resources(run_, 0);
+  co_await check_before_faults(run_, objects(), situation());
 }
 
 Task<void> FaultSchedule::make_during_creation() {
@@ -71,10 +89,23 @@ Task<void> FaultSchedule::make_all() {
     if (index == first) begun = run_.runtime.now();
     deadline_ = begun + run_.plan.resolved(run_.plan.scenario.deadline);
     const Instant before = run_.runtime.now();
+    const bool step_comes_first = meets_next_step(run_.plan.scenario, index);
+    if (step_comes_first) {
+      co_await defer_writes_for(index);
+      co_await make(index + 1, std::nullopt);
+    }
+    if (meets_previous_fault(run_.plan.scenario, index + 1)) co_await defer_writes_for(index + 1);
     co_await make(index, std::move(trigger));
+    if (step_comes_first) look_for_trigger_of(++index + 1);
     if (faults[index].skips_time()) begun += run_.runtime.now() - before;
     felt_until_ = std::max(felt_until_, run_.runtime.now());  // also of one that could not be made
   }
+}
+
+Task<void> FaultSchedule::defer_writes_for(std::size_t index) {
+  const std::string controller = run_.plan.scenario.faults[index].process.value();
+  co_await run_.own->await_leader(controller);
+  run_.own->find(controller)->defer_writes_for(id_of(index));
 }
 
 Instant FaultSchedule::given_up_at() const {
@@ -86,6 +117,7 @@ Instant FaultSchedule::given_up_at() const {
 void FaultSchedule::look_for_trigger_of(std::size_t index) {
   const auto& faults = run_.plan.scenario.faults;
   if (!triggers_) return;
+  if (index < faults.size()) objects().awaited.look_for(faults[index].awaited, id_of(index));
   if (index >= faults.size() || !faults[index].when) return triggers_->look_for(nullptr);
   const Trigger* const trigger = find_trigger(*faults[index].when);
   if (!run_.change_waiting_fault || faults[index].when == recovered) return triggers_->look_for(trigger);
@@ -98,7 +130,8 @@ void FaultSchedule::look_for_trigger_of(std::size_t index) {
 /// Ends when the fault is due: at its moment, or so long after it. None if that had not come by `due`.
 Task<std::optional<history::TriggerSight>> FaultSchedule::await_trigger(std::size_t index, Instant due) {
   const Fault& wanted = run_.plan.scenario.faults[index];
-  run_.observer.note("fault " + id_of(index) + " waits for " + *wanted.when);
+  run_.observer.note("fault " + id_of(index) + " waits for " + (wanted.awaited ? awaited_in_words(*wanted.awaited) : *wanted.when));
+  if (wanted.awaited) co_await begin_to_await(index);
   if (*wanted.when == recovered) {
     const bool must_be_idle = wanted.skips_time();
     std::function<bool()> all_healed = [this, must_be_idle] { return end_with_recovery() && !(must_be_idle && (is_at_work() || run_.runtime.now() < controllers_caught_up_)); };
@@ -115,6 +148,14 @@ Task<std::optional<history::TriggerSight>> FaultSchedule::await_trigger(std::siz
   if (!event) co_return std::nullopt;
   if (wanted.at) co_await run_.runtime.sleep_until(std::max(run_.start + event->time + run_.plan.resolved(*wanted.at), run_.runtime.now()));
   co_return history::TriggerSight{*wanted.when, sight_of(*event), event->sequence};
+}
+
+/// A step may only now have brought the kind that it is about.
+Task<void> FaultSchedule::begin_to_await(std::size_t index) {
+  const auto followed = co_await objects().awaited.follow(*run_.plan.scenario.faults[index].awaited, 30s);
+  if (!followed && is_bad_kind(followed.error())) run_.refuse("faults[" + std::to_string(index) + "].when.kind", followed.error().message);
+  if (!followed) run_.abort("fault " + id_of(index) + ": " + followed.error().message);
+  objects().awaited.accept_present_state();
 }
 
 /// After a recovery, until the fault is due. Who changes faults may do so at further moments: all timers are set at once, so that events keep the order that
@@ -143,7 +184,8 @@ Task<void> FaultSchedule::stay_calm(std::size_t index) {
 
 void FaultSchedule::leave_out_from(std::size_t index, bool is_given_up) {
   const std::string deadline = is_given_up ? "give_up_after" : to_text(run_.plan.resolved(run_.plan.scenario.deadline));
-  std::string reason = *run_.plan.scenario.faults[index].when + " did not come by the deadline of " + deadline;
+  const Fault& waiting = run_.plan.scenario.faults[index];
+  std::string reason = (waiting.awaited ? awaited_in_words(*waiting.awaited) : *waiting.when) + " did not come by the deadline of " + deadline;
   for (; index < run_.plan.scenario.faults.size(); ++index) {
     run_.recorder.event(run_.now(), history::event_kind::fault_not_made, id_of(index), {{"reason", reason}});
     run_.observer.note("fault " + id_of(index) + " is not made: " + reason);
@@ -223,6 +265,7 @@ Situation FaultSchedule::situation() const {
   situation.lease_holder = [&view = *run_.view](const std::string& lease) { return view.leading_node(lease); };
   situation.new_workers = new_workers_;
   situation.earlier = earlier_;
+  situation.own_pods = [own = run_.own](const std::string& controller) { return own->find(controller)->pods(); };
   situation.gone = gone();
   const std::vector<std::string> workers = run_.view->worker_names();
   // A replacement whose Node a fault has just deleted is there all the same.
@@ -261,11 +304,45 @@ std::vector<fault::TargetMachine> FaultSchedule::machines_but(const std::vector<
 
 std::string FaultSchedule::id_of(std::size_t index) const { return run_.plan.scenario.faults[index].id(index); }
 
+/// False if the run goes on without the fault. @param from  gets every other node where the fault names none
+Task<bool> FaultSchedule::take_aim(std::size_t index, Aim& target, Aim& from) {
+  const Fault& wanted = run_.plan.scenario.faults[index];
+  if (wanted.kind->is_step) co_return true;
+  const auto take = [&](runtime::Result<Aim> found, Aim& aim, const char* key) {
+    // A selector that matched before the faults is no mistake of the scenario's.
+    const bool is_untried = may_appear_later(run_.plan.scenario, index) && !wanted.is_optional.value_or(false);
+    if (found) aim = found.value();
+    else if (is_untried && found.error().code == runtime::ErrorCode::invalid) run_.refuse("faults[" + std::to_string(index) + "]." + key, found.error().message);
+    else go_without(index, ": ", found.error().message);
+    return found.has_value();
+  };
+  runtime::Random random = run_.random.split(name_for_draws(wanted, id_of(index)));
+  auto found = co_await objects().aimer.aim(wanted, situation(), random);
+  if (!take(std::move(found), target, "target")) co_return false;
+  from.nodes = machines_but(target.nodes);
+  if (!wanted.from && !target.pods.empty()) from.nodes.insert(from.nodes.end(), target.nodes.begin(), target.nodes.end());  // pods are cut off from each other, too
+  if (!wanted.from) co_return true;
+  auto other = co_await objects().aimer.other_end(wanted, target, situation(), random);
+  co_return take(std::move(other), from, "from");
+}
+
+/// Where the fault does more, or less, than its words suggest.
+void FaultSchedule::tell_limits(std::size_t index, const Aim& target, const Aim& from) {
+  const Fault& wanted = run_.plan.scenario.faults[index];
+  const auto tell = [&](const std::string& text) {
+    run_.recorder.event(run_.now(), history::event_kind::note, id_of(index), {{"text", text}});
+    run_.observer.note("fault " + id_of(index) + ": " + text);
+  };
+  if (wanted.note) tell(*wanted.note);
+  if (!wanted.kind->takes_links || target.pods.empty()) return;
+  if (!wanted.from) tell("traffic between pods on the same node is not affected");
+  if (std::string missed = pods_without_link(target, from); !missed.empty()) record_sighting(id_of(index), {.witness = "skidpad", .independent = true, .evidence = std::move(missed)});
+}
+
 Task<void> FaultSchedule::make(std::size_t index, std::optional<history::TriggerSight> trigger) {
   const Fault& wanted = run_.plan.scenario.faults[index];
   const std::string id = id_of(index);
   const std::string kind(to_word(wanted.kind));
-  runtime::Random random = run_.random.split(name_for_draws(wanted, id));
   if (wanted.target.choice == Target::Choice::new_worker) {
     const Duration deadline = run_.plan.resolved(run_.plan.scenario.deadline);
     const Duration patience = wanted.is_optional.value_or(false) ? std::min(deadline, 3 * run_.plan.timers.healer_never_joined_after) : deadline;
@@ -273,15 +350,12 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
     const bool came = co_await await_new_worker(id, due);
     if (!came) co_return go_without(index, ": ", "no new worker was made");
   }
-  auto targets = resolve_target(wanted.target, run_.assets.plan, situation(), random);
-  if (!targets || (wanted.is_optional.value_or(false) && targets.value().empty())) co_return go_without(index, ": ", targets ? "the fault whose nodes it means was not made" : targets.error().message);
-  std::vector<fault::TargetMachine> others = machines_but(targets.value());
-  if (wanted.from) {
-    auto from = resolve_target(*wanted.from, run_.assets.plan, situation(), random);
-    if (!from) co_return go_without(index, ": ", from.error().message);
-    others = std::move(from.value());
-  }
-  const std::string rival = co_await await_end_of_rivals(index, targets.value());
+  if (index > 0 && run_.plan.scenario.faults[index - 1].kind->is_step) co_await check_called_resources(run_, index);
+  if (wanted.target.choice == Target::Choice::own_leader) co_await run_.own->await_leader(wanted.target.controller);
+  Aim aim, from;
+  const bool is_aimed = co_await take_aim(index, aim, from);
+  if (!is_aimed) co_return;
+  const std::string rival = co_await await_end_of_rivals(index, aim.nodes);
   if (!rival.empty()) co_return go_without(index, ": ", "fault " + rival + " still lasts, and two " + kind + " cannot overlap");
   if (deadline_ && run_.runtime.now() >= *deadline_ && !wanted.skips_time()) co_return go_without(index, ": ", "the deadline has passed");
   history::FaultInterval interval;
@@ -290,12 +364,20 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   interval.process = wanted.process.value_or("");
   interval.layer = wanted.layer();
   interval.effects = wanted.effects();
-  if (wanted.skips_time()) targets.value().clear();  // it excuses nothing that happens to a node
-  for (const fault::TargetMachine& target : targets.value()) {
+  if (wanted.hits_pods() && !wanted.process) {
+    interval.process = process_of_pods(aim.pods);
+    interval.layer = fault::layer_of_process(interval.process);
+    interval.effects = fault::effects_of(*wanted.kind.type, interval.process);
+  }
+  if (wanted.kind->is_step) earlier_.try_emplace(id);
+  if (wanted.skips_time()) aim.nodes.clear();  // it excuses nothing that happens to a node
+  for (const fault::TargetMachine& target : aim.nodes) {
     interval.targets.push_back(target.name);
     earlier_[id].push_back(target.name);
   }
   for (const std::string& target : interval.targets) interval.blast_radius.push_back("Node/" + target);
+  for (const client::ObjectPointer& pod : aim.pods) interval.blast_radius.push_back("Pod/" + client::key_of(*pod));
+  objects().aimer.note_hit(id, aim);
   interval.trigger = std::move(trigger);
   if (interval.targets.size() > run_.plan.scenario.blast_radius.nodes) run_.abort("fault " + id + " would leave its blast radius");
   std::optional<StoredSnapshot> snapshot;
@@ -305,17 +387,21 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
     if (!renewed) run_.abort("fault " + id + ": renewing the workload: " + renewed.error().message);
     co_await run_.runtime.sleep_for(run_.plan.resolved(*before));
   }
-  const fault::Scene scene{run_.driver, *run_.admin, run_.view->etcd_client(), in_force_};
-  std::unique_ptr<fault::Fault> fault = prepare_fault(wanted, id, run_.plan, run_.assets, scene, targets.value(), std::move(others));
+  fault::Scene scene{run_.driver, *run_.admin, run_.view->etcd_client(), in_force_};
+  if (run_.own != nullptr && wanted.process) scene.proxied = run_.own->find(*wanted.process);
+  scene.follows_leader = wanted.process == wanted.target.controller;
+  std::unique_ptr<fault::Fault> fault = wanted.kind->is_step ? objects().steps.prepare(index) : prepare_fault(wanted, id, run_.plan, run_.assets, scene, aim.nodes, from.nodes, aim.pods);
   const Duration lasts = wanted.duration ? run_.plan.resolved(*wanted.duration) : Duration::zero();
   const auto control_plane = run_.assets.plan.control_plane_nodes();
   const bool hits_control_plane = std::any_of(control_plane.begin(), control_plane.end(), [&](const cluster::NodePlan* node) { return std::count(interval.targets.begin(), interval.targets.end(), node->name) > 0; });
   if (hits_control_plane) interval.lingers = fault->lingers(run_.driver.existing() == nullptr ? std::optional(run_.now() + lasts) : std::nullopt);
   // Written down before it is made: what was about to be done is known even if this process dies in the middle.
   run_.recorder.fault_injected(run_.now(), interval);
+  if (run_.faults_began && !run_.first_fault) run_.first_fault = run_.runtime.now();
   look_for_trigger_of(index + 1);
   const std::string why = interval.trigger ? ", at " + interval.trigger->when + " (" + interval.trigger->seen + ")" : "";
-  run_.observer.note("fault " + id + ": " + interval.kind + (interval.targets.empty() ? "" : " on ") + runtime::joined(interval.targets, ", ") + why);
+  run_.observer.note("fault " + id + ": " + interval.kind + (interval.targets.empty() ? "" : " on ") + runtime::joined(interval.targets, ", ") + (aim.pods.empty() ? "" : " (" + pods_in_words(aim.pods) + ")") + why);
+  tell_limits(index, aim, from);
   const std::shared_ptr<fault::Fault> made = std::move(fault);
   lasting_[id] = made;  // from now on whoever ends the run takes it back
   asked_until_[id] = wanted.duration ? run_.runtime.now() + lasts : Instant::max();
@@ -324,6 +410,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   const auto injected = co_await inject(index, *made);
   being_made_.clear();
   if (!injected) {
+    if (wanted.kind->is_step) objects().steps.refuse_bad_input(index, injected.error());
     go_without(index, " could not be made: ", injected.error().message);
     co_return co_await heal_later(id, made, Duration::zero());
   }
@@ -335,7 +422,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
     run_.observer.note("fault " + id + " has no effect for now: " + why);
     without_effect_[id] = std::move(why);
   }
-  if (interval.effects.has(history::Effect::node_deleted)) last_without_node_ = targets.value();
+  if (interval.effects.has(history::Effect::node_deleted)) last_without_node_ = aim.nodes;
   if (interval.effects.has(history::Effect::worker_added)) run_.view->expect_another_node();
   if (interval.effects.has(history::Effect::machine_gone)) gone_.insert(interval.targets.begin(), interval.targets.end());
   felt_until_ = std::max(felt_until_, run_.runtime.now() + lasts + interval.lingers);

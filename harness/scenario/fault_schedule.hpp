@@ -20,14 +20,20 @@ inline Duration time_to_catch_up(const history::Timers& timers) { return timers.
 /// Beyond that, for one whose calls have failed: its backoff, and the time after which a judge may call it late.
 inline Duration time_until_late(Duration failed_for, const history::Timers& timers) { return check::rest_after_errors(failed_for, timers) + timers.leader_lease_duration + std::chrono::seconds(6); }
 
+struct Aim;
+struct ObjectAccess;
+
 class FaultSchedule {
  public:
   /// All outlive it.
   FaultSchedule(RunContext& run, SteadyStateWatch& steady_state);
+  ~FaultSchedule();
 
   /// Those with `during`, while the cluster is being made.
   Task<void> make_during_creation();
   bool all_made_during_creation() const;
+  /// Refuses selectors and steps that cannot work on this cluster.
+  Task<void> check_on_cluster();
   /// The others, from now on.
   Task<void> make_all();
   std::size_t made() const { return earlier_.size(); }
@@ -47,10 +53,15 @@ class FaultSchedule {
   Task<bool> has_reached(Creation step);
   void look_for_trigger_of(std::size_t index);
   Task<std::optional<history::TriggerSight>> await_trigger(std::size_t index, Instant due);
+  Task<void> begin_to_await(std::size_t index);
+  ObjectAccess& objects();
+  Task<bool> take_aim(std::size_t index, Aim& target, Aim& from);
+  void tell_limits(std::size_t index, const Aim& target, const Aim& from);
   Task<void> stay_calm(std::size_t index);
   void leave_out_from(std::size_t index, bool is_given_up);
   void go_without(std::size_t index, const char* joint, const std::string& reason);
   Task<void> make(std::size_t index, std::optional<history::TriggerSight> trigger);
+  Task<void> defer_writes_for(std::size_t index);
   Task<std::string> await_end_of_rivals(std::size_t index, std::vector<fault::TargetMachine> targets);
   Task<runtime::Result<void>> inject(std::size_t index, fault::Fault& fault);
   Task<void> have_witnessed(std::string id, std::shared_ptr<fault::Fault> fault);
@@ -73,6 +84,7 @@ class FaultSchedule {
   RunContext& run_;
   SteadyStateWatch& steady_state_;
   std::optional<TriggerWatch> triggers_;  ///< only where a fault waits for one
+  std::unique_ptr<ObjectAccess> objects_;  ///< once the run has its cluster
   fault::InForce in_force_;
   std::map<std::string, std::shared_ptr<fault::Fault>> lasting_;  ///< from before their injection until they are taken back
   std::set<std::string> unfinished_;                  ///< those whose injection failed, or that are being injected or healed

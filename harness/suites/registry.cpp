@@ -1,6 +1,10 @@
 // Puts together what all suites add to the core, which declares these functions where it needs them.
 #include "harness/cluster/addon.hpp"
 #include "harness/explore/hints.hpp"
+#include "harness/scenario/objects/objects_watcher.hpp"
+#include "harness/scenario/own/own_controllers.hpp"
+#include "harness/scenario/probes/probe_watcher.hpp"
+#include "harness/scenario/redfish/redfish_watcher.hpp"
 #include "harness/scenario/watcher.hpp"
 #include "harness/suites/core/suite.hpp"
 #include "harness/suites/suite.hpp"
@@ -68,9 +72,13 @@ std::span<const explore::Hints* const> explore::hints() {
 
 std::vector<std::unique_ptr<scenario::Watcher>> scenario::watchers_for(RunContext& run) {
   std::vector<std::unique_ptr<Watcher>> watchers;
+  watchers.push_back(objects_watcher_for(run));
   for (const suites::Suite* const suite : suites::all()) {
     if (suite->watcher != nullptr) watchers.push_back(suite->watcher(run));
   }
+  if (OwnControllers::is_needed(run.plan)) watchers.push_back(std::make_unique<OwnControllers>(run));
+  if (run.plan.scenario.redfish) watchers.push_back(make_redfish_watcher(run));
+  watchers.push_back(make_probe_watcher(run));
   return watchers;
 }
 

@@ -7,13 +7,15 @@ namespace {
 
 using runtime::Result;
 
-Task<Result<std::vector<MetricLine>>> read_metrics(Runtime& runtime, ScrapeTarget target, Duration timeout) {
+Task<Result<std::vector<MetricLine>>> read_metrics(Runtime& runtime, ScrapeTarget target, Duration timeout, std::string token = "") {
   runtime::HttpClientOptions options;
+  if (target.tls) options.tls = {.insecure = true};  // controllers sign these certificates themselves
   options.servers.push_back(target.at);
   options.connect_timeout = options.request_timeout = timeout;
   runtime::HttpClient client(runtime, std::move(options));
   runtime::HttpRequest request;
-  request.target = "/metrics";
+  request.target = target.path;
+  if (target.tls && !token.empty()) request.headers.add("Authorization", "Bearer " + token);
   auto response = co_await client.request(std::move(request));
   if (!response) co_return response.error();
   if (response.value().status != 200) {
@@ -23,14 +25,14 @@ Task<Result<std::vector<MetricLine>>> read_metrics(Runtime& runtime, ScrapeTarge
 }
 
 Task<Result<std::vector<MetricLine>>> read_metrics_through(client::KubernetesClient& api, ScrapeTarget target, Duration timeout) {
-  const std::string path = client::types::pods.path("kube-system", target.pod) + ":" + std::to_string(target.at.port) + "/proxy/metrics";
+  const std::string path = client::types::pods.path(target.namespace_name) + (target.tls ? "/https:" : "/") + target.pod + ":" + std::to_string(target.at.port) + "/proxy" + target.path;
   CO_TRY(const std::string text, co_await runtime::with_timeout(api.runtime(), timeout, api.raw("GET", path)));
   co_return parse_metrics(text, path);
 }
 
 /// What one instance says, or that it is not up.
 Task<void> ask(Runtime& runtime, history::Recorder& recorder, Instant start, const ScraperOptions& options, ScrapeTarget target) {
-  auto reading = options.proxy != nullptr && !target.pod.empty() ? read_metrics_through(*options.proxy, target, options.timeout) : read_metrics(runtime, target, options.timeout);
+  auto reading = options.proxy != nullptr && !target.pod.empty() ? read_metrics_through(*options.proxy, target, options.timeout) : read_metrics(runtime, target, options.timeout, options.token);
   auto metrics = co_await std::move(reading);
   if (!metrics && !target.node_address.empty() && options.node_ports.contains(target.job)) {
     ScrapeTarget on_node;
@@ -48,7 +50,7 @@ Task<void> ask(Runtime& runtime, history::Recorder& recorder, Instant start, con
   if (!metrics) co_return;
   for (MetricLine& line : metrics.value()) {
     const bool kept = std::any_of(options.prefixes.begin(), options.prefixes.end(), [&](const std::string& prefix) { return line.name.starts_with(prefix); });
-    if (!kept) continue;
+    if (!kept || (options.skips && options.skips(line.name))) continue;
     sample.metric = std::move(line.name);
     sample.labels = std::move(line.labels);
     sample.labels.emplace("job", target.job);

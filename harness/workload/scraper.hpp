@@ -18,6 +18,9 @@ struct ScrapeTarget {
   runtime::Endpoint at;
   std::string pod;                       ///< its name, which its Lease has for a holder; "" if it is no pod
   std::string node_address;
+  std::string namespace_name = "kube-system";  ///< of the pod
+  std::string path = "/metrics";
+  bool tls = false;
   friend auto operator<=>(const ScrapeTarget&, const ScrapeTarget&) = default;
 };
 
@@ -27,8 +30,10 @@ struct ScraperOptions {
   std::vector<std::string> prefixes;     ///< of the metrics that are kept
   /// The instances there are at the moment.
   std::function<std::vector<ScrapeTarget>()> targets;
-  client::KubernetesClient* proxy = nullptr;  ///< if set, pods of kube-system are asked through this API
+  client::KubernetesClient* proxy = nullptr;  ///< if set, pods are asked through this API
   std::map<std::string, std::uint16_t> node_ports;  ///< by job: where a pod is asked if the API does not reach it
+  std::function<bool(std::string_view metric)> skips{};  ///< in spite of its prefix; may be null
+  std::string token{};                                   ///< for targets with TLS, unless they are asked through the API
 };
 
 /// One sample of each. Run time is counted from `start`.

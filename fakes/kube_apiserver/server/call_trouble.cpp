@@ -108,6 +108,7 @@ struct CallTrouble::Rule {
   std::int64_t begun_at = 0;
   std::int64_t writes_left = 0;  ///< until the one that is held
   std::multiset<std::string> held;  ///< addresses of callers whose write is
+  std::multiset<std::string> about_to_be_held;  ///< while their write is being served
   std::map<std::string, int> releases;  ///< how often those of an address were let go
   runtime::Instant until{}, spared_until{};
   runtime::Event over;
@@ -121,13 +122,14 @@ struct CallTrouble::Rule {
     if (is_trial(request)) return true;
     const std::string call = info.verb + " " + info.resource + "/" + info.subresource;
     const std::string named = info.subresource.empty() ? call.substr(0, call.size() - 1) : call;
-    if (!is_each_once) return choice.is_about(named) && dice.hits(call, share) && choice.takes(named);
+    const bool is_chosen = choice.is_about(named) || choice.is_about(std::string(named).insert(call.find('/'), "." + info.group));
+    if (!is_each_once) return is_chosen && dice.hits(call, share) && choice.takes(named);
     const std::string content = what_sets_apart(host, request, info);
     const std::string read = hits_reads_again && !is_write(info) ? call + info.name + content : "";
     if (!read.empty() && read == missed_read) spared_until = now;
     runtime::CallDice& known = read.empty() ? dice : reads;
     // Who passes over an error goes on at once. Another error would make him try all of it again, and hide that.
-    const bool is_due = choice.is_about(named) && now >= spared_until && known.hits_once(call, content, kind == Kind::hold_after || kind == Kind::answer_lost);
+    const bool is_due = is_chosen && now >= spared_until && known.hits_once(call, content, kind == Kind::hold_after || kind == Kind::answer_lost);
     if (is_due && choice.takes(named)) {
       missed_read = read;
       spared_until = now + (read.empty() ? Duration(std::chrono::milliseconds(50)) : std::chrono::seconds(30));
@@ -173,7 +175,7 @@ bool CallTrouble::means(const Rule& rule, const HttpRequest& request) const {
 }
 
 bool CallTrouble::overtakes_held_write(const HttpRequest& request, const RequestInfo& info) const {
-  const auto holds = [&](const auto& rule) { return rule.second->until > runtime_.now() && rule.second->held.contains(request.remote.address); };
+  const auto holds = [&](const auto& rule) { return rule.second->until > runtime_.now() && (rule.second->held.contains(request.remote.address) || rule.second->about_to_be_held.contains(request.remote.address)); };
   return std::ranges::any_of(rules_, holds) && is_write(info) && !is_routine(host_, info);
 }
 
@@ -267,7 +269,9 @@ Task<void> CallTrouble::handle(const HttpRequest& request, HttpResponder& respon
       co_return;
     }
     case Kind::hold_after:
+      rule->about_to_be_held.insert(request.remote.address);
       co_await serve(request, unheard);
+      rule->about_to_be_held.erase(rule->about_to_be_held.find(request.remote.address));
       co_await hold(rule, request.remote.address, responder.disconnected());
       if (unheard.kept) (void)co_await responder.send(std::move(*unheard.kept));
       co_return;

@@ -1,0 +1,55 @@
+/// @file call_proxy.hpp
+/// A proxy between the pods of one controller and any API server. It reports every call, and injects faults between calls as skidpad's own
+/// API server does (fakes/kube_apiserver/server/call_trouble.hpp).
+/// It runs in the harness: calls and faults then share one clock, no record is lost with a node, and the cluster needs no further image.
+/// Promise: a call reaches the server with the caller's own token and no other credential. Broken links and servers are felt: see api_route.hpp.
+/// Limits: client certificates cannot be passed on.
+#pragma once
+
+#include "harness/client/kubernetes/kubernetes_client.hpp"
+#include "harness/driver/proxy/api_route.hpp"
+#include "harness/history/controller_calls.hpp"
+
+namespace skidpad::driver::proxy {
+
+/// Among the addresses of an order. The others are names of pods and addresses of nodes.
+inline constexpr char leading_pod[] = "(leader)";
+
+/// What is not known is "".
+struct Caller {
+  std::string pod, node, node_address;
+};
+
+struct CallProxyOptions {
+  std::string address;  ///< of this machine, as pods reach it
+  std::uint64_t seed = 0;
+  /// @param claimed  pod and node as the call's token names them
+  std::function<Caller(Caller claimed, const std::string& source_address)> identify;
+  /// Null: all pods do.
+  std::function<bool(const std::string& pod)> leads;
+  decltype(Upstream::link) link;
+  /// Once for each call, without what only the bodies show.
+  std::function<void(history::ControllerCall call, std::string_view request_body, std::string_view answer_body)> report;
+};
+
+class CallProxy {
+ public:
+  /// It serves until it is destroyed. @param admin  knows the servers
+  static Result<std::unique_ptr<CallProxy>> start(client::KubernetesClient& admin, CallProxyOptions options);
+  virtual ~CallProxy() = default;
+
+  virtual runtime::Endpoint endpoint() const = 0;
+  /// What callers have to trust. Its key is thrown away at the start.
+  virtual const std::string& ca_pem() const = 0;
+  /// For orders and for witnesses' calls, which are not reported. It is another port, which demands a certificate that never leaves this process.
+  virtual const client::Kubeconfig& for_faults() const = 0;
+  /// Writes, except for Leases and Events, wait until the order of this fault has come, so that none slips through before it. They wait 10 s at most.
+  virtual void defer_writes_for(std::string fault_id) = 0;
+  /// Reports the calls that have no answer yet, and none after them. @return  how the proxy itself has failed callers
+  virtual std::vector<std::string> end_reports() = 0;
+};
+
+/// The pod and node that a service account's token is bound to. It is for the API server to check the signature.
+Caller claims_of(std::string_view authorization);
+
+}  // namespace skidpad::driver::proxy

@@ -1,0 +1,70 @@
+/// @file watched_controller.hpp
+/// One controller behind its proxy: the record of its calls, its pods, and which of them leads.
+/// Promise: a pod of it that runs without the proxy is named as a gap in the record.
+#pragma once
+
+#include "harness/client/kubernetes/selector.hpp"
+#include "harness/cluster/proxy_routing.hpp"
+#include "harness/driver/proxy/call_proxy.hpp"
+#include "harness/fault/proxied_controller.hpp"
+#include "harness/scenario/own/call_reader.hpp"
+#include "harness/scenario/run_context.hpp"
+
+namespace skidpad::scenario {
+
+class WatchedController final : public fault::ProxiedController {
+ public:
+  enum class Calls {
+    recorded,
+    unrecorded
+  };
+
+  /// The run has its view.
+  WatchedController(RunContext& run, OwnDeployment named, Calls calls, driver::proxy::CallProxyOptions options);
+
+  const OwnDeployment& named() const { return named_; }
+  cluster::ProxyAccess access() const;
+  /// Before its pods are routed through the proxy. May be repeated.
+  void follow(const Json& deployment);
+  bool is_followed() const { return !deployment_.empty(); }
+  void end_record();
+  void defer_writes_for(std::string fault_id) const { proxy_->defer_writes_for(std::move(fault_id)); }
+
+  /// Those that have a node and are not ending: first the leader, then the Ready ones.
+  std::vector<client::ObjectPointer> pods() const;
+  /// One that may call the API directly; null if there is none.
+  client::ObjectPointer unrouted_pod() const;
+  /// From now on, such a pod is a gap.
+  void demand_route() { demands_route_ = true; }
+  bool has_called() const { return calls_ > 0; }
+  /// It has no pod that runs, or it elects a leader and has none.
+  bool lacks_leader() const;
+
+  const client::Kubeconfig& proxy() const override { return proxy_->for_faults(); }
+  client::ObjectPointer find_pod(const std::string& name) const override;
+  Duration own_delay() const override;
+  Duration lease_duration() const override { return lease_duration_; }
+
+ private:
+  bool owns(const Json& pod) const;
+  bool is_unrouted(const Json& pod) const;
+  driver::proxy::Caller identify(driver::proxy::Caller caller, const std::string& source_address) const;
+  void note_call(history::ControllerCall call, std::string_view request, std::string_view answer);
+  void note_election(const history::ControllerCall& call);
+
+  RunContext& run_;
+  OwnDeployment named_;
+  bool is_recorded_;
+  CallReader reader_;
+  std::string namespace_, deployment_;
+  client::Selector selector_ = client::Selector::nothing();
+  bool demands_route_ = false;
+  std::set<std::string> gaps_;
+  std::int64_t calls_ = 0;
+  bool elects_ = false;
+  std::string leader_;  ///< its pod
+  Duration lease_duration_{};
+  std::unique_ptr<driver::proxy::CallProxy> proxy_;
+};
+
+}  // namespace skidpad::scenario

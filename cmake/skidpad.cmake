@@ -70,6 +70,7 @@ function(skidpad_component_links result)
   list(FILTER links EXCLUDE REGEX "/common$|[.]")
   list(TRANSFORM links REPLACE "_" "-")
   list(TRANSFORM links REPLACE "/bootstrapper$" "/skidpad-bootstrap")  # as users type it
+  list(APPEND links fakes/coredns)  # the name server of fakes/kube_proxy, on its own
   file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/bin/fakes ${CMAKE_BINARY_DIR}/bin/controllers)
   foreach(link ${links})
     if(NOT IS_SYMLINK ${CMAKE_BINARY_DIR}/bin/${link})

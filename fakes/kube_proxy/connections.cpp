@@ -73,4 +73,13 @@ Task<void> relay(runtime::Runtime& runtime, Connection& client, Connection& serv
   co_await directions.join();
 }
 
+Task<std::unique_ptr<runtime::DatagramSocket>> open_datagram_port(runtime::Runtime& runtime, runtime::Endpoint at) {
+  while (true) {
+    auto socket = runtime.network().open_datagram(at);
+    if (socket) co_return std::move(socket.value());
+    runtime.log().warning("udp_port_not_opened", {{"at", to_text(at)}, {"error", socket.error().message}});
+    co_await runtime.sleep_for(std::chrono::seconds(5));
+  }
+}
+
 }  // namespace skidpad::fakes::kube_proxy

@@ -20,7 +20,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr std::uint32_t dns_ttl_seconds = 5;       // as CoreDNS' kubernetes plugin
 constexpr runtime::Duration settle_time = 5ms;     // one rollout step changes several objects at once
 constexpr std::int64_t sync_burst = 2;             // as the iptables proxier of 1.33
 constexpr runtime::Duration find_interval_min = 5s;
@@ -84,6 +83,8 @@ bool parse_options(Runtime& runtime, const std::vector<std::string>& arguments, 
     flags.add("apiserver-balancer", balancer, "ours: LISTEN=SERVER,SERVER,...: one local address for all API servers");
     flags.add("machine-provider", options.machine_provider, "ours: HOST:PORT, asked where API servers are that do not answer: their machines may have other addresses");
     flags.add("dns-address", options.dns_address, "ours: where to answer DNS for the cluster");
+    flags.add("cluster-dns", options.cluster_dns, "ours: a cluster IP at which to serve DNS too, as well as at the node's address");
+    flags.add("forward-dns", options.forward_dns, "ours: leave the answers to the Service with that cluster IP");
     flags.add("cluster-domain", options.cluster_domain, "ours: the DNS zone");
     flags.add("node-ip", options.node_ip, "ours: where node ports are; default the machine's own address");
     for (const char* flag : accepted_flags) flags.accept(flag, "there is no such thing here");
@@ -107,7 +108,7 @@ KubeProxy::KubeProxy(Runtime& runtime, client::KubernetesClient* client, KubePro
     services_ = std::make_unique<client::Informer>(*client, client::types::services);
     slices_ = std::make_unique<client::Informer>(*client, client::types::endpoint_slices);
     add_service_index(slices_->store());
-    zone_ = std::make_unique<DnsZone>(services_->store(), slices_->store(), options_.cluster_domain);
+    dns_ = std::make_unique<DnsServer>(runtime, *services_, *slices_, options_.cluster_domain);
   }
   if (options_.balancer_at) {
     ForwarderOptions forward;
@@ -125,7 +126,7 @@ KubeProxy::KubeProxy(Runtime& runtime, client::KubernetesClient* client, KubePro
     now.set("kubeproxy_endpoint_failures_total", static_cast<double>(service_counts_.failed + balanced.failed));
     now.set("kubeproxy_frontends", static_cast<double>(frontends_.size()));
     now.set("kubeproxy_sync_proxy_rules_total", static_cast<double>(sync_count_));
-    now.set("kubeproxy_dns_questions_total", static_cast<double>(dns_count_));
+    now.set("kubeproxy_dns_questions_total", static_cast<double>(dns_ ? dns_->question_count() : 0));
   });
 }
 
@@ -137,7 +138,7 @@ Task<void> KubeProxy::run() {
     tasks.spawn("services", services_->run());
     tasks.spawn("slices", slices_->run());
     tasks.spawn("follow", follow());
-    if (!options_.dns_address.empty()) tasks.spawn("dns", serve_dns());
+    if (!options_.forward_dns) serve_dns(tasks);
     tasks.spawn("metrics", serve_http(options_.metrics_address, metrics_server_));
     tasks.spawn("healthz", serve_http(options_.healthz_address, healthz_server_));
   }
@@ -185,22 +186,35 @@ Task<void> KubeProxy::follow() {
   }
 }
 
-void KubeProxy::apply() {
-  ServiceTable table = make_service_table(services_->store(), slices_->store(), options_.node_ip, options_.node_name);
-  for (auto frontend = frontends_.begin(); frontend != frontends_.end();) {
-    if (table.contains(frontend->first)) {
-      ++frontend;
+ServiceTable KubeProxy::table_of(std::string_view protocol) const {
+  ServiceTable table = make_service_table(services_->store(), slices_->store(), options_.node_ip, options_.node_name, protocol);
+  if (!options_.forward_dns) return table;
+  const std::vector<Endpoint> servers = table[Endpoint{options_.cluster_dns, 53}];
+  for (const Endpoint& at : dns_addresses()) table[at] = servers;
+  return table;
+}
+
+template <class Port, class... More>
+void KubeProxy::update_ports(std::map<Endpoint, Port>& ports, ServiceTable table, More&... more) {
+  for (auto port = ports.begin(); port != ports.end();) {
+    if (table.contains(port->first)) {
+      ++port;
       continue;
     }
-    const std::string address = frontend->first.address;
-    frontend = frontends_.erase(frontend);
+    const std::string address = port->first.address;
+    port = ports.erase(port);
     leave_address(address);
   }
   for (auto& [at, endpoints] : table) {
-    const auto [frontend, is_new] = frontends_.try_emplace(at, runtime_, at, service_counts_);
+    const auto [port, is_new] = ports.try_emplace(at, runtime_, at, more...);
     if (is_new) use_address(at.address);
-    frontend->second.set_endpoints(std::move(endpoints));
+    port->second.set_endpoints(std::move(endpoints));
   }
+}
+
+void KubeProxy::apply() {
+  update_ports(frontends_, table_of("TCP"), service_counts_);
+  update_ports(datagram_frontends_, table_of("UDP"));
   if (balancer_) {
     auto servers = apiserver_endpoints(slices_->store());
     // An empty slice is more likely an API server that just began than a cluster without any.
@@ -226,43 +240,22 @@ void KubeProxy::leave_address(const std::string& address) {
   if (address != options_.node_ip) (void)runtime_.network().remove_local_address(address);
 }
 
-Task<void> KubeProxy::serve_dns() {
-  Endpoint at;
-  at.address = options_.dns_address;
-  at.port = 53;
-  if (options_.dns_address.find(':') != std::string::npos) at = read_endpoint("dns-address", options_.dns_address);
-  use_address(at.address);
-  while (true) {
-    auto socket = runtime_.network().open_datagram(at);
-    if (!socket) {
-      runtime_.log().warning("dns_not_served", {{"at", to_text(at)}, {"error", socket.error().message}});
-      co_await runtime_.sleep_for(5s);
-      continue;
-    }
-    while (true) {
-      auto datagram = co_await socket.value()->receive();
-      if (!datagram) break;
-      ++dns_count_;
-      std::uint16_t id = 0;
-      DnsCode code = DnsCode::no_error;
-      const auto question = read_question(datagram.value().bytes, id, code);
-      std::string answer_bytes;
-      if (!question) {
-        answer_bytes = write_failure(id, code);
-      } else {
-        DnsAnswer found;
-        found.code = DnsCode::server_failure;
-        if (services_->has_synced() && slices_->has_synced()) found = zone_->answer(*question);
-        // In turn, so that clients which take the first address spread.
-        if (found.records.size() > 1) {
-          const auto turn = static_cast<std::ptrdiff_t>(dns_count_ % found.records.size());
-          std::rotate(found.records.begin(), found.records.begin() + turn, found.records.end());
-        }
-        answer_bytes = write_answer(*question, found, zone_->zone(), dns_ttl_seconds);
-      }
-      (void)socket.value()->send_to(datagram.value().from, std::move(answer_bytes));
-    }
-    co_await runtime_.sleep_for(1s);
+std::vector<Endpoint> KubeProxy::dns_addresses() const {
+  const std::string& own = options_.dns_address;
+  std::vector<Endpoint> all;
+  if (!own.empty()) all.push_back(own.find(':') == std::string::npos ? Endpoint{own, 53} : read_endpoint("dns-address", own));
+  if (options_.cluster_dns.empty()) return all;
+  for (const std::string& address : {options_.cluster_dns, options_.node_ip}) {
+    if (address != own) all.push_back({address, 53});
+  }
+  return all;
+}
+
+void KubeProxy::serve_dns(runtime::TaskGroup& tasks) {
+  for (const Endpoint& at : dns_addresses()) {
+    use_address(at.address);
+    tasks.spawn("dns", dns_->serve_udp(at));
+    if (!options_.cluster_dns.empty()) tasks.spawn("dns_tcp", dns_->serve_tcp(at));
   }
 }
 

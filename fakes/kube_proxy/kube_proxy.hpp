@@ -1,11 +1,13 @@
 /// @file kube_proxy.hpp
 /// The node-local balancer: gives this node every Service's cluster IP, forwards to ready endpoints, answers DNS for the cluster,
 /// and keeps one local address for all API servers.
-/// Takes the real kube-proxy's flags and configuration file; ours are --apiserver-balancer, --dns-address, --cluster-domain,
+/// Takes the real kube-proxy's flags and configuration file; ours are --apiserver-balancer, --dns-address, --cluster-dns, --forward-dns, --cluster-domain,
 /// --node-ip, --machine-provider. The balancer needs no API server; with one it follows the default/kubernetes EndpointSlice.
 /// Limits: see service_table.hpp and service_port.hpp; connections are forwarded by this process, so the endpoint sees the node's address as client.
 #pragma once
 
+#include "fakes/kube_proxy/datagram_port.hpp"
+#include "fakes/kube_proxy/dns_server.hpp"
 #include "fakes/kube_proxy/forwarder.hpp"
 #include "fakes/kube_proxy/service_port.hpp"
 #include "fakes/kube_proxy/service_table.hpp"
@@ -22,6 +24,8 @@ struct KubeProxyOptions {
   std::string metrics_address = "127.0.0.1:10249";
   std::string healthz_address = "0.0.0.0:10256";
   std::string dns_address;            ///< "" = no name server
+  std::string cluster_dns;            ///< the cluster IP that pods ask; with it, the node's address serves DNS too
+  bool forward_dns = false;           ///< the Service of that cluster IP answers, not this process
   std::string cluster_domain = "cluster.local";
   runtime::Duration min_sync_period = std::chrono::seconds(1);
   std::optional<Endpoint> balancer_at;
@@ -46,7 +50,11 @@ class KubeProxy {
   void apply();
   void use_address(const std::string& address);
   void leave_address(const std::string& address);
-  runtime::Task<void> serve_dns();
+  std::vector<Endpoint> dns_addresses() const;
+  void serve_dns(runtime::TaskGroup& tasks);
+  ServiceTable table_of(std::string_view protocol) const;
+  template <class Port, class... More>
+  void update_ports(std::map<Endpoint, Port>& ports, ServiceTable table, More&... more);
   runtime::Task<void> serve_http(std::string address, runtime::HttpServer& server);
   runtime::Task<void> answer(const runtime::HttpRequest& request, runtime::HttpResponder& responder);
 
@@ -55,14 +63,14 @@ class KubeProxy {
   client::Metrics metrics_;
   std::unique_ptr<client::Informer> services_;
   std::unique_ptr<client::Informer> slices_;
-  std::unique_ptr<DnsZone> zone_;
+  std::unique_ptr<DnsServer> dns_;
   std::unique_ptr<Forwarder> balancer_;
   ConnectionCounts service_counts_;
   std::map<Endpoint, ServicePort> frontends_;
+  std::map<Endpoint, DatagramPort> datagram_frontends_;
   std::map<std::string, std::size_t> addresses_;  ///< local address -> frontends on it
   runtime::Event changed_;
   std::uint64_t sync_count_ = 0;
-  std::uint64_t dns_count_ = 0;
   runtime::HttpServer metrics_server_;
   runtime::HttpServer healthz_server_;
 };

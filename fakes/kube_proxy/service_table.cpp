@@ -99,7 +99,7 @@ void add_service_index(client::Store& slices) {
   });
 }
 
-ServiceTable make_service_table(const client::Store& services, const client::Store& slices, const std::string& node_address, const std::string& node_name) {
+ServiceTable make_service_table(const client::Store& services, const client::Store& slices, const std::string& node_address, const std::string& node_name, std::string_view protocol) {
   ServiceTable table;
   for (const auto& [key, service] : services.objects()) {
     if (text_at(*service, {"spec", "type"}) == "ExternalName") continue;
@@ -109,7 +109,7 @@ ServiceTable make_service_table(const client::Store& services, const client::Sto
     const std::string external_node = text_at(*service, {"spec", "externalTrafficPolicy"}) == "Local" ? node_name : "";
     for (const Json& port : list_at(*service, {"spec", "ports"})) {
       const PortKey port_key{text_at(port, {"name"}), text_at(port, {"protocol"}, "TCP")};
-      if (port_key.protocol != "TCP") continue;
+      if (port_key.protocol != protocol) continue;
       Endpoint at;
       at.port = static_cast<std::uint16_t>(integer_at(port, {"port"}));
       for (const std::string& address : addresses) {
@@ -134,6 +134,7 @@ DnsAnswer DnsZone::answer(const DnsQuestion& question) const {
   DnsAnswer none;
   none.code = DnsCode::no_such_name;
   if (question.name == zone_) return DnsAnswer();
+  if (question.name.ends_with(".in-addr.arpa")) return reverse_answer(question);
   if (!question.name.ends_with("." + zone_)) return none;
   const std::vector<std::string> labels = split(question.name.substr(0, question.name.size() - zone_.size() - 1), '.');
   if (labels.back() == "svc") return service_answer(question, labels);
@@ -177,6 +178,7 @@ DnsAnswer DnsZone::service_answer(const DnsQuestion& question, const std::vector
   }
   const auto found = addresses(*service, count == 4 ? labels[0] : "");
   if (found.empty()) return none;
+  if (count == 3) add_srv(question, *service, "", "", answer);
   if (!wants(question, DnsType::a)) return answer;
   for (const std::string& address : found) answer.records.push_back(address_record(question.name_as_sent, address));
   return answer;
@@ -207,28 +209,59 @@ std::vector<std::string> DnsZone::addresses(const Json& service, const std::stri
   return found;
 }
 
+std::map<std::string, std::string> DnsZone::names(const Json& service) const {
+  const std::string base = client::name_of(service) + "." + client::namespace_of(service) + ".svc." + zone_;
+  std::map<std::string, std::string> found;
+  if (const std::string cluster_ip = text_at(service, {"spec", "clusterIP"}); runtime::is_ipv4(cluster_ip)) {
+    found[cluster_ip] = base;
+    return found;
+  }
+  for (const auto& slice : slices_.by_index(by_service, client::key_of(service))) {
+    for (const Json& endpoint : list_at(*slice, {"endpoints"})) {
+      if (!is_ready(endpoint) && !bool_at(service, {"spec", "publishNotReadyAddresses"})) continue;
+      for (const Json& address : list_at(endpoint, {"addresses"})) {
+        std::string dashed = text_at(address, {});
+        if (!runtime::is_ipv4(dashed)) continue;
+        std::ranges::replace(dashed, '.', '-');
+        found[address.get<std::string>()] = text_at(endpoint, {"hostname"}, dashed) + "." + base;
+      }
+    }
+  }
+  return found;
+}
+
+DnsAnswer DnsZone::reverse_answer(const DnsQuestion& question) const {
+  const std::vector<std::string> labels = split(question.name, '.');
+  const std::string address = labels.size() == 6 ? labels[3] + "." + labels[2] + "." + labels[1] + "." + labels[0] : "";
+  DnsAnswer answer;
+  for (const auto& [key, service] : services_.objects()) {
+    const auto known = names(*service);
+    if (known.contains(address)) answer.records.push_back({question.name_as_sent, DnsType::ptr, known.at(address)});
+  }
+  if (answer.records.empty()) answer.code = DnsCode::no_such_name;
+  if (!wants(question, DnsType::ptr)) answer.records.clear();
+  return answer;
+}
+
 void DnsZone::add_srv(const DnsQuestion& question, const Json& service, const std::string& port, const std::string& protocol, DnsAnswer& answer) const {
   if (!wants(question, DnsType::srv)) return;
-  const std::string base = client::name_of(service) + "." + client::namespace_of(service) + ".svc." + zone_;
-  const bool headless = !runtime::is_ipv4(text_at(service, {"spec", "clusterIP"}));
-  for (const Json& declared : list_at(service, {"spec", "ports"})) {
-    std::string declared_protocol = text_at(declared, {"protocol"}, "TCP");
-    std::transform(declared_protocol.begin(), declared_protocol.end(), declared_protocol.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-    if (text_at(declared, {"name"}) != port || declared_protocol != protocol) continue;
-    for (const std::string& address : addresses(service, "")) {
-      DnsRecord record;
-      record.name = question.name_as_sent;
-      record.type = DnsType::srv;
-      record.target = base;
-      if (headless) {
-        std::string dashed = address;
-        std::replace(dashed.begin(), dashed.end(), '.', '-');
-        record.target = dashed + "." + base;
-      }
-      record.port = static_cast<std::uint16_t>(integer_at(declared, {headless && find(declared, {"targetPort"}).is_number_integer() ? "targetPort" : "port"}));
-      answer.additional.push_back(address_record(record.target, address));
-      answer.records.push_back(std::move(record));
+  std::set<std::uint16_t> numbers;
+  const auto add_numbers = [&](const Json& ports) {
+    for (const Json& declared : ports) {
+      std::string declared_protocol = text_at(declared, {"protocol"}, "TCP");
+      std::ranges::transform(declared_protocol, declared_protocol.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+      if (port.empty() || (text_at(declared, {"name"}) == port && declared_protocol == protocol)) numbers.insert(static_cast<std::uint16_t>(integer_at(declared, {"port"})));
     }
+  };
+  if (runtime::is_ipv4(text_at(service, {"spec", "clusterIP"}))) {
+    add_numbers(list_at(service, {"spec", "ports"}));
+  } else {
+    for (const auto& slice : slices_.by_index(by_service, client::key_of(service))) add_numbers(list_at(*slice, {"ports"}));
+  }
+  if (numbers.empty()) return;
+  for (const auto& [address, name] : names(service)) {
+    for (const std::uint16_t number : numbers) answer.records.push_back({question.name_as_sent, DnsType::srv, name, number});
+    answer.additional.push_back(address_record(name, address));
   }
 }
 

@@ -82,6 +82,10 @@ TEST_F(ServiceTableTest, DnsAnswersForServicesEndpointsAndPods) {
   ASSERT_EQ(srv.records.size(), 2u);
   EXPECT_EQ(srv.records[0].port, 5432);
   EXPECT_EQ(srv.records[0].target, "10-244-1-8.db.default.svc.cluster.local");
+  EXPECT_EQ(srv.records[1].target, "db-0.db.default.svc.cluster.local");
+  EXPECT_EQ(ask("db.default.svc.cluster.local", DnsType::srv).records.size(), 2u);
+  EXPECT_EQ(ask("9.1.244.10.in-addr.arpa", DnsType::ptr).records.at(0).target, "db-0.db.default.svc.cluster.local");
+  EXPECT_EQ(ask("1.244.10.in-addr.arpa", DnsType::ptr).code, DnsCode::no_such_name);
 }
 
 }  // namespace

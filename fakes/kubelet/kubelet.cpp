@@ -76,7 +76,8 @@ Kubelet::Kubelet(runtime::Runtime& runtime, client::KubernetesClient* client, co
       options_(options),
       images_(runtime.disk(), runtime.log(), options.image_store),
       objects_(runtime, client, options.sync_frequency),
-      volumes_(runtime, objects_, options.host_root),
+      volumes_(runtime, objects_, options.host_root, options.volume_directory),
+      attached_volumes_(client, options.node_name, options.volume_directory),
       addresses_(make_addresses(options.pod_cidr)),
       container_runtime_(runtime, options),
       services_{.runtime = runtime,
@@ -84,6 +85,7 @@ Kubelet::Kubelet(runtime::Runtime& runtime, client::KubernetesClient* client, co
                 .images = images_,
                 .objects = objects_,
                 .volumes = volumes_,
+                .attached_volumes = attached_volumes_,
                 .addresses = addresses_,
                 .listener = *this,
                 .service_environment = [this](const Json& pod) { return service_environment(pod); },
@@ -92,6 +94,7 @@ Kubelet::Kubelet(runtime::Runtime& runtime, client::KubernetesClient* client, co
                 .log_directory = options.pod_log_directory,
                 .node_name = options.node_name,
                 .node_address = options.node_ip,
+                .dns = ClusterDns{options.cluster_dns, options.cluster_domain},
                 .restart_backoff = BackoffLimits{options.restart_backoff_base, options.restart_backoff_max},
                 .image_backoff = BackoffLimits{options.restart_backoff_base, options.restart_backoff_max},
                 .sync_frequency = options.sync_frequency,
@@ -131,6 +134,7 @@ NodeFacts Kubelet::node_facts() {
   });
   facts.boot_id = kept_text(disk, options_.root_directory + "/boot_id", rebooted_, [&] { return runtime_.random().uuid(); });
   facts.pod_cidr = options_.pod_cidr;
+  facts.provider_id = options_.provider_id;
   facts.labels = options_.node_labels;
   facts.taints = options_.register_with_taints;
   facts.capacity = machine_capacity(disk, options_);
@@ -149,6 +153,7 @@ Task<void> Kubelet::run() {
     node_ = std::make_unique<NodeAgent>(*client_, *events_, options_, node_facts());
     node_->on_node = [this](const Json& node) {
       mirrors_->set_node_uid(client::uid_of(node));
+      attached_volumes_.node_seen(node);
       // Without --pod-cidr the node takes the block that a controller gave it.
       const std::string cidr = text_at(node, {"spec", "podCIDR"});
       if (addresses_.empty() && !cidr.empty()) {
@@ -157,6 +162,7 @@ Task<void> Kubelet::run() {
     };
     tasks.spawn("events", events_->run());
     tasks.spawn("node", node_->run());
+    if (!options_.volume_directory.empty()) tasks.spawn("volumes", attached_volumes_.run());
     tasks.spawn("pod_statuses", statuses_->run());
     tasks.spawn("mirror_pods", mirrors_->run());
     tasks.spawn("services", service_informer_->run());

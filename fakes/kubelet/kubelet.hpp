@@ -69,6 +69,7 @@ class Kubelet final : public PodListener, public KubeletView {
   ImageStore images_;
   ReferencedObjects objects_;
   Volumes volumes_;
+  AttachedVolumes attached_volumes_;
   AddressPool addresses_;
   client::Metrics metrics_;
   ContainerRuntime container_runtime_;

@@ -189,6 +189,7 @@ Task<void> KubeletServer::answer_about_pod(const HttpRequest& request, HttpRespo
     forwarded.full_name = parts[2] + "_" + parts[1];
     forwarded.uid = pod->uid();
     forwarded.address = pod->address();
+    forwarded.has_own_network = !pod->network_namespace().empty();
     if (forwarded.address.empty()) co_await reply(responder, 500, "pod not found (\"" + forwarded.full_name + "\")");
     else co_await serve_port_forward(runtime_, request, responder, std::move(forwarded));
     co_return;

@@ -84,7 +84,7 @@ constexpr const char* accepted_flags[] = {
     "cloud-provider", "cloud-config", "v", "logging-format", "vmodule", "runtime-cgroups", "kubelet-cgroups", "read-only-port",
     "resolv-conf", "serialize-image-pulls", "allowed-unsafe-sysctls", "cpu-manager-policy", "volume-plugin-dir", "protect-kernel-defaults",
     "container-log-max-files", "container-log-max-size", "tls-cipher-suites", "tls-min-version", "hairpin-mode", "make-iptables-util-chains",
-    "network-plugin", "container-runtime", "cni-bin-dir", "cni-conf-dir", "provider-id", "exit-on-lock-contention", "lock-file",
+    "network-plugin", "container-runtime", "cni-bin-dir", "cni-conf-dir", "exit-on-lock-contention", "lock-file",
     "streaming-connection-idle-timeout", "kube-api-qps", "kube-api-burst", "experimental-allocatable-ignore-eviction",
     "config-dir", "seccomp-default", "rotate-server-certificates", "max-open-files", "oom-score-adj"};
 
@@ -164,6 +164,7 @@ bool parse_options(runtime::Runtime& runtime, const std::vector<std::string>& ar
     flags.add("root-dir", options.root_directory);
     flags.add("cert-dir", options.certificate_directory);
     flags.add("pod-cidr", options.pod_cidr);
+    flags.add("provider-id", options.provider_id);
     flags.add("pod-manifest-path", options.static_pod_path);
     flags.add("address", options.address);
     flags.add("port", port);
@@ -186,6 +187,7 @@ bool parse_options(runtime::Runtime& runtime, const std::vector<std::string>& ar
     flags.add("eviction-pressure-transition-period", options.eviction_transition_period);
     flags.add("image-store", options.image_store, "ours: directory of images.json");
     flags.add("hollow", options.hollow, "ours: pods only pretend; whatever its image, a container is a program that sleeps, and no probe is asked");
+    flags.add("volume-dir", options.volume_directory, "ours: where all nodes see provisioned volumes");
     flags.add("host-root", options.host_root, "ours: prefix of hostPath volumes");
     flags.add("container-backoff-base", options.restart_backoff_base, "ours: first wait of CrashLoopBackOff");
     flags.add("container-backoff-max", options.restart_backoff_max, "ours: longest wait of CrashLoopBackOff");

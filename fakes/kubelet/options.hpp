@@ -24,7 +24,9 @@ struct KubeletOptions {
   std::string certificate_directory;   ///< --cert-dir; default <root-dir>/pki
   std::string image_store;
   std::string pod_cidr;
+  std::string provider_id;
   std::string host_root;
+  std::string volume_directory;        ///< --volume-dir: where all nodes see provisioned volumes
   bool hollow = false;                ///< --hollow
   runtime::Duration restart_backoff_base = std::chrono::seconds(10);
   runtime::Duration restart_backoff_max = std::chrono::minutes(5);

@@ -5,6 +5,7 @@
 #include "fakes/kubelet/status_file.hpp"
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/runtime/json_text.hpp"
+#include "harness/runtime/pod_networks.hpp"
 
 namespace skidpad::fakes::kubelet {
 
@@ -88,6 +89,7 @@ Result<std::unique_ptr<Pod>> Pod::restore(PodServices& services, const std::stri
   pod->prepared_ = bool_at(saved, {"prepared"});
   pod->address_ = text_at(saved, {"podIP"});
   pod->address_is_own_ = bool_at(saved, {"addressIsOwn"});
+  pod->network_is_own_ = bool_at(saved, {"networkIsOwn"});
   pod->failed_reason_ = text_at(saved, {"failedReason"});
   pod->failed_message_ = text_at(saved, {"failedMessage"});
   WallTime start{};
@@ -108,8 +110,14 @@ Result<std::unique_ptr<Pod>> Pod::restore(PodServices& services, const std::stri
       }
     }
   }
-  const bool still_here = pod->address_is_own_ ? services.addresses.take(pod->address_) : pod->address_ == services.node_address;
-  if (pod->address_is_own_ && still_here) (void)services.runtime.network().add_local_address(pod->address_);
+  services.attached_volumes.hold(pod->uid_, pod->volume_paths_);
+  bool still_here = pod->address_is_own_ ? services.addresses.take(pod->address_) : pod->address_ == services.node_address;
+  if (pod->network_is_own_ && !services.runtime.disk().exists(pod->network_namespace())) {
+    // The network went with the power. As in a real cluster, the new sandbox gets a new address.
+    if (still_here) services.addresses.give_back(pod->address_);
+    still_here = pod->network_is_own_ = pod->address_is_own_ = false;
+  }
+  if (pod->address_is_own_ && !pod->network_is_own_ && still_here) (void)services.runtime.network().add_local_address(pod->address_);
   for (const auto& container : pod->containers_) {
     if (container->running()) pod->adopt(*container);
   }
@@ -248,7 +256,7 @@ Task<void> Pod::step() {
     failed_message_ = failure_->message;
     save();
     (void)services_.runtime.disk().remove_recursively(directory_ + "/volumes");
-    give_up_address();
+    give_up_address_and_volumes();
     co_return;
   }
   for (const auto& container : containers_) {
@@ -256,7 +264,7 @@ Task<void> Pod::step() {
     if (container->running() && !container->probing && !container->killing) start_probes(*container);
   }
   if (completed()) {
-    give_up_address();
+    give_up_address_and_volumes();
     co_return;
   }
   if (work_is_over()) {
@@ -272,41 +280,67 @@ Task<void> Pod::step() {
   }
 }
 
+/// Stand-ins listen on nothing, and skidpad's own programs only on their pod's address.
+bool Pod::wants_own_network() const {
+  return std::ranges::any_of(containers_, [this](const auto& container) {
+    const ImageKind kind = image_kind(*container);
+    return kind == ImageKind::program || kind == ImageKind::archive;
+  });
+}
+
+std::string Pod::network_namespace() const { return network_is_own_ ? runtime::pod_network_path(address_) : ""; }
+
+Result<void> Pod::take_address() {
+  if (bool_at(pod_, {"spec", "hostNetwork"}) || services_.addresses.empty()) {
+    address_ = services_.node_address;
+    return runtime::success();
+  }
+  const auto own = services_.addresses.take();
+  if (!own) return Error(ErrorCode::unavailable, "no addresses available in the node's pod CIDR");
+  auto* networks = dynamic_cast<runtime::PodNetworks*>(&services_.runtime.network());
+  const bool is_apart = networks != nullptr && wants_own_network();
+  const auto added = is_apart ? networks->add_pod_network(*own) : services_.runtime.network().add_local_address(*own);
+  if (added || added.error().code == ErrorCode::already_exists) {
+    address_ = *own;
+    address_is_own_ = true;
+    network_is_own_ = is_apart;
+    return runtime::success();
+  }
+  services_.addresses.give_back(*own);
+  if (is_apart) return added;
+  services_.runtime.log().warning("pod_address_not_added", {{"address", *own}, {"error", added.error().message}});
+  address_ = services_.node_address;
+  return runtime::success();
+}
+
 /// Address and volumes. False if it must be tried again later.
 Task<bool> Pod::prepare() {
-  auto& network = services_.runtime.network();
   if (address_.empty()) {
-    address_ = services_.node_address;
-    if (!bool_at(pod_, {"spec", "hostNetwork"})) {
-      if (auto own = services_.addresses.take()) {
-        const auto added = network.add_local_address(*own);
-        if (added || added.error().code == ErrorCode::already_exists) {
-          address_ = *own;
-          address_is_own_ = true;
-        } else {
-          services_.addresses.give_back(*own);
-          services_.runtime.log().warning("pod_address_not_added", {{"address", *own}, {"error", added.error().message}});
-        }
-      } else if (!services_.addresses.empty()) {
-        event(true, "FailedCreatePodSandBox", "Failed to create pod sandbox: no addresses available in the node's pod CIDR");
-        address_.clear();
-        wake_at(services_.runtime.now() + 5s);
-        co_return false;
-      }
+    if (const auto taken = take_address(); !taken) {
+      event(true, "FailedCreatePodSandBox", "Failed to create pod sandbox: " + taken.error().message);
+      wake_at(services_.runtime.now() + 5s);
+      co_return false;
     }
     save();
   }
   publish();
   auto paths = co_await services_.volumes.set_up(pod_with_address(), directory_);
   if (terminating_) co_return false;
+  // 500 ms at first, as the real kubelet, with its sync frequency of a minute; quicker where all timers are.
+  const Duration first = std::clamp<Duration>(services_.sync_frequency / 120, 20ms, 500ms);
   if (!paths) {
     event(true, "FailedMount", paths.error().message);
-    // 500 ms at first, as the real kubelet, with its sync frequency of a minute; quicker where all timers are.
-    const Duration first = std::clamp<Duration>(services_.sync_frequency / 120, 20ms, 500ms);
     prepare_wait_ = prepare_wait_ == Duration{} ? first : std::min<Duration>(prepare_wait_ * 2, 122s);
     wake_at(services_.runtime.now() + prepare_wait_);
     co_return false;
   }
+  services_.attached_volumes.hold(uid_, paths.value());
+  if (!co_await services_.attached_volumes.are_attached(uid_)) {
+    prepare_wait_ = std::clamp<Duration>(prepare_wait_ * 2, first, first * 8);
+    wake_at(services_.runtime.now() + prepare_wait_);
+    co_return false;
+  }
+  if (terminating_) co_return false;
   volume_paths_ = std::move(paths.value());
   volumes_fresh_until_ = services_.runtime.now() + services_.sync_frequency;
   prepare_wait_ = {};
@@ -437,16 +471,21 @@ Task<void> Pod::step_termination() {
     }
     container->state.phase = Phase::terminated;
   }
-  give_up_address();
+  give_up_address_and_volumes();
   finished_ = true;
 }
 
-void Pod::give_up_address() {
-  if (!address_is_own_) return;
+void Pod::give_up_address_and_volumes() {
+  services_.attached_volumes.release(uid_);
+  if (!std::exchange(address_is_own_, false)) return;
+  services_.addresses.give_back(address_);
+  if (std::exchange(network_is_own_, false)) {
+    dynamic_cast<runtime::PodNetworks&>(services_.runtime.network()).remove_pod_network(address_);
+    save();  // or a later kubelet would remove the network of the address's next pod
+    return;
+  }
   const auto removed = services_.runtime.network().remove_local_address(address_);
   if (!removed) services_.runtime.log().info("pod_address_not_removed", {{"address", address_}, {"error", removed.error().message}});
-  services_.addresses.give_back(address_);
-  address_is_own_ = false;
 }
 
 bool Pod::completed() const {
@@ -502,6 +541,7 @@ void Pod::save() {
   saved["prepared"] = prepared_;
   saved["podIP"] = address_;
   saved["addressIsOwn"] = address_is_own_;
+  if (network_is_own_) saved["networkIsOwn"] = true;
   if (!failed_reason_.empty()) {
     saved["failedReason"] = failed_reason_;
     saved["failedMessage"] = failed_message_;

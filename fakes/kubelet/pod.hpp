@@ -7,9 +7,11 @@
 #pragma once
 
 #include "fakes/kubelet/address_pool.hpp"
+#include "fakes/kubelet/attached_volumes.hpp"
 #include "fakes/kubelet/backoff.hpp"
 #include "fakes/kubelet/container_runtime.hpp"
 #include "fakes/kubelet/image_store.hpp"
+#include "fakes/kubelet/pod_resolver.hpp"
 #include "fakes/kubelet/pod_status.hpp"
 #include "fakes/kubelet/probe.hpp"
 #include "fakes/kubelet/volumes.hpp"
@@ -38,6 +40,7 @@ struct PodServices {
   ImageStore& images;
   ReferencedObjects& objects;
   Volumes& volumes;
+  AttachedVolumes& attached_volumes;
   AddressPool& addresses;
   PodListener& listener;
   /// Variables for the namespace's services; unavailable while they are not known yet.
@@ -47,6 +50,7 @@ struct PodServices {
   std::string log_directory;
   std::string node_name;
   std::string node_address;
+  ClusterDns dns;
   BackoffLimits restart_backoff;
   BackoffLimits image_backoff;
   Duration sync_frequency = std::chrono::minutes(1);
@@ -93,6 +97,10 @@ class Pod {
   /// A command to run beside a container's process: in its environment, directory and mounts.
   runtime::ProcessSpec command_beside(const std::string& container, const std::vector<std::string>& command) const;
   const std::string& address() const { return address_; }
+  /// The file of its network namespace; "" if it uses the node's. Pods with a program or archive of the user have one.
+  std::string network_namespace() const;
+  /// Its /etc/resolv.conf; "" for the node's.
+  std::string resolver_configuration() const { return pod_resolver_configuration(pod_, services_.dns); }
   /// Of the logs that containers write to now.
   std::vector<std::string> log_paths() const;
   /// Path of a container's log; "" if there is none.
@@ -122,7 +130,9 @@ class Pod {
   bool has_to_begin_anew() const;
   void restart_sandbox();
   void end_what_the_api_remembers();
-  void give_up_address();
+  bool wants_own_network() const;
+  Result<void> take_address();
+  void give_up_address_and_volumes();
   void publish();
   PodFacts facts() const;
   void save();
@@ -134,6 +144,10 @@ class Pod {
   // pod_containers.cpp: one container
   Task<void> start(Container& container);
   Task<Result<runtime::ProcessSpec>> make_process(Container& container, Image image);
+  Result<runtime::ProcessSpec> make_launch(Container& container, const Image& image, Environment environment);
+  ImageKind image_kind(const Container& container) const;
+  /// Whether it has namespaces and mounts of its own.
+  bool is_launched(const Container& container) const;
   Task<Result<Environment>> container_environment(Container& container, Image image);
   runtime::ProcessSpec command_in(const Container& container, const std::vector<std::string>& command) const;
   void started(Container& container);
@@ -177,6 +191,7 @@ class Pod {
   std::optional<Failure> failure_;  ///< on the way to failed_reason_: containers are being stopped
   std::string address_;
   bool address_is_own_ = false;
+  bool network_is_own_ = false;
   std::optional<WallTime> start_time_;
   VolumePaths volume_paths_;
   Instant volumes_fresh_until_{};

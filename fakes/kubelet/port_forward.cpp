@@ -5,6 +5,7 @@
 #include "harness/runtime/http/spdy_session.hpp"
 #include "harness/runtime/http/upgrade.hpp"
 #include "harness/runtime/http/web_socket.hpp"
+#include "harness/runtime/pod_networks.hpp"
 
 namespace skidpad::fakes::kubelet {
 
@@ -46,6 +47,13 @@ Task<Result<std::unique_ptr<Connection>>> dial(runtime::Runtime& runtime, std::s
   co_return co_await runtime.network().connect(std::move(options));
 }
 
+Task<Result<std::unique_ptr<Connection>>> dial_pod(runtime::Runtime& runtime, ForwardedPod pod, std::uint16_t port) {
+  if (pod.has_own_network) co_return dynamic_cast<runtime::PodNetworks&>(runtime.network()).connect_inside_pod(pod.address, port);
+  auto connection = co_await dial(runtime, pod.address, port);
+  if (!connection && connection.error().code == runtime::ErrorCode::refused) connection = co_await dial(runtime, "127.0.0.1", port);
+  co_return connection;
+}
+
 Task<void> to_pod(StreamPointer data, Connection& pod) {
   for (;;) {
     std::string bytes = co_await data->read();
@@ -69,8 +77,7 @@ Task<void> from_pod(StreamPointer data, Connection& pod) {
 }
 
 Task<void> forward(runtime::Runtime& runtime, ForwardedPod pod, Pair pair, std::uint16_t port) {
-  auto connection = co_await dial(runtime, pod.address, port);
-  if (!connection && connection.error().code == runtime::ErrorCode::refused) connection = co_await dial(runtime, "127.0.0.1", port);
+  auto connection = co_await dial_pod(runtime, pod, port);
   if (!connection) {
     const std::string number = std::to_string(port);
     (void)co_await pair.error->write("error forwarding port " + number + " to pod " + pod.full_name + ", uid " + pod.uid +

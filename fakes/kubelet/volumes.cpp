@@ -1,6 +1,7 @@
 #include "fakes/kubelet/volumes.hpp"
 
 #include "harness/client/kubernetes/object.hpp"
+#include "harness/client/kubernetes/provisioned_volumes.hpp"
 
 namespace skidpad::fakes::kubelet {
 
@@ -118,9 +119,13 @@ Task<Result<std::string>> Volumes::claimed(const Json& pod, std::string claim) {
   const std::string namespace_name = client::namespace_of(pod);
   CO_TRY(const Json volume, co_await objects_.claimed_volume(namespace_name, std::move(claim)));
   if (find(volume, {"hostPath"}).is_object()) co_return host_path(volume);
+  if (const std::string handle = client::volume_handle(volume); !handle.empty() && !volume_directory_.empty()) {
+    CO_TRY(runtime_.disk().status(volume_directory_ + "/" + handle));
+    co_return volume_directory_ + "/" + handle;
+  }
   const std::string local = text_at(volume, {"local", "path"});
   if (!local.empty()) co_return host_path(Json{{"hostPath", {{"path", local}, {"type", "Directory"}}}});
-  co_return no_plugin("persistentVolumeClaim, unless bound to a hostPath or local volume,");
+  co_return no_plugin("persistentVolumeClaim, unless bound to a hostPath, local or provisioned volume,");
 }
 
 Result<std::string> Volumes::host_path(const Json& volume) {

@@ -1,6 +1,6 @@
 /// @file volumes.hpp
 /// The volumes of a pod as directories and files of the node: hostPath, emptyDir, configMap, secret, projected (with service
-/// account tokens), downwardAPI, and claims that are bound to a volume of type hostPath or local. Layout below the pod's directory as the real kubelet's: volumes/kubernetes.io~KIND/NAME.
+/// account tokens), downwardAPI, and claims that are bound to a volume of type hostPath or local, or to a provisioned one. Layout below the pod's directory as the real kubelet's: volumes/kubernetes.io~KIND/NAME.
 /// Not modelled: other volume kinds (FailedMount), ownership and SELinux, subPathExpr beyond $(NAME).
 #pragma once
 
@@ -15,8 +15,8 @@ using VolumePaths = std::map<std::string, std::string>;
 class Volumes {
  public:
   /// @param host_root  prefix of hostPath volumes: a node whose root is a directory
-  Volumes(runtime::Runtime& runtime, ReferencedObjects& objects, std::string host_root)
-      : runtime_(runtime), objects_(objects), host_root_(std::move(host_root)) {}
+  Volumes(runtime::Runtime& runtime, ReferencedObjects& objects, std::string host_root, std::string volume_directory)
+      : runtime_(runtime), objects_(objects), host_root_(std::move(host_root)), volume_directory_(std::move(volume_directory)) {}
   /// Makes all volumes or brings their content up to date. Errors read "MountVolume.SetUp failed for volume ...".
   runtime::Task<runtime::Result<VolumePaths>> set_up(Json pod, std::string pod_directory);
 
@@ -33,6 +33,7 @@ class Volumes {
   runtime::Runtime& runtime_;
   ReferencedObjects& objects_;
   std::string host_root_;
+  std::string volume_directory_;
 };
 
 /// Whether the pod has volumes whose content can change: ConfigMaps, Secrets, tokens, fields.

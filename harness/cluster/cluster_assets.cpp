@@ -1,7 +1,9 @@
 #include "harness/cluster/cluster_assets.hpp"
 
+#include "harness/client/machines/image_patterns.hpp"
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/manifests.hpp"
+#include "harness/cluster/own_controller.hpp"
 #include "harness/cluster/self_hosted.hpp"
 #include "harness/runtime/authority.hpp"
 #include "harness/runtime/release.hpp"
@@ -112,10 +114,12 @@ class Renderer {
 
   /// What every machine gets: kubelet, runtime (image table), trust, and the balancer in front of the API.
   std::vector<MachineFile> common_files() const {
-    return {file("/etc/kubernetes/pki/ca.crt", authorities_.cluster.certificate_pem),
-            file("/var/lib/kubelet/config.yaml", kubelet_configuration(spec_, plan_).dump(2)),
-            file("/var/lib/images/images.json", image_table(spec_).dump(2)),
-            file("/etc/kubernetes/manifests/apiserver-balancer.yaml", balancer_manifest(spec_, plan_).dump(2))};
+    std::vector files{file("/etc/kubernetes/pki/ca.crt", authorities_.cluster.certificate_pem),
+                      file("/var/lib/kubelet/config.yaml", kubelet_configuration(spec_, plan_).dump(2)),
+                      file("/var/lib/images/images.json", image_table(spec_).dump(2)),
+                      file("/etc/kubernetes/manifests/apiserver-balancer.yaml", balancer_manifest(spec_, plan_).dump(2))};
+    if (!spec_.image_patterns.empty()) files.push_back(file(std::string("/var/lib/images/") + client::machines::image_patterns_file, spec_.image_patterns));
+    return files;
   }
 
   MachineUnit kubelet_unit(std::vector<std::string> more) const {
@@ -135,6 +139,8 @@ class Renderer {
                  "--host-root=${ROOT}",  // a pod's hostPath lies on the machine's disk, not on this computer's
                  "--container-backoff-base=" + runtime::format_go_duration(spec_.timers.kubelet_backoff_initial),
                  "--container-backoff-max=" + runtime::format_go_duration(spec_.timers.kubelet_backoff_max)};
+    if (spec_.for_applications || spec_.controllers.contains(own_controller_word)) unit.argv.emplace_back("--provider-id=skidpad://${NAME}");
+    if (spec_.for_applications) unit.argv.push_back("--volume-dir=" + spec_.volume_directory);
     unit.argv.insert(unit.argv.end(), more.begin(), more.end());
     unit.env[runtime::release_variable] = spec_.release;
     unit.restart_seconds = runtime::seconds(spec_.timers.kubelet_restart_delay);

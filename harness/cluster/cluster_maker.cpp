@@ -1,5 +1,7 @@
 #include "harness/cluster/cluster_maker.hpp"
 
+#include "harness/client/kubernetes/provisioned_volumes.hpp"
+
 namespace skidpad::cluster {
 namespace {
 
@@ -233,7 +235,7 @@ Result<client::ResourceType> type_of(const Json& object) {
   static const client::ResourceType* const known[] = {
       &pods, &nodes, &namespaces, &services, &endpoints, &config_maps, &secrets, &service_accounts, &deployments, &replica_sets,
       &daemon_sets, &stateful_sets, &jobs, &cron_jobs, &leases, &pod_disruption_budgets, &roles, &role_bindings, &cluster_roles,
-      &cluster_role_bindings, &custom_resource_definitions, &priority_classes};
+      &cluster_role_bindings, &custom_resource_definitions, &priority_classes, &storage_classes, &csi_drivers};
   const std::string api_version = runtime::text_at(object, {"apiVersion"});
   const std::string kind = runtime::text_at(object, {"kind"});
   for (const client::ResourceType* type : known) {

@@ -2,6 +2,7 @@
 
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/addon_objects.hpp"
+#include "harness/cluster/application_addons.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/cluster/own_etcd.hpp"
@@ -125,6 +126,7 @@ Json image_table(const ClusterSpec& spec) {
     return entry;
   };
   Json table = release_images(spec);
+  table.update(application_addon_images(spec));
   for (const auto& [name, component] : spec.components) {
     if (name == real_kubelet_component) continue;  // that one has no image
     Json& entry = table[image_of(spec, name)] = entry_of(component);
@@ -345,13 +347,15 @@ std::vector<std::string> hollow_proxy_command(const ClusterSpec& spec, const std
 }
 
 std::vector<std::string> kube_proxy_command(const ClusterSpec& spec, const ClusterPlan& plan) {
-  return {spec.components.at("kube-proxy").executable,
+  std::vector<std::string> command = {
+          spec.components.at("kube-proxy").executable,
           "--kubeconfig=" + hollow_kubeconfig("kube-proxy"),
           "--hostname-override=${NAME}",
           proxy_sync_flag(spec),
           "--dns-address=" + plan.dns_address,
           "--metrics-bind-address=${ADDRESS}:10249",
           "--healthz-bind-address=${ADDRESS}:10256"};
+  return with_arguments(std::move(command), cluster_dns_flags(spec));
 }
 
 std::vector<std::string> real_kubelet_command(const ClusterSpec& spec) {
@@ -392,7 +396,7 @@ Json kubelet_configuration(const ClusterSpec& spec, const ClusterPlan& plan) {
            {{"anonymous", {{"enabled", false}}}, {"webhook", {{"enabled", true}}}, {"x509", {{"clientCAFile", in_pki("ca.crt")}}}}},
           {"authorization", {{"mode", "Webhook"}}},
           {"cgroupDriver", "cgroupfs"},
-          {"clusterDNS", Json::array({plan.dns_address})},
+          {"clusterDNS", Json::array({spec.for_applications ? cluster_dns_address : plan.dns_address})},
           {"clusterDomain", "cluster.local"},
           {"nodeStatusUpdateFrequency", format_go_duration(timers.node_status_update_frequency)},
           {"nodeStatusReportFrequency", format_go_duration(timers.node_status_update_frequency * 30)},
@@ -452,6 +456,7 @@ std::vector<Json> kube_proxy_objects(const ClusterSpec& spec, const ClusterPlan&
                     {"env", Json::array({{{"name", "NODE_NAME"}, {"valueFrom", {{"fieldRef", {{"fieldPath", "spec.nodeName"}}}}}},
                                          {{"name", "HOST_IP"}, {"valueFrom", {{"fieldRef", {{"fieldPath", "status.hostIP"}}}}}}})},
                     {"volumeMounts", Json::array({{{"name", "config"}, {"mountPath", "/var/lib/kube-proxy"}}})}};
+  for (const std::string& flag : cluster_dns_flags(spec)) container["command"].push_back(flag);
   Json daemon_set = {
       {"apiVersion", "apps/v1"},
       {"kind", "DaemonSet"},
@@ -487,6 +492,7 @@ std::vector<Json> addon_objects(const ClusterSpec& spec, const ClusterPlan& plan
       cluster_role_binding("kubeadm:node-autoapprove-certificate-rotation",
                            "system:certificates.k8s.io:certificatesigningrequests:selfnodeclient", "system:nodes")};
   for (Json& object : kube_proxy_objects(spec, plan)) objects.push_back(std::move(object));
+  for (Json& object : application_addon_objects(spec, plan)) objects.push_back(std::move(object));
   if (spec.controllers.contains("version_operator")) {
     for (Json& object : release_objects(spec)) objects.push_back(std::move(object));
   }

@@ -9,9 +9,17 @@
 #include "harness/scenario/fields.hpp"
 #include "harness/scenario/fit_releases.hpp"
 #include "harness/scenario/fit_to_cluster.hpp"
+#include "harness/scenario/images/planned_images.hpp"
+#include "harness/scenario/install/install_language.hpp"
+#include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/loader.hpp"
+#include "harness/scenario/objects/planned_objects.hpp"
+#include "harness/scenario/own/own_rules.hpp"
+#include "harness/scenario/own/planned_conduct.hpp"
 #include "harness/scenario/planned_releases.hpp"
+#include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/run_length.hpp"
+#include "harness/scenario/steps/step_types.hpp"
 #include "harness/scenario/triggers.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/writer.hpp"
@@ -68,7 +76,8 @@ bool heals_control_plane(const Scenario& scenario) {
 
 /// Whether a controller of the user's has to do it.
 bool is_healed_by_own(const Scenario& scenario) {
-  return !heals_nodes(scenario) && scenario.controllers.runs(cluster::own_controller_word) && scenario.expect.nodes_replaced.value_or(0) > 0;
+  const auto heals = [&scenario](const auto& controller) { return controller.second.heals_nodes || scenario.expect.nodes_replaced.value_or(0) > 0; };
+  return !heals_nodes(scenario) && std::ranges::any_of(conducts_of(scenario), heals);
 }
 
 void put_phase(history::Expectations& expectations, const char* phase, const std::optional<TimeSpan>& span, const RunPlan& plan) {
@@ -97,6 +106,7 @@ history::Expectations expectations_of(const RunPlan& plan) {
   for (const Fault& fault : scenario.faults) expectations.faults->emplace_back(to_word(fault.kind));
   // By name, so that a release which does not know it cannot call a run green whose moment never came.
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.when && !fault.latest; })) expectations.guarantees.emplace_back("faults_made");
+  ask_for_conduct(scenario, expectations);
   expectations.end = expect.end;
   if (!expect.end.empty()) expectations.guarantees.emplace_back("same_end");
   put_phase(expectations, "detected", expect.detected_within, plan);
@@ -111,11 +121,12 @@ history::Expectations expectations_of(const RunPlan& plan) {
   if (expect.recovered_within) put_recovery(expectations, *expect.recovered_within, plan);
   if (expect.nodes_replaced) expectations.nodes_replaced = *expect.nodes_replaced;
   if (plan.nodes_given_up > 0) expectations.layers_restored = {"etcd", "api", "workload"};
+  add_object_expectations(scenario, expectations);
   if (heals_nodes(scenario)) {
     expectations.controllers_up = {std::string(cluster::program_for(cluster::Duty::replaces_nodes))};
     expectations.unhealthy_nodes_max = static_cast<std::int64_t>(resolve(scenario.controllers.node_repair()->max_unhealthy, node_count(scenario.topology, Role::worker)));
     expectations.remediation_labels = {{"result", "finished"}};
-  } else if (scenario.controllers.runs(cluster::own_controller_word)) {
+  } else if (!conducts_of(scenario).empty()) {
     expectations.remediation_metric.clear();  // it has names of its own for what it does
   }
   return expectations;
@@ -152,6 +163,11 @@ cluster::ClusterSpec existing_cluster_of(const RunPlan& plan) {
   return cluster;
 }
 
+bool needs_application_addons(const Scenario& scenario) {
+  return !scenario.install.empty() || !scenario.images.empty() || scenario.topology.dns_replicas > 0 || std::ranges::count(scenario.probes, ProbeKind::dns, &Probe::kind) > 0 ||
+         std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.kind->word == "apply"; });
+}
+
 cluster::ClusterSpec cluster_of(const RunPlan& plan) {
   if (plan.options.existing) return existing_cluster_of(plan);
   cluster::ClusterSpec cluster;
@@ -169,6 +185,8 @@ cluster::ClusterSpec cluster_of(const RunPlan& plan) {
   cluster.control_plane_count = topology.control_plane;
   cluster.worker_count = topology.workers;
   cluster.zone_count = topology.zones;
+  cluster.dns_replicas = topology.dns_replicas;
+  cluster.for_applications = needs_application_addons(plan.scenario) || plan.scenario.redfish;
   cluster.release = plan.release;
   cluster.releases = plan.releases;
   cluster.timers = plan.timers;
@@ -187,6 +205,10 @@ history::Header header_of(const RunPlan& plan, DriverName driver) {
   header.skidpad_version = plan.options.skidpad_version;
   header.scenario = plan.scenario.name;
   header.scenario_file = plan.options.scenario_file;
+  if (const auto& files = plan.scenario.loaded.files; files && !files->digests.empty()) {
+    header.files = files->digests;
+    header.scenario_file = files->folder / std::filesystem::path(files->scenario_file).filename();  // their names begin at its folder
+  }
   header.hypothesis = plan.scenario.hypothesis;
   header.driver = to_word(driver);
   header.seed = plan.options.seed;
@@ -195,6 +217,7 @@ history::Header header_of(const RunPlan& plan, DriverName driver) {
                      {"control_plane", std::to_string(plan.cluster.control_plane_count)},
                      {"workers", std::to_string(plan.cluster.worker_count)}};
   if (plan.cluster.zone_count > 0) header.topology["zones"] = std::to_string(plan.cluster.zone_count);
+  if (plan.cluster.dns_replicas > 0) header.topology["dns_replicas"] = std::to_string(plan.cluster.dns_replicas);
   header.versions = {{"kubernetes", plan.cluster.release}, {"etcd", plan.cluster.etcd_release}};
   header.binaries = plan.options.binaries;
   if (const auto chosen = plan.options.etcd_releases.find(plan.cluster.etcd_version); chosen != plan.options.etcd_releases.end()) {
@@ -318,8 +341,7 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
     if (healer->never_joined_after) plan.timers.healer_never_joined_after = resolve(*healer->never_joined_after, value);
   }
   if (is_healed_by_own(plan.scenario)) {
-    const auto patience = plan.scenario.controllers.settings.at(cluster::own_controller_word).span(cluster::patience_key);
-    plan.timers.healer_unhealthy_after = patience ? resolve(*patience, [&](Timer timer) { return named_timer(plan.timers, Duration::zero(), timer); }) : Duration::zero();
+    plan.timers.healer_unhealthy_after = own_healer_wait(plan.scenario, [&](Timer timer) { return named_timer(plan.timers, Duration::zero(), timer); }).value_or(Duration::zero());
   }
   history::Timers floor_timers = plan.timers;
   if (heals_control_plane(plan.scenario)) {
@@ -328,7 +350,7 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
   }
   const bool is_healed = heals_nodes(plan.scenario) || heals_control_plane(plan.scenario);
   const auto replacement = is_healed                         ? check::NodeReplacement::by_bundled
-                           : is_healed_by_own(plan.scenario) ? check::NodeReplacement::by_other
+                           : is_healed_by_own(plan.scenario) ? check::by_own_healer(plan.scenario.expect.nodes_replaced.value_or(0))
                                                              : check::NodeReplacement::none;
   const std::vector<check::FloorFault> floor_faults = as_floor_faults(plan.scenario, plan.timers);
   const auto floor = check::floor_of(floor_faults, floor_timers, replacement);
@@ -345,7 +367,10 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
   if (const std::string missing = find_releases(plan); !missing.empty()) plan.not_applicable = missing;
   plan.cluster = cluster_of(plan);
   plan.header = header_of(plan, driver);
+  plan_images(plan, driver);
+  if (driver == DriverName::sim && plan.not_applicable.empty()) plan.not_applicable = why_probes_are_not_simulated(plan.scenario);
   for (const Fault& fault : plan.scenario.faults) {
+    if (fault.process && calls_through_proxy(plan, *fault.process)) continue;
     const auto binary = plan.options.binaries.find(std::string(fault.kind->needs_our));
     if (binary != plan.options.binaries.end() && binary->second.owner != "skidpad") plan.not_applicable = fault.kind->needs_our_because;
   }
@@ -372,6 +397,12 @@ std::string missing_capability(const Scenario& scenario, const driver::Driver& d
   if (scenario.controllers.runs(cluster::own_controller_word)) {
     if (const std::string why = driver.lacks(Capability::own_programs); !why.empty()) return "controllers.own_controller cannot run on driver " + driver.name() + ": " + why;
   }
+  if (scenario.topology.dns_replicas > 0 && driver.existing() == nullptr) {
+    if (const std::string why = driver.lacks(Capability::separate_loopback); !why.empty()) return "cluster DNS in pods needs namespaces, which driver " + driver.name() + " lacks here: " + why;
+  }
+  if (runs_own_images(scenario) && driver.existing() == nullptr) {
+    if (const std::string why = driver.lacks(Capability::separate_loopback); !why.empty()) return "the programs and archives of `images` need namespaces, which driver " + driver.name() + " lacks here: " + why;
+  }
   if (scenario.topology.control_plane > 1 || scenario.topology.etcd > 1) {
     if (const std::string why = driver.lacks(Capability::separate_loopback); !why.empty()) {
       return "a cluster of several control-plane nodes cannot be made by driver " + driver.name() + " here: " + why;
@@ -388,18 +419,20 @@ std::string describe(const RunPlan& plan) {
   for (const auto& [component, binary] : plan.header.binaries) {
     if (binary.owner != "skidpad") text += runtime::printable("  binary    " + component + " " + binary.version + " (" + binary.owner + ") " + binary.path) + "\n";
   }
+  for (const auto& [pattern, what] : plan.header.images) text += "  image     " + pattern + ": " + runtime::printable(what) + "\n";
   if (plan.options.existing && plan.not_applicable.empty()) {
     for (const cluster::KubernetesRelease& release : plan.cluster.releases) text += "  release   " + plan.release + " to " + release.version + (release.flaw ? ", " + std::string(language::to_word(*release.flaw)) : "") + "\n";
   }
+  text += describe_install(plan.scenario);
   for (const Fault& fault : plan.scenario.faults) {
-    text += "  fault     " + std::string(to_word(fault.kind)) + " on " + to_text(fault.target);
+    text += "  fault     " + fault_in_words(fault);
     if (fault.process) text += " (" + *fault.process + ")";
-    if (fault.when) text += ", when the cluster shows " + runtime::printable(*fault.when);
+    if (fault.when) text += ", when the cluster shows " + (fault.awaited ? awaited_in_words(*fault.awaited) : runtime::printable(*fault.when));
     if (fault.at) text += ", " + to_text(plan.resolved(*fault.at)) + (fault.when ? " after that" : " after steady state");
     if (fault.latest) text += ", at the latest after " + to_text(plan.resolved(*fault.latest));
     if (fault.after) text += ", " + to_text(plan.resolved(*fault.after)) + " after the fault before";
     if (fault.duration) text += (fault.until_recovered.value_or(false) ? ", until the cluster has recovered, at most for " : ", for ") + to_text(plan.resolved(*fault.duration));
-    text += "\n";
+    text += fault.note ? "\n  note      " + *fault.note + "\n" : "\n";
   }
   for (const Mishap& mishap : plan.scenario.mishaps) text += "  mishap    " + runtime::printable(in_words(mishap)) + "\n";
   text += "  radius    " + std::to_string(plan.scenario.blast_radius.nodes) + (plan.scenario.blast_radius.nodes == 1 ? " node" : " nodes");

@@ -26,6 +26,7 @@ Json to_json(const MachineBoot& boot) {
               {"root", boot.root},
               {"visible_paths", boot.visible_paths},
               {"watched_paths", boot.watched_paths},
+              {"shared_directory", boot.shared_directory},
               {"confined", boot.is_confined},
               {"environment", boot.environment},
               {"units", std::move(units)}};
@@ -41,6 +42,7 @@ Result<MachineBoot> machine_boot_from_json(const Json& json) {
   boot.root = reader.text("root", true);
   boot.visible_paths = reader.text_list("visible_paths");
   boot.watched_paths = reader.text_list("watched_paths");
+  boot.shared_directory = reader.text("shared_directory", false);
   boot.is_confined = reader.boolean("confined", true);
   boot.environment = reader.text_map("environment");
   const std::string isolation = reader.text("isolation", true);

@@ -26,6 +26,7 @@ struct MachineBoot {
   std::string root;       ///< directory + "/disk"
   std::vector<std::string> visible_paths;  ///< directories and single files that stay visible although they lie in a place that is the machine's own, such as /tmp
   std::vector<std::string> watched_paths;  ///< directories that the host changes while the machine runs; read-only
+  std::string shared_directory;            ///< that other machines write to as well; "" = none
   bool is_confined = true;                 ///< false: it works on the host's file system, devices and kernel, as a real kubelet has to
   std::map<std::string, std::string> environment;  ///< of every unit
   std::vector<MachineUnit> units;

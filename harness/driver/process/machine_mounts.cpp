@@ -66,6 +66,7 @@ std::vector<MachineMount> plan_mounts(const MachineBoot& boot, const std::vector
   }
   for (const std::string& path : boot.watched_paths) plan.put(MountKind::read_only, path, path);
   plan.put(MountKind::writable, boot.directory, boot.directory);
+  if (!boot.shared_directory.empty()) plan.put(MountKind::writable, boot.shared_directory, boot.shared_directory);
   return plan.in_order();
 }
 

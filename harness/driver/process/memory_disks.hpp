@@ -12,6 +12,8 @@ namespace skidpad::driver::process {
 
 /// "DIR/machines".
 std::string machines_directory(const std::string& state_directory);
+/// The data of provisioned volumes: beside the machines' disks, under a name that no machine can have.
+std::string volumes_directory(const std::string& state_directory);
 
 /// Whether the host has memory for them: three etcd members take some 400 MB.
 bool memory_for_disks();

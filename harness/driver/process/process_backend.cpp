@@ -114,6 +114,11 @@ Result<void> ProcessBackend::launch(const Machine& machine) {
   boot.visible_paths = options_.visible_paths;
   boot.watched_paths = options_.watched_paths;
   boot.is_confined = std::ranges::none_of(machine.spec.units, [this](const MachineUnit& unit) { return !options_.real_kubelet.empty() && unit.argv.front() == options_.real_kubelet; });
+  const std::string volumes = volumes_directory(options_.state_directory);
+  if (std::ranges::any_of(machine.spec.units, [&volumes](const MachineUnit& unit) { return std::ranges::count(unit.argv, "--volume-dir=" + volumes) > 0; })) {
+    TRY(make_directories(volumes, 0700));
+    boot.shared_directory = volumes;
+  }
   boot.environment = options_.environment;
   boot.environment["HOME"] = boot.root;
   boot.environment["SKIDPAD_HOST_NAME"] = name;
@@ -256,6 +261,7 @@ Task<Result<std::vector<client::machines::MachineProcess>>> ProcessBackend::proc
   for (const HostProcess& process : found) {
     const auto parent = pid_by_host_pid.find(process.parent_host_pid);
     processes.push_back({process.pid, parent == pid_by_host_pid.end() ? 0 : parent->second, process.start_time, process.argv, state_text(process.state), variable_of(process.host_pid, program_variable)});
+    if (const auto cgroup = read_text("/proc/" + std::to_string(process.host_pid) + "/cgroup")) processes.back().container = client::machines::container_in_cgroup(cgroup.value());
   }
   co_return processes;
 }

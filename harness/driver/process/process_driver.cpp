@@ -6,8 +6,10 @@
 #include <thread>
 
 #include "harness/driver/process/component_failure.hpp"
+#include "harness/driver/process/container/host_images.hpp"
 #include "harness/driver/process/disk_trouble.hpp"
 #include "harness/driver/process/host_features.hpp"
+#include "harness/driver/process/host_gateway.hpp"
 #include "harness/driver/process/memory_disks.hpp"
 #include "harness/driver/process/package_advice.hpp"
 #include "harness/driver/process/sweep.hpp"
@@ -45,6 +47,11 @@ std::string trimmed(std::string text) {
 Result<std::unique_ptr<ProcessDriver>> ProcessDriver::start(ProcessDriverOptions options) {
   if (const std::string why = why_no_cluster_starts(); !why.empty()) return Error(ErrorCode::unsupported, "no cluster can start here: " + why);
   TRY(check_space(options.state_directory));
+  if (!options.images.substitutes.empty()) {
+    const std::string unpacked = std::filesystem::weakly_canonical(options.state_directory) / "images";
+    TRY(unpack_archives(options.images, unpacked));
+    options.programs.watched_paths.push_back(unpacked);
+  }
   SupervisorOptions supervisor;
   supervisor.executable = options.programs.skidpad;
   supervisor.state_directory = options.state_directory;
@@ -136,16 +143,20 @@ std::string ProcessDriver::lacks(Capability capability) const {
   return "";
 }
 
+std::string ProcessDriver::host_gateway() const { return state_.isolation == Isolation::loopback ? "" : HostGateway::url(); }
+
 void ProcessDriver::prepare(cluster::ClusterSpec& spec) const {
   spec.address_prefix = state_.address_prefix;
   spec.provider = state_.provider;
   spec.provider_token = user_token_;
+  spec.volume_directory = volumes_directory(std::filesystem::weakly_canonical(options_.state_directory));
   spec.components = options_.programs.components;
   if (const auto etcd = spec.components.find("etcd"); etcd != spec.components.end()) {
     // Three members share this machine with all others: they may hold a few MiB more to tidy up less often, and need not spin on every core.
     etcd->second.environment["GOGC"] = "400";
     etcd->second.environment["GOMAXPROCS"] = std::to_string(std::max(1U, std::thread::hardware_concurrency() / 2));
   }
+  if (!options_.images.substitutes.empty()) spec.image_patterns = to_text(options_.images);
   spec.etcdctl = options_.programs.etcdctl;
   spec.container_runtime_endpoint = options_.programs.container_runtime_endpoint;
   spec.hollow_nodes = options_.programs.hollow_nodes;

@@ -30,6 +30,7 @@ Task<Result<void>> SimBackend::install(const Machine& machine, std::vector<Machi
     spec.nameserver = "127.0.0.1";
     simulated = &world_.add_machine(std::move(spec));
     simulated->power_off();
+    if (auto* provider = world_.machine(provider_machine_)) simulated->disk().mount(volume_directory, provider->disk());
   }
   simulated->disk().format();
   for (const MachineFile& file : files) {

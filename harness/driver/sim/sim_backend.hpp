@@ -19,6 +19,8 @@ class SimBackend final : public machines::MachineBackend {
  public:
   /// @param provider_machine  the simulated machine the harness sits on: the links' "provider" end.
   SimBackend(runtime::sim::World& world, std::string provider_machine);
+  /// All machines share it. It lies on the provider's disk.
+  static constexpr char volume_directory[] = "/mnt/volumes";
   std::string root(const std::string&) const override { return ""; }
   std::string address_prefix() const override { return "10.240"; }
   Task<Result<void>> install(const Machine& machine, std::vector<MachineFile> files) override;

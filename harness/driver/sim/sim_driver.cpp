@@ -14,12 +14,18 @@ constexpr char provider_machine[] = "provider";
 constexpr char provider_address[] = "10.240.0.1";
 constexpr std::uint16_t provider_port = 7070;
 /// Room for the largest topology that a scenario may have, 516 nodes, and for their replacements.
-constexpr std::size_t network_count = 4;
+constexpr std::size_t network_count = 12;
 
 Task<int> wait_for_ever(Runtime&, std::vector<std::string>) {
   runtime::Event never;
   co_await never.wait();
   co_return 0;
+}
+
+/// The process of a stand-in: `sleep 0` or `sleep infinity`.
+Task<int> stand_in_main(Runtime& runtime, std::vector<std::string> arguments) {
+  if (!arguments.empty() && arguments.front() == "0") co_return 0;
+  co_return co_await wait_for_ever(runtime, std::move(arguments));
 }
 
 }  // namespace
@@ -32,6 +38,7 @@ SimDriver::SimDriver(SimDriverOptions options)
   for (auto& [name, program] : bundled_programs()) world_.register_program(name, program);
   for (auto& [name, program] : options_.programs) world_.register_program(name, program);
   world_.register_program("init", init_main);
+  world_.register_program("sleep", stand_in_main);
   world_.register_program(look_up_program, look_up_main);
   world_.register_program(ask_runtime_program, ask_runtime_main);
   world_.register_program("harness", wait_for_ever);
@@ -95,6 +102,7 @@ void SimDriver::prepare(cluster::ClusterSpec& spec) const {
   spec.address_prefix = backend_.address_prefix();
   spec.provider = runtime::Endpoint{provider_address, provider_port};
   spec.provider_token = user_token_;
+  spec.volume_directory = SimBackend::volume_directory;
   const auto install = [&spec](const std::string& component) { spec.components[component].executable = "/usr/bin/" + component; };
   for (const char* fake : {"etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "object-store", "workload"}) install(fake);
   for (const cluster::Addon* controller : cluster::addons()) install(std::string(controller->program));

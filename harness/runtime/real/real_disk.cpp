@@ -136,7 +136,9 @@ Result<void> RealDisk::remove_recursively(const std::string& path) {
 }
 
 Result<void> RealDisk::make_directories(const std::string& path, unsigned mode) {
-  if (::mkdir(path.c_str(), mode) == 0) return success();
+  // A directory for all users, such as a volume, is that whatever the umask; its parents are not.
+  const auto make = [&] { return ::mkdir(path.c_str(), mode) == 0 && ((mode & S_IWOTH) == 0 || ::chmod(path.c_str(), mode) == 0); };
+  if (make()) return success();
   const int error_number = errno;
   struct stat status {};
   if (::stat(path.c_str(), &status) == 0) {
@@ -145,8 +147,8 @@ Result<void> RealDisk::make_directories(const std::string& path, unsigned mode) 
   }
   const std::string parent = parent_path(path);
   if (error_number != ENOENT || parent == path || parent == ".") return failure("mkdir", path, error_number);
-  TRY(make_directories(parent, mode));
-  if (::mkdir(path.c_str(), mode) != 0 && errno != EEXIST) return failure("mkdir", path, errno);
+  TRY(make_directories(parent, mode & ~unsigned{S_IWOTH}));
+  if (!make() && errno != EEXIST) return failure("mkdir", path, errno);
   return success();
 }
 

@@ -8,12 +8,13 @@
 
 #include <map>
 
+#include "harness/runtime/pod_networks.hpp"
 #include "harness/runtime/real/event_loop.hpp"
 #include "harness/runtime/runtime.hpp"
 
 namespace skidpad::runtime {
 
-class RealNetwork final : public Network {
+class RealNetwork final : public Network, public PodNetworks {
  public:
   RealNetwork(Runtime& runtime, EventLoop& loop) : runtime_(runtime), loop_(loop) {}
 
@@ -25,6 +26,9 @@ class RealNetwork final : public Network {
   std::string own_address() const override;
   Result<void> add_local_address(const std::string& address) override;
   Result<void> remove_local_address(const std::string& address) override;
+  Result<void> add_pod_network(const std::string& address) override;
+  void remove_pod_network(const std::string& address) override;
+  Result<std::unique_ptr<Connection>> connect_inside_pod(const std::string& address, std::uint16_t port) override;
   /// Connections to `from` go to `to` from now on, such as the near end of a tunnel. TLS still expects the server at `from`.
   void redirect(const Endpoint& from, Endpoint to) { redirected_[from] = std::move(to); }
 

@@ -23,6 +23,7 @@ void SimDisk::format() {
 Result<std::string> SimDisk::read(const std::string& path, std::uint64_t bytes_max) { return read_from(path, 0, bytes_max); }
 
 Result<std::string> SimDisk::read_from(const std::string& path, std::uint64_t offset, std::uint64_t bytes_max) {
+  if (is_remote(path)) return remote_->read_from(path, offset, bytes_max);
   const Node* const found = find(path);
   if (found == nullptr) return not_found(path);
   if (found->is_directory) return bad_kind(path, "is a directory");
@@ -51,6 +52,7 @@ Result<void> SimDisk::grow(const std::string& path, std::uint64_t bytes) {
 }
 
 Result<void> SimDisk::write(const std::string& path, std::string_view bytes, unsigned mode) {
+  if (is_remote(path)) return note_remote_write(path, remote_->write(path, bytes, mode));
   TRY(Node* node, file(path, mode));
   const std::uint64_t before = node->content.size();
   if (bytes.size() > before) {
@@ -65,6 +67,7 @@ Result<void> SimDisk::write(const std::string& path, std::string_view bytes, uns
 }
 
 Result<void> SimDisk::append(const std::string& path, std::string_view bytes, unsigned mode) {
+  if (is_remote(path)) return note_remote_write(path, remote_->append(path, bytes, mode));
   TRY(Node* node, file(path, mode));
   TRY(grow(path, bytes.size()));
   node->content.append(bytes);
@@ -73,6 +76,7 @@ Result<void> SimDisk::append(const std::string& path, std::string_view bytes, un
 }
 
 Result<void> SimDisk::write_atomically(const std::string& path, std::string_view bytes, unsigned mode) {
+  if (is_remote(path)) return remote_->write_atomically(path, bytes, mode);
   TRY(grow(path, 0));  // the new file is written beside the old one
   const bool was_there = nodes_.contains(path);
   if (auto written = write(path, bytes, mode); !written) {
@@ -84,11 +88,13 @@ Result<void> SimDisk::write_atomically(const std::string& path, std::string_view
 }
 
 Result<void> SimDisk::create_exclusively(const std::string& path, std::string_view bytes, unsigned mode) {
+  if (is_remote(path)) return remote_->create_exclusively(path, bytes, mode);
   if (nodes_.contains(path)) return Error(ErrorCode::already_exists, path + ": file exists");
   return write_atomically(path, bytes, mode);
 }
 
 Result<void> SimDisk::sync(const std::string& path) {
+  if (is_remote(path)) return remote_->sync(path);
   Node* const found = find(path);
   if (found == nullptr) return not_found(path);
   Node& node = *found;
@@ -99,6 +105,8 @@ Result<void> SimDisk::sync(const std::string& path) {
 }
 
 Result<void> SimDisk::rename(const std::string& from, const std::string& to) {
+  if (is_remote(from) != is_remote(to)) return bad_kind(to, "invalid cross-device link");
+  if (is_remote(from)) return remote_->rename(from, to);
   const auto found = nodes_.find(from);
   if (found == nodes_.end()) return not_found(from);
   if (from == to) return success();
@@ -129,6 +137,7 @@ void SimDisk::drop(std::map<std::string, Node>::iterator node) {
 }
 
 Result<void> SimDisk::remove(const std::string& path) {
+  if (is_remote(path)) return remote_->remove(path);
   const auto found = nodes_.find(path);
   if (found == nodes_.end()) return not_found(path);
   if (found->second.is_directory) {
@@ -140,6 +149,7 @@ Result<void> SimDisk::remove(const std::string& path) {
 }
 
 Result<void> SimDisk::remove_recursively(const std::string& path) {
+  if (is_remote(path)) return remote_->remove_recursively(path);
   for (auto node = nodes_.lower_bound(path); node != nodes_.end() && node->first.starts_with(path);) {
     const auto current = node++;
     if (current->first == path || current->first.starts_with(path + "/")) drop(current);
@@ -148,6 +158,7 @@ Result<void> SimDisk::remove_recursively(const std::string& path) {
 }
 
 Result<void> SimDisk::make_directories(const std::string& path, unsigned mode) {
+  if (is_remote(path)) return remote_->make_directories(path, mode);
   for (std::size_t end = 1; end != std::string::npos;) {
     end = path.find('/', end);
     const std::string prefix = path.substr(0, end);
@@ -167,6 +178,7 @@ Result<void> SimDisk::make_directories(const std::string& path, unsigned mode) {
 }
 
 Result<std::vector<std::string>> SimDisk::list(const std::string& directory) {
+  if (is_remote(directory)) return remote_->list(directory);
   const Node* const found = find(directory);
   if (found == nullptr) return not_found(directory);
   if (!found->is_directory) return bad_kind(directory, "not a directory");
@@ -196,6 +208,7 @@ SimDisk::Node* SimDisk::find(const std::string& path) {
 }
 
 Result<FileStatus> SimDisk::status(const std::string& path) {
+  if (is_remote(path)) return remote_->status(path);
   const Node* const found = find(path);
   if (found == nullptr) return not_found(path);
   const Node& node = *found;
@@ -216,11 +229,26 @@ Result<DiskSpace> SimDisk::space(const std::string&) {
   return space;
 }
 
+void SimDisk::mount(const std::string& directory, SimDisk& remote) {
+  remote_ = &remote;
+  remote_prefix_ = directory + "/";
+}
+
+Result<void> SimDisk::note_remote_write(const std::string& path, Result<void> written) {
+  if (written) remote_->find(path)->writer = this;
+  return written;
+}
+
 void SimDisk::lose_unsynced() {
+  lose_unsynced_of(nullptr);
+  if (remote_ != nullptr) remote_->lose_unsynced_of(this);
+}
+
+void SimDisk::lose_unsynced_of(const SimDisk* writer) {
   for (auto node = nodes_.begin(); node != nodes_.end();) {
     const auto current = node++;
     Node& file = current->second;
-    if (file.is_directory) continue;
+    if (file.is_directory || file.writer != writer) continue;
     if (!file.ever_synced) {
       drop(current);
       continue;

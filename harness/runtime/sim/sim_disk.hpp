@@ -35,6 +35,8 @@ class SimDisk final : public Disk, public MeasuresSpace, public SyncsLate {
 
   /// unsupported unless the disk has a bound.
   Result<DiskSpace> space(const std::string& path) override;
+  /// What lies below `directory` is on that other disk from now on, as with a network file system. It outlives this one.
+  void mount(const std::string& directory, SimDisk& remote);
   /// Takes back every unsynced write.
   void lose_unsynced();
   /// Empties the disk.
@@ -57,12 +59,16 @@ class SimDisk final : public Disk, public MeasuresSpace, public SyncsLate {
     bool ever_synced = false;
     unsigned mode = 0644;
     WallTime modified;
+    const SimDisk* writer = nullptr;  ///< if the file was last written through a mount: its power cut loses what is not synced
   };
   /// Null if there is none.
   Node* find(const std::string& path);
   Result<Node*> file(const std::string& path, unsigned mode);
   Result<void> grow(const std::string& path, std::uint64_t bytes);
   void drop(std::map<std::string, Node>::iterator node);
+  bool is_remote(const std::string& path) const { return remote_ != nullptr && path.starts_with(remote_prefix_); }
+  Result<void> note_remote_write(const std::string& path, Result<void> written);
+  void lose_unsynced_of(const SimDisk* writer);
 
   std::function<WallTime()> wall_now_;
   std::map<std::string, Node> nodes_;
@@ -71,6 +77,8 @@ class SimDisk final : public Disk, public MeasuresSpace, public SyncsLate {
   std::uint64_t used_bytes_ = 0;
   std::string full_, also_full_;
   Duration sync_delay_{};
+  SimDisk* remote_ = nullptr;
+  std::string remote_prefix_;
 };
 
 }  // namespace skidpad::runtime::sim

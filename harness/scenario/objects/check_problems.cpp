@@ -13,6 +13,9 @@ std::vector<std::pair<std::string, ObjectCheck*>> object_checks_in(Scenario& sce
   std::vector<std::pair<std::string, ObjectCheck*>> checks;
   for (std::size_t i = 0; i < scenario.steady_state.objects.size(); ++i) checks.emplace_back(object_check_path("steady_state", i), &scenario.steady_state.objects[i]);
   for (std::size_t i = 0; i < scenario.expect.objects.size(); ++i) checks.emplace_back(object_check_path("expect", i), &scenario.expect.objects[i].check);
+  for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+    if (auto& awaited = scenario.faults[i].awaited) checks.emplace_back("faults[" + std::to_string(i) + "].when", &awaited->object);
+  }
   return checks;
 }
 

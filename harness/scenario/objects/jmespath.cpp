@@ -165,7 +165,10 @@ class Parser {
     };
   }
 
-  Expression after_dot(int power) { return take("[") ? multiselect_list() : expression(power); }
+  Expression after_dot(int power) {
+    if (take("{")) return multiselect_map();
+    return take("[") ? multiselect_list() : expression(power);
+  }
 
   Expression operand() {
     if (take("@")) return itself;

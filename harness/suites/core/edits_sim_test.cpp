@@ -1,4 +1,5 @@
 // What the guarantees of any cluster must notice in a record that had passed.
+#include "harness/history/object_events.hpp"
 #include "harness/suites/core/events.hpp"
 #include "harness/suites/core/judges.hpp"
 #include "harness/suites/testing/record_edits.hpp"
@@ -103,6 +104,26 @@ EDIT(redundancy_restored, a_member_stays_away, lost_worker) {
 EDIT(redundancy_restored, the_replacement_never_joins, lost_worker) {
   e.drop<ObjectSeen>([](auto& it) { return it.worker && it.name().ends_with("-r1"); });
 }
+const Base with_objects{
+    .scenarios = {"kubelet-crash"},
+    .adapt = [](scenario::Scenario& it) {
+      lighten(it);
+      it.expect.objects = {{.check = {.kind = "Namespace", .name = "default"}, .always = true}};
+    }};
+void interrupt_objects(Editor& e, std::optional<bool> holds) {
+  const Interval time = e.recovered(1s);
+  e.add(time.begin, "expect.objects[0]", history::ExpectedObjects{.holds = holds, .always = true});
+  e.add(time.end, "expect.objects[0]", history::ExpectedObjects{.holds = true, .always = true});
+}
+EDIT(objects_as_expected, a_check_breaks_for_a_second, with_objects) { interrupt_objects(e, false); }
+EDIT(objects_as_expected, a_check_is_broken_at_the_end, with_objects) {
+  e.change<history::ExpectedObjects>([](auto& it) { it.holds = !it.last; });
+}
+EDIT_EVIDENCE(objects_as_expected, the_objects_cannot_be_read, with_objects) { interrupt_objects(e, std::nullopt); }
+EDIT_EVIDENCE(objects_as_expected, the_last_check_is_missing, with_objects) {
+  e.drop<history::ExpectedObjects>([](const auto& it) { return it.last; });
+}
+
 EDIT(same_end, the_worker_is_not_replaced, lost_worker) {
   e.change<RemediationStep>([](auto& it) { it.state = it.state == "finished" ? "failed" : it.state; });
 }

@@ -154,6 +154,7 @@ class Program {
     runtime_.log().info("workload_listens", {{"at", to_text(listener.value()->local())}});
     runtime::TaskGroup tasks(serving_);
     tasks.spawn("server", server_.serve(std::move(listener.value())));
+    if (!options_.tunneled_services.empty()) tasks.spawn("tunnels", serve_tunnels(runtime_, options_.tunneled_services, {options_.address, static_cast<std::uint16_t>(options_.port + 1)}));
     tasks.spawn("ready", become_ready());
     bool stopped = false;
     try {
@@ -191,6 +192,7 @@ class Program {
     }
     HttpResponse response;
     if (request.target.starts_with(relay_prefix)) response = co_await relay(runtime_, options_.relayed_services, request);
+    else if (request.target.starts_with(resolve_prefix)) response = co_await resolve(runtime_, options_.resolved_names, request);
     else response = workload_.answer(request);
     (void)co_await responder.send(std::move(response));
   }
@@ -215,6 +217,8 @@ Task<int> workload_main(Runtime& runtime, std::vector<std::string> arguments) {
   flags.add("ready-delay", options.ready_delay, "after it listens, until /readyz says 200");
   flags.add("drain-delay", options.drain_delay, "between SIGTERM and the end");
   flags.add("relay", options.relayed_services, "Services that GET /via/SERVICE/PATH may ask");
+  flags.add("tunnel", options.tunneled_services, "Services that CONNECT may reach, on the port after --port");
+  flags.add("resolve", options.resolved_names, "names that GET /resolve/NAME may look up");
   std::string writer;
   flags.add("writer", writer, "a name by which to find this pod in a list of processes");
   if (!flags.parse(arguments)) co_return 0;

@@ -27,6 +27,8 @@ struct WorkloadOptions {
   runtime::Duration ready_delay{};  ///< after it listens
   runtime::Duration drain_delay{};  ///< between SIGTERM and the end
   std::vector<std::string> relayed_services;
+  std::vector<std::string> tunneled_services;
+  std::vector<std::string> resolved_names;
   std::size_t keys_max = 100'000;
   std::size_t value_bytes_max = 1 << 20;
 };

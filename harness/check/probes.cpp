@@ -14,10 +14,25 @@ Duration percentile(const std::vector<Duration>& sorted, std::size_t percent) {
   return sorted[std::max<std::size_t>(rank, 1) - 1];
 }
 
+bool is_users_target(std::string_view target) {
+  return std::ranges::any_of(std::array{"http ", "tcp ", "dns ", "command ", "promql ", "metrics "}, [target](const char* kind) { return target.starts_with(kind); });
+}
+
+/// The longest success before the faults.
+Duration usual_latency(const Observed& run, const std::vector<const Operation*>& calls) {
+  const Duration faults = run.phase("faults").value_or(run.end);
+  Duration longest{};
+  for (const Operation* call : calls) {
+    if (call->outcome == history::Outcome::ok && call->returned && *call->returned <= faults) longest = std::max(longest, *call->returned - call->call);
+  }
+  return longest;
+}
+
 ProbeSummary summarise(const Observed& run, const std::string& probe, std::vector<const Operation*> calls) {
   if (!std::ranges::is_sorted(calls, {}, &Operation::call)) std::ranges::stable_sort(calls, {}, &Operation::call);  // most are
-  ProbeSummary summary{.probe = probe, .asks_api = !calls.front()->target.starts_with("Service/"), .sent = calls.size(), .probed = {calls.front()->call, calls.front()->call}};
-  const Duration slow = slow_answer(run.expected, probe);
+  const bool is_users = is_users_target(calls.front()->target);
+  ProbeSummary summary{.probe = probe, .asks_api = !is_users && !calls.front()->target.starts_with("Service/"), .is_users = is_users, .sent = calls.size(), .probed = {calls.front()->call, calls.front()->call}};
+  const Duration slow = slow_answer(run.expected, probe) + (is_users ? usual_latency(run, calls) : Duration::zero());
   std::vector<Gap>& gaps = summary.gaps;
   std::vector<Duration> latencies;
   for (const Operation* operation : calls) {
@@ -33,7 +48,7 @@ ProbeSummary summarise(const Observed& run, const std::string& probe, std::vecto
     if (!is_down && !is_answered) gaps.push_back({.begin = begin, .first_error = operation->error});
     if (!is_down && is_timed && time.length() > slow && begin < time.end) gaps.push_back({.begin = begin, .first_error = "answered after " + describe(time.length())});
     summary.answered += is_answered;
-    if (!is_answered) ++gaps.back().probes_failed;
+    if (!is_answered) ++gaps.back().probes_failed, gaps.back().last_error = operation->error;
     else if (!gaps.empty() && !gaps.back().ended) gaps.back().end = time.end, gaps.back().ended = true;
   }
   if (!gaps.empty() && !gaps.back().ended) gaps.back().end = std::max(summary.probed.end, gaps.back().begin);

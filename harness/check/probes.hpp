@@ -13,11 +13,13 @@ struct Gap {
   std::size_t probes_failed = 0;
   bool ended = false;            ///< false: still down when the record ends
   std::string first_error;
+  std::string last_error{};
 };
 
 struct ProbeSummary {
   std::string probe;
   bool asks_api = false;         ///< an API server, not the workload
+  bool is_users = false;         ///< neither of the two: skidpad does not know what it depends on, nor how long it may take
   std::size_t sent = 0;
   std::size_t answered = 0;
   std::vector<Gap> gaps;

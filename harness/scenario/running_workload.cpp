@@ -4,6 +4,7 @@
 #include "harness/scenario/client_pod.hpp"
 #include "harness/scenario/fit_to_access.hpp"
 #include "harness/scenario/pod_security.hpp"
+#include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/workload_objects.hpp"
@@ -59,9 +60,9 @@ RunningWorkload::RunningWorkload(runtime::Runtime& runtime, history::Recorder& r
 
 Task<Result<void>> RunningWorkload::create() {
   std::vector<Json> objects = workload_objects(plan_.scenario.workload, plan_.timers, plan_.workload_namespace, plan_.workload_image, plan_.workload_cpu_milli);
-  if (const auto services = services_asked_from_pod(plan_.scenario); !services.empty()) {
+  if (const auto arguments = client_pod_arguments(plan_.scenario); !arguments.empty()) {
     const std::string& node = safest_nodes_first(assets_.plan, plan_.scenario.blast_radius).front()->name;
-    for (Json& object : client_pod_objects(services, node, plan_.timers, plan_.workload_namespace, plan_.workload_image)) objects.push_back(std::move(object));
+    for (Json& object : client_pod_objects(arguments, node, plan_.timers, plan_.workload_namespace, plan_.workload_image)) objects.push_back(std::move(object));
   }
   for (Json& object : objects) {
     auto type = cluster::type_of(object);
@@ -82,7 +83,9 @@ Task<void> RunningWorkload::start(std::function<client::EtcdClientOptions()> etc
   for (const std::string& service : services_asked_from_pod(plan_.scenario)) co_await wait_until_served(way_to(service, "/readyz", Origin::pod));
   const auto& all_traffic = plan_.scenario.workload.traffic;
   for (std::size_t index = 0; index < all_traffic.size(); ++index) co_await start_traffic(all_traffic[index], index, etcd);
-  for (const Probe& probe : plan_.scenario.probes) start_probe(probe);
+  for (const Probe& probe : plan_.scenario.probes) {
+    if (is_basic(plan_.scenario, probe)) start_probe(probe);
+  }
 }
 
 Task<Result<void>> RunningWorkload::renew_after_snapshot() {

@@ -24,7 +24,7 @@ class RunningWorkload {
   Task<runtime::Result<void>> create();
   /// Traffic, watchers and probes begin. @param etcd  how the members are reached now that traffic of kind etcd is for.
   Task<void> start(std::function<client::EtcdClientOptions()> etcd);
-  const workload::ProbeTally& probes() const { return tally_; }
+  workload::ProbeTally& probes() { return tally_; }
   /// New pods for the Deployments that a snapshot is not to know as they are.
   Task<runtime::Result<void>> renew_after_snapshot();
   /// The highest revision that an acknowledged write got.

@@ -17,22 +17,26 @@ ProbeTally::Count ProbeTally::since(Duration time) const {
   return count;
 }
 
+void record_probe(history::Recorder& recorder, ProbeTally& tally, const ProbeSchedule& schedule, Duration called, Duration returned, const Result<void>& answer) {
+  history::Operation operation;
+  operation.client = "probe-" + schedule.name;
+  operation.workload = schedule.name;
+  operation.operation = "probe";
+  operation.target = schedule.target;
+  operation.call = called;
+  operation.returned = returned;
+  operation.outcome = answer ? history::Outcome::ok : history::Outcome::failed;
+  if (!answer) operation.error = answer.error().message;
+  recorder.operation(operation);
+  tally.add(*operation.returned, answer.has_value());
+}
+
 Task<void> probe(Runtime& runtime, history::Recorder& recorder, Instant start, ProbeSchedule schedule, ProbeTally& tally, Question question) {
   for (;;) {
     const Instant begun = runtime.now();
     auto asking = question();
     auto answer = co_await runtime::with_timeout<void>(runtime, schedule.timeout, std::move(asking), "probe " + schedule.name);
-    history::Operation operation;
-    operation.client = "probe-" + schedule.name;
-    operation.workload = schedule.name;
-    operation.operation = "probe";
-    operation.target = schedule.target;
-    operation.call = begun - start;
-    operation.returned = runtime.now() - start;
-    operation.outcome = answer ? history::Outcome::ok : history::Outcome::failed;
-    if (!answer) operation.error = answer.error().message;
-    recorder.operation(operation);
-    tally.add(*operation.returned, answer.has_value());
+    record_probe(recorder, tally, schedule, begun - start, runtime.now() - start, answer);
     co_await runtime.sleep_until(std::max(begun + schedule.interval, runtime.now()));
   }
 }
@@ -57,6 +61,12 @@ Task<Result<void>> get_once(Runtime& runtime, runtime::Endpoint server, std::str
 
 }  // namespace
 
+Task<bool> is_kube_proxy_healthy(Runtime& runtime, std::string node_address, Duration timeout) {
+  const runtime::Endpoint proxy{std::move(node_address), proxy_health_port};
+  const auto answer = co_await get_once(runtime, proxy, "/healthz", timeout);
+  co_return answer.has_value();
+}
+
 HttpQuestion::HttpQuestion(Runtime& runtime, std::vector<runtime::Endpoint> entries, std::string path, Duration timeout)
     : runtime_(runtime), entries_(std::move(entries)), path_(std::move(path)), timeout_(timeout) {
   ASSERT(!entries_.empty());
@@ -64,8 +74,7 @@ HttpQuestion::HttpQuestion(Runtime& runtime, std::vector<runtime::Endpoint> entr
 
 Task<Result<void>> HttpQuestion::ask() {
   if (!std::exchange(answered_, false) && entries_.size() > 1) {
-    const runtime::Endpoint proxy{entries_.front().address, proxy_health_port};
-    const auto healthy = co_await get_once(runtime_, proxy, "/healthz", timeout_ / 3);
+    const bool healthy = co_await is_kube_proxy_healthy(runtime_, entries_.front().address, timeout_ / 3);
     if (!healthy) std::rotate(entries_.begin(), entries_.begin() + 1, entries_.end());
   }
   auto answer = co_await get_once(runtime_, entries_.front(), path_, timeout_);

@@ -43,6 +43,12 @@ class ProbeTally {
 /// Good if it returns success within the timeout.
 using Question = std::function<Task<Result<void>>()>;
 
+/// One probe that has ended.
+void record_probe(history::Recorder& recorder, ProbeTally& tally, const ProbeSchedule& schedule, Duration called, Duration returned, const Result<void>& answer);
+
+/// As a load balancer checks a node.
+Task<bool> is_kube_proxy_healthy(Runtime& runtime, std::string node_address, Duration timeout);
+
 /// Until stopped. Run time is counted from `start`.
 Task<void> probe(Runtime& runtime, history::Recorder& recorder, Instant start, ProbeSchedule schedule, ProbeTally& tally, Question question);
 

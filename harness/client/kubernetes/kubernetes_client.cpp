@@ -2,6 +2,7 @@
 
 #include <charconv>
 
+#include "harness/client/kubernetes/api_access.hpp"
 #include "harness/client/kubernetes/credential_source.hpp"
 #include "harness/client/proxy.hpp"
 #include "harness/client/url.hpp"
@@ -216,6 +217,23 @@ const std::string& KubernetesClient::bearer_token() {
     token_read_ = runtime_.now();
   }
   return token_.empty() ? config_.token : token_;
+}
+
+HttpClientOptions api_http_options(Runtime& runtime, const Kubeconfig& config, const ClientOptions& options) { return http_options(runtime, config, options); }
+
+std::string api_path_prefix(const Kubeconfig& config) { return path_before_api(config); }
+
+Task<Result<Kubeconfig>> with_current_credentials(Runtime& runtime, Kubeconfig config) {
+  if (const auto source = std::exchange(config.credential_source, nullptr)) {
+    CO_TRY(const Credentials now, co_await source->current(runtime));
+    config.token = now.token;
+    if (!now.certificate_pem.empty()) std::tie(config.certificate_pem, config.key_pem) = std::tie(now.certificate_pem, now.key_pem);
+  }
+  if (const std::string file = std::exchange(config.token_file, ""); !file.empty()) {
+    CO_TRY(const std::string token, runtime.disk().read(file));
+    config.token = runtime::word_of(token);
+  }
+  co_return config;
 }
 
 Task<Result<void>> KubernetesClient::take_credentials() {

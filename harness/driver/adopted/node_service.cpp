@@ -96,7 +96,7 @@ void NodeService::serve(const MakeNodeBackend& make, const std::vector<MachineSp
   machines::KubeadmExchange kubeadm(std::bind_front(&machines::NodeBackend::run, backend.get()));
   machines::MachineProviderOptions options;
   options.kubeadm = &kubeadm;
-  options.user_token = secret_token();
+  options.user_token = user_token_ = secret_token();
   options.admin_token = secret_token();
   client_.server = listener.value()->local();
   client_.token = options.admin_token;

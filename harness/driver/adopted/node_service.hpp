@@ -32,6 +32,8 @@ class NodeService {
   const client::machines::MachineProviderClientOptions& client_options() const { return client_; }
   /// With the user's token; that is "" where it serves no pods.
   const client::machines::MachineProviderClientOptions& controller_options() const { return controllers_; }
+  /// Also good on loopback.
+  const std::string& user_token() const { return user_token_; }
   const Lacking& lacking() const { return lacking_; }
   /// Ends the service and takes every fault back. @param clock  lets the caller's other tasks go on meanwhile
   Task<Result<void>> finish(runtime::Clock& clock);
@@ -44,6 +46,7 @@ class NodeService {
 
   client::machines::MachineProviderClientOptions client_;
   client::machines::MachineProviderClientOptions controllers_;
+  std::string user_token_;
   Lacking lacking_;
   std::set<std::string> installed_;
   std::function<void()> stop_;  ///< from any thread, while the service runs

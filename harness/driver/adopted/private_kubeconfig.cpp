@@ -14,12 +14,16 @@ using runtime::Result;
 
 Result<std::unique_ptr<PrivateKubeconfig>> PrivateKubeconfig::create(runtime::Disk& disk, const std::string& kubeconfig, const std::string& context) {
   TRY(const Json document, read_context(disk, kubeconfig, context));
+  return with_text(disk, runtime::json_text(document) + "\n");
+}
+
+Result<std::unique_ptr<PrivateKubeconfig>> PrivateKubeconfig::with_text(runtime::Disk& disk, const std::string& text) {
   std::error_code unusable;
   const std::filesystem::path temporary = std::filesystem::temp_directory_path(unusable);
   std::string directory = std::filesystem::absolute(unusable ? "/tmp" : temporary) / "skidpad-kubeconfig-XXXXXX";
   if (::mkdtemp(directory.data()) == nullptr) return Error(ErrorCode::io, "creating " + directory + ": " + runtime::error_text(errno));
   std::unique_ptr<PrivateKubeconfig> file(new PrivateKubeconfig(std::move(directory)));
-  TRY(disk.write_atomically(file->path(), runtime::json_text(document) + "\n", 0600));
+  TRY(disk.write_atomically(file->path(), text, 0600));
   return file;
 }
 

@@ -96,6 +96,7 @@ Task<void> SpdySession::run() {
 void SpdySession::end_input(SpdyStream& stream) {
   stream.finished_there_ = true;
   stream.input_.close();
+  stream.replied_.set();
 }
 
 void SpdySession::forget_if_done(std::uint32_t id) {
@@ -117,6 +118,7 @@ Task<bool> SpdySession::take(SpdyFrame frame) {
     }
     case SpdyFrameType::syn_reply:
     case SpdyFrameType::headers:
+      if (stream) stream->replied_.set();
       if (stream && frame.fin) end_input(*stream);
       forget_if_done(frame.stream);
       break;

@@ -23,6 +23,8 @@ class SpdyStream {
   Task<std::string> read();
   /// What arrives is thrown away from now on.
   void discard_input();
+  /// Of a stream that we opened: set when the other side has replied to it, or when it has ended.
+  Event& replied() { return replied_; }
   bool was_reset() const { return was_reset_; }
   Task<Result<void>> write(std::string bytes);
   /// We write nothing more.
@@ -35,6 +37,7 @@ class SpdyStream {
   std::uint32_t id_;
   HttpHeaders headers_;
   Channel<std::string> input_{16};
+  Event replied_;
   bool discards_ = false;
   bool was_reset_ = false;
   bool finished_here_ = false;

@@ -17,9 +17,11 @@ std::string too_rare(const Observed& run, const ProbeSummary& probe, Duration li
   const Duration begin = run.phase("faults").value_or(probe.probed.begin), end = run.phase("steady_state_after").value_or(probe.probed.end);
   if (probe.probed.begin - begin > unseen_max) return probe.probe + " was first sent at " + describe(probe.probed.begin) + beside;
   // A probe that is under way when the run ends is not recorded.
-  if (end - probe.probed.end > unseen_max + 1s) return probe.probe + " was last answered at " + describe(probe.probed.end) + ", " + describe(end - probe.probed.end) + " before the end" + beside;
+  if (end - probe.probed.end > unseen_max + 1s + (probe.is_users ? probe.latency_p50 : Duration::zero())) return probe.probe + " was last answered at " + describe(probe.probed.end) + ", " + describe(end - probe.probed.end) + " before the end" + beside;
   return "";
 }
+
+std::string why_down(const ProbeSummary& probe, const Gap& gap) { return probe.is_users ? ": " + gap.first_error : ""; }
 
 Findings judge_downtime(const Observed& run) {
   Findings found;
@@ -40,10 +42,10 @@ Findings judge_downtime(const Observed& run) {
     }
     if (probe->answered == 0) found.within({"never_answered", name}, probe->probed, name + " never answered");
     const auto sum_max = limit_of(run.expected.downtime_max, name), gap_max = limit_of(run.expected.gap_max, name);
-    if (sum_max) found.added_up({"sum", name}, probe->gap_times(), *sum_max, name + " down " + describe(probe->downtime) + ", allowed " + describe(*sum_max));
+    if (sum_max) found.added_up({"sum", name}, probe->gap_times(), *sum_max, name + " down " + describe(probe->downtime) + ", allowed " + describe(*sum_max) + (probe->gaps.empty() ? "" : why_down(*probe, std::ranges::max(probe->gaps, {}, &Gap::probes_failed))));
     found.notes.push_back(name + ": " + std::to_string(probe->answered) + " of " + std::to_string(probe->sent) + " answered, " + describe(probe->downtime) + " down in " + counted(probe->gaps.size(), "gap") + ", longest " + describe(probe->gap_longest));
     for (const Gap& gap : probe->gaps) {
-      if (gap_max) found.lasted({"gap", name}, {gap.begin, gap.end}, *gap_max, name + " gap of " + describe(gap.end - gap.begin) + ", allowed " + describe(*gap_max));
+      if (gap_max) found.lasted({"gap", name}, {gap.begin, gap.end}, *gap_max, name + " gap of " + describe(gap.end - gap.begin) + ", allowed " + describe(*gap_max) + why_down(*probe, gap));
       found.notes.push_back(name + ": gap " + describe(gap.begin) + " to " + describe(gap.end) + (gap.ended ? "" : " (still down)") + ", " + counted(gap.probes_failed, "probe") + " failed" + (gap.first_error.empty() ? "" : ": " + gap.first_error));
     }
     if (std::string why = too_rare(run, *probe, std::min(sum_max.value_or(Duration::max()), gap_max.value_or(Duration::max()))); !why.empty()) unseen.push_back(std::move(why));

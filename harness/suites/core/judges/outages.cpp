@@ -81,7 +81,9 @@ Findings judge_outages(const Observed& run) {
   const Accuser accuse(run, steady->time, found);
   accuse({"etcd", "etcd"}, run.outages("etcd"), "too few members of etcd were healthy for a quorum");
   accuse({"api", "api"}, run.outages("api"), "no API server was ready");
-  for (const ProbeSummary& probe : summarise_probes(run)) accuse({probe.asks_api ? "api_client" : "service", probe.probe}, probe.gap_times(), "probe " + probe.probe + " was not answered");
+  for (const ProbeSummary& probe : summarise_probes(run)) {
+    if (!probe.is_users) accuse({probe.asks_api ? "api_client" : "service", probe.probe}, probe.gap_times(), "probe " + probe.probe + " was not answered");
+  }
   accuse_stores(run, accuse);
   accuse_objects(run, steady->time, accuse, found);
   return found.held("no outage of more than " + describe(outage_noticed_after));
@@ -92,7 +94,7 @@ Findings judge_outages(const Observed& run) {
 const GuaranteeType guarantee::no_outage_without_cause{
     .name = "no_outage_without_cause",
     .claim = "The API, etcd, the nodes and the workload had no unexplained outage",
-    .details = "Reads `level`, `object` events of nodes and pods, probes, reads and writes. Every outage of more than 5 s is a violation and needs a waiver. Outages less than 5 s apart are added up.",
+    .details = "Reads `level`, `object` events of nodes and pods, probes, reads and writes. Every outage of more than 5 s is a violation and needs a waiver. Outages less than 5 s apart are added up. Probes of your own things are not read here: limit them with `downtime_max` or `gap_max`.",
     .requestable = true,
     .judge = judge_outages};
 

@@ -22,6 +22,16 @@ std::string condition_on_nothing(const SteadyStateLook& look) {
   return empty == look.conditions.end() ? "" : empty->name + " counts 0 of 0, so it shows nothing";
 }
 
+/// A probe that never worked shows nothing by its gaps.
+std::string probe_without_success(const JudgedRun& run) {
+  for (const auto& [name, interval] : run.expected.probe_interval) {
+    const auto probe = std::ranges::find(run.probes, name, &ProbeSummary::probe);
+    if (probe == run.probes.end()) return "probe " + name + " has no samples";
+    if (probe->answered == 0) return "probe " + name + " never succeeded: " + probe->gaps.front().first_error;
+  }
+  return "";
+}
+
 /// Never a fail: a cluster that was never well proves nothing about how it recovers.
 Findings judge_before(const JudgedRun& run) {
   Findings found;
@@ -37,6 +47,7 @@ Findings judge_before(const JudgedRun& run) {
   const std::string missing = note_conditions(*last, found);
   if (!last->ok) return found.cannot_tell("does not hold at " + describe(last->time) + missing);
   if (std::string nothing = condition_on_nothing(*last); !nothing.empty()) return found.cannot_tell(std::move(nothing));
+  if (std::string unproven = probe_without_success(run); !unproven.empty()) return found.cannot_tell(std::move(unproven));
   return found.held("holds at " + describe(last->time));
 }
 
@@ -62,7 +73,7 @@ Findings judge_after(const JudgedRun& run) {
 const GuaranteeType guarantee::steady_state_before{
     .name = "steady_state_before",
     .claim = "The cluster was in its steady state before the first fault",
-    .details = "Reads `steady_state`. If the cluster never reached its steady state, the run is unknown.",
+    .details = "Reads `steady_state`. If the cluster never reached its steady state, or a probe never succeeded, the run is unknown.",
     .extent = Extent::outcome,
     .judge_faults = judge_before};
 

@@ -1,0 +1,31 @@
+/// @file probe_checks.hpp
+/// What can be said of a probe from the scenario's text alone.
+/// Promise: no problem quotes a value that may be a secret.
+#pragma once
+
+#include <functional>
+
+#include "harness/scenario/scenario.hpp"
+
+namespace skidpad::scenario {
+
+/// Whether it asks a Service of the scenario's `workload`.
+bool asks_workload(const Scenario& scenario, const Probe& probe);
+/// A probe of the API, or a plain GET on the workload. RunningWorkload sends these, and probe_watcher.hpp all others.
+bool is_basic(const Scenario& scenario, const Probe& probe);
+inline bool asks_from_pod(const Probe& probe) { return probe.from == Origin::pod || probe.kind == ProbeKind::dns; }
+/// "probes[2]"
+inline std::string probe_key(std::size_t index) { return "probes[" + std::to_string(index) + "]"; }
+/// 0 for a name, and for what is out of range.
+std::uint16_t probe_port_number(const Probe& probe);
+
+/// Fills in the interval and the timeout, if they were left out.
+void give_default_times(Probe& probe);
+
+/// Its path is a key of the probe. @param longer  whether the first span is known to exceed the second
+std::optional<Problem> find_probe_problem(const Scenario& scenario, const Probe& probe, const std::function<bool(const TimeSpan&, const TimeSpan&)>& longer);
+
+/// Why the probes cannot run in the simulator; "" if they can.
+std::string why_probes_are_not_simulated(const Scenario& scenario);
+
+}  // namespace skidpad::scenario

@@ -1,0 +1,165 @@
+#include "harness/scenario/probes/probe_watcher.hpp"
+
+#include <list>
+
+#include "harness/scenario/probes/probe_checks.hpp"
+#include "harness/scenario/probes/probe_files.hpp"
+#include "harness/scenario/probes/question.hpp"
+#include "harness/scenario/words.hpp"
+
+namespace skidpad::scenario::probes {
+namespace {
+
+using namespace std::chrono_literals;
+
+// For a probe that has never succeeded: how long it may only time out, and how long what it names may be missing.
+constexpr Duration hanging_max = 10s, missing_max = 1min;
+
+std::unique_ptr<Question> make_question(Setting setting) {
+  switch (setting.probe.kind) {
+    case ProbeKind::dns: return make_dns_question(setting);
+    case ProbeKind::command: return make_command_question(setting);
+    case ProbeKind::metrics: return make_metrics_question(setting);
+    default: return make_server_question(setting);
+  }
+}
+
+class RunningProbe {
+ public:
+  explicit RunningProbe(Setting setting) : setting_(setting), run_(setting.run), probe_(setting.probe), question_(make_question(setting)) {}
+
+  Task<void> run() {
+    for (;;) {
+      const Duration called = run_.now();
+      under_way_since_ = called;
+      wake_.reset();
+      auto asking = question_->ask();
+      const auto answer = co_await runtime::with_timeout<void>(run_.runtime, setting_.timeout(), std::move(asking));
+      under_way_since_.reset();
+      note(called, answer);
+      if (has_succeeded_) record(called);
+      const Duration interval = run_.plan.resolved(probe_.interval);
+      (void)co_await wake_.wait_for(run_.runtime, std::max<Duration>(called + (error_ ? std::min<Duration>(interval, 5s) : interval) - run_.now(), 1ms));
+    }
+  }
+
+  /// The next attempt does not wait for the interval.
+  void hurry() { wake_.set(); }
+  bool has_result_since(Duration time) const { return last_called_ >= time; }
+
+  /// Ends the run if the probe will never succeed. @param is_last_look  there is no more time
+  void refuse_if_hopeless(bool is_last_look) const {
+    if (has_succeeded_) return;
+    const auto has_lasted = [&](Duration time) { return is_last_look || last_returned_ - failing_since_ >= time; };
+    if (!error_ && is_last_look) run_.refuse(probe_key(setting_.index), "has not ended within `steady_state.within`; expected a probe that ends");
+    if (!error_) return;
+    if (error_->code == ErrorCode::timeout && has_lasted(hanging_max)) run_.refuse(probe_key(setting_.index), "never ends within its timeout of " + to_text(probe_.timeout) + ", before any fault; expected a probe that ends, or a longer `timeout`");
+    const std::string field = blamed_field(*error_);
+    if (field.empty()) return;
+    if (error_->code == ErrorCode::unsupported) throw RunAborted{"not_applicable", "probe " + probe_.name + ": " + error_->message};
+    if (error_->code == ErrorCode::invalid) run_.refuse(field, error_->message);
+    if (has_lasted(missing_max)) run_.refuse(field, error_->message + "; expected something that is there before the faults");
+  }
+
+  /// If the scenario tolerates a share of failures, `probe_success` counts them instead.
+  Condition condition() const {
+    const std::optional<Ratio>& share = run_.plan.scenario.steady_state.probe_success;
+    const bool may_fail = share && share->numerator < share->denominator;
+    const bool hangs = under_way_since_ && run_.now() - *under_way_since_ > 2 * slowest_success_ + 2s;
+    std::string observed = hangs || !has_succeeded_ ? "is waiting for an answer" : "succeeds";
+    if (error_) observed = (has_succeeded_ ? "fails: " : "has never succeeded: ") + error_->message;
+    return {.name = "probe " + probe_.name, .ok = has_succeeded_ && (may_fail || (!error_ && !hangs)), .observed = observed, .expected = "success"};
+  }
+
+ private:
+  void note(Duration called, const Result<void>& answer) {
+    last_called_ = called;
+    last_returned_ = run_.now();
+    if (answer) {
+      has_succeeded_ = true;
+      slowest_success_ = std::max(slowest_success_, last_returned_ - called);
+      return error_.reset();
+    }
+    if (!error_ || error_->code != answer.error().code) failing_since_ = called;
+    error_ = answer.error();
+    const bool timed_out = error_->code == ErrorCode::timeout && last_returned_ - called >= setting_.timeout();
+    error_->message = timed_out ? "timed out after " + to_text(probe_.timeout) : setting_.secrets.redact(error_->message);
+  }
+
+  /// Judges tell from its beginning what was asked: see check::ProbeSummary.
+  std::string target() const {
+    if (probe_.kind == ProbeKind::http && asks_workload(run_.plan.scenario, probe_)) return "Service/" + *probe_.service + probe_.path;
+    return std::string(to_word(probe_.kind)) + " " + Redactor().redact(question_->subject());
+  }
+
+  void record(Duration called) {
+    Result<void> answer = runtime::success();
+    if (error_) answer = *error_;
+    workload::record_probe(run_.recorder, run_.workload->probes(), {.name = probe_.name, .target = target_}, called, last_returned_, answer);
+  }
+
+  Setting setting_;
+  RunContext& run_;
+  const Probe& probe_;
+  std::unique_ptr<Question> question_;
+  std::string target_ = target();
+  runtime::Event wake_;
+  std::optional<Duration> under_way_since_;
+  Duration last_called_{}, last_returned_{};  ///< of the last attempt that has ended
+  std::optional<Error> error_;                ///< of that attempt, redacted
+  Duration failing_since_{};                  ///< with that error's code
+  Duration slowest_success_{};
+  bool has_succeeded_ = false;
+};
+
+class ProbeWatcher final : public Watcher {
+ public:
+  using Watcher::Watcher;
+
+  void begin_before_creation() override {
+    if (const auto problem = find_unusable_secret(run_.plan.scenario)) run_.refuse(problem->path, problem->what);
+  }
+
+  Task<void> prepare() override {
+    const Scenario& scenario = run_.plan.scenario;
+    for (std::size_t index = 0; index < scenario.probes.size(); ++index) {
+      const Probe& probe = scenario.probes[index];
+      for (const auto& [key, source] : secrets_of(probe)) (void)secrets_.read(*source);  // one probe may get to see another's
+      if (!is_basic(scenario, probe)) probes_.emplace_back(Setting{run_, probe, index, secrets_});
+    }
+    for (RunningProbe& probe : probes_) run_.tasks.spawn("probe", probe.run());
+    co_return;
+  }
+
+  void add_conditions(std::vector<Condition>& conditions) const override {
+    is_rest_steady_ = std::ranges::all_of(conditions, &Condition::ok);
+    for (const RunningProbe& probe : probes_) {
+      if (is_rest_steady_) probe.refuse_if_hopeless(false);
+      conditions.push_back(probe.condition());
+    }
+  }
+
+  void gave_up(const std::string& /*reason*/) override {
+    if (!is_rest_steady_) return;
+    for (const RunningProbe& probe : probes_) probe.refuse_if_hopeless(true);
+  }
+
+  /// However long its interval, each probe is sent once more after the recovery.
+  Task<void> stay_idle() override {
+    const Duration recovered = run_.now();
+    for (RunningProbe& probe : probes_) probe.hurry();
+    for (const RunningProbe& probe : probes_) {
+      while (!probe.has_result_since(recovered)) co_await run_.runtime.sleep_for(20ms);
+    }
+  }
+
+ private:
+  Redactor secrets_;
+  std::list<RunningProbe> probes_;
+  mutable bool is_rest_steady_ = false;  ///< at the last look; otherwise the probe may not be to blame
+};
+
+}  // namespace
+}  // namespace skidpad::scenario::probes
+
+std::unique_ptr<skidpad::scenario::Watcher> skidpad::scenario::make_probe_watcher(RunContext& run) { return std::make_unique<probes::ProbeWatcher>(run); }

@@ -1,0 +1,50 @@
+/// @file question.hpp
+/// One attempt of a probe, for each kind. Its errors may hold secrets until the Redactor has seen them.
+#pragma once
+
+#include "harness/scenario/probes/secrets.hpp"
+#include "harness/scenario/run_context.hpp"
+
+namespace skidpad::scenario::probes {
+
+using runtime::Error;
+using runtime::ErrorCode;
+using runtime::Result;
+
+inline constexpr std::size_t answer_bytes_max = 32 << 20;
+
+/// What a question works with. All of it outlives the question.
+struct Setting {
+  RunContext& run;
+  const Probe& probe;
+  std::size_t index;  ///< among the scenario's probes
+  Redactor& secrets;
+
+  Duration timeout() const { return run.plan.resolved(probe.timeout); }
+  /// An error that the scenario is to blame for if the probe has never succeeded: at once with `invalid`, and after a while with `not_found`.
+  /// With `unsupported`, the run is not applicable. @param key  of the probe; "" for all of it
+  Error blame(ErrorCode code, const std::string& key, std::string what) const;
+};
+
+/// The scenario's field that an error blames; "" if none.
+std::string blamed_field(const Error& error);
+
+class Question {
+ public:
+  virtual ~Question() = default;
+  /// For people: what is asked.
+  virtual std::string subject() const = 0;
+  /// The caller limits its time.
+  virtual Task<Result<void>> ask() = 0;
+};
+
+/// `contains` and `matches`. The error does not quote the text. @param what  "the body"
+Result<void> check_match(const Probe& probe, const std::string& what, std::string_view text);
+
+/// For http, promql and tcp.
+std::unique_ptr<Question> make_server_question(Setting setting);
+std::unique_ptr<Question> make_dns_question(Setting setting);
+std::unique_ptr<Question> make_metrics_question(Setting setting);
+std::unique_ptr<Question> make_command_question(Setting setting);
+
+}  // namespace skidpad::scenario::probes

@@ -1,0 +1,48 @@
+/// @file secrets.hpp
+/// Reads the secrets of probes, and keeps them out of what is recorded.
+#pragma once
+
+#include <set>
+#include <unordered_set>
+
+#include "harness/runtime/result.hpp"
+#include "harness/scenario/probes/probe.hpp"
+
+namespace skidpad::scenario {
+
+/// As plain text, without white space around it. No error quotes it.
+runtime::Result<std::string> read_probe_file(const std::string& path, std::size_t bytes_max);
+runtime::Result<std::string> read_secret(const SecretSource& source);
+
+/// Every place where a probe names a secret, by key: "token", "secret_env.NAME".
+template <class ProbeOrConst>
+auto secrets_of(ProbeOrConst& probe) {
+  std::map<std::string, decltype(&*probe.token)> sources;
+  if (probe.token) sources["token"] = &*probe.token;
+  if (probe.password) sources["password"] = &*probe.password;
+  for (auto& [name, source] : probe.secret_headers) sources["secret_headers." + name] = &source;
+  for (auto& [name, source] : probe.secret_env) sources["secret_env." + name] = &source;
+  return sources;
+}
+
+/// Hides any 8 bytes in a row of a secret, also in base64, hexadecimal, and as URLs and JSON escape it. Shorter secrets are hidden where they are whole.
+class Redactor {
+ public:
+  void add(const std::string& secret);
+  /// Reads it, and hides it from now on.
+  runtime::Result<std::string> read(const SecretSource& source);
+  /// One printable line of at most about 400 bytes.
+  std::string redact(std::string_view text) const;
+
+ private:
+  void add_form(const std::string& form);
+
+  std::set<std::string> known_;
+  std::unordered_set<std::string> pieces_;
+};
+
+/// Pods may log what a probe sent them, or end with it as their message. Overwrites such echoes in a finished run's logs and trace.
+/// Limits: only whole secrets, as they are now; in the trace only those of 12 bytes or more, as shorter ones may be its own words.
+void hide_secrets_in_run(const std::vector<Probe>& probes, const std::string& directory);
+
+}  // namespace skidpad::scenario

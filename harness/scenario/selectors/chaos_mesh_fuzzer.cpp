@@ -1,0 +1,26 @@
+// Instrumented: harness/scenario/selectors/chaos_mesh.cpp harness/scenario/selectors/selection.cpp
+#include "harness/runtime/fuzz_testing.hpp"
+#include "harness/scenario/loader.hpp"
+#include "harness/scenario/selectors/chaos_mesh.hpp"
+#include "harness/scenario/writer.hpp"
+
+namespace skidpad::scenario {
+
+SKIDPAD_FUZZ(chaos_mesh, {"kind: PodChaos\nspec:\n  action: container-kill\n  containerNames: [a]\n  mode: fixed\n  value: '2'\n  selector:\n    pods: {shop: [db-0, db-1]}\n",
+                          "kind: PodChaos\nspec:\n  action: pod-failure\n  duration: 30s\n  mode: one\n  selector:\n    expressionSelectors: [{key: tier, operator: In, values: [a, b]}]\n",
+                          "kind: NetworkChaos\nspec:\n  action: delay\n  delay: {latency: 10ms, jitter: 1ms}\n  duration: 1m\n  mode: all\n  selector:\n    labelSelectors: {app: db}\n",
+                          "kind: NetworkChaos\nspec:\n  action: bandwidth\n  bandwidth: {rate: 1mbps}\n  duration: 1m\n  mode: fixed-percent\n  value: 50\n  selector:\n    namespaces: [shop]\n"}) {
+  try {
+    for (const Manifest& manifest : parse_manifests("apiVersion: chaos-mesh.org/v1alpha1\n" + std::string(input), "any.yaml")) {
+      const Scenario scenario = parse_scenario("faults: [" + translate_chaos(manifest, false).dump() + "]", "any.yaml");
+      fuzzing::expect(parse_scenario(write_scenario(scenario), "any.yaml").faults == scenario.faults, "the fault does not come back from " + write_scenario(scenario));
+    }
+    return true;
+  } catch (const UsageError& error) {
+    const std::string line = error.what();
+    fuzzing::expect(line.starts_with("any.yaml:") && line.find('\n') == std::string::npos, "not one line with its place: " + line);
+    return false;
+  }
+}
+
+}  // namespace skidpad::scenario

@@ -1,0 +1,25 @@
+/// @file selection.hpp
+/// What can be said about targets by selector before there is a cluster.
+#pragma once
+
+#include "harness/scenario/scenario.hpp"
+
+namespace skidpad::scenario {
+
+/// Whether only the run can tell the roles of its nodes, and so has to keep the blast radius.
+inline bool is_placed_by_cluster(const Target& target) { return target.choice == Target::Choice::selected || target.choice == Target::Choice::own_leader; }
+
+/// The pods of `cluster_dns` and `kube_proxy`; none for other processes.
+std::optional<Target> pods_of_service(std::string_view process);
+
+/// The target of a fault that names only such a process, and pods of cluster DNS where a fault needs them.
+void fill_selector_defaults(Scenario& scenario);
+
+/// Malformed selectors, keys that do not go together, and a missing `target` or `process`.
+/// @param origin  the fault's target, with `same_as` followed
+std::optional<Problem> check_selections(const Fault& fault, const Target& origin, const std::string& path);
+
+/// The nodes of the roles in the blast radius.
+fault::NodeSet nodes_within_radius(const Scenario& scenario);
+
+}  // namespace skidpad::scenario

@@ -1,0 +1,110 @@
+// Selectors, Chaos Mesh files, steps and `when` maps as the loader sees them.
+#include <gmock/gmock.h>
+
+#include "harness/scenario/loader.hpp"
+#include "harness/scenario/scenario_folder_testing.hpp"
+#include "harness/scenario/writer.hpp"
+
+namespace skidpad::scenario::selection_test {
+
+using ::testing::HasSubstr;
+
+Scenario with_fault(const std::string& fault) { return parse_scenario("faults:\n  - " + fault, "a.yaml"); }
+
+std::string error_of(const std::function<void()>& load) {
+  try {
+    load();
+  } catch (const UsageError& error) {
+    return error.what();
+  }
+  return "";
+}
+
+/// The spec begins on line 5.
+std::string chaos(const std::string& kind, const std::string& spec) { return "apiVersion: chaos-mesh.org/v1alpha1\nkind: " + kind + "\nmetadata: {name: a, namespace: shop}\nspec: {selector: {labelSelectors: {app: db}},\n  " + spec + "}\n"; }
+
+Scenario with_chaos(const std::string& text, const std::string& beside = "") {
+  const ScenarioFolder folder;
+  folder.write("chaos.yaml", text);
+  return load_scenario(folder.write("a.yaml", "faults: [{chaos_mesh: chaos.yaml" + beside + "}]"));
+}
+
+TEST(OpenFaults, ComeBackFromTheirWrittenForm) {
+  for (const char* fault : {"{kind: partition, target: {pods: 'a in (b,c)', share: 50%}, from: {nodes: ''}, duration: 5s}", "{kind: stop_process, process: cluster_dns, duration: 5s}",
+                            "{kind: patch, object: {kind: cm, name: a}, patch: {data: {'a: b': null, c: \"\\u00e9\\n\", d: [[1], {}]}}, when: {event: Killing, kind: Pod}}",
+                            "{kind: apply, object: {apiVersion: v1, kind: ConfigMap, metadata: {name: a}}, when: {kind: Pod, cel: 'has(self.spec)'}}"}) {
+    const Scenario scenario = with_fault(fault);
+    EXPECT_TRUE(parse_scenario(write_scenario(scenario), "a.yaml") == scenario) << write_scenario(scenario);
+  }
+}
+
+TEST(OpenFaults, AreRefusedAtTheFieldThatIsWrong) {
+  const std::pair<const char*, const char*> cases[] = {
+      {"{kind: power_off, target: {pods: 'app in db'}}", "2:38: faults[0].target.pods: \"app in db\" is malformed"},
+      {"{kind: power_off, target: {count: 1}}", "target: has no selector"},
+      {"{kind: power_off, target: {pods: a, count: 1, share: 5%}}", "target.share: contradicts"},
+      {"{kind: power_off, target: {nodes: a, namespace: b}}", "target.namespace: does not apply"},
+      {"{kind: delete_pods, target: {pods: a, containers: [b]}}", "target.containers: has no effect"},
+      {"{kind: kill_process, target: {nodes: a}}", "process: is missing"},
+      {"{kind: kill_process, process: kubelet}", "target: is missing"},
+      {"{kind: evict_pods, target: one_worker}", "target: means nodes"},
+      {"{kind: apply}", "object: is missing"},
+      {"{kind: apply, object: {kind: Pod}}", "object: is not a manifest"},
+      {"{kind: delete, object: {kind: Pod}}", "object: does not say which"},
+      {"{kind: patch, object: {kind: Pod, name: a}, patch: [{op: set}]}", "patch[0]: is not an operation"},
+      {"{kind: patch, object: {kind: Pod, name: a}, patch: {a: 1}, type: json}", "patch: does not fit"},
+      {"{kind: power_off, target: one_worker, when: {kind: Pod, cel: 'self.'}}", "when.cel: "},
+      {"{kind: power_off, target: one_worker, when: {event: A, count: 2}}", "when: has keys that do not apply"},
+  };
+  for (const auto& one : cases) EXPECT_THAT(error_of([&] { with_fault(one.first); }), HasSubstr(one.second));
+}
+
+TEST(ChaosMesh, MeansTheFaultThatAScenarioWouldWrite) {
+  const std::string pods = "target: {pods: app=db, namespace: shop", network = "mode: all, duration: 1m, action: ", links = pods + "}, duration: 1m, direction: ";
+  const std::pair<std::string, std::string> cases[] = {
+      {chaos("PodChaos", "action: pod-kill, mode: one"), "delete_pods, grace_period: 0s, " + pods + ", count: 1}"},
+      {chaos("PodChaos", "action: pod-failure, mode: random-max-percent, value: '50', duration: 1.5m"), "kill_process, duration: 90s, " + pods + ", share: 50%, up_to: true}"},
+      {chaos("PodChaos", "action: container-kill, mode: fixed, value: 2, containerNames: [a]"), "kill_process, " + pods + ", count: 2, containers: [a]}"},
+      {chaos("NetworkChaos", network + "partition, direction: from, target: {mode: all, selector: {pods: {b: [c]}}}"), "partition, " + links + "inbound, from: {pods: '', namespaces: [b], names: [b/c]}"},
+      {chaos("NetworkChaos", network + "delay, delay: {latency: 10ms, jitter: 0ms, correlation: '100'}"), "packet_delay, delay: 10ms, " + links + "outbound"},
+      {chaos("NetworkChaos", network + "corrupt, corrupt: {corrupt: '0.5'}, direction: both"), "packet_loss, chance: 0.5%, " + links + "both"},
+      {chaos("NetworkChaos", network + "bandwidth, bandwidth: {rate: 1mbps, limit: 1, buffer: 1}"), "bandwidth, rate: 8389kbit, " + links + "outbound"},
+  };
+  for (const auto& [file, fault] : cases) {
+    Scenario read = with_chaos(file);
+    read.faults.at(0).note.reset();
+    EXPECT_EQ(write_key(read, "faults"), write_key(with_fault("{kind: " + fault + "}"), "faults"));
+  }
+}
+
+TEST(ChaosMesh, GivesTheEntrysTimeToTheFirstDocumentAndSaysWhereItIsWider) {
+  const std::string cut = chaos("NetworkChaos", "action: partition, mode: one");
+  const Scenario read = with_chaos(cut + "---\n" + cut, ", at: 5s, duration: 9s");
+  ASSERT_EQ(read.faults.size(), 2U);
+  EXPECT_EQ(to_text(read.faults[0].at.value()), "5s");
+  EXPECT_TRUE(read.faults[1].after.value().is_zero());
+  EXPECT_EQ(to_text(read.faults[1].duration.value()), "9s");
+  EXPECT_THAT(read.faults[0].note.value(), HasSubstr("wider than in Chaos Mesh"));
+}
+
+TEST(ChaosMesh, RefusesWhatItCannotHonourWithThatFilesLine) {
+  const std::pair<std::string, const char*> cases[] = {
+      {chaos("StressChaos", "mode: one"), "chaos.yaml:2:1: kind: \"StressChaos\" is not supported"},
+      {chaos("NetworkChaos", "externalTargets: [a], action: partition"), "chaos.yaml:5:3: spec.externalTargets: is not supported"},
+      {chaos("NetworkChaos", "loss: {correlation: 25, loss: 25}, action: loss, mode: one"), "chaos.yaml:5:10: spec.loss.correlation: is not supported"},
+      {chaos("NetworkChaos", "action: partition, mode: one"), "spec.duration: is missing"},
+      {chaos("PodChaos", "action: container-kill, mode: one"), "spec.containerNames: is missing"},
+  };
+  for (const auto& one : cases) EXPECT_THAT(error_of([&] { with_chaos(one.first); }), HasSubstr(one.second));
+}
+
+TEST(ContainerInCgroup, IsTheInnermostOneOfAPod) {
+  using client::machines::container_in_cgroup;
+  const std::string id(64, 'a'), node(64, 'b');
+  EXPECT_EQ(container_in_cgroup("0::/kubelet.slice/kubelet-kubepods.slice/kubelet-kubepods-pod12_34.slice/cri-containerd-" + id + ".scope\n"), id);
+  EXPECT_EQ(container_in_cgroup("3:misc:/\n2:cpu:/docker/" + node + "/kubepods/pod1/" + id + "\n0::/docker/" + node + "\n"), id);
+  EXPECT_EQ(container_in_cgroup("0::/kubepods.slice/crio-conmon-" + id + ".scope\n"), "");
+  EXPECT_EQ(container_in_cgroup("0::/docker/" + node + "/system.slice/kubelet.service\n"), "");
+}
+
+}  // namespace skidpad::scenario::selection_test

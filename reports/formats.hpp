@@ -14,7 +14,7 @@ inline runtime::FormatTable result_format() {
           {"format, format_version, skidpad_version", "the format is `skidpad-result`"},
           {"verdict", "`pass`, `fail`, `unknown` or `not_applicable`"},
           {"summary, causes", "the verdict in one sentence, and what was stuck"},
-          {"scenario, scenario_file, driver, seed, repeat_command, topology.*, versions.*, binaries.*, timers.*", "as in run.json"},
+          {"scenario, scenario_file, driver, seed, repeat_command, topology.*, versions.*, binaries.*, files.*, timers.*", "as in run.json"},
           {"release", "the Kubernetes release"},
           {"components, real_components", "whose Kubernetes components ran (`skidpad`, `real`, `mixed`, `cluster` for an existing cluster's own, or `unknown`), and the names of the real ones, including etcd"},
           {"disturbed", "whether the faults disturbed anything that the run watches"},

@@ -4,6 +4,7 @@
 #include "harness/check/describe.hpp"
 #include "reports/escape.hpp"
 #include "reports/html_parts.hpp"
+#include "reports/own_controllers.hpp"
 #include "reports/tested_release.hpp"
 #include "reports/waived.hpp"
 
@@ -60,6 +61,7 @@ std::string top(const history::RunRecord& record, const check::Judgement& judgem
   }
   const TestedRelease release = tested_release(header);
   html += "<p class=\"hypothesis\">Tested on <strong>Kubernetes " + escape(release.version_text()) + "</strong>: " + escape(release.description) + ".</p>";
+  for (const std::string& note : conduct_notes(record)) html += "<p class=\"hypothesis\">Note: " + escape(note) + ".</p>";
   if (!header.hypothesis.empty()) html += "<p class=\"hypothesis\">Hypothesis: " + escape(header.hypothesis) + "</p>";
   html += "<dl class=\"figures\">";
   if (judgement.recovery.injected) {
@@ -205,11 +207,13 @@ std::string configuration(const history::Header& header) {
   for (const auto& [timer, duration] : history::named_durations(header.timers)) timers.emplace_back(std::string(timer), describe(duration));
   timers.emplace_back("probe_failure_threshold", std::to_string(header.timers.probe_failure_threshold));
   const std::size_t half = (timers.size() + 1) / 2;
-  std::vector<std::pair<std::string, std::string>> binaries;
+  std::vector<std::pair<std::string, std::string>> binaries, files;
+  for (const auto& [name, digest] : header.files) files.emplace_back(name, "sha256 " + digest.substr(0, 12));
   for (const auto& [component, binary] : header.binaries) {
     binaries.emplace_back(component + ": " + binary.owner, binary.version + ", " + binary.path + ", sha256 " + binary.sha256.substr(0, 12));
   }
-  return "<div class=\"columns\"><div>" + pair_table("Versions", versions) + "</div><div>" + pair_table("Topology", topology) + "</div></div>" + pair_table("Component: whose binary", binaries) + "<details class=\"rest\"><summary>All timers</summary><div class=\"columns\"><div>" +
+  return "<div class=\"columns\"><div>" + pair_table("Versions", versions) + "</div><div>" + pair_table("Topology", topology) + "</div></div>" + pair_table("Component: whose binary", binaries) + pair_table("Your files", files) +
+         pair_table("Images: what ran in their place", {header.images.begin(), header.images.end()}) + "<details class=\"rest\"><summary>All timers</summary><div class=\"columns\"><div>" +
          pair_table("Timer", {timers.begin(), timers.begin() + static_cast<std::ptrdiff_t>(half)}) + "</div><div>" + pair_table("Timer", {timers.begin() + static_cast<std::ptrdiff_t>(half), timers.end()}) + "</div></div></details>";
 }
 
@@ -250,6 +254,9 @@ std::string report_html(const history::RunRecord& record, const check::Judgement
                      escape(std::string(word(judgement.verdict)) + ": " + header.scenario + " on " + header.driver + ", seed " + std::to_string(header.seed)) + "</title>\n<style>" + page_style() + "</style>\n</head>\n<body>\n<main>\n";
   html += top(record, judgement, presentation);
   if (!record.events.empty()) html += section("What happened", "", timeline_svg(record, judgement));
+  std::vector<ProgramLog> excerpts;
+  for (Excerpt& excerpt : failure_excerpts(record, judgement, presentation)) excerpts.push_back({std::move(excerpt.title), std::move(excerpt.lines)});
+  if (!excerpts.empty()) html += section("What your controllers did last", "", own_logs(excerpts), true);
   if (judgement.recovery.injected) {
     std::string lead = "Counted from the first fault at " + escape(describe(*judgement.recovery.injected)) + ".";
     if (judgement.floor) lead += " The floor is what the configured timers alone impose; the dashed part is how much bad luck with heartbeats and polls may add.";

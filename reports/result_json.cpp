@@ -203,6 +203,8 @@ std::string result_json(const history::RunRecord& record, const check::Judgement
   json["topology"] = header.topology;
   json["versions"] = header.versions;
   if (!header.binaries.empty()) json["binaries"] = history::to_json(header.binaries);
+  if (!header.files.empty()) json["files"] = header.files;
+  if (!header.images.empty()) json["images"] = header.images;
   json["timers"] = to_json(header.timers);
   json["skidpad_version"] = header.skidpad_version;
   return history::dump(json, 2) + "\n";

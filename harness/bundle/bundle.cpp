@@ -78,6 +78,7 @@ std::string manifest_of(const Bundle& bundle) {
   json["machine"] = bundle.place.machine;
   json["versions"] = bundle.header.versions;
   json["binaries"] = history::to_json(bundle.header.binaries);
+  if (!bundle.header.files.empty()) json["scenario_files"] = bundle.header.files;
   json["files"] = nlohmann::ordered_json::object();
   json["files"][scenario_name(bundle.header)] = runtime::to_hex(runtime::sha256(bundle.scenario));
   for (const auto& [name, bytes] : bundle.run) json["files"][std::string(run_folder) + name] = runtime::to_hex(runtime::sha256(bytes));

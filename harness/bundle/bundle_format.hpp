@@ -18,6 +18,7 @@ inline runtime::FormatTable manifest_format() {
           {"skidpad_version, skidpad_sha256, machine", "the program and the machine that packed it"},
           {"skidpad_is_later", "that program was built after the run"},
           {"scenario_is_later", "the run kept no copy of its scenario, so the current file was packed"},
+          {"scenario_files.*", "the SHA-256 of the files that the scenario names, as `files` in run.json"},
           {"files.*", "the SHA-256 of each file; `skidpad replay` refuses a bundle that was altered"},
       }};
 }

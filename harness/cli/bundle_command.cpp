@@ -13,7 +13,9 @@
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/printable.hpp"
+#include "harness/scenario/install/recorded_files.hpp"
 #include "harness/scenario/loader.hpp"
+#include "harness/scenario/own/users_pods.hpp"
 #include "harness/scenario/own_program.hpp"
 #include "harness/scenario/run_plan.hpp"
 #include "harness/scenario/words.hpp"
@@ -105,6 +107,20 @@ void tell_circumstances(const bundle::Bundle& bundle, const bundle::Place& here,
   if (bundle.scenario_is_later) std::cout << "note     the run kept no copy of its scenario: this is the file as it was when the run was packed\n";
 }
 
+/// Rewrites the bundle's scenario for the files on this machine. @return those that differ from what the run had
+std::vector<std::string> find_user_files(bundle::Bundle& bundle, const scenario::Scenario& recorded, const ReplayCommand& command, DriverName driver, const std::string& unpacked) {
+  if (!command.files.empty() && !fs::is_directory(command.files)) throw UsageError("--files: " + command.files + " is not a folder; expected that of the scenario");
+  const fs::path folder = (fs::current_path() / command.files).lexically_normal();
+  scenario::Scenario here = recorded;
+  const std::vector<std::string> lacking = scenario::use_copies(here, bundle.run, fs::absolute(unpacked), folder);
+  if (here != recorded) bundle.scenario = scenario::write_scenario(here);
+  if (!command.files.empty()) return scenario::changed_user_files(recorded, folder, bundle.header.files);
+  const std::string advice = "; expected --files DIR with the folder of " + shortened(bundle.header.scenario_file) + ", if you trust the bundle";
+  if (!lacking.empty()) throw UsageError(command.file + ": " + shortened(lacking.front()) + " needs a program, a secret, a server or a file that no bundle holds" + advice);
+  if (driver != DriverName::sim && scenario::brings_applications(recorded)) throw UsageError(command.file + ": its pods would run on this machine, and no bundle starts programs here" + advice + ", or --driver sim");
+  return {};
+}
+
 /// Whether the simulator made the same bytes again.
 bool tell_records(const bundle::Bundle& bundle, const std::string& directory) {
   bool same = true;
@@ -151,6 +167,7 @@ int replay(const Installation& installation, const ReplayCommand& command) {
   if (fs::exists(folder, ignored) && !fs::is_empty(folder, ignored)) throw UsageError("--out: " + folder + ": holds something already; expected a new or empty directory");
   RunCommand run = run_of(bundle, command);
   const std::string scenario_file = folder + "/" + scenario_name;
+  for (const std::string& name : find_user_files(bundle, scenario, command, run.driver, folder + "/recorded")) std::cout << "differs  file " << shortened(name) << ": changed since the run; where the run kept a copy, that is used\n";
   unpack(bundle, folder, scenario_file);
   run.scenarios = {scenario_file};
   run.out = folder + "/repeated";

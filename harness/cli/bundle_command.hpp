@@ -1,6 +1,7 @@
 /// @file bundle_command.hpp
 /// `skidpad bundle` packs a run into one file; `skidpad replay` repeats it from there, and says what came out otherwise.
-/// Promise: of a bundle's command only what cannot touch others is taken over: no path, no program and no cluster that it names is used.
+/// Promise: of a bundle's command only what cannot touch others is taken over: no path, no program and no cluster that it names is used,
+/// unless --files allows those of its scenario.
 #pragma once
 
 #include <string>
@@ -15,6 +16,7 @@ struct ReplayCommand {
   std::optional<scenario::DriverName> driver;  ///< none: that of the run, or `process` for a cluster that was there
   AssetOptions assets;
   std::string own_controller;                  ///< command for the run's own controller: no bundle starts programs
+  std::string files;                           ///< the scenario's folder here; it allows what the scenario reads and runs
   bool quiet = false;
 };
 

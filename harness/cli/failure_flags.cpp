@@ -62,6 +62,7 @@ void add_replay(const Commands& commands) {
   add_choice<DriverName>(command, "--driver", values.driver, "Where to repeat the run. Default: its original driver, or process if that was kind or remote.", {DriverName::sim, DriverName::process});
   add_value(command, "--assets DIR", values.assets.directory, "Directory of real binaries on this host, as for `skidpad run`.");
   add_value(command, "--own-controller COMMAND", values.own_controller, "Command that starts your controller on this host, if the run had one. A command stored in a bundle is never run.");
+  add_value(command, "--files DIR", values.files, "Folder of the scenario on this host, for what a bundle lacks: programs, image archives, secrets and manifests with Secrets. It lets the scenario run its commands and pods here, so use it only with a bundle that you trust.");
   add_quiet(command, values.quiet);
 }
 

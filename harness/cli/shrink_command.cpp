@@ -12,6 +12,8 @@
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/finder.hpp"
+#include "harness/scenario/install/recorded_files.hpp"
+#include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/loader.hpp"
 
 namespace skidpad::cli {
@@ -83,6 +85,15 @@ AssetOptions assets_of(const history::Header& header) {
   return options;
 }
 
+/// With the user's files as they are now.
+Scenario load_kept_scenario(const std::string& kept, const history::Header& header) {
+  scenario::Value document;
+  Scenario loaded = scenario::parse_scenario(history::read_file(kept), header.scenario + ".yaml", &document);
+  scenario::load_user_files(loaded, header.scenario_file.empty() ? kept : header.scenario_file, std::move(document));
+  for (const std::string& name : scenario::changed_user_files(loaded, loaded.loaded.files->folder, header.files)) runtime::print_line(std::cerr, "note: " + name + " has changed since the run");
+  return loaded;
+}
+
 TrialHome home_of(const Installation& installation, const history::Header& header, const std::string& directory, const std::string& out) {
   const scenario::ProfileName named = scenario::profile_named(header.timers.profile);
   if (header.driver == "sim") return in_simulator(named);
@@ -100,7 +111,7 @@ int shrink_run(const Installation& installation, const ShrinkCommand& command) {
   TrialHome home = home_of(installation, header, command.directory, out);
   home.trial.seed = header.seed;
   const std::string kept = command.directory + "/" + history::file_name::scenario;
-  const Scenario failing = fs::exists(kept) ? scenario::parse_scenario(history::read_file(kept), header.scenario + ".yaml") : scenario::load_scenario(scenario::follow_move(header.scenario_file));
+  const Scenario failing = fs::exists(kept) ? load_kept_scenario(kept, header) : scenario::load_scenario(scenario::follow_move(header.scenario_file));
   make_findings_folder(out);
   Shrinking shrinking(failing, home, out);
   catch_stop_signals();

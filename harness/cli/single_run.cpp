@@ -8,8 +8,10 @@
 #include <iostream>
 
 #include "harness/cli/check_command.hpp"
+#include "harness/cli/controller_log_files.hpp"
 #include "harness/cli/doctor.hpp"
 #include "harness/cli/live_view.hpp"
+#include "harness/cli/own_images.hpp"
 #include "harness/cli/own_program.hpp"
 #include "harness/cli/stop_signals.hpp"
 #include "harness/driver/process/package_advice.hpp"
@@ -18,7 +20,10 @@
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
+#include "harness/scenario/images/planned_images.hpp"
+#include "harness/scenario/install/recorded_files.hpp"
 #include "harness/scenario/own_program.hpp"
+#include "harness/scenario/probes/secrets.hpp"
 #include "harness/scenario/run_length.hpp"
 #include "harness/scenario/runner.hpp"
 #include "harness/scenario/words.hpp"
@@ -77,6 +82,7 @@ std::unique_ptr<driver::Driver> make_driver(const driver::process::Programs& pro
   driver::process::sweep_abandoned();
   driver::process::ProcessDriverOptions options;
   options.programs = programs;
+  if (plan.not_applicable.empty()) install_own_images(plan.scenario, options);
   if (const auto* own = scenario::own_controller_of(plan.scenario)) install_own_controller(*own, options.programs);
   if (options.programs.components.at("etcd").executable.empty()) throw ProcessDriverUnavailable("etcd is missing; fix: " + driver::process::install_advice("etcd"));
   options.state_directory = fs::absolute(directory).string() + "/cluster";
@@ -86,6 +92,26 @@ std::unique_ptr<driver::Driver> make_driver(const driver::process::Programs& pro
   auto started = driver::process::ProcessDriver::start(std::move(options));
   if (!started) throw ProcessDriverUnavailable(started.error().message);
   return std::move(started.value());
+}
+
+/// Whether a fault was made, or the cleanup has found something.
+bool has_left_marks(const history::RunRecord& record) {
+  return std::ranges::any_of(record.events, [](const history::Event& event) {
+    const Json& left = runtime::list_at(event.fields, {"left"});
+    return event.kind == history::event_kind::fault_injected || (event.kind == history::event_kind::cleanup && std::any_of(left.begin(), left.end(), [](const Json& group) { return !group.empty(); }));
+  });
+}
+
+/// Bad input showed only on the cluster. Its record goes too, so that the same command can follow the fix.
+[[noreturn]] void refuse_run(const std::string& refusal, const std::string& directory, bool was_empty, bool is_new) {
+  std::error_code ignored;
+  if (has_left_marks(history::read_run_directory(directory))) {
+    runtime::print_line(std::cerr, "note: faults were made, or something was left behind; see `skidpad check " + directory + "`");
+  } else if (was_empty) {
+    for (const fs::path& entry : std::vector<fs::path>(fs::directory_iterator(directory), {})) fs::remove_all(entry, ignored);
+    if (is_new) fs::remove(directory, ignored);
+  }
+  throw UsageError(refusal);
 }
 
 struct QuietView final : scenario::RunObserver {
@@ -100,7 +126,7 @@ std::string simulator_advice(const RunPlan& plan, const driver::Driver& process)
   const auto is_meant_for = [&scenario](DriverName driver) { return scenario.drivers.empty() || std::ranges::count(scenario.drivers, driver) > 0; };
   if (is_meant_for(DriverName::process) && scenario.mishaps.empty() && scenario::missing_capability(scenario, process).empty()) return "";
   const auto is_simulated = [](const scenario::Fault& fault) { return !fault.kind->needs || driver::sim::SimDriver::prospect(*fault.kind->needs).kind != driver::Prospect::Kind::no; };
-  const bool simulator_can = is_meant_for(DriverName::sim) && scenario::own_controller_of(scenario) == nullptr && std::ranges::all_of(scenario.faults, is_simulated);
+  const bool simulator_can = is_meant_for(DriverName::sim) && scenario::own_controller_of(scenario) == nullptr && !scenario::runs_own_images(scenario) && std::ranges::all_of(scenario.faults, is_simulated);
   return "driver process cannot run " + scenario.name + " here" + (simulator_can ? "; use the simulator: " + plan.options.run_command + " --driver sim" : ", and neither can --driver sim; see `skidpad doctor` and `skidpad list faults`");
 }
 
@@ -132,7 +158,7 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
     plan.header.started_at = runtime::format_rfc3339(runtime::WallTime(std::chrono::seconds(now.tv_sec)));
   }
   if (binaries.proof.subject) plan.header.made_for = binaries.proof.purpose_of(plan);
-  const bool new_directory = make_run_directory(directory);
+  const bool new_directory = make_run_directory(directory), was_empty = fs::is_empty(directory);
   const std::string scenario = plan.scenario.name;
   std::cerr << scenario << ": driver " << plan.header.driver << (command.is_default_driver ? " (default)" : "") << ", timers " << plan.timers.profile << ", seed " << command.seed << std::endl;
   if (plan.options.existing) std::cerr << "takes " << in_words(length_of(plan)) << std::endl;
@@ -156,17 +182,24 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
   for (const std::string& what : plan.left_out) std::cerr << "left out: " << runtime::printable(what) << std::endl;
   const std::string advice = command.driver == DriverName::process ? simulator_advice(plan, *driver) : "";
   bool began = false;
+  std::string refusal;
+  const std::vector<scenario::Probe> probes = plan.scenario.probes;
   {
     history::RunDirectory run_directory(directory, plan.header);
     history::write_whole_file(directory + "/" + history::file_name::scenario, plan.options.scenario_text);
+    scenario::keep_copies(plan.scenario, directory);
+    if (command.driver != DriverName::sim) plan.options.keep_log = [directory](const std::string& file, const std::string& text) { write_controller_log(directory, file, text); };
     QuietView quiet;
     LiveView live(driver->runtime(), ::isatty(STDERR_FILENO), plan.timer_value(scenario::Timer::floor));
     scenario::RunObserver& observer = command.quiet ? static_cast<scenario::RunObserver&>(quiet) : live;
     scenario::Runner runner(*driver, std::move(plan), run_directory.recorder(), observer);
     driver->run(runner.run());
     began = runner.began();
+    refusal = runner.refusal();
   }
   catch_stop_signals();  // the driver listens no longer
+  scenario::hide_secrets_in_run(probes, directory);
+  if (!refusal.empty()) refuse_run(refusal, directory, was_empty, new_directory);
   const auto wall = std::chrono::duration_cast<runtime::Duration>(std::chrono::steady_clock::now() - begun);
   const int code = judge_and_report(directory, wall, command.verbose);
   if (!advice.empty()) runtime::print_line(std::cerr, "note: " + advice);

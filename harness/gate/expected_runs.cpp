@@ -6,6 +6,7 @@
 #include "harness/history/codec.hpp"
 #include "harness/runtime/json_text.hpp"
 #include "harness/runtime/version.hpp"
+#include "harness/scenario/install/recorded_files.hpp"
 #include "harness/scenario/run_plan.hpp"
 #include "harness/scenario/words.hpp"
 
@@ -79,6 +80,9 @@ history::Header ExpectedRuns::planned(const scenario::NamedScenario& known, cons
 std::optional<Refusal> ExpectedRuns::objection_to(const history::Header& header, const std::string& kind) {
   const scenario::NamedScenario& known = *scope_.find(header.scenario);
   if (header.made_for && header.made_for->scenario_sha256 != scope_.digest_of(header.scenario)) return Refusal{"other_scenario", "ran another file named " + header.scenario + " than " + known.file};
+  const auto [changes, is_new] = changed_files_.try_emplace({header.scenario, header.files});
+  if (is_new) changes->second = scenario::changed_user_files(known.scenario, std::filesystem::absolute(known.file).lexically_normal().parent_path(), header.files);
+  if (!changes->second.empty()) return Refusal{"other_scenario", "ran with another " + changes->second.front() + " than " + known.file + " has now"};
   if (!is_cluster_made(header.driver)) return std::nullopt;
   if (header.driver == "process") {
     if (auto doubt = doubt_about_build(header, scope_.policy().binaries)) return doubt;

@@ -38,6 +38,7 @@ class ExpectedRuns {
   const PolicyScope& scope_;
   std::set<Cell> wanted_;
   std::map<std::string, std::optional<Refusal>> objections_;  ///< by kind
+  std::map<std::pair<std::string, std::map<std::string, std::string>>, std::vector<std::string>> changed_files_;  ///< by scenario and digests
 };
 
 }  // namespace skidpad::gate

@@ -86,7 +86,7 @@ inline runtime::FormatTable refusal_format() {
           {"same_record", "the run is a copy of another one"},
           {"other_driver, other_release, other_seed", "the policy does not ask for this run"},
           {"stand_in, other_build", "skidpad's own components, or binaries of another release, ran where the policy requires the release's"},
-          {"other_timers, other_topology, other_scenario", "the timers, the cluster or the scenario file differ from those required"},
+          {"other_timers, other_topology, other_scenario", "the timers, the cluster, the scenario file, or files that it names and that the gate can read differ from those required"},
           {"weaker_expectations, missing_faults", "the recorded expectations or faults are not those of the scenario"},
           {"unsigned_run, signature_missing", "the run or the verdict is not signed"},
           {"foreign_key, signature_wrong", "it was signed with another key, or altered afterwards"},

@@ -363,6 +363,7 @@ std::string encode(const Header& header) {
   json["versions"] = header.versions;
   json["images"] = header.images;
   if (!header.binaries.empty()) json["binaries"] = to_json(header.binaries);
+  if (!header.files.empty()) json["files"] = header.files;
   json["timers"] = to_json(header.timers);
   json["expectations"] = to_json(header.expectations);
   json["repeat_command"] = header.repeat_command;
@@ -395,6 +396,7 @@ Header header_from_json(const Json& json, std::string_view file) {
   header.versions = fields.text_map_or_empty("versions");
   header.images = fields.text_map_or_empty("images");
   header.binaries = binaries_from_json(fields.object_or_empty("binaries"), where + ": binaries");
+  header.files = fields.text_map_or_empty("files");
   header.timers = timers_from_json(fields.any("timers"), where + ": timers");
   header.expectations = expectations_from_json(fields.object_or_empty("expectations"), where + ": expectations");
   header.repeat_command = fields.text_or("repeat_command", "");

@@ -146,8 +146,9 @@ struct Header {
   std::string started_at;                          ///< RFC 3339; empty on the simulated driver
   std::map<std::string, std::string> topology;     ///< for people: {"control_plane": "3", "workers": "5"}
   std::map<std::string, std::string> versions;     ///< component -> version
-  std::map<std::string, std::string> images;       ///< component -> executable, where it matters
+  std::map<std::string, std::string> images;       ///< pattern of the scenario's `images` -> what ran in their place
   std::map<std::string, Binary> binaries;          ///< by component; empty on the simulated driver
+  std::map<std::string, std::string> files;        ///< SHA-256 of the user's files, by their paths from the scenario's folder
   Timers timers;
   Expectations expectations;
   std::string repeat_command;

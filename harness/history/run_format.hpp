@@ -16,6 +16,7 @@ inline runtime::FormatTable run_directory_format() {
       .rows = {
           {"run.json", "the header, written before the cluster is touched"},
           {"scenario.yaml", "the scenario as it ran"},
+          {"files/", "copies of your manifests, as rendered, for `skidpad replay`; none of an entry with a Secret, or with a value under a name such as PASSWORD"},
           {"trace.jsonl", "ordered events; on `sim`, the same seed gives the same bytes"},
           {"history.jsonl", "operations of clients and probes, written when each one ends"},
           {"metrics.jsonl", "scraped samples"},
@@ -35,7 +36,9 @@ inline runtime::FormatTable header_format() {
           {"scenario, scenario_file, hypothesis", "the scenario's name, path and first comment"},
           {"driver, seed, repeat_command", "how the run was made"},
           {"started_at", "RFC 3339; absent on `sim`"},
-          {"topology.*, versions.*, images.*", "the cluster, as strings"},
+          {"topology.*, versions.*", "the cluster, as strings"},
+          {"images.*", "for each pattern of the scenario's `images`, what ran in their place"},
+          {"files.*", "the SHA-256 of each manifest, program and other file that the scenario names, by its path from the scenario's folder; not of the secrets of probes. For a fetched chart or base, that of the rendered objects"},
           {"binaries.*", "by component: `version`, `path`, `sha256`, and `owner` (`skidpad`, `host`, `--assets`, `--component`, or `yours` for your own controller); absent on `sim`"},
           {"timers.*", "the `profile`, `probe_failure_threshold`, and every timer as a Go duration such as `50s`"},
           {"expectations.*", "see the next table"},

@@ -7,8 +7,10 @@
 
 #include "harness/night/night_format.hpp"
 #include "harness/runtime/release.hpp"
+#include "harness/runtime/sha256.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
 #include "harness/scenario/defaults.hpp"
+#include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/reach.hpp"
 #include "harness/scenario/run_plan.hpp"
@@ -166,6 +168,13 @@ class CellMaker {
   std::map<Cell, std::size_t> topology_of_;
 };
 
+/// Its variants are written elsewhere, so they need whole paths; and with another manifest it is another scenario.
+void load_files_of(WantedScenario& wanted) {
+  if (wanted.scenario.install.empty() && scenario::files_named_by(wanted.scenario).empty()) return;
+  wanted.scenario = scenario::load_scenario(wanted.file);
+  wanted.sha256 = runtime::to_hex(runtime::sha256(wanted.sha256 + Json(wanted.scenario.loaded.files->digests).dump()));
+}
+
 scenario::NamedScenarios read_scenarios(const NightPlan& plan, const scenario::Value& document, const fs::path& scenario_folder) {
   scenario::NamedScenarios scenarios(plan.file, scenario_folder);
   for (std::size_t i = 0; i < plan.matrix.scenarios.size(); ++i) {
@@ -247,6 +256,7 @@ NightPlan read_night_plan(const fs::path& file, const fs::path& scenario_folder)
   check_drivers(plan, document);
   const scenario::NamedScenarios scenarios = read_scenarios(plan, document, scenario_folder);
   plan.scenarios = scenarios.all();
+  for (WantedScenario& wanted : plan.scenarios) load_files_of(wanted);
   for (const WantedScenario& wanted : plan.scenarios) {
     std::vector<Variant>& variants = plan.variants.emplace_back();
     for (const MatrixTopology& topology : plan.matrix.topologies) variants.push_back(variant_on(wanted.scenario, topology));

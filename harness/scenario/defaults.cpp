@@ -5,7 +5,11 @@
 #include "harness/runtime/sha256.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
 #include "harness/scenario/loader.hpp"
+#include "harness/scenario/objects/planned_objects.hpp"
+#include "harness/scenario/own/own_rules.hpp"
+#include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/reach.hpp"
+#include "harness/scenario/selectors/selection.hpp"
 #include "harness/scenario/triggers.hpp"
 #include "harness/scenario/upgrade_interruptions.hpp"
 #include "harness/scenario/words.hpp"
@@ -35,7 +39,7 @@ std::vector<const fault::ProcessType*> processes_in(const Fault& fault) {
   return processes;
 }
 
-bool has_condition(const SteadyState& state) { return state != SteadyState{.hold = state.hold, .within = state.within}; }
+bool has_condition(const SteadyState& state) { return state != SteadyState{.hold = state.hold, .within = state.within, .objects = state.objects}; }
 
 bool restores_cluster(const Fault& fault) { return fault.settings.has("snapshot_before"); }
 
@@ -70,9 +74,22 @@ bool needs_new_control_plane_machine(const Scenario& it) {
   });
 }
 
+/// Then nothing of skidpad's shall heal or crowd the cluster unasked.
+bool is_about_own_things(const Scenario& it) { return !it.install.empty() || !it.controllers.own.empty(); }
+
+bool refers_to_default_workload(const Scenario& it) {
+  const auto hits_it = [](const Fault& fault) {
+    const bool means_its_pods = !fault.target.selection.pods && (fault.process == "workload" || fault.kind->word == "fail_pods");
+    return means_its_pods || fault.target.choice == Target::Choice::worker_with_workload || fault.kind->word == "scale_up";
+  };
+  const bool limits_its_probe = it.probes.empty() && (it.expect.downtime_max.contains("web") || it.expect.gap_max.contains("web"));
+  return limits_its_probe || it.steady_state.pods_ready || it.stop_when.pods_ready_below || std::ranges::any_of(it.faults, hits_it);
+}
+
 Controllers default_controllers(const Scenario& it) {
   // Whatever repairs nodes has to stay up (controllers_up), which it cannot while the whole cluster is restored.
-  const bool wants_repair = it.topology.workers > 0 && std::ranges::none_of(it.faults, restores_cluster);
+  const bool is_repair_welcome = !is_about_own_things(it) || it.expect.nodes_replaced;
+  const bool wants_repair = !it.redfish && is_repair_welcome && it.topology.workers > 0 && std::ranges::none_of(it.faults, restores_cluster);
   Controllers controllers;
   for (const cluster::Addon* controller : cluster::addons()) {
     if (controller->word.empty() || controller->self_hosted_only || controller->main == nullptr) continue;
@@ -86,7 +103,7 @@ Controllers default_controllers(const Scenario& it) {
 
 Workload default_workload(const Scenario& it) {
   Workload workload;
-  if (const std::uint32_t workers = node_count(it.topology, Role::worker); workers > 0)
+  if (const std::uint32_t workers = node_count(it.topology, Role::worker); workers > 0 && (!is_about_own_things(it) || refers_to_default_workload(it)))
     workload.deployments.push_back({.name = "web", .replicas = std::max(workers, 2U), .service = "web"});
   const TrafficKind store = it.controllers.have(cluster::Duty::keeps_etcd) ? TrafficKind::etcd : TrafficKind::api;
   workload.traffic.push_back({.kind = store, .keys = 8, .clients = 4, .watchers = 1, .every = span_from("0.1x node_monitor_grace_period")});
@@ -151,6 +168,7 @@ TimeSpan default_deadline(const Scenario& it) {
   for (const auto& [key, limits] : expect.probe_limits()) {
     for (const auto& [probe, limit] : *limits) deadline = covering(deadline, limit);
   }
+  for (const ObjectExpectation& objects : expect.objects) deadline = covering(deadline, objects.within.value_or(TimeSpan{}));
   return deadline;
 }
 
@@ -161,6 +179,8 @@ class DefaultsFiller {
   /// Each default may depend on those before it.
   void fill(std::string_view file) {
     const bool describes_cluster = is_written("topology") && has_condition(it_.steady_state);
+    aim_at_leaders(it_);
+    fill_selector_defaults(it_);
     if (it_.hypothesis.empty()) it_.hypothesis = default_hypothesis(it_);
     if (take("name")) it_.name = name_from_file(file);
     fill_topology();
@@ -170,6 +190,7 @@ class DefaultsFiller {
       else if (take("workload", "traffic")) it_.workload.traffic = default_workload(it_).traffic;
       if (take("probes")) it_.probes = default_probes(it_);
     }
+    for (Probe& probe : it_.probes) give_default_times(probe);
     fill_steady_state();
     if (take("blast_radius")) it_.blast_radius = radius_of_faults(it_);
     if (take("expect")) it_.expect = {.nodes_replaced = default_nodes_replaced(it_), .guarantees = default_guarantees(it_)};
@@ -212,7 +233,7 @@ class DefaultsFiller {
     if (take("steady_state", "within")) state.within = writable(state.hold + span_from("5m"), "steady_state.within");
     if (has_condition(state)) return;
     const Amount all;
-    if (take("steady_state", "nodes_ready")) state.nodes_ready = all;
+    if (!asks_objects_to_outlive_workers(it_) && take("steady_state", "nodes_ready")) state.nodes_ready = all;
     if (take("steady_state", "etcd_healthy")) state.etcd_healthy = all;
     if (take("steady_state", "api_servers_ready")) state.api_servers_ready = all;
     if (!it_.workload.deployments.empty() && take("steady_state", "pods_ready")) state.pods_ready = all;

@@ -84,12 +84,18 @@ class StrictYaml {
     if (!value.tag.empty()) refuse_node(node, "has a tag; expected a plain value");
     if (value.is_quoted && !quote_is_closed(node.source)) refuse_node(node, "has no closing quote; expected one before the end of the file");
     if (node.is_key) return check_key(node);
-    if ((value.is_list() || value.is_map()) && node.parents.size() >= limits_.depth_max)
-      refuse_node(node, "is nested too deep; expected at most " + std::to_string(limits_.depth_max) + " levels");
+    if ((value.is_list() || value.is_map()) && node.parents.size() >= depth_max_at(node))
+      refuse_node(node, "is nested too deep; expected at most " + std::to_string(depth_max_at(node)) + " levels");
     if (++values_ > limits_.values_max) refuse_node(node, "is one value too many; expected at most " + std::to_string(limits_.values_max));
   }
 
  private:
+  /// A Kubernetes object that is written out may hold the schema of a custom resource.
+  std::size_t depth_max_at(const runtime::YamlNode& node) const {
+    const auto leads_to_object = [](const Value& parent) { return parent.entries.back().key == "install" || parent.entries.back().key == "object"; };
+    return std::ranges::any_of(node.parents, leads_to_object) ? 4 * limits_.depth_max : limits_.depth_max;
+  }
+
   static void check_key(const runtime::YamlNode& node) {
     const Value& key = node.value;
     if (key.is_list() || key.is_map()) refuse_node(node, "has a list or map as a key; expected a name");
@@ -174,8 +180,9 @@ Position locate(const Value& document, std::string_view path) {
       if (value->kind == Value::Kind::list && index < value->entries.size()) next = &value->entries[index];
     } else {
       if (path.front() == '.') path.remove_prefix(1);
-      const std::string_view key = path.substr(0, path.find_first_of(".["));
-      path.remove_prefix(key.size());
+      const bool is_quoted = path.starts_with('"');  // a key that may hold dots
+      const std::string_view key = is_quoted ? path.substr(1, path.find('"', 1) - 1) : path.substr(0, path.find_first_of(".["));
+      path.remove_prefix(std::min(path.size(), key.size() + (is_quoted ? 2 : 0)));
       next = value->find(key);
     }
     if (next == nullptr) return position;

@@ -8,7 +8,10 @@
 
 #include "harness/scenario/defaults.hpp"
 #include "harness/scenario/document_reader.hpp"
+#include "harness/scenario/install/install_language.hpp"
+#include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/own_program.hpp"
+#include "harness/scenario/selectors/chaos_mesh.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -21,16 +24,24 @@ std::string printable_file(std::string_view file) {
   return plain ? std::string(file) : in_quotes(file);
 }
 
-Scenario parse(std::string_view bytes, std::string_view file, Value& document) {
+enum class OtherFiles { unread, read };
+
+Scenario parse(std::string_view bytes, std::string_view file, Value& document, OtherFiles others) try {
   const std::string text = read_text(bytes);
   document = parse_document(bytes);
+  expand_install_shorthands(document);
   Scenario scenario;
+  std::vector<std::string> translated;
+  if (others == OtherFiles::read) translated = expand_chaos_mesh(document, std::filesystem::path(file).parent_path());
   DocumentReader().record(document, scenario, "");
+  for (std::size_t i = 0; i < translated.size(); ++i) scenario.faults[i].translated_from.file = translated[i];
   scenario.hypothesis = first_comment(text);
   apply_defaults(scenario, document, file);
   if (auto problem = find_contradiction(scenario))
     throw Refusal{Stage::sense, locate(document, problem->path), problem->path, problem->what};
   return scenario;
+} catch (Refusal& refusal) {
+  throw ScenarioError(file, std::move(refusal));
 }
 
 [[noreturn]] void refuse_file(const std::filesystem::path& file, std::string what) {
@@ -46,11 +57,7 @@ ScenarioError::ScenarioError(std::string_view file, Refusal refusal)
 
 Scenario parse_scenario(std::string_view text, std::string_view file, Value* document) {
   Value own;
-  try {
-    return parse(text, file, document != nullptr ? *document : own);
-  } catch (Refusal& refusal) {
-    throw ScenarioError(file, std::move(refusal));
-  }
+  return parse(text, file, document != nullptr ? *document : own, OtherFiles::unread);
 }
 
 std::string read_scenario_file(const std::filesystem::path& file, std::string_view kind) {
@@ -80,8 +87,9 @@ std::string read_scenario_file(const std::filesystem::path& file, std::string_vi
 
 Scenario load_scenario(const std::filesystem::path& file) {
   Value document;
-  Scenario scenario = parse_scenario(read_scenario_file(file), file.string(), &document);
+  Scenario scenario = parse(read_scenario_file(file), file.string(), document, OtherFiles::read);
   if (auto problem = find_own_program(scenario, file)) throw ScenarioError(file.string(), Refusal{Stage::sense, locate(document, problem->path), problem->path, problem->what});
+  load_user_files(scenario, file, std::move(document));
   return scenario;
 }
 

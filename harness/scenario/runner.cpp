@@ -12,7 +12,10 @@
 #include "harness/scenario/diagnosis.hpp"
 #include "harness/scenario/fault_schedule.hpp"
 #include "harness/scenario/fit_to_access.hpp"
+#include "harness/scenario/install/installer.hpp"
 #include "harness/scenario/mishap_schedule.hpp"
+#include "harness/scenario/own/controller_logs.hpp"
+#include "harness/scenario/own/users_pods.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/scenario/steady_state_watch.hpp"
 #include "harness/scenario/stop_watch.hpp"
@@ -35,12 +38,19 @@ class Runner::Run {
   Task<void> execute(runtime::StopState& end) {
     phase("create");
     co_await make_cluster();
+    co_await run_.all(&Watcher::before_install);
+    if (!run_.plan.scenario.install.empty()) {
+      phase("install");
+      co_await install_all(run_);
+    }
+    co_await run_.all(&Watcher::after_install);
     phase("workload");
     co_await start_workload();
     phase("steady_state_before");
     co_await reach_steady_state();
     co_await run_.all(&Watcher::look_before_faults);
     if (run_.change_faults) run_.change_faults(faults_.made());
+    co_await faults_.check_on_cluster();
     std::function<void()> end_early = [&end] { end.request_stop(); };
     co_await stop_watch_.begin(std::move(end_early));
     phase("faults");
@@ -56,7 +66,12 @@ class Runner::Run {
   /// Why a stop condition has ended the run; "" if none did.
   const std::string& ended_early() const { return stop_watch_.reason(); }
 
-  Task<void> diagnose() { return record_diagnosis(run_); }
+  Task<void> diagnose() {
+    co_await run_.all(&Watcher::diagnose);
+    co_await record_diagnosis(run_);
+  }
+
+  Task<void> keep_logs() { return keep_controller_logs(run_); }
 
   /// Heals what is still broken; never throws but for a stop.
   Task<void> heal_all() {
@@ -107,6 +122,10 @@ class Runner::Run {
     ViewOptions view;
     view.workload_namespace = run_.plan.workload_namespace;
     for (const WorkloadDeployment& deployment : run_.plan.scenario.workload.deployments) view.stateful_pods += deployment.stateful ? deployment.replicas : 0;
+    if (brings_applications(run_.plan.scenario)) {
+      view.workload_apps.emplace();
+      for (const WorkloadDeployment& deployment : run_.plan.scenario.workload.deployments) view.workload_apps->insert(deployment.name);
+    }
     view.has_past = run_.driver.existing() != nullptr;
     view.poll_interval = std::clamp<Duration>(run_.plan.timers.node_monitor_period / 2, 100ms, 1s);
     run_.view = std::make_unique<ClusterView>(run_.runtime, *run_.admin, run_.assets, run_.recorder, run_.start, view);
@@ -282,16 +301,22 @@ Task<void> Runner::run() {
     } catch (const RunAborted& aborted) {
       outcome = aborted.outcome;
       reason = aborted.reason;
+      if (aborted.is_bad_input) refusal_ = reason;
     } catch (const runtime::Cancelled&) {
       outcome = "interrupted";
       reason = run.ended_early().empty() ? "stopped by the user" : "a stop condition was met: " + run.ended_early();
     }
     // The user's stop ends the run, not the cleaning up after it.
     runtime::StopState unstoppable;
-    if (outcome == "error") {
+    if (outcome == "error" && refusal_.empty()) {
       auto diagnosis = run.diagnose();
       diagnosis.use_stop_state(unstoppable);
       co_await diagnosis;
+    }
+    if (outcome != "interrupted" && refusal_.empty()) {
+      auto keeping = run.keep_logs();
+      keeping.use_stop_state(unstoppable);
+      co_await keeping;
     }
     auto healing = run.heal_all();
     healing.use_stop_state(unstoppable);
@@ -307,7 +332,7 @@ Task<void> Runner::run() {
     outcome = "error";
     reason = "the run could not be recorded: " + recorder_.status().error().message + "; free disk space and run it again";
   }
-  if (!reason.empty()) observer_.note(outcome + ": " + reason);
+  if (!reason.empty() && refusal_.empty()) observer_.note(outcome + ": " + reason);
   recorder_.run_ended(now(), outcome, reason);
 }
 

@@ -31,8 +31,11 @@ class Runner {
   Task<void> run();
   /// Whether there was a steady state for the faults to disturb. If not, the run tells nothing of its scenario.
   bool began() const { return began_; }
+  /// The line for the user if bad input has ended the run (RunContext::refuse); else "".
+  const std::string& refusal() const { return refusal_; }
 
  private:
+  std::string refusal_;
   class Run;
   bool began_ = false;
   driver::Driver& driver_;

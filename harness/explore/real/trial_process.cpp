@@ -16,6 +16,7 @@
 #include "harness/history/codec.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/sha256.hpp"
+#include "harness/scenario/install/recorded_files.hpp"
 #include "harness/scenario/writer.hpp"
 
 namespace skidpad::explore {
@@ -53,6 +54,7 @@ std::string keep(const history::RunTexts& texts, const Trial& trial) {
   const std::string scenario = scenario::write_short_scenario(trial.scenario);
   history::write_whole_file(runnable_file(trial.scenario, directory), scenario);
   history::write_whole_file(directory + "/" + history::file_name::scenario, scenario);
+  scenario::keep_copies(trial.scenario, directory);
   history::write_whole_file(directory + "/" + history::file_name::history, texts.history);
   history::write_whole_file(directory + "/" + history::file_name::trace, texts.trace);
   history::write_whole_file(directory + "/" + history::file_name::metrics, texts.metrics);

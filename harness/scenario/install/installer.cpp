@@ -18,10 +18,16 @@ constexpr Duration cache_patience = 5s;      ///< until every API server knows o
 constexpr Duration operator_patience = 30s;  ///< until an operator has defined a kind, or is ready for its first custom resource
 
 /// For how long the same call may fail so.
-Duration patience_with(const runtime::Error& error) {
-  if (is_outage(error)) return Duration::max();
+Duration patience_with(const runtime::Error& error, Duration with_outages) {
+  if (is_outage(error)) return with_outages;
   if (error.code == runtime::ErrorCode::not_found) return error.http_status == 0 ? operator_patience : cache_patience;
   return error.code == runtime::ErrorCode::forbidden ? cache_patience : Duration::zero();
+}
+
+/// Else nobody could tell whether it has succeeded.
+void keep_finished_job(Json& object, Duration at_least) {
+  const std::int64_t seconds = std::chrono::duration_cast<std::chrono::seconds>(at_least).count();
+  if (is_workload_object(object) && runtime::integer_at(object, {"spec", "ttlSecondsAfterFinished"}, seconds) < seconds) object["spec"]["ttlSecondsAfterFinished"] = seconds;
 }
 
 class EntryInstaller {
@@ -32,6 +38,7 @@ class EntryInstaller {
   Task<void> install(std::vector<Manifest> manifests) {
     const Instant began = run_.runtime.now();
     const std::size_t before = run_.installed.size();
+    for (Manifest& manifest : manifests) keep_finished_job(manifest.object, due_ - began);
     for (InstallWave& wave : waves_of(std::move(manifests))) co_await install(wave);
     co_await objects_.until_ready();
     const auto took = std::chrono::duration_cast<std::chrono::milliseconds>(run_.runtime.now() - began);
@@ -51,9 +58,10 @@ class EntryInstaller {
 
   Task<Result<Json>> apply_patiently(const Json& object) {
     const Instant began = run_.runtime.now();
+    const Duration with_outages = entry_.within || run_.driver.existing() != nullptr ? Duration::max() : 2 * operator_patience;  // our own clusters pull no images
     for (;;) {
       auto answer = co_await applier_.apply(object);
-      if (answer || run_.runtime.now() >= due_ || run_.runtime.now() - began >= patience_with(answer.error())) co_return answer;
+      if (answer || run_.runtime.now() >= due_ || run_.runtime.now() - began >= patience_with(answer.error(), with_outages)) co_return answer;
       co_await run_.runtime.sleep_for(250ms);
     }
   }

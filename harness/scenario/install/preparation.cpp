@@ -145,7 +145,9 @@ bool is_outage(const runtime::Error& error) {
 }
 
 void give_up_manifest(const RunContext& run, const Manifest& manifest, const runtime::Error& error) {
-  if (is_outage(error)) run.abort("installing " + manifest_title(manifest.object) + ": " + answer_in(error));
+  const bool has_stand_in = run.driver.existing() == nullptr && std::ranges::any_of(run.plan.scenario.images, [](const auto& image) { return image.second.is_stand_in(); });
+  const std::string hint = has_stand_in && error.message.find("webhook") != std::string::npos ? "; if its pod is a stand-in, give its program under `images`, or its configuration under `skip`" : "";
+  if (is_outage(error)) run.abort("installing " + manifest_title(manifest.object) + ": " + answer_in(error) + hint);
   if (error.http_status != 0) run.refuse(manifest, "the API server refuses it: " + answer_in(error));
   const bool lacks_kind = error.code == runtime::ErrorCode::not_found;
   run.refuse(manifest, error.message + (lacks_kind ? " by this entry or an earlier one; `skip: [" + runtime::text_at(manifest.object, {"kind"}) + "]` leaves it out" : ""));

@@ -37,9 +37,8 @@ void ReadinessWait::add(client::ResourceType type, Json object) {
 
 Task<void> ReadinessWait::refresh(Pending& pending) {
   auto now = co_await run_.admin->get(pending.type, client::namespace_of(pending.object), client::name_of(pending.object));
-  const bool has_expired = !now && now.error().code == runtime::ErrorCode::not_found && pending.type == client::types::jobs;  // by ttlSecondsAfterFinished
   if (now) pending.object = std::move(now.value());
-  pending.is_done = has_expired || is_awaited_no_longer(pending.object);
+  pending.is_done = is_awaited_no_longer(pending.object);
   if (readiness_of(pending.object).failed) co_await give_up(pending, "has failed");
 }
 

@@ -1,0 +1,19 @@
+# medik8s/fence-agents-remediation v0.7.0 restarts a node through Redfish when an administrator asks for it.
+topology: {etcd: 1, control_plane: 1, workers: 3}
+images: {"*fence-agents-remediation*": ./fence-agents-remediation/bin/manager, "*": stand_in}
+redfish: {namespace: fence-agents-remediation, secret: redfish}
+install: [./medik8s-rights.yaml, {kustomize: ./fence-agents-remediation/config/default}, ../guestbook/manifests.yaml]
+controllers:
+  own: [{name: fencer, deployment: fence-agents-remediation/fence-agents-remediation-controller-manager}]
+faults:
+  - {kind: power_off, target: worker_0}
+  - when: {kind: Node, name: worker-1, condition: Ready=Unknown}
+    kind: apply
+    object:
+      apiVersion: fence-agents-remediation.medik8s.io/v1alpha1
+      kind: FenceAgentsRemediation
+      metadata: {name: worker-1, namespace: fence-agents-remediation}
+      spec: {agent: fence_redfish, sharedSecretName: redfish, sharedparameters: {--systems-uri: /redfish/v1/Systems/worker-1}}
+  - {when: {kind: FenceAgentsRemediation, condition: Succeeded}, kind: delete, object: {kind: FenceAgentsRemediation, namespace: fence-agents-remediation, name: worker-1}}
+steady_state: {nodes_ready: all}
+expect: {recovered_within: "2m"}

@@ -95,6 +95,9 @@ set(optimised
   fakes/kube_proxy/endpoint_chooser
   fakes/kube_proxy/forwarder
   fakes/kube_proxy/service_port
+  fakes/kube_scheduler/cluster_state
+  fakes/kube_scheduler/filters
+  fakes/kube_scheduler/scores
   fakes/kubelet/container_logs
   fakes/kubelet/kubelet
   fakes/kubelet/kubelet_server

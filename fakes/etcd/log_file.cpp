@@ -194,16 +194,16 @@ Result<void> LogFile::save(const HardState* hard_state, const std::vector<Entry>
 }
 
 Result<void> LogFile::save_snapshot(const RaftSnapshot& snapshot, const HardState& hard_state, const std::vector<Entry>& entries_after) {
-  std::string body;
-  BinaryWriter out(body);
+  std::string text(sizeof(std::uint32_t), 0);  // room for the checksum
+  BinaryWriter out(text);
   for (const std::set<MemberId>* ids : {&snapshot.voters, &snapshot.learners}) {
     out.number(ids->size());
     for (const MemberId id : *ids) out.number(static_cast<std::uint64_t>(id));
   }
   out.bytes(*snapshot.data);
-  std::string text;
-  append_fixed32(text, crc32c(body));
-  text += body;
+  std::string checksum;
+  append_fixed32(checksum, crc32c(std::string_view(text).substr(sizeof(std::uint32_t))));
+  text.replace(0, checksum.size(), checksum);
   // First the snapshot, then a log that names it, then the old ones go: a crash between any two leaves a whole state.
   TRY(disk_.write_atomically(snap_directory() + "/" + snapshot_name(snapshot.term, snapshot.index), text, 0600));
   std::string log;

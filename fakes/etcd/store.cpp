@@ -8,6 +8,15 @@
 namespace skidpad::fakes::etcd {
 namespace {
 
+/// In the simulator all members live in one thread, and store the same a moment apart.
+KeyValuePointer shared_with_other_members(KeyValuePointer kv) {
+  thread_local std::vector<std::weak_ptr<const KeyValue>> recent(4096);
+  auto& place = recent[(std::hash<std::string>()(kv->key) + static_cast<std::size_t>(kv->mod_revision)) % recent.size()];
+  if (KeyValuePointer known = place.lock(); known && *known == *kv) return known;
+  place = kv;
+  return kv;
+}
+
 std::uint64_t size_of(const KeyValue& kv) { return 64 + kv.key.size() + kv.value.size(); }
 bool to_last_key(std::string_view end) { return end.size() == 1 && end[0] == '\0'; }
 
@@ -174,7 +183,7 @@ void Store::put_at(Write& write, const PutRequest& request, OperationResult& res
   result.kind = TxnOperation::Kind::put;
   result.revision = revision_ + 1;
   write.changed = true;
-  append(request.key, std::move(kv), std::move(before));
+  append(request.key, shared_with_other_members(std::move(kv)), std::move(before));
 }
 
 void Store::remove_key(Write& write, const std::string& key, KeyValuePointer before) {

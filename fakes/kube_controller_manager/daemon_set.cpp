@@ -455,6 +455,7 @@ Task<Result<void>> DaemonSetController::reconcile(std::string key) {
   if (min_ready > 0 && integer_at(status, {"numberReady"}) != integer_at(status, {"numberAvailable"})) {
     queue_.add_after(key, std::chrono::seconds(min_ready));
   }
+  co_await rest_after_many(client_.runtime(), nodes.size());
   co_return result;
 }
 

@@ -63,7 +63,7 @@ Result<KeyFiles> read_key_files(Runtime& runtime, const Settings& settings) {
 
 /// Each real controller sends 20 requests a second after a burst of 30. Quicker where all timers are: the stock monitor period is 5 s.
 client::RateLimit rate_limit(const Settings& settings) {
-  return {std::min<Duration>(settings.node_monitor_period / 100, std::chrono::milliseconds(50)), 30};
+  return {std::min<Duration>(settings.node_monitor_period / 100, std::chrono::microseconds(std::llround(1e6 / settings.requests_per_second))), 30};
 }
 
 /// One term as leader: everything is made anew, so nothing of an earlier term's cache is acted on.

@@ -61,4 +61,8 @@ Task<Result<std::vector<ObjectPointer>>> claim(client::KubernetesClient& client,
   co_return std::move(plan.owned);
 }
 
+Task<void> rest_after_many(runtime::Runtime& runtime, std::size_t pod_count) {
+  if (pod_count > 100) co_await runtime.sleep_for(std::chrono::milliseconds(std::min<std::size_t>(pod_count, 1000)));
+}
+
 }  // namespace skidpad::fakes::kube_controller_manager

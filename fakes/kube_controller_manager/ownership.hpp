@@ -21,4 +21,7 @@ ClaimPlan plan_claims(const Json& owner, const Selector& selector, const std::ve
 Task<Result<std::vector<ObjectPointer>>> claim(client::KubernetesClient& client, ResourceType owner_type, ObjectPointer owner,
                                                ResourceType object_type, Selector selector, std::vector<ObjectPointer> candidates);
 
+/// Each reconcile reads all pods of its owner. After one that had many, changes are left to gather, so that not each of them costs that much.
+Task<void> rest_after_many(runtime::Runtime& runtime, std::size_t pod_count);
+
 }  // namespace skidpad::fakes::kube_controller_manager

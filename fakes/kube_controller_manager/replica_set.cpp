@@ -248,6 +248,7 @@ Task<Result<void>> ReplicaSetController::reconcile(std::string key) {
     auto updated = co_await client_.update_status(type_, std::move(changed));
     if (!updated && updated.error().code != ErrorCode::not_found && managed) co_return updated.error();
   }
+  co_await rest_after_many(client_.runtime(), active.size());
   co_return managed;
 }
 

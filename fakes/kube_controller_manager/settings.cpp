@@ -74,6 +74,7 @@ void Settings::add_to(runtime::Flags& flags) {
   flags.add("kubeconfig", kubeconfig, "where the API server is and who we are");
   flags.add("controllers", controllers, "controllers to run: * for all, -name for all but");
   flags.add("use-service-account-credentials", use_service_account_credentials, "each controller acts as its own service account");
+  flags.add("kube-api-qps", requests_per_second_text_, "requests per second of each controller; at least 20 here");
   flags.add("node-monitor-period", node_monitor_period, "how often nodes are looked at");
   flags.add("node-monitor-grace-period", node_monitor_grace_period, "a node silent for so long is Unknown");
   flags.add("node-startup-grace-period", node_startup_grace_period, "the same for a node that never reported");
@@ -130,6 +131,7 @@ void Settings::add_to(runtime::Flags& flags) {
 }
 
 void Settings::finish() {
+  requests_per_second = std::max(20.0, std::strtod(requests_per_second_text_.c_str(), nullptr));
   node_eviction_rate = read_ratio("node-eviction-rate", node_eviction_rate_text_);
   secondary_node_eviction_rate = read_ratio("secondary-node-eviction-rate", secondary_node_eviction_rate_text_);
   unhealthy_zone_threshold = read_ratio("unhealthy-zone-threshold", unhealthy_zone_threshold_text_);

@@ -19,6 +19,7 @@ struct Settings {
   bool use_service_account_credentials = false;   ///< each controller with the rights of its own service account
 
   // node lifecycle
+  double requests_per_second = 20;  ///< of each controller
   Duration node_monitor_period = std::chrono::seconds(5);
   Duration node_monitor_grace_period = std::chrono::seconds(40);
   Duration node_startup_grace_period = std::chrono::seconds(60);
@@ -69,6 +70,7 @@ struct Settings {
   std::string node_eviction_rate_text_ = "0.1";
   std::string secondary_node_eviction_rate_text_ = "0.01";
   std::string unhealthy_zone_threshold_text_ = "0.55";
+  std::string requests_per_second_text_ = "20";
   std::string tolerance_text_ = "0.1";
 };
 

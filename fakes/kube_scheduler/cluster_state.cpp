@@ -119,6 +119,7 @@ void ClusterState::set_node(ObjectPointer node) {
   const Json& allocatable = find(*node, {"status", "allocatable"});
   facts.allocatable = read_resources(allocatable);
   facts.pods_max = allocatable.contains("pods") ? quantity_units(allocatable["pods"]) : 0;
+  if (facts.node == nullptr) present_.nodes.clear();
   facts.node = std::move(node);
 }
 
@@ -127,6 +128,7 @@ void ClusterState::remove_node(const std::string& name) {
   if (found == nodes_.end()) return;
   // Its pods may be told gone later than the node: keep their record until then.
   found->second.node = nullptr;
+  present_.nodes.clear();
   if (found->second.pods.empty()) nodes_.erase(found);
 }
 
@@ -160,8 +162,9 @@ void ClusterState::forget(const std::string& pod_key) {
   if (is_assumed(pod_key)) remove_pod(pod_key);
 }
 
-std::vector<const NodeFacts*> ClusterState::nodes() const {
-  std::vector<const NodeFacts*> present;
+const std::vector<const NodeFacts*>& ClusterState::nodes() const {
+  std::vector<const NodeFacts*>& present = present_.nodes;
+  if (!present.empty()) return present;
   present.reserve(nodes_.size());
   for (const auto& [name, facts] : nodes_) {
     if (facts.node != nullptr) present.push_back(&facts);

@@ -70,6 +70,9 @@ struct NodeFacts {
   const std::string& name() const { return client::name_of(*node); }
 };
 
+/// The search for feasible nodes ends at so many, as the real scheduler's does with the lowest percentageOfNodesToScore.
+inline constexpr std::size_t scored_nodes_max = 100;
+
 class ClusterState {
  public:
   void set_node(ObjectPointer node);
@@ -81,13 +84,21 @@ class ClusterState {
   void forget(const std::string& pod_key);
   bool is_assumed(const std::string& pod_key) const { return assumed_.count(pod_key) != 0; }
   /// Nodes that exist, in name order.
-  std::vector<const NodeFacts*> nodes() const;
+  const std::vector<const NodeFacts*>& nodes() const;
   const NodeFacts* node(const std::string& name) const;
 
  private:
   std::map<std::string, NodeFacts> nodes_;
   std::map<std::string, std::string> node_of_pod_;
   std::set<std::string> assumed_;
+  /// Points into nodes_, so a copy of the state begins without it.
+  struct Present {
+    Present() = default;
+    Present(const Present&) {}
+    Present& operator=(const Present&) = delete;
+    std::vector<const NodeFacts*> nodes;
+  };
+  mutable Present present_;
 };
 
 }  // namespace skidpad::fakes::kube_scheduler

@@ -46,6 +46,8 @@ class PodFilter {
   /// The references must outlive the filter.
   PodFilter(const PodFacts& pod, const ClusterState& cluster, const NamespaceLabels& namespaces, const VolumeBinding* volumes = nullptr);
   std::optional<Refusal> check(const NodeFacts& node) const;
+  /// The one node that the pod names; "" if it names none or several.
+  std::string only_node() const { return only_nodes_ && only_nodes_->size() == 1 ? *only_nodes_->begin() : ""; }
 
  private:
   struct SpreadConstraint {

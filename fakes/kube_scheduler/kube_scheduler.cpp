@@ -62,6 +62,7 @@ Task<int> kube_scheduler_main(Runtime& runtime, std::vector<std::string> argumen
   flags.add("kubeconfig", options.kubeconfig, "where the API server is and who we are");
   flags.add("config", options.config, "KubeSchedulerConfiguration file");
   options.server.add_to(flags);
+  flags.accept("kube-api-qps", "no effect on this implementation");
   options.leader_election.add_to(flags);
   flags.accept("pod-max-in-unschedulable-pods-duration", "five minutes here");
   flags.accept("write-config-to", "not written");

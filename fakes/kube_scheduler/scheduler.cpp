@@ -221,7 +221,14 @@ Task<void> Scheduler::schedule(PodFactsPointer pod) {
   Refusals refusals;
   std::map<std::string, std::size_t> count_by_reason;
   PluginSet plugins = 0;
-  for (const NodeFacts* node : nodes) {
+  if (nodes.size() <= scored_nodes_max) next_node_ = 0;
+  const std::string promised = text_at(*pod->pod, {"status", "nominatedNodeName"});
+  // What it was promised it takes, if it can; and the pod of a DaemonSet needs no search.
+  const NodeFacts* const known = cluster_.node(promised.empty() ? filter.only_node() : promised);
+  const bool is_placed = known != nullptr && !check_beside_nominated(*pod, filter, *known);
+  if (is_placed) feasible.push_back(known);
+  for (std::size_t tried = 0; !is_placed && tried < nodes.size() && feasible.size() < scored_nodes_max; ++tried) {
+    const NodeFacts* const node = nodes[next_node_++ % nodes.size()];
     auto refusal = check_beside_nominated(*pod, filter, *node);
     if (!refusal) {
       feasible.push_back(node);
@@ -232,13 +239,6 @@ Task<void> Scheduler::schedule(PodFactsPointer pod) {
     refusals.emplace(node->name(), std::move(*refusal));
   }
   if (!feasible.empty()) {
-    // What it was promised it takes, if it can.
-    const std::string promised = text_at(*pod->pod, {"status", "nominatedNodeName"});
-    for (const NodeFacts* node : feasible) {
-      if (node->name() != promised) continue;
-      feasible = {node};
-      break;
-    }
     std::string node = choose(*pod, feasible);
     std::vector<VolumeBinding::Step> steps = volumes.steps_on(*cluster_.node(node)->node);
     nominated_.erase(pod->key);

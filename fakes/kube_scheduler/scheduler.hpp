@@ -62,6 +62,7 @@ class Scheduler final : private NamespaceLabels {
   std::map<std::string, Nomination> nominated_;   ///< waiting pods that preempted others, by key
   runtime::TaskGroup* tasks_ = nullptr;
   bool synced_ = false;
+  std::size_t next_node_ = 0;  ///< where the next search for feasible nodes begins
 };
 
 }  // namespace skidpad::fakes::kube_scheduler

@@ -122,8 +122,8 @@ std::vector<SoftConstraint> soft_constraints(const PodFacts& pod, const SpreadPe
 }
 
 bool counts_for(const SoftConstraint& constraint, const PodFacts& pod, const PodFacts& other) {
-  if (other.namespace_name != pod.namespace_name || client::is_deleting(*other.pod)) return false;
   if (constraint.same_controller && other.controller_uid != pod.controller_uid) return false;
+  if (other.namespace_name != pod.namespace_name || client::is_deleting(*other.pod)) return false;
   for (const Selector& selector : constraint.selectors) {
     if (!selector.matches(other.labels())) return false;
   }
@@ -139,7 +139,7 @@ Scores spread_scores(const PodFacts& pod, const Nodes& nodes, const ClusterState
       if (!value.empty()) counts[value] = 0;
     }
     if (counts.empty()) continue;
-    for (const NodeFacts* node : cluster.nodes()) {
+    for (const NodeFacts* node : constraint.topology_key == hostname_label ? nodes : cluster.nodes()) {
       const auto count = counts.find(label(*node->node, constraint.topology_key));
       if (count == counts.end()) continue;
       for (const auto& [key, other] : node->pods) {
@@ -229,7 +229,7 @@ Scores image_scores(const PodFacts& pod, const Nodes& nodes, const ClusterState&
     }
     return false;
   };
-  const auto all = cluster.nodes();
+  const Nodes& all = nodes.size() < scored_nodes_max ? cluster.nodes() : nodes;  // a sample of a large cluster
   for (const std::string& image : wanted) {
     double bytes = 0;
     for (const NodeFacts* node : all) {

@@ -23,7 +23,7 @@ deadline: "10m"
 }
 
 TEST(ClusterSize, NoTwoNodesOfTheLargestTopologyShareAnAddress) {
-  const cluster::ClusterPlan plan = cluster::plan_cluster({.topology = cluster::TopologyType::separated_planes, .etcd_count = 7, .control_plane_count = 9, .worker_count = 500});
+  const cluster::ClusterPlan plan = cluster::plan_cluster({.topology = cluster::TopologyType::separated_planes, .etcd_count = 7, .control_plane_count = 9, .worker_count = 2000});
   std::set<std::string> pod_networks, addresses;
   for (const cluster::NodePlan& node : plan.nodes) {
     EXPECT_TRUE(runtime::is_ipv4(node.pod_cidr.substr(0, node.pod_cidr.find('/')))) << node.pod_cidr;

@@ -44,7 +44,7 @@ void ComponentServerOptions::add_to(runtime::Flags& flags) {
   for (const char* name : {"contention-profiling", "profiling", "show-hidden-metrics-for-version", "disabled-metrics",
                            "allow-metric-labels", "allow-metric-labels-manifest", "logging-format", "log-flush-frequency",
                            "log-json-info-buffer-size", "log-json-split-stream", "log-text-info-buffer-size", "log-text-split-stream",
-                           "vmodule", "v", "feature-gates", "kube-api-burst", "kube-api-qps",
+                           "vmodule", "v", "feature-gates", "kube-api-burst",
                            "kube-api-content-type", "master"}) {
     flags.accept(name, "no effect on this implementation");
   }

@@ -94,6 +94,7 @@ const std::vector<ComponentFlag>& component_flags() {
       {manager, "use-service-account-credentials", 'b', 0, 0},
       {manager, "node-monitor-period", 'd', 0, 0},
       {manager, "node-monitor-grace-period", 'd', 0, 0},
+      {manager, "kube-api-qps", 'i', 0, 0},
       {manager, "kube-api-content-type", 's', 0, 0},
       {manager, "leader-elect", 'b', 0, 0},
       {manager, "leader-elect-lease-duration", 'd', 0, 0},

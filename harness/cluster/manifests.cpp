@@ -252,6 +252,8 @@ Json controller_manager_manifest(const ClusterSpec& spec, const NodePlan& node) 
       .add("use-service-account-credentials", "true")
       .add("node-monitor-period", format_go_duration(timers.node_monitor_period))
       .add("node-monitor-grace-period", format_go_duration(timers.node_monitor_grace_period));
+  // The default of 20 suits 100 nodes. With it, a larger cluster would take ever longer to start its pods.
+  if (spec.worker_count > 100) command.add("kube-api-qps", std::to_string(spec.worker_count / 5));
   add_content_type(command, spec);
   add_leader_election(command, timers);
   Json pod = static_pod(spec, "kube-controller-manager", command.command());

@@ -29,10 +29,13 @@ bool is_mirror(const Json& pod) { return find(pod, {"metadata", "annotations", "
 bool is_named_on(const Store& store, const std::string& node, const std::string& object_namespace,
                  const std::function<bool(const Json& pod)>& names) {
   bool named = false;
-  store.visit("/registry/pods/" + object_namespace + "/", [&](const ObjectPtr& each) {
+  const auto look = [&](const ObjectPtr& each) {
     const Json& pod = each->value();
     named = named || (runs_on(pod, node) && !is_mirror(pod) && names(pod));
-  });
+  };
+  const std::string prefix = "/registry/pods/" + object_namespace + "/";
+  if (store.is_large()) std::ranges::for_each(store.pods_on(node, prefix), look);
+  else store.visit(prefix, look);
   return named;
 }
 

@@ -34,9 +34,9 @@ constexpr runtime::Duration bookmark_interval_of_events = std::chrono::minutes(1
 constexpr runtime::Duration bookmark_lead = std::chrono::seconds(2);
 
 /// A client that goes away while nothing happens must not leave its watch behind.
-Task<void> notice_disconnect(runtime::Event& disconnected, runtime::Event& wake) {
+Task<void> notice_disconnect(runtime::Event& disconnected, runtime::Event* const& wake) {
   co_await disconnected.wait();
-  wake.notify_all();
+  wake->notify_all();
 }
 
 /// When the definition of a kind changes, the watches of it end, and their clients list anew.
@@ -223,9 +223,12 @@ Task<void> Lists::watch(Request& request, runtime::HttpResponder& responder, boo
   } leaving{running};
   ++running;
   bool redefined = false;
+  const std::string node = selected_node(resource, options);
+  runtime::Event node_changed;
+  runtime::Event* wake = &events.changed();
   runtime::StopState& stop = co_await runtime::CurrentStop();
   runtime::TaskGroup side(stop);
-  side.spawn("notice_disconnect", notice_disconnect(responder.disconnected(), events.changed()));
+  side.spawn("notice_disconnect", notice_disconnect(responder.disconnected(), wake));
   if (resource.custom) side.spawn("notice_redefinition", notice_redefinition(context_.store, resource, events.changed(), redefined));
 
   for (;;) {
@@ -271,7 +274,10 @@ Task<void> Lists::watch(Request& request, runtime::HttpResponder& responder, boo
       if (context_.store.revision() >= not_before) pending = bookmark_of(false);
       continue;
     }
-    co_await events.changed().wait_until(context_.runtime, options.bookmarks ? std::min(deadline, bookmark_due) : deadline);
+    const runtime::Instant due = options.bookmarks ? std::min(deadline, bookmark_due) : deadline;
+    if (!node.empty() && context_.store.is_large()) wake = &node_changed;
+    if (wake == &node_changed) position = co_await events.wait_for_node(node, node_changed, context_.runtime, due);
+    else co_await wake->wait_until(context_.runtime, due);
   }
   (void)co_await responder.end_stream();
 }

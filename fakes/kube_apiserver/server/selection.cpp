@@ -86,6 +86,12 @@ Task<Stock> stock_after(ServerContext& context, const Request& request, const Li
     stock.objects = context.store.cached_list(request.scope_prefix());
     co_return stock;
   }
+  if (context.store.is_large()) {  // etcd would send everything again for each page
+    if (auto past = context.store.cached_list_at(request.scope_prefix(), token.revision, context.store.stream(request.resource->storage_prefix()))) {
+      stock.objects = std::move(*past);
+      co_return stock;
+    }
+  }
   const std::function<ApiError()> expire = [start = token.start] {  // the rest may be read at the newest state instead
     ApiError error = expired(
         "The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue parameter, or use the continue "
@@ -113,11 +119,19 @@ Task<Stock> stock_at(ServerContext& context, const Request& request, const ListO
     co_await context.store.wait_until_reached(std::stoll(options.version));
   }
   stock.revision = std::max<Revision>(context.store.revision(), 1);
-  stock.objects = context.store.cached_list(request.scope_prefix());
+  const std::string node = context.store.is_large() ? selected_node(*request.resource, options) : "";
+  if (!node.empty() && request.resource->plural == "pods") stock.objects = context.store.pods_on(node, request.scope_prefix());
+  else stock.objects = context.store.cached_list(request.scope_prefix() + node);
   co_return stock;
 }
 
 }  // namespace
+
+std::string selected_node(const Resource& resource, const ListOptions& options) {
+  if (!resource.group.empty() || (resource.plural != "pods" && resource.plural != "nodes")) return "";
+  const auto node = options.fields.exact(resource.plural == "pods" ? "spec.nodeName" : "metadata.name");
+  return node ? *node : "";
+}
 
 Task<Selection> select_objects(ServerContext& context, const Request& request, const ListOptions& options) {
   const Resource& resource = *request.resource;

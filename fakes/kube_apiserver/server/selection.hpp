@@ -12,6 +12,9 @@ struct Selection {
   Json metadata;  ///< of the list: its version, and how to go on
 };
 
+/// The node whose pods or whose Node alone the options select; "" if there is none.
+std::string selected_node(const Resource& resource, const ListOptions& options);
+
 /// Throws ApiError. The request and its options outlive the task.
 Task<Selection> select_objects(ServerContext& context, const Request& request, const ListOptions& options);
 

@@ -128,6 +128,7 @@ void Store::replace_all(std::map<std::string, ObjectPtr> objects, Revision revis
   objects_ = std::move(objects);
   for (auto& [key, object] : objects_) object_by_key_[key] = &object;
   counts_.clear();
+  pod_keys_.reset();
   for (const auto& [key, object] : objects_) ++counts_[prefix_of_key(key)];
   loaded_at_ = revision;
   revision_ = revision;
@@ -137,6 +138,7 @@ void Store::replace_all(std::map<std::string, ObjectPtr> objects, Revision revis
     stream.history_.clear();
     stream.complete_after_ = revision;
     stream.changed_.notify_all();
+    while (!stream.sleepers_.empty()) stream.wake_sleepers(stream.sleepers_.begin()->first);
   }
   advanced_.notify_all();
 }
@@ -211,6 +213,7 @@ void Store::append(const std::string& prefix, StoreEvent event) {
     events.history_bytes_ -= events.history_.front().size_bytes;
     events.history_.pop_front();
   }
+  index_by_node(prefix, events);
   events.changed_.notify_all();
 }
 

@@ -53,9 +53,18 @@ class EventStream {
   /// very revision, of the first of them: a client may have seen only some.
   std::uint64_t position_after(Revision revision) const;
   runtime::Event& changed() { return changed_; }
+  /// For pods and nodes: sleeps through the events of other nodes, until `wake` is notified at the latest. Returns the position to go on from.
+  Task<std::uint64_t> wait_for_node(std::string node, runtime::Event& wake, runtime::Clock& clock, runtime::Instant due);
 
  private:
   friend class Store;
+  struct Sleeper {
+    runtime::Event& wake;
+    std::optional<std::uint64_t> position{};  ///< of the first event that concerns it
+  };
+  /// For the newest event.
+  void wake_sleepers(const std::string& node);
+  std::map<std::string, std::vector<std::weak_ptr<Sleeper>>> sleepers_;  ///< by node
   std::deque<StoreEvent> history_;
   std::size_t history_bytes_ = 0;
   std::uint64_t end_ = 0;
@@ -106,6 +115,12 @@ class Store {
   void visit(const std::string& prefix, Visit&& action) const {
     for (auto at = objects_.lower_bound(prefix); at != objects_.end() && std::string_view(at->first).substr(0, prefix.size()) == prefix; ++at) action(at->second);
   }
+  /// With so many nodes, indexes by node pay for themselves. See large_cluster.cpp.
+  bool is_large() const;
+  /// Those pods of cached_list() that are bound to the node.
+  std::vector<ObjectPtr> pods_on(const std::string& node, const std::string& prefix) const;
+  /// cached_list() as it was at a revision; none if the history does not reach it.
+  std::optional<std::vector<ObjectPtr>> cached_list_at(const std::string& prefix, Revision revision, const EventStream& events) const;
   EventStream& stream(std::string_view prefix);
   std::size_t object_count(const std::string& prefix) const;
 
@@ -157,6 +172,7 @@ class Store {
   /// False if the object cannot be read.
   bool apply(const client::EtcdWatchEvent& event);
   void append(const std::string& key, StoreEvent event);
+  void index_by_node(const std::string& prefix, EventStream& events);
   void replace_all(std::map<std::string, ObjectPtr> objects, Revision revision);
   [[noreturn]] void fail(const runtime::Error& error);
   // encryption.cpp
@@ -176,6 +192,7 @@ class Store {
   std::map<std::string, EventStream> streams_;
   std::unordered_map<std::string_view, EventStream*> stream_by_prefix_;  ///< every request asks for several
   std::map<std::string, std::size_t> counts_;
+  mutable std::optional<std::map<std::string, std::set<std::string>>> pod_keys_;  ///< by node; made when first needed
   std::map<Revision, ObjectPtr> written_;  ///< our own writes whose events have not come yet
   Revision revision_ = 0;
   Revision loaded_at_ = 0;

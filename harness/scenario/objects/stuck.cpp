@@ -1,5 +1,6 @@
 #include "harness/scenario/objects/stuck.hpp"
 
+#include "harness/client/kubernetes/selector.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/objects/readiness.hpp"
 
@@ -20,11 +21,12 @@ class Reader {
  public:
   explicit Reader(client::KubernetesClient& api) : api_(api) {}
 
-  Task<Listed> list(client::ResourceType type, std::string namespace_name, std::string fields = "") {
+  Task<Listed> list(client::ResourceType type, std::string namespace_name, std::string fields = "", std::string labels = "") {
     if (is_silent_) co_return Listed();
     client::ListOptions options;
     options.namespace_name = std::move(namespace_name);
     options.field_selector = std::move(fields);
+    options.label_selector = std::move(labels);
     auto listing = api_.list(type, options);
     auto listed = co_await runtime::with_timeout(api_.runtime(), std::chrono::seconds(3), std::move(listing));
     is_silent_ = !listed && listed.error().code == runtime::ErrorCode::timeout;
@@ -52,6 +54,13 @@ Task<Uids> family_of(Reader& reader, const Json& object) {
     }
   }
   co_return family;
+}
+
+/// "" where only the owners tell.
+std::string pod_selector_of(const Json& object) {
+  if (api_group_of(object) != "apps") return "";
+  const auto selector = client::Selector::from_label_selector(runtime::find(object, {"spec", "selector"}));
+  return selector ? selector.value().to_text() : "";
 }
 
 std::string images_of(const Json& pod) {
@@ -82,7 +91,7 @@ std::vector<std::string> warnings_about(const Uids& family, Listed events) {
   std::erase_if(events, [&](const auto& event) { return !family.contains(text_at(*event, {"involvedObject", "uid"})); });
   std::ranges::stable_sort(events, std::greater(), [](const auto& event) { return std::max({text_at(*event, {"lastTimestamp"}), text_at(*event, {"eventTime"}), text_at(*event, {"series", "lastObservedTime"})}); });
   std::vector<std::string> warnings;
-  std::set<std::string> reasons;
+  std::set<std::string> reasons{"FailedScheduling"};  // a pod that still waits says that itself
   for (const auto& event : events) {
     const std::string reason = text_at(*event, {"reason"});
     if (warnings.size() < warnings_max && reasons.insert(reason).second)
@@ -101,7 +110,7 @@ runtime::Task<history::StuckObject> explain_stuck(client::KubernetesClient& api,
   if (client::uid_of(object).empty()) co_return stuck;
   stuck_objects::Reader reader(api);
   auto family = co_await stuck_objects::family_of(reader, object);
-  const auto pods = co_await reader.list(client::types::pods, stuck.namespace_name);
+  const auto pods = co_await reader.list(client::types::pods, stuck.namespace_name, "", stuck_objects::pod_selector_of(object));
   for (const auto& pod : pods) {
     if (stuck.pods.size() == stuck_objects::pods_max || !stuck_objects::belongs_to(*pod, family) || readiness_of(*pod).ready) continue;
     family.insert(client::uid_of(*pod));

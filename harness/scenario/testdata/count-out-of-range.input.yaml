@@ -6,7 +6,7 @@ topology:
   type: overlapping-planes
   etcd: 3
   control_plane: 3
-  workers: 501
+  workers: 2001
 
 steady_state:
   hold: "5s"

@@ -50,6 +50,13 @@ std::string plane_of_pod(const Json& pod) {
   return text_at(labels, {"tier"}) == "control-plane" || controller ? "control-plane" : "";
 }
 
+bool chooses_its_plane(const Json& pod) {
+  const auto opens_a_plane = [](const Json& toleration) { return text_at(toleration, {"key"}).empty() || text_at(toleration, {"key"}).starts_with("node-role.kubernetes.io/"); };
+  const Json& tolerations = runtime::list_at(pod, {"spec", "tolerations"});
+  const std::string selection = runtime::find(pod, {"spec", "nodeSelector"}).dump() + runtime::find(pod, {"spec", "affinity", "nodeAffinity"}).dump();
+  return std::any_of(tolerations.begin(), tolerations.end(), opens_a_plane) || selection.find("node-role.kubernetes.io/") != std::string::npos;
+}
+
 PlacementWatch::PlacementWatch(runtime::Runtime& runtime, client::Informer& nodes, client::Informer& pods, history::Recorder& recorder, runtime::Instant start)
     : nodes_(nodes), pods_(pods), log_(runtime, recorder, start) {
   client::InformerHandler pod_handler;
@@ -60,6 +67,7 @@ PlacementWatch::PlacementWatch(runtime::Runtime& runtime, client::Informer& node
   const auto tell_all = [this] {
     for (const auto& [key, pod] : pods_.store().objects()) tell(pod);
   };
+  nodes.add_handler(client::on_any_change([this](const ObjectPointer&) { hosts_.clear(); }));
   client::InformerHandler node_handler;
   node_handler.added = [tell_all](const ObjectPointer&) { tell_all(); };
   node_handler.updated = [tell_all](const ObjectPointer& before, const ObjectPointer& node) {
@@ -71,13 +79,19 @@ PlacementWatch::PlacementWatch(runtime::Runtime& runtime, client::Informer& node
 void PlacementWatch::tell(const ObjectPointer& pod) {
   const std::string plane = plane_of_pod(*pod), name = text_at(*pod, {"spec", "nodeName"});
   if (plane.empty()) return;
+  if (is_users && is_users(*pod)) {
+    if (name.empty()) scheduled_.insert(client::uid_of(*pod));
+    if (!scheduled_.contains(client::uid_of(*pod)) || client::namespace_of(*pod) == "kube-system" || chooses_its_plane(*pod)) return tell_gone(pod);
+  }
   suites::core::Placement seen{.plane = plane, .node = name};
   if (name.empty()) {
     const auto& nodes = nodes_.store().objects();
-    seen.hosts = std::count_if(nodes.begin(), nodes.end(), [this, &plane](const auto& entry) {
+    const auto [hosts, is_new] = hosts_.try_emplace(plane);
+    if (is_new) hosts->second = std::count_if(nodes.begin(), nodes.end(), [this, &plane](const auto& entry) {
       const auto planes = planes_among(nodes_, *entry.second);
       return std::find(planes.begin(), planes.end(), plane) != planes.end();
     });
+    seen.hosts = hosts->second;
     seen.reason = text_at(client::condition_of(*pod, "PodScheduled"), {"message"});
   } else {
     const ObjectPointer node = nodes_.store().find(name);

@@ -10,10 +10,16 @@ namespace skidpad::scenario {
 /// By its labels; "" for what is of no plane, as the network's and other people's pods beside the control plane's.
 std::string plane_of_pod(const Json& pod);
 
+/// Whether its own spec may put it beside the workers: it selects nodes by their role, or tolerates the taint of a role.
+bool chooses_its_plane(const Json& pod);
+
 class PlacementWatch {
  public:
   /// Both informers outlive it and have not started yet.
   PlacementWatch(runtime::Runtime& runtime, client::Informer& nodes, client::Informer& pods, history::Recorder& recorder, runtime::Instant start);
+
+  /// A pod of the user's belongs to no plane if it chooses its own, or is in kube-system.
+  std::function<bool(const Json& pod)> is_users;
 
  private:
   void tell(const client::ObjectPointer& pod);
@@ -21,7 +27,9 @@ class PlacementWatch {
 
   client::Informer& nodes_;
   client::Informer& pods_;
+  std::map<std::string, std::int64_t> hosts_;  ///< by plane; counted again when a node has changed
   ChangeLog log_;
+  std::set<std::string> scheduled_;  ///< UIDs of users' pods that were seen without a node: the others may have named theirs
 };
 
 }  // namespace skidpad::scenario

@@ -94,6 +94,8 @@ TEST(ProxiedController, IsKilledAtItsSecondWriteAndNoOtherProcessIs) {
   EXPECT_EQ(std::ranges::count_if(trial.calls("fencer", ""), is_earlier_write), 1);
   EXPECT_THAT(fault.blast_radius, ::testing::Contains("Pod/default/" + text_at(held[0].fields, {"pod"})));
   EXPECT_THAT(fault.witnesses.at(0).evidence, ::testing::MatchesRegex("[^;]* is gone"));
+  EXPECT_NE(trial.texts.trace.find("no pod renews the Lease default/fencer"), std::string::npos);
+  EXPECT_EQ(trial.texts.trace.find("no pod renews the Lease default/other"), std::string::npos);
   EXPECT_EQ(trial.texts.trace.find("classified"), std::string::npos);
   EXPECT_TRUE(trial.texts.trace == Trial("{kind: kill_at_write, process: fencer, write: 2}").texts.trace);
 }

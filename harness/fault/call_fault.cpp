@@ -16,15 +16,17 @@ using namespace std::chrono_literals;
 
 // What a caller sees of each trouble; "" for nothing.
 
-Task<std::string> see_old_list(KubernetesClient& caller) {
+/// @param other  who asks for the newest; null: the caller itself, from the cache, which only skidpad's own server keeps current
+Task<std::string> see_old_list(KubernetesClient& caller, KubernetesClient* other) {
+  KubernetesClient& untroubled = other != nullptr ? *other : caller;
   constexpr int looks_max = 20;
   std::string first;
   for (int look = 0; look < looks_max; ++look) {  // leaders renew their Leases meanwhile
     if (look > 0) co_await caller.runtime().sleep_for(500ms);
     auto listed = co_await caller.list(client::types::namespaces);
     client::ListOptions any;
-    any.resource_version = "0";
-    auto newest = co_await caller.list(client::types::namespaces, std::move(any));
+    if (other == nullptr) any.resource_version = "0";
+    auto newest = co_await untroubled.list(client::types::namespaces, std::move(any));
     if (listed && newest && std::stoll(listed.value().resource_version) < std::stoll(newest.value().resource_version)) {
       co_return "a list is of revision " + listed.value().resource_version + " when the newest is " + newest.value().resource_version;
     }
@@ -68,7 +70,7 @@ Json for_servers(const Order& order) {
 class CallFault final : public ServersFault {
  public:
   explicit CallFault(const Order& order)
-      : ServersFault(TroubledServers(order, for_servers(order))), trouble_(order.settings.text("how")), program_(order.program) {}
+      : ServersFault(TroubledServers(order, for_servers(order))), trouble_(order.settings.text("how")), program_(order.program), beside_proxy_(order.scene.proxied != nullptr ? &order.scene.admin : nullptr) {}
 
   Task<void> uphold() override { return servers().keep_telling(); }
   std::optional<CallCounts> calls_hit() const override { return hits_all_alike(trouble_) ? std::nullopt : ServersFault::calls_hit(); }
@@ -88,13 +90,14 @@ class CallFault final : public ServersFault {
 
  private:
   Task<std::string> seen_by(KubernetesClient& caller) const {
-    if (trouble_ == "lists_late") return see_old_list(caller);
+    if (trouble_ == "lists_late") return see_old_list(caller, beside_proxy_);
     if (trouble_ == "pages_expire") return see_expired_page(caller);
     if (trouble_ == "events_late" || trouble_ == "events_stop") return see_late_event(caller);
     return see_refused_change(caller);
   }
 
   std::string trouble_, program_;
+  KubernetesClient* beside_proxy_;
 };
 
 constexpr std::array call_troubles{
@@ -126,7 +129,7 @@ namespace types {
 FaultType disturb_calls() {
   return {.word = "disturb_calls",
           .about = "errors or delays are injected into a process's calls to the API; needs a controller of yours, or skidpad's own kube-apiserver",
-          .details = "All values of `how` except `lists_late` are within the API's contract; real API servers return stale lists only for `resourceVersion=0`. The run reports which calls it failed.",
+          .details = "All values of `how` except `lists_late` are within the API's contract; real API servers return stale lists only for `resourceVersion=0`. Behind skidpad's proxy, `lists_late` and `pages_expire` also hit those, and streaming lists are refused so that informers fall back to lists. The run reports which calls it failed.",
           .witness = "a test call as that process",
           .takes_process = true,
           .during_creation = true,

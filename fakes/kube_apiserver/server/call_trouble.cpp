@@ -174,6 +174,13 @@ bool CallTrouble::means(const Rule& rule, const HttpRequest& request) const {
   return rule.is_from_there(request) && (program_of(request) == rule.program || host_.is_of_program(request, rule.program));
 }
 
+std::string_view CallTrouble::trouble_of_lists(const HttpRequest& request) const {
+  for (const auto& [id, rule] : rules_) {
+    if ((rule->kind == Kind::lists_late || rule->kind == Kind::pages_expire) && rule->until > runtime_.now() && means(*rule, request)) return rule->word;
+  }
+  return "";
+}
+
 bool CallTrouble::overtakes_held_write(const HttpRequest& request, const RequestInfo& info) const {
   const auto holds = [&](const auto& rule) { return rule.second->until > runtime_.now() && (rule.second->held.contains(request.remote.address) || rule.second->about_to_be_held.contains(request.remote.address)); };
   return std::ranges::any_of(rules_, holds) && is_write(info) && !is_routine(host_, info);

@@ -42,6 +42,8 @@ class CallTrouble {
   bool concerns(const runtime::HttpRequest& request) const;
   /// @param serve  answers what gets through
   Task<void> handle(const runtime::HttpRequest& request, runtime::HttpResponder& responder, const runtime::HttpHandler& serve, Met* met = nullptr);
+  /// The word of what this caller's lists meet; "" for nothing.
+  std::string_view trouble_of_lists(const runtime::HttpRequest& request) const;
   /// Whether this is a write of a caller that has another one held back.
   bool overtakes_held_write(const runtime::HttpRequest& request, const RequestInfo& info) const;
 

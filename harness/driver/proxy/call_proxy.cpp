@@ -47,6 +47,22 @@ std::string body_as_json(const HttpRequest& request) {
   }
 }
 
+std::string without_any_version(const HttpRequest& request) {
+  const api::Query query = runtime::parse_query(request.query());
+  if (api::query_value(query, "resourceVersion") != "0") return request.target;
+  std::string kept;
+  for (const auto& [key, value] : query) {
+    if (!key.starts_with("resourceVersion")) kept += (kept.empty() ? "?" : "&") + runtime::percent_encode(key) + "=" + runtime::percent_encode(value);
+  }
+  return std::string(request.path()) + kept;
+}
+
+/// As a server without that feature answers.
+runtime::HttpResponse no_streaming_lists() {
+  const api::ApiError error(422, "Invalid", "sendInitialEvents is forbidden for watch unless the WatchList feature gate is enabled");
+  return {error.code, {{"Content-Type", "application/json"}}, error.status().dump()};
+}
+
 class ListeningProxy final : public CallProxy {
  public:
   ListeningProxy(client::KubernetesClient& admin, CallProxyOptions options)
@@ -192,6 +208,16 @@ class ListeningProxy final : public CallProxy {
   }
 
   Task<void> serve(OpenCall& open, HttpResponder& responder) {
+    // The informers of client-go never send the plain lists that these faults hit.
+    if (const std::string_view trouble = trouble_.trouble_of_lists(open.request); !trouble.empty()) {
+      if (open.info.verb == "list") open.request.target = without_any_version(open.request);
+      if (api::query_flag(runtime::parse_query(open.request.query()), "sendInitialEvents")) {
+        runtime::HttpResponse refusal = no_streaming_lists();
+        open.met = {trouble, refusal.status};
+        (void)co_await responder.send(std::move(refusal));
+        co_return;
+      }
+    }
     const runtime::HttpHandler pass_on = std::bind_front(&ListeningProxy::relay, this, std::ref(open));
     if (trouble_.concerns(open.request)) co_await trouble_.handle(open.request, responder, pass_on, &open.met);
     else co_await relay(open, open.request, responder);

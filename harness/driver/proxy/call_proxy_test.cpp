@@ -77,6 +77,14 @@ TEST_P(CallProxyOnSockets, TakesOrdersOnlyWithItsCertificate) {
   EXPECT_EQ(calls.back().injected, "failing");
 }
 
+TEST_P(CallProxyOnSockets, MakesTheListsOfInformersLateToo) {
+  client::KubernetesClient harness(real, lab->proxy->for_faults());
+  ASSERT_TRUE(wait(harness.raw("PUT", "/debug/call-trouble/a", R"j({"trouble":"lists_late","addresses":["(leader)"]})j")));
+  EXPECT_EQ(wait(caller->request({.target = "/api/v1/pods?watch=true&sendInitialEvents=true"})).value().status, 422);
+  EXPECT_EQ(wait(caller->request({.target = "/api/v1/pods?limit=500&resourceVersion=0"})).value().status, 200);
+  EXPECT_EQ(calls.back().injected, "lists_late");
+}
+
 TEST_P(CallProxyOnSockets, EndsAWatchAsTheServerDoes) {
   auto whole = wait(caller->open_stream({.target = "/api/v1/pods?watch=1"})).value();
   EXPECT_EQ(wait(whole.read_line()).value(), "event");

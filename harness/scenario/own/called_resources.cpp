@@ -8,6 +8,9 @@ namespace skidpad::scenario {
 namespace {
 
 bool is_in_bundled_role(const RunContext& run, const std::string& resource) {
+  for (const std::string kept : {"etcdclusters", "etcdbackups", "etcdrestores"}) {  // their role has a wildcard
+    if (run.plan.scenario.controllers.kept_etcd() && (resource == kept || resource == kept + "/status")) return true;
+  }
   for (const Json& object : run.assets.objects) {
     for (const Json& rule : runtime::list_at(object, {"rules"})) {
       const Json& resources = runtime::list_at(rule, {"resources"});

@@ -190,6 +190,18 @@ Task<void> OwnControllers::prepare() {
   if (!run_.plan.scenario.controllers.own.empty()) co_await start_scraper();
 }
 
+void OwnControllers::add_conditions(std::vector<Condition>& conditions) const {
+  for (const WatchedController& controller : controllers_) {
+    if (auto condition = controller.leadership()) conditions.push_back(std::move(*condition));
+  }
+}
+
+void OwnControllers::begin_in_steady_state() {
+  for (WatchedController& controller : controllers_) {
+    if (run_.plan.scenario.controllers.find_own(controller.named().name) != nullptr) controller.settle_lease();
+  }
+}
+
 std::vector<workload::ScrapeTarget> OwnControllers::scrape_targets() const {
   std::vector<workload::ScrapeTarget> targets;
   for (const OwnDeployment& named : run_.plan.scenario.controllers.own) {

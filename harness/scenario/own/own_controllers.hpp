@@ -26,6 +26,8 @@ class OwnControllers final : public Watcher {
   void adjust_manifest(Json& object) override;
   Task<void> after_install() override;
   Task<void> prepare() override;
+  void add_conditions(std::vector<Condition>& conditions) const override;
+  void begin_in_steady_state() override;
   Task<void> audit() override;
 
  private:

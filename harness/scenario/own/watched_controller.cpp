@@ -5,6 +5,18 @@ namespace skidpad::scenario {
 using client::ObjectPointer;
 using runtime::text_at;
 
+namespace {
+
+/// Changes when a container ends or starts.
+std::string incarnation_of(const ObjectPointer& pod) {
+  std::string text;
+  if (!pod) return text;
+  for (const Json& status : runtime::list_at(*pod, {"status", "containerStatuses"})) text += runtime::find(status, {"restartCount"}).dump() + runtime::find(status, {"state", "running"}).dump();
+  return text;
+}
+
+}  // namespace
+
 WatchedController::WatchedController(RunContext& run, OwnDeployment named, Calls calls, driver::proxy::CallProxyOptions options)
     : run_(run), named_(std::move(named)), is_recorded_(calls == Calls::recorded), reader_(*run.view) {
   options.seed = run.random.split("proxy of " + named_.name).next();
@@ -78,9 +90,25 @@ Duration WatchedController::own_delay() const {
   return std::chrono::minutes(1) + (named_.conduct.heals_nodes ? run_.plan.resolved(named_.conduct.heals_nodes->unhealthy_after.value_or(TimeSpan())) : Duration::zero());
 }
 
+bool WatchedController::is_led() const {
+  const ObjectPointer pod = find_pod(leader_);
+  return pod && run_.runtime.beat_now() <= renewed_at_ + lease_duration_ && incarnation_of(pod) == renewed_by_;
+}
+
+void WatchedController::settle_lease() {
+  is_lease_settled_ = !leader_.empty() && run_.runtime.beat_now() <= renewed_at_ + lease_duration_;
+  if (is_lease_settled_) named_.lease = lease_;
+}
+
+std::optional<Condition> WatchedController::leadership() const {
+  const bool leads = is_led();
+  if (!is_lease_settled_ || (!leads && pods().empty())) return std::nullopt;
+  return Condition{named_.name + "_leader", leads, leads ? leader_ : "is missing: no pod renews the Lease " + lease_, "a pod that renews the Lease"};
+}
+
 bool WatchedController::lacks_leader() const {
   const std::vector<ObjectPointer> all = pods();
-  return all.empty() || (elects_ ? client::name_of(*all.front()) != leader_ : text_at(*all.front(), {"status", "phase"}) != "Running");
+  return all.empty() || (elects_ ? client::name_of(*all.front()) != leader_ || !is_led() : text_at(*all.front(), {"status", "phase"}) != "Running");
 }
 
 /// A token that is not bound to a pod leaves the address, which is the node's where the pod network masquerades.
@@ -110,7 +138,11 @@ void WatchedController::note_election(const history::ControllerCall& call) {
   elects_ = true;
   if (!call.is_write()) return;
   leader_ = call.holder->empty() ? "" : call.pod;
-  if (!leader_.empty()) lease_duration_ = std::chrono::seconds(call.lease_seconds);
+  if (leader_.empty()) return;
+  lease_ = client::make_key(call.namespace_name, call.name);
+  lease_duration_ = std::chrono::seconds(call.lease_seconds);
+  renewed_at_ = run_.runtime.beat_now();
+  renewed_by_ = incarnation_of(find_pod(leader_));
 }
 
 }  // namespace skidpad::scenario

@@ -39,6 +39,10 @@ class WatchedController final : public fault::ProxiedController {
   bool has_called() const { return calls_ > 0; }
   /// It has no pod that runs, or it elects a leader and has none.
   bool lacks_leader() const;
+  /// A Lease that it holds now is that of its election, whatever others it takes later.
+  void settle_lease();
+  /// That a running process holds that Lease: pods are Ready long before one of them leads again. None without such a Lease, or without pods.
+  std::optional<Condition> leadership() const;
 
   const client::Kubeconfig& proxy() const override { return proxy_->for_faults(); }
   client::ObjectPointer find_pod(const std::string& name) const override;
@@ -50,6 +54,7 @@ class WatchedController final : public fault::ProxiedController {
   bool is_unrouted(const Json& pod) const;
   driver::proxy::Caller identify(driver::proxy::Caller caller, const std::string& source_address) const;
   void note_call(history::ControllerCall call, std::string_view request, std::string_view answer);
+  bool is_led() const;
   void note_election(const history::ControllerCall& call);
 
   RunContext& run_;
@@ -63,7 +68,11 @@ class WatchedController final : public fault::ProxiedController {
   std::int64_t calls_ = 0;
   bool elects_ = false;
   std::string leader_;  ///< its pod
+  std::string lease_;   ///< NAMESPACE/NAME
+  bool is_lease_settled_ = false;
   Duration lease_duration_{};
+  Instant renewed_at_{};
+  std::string renewed_by_;  ///< the state of the leader's containers then
   std::unique_ptr<driver::proxy::CallProxy> proxy_;
 };
 

@@ -25,6 +25,7 @@ constexpr Duration disk_look_interval = 10s;   // as the real eviction manager
 constexpr Duration eviction_grace = 1s;        // of hard thresholds
 
 std::uint64_t bytes_below(runtime::Disk& disk, const std::string& path, int depth = 0) {
+  if (depth == 3 && path.ends_with("/instance")) return 0;  // a container's root, whose links mean nothing out here
   const auto status = disk.status(path);
   if (!status) return 0;
   if (!status.value().is_directory) return status.value().size_bytes;

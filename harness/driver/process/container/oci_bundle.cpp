@@ -1,5 +1,6 @@
 #include "harness/driver/process/container/oci_bundle.hpp"
 
+#include <sched.h>
 #include <sys/mount.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
@@ -12,9 +13,13 @@ namespace {
 
 Json oci_bind(const client::machines::ContainerMount& mount) {
   Json options = Json::array({"rbind"});
-  if (struct statvfs facts{}; mount.is_read_only && ::statvfs(mount.source.c_str(), &facts) == 0) {
-    for (const char* option : {"ro", "nodev", "nosuid"}) options.push_back(option);
-    if ((facts.f_flag & ST_NOEXEC) != 0) options.push_back("noexec");  // a user namespace may not clear it
+  struct statvfs facts{};
+  (void)::statvfs(mount.source.c_str(), &facts);
+  if (mount.is_read_only) facts.f_flag |= ST_RDONLY;
+  // crun clears the protections of the source that are not named.
+  constexpr std::pair<unsigned long, const char*> protections[] = {{ST_RDONLY, "ro"}, {ST_NODEV, "nodev"}, {ST_NOSUID, "nosuid"}, {ST_NOEXEC, "noexec"}};
+  for (const auto& [flag, name] : protections) {
+    if ((facts.f_flag & flag) != 0) options.push_back(name);
   }
   return {{"type", "bind"}, {"source", mount.source}, {"destination", mount.destination}, {"options", options}};
 }
@@ -41,15 +46,22 @@ Json oci_configuration(const ContainerLaunch& launch, const ContainerUser& user)
   return config;
 }
 
+/// Both runtimes look there even if they manage no cgroup. crun is content with an empty tmpfs.
+Result<void> show_read_only_cgroups(const char* type) {
+  if (::access("/sys/fs/cgroup", F_OK) != 0 && ::mount("tmpfs", "/sys", "tmpfs", MS_NODEV, "size=4k") == 0) (void)make_directories("/sys/fs/cgroup");
+  // From the host's cgroup namespace, mounting would change the options of the host's hierarchy.
+  if (::unshare(CLONE_NEWCGROUP) != 0 || ::mount(type, "/sys/fs/cgroup", type, MS_RDONLY | MS_NODEV, nullptr) != 0) return system_error("mount /sys/fs/cgroup");
+  return success();
+}
+
 }  // namespace
 
 Result<std::vector<std::string>> prepare_oci_bundle(const ContainerLaunch& launch, const ContainerUser& user, const std::string& bundle) {
   TRY(mount_copy_on_write(launch.image_root, bundle + "/changes", bundle + "/rootfs"));
   TRY(write_text(bundle + "/config.json", oci_configuration(launch, user).dump(-1, ' ', false, Json::error_handler_t::replace), 0600));
-  // Both runtimes look there even if they manage no cgroup. An empty tmpfs reads as version 1 without controllers.
-  if (::access("/sys/fs/cgroup", F_OK) != 0 && ::mount("tmpfs", "/sys", "tmpfs", MS_NODEV, "size=4k") == 0) (void)make_directories("/sys/fs/cgroup");
-  if (::mount("tmpfs", "/sys/fs/cgroup", "tmpfs", MS_RDONLY | MS_NODEV, "size=4k") != 0) return system_error("mount /sys/fs/cgroup");
-  const char* const without_cgroups = launch.oci_runtime.ends_with("crun") ? "--cgroup-manager=disabled" : "--rootless=true";
+  const bool is_crun = launch.oci_runtime.ends_with("crun");
+  TRY(show_read_only_cgroups(is_crun ? "tmpfs" : "cgroup2"));
+  const char* const without_cgroups = is_crun ? "--cgroup-manager=disabled" : "--rootless=true";
   return std::vector<std::string>{launch.oci_runtime, without_cgroups, "--root", bundle + "/state", "run", "--detach", "--no-new-keyring", "--bundle", bundle, "--pid-file", bundle + oci_pid_file, "container"};
 }
 

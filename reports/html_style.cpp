@@ -30,7 +30,7 @@ p{margin:0 0 10px}code,kbd,pre,.mono{font-family:ui-monospace,SFMono-Regular,Men
 .figures{display:grid;grid-template-columns:repeat(auto-fit,minmax(150px,1fr));border:1px solid var(--line);border-radius:9px;overflow:hidden;margin:18px 0 0}
 .figures div{box-shadow:1px 1px var(--line);padding:11px 14px}.figures dt{color:var(--soft);font-size:12.5px;margin:0}.figures dd{margin:1px 0 0;font-size:19px;font-weight:650;font-variant-numeric:tabular-nums}
 .figures dd small{display:block;font-weight:400;font-size:12.5px;color:var(--soft)}
-.scroll{overflow-x:auto;margin:0 -6px;padding:0 6px}.scroll svg{display:block;min-width:760px;width:100%;height:auto}
+.scroll{overflow-x:auto;margin:0 -6px;padding:0 6px}pre.scroll{margin:0 0 16px;padding:8px 10px;background:var(--wash);border-radius:6px}.scroll svg{display:block;min-width:760px;width:100%;height:auto}
 svg text{font-family:inherit;fill:var(--ink);font-size:12px}svg .soft{fill:var(--soft)}svg .faint{fill:var(--faint)}svg .small{font-size:11px}svg .strong{font-weight:650}
 svg .grid{stroke:var(--line);stroke-width:1}svg .lane{fill:var(--wash)}
 .legend{display:flex;flex-wrap:wrap;gap:4px 16px;color:var(--soft);font-size:12.5px;margin:10px 0 0;padding:0;list-style:none}

@@ -5,6 +5,7 @@
 #include "reports/escape.hpp"
 #include "reports/folded_time.hpp"
 #include "reports/html_parts.hpp"
+#include "reports/own_controllers.hpp"
 
 namespace skidpad::reports {
 namespace {
@@ -51,10 +52,13 @@ class Timeline {
     heading("Layers");
     for (const check::LayerRecovery& layer : judgement_.recovery.layers) layer_lane(layer);
     nodes();
+    calls();
     probes();
     axis();
     return wrap();
   }
+
+  bool has_calls() const { return has_calls_; }
 
  private:
   double x(double seconds) const { return left + std::clamp((axis_.place_of(seconds) - begin_) / range_, 0.0, 1.0) * plot_width; }
@@ -114,7 +118,7 @@ class Timeline {
       label("Fault", height, " style=\"fill:var(--fail)\" class=\"strong\"");
       lane(height);
       const Duration until = fault.healed.value_or(judgement_.run_duration);
-      const std::string what = spaced(fault.kind) + (fault.process.empty() ? "" : " " + fault.process) + " on " + check::listed(fault.targets);
+      const std::string what = spaced(fault.kind) + (fault.process.empty() ? "" : " " + fault.process) + (fault.targets.empty() ? "" : " on " + check::listed(fault.targets));
       bar(fault.injected, until, y_, height, "fill=\"url(#fault)\" stroke=\"var(--fail)\" rx=\"3\"", what + ": injected " + describe(fault.injected) + (fault.healed ? ", healed " + describe(*fault.healed) : ", never reverted"));
       const double begin = x(fault.injected);
       const double room = x(until) - begin;
@@ -218,6 +222,38 @@ class Timeline {
     }
   }
 
+  static constexpr double call_slice_width = 5;
+
+  void call_slice(int index, const CallSlice& slice) {
+    const auto mark = [&](double top, double height, const char* colour) {
+      add("<rect x=\"" + number(left + index * call_slice_width) + "\" y=\"" + number(y_ + top) + "\" width=\"4\" height=\"" + number(height) + "\" style=\"fill:var(" + colour + ")\"/>");
+    };
+    add("<g><title>" + escape(describe(slice.time.begin) + ": " + check::counted(slice.calls, "call") + ", " + check::counted(slice.writes, "write") + ", " + check::counted(slice.errors, "error") + "; " + slice.example) + "</title>");
+    const double tall = slice.writes == 0 ? 3 : std::min(14.0, 8 + std::log2(static_cast<double>(slice.writes)));
+    mark(24 - tall, tall, slice.writes == 0 ? "--faint" : "--accent");
+    if (slice.errors > 0) mark(5, 4, "--fail");
+    if (slice.injected > 0) mark(0, 4, "--p2");
+    add("</g>");
+  }
+
+  void calls() {
+    constexpr std::size_t letters_max = 20;
+    const auto slice_of = [this](Duration time) { return runtime::seconds(time) < begin_ ? -1 : static_cast<int>((x(time) - left) / call_slice_width); };
+    std::string controller;
+    for (const CallLane& pod : call_lanes(record_, slice_of)) {
+      const double height = 30;
+      has_calls_ = true;
+      if (std::exchange(controller, pod.controller) != pod.controller) heading(fitting("Calls of " + controller, left - 20));
+      add("<g><title>" + escape(pod.pod) + "</title>");
+      label(pod.pod.size() > letters_max ? "…" + pod.pod.substr(pod.pod.size() - letters_max + 1) : pod.pod, height, " class=\"small\"");
+      add("</g>");
+      lane(height);
+      for (const check::Interval time : pod.leading) bar(time.begin, time.end, y_ + 26, 4, "style=\"fill:var(--p3)\"", pod.pod + " holds the Lease, " + describe(time.begin) + " to " + describe(time.end));
+      for (const auto& [index, slice] : pod.slices) call_slice(index, slice);
+      y_ += height + 4;
+    }
+  }
+
   void probes() {
     if (judgement_.probes.empty()) return;
     heading("Probes");
@@ -294,6 +330,7 @@ class Timeline {
   double end_ = 0;
   double range_ = 1;
   double y_ = 0;
+  bool has_calls_ = false;
   std::string body_;
   std::vector<double> fault_marks_;
 };
@@ -332,7 +369,16 @@ std::string timeline_svg(const RunRecord& record, const check::Judgement& judgem
   entry("<rect width=\"16\" height=\"12\" fill=\"url(#missing)\" stroke=\"var(--fail)\"/>", "missing or not ready");
   entry("<rect width=\"16\" height=\"12\" style=\"fill:var(--ready)\"/>", "ready, answered");
   entry("<path d=\"M8 1l5 10h-10z\" style=\"fill:var(--ink)\"/>", "independent witness");
-  return Timeline(record, judgement).draw() + legend + "</ul>";
+  Timeline timeline(record, judgement);
+  const std::string drawing = timeline.draw();
+  if (timeline.has_calls()) {
+    entry("<path d=\"M6 9h4v3h-4z\" style=\"fill:var(--faint)\"/>", "reads, Leases, Events");
+    entry("<path d=\"M6 2h4v10h-4z\" style=\"fill:var(--accent)\"/>", "writes");
+    entry("<path d=\"M6 4h4v4h-4z\" style=\"fill:var(--fail)\"/>", "errors");
+    entry("<path d=\"M6 0h4v4h-4z\" style=\"fill:var(--p2)\"/>", "injected");
+    entry("<path d=\"M0 8h16v4h-16z\" style=\"fill:var(--p3)\"/>", "holds the Lease");
+  }
+  return drawing + legend + "</ul>";
 }
 
 std::string recovery_bars_svg(const check::Judgement& judgement) {

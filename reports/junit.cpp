@@ -1,5 +1,6 @@
 #include "harness/runtime/joined.hpp"
 #include "reports/escape.hpp"
+#include "reports/own_controllers.hpp"
 #include "reports/reports.hpp"
 #include "reports/tested_release.hpp"
 #include "reports/waived.hpp"
@@ -32,7 +33,10 @@ std::string junit_xml(const history::RunRecord& record, const check::Judgement& 
   property("timers", record.header.timers.profile);
   property("repeat_command", record.header.repeat_command);
   if (judgement.recovery.recovery_time) property("recovery_seconds", decimal(runtime::seconds(*judgement.recovery.recovery_time), 3));
+  for (const std::string& note : conduct_notes(record)) property("note", note);
   xml += "    </properties>\n";
+  std::vector<Excerpt> excerpts = failure_excerpts(record, judgement, presentation);
+  if (!presentation.own_logs.empty()) excerpts.push_back({"end of " + presentation.own_logs.back().file, presentation.own_logs.back().lines});
   for (const check::Guarantee& guarantee : judgement.guarantees) {
     std::string details;
     for (const std::string& line : guarantee.evidence) details += escape(line) + "\n";
@@ -40,6 +44,9 @@ std::string junit_xml(const history::RunRecord& record, const check::Judgement& 
     if (guarantee.judged_share) details += "judged over " + judged_share(guarantee) + " of the run\n";
     if (guarantee.verdict == check::Verdict::fail) {
       for (const std::string& cause : judgement.causes) details += "stuck: " + escape(cause) + "\n";
+    }
+    if (guarantee.verdict == judgement.verdict && guarantee.verdict != check::Verdict::pass) {
+      for (const Excerpt& excerpt : excerpts) details += escape(excerpt.title + "\n    " + runtime::joined(excerpt.lines, "\n    ")) + "\n";
     }
     const std::string message = " message=\"" + escape(guarantee.reason) + "\"";
     xml += "    <testcase classname=\"" + escape(suite) + "\" name=\"" + escape(guarantee.name) + "\" time=\"0\">";

@@ -24,6 +24,7 @@ struct Presentation {
   std::string directory;                        ///< where the run lies, for people; may be empty
   std::vector<ProgramLog> own_logs{};            ///< of each instance of an own controller, the last to start at the end
   bool verbose = false;                         ///< the terminal lists every guarantee and every waived violation
+  std::vector<ProgramLog> controller_logs{};    ///< of `controllers.own`: FOLDER/CONTROLLER/POD_CONTAINER.log
 };
 
 /// result.json; docs/reference/formats.md has its fields. Absent values are null, so readers need no guessing.

@@ -1,5 +1,6 @@
 #include "harness/check/describe.hpp"
 #include "reports/escape.hpp"
+#include "reports/own_controllers.hpp"
 #include "reports/reports.hpp"
 #include "reports/tested_release.hpp"
 #include "reports/waived.hpp"
@@ -107,6 +108,7 @@ std::string terminal_table(const history::RunRecord& record, const check::Judgem
   text += dimmed(hanging("", printable("Kubernetes " + release.version_text() + ": " + release.description), width), colour);
   for (const std::string& cause : judgement.causes) text += hanging("stuck    ", printable(cause), width);
   text += hanging("", printable(judgement.summary), width) + "\n" + guarantee_rows(judgement, presentation.verbose, colour, width);
+  for (const std::string& note : conduct_notes(record)) text += hanging("note     ", printable(note), width);
   if (judgement.recovery.injected && !judgement.recovery.milestones.empty() && (judgement.recovery.missing.empty() || judgement.recovery.milestones.begin()->first < check::Phase::converged)) {
     text += "\nfrom the fault: ";
     std::string separator;
@@ -126,6 +128,10 @@ std::string terminal_table(const history::RunRecord& record, const check::Judgem
             std::to_string(restore.acknowledged) + " acknowledged writes lost, recovery point " + check::describe(restore.recovery_point) + ", recovery time " +
             (restore.recovery_time ? check::describe(*restore.recovery_time) : std::string("not seen")) + "\n";
   }
+  for (const Excerpt& excerpt : failure_excerpts(record, judgement, presentation)) {
+    text += "\n" + printable(excerpt.title) + "\n";
+    for (const std::string& line : excerpt.lines) text += "    " + printable(line) + "\n";
+  }
   if (judgement.verdict != Verdict::pass && !presentation.own_logs.empty()) {
     constexpr std::size_t lines_max = 10;
     const ProgramLog& log = presentation.own_logs.back();
@@ -135,6 +141,7 @@ std::string terminal_table(const history::RunRecord& record, const check::Judgem
     if (log.lines.empty()) text += "    none\n";
   }
   text += "\n";
+  for (const auto& [pattern, what] : header.images) text += "image    " + printable(pattern) + ": " + printable(what) + "\n";
   if (!header.repeat_command.empty()) text += "repeat   " + printable(header.repeat_command) + "\n";
   if (!presentation.directory.empty()) text += "report   " + printable(presentation.directory) + "/report.html\n";
   return text;

@@ -5,6 +5,7 @@
 #include <span>
 
 #include "harness/check/describe.hpp"
+#include "harness/history/conduct_events.hpp"
 #include "harness/history/control_plane_events.hpp"
 
 namespace skidpad::check {
@@ -38,7 +39,7 @@ void add_node_detection(Terms& terms, const Timers& timers) {
 enum class MachineKnownGone { no, yes };
 
 /// A machine that its provider no longer lists needs no waiting: a NotReady node without a machine cannot come back.
-Floor node_replaced(const Timers& timers, MachineKnownGone gone) {
+Floor node_replaced(const Timers& timers, MachineKnownGone gone, NodeReplacement replacement) {
   Terms terms;
   add_node_detection(terms, timers);
   if (gone == MachineKnownGone::yes) {
@@ -47,7 +48,7 @@ Floor node_replaced(const Timers& timers, MachineKnownGone gone) {
     terms.add("decided", "healer_unhealthy_after " + describe(timers.healer_unhealthy_after), timers.healer_unhealthy_after,
               timers.healer_unhealthy_after + timers.healer_poll_interval);
   }
-  terms.add("converged", "machine_provision_delay " + describe(timers.machine_provision_delay), timers.machine_provision_delay,
+  terms.add("converged", "machine_provision_delay " + describe(timers.machine_provision_delay), replacement == NodeReplacement::perhaps_rebooted ? Duration::zero() : timers.machine_provision_delay,
             timers.machine_provision_delay);
   terms.add("redundancy_back", "kubelet starts, joins and its pods are probed (probe_period " + describe(timers.probe_period) + ")",
             Duration::zero(), timers.node_lease_renew_interval + timers.node_monitor_period + 2 * timers.probe_period);
@@ -130,7 +131,7 @@ std::optional<Floor> floor_of(const FloorFault& fault, const Timers& timers, Nod
   if (fault.effects.has(Effect::node_silent)) {
     const bool is_seen = fault.effects.has(Effect::machine_gone) && replacement == NodeReplacement::by_bundled;
     const MachineKnownGone gone = is_seen ? MachineKnownGone::yes : MachineKnownGone::no;
-    const Floor lasting = replacement != NodeReplacement::none ? node_replaced(timers, gone) : pods_evicted(timers);
+    const Floor lasting = replacement != NodeReplacement::none ? node_replaced(timers, gone, replacement) : pods_evicted(timers);
     if (fault.healed_after && *fault.healed_after < lasting.shortest) return healed_by_harness(timers, *fault.healed_after);
     return lasting;
   }
@@ -225,6 +226,8 @@ Timers recorded_timers(const history::RunRecord& record) {
 NodeReplacement recorded_replacement(const history::RunRecord& record) {
   if (control_plane_patience(record)) return NodeReplacement::by_bundled;
   const auto& replaced = record.header.expectations.nodes_replaced;
+  const auto declares_healer = [](const history::Event& event) { return event.kind == history::ConductAsked::kind && history::typed<history::ConductAsked>(event).heals_nodes; };
+  if (record.header.expectations.remediation_metric.empty() && std::ranges::any_of(record.events, declares_healer)) return by_own_healer(replaced.value_or(0));
   if (!replaced || *replaced <= 0) return NodeReplacement::none;
   return record.header.expectations.remediation_metric.empty() ? NodeReplacement::by_other : NodeReplacement::by_bundled;
 }

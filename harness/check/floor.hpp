@@ -41,7 +41,9 @@ struct FloorFault {
 };
 
 /// By whom. Ours asks the machine provider what became of a machine; another is taken to wait as long as its owner says, whatever happened.
-enum class NodeReplacement { none, by_bundled, by_other };
+enum class NodeReplacement { none, by_bundled, by_other, perhaps_rebooted };
+/// A user's healer that need not order a machine may restart the old one.
+inline NodeReplacement by_own_healer(std::int64_t nodes_replaced) { return nodes_replaced > 0 ? NodeReplacement::by_other : NodeReplacement::perhaps_rebooted; }
 
 /// The floor of one fault, or none where no timer bounds the recovery.
 std::optional<Floor> floor_of(const FloorFault& fault, const history::Timers& timers, NodeReplacement replacement);

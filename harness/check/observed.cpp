@@ -2,7 +2,28 @@
 
 #include <charconv>
 
+#include "harness/history/controller_calls.hpp"
+
 namespace skidpad::check {
+namespace {
+
+/// None if the run has no controller of the user's. Each scrape begins with the sample `up`, whose job is the controller's name.
+std::optional<std::vector<history::MetricSample>> without_users_metrics(const history::RunRecord& record) {
+  std::set<std::string> jobs;
+  for (const history::Event& event : record.events) {
+    if (event.kind == history::CallsBegan::kind) jobs.insert(event.subject);
+  }
+  if (jobs.empty()) return std::nullopt;
+  std::map<std::string, bool> is_users;  ///< by target
+  std::vector<history::MetricSample> kept;
+  for (const history::MetricSample& sample : record.metrics) {
+    if (sample.metric == "up" && sample.labels.contains("job")) is_users[sample.target] = sample.labels.contains("pod") && jobs.contains(sample.labels.at("job"));
+    if (!is_users[sample.target]) kept.push_back(sample);
+  }
+  return kept;
+}
+
+}  // namespace
 
 const Effects premise_effects{
     // What became of machines and their data.
@@ -11,7 +32,7 @@ const Effects premise_effects{
     Effect::restore_asked, Effect::etcd_changed, Effect::object_asked, Effect::node_drained, Effect::pool_changed, Effect::worker_added, Effect::scheduler_unwanted};
 
 Observed::Observed(const history::RunRecord& record, const std::vector<history::FaultInterval>& faults)
-    : header(record.header), timers(header.timers), expected(header.expectations), operations(record.operations), metrics(record.metrics), look(time_to_look(timers)) {
+    : filtered_metrics_(without_users_metrics(record)), header(record.header), timers(header.timers), expected(header.expectations), operations(record.operations), metrics(filtered_metrics_ ? *filtered_metrics_ : record.metrics), all_metrics(record.metrics), look(time_to_look(timers)) {
   for (const history::FaultInterval& fault : faults) {
     premises_.push_back({fault.id, fault.effects.only(premise_effects), fault.targets, {fault.injected, fault.healed.value_or(Duration::max())}, std::ranges::any_of(fault.witnesses, &history::Witness::confirmed)});
     if (fault.effects.has(Effect::time_skipped)) leaps_.push_back({fault.injected, fault.over()});

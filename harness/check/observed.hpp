@@ -71,6 +71,8 @@ class Seen {
 };
 
 class Observed {
+  const std::optional<std::vector<history::MetricSample>> filtered_metrics_;  ///< before `metrics`, which may refer to it
+
  public:
   /// The record outlives it.
   Observed(const history::RunRecord& record, const std::vector<history::FaultInterval>& faults);
@@ -80,7 +82,8 @@ class Observed {
   const history::Timers& timers;
   const history::Expectations& expected;
   const std::vector<history::Operation>& operations;
-  const std::vector<history::MetricSample>& metrics;
+  const std::vector<history::MetricSample>& metrics;  ///< without those of users' controllers, which are judged by their calls
+  const std::vector<history::MetricSample>& all_metrics;
   const Duration look;       ///< time_to_look()
   std::vector<Seen> events;  ///< before the cleanup: from then on the harness itself takes the cluster apart
   Duration end{};            ///< when the cleanup began, or the record ends

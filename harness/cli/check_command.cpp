@@ -7,6 +7,7 @@
 #include <iostream>
 
 #include "harness/check/judge.hpp"
+#include "harness/cli/controller_log_files.hpp"
 #include "harness/cli/own_program.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/printable.hpp"
@@ -53,6 +54,7 @@ int judge_and_report(const std::string& directory, std::optional<runtime::Durati
   presentation.verbose = verbose;
   presentation.directory = directory;
   presentation.own_logs = own_controller_logs(directory);
+  presentation.controller_logs = read_controller_logs(directory);
   try {
     reports::write_reports(directory, record, judgement, presentation);
   } catch (const std::exception& error) {

@@ -6,17 +6,23 @@
 namespace skidpad::cli {
 namespace {
 
-constexpr char controller_logs_folder[] = "controller-logs";
+constexpr char controller_logs_folder[] = "controller-logs", stack_trace_mark[] = "(stack trace)";
 
 std::vector<std::string> end_of_controller_log(const std::filesystem::path& file) {
-  constexpr std::size_t lines_max = 50, line_bytes_max = 1000;
+  constexpr std::size_t lines_max = 50, line_bytes_max = 400;
   constexpr std::streamoff bytes_max = 256 << 10;
   std::ifstream in(file, std::ios::ate);
   in.seekg(std::max<std::streamoff>(0, std::streamoff(in.tellg()) - bytes_max));
   std::vector<std::string> lines;
   for (std::string line; std::getline(in, line);) {
+    // A frame of a Go stack trace is a function, and then its file. The traces would hide the errors that they belong to.
+    if (line.starts_with('\t') && line.find(".go:") != std::string::npos && !lines.empty()) {
+      lines.pop_back();
+      if (lines.empty() || lines.back() != stack_trace_mark) lines.emplace_back(stack_trace_mark);
+      continue;
+    }
     if (lines.size() == lines_max) lines.erase(lines.begin());
-    lines.push_back(line.size() > line_bytes_max ? line.substr(0, line_bytes_max) + "…" : line);
+    lines.push_back(line.size() > line_bytes_max ? line.substr(0, line_bytes_max / 2) + " … " + line.substr(line.size() - line_bytes_max / 2) : line);  // the error often comes last
   }
   return lines;
 }

@@ -55,7 +55,13 @@ const Addon& own_controller() {
       .keys = {{command_key, Need::required, "shell command that starts it; relative paths start at `folder`", command_rule()},
                {folder_key, Need::optional, "its working directory; the scenario's folder when absent", folder_rule()},
                {"replicas", Need::optional, "number of its pods, on control-plane nodes", CountRule{1, 9}, 1U},
-               {patience_key, Need::optional, "how long it waits before it acts on a lost node, which is added to the floor; 0s when absent", language::SpanRule{}}},
+               {patience_key, Need::optional, "how long it waits before it acts on a lost node, which is added to the floor; 0s when absent", language::SpanRule{}},
+               {"max_unhealthy", Need::optional, "as in `heals_nodes` of `own`", language::AmountRule{.all_allowed = false, .share_allowed = true, .count = {1, 5000}}},
+               {"at_once", Need::optional, "as in `heals_nodes` of `own`", CountRule{1, 5000}},
+               {"writes_per_second", Need::optional, "as in `limits` of `own`", CountRule{1, 10'000}},
+               {"rests_within", Need::optional, "as in `limits` of `own`", language::SpanRule{}},
+               {"rests_for", Need::optional, "as in `limits` of `own`", language::SpanRule{}},
+               {"steps_down_within", Need::optional, "as in `limits` of `own`", language::SpanRule{.zero_allowed = true}}},
       .objects = render_own,
   };
   return described;

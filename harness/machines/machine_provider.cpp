@@ -468,6 +468,11 @@ void MachineProvider::count(const HttpRequest& request, const HttpResponse& resp
     const auto wanted = runtime::parse_json(request.body);
     if (wanted) machine = runtime::text_at(wanted.value(), {"name"});
   }
+  if (verb == "delete" || verb == "power" || verb == "reinstall") {
+    const auto body = runtime::parse_json(request.body);
+    const std::string what = verb == "power" && body ? "power " + runtime::text_at(body.value(), {"state"}) : verb;
+    if (response.status < 300 || response.status >= 500) tally_.acted(machine, what, runtime_.now());
+  }
   const bool gone_before = verb == "delete" && response.status == 404;
   tally_.note(machine, verb, response.status < 300 || gone_before, runtime_.now());
 }
@@ -489,6 +494,7 @@ Task<HttpResponse> MachineProvider::respond_known(const HttpRequest& request, Ac
   if (trouble) co_return respond_trouble(request);
   if (requests) {
     if (request.method != "GET") co_return method_not_allowed(request);
+    if (request.target.ends_with("?actions")) co_return json_response(200, tally_.actions(runtime_.now()));
     co_return json_response(200, Json{{"requests", tally_.told(runtime_.now())}, {"exchanges", tally_.exchanges(runtime_.now())}});
   }
   if (trouble_.lists_nothing && machines && access == Access::user && name.empty() && request.method == "GET") co_return json_response(200, Json{{"machines", Json::array()}});

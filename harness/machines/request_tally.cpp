@@ -18,6 +18,18 @@ void RequestTally::note(const std::string& machine, const std::string& verb, boo
   if (asked.failures == 1 || asked.current.end - asked.current.begin > asked.longest.end - asked.longest.begin) asked.longest = asked.current;
 }
 
+void RequestTally::acted(const std::string& machine, const std::string& what, runtime::Instant now) {
+  const bool is_retry = !actions_.empty() && actions_.back().machine == machine && actions_.back().what == what && now - actions_.back().asked < std::chrono::seconds(1);
+  if (!is_retry && actions_.size() < actions_max) actions_.push_back({machine, what, now});
+}
+
+Json RequestTally::actions(runtime::Instant now) const {
+  if (actions_.size() == actions_max) return {};
+  Json list = Json::array();
+  for (const Action& action : actions_) list.push_back({{"machine", action.machine}, {"what", action.what}, {"ago_ms", (now - action.asked) / std::chrono::milliseconds(1)}});
+  return list;
+}
+
 Json RequestTally::told(runtime::Instant now) const {
   Json list = Json::array();
   for (const auto& [of, asked] : asked_) {

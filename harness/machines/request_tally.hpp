@@ -27,7 +27,19 @@ class RequestTally {
   /// A list of machine, program and image, in the order asked; and how many seconds ago: asked_ago and, if it took effect, done_ago.
   Json exchanges(runtime::Instant now) const;
 
+  /// @param what  such as "power off". A retry within a second is no new action.
+  void acted(const std::string& machine, const std::string& what, runtime::Instant now);
+  /// A list of machine, what and ago_ms; null if there were too many to keep.
+  Json actions(runtime::Instant now) const;
+
  private:
+  struct Action {
+    std::string machine, what;
+    runtime::Instant asked{};
+  };
+  static constexpr std::size_t actions_max = 20'000;
+  std::vector<Action> actions_;
+
   struct Exchange {
     std::string machine, program, image;
     runtime::Instant asked{};

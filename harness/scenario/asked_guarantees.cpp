@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/check/guarantee_type.hpp"
+#include "harness/scenario/own/users_pods.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -16,7 +17,7 @@ bool is_met(const Scenario& it, check::Requirement requirement) {
     case check::Requirement::self_hosting: return it.topology.hosting == Hosting::self_hosted;
     case check::Requirement::etcd_in_pods: return it.topology.etcd_in_pods;
     case check::Requirement::certificates_that_end: return it.topology.certificate_lifetime.has_value();
-    case check::Requirement::disruption_budget: return std::any_of(deployments.begin(), deployments.end(), [](const auto& one) { return one.available_min.has_value(); });
+    case check::Requirement::disruption_budget: return brings_applications(it) || std::any_of(deployments.begin(), deployments.end(), [](const auto& one) { return one.available_min.has_value(); });
   }
   return true;
 }
@@ -39,7 +40,8 @@ std::string_view lack_of(check::Requirement requirement) {
 std::vector<std::string> drop_unjudgeable(Scenario& scenario) {
   std::vector<std::string> dropped;
   for (const check::GuaranteeType* type : check::guarantee_types()) {
-    const bool lacks_healer = type->has(check::Trait::about_node_repair) && !scenario.controllers.have(cluster::Duty::replaces_nodes);
+    const bool judges_own_healer = !scenario.controllers.own.empty() && (type->name == "fuse_respected" || type->name == "one_remediation_at_a_time");
+    const bool lacks_healer = !judges_own_healer && type->has(check::Trait::about_node_repair) && !scenario.controllers.have(cluster::Duty::replaces_nodes);
     if (is_met(scenario, type->needs) && !lacks_healer) continue;
     if (std::erase(scenario.expect.guarantees, std::string(type->name)) > 0) dropped.emplace_back(type->name);
   }

@@ -30,9 +30,13 @@ client::EtcdClientOptions etcd_options(const cluster::ClusterAssets& assets) {
   return options;
 }
 
+/// For a pod or a Deployment in the workload's namespace.
+bool is_of_workload(const Json& object, const ViewOptions& options) { return !options.workload_apps || options.workload_apps->contains(text_at(client::labels_of(object), {"app"})) || is_client_pod(object); }
+
 /// Pods of the control plane and controllers tell of layer "controllers"; what runs on every node anyway tells of none.
-std::string_view layer_of(const Json& pod, const std::string& workload_namespace) {
-  if (client::namespace_of(pod) == workload_namespace) return "workload";
+std::string_view layer_of(const Json& pod, const ViewOptions& options) {
+  if (client::namespace_of(pod) == options.workload_namespace && is_of_workload(pod, options)) return "workload";
+  if (options.workload_apps && client::namespace_of(pod) != "kube-system") return "";
   const Json& labels = client::labels_of(pod);
   const std::string component = text_at(labels, {"component"});
   if (component == "kube-scheduler" || component == "kube-controller-manager") return "controllers";
@@ -127,7 +131,7 @@ void ClusterView::watch_nodes() {
 
 void ClusterView::watch_pods() {
   const auto tell = [this](const ObjectPointer& pod, std::string_view change) {
-    const std::string_view layer = layer_of(*pod, options_.workload_namespace);
+    const std::string_view layer = layer_of(*pod, options_);
     if (layer.empty()) return;
     Json extra = {{"node", text_at(*pod, {"spec", "nodeName"})}, {"phase", text_at(*pod, {"status", "phase"})}};
     if (client::is_deleting(*pod)) extra["deleting"] = true;
@@ -283,10 +287,11 @@ Health ClusterView::pods() const {
   Health& health = counted_pods_.emplace();
   health.wanted = options_.stateful_pods;
   for (const auto& [key, deployment] : deployment_informer_.store().objects()) {
-    health.wanted += static_cast<std::size_t>(runtime::integer_at(*deployment, {"spec", "replicas"}, 1));
+    if (is_of_workload(*deployment, options_)) health.wanted += static_cast<std::size_t>(runtime::integer_at(*deployment, {"spec", "replicas"}, 1));
   }
   for (const ObjectPointer& pod : pod_informer_.store().in_namespace(options_.workload_namespace)) {
     const ObjectPointer node = node_informer_.store().find(text_at(*pod, {"spec", "nodeName"}));
+    if (!is_of_workload(*pod, options_)) continue;
     // A pod that claims to be Ready on a node that is not tells of the past.
     if (client::is_pod_ready(*pod) && !client::is_deleting(*pod) && node && client::is_node_ready(*node)) ++health.healthy;
   }
@@ -295,7 +300,7 @@ Health ClusterView::pods() const {
 
 bool ClusterView::is_controller_restarting() const {
   const auto restarts = [this](const ObjectPointer& pod) {
-    if (layer_of(*pod, options_.workload_namespace) != "controllers" || client::is_pod_ready(*pod) || client::is_deleting(*pod) || client::is_pod_finished(*pod)) return false;
+    if (layer_of(*pod, options_) != "controllers" || client::is_pod_ready(*pod) || client::is_deleting(*pod) || client::is_pod_finished(*pod)) return false;
     const std::string node_name = text_at(*pod, {"spec", "nodeName"});
     if (node_name.empty()) return client::condition_status(*pod, "PodScheduled") != "False";
     const ObjectPointer node = node_informer_.store().find(node_name);

@@ -19,6 +19,7 @@ struct ViewOptions {
   std::string workload_namespace = "default";
   Duration poll_interval{};          ///< of etcd members and API servers
   std::size_t stateful_pods = 0;     ///< that the workload wants beside those of its Deployments
+  std::optional<std::set<std::string>> workload_apps;  ///< the workload's labels `app`, where users' pods may share its namespace
   bool has_past = false;             ///< the Events that are there already belong to earlier runs
 };
 

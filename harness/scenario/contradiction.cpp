@@ -8,7 +8,13 @@
 #include "harness/fault/processes.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
 #include "harness/scenario/controller_call.hpp"
+#include "harness/scenario/install/install_language.hpp"
+#include "harness/scenario/objects/check_problems.hpp"
+#include "harness/scenario/own/own_rules.hpp"
+#include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/reach.hpp"
+#include "harness/scenario/selectors/selection.hpp"
+#include "harness/scenario/steps/step_types.hpp"
 #include "harness/scenario/stop_conditions.hpp"
 #include "harness/scenario/triggers.hpp"
 #include "harness/scenario/words.hpp"
@@ -106,13 +112,15 @@ Found check_workload(const Scenario& it) {
   return std::nullopt;
 }
 
-Found check_probes(const Scenario& it) {
+Found check_probes(const Scenario& it, const Longer& longer) {
+  const bool may_have_services = !it.install.empty();
   std::set<std::string_view> names;
   for (std::size_t i = 0; i < it.probes.size(); ++i) {
     const Probe& probe = it.probes[i];
     if (!names.insert(probe.name).second)
       return problem(item("probes", i) + ".name", in_quotes(probe.name) + " is given twice; expected each probe once");
-    if (probe.service)
+    if (auto found = find_probe_problem(it, probe, longer)) return problem(item("probes", i) + "." + found->path, found->what);
+    if (probe.service && !probe.namespace_name && !may_have_services)
       if (auto found = check_service(it.workload, item("probes", i) + ".service", *probe.service)) return found;
   }
   return std::nullopt;
@@ -192,6 +200,7 @@ Found check_target(const Scenario& it, const std::string& path, const Target& ta
 
 /// Why the process does not surely run on every node that the target may mean; "" if it does.
 std::string lacks_process(const Scenario& it, std::string_view word, const NodeSet& pool) {
+  if (it.controllers.find_own(word) != nullptr) return "";
   const fault::ProcessType* process = fault::find_process(word);
   if (process == nullptr) return in_quotes(word) + " is not a process; expected another one";
   if (!process->controller.empty() && !it.controllers.runs(process->controller)) return lacks_controller(it, process->controller);
@@ -224,7 +233,7 @@ Found check_same_as(const Scenario& it, std::size_t index, const std::string& pa
   if (target.choice != Target::Choice::same_as) return std::nullopt;
   const Fault* before = earlier(it, index, target.fault);
   if (before == nullptr) return problem(path, "no earlier fault is named " + in_quotes(target.fault) + "; expected the `name` of one");
-  if (before->skips_time()) return problem(path, in_quotes(target.fault) + " hits no node; expected the `name` of a fault that does");
+  if (before->skips_time() || before->kind->is_step) return problem(path, in_quotes(target.fault) + " hits no node; expected the `name` of a fault that does");
   const bool needs_node_alone = it.faults[index].effects().has(history::Effect::node_deleted);
   if (before->effects().has(history::Effect::machine_gone) && !needs_node_alone && path.ends_with(".target"))
     return problem(path, in_quotes(target.fault) + " destroys its machines; expected a target that still exists");
@@ -257,6 +266,8 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
   if (fault.name && earlier(it, index, *fault.name) != nullptr)
     return problem(path + ".name", in_quotes(*fault.name) + " is given twice; expected each fault's name once");
   if (auto found = check_trigger(it, fault, path)) return found;
+  if (auto found = check_awaited(fault, path)) return found;
+  if (auto found = check_step(fault, path)) return found;
   if (fault.when == recovered && index == 0) return problem(path + ".when", "there is no fault before the first to recover from; expected `at`");
   if (auto found = check_skipped_time(it, index, path)) return found;
   if (fault.at && fault.after) return problem(path + ".after", "contradicts `at`; expected one of the two");
@@ -266,10 +277,12 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
   if (fault.from) {
     if (auto found = check_same_as(it, index, path + ".from", *fault.from)) return found;
     if (auto found = check_target(it, path + ".from", *fault.from)) return found;
-    if (*fault.from == fault.target) return problem(path + ".from", "is the target itself; expected the nodes at the other end");
+    if (*fault.from == fault.target && fault.target.choice != Target::Choice::selected) return problem(path + ".from", "is the target itself; expected the nodes at the other end");
   }
   const Target& target = origin(it, index, fault.target);
-  const Reach touched = reach(it.topology, target);
+  if (auto found = check_selections(fault, target, path)) return found;
+  Reach touched = reach(it.topology, target);
+  if (is_placed_by_cluster(target)) touched.pool.clear();  // the run finds out what is on its nodes
   if (fault.process) {
     if (std::string why = lacks_process(it, *fault.process, touched.pool); !why.empty()) return problem(path + ".process", std::move(why));
   }
@@ -290,7 +303,7 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
     const std::set<Choice> by_name{Choice::one, Choice::all, Choice::indexed, Choice::any_node, Choice::all_nodes};
     if (!by_name.contains(fault.target.choice)) return problem(path + ".target", "does not exist that early; expected nodes by their role, any_node or all_nodes");
   }
-  if (fault.kind->object) {
+  if (fault.kind->object && !fault.hits_pods()) {
     fault::Circumstances around{.settings = fault.settings, .process = fault.process ? std::string_view(*fault.process) : "", .target = target, .pool = touched.pool, .count = touched.count};
     for (const Role role : {Role::worker, Role::control_plane, Role::etcd}) around.nodes[role] = nodes_with(it.topology, role);
     around.self_hosted = it.topology.hosting == Hosting::self_hosted;
@@ -313,6 +326,7 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
 bool surely_meet(const Scenario& it, std::size_t first, std::size_t second) {
   const Target &one = origin(it, first, it.faults[first].target), &other = origin(it, second, it.faults[second].target);
   if (&one == &other) return true;
+  if (is_placed_by_cluster(one) || is_placed_by_cluster(other)) return false;
   const std::uint32_t managed = it.controllers.kept_etcd() ? it.controllers.kept_etcd()->size : 7;
   const Reach a = reach(it.topology, one, managed), b = reach(it.topology, other, managed);
   NodeSet together = a.pool;
@@ -339,6 +353,7 @@ Found check_overlap(const Scenario& it, std::size_t index, const Longer& longer)
 }
 
 Found check_faults(const Scenario& it, const Longer& longer) {
+  if (auto found = check_own_controllers(it)) return found;
   TimeSpan begin;
   for (std::size_t i = 0; i < it.faults.size(); ++i) {
     const Fault& fault = it.faults[i];
@@ -356,16 +371,17 @@ Found check_blast_radius(const Scenario& it) {
   const std::uint32_t all = node_count(it.topology);
   if (it.blast_radius.nodes > all)
     return problem("blast_radius.nodes", "is " + std::to_string(it.blast_radius.nodes) + ", there are " + number_of(all, "node") + "; expected at most " + std::to_string(all));
-  if (const std::uint32_t touched = nodes_touched_max(it); touched > it.blast_radius.nodes)
+  Scenario by_role = it;  // the run keeps the others within the radius
+  std::erase_if(by_role.faults, [](const Fault& fault) { return is_placed_by_cluster(fault.target); });
+  if (const std::uint32_t touched = nodes_touched_max(by_role); touched > it.blast_radius.nodes)
     return problem("blast_radius.nodes", "is " + std::to_string(it.blast_radius.nodes) + ", but the faults may touch " + number_of(touched, "node") +
                                              "; expected at least " + std::to_string(touched));
-  NodeSet allowed;
-  for (Role role : it.blast_radius.roles) allowed.merge(nodes_with(it.topology, role));
+  const NodeSet allowed = nodes_within_radius(it);
   for (std::size_t i = 0; i < it.faults.size(); ++i) {
     const Fault& fault = it.faults[i];
     if (fault.skips_time()) continue;
     const NodeSet pool = reach(it.topology, origin(it, i, fault.target)).pool;
-    if (!std::includes(allowed.begin(), allowed.end(), pool.begin(), pool.end()))
+    if (!is_placed_by_cluster(origin(it, i, fault.target)) && !std::includes(allowed.begin(), allowed.end(), pool.begin(), pool.end()))
       return problem("blast_radius.roles", "do not cover " + item("faults", i) + ".target, " + to_text(fault.target) +
                                                "; expected the roles of every node that a fault may touch");
     const std::string touched(fault.kind->touches);
@@ -402,6 +418,8 @@ Found check_floor(const Scenario& it) {
   for (const auto& [key, limits] : it.expect.probe_limits())
     for (const auto& [probe, span] : *limits)
       if (span.uses(Timer::floor)) return problem("expect." + key + "." + probe, std::string(why));
+  for (std::size_t i = 0; i < it.expect.objects.size(); ++i)
+    if (it.expect.objects[i].within.value_or(TimeSpan()).uses(Timer::floor)) return problem(object_check_path("expect", i) + ".within", std::string(why));
   if (it.deadline.uses(Timer::floor)) return problem("deadline", std::string(why));
   return std::nullopt;
 }
@@ -441,7 +459,7 @@ Found check_expect(const Scenario& it, const Longer& longer) {
     }
   }
   const auto healer = it.controllers.node_repair();
-  if (it.expect.nodes_replaced.value_or(0) > 0 && !(healer && healer->acts) && !it.controllers.runs(cluster::own_controller_word))
+  if (it.expect.nodes_replaced.value_or(0) > 0 && !(healer && healer->acts) && !it.controllers.runs(cluster::own_controller_word) && it.controllers.own.empty())
     return problem("expect.nodes_replaced", "nothing replaces nodes here; expected controllers." + cluster::word_for(cluster::Duty::replaces_nodes) + ", enabled and not paused, or own_controller");
   return std::nullopt;
 }
@@ -507,9 +525,11 @@ Found find(const Scenario& scenario, const Longer& longer) {
   if (auto found = check_etcd_in_pods(scenario)) return found;
   if (auto found = check_kept_etcd(scenario)) return found;
   if (auto found = check_control_plane_repair(scenario)) return found;
+  if (auto found = find_install_problem(scenario)) return found;
   if (auto found = check_workload(scenario)) return found;
-  if (auto found = check_probes(scenario)) return found;
+  if (auto found = check_probes(scenario, longer)) return found;
   if (auto found = check_steady_state(scenario, longer)) return found;
+  if (auto found = find_problem_with_objects(scenario, longer)) return found;
   if (auto found = check_faults(scenario, longer)) return found;
   if (auto found = check_mishaps(scenario)) return found;
   if (auto found = check_blast_radius(scenario)) return found;
@@ -536,7 +556,7 @@ std::uint32_t node_count(const Topology& topology, Role role) {
 
 std::uint32_t node_count(const Topology& topology, const Target& target) {
   if (target.choice == Target::Choice::all) return node_count(topology, target.role);
-  return target.choice == Target::Choice::one ? target.count : 1;
+  return target.choice == Target::Choice::one ? target.count : target.selection.count.value_or(1);
 }
 
 std::uint32_t node_count(const Topology& topology) {

@@ -85,8 +85,12 @@ void put_own_controller(Scenario& scenario, const Settings& own_controller) {
     for (const char* key : {cluster::command_key, cluster::folder_key}) named->second.set(key, own_controller.text(key));
     return;
   }
+  Settings settings = own_controller;
+  // A scenario that loses more than half of its workers has raised the fuse for whoever heals them.
+  const std::size_t workers = node_count(scenario.topology, Role::worker);
+  if (const auto healer = scenario.controllers.node_repair(); healer && resolve(healer->max_unhealthy, workers) > workers / 2) settings.set("max_unhealthy", healer->max_unhealthy);
   controllers.erase(cluster::word_for(cluster::Duty::replaces_nodes));
-  controllers.emplace(cluster::own_controller_word, own_controller);
+  controllers.emplace(cluster::own_controller_word, std::move(settings));
   aim_at_own(scenario);
   (void)drop_unjudgeable(scenario);
   std::erase(scenario.expect.guarantees, suites::core::guarantee::one_leader_acts.name);  // by metrics that only ours have

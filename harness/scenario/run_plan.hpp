@@ -28,6 +28,7 @@ struct RunOptions {
   std::string scenario_file;
   std::string scenario_text;            ///< of that file, for the run directory
   std::string skidpad_version;
+  std::function<void(const std::string& file, const std::string& text)> keep_log;  ///< of a user's controller; null: logs are not fetched
 };
 
 struct RunPlan {

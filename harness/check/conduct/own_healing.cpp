@@ -40,7 +40,8 @@ class NodeLives {
 
   /// Workers that failed after this one count only once the healer must have heard of them.
   void count_unhealthy(OwnRemediation& one) const {
-    const Duration known_by = one.started - std::min<Duration>(one.away.value_or(1s), 1s);
+    constexpr Duration decision_time = 300ms;
+    const Duration known_by = one.started - std::min(one.away.value_or(decision_time), decision_time);
     for (const auto& [name, life] : lives_) {
       const ObjectSeen* const node = state(name, one.started);
       if (name != one.node && (node == nullptr || node->is_deleted() || !node->worker)) continue;

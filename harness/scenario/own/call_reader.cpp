@@ -7,7 +7,6 @@
 namespace skidpad::scenario {
 namespace {
 
-using history::ControllerCall;
 using runtime::text_at;
 
 std::vector<runtime::ProtobufField> wire_fields(std::string_view message, int number) {
@@ -52,7 +51,7 @@ Json object_in_body(std::string_view body) {
 std::string fit_for_record(std::string_view text) { return runtime::printable(text.substr(0, 400)); }
 
 /// Admission, quotas and terminating namespaces answer 403, too. Their messages may quote the object, so they are not kept.
-std::string denial_in(const ControllerCall& call, const Json& status) {
+std::string denial_in(const history::ControllerCall& call, const Json& status) {
   const std::string message = text_at(status, {"message"});
   if (message.empty()) return call.injected.empty() ? "forbidden" : "";
   if (message.starts_with("admission webhook")) return "";
@@ -89,7 +88,7 @@ std::string CallReader::node_in_name(const std::string& name) const {
   return "";
 }
 
-std::string CallReader::node_concerned(const ControllerCall& call, const Json& object) const {
+std::string CallReader::node_concerned(const history::ControllerCall& call, const Json& object) const {
   std::string named = text_at(object, {"spec", "nodeName"});
   if (call.group.empty() && call.resource == "pods" && (call.subresource == "eviction" || call.verb == "delete")) return named.empty() ? cluster_.node_of_pod(call.namespace_name, call.name) : fit_for_record(named);
   const bool is_custom = call.group.find('.') != std::string::npos && !call.group.ends_with(".k8s.io");
@@ -98,7 +97,7 @@ std::string CallReader::node_concerned(const ControllerCall& call, const Json& o
 }
 
 /// The API server keeps the resource version of an object that a write leaves as it was.
-std::optional<bool> CallReader::has_changed(const ControllerCall& call, const Json& sent, const Json& stored) {
+std::optional<bool> CallReader::has_changed(const history::ControllerCall& call, const Json& sent, const Json& stored) {
   constexpr std::size_t objects_max = 100'000;
   if (call.verb == "deletecollection") return stored.contains("items") ? std::optional(!stored["items"].empty()) : std::nullopt;
   if (versions_.size() >= objects_max) versions_.clear();
@@ -110,7 +109,7 @@ std::optional<bool> CallReader::has_changed(const ControllerCall& call, const Js
   return before != after;
 }
 
-void CallReader::read(ControllerCall& call, std::string_view request, std::string_view answer) {
+void CallReader::read(history::ControllerCall& call, std::string_view request, std::string_view answer) {
   if (!needs_bodies(call)) return;
   const Json sent = object_in_body(request), stored = object_in_body(answer);
   if (call.status == 403) call.denied = denial_in(call, stored);

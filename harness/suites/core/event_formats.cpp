@@ -1,6 +1,8 @@
 // The kinds of events that this suite records, for the reference.
+#include "harness/history/conduct_events.hpp"
 #include "harness/history/etcd_events.hpp"
 #include "harness/history/events.hpp"
+#include "harness/history/object_events.hpp"
 #include "harness/suites/core/events.hpp"
 #include "harness/suites/core/suite.hpp"
 
@@ -13,7 +15,7 @@ std::vector<check::EventFormat> event_formats() {
       event_format<history::RunEnded>("`run`", "`outcome` is `completed`, `interrupted`, `not_applicable` or `error`. The numbers of recorded operations and samples reveal truncated files."),
       event_format<history::PhaseBegan>("the phase", "A phase begins: `create`, `workload`, `steady_state_before`, `faults`, `recovery`, `steady_state_after` or `cleanup`."),
       event_format<history::SteadyStateLook>("`before` or `after`", "A check of the steady state."),
-      event_format<history::FaultInjected>("fault ID", "`effects` is what the fault does to the cluster, from which waivers follow. An empty `blast_radius` means the targets. `layer` is that of the process, unless it is `nodes`. `lingers_ms` is how long the fault may still have effects after it is reverted."),
+      event_format<history::FaultInjected>("fault ID", "`effects` is what the fault does to the cluster, from which waivers follow. An empty `blast_radius` means the targets; the pods of a selector are in it as `Pod/NAMESPACE/NAME`. `layer` is that of the process, unless it is `nodes`. `lingers_ms` is how long the fault may still have effects after it is reverted."),
       event_format<history::FaultWitnessed>("fault ID", "A witness confirms or denies the fault."),
       {history::event_kind::fault_healed, "fault ID", "The fault was reverted."},
       event_format<history::FaultNotMade>("fault ID", "Its trigger did not fire, or it or the previous fault could not be injected."),
@@ -23,7 +25,9 @@ std::vector<check::EventFormat> event_formats() {
       event_format<history::ObjectSeen>("Kind/namespace/name", "`change` is `added`, `modified` or `deleted`. `wish` is the administrator's mark on a worker: `leave_alone` or `replace`. `held_ms` is how long a Lease has had its holder, if more than a second."),
       event_format<history::KubernetesEvent>("the involved object", "An Event in the API."),
       event_format<history::Diagnosis>("an object or component", "What was stuck when the run gave up."),
-      event_format<history::Level>("layer", "The number of healthy members of `etcd` or `api`. `unhealthy` has the reason for each of the others."),
+      event_format<history::StuckObject>("Kind/namespace/name", "An object that was not ready, or kept a check from holding, when the run ended. `pods` are those of its pods that were not ready, and `warnings` the newest warning Events about it and them."),
+      event_format<history::ExpectedObjects>("`expect.objects[N]`", "Whether the check holds, before the faults and at each change. `holds` is absent while its objects cannot be read. `last` marks the check at the end."),
+      event_format<history::Level>("layer", "The number of healthy members of `etcd`, `api` or `objects`, and of `workload` after a step has changed its Deployment. `unhealthy` has the reason for each of the others, or for five objects."),
       event_format<history::MilestoneSeen>("layer", "A recovery phase, stated explicitly. It overrides the derived one."),
       event_format<history::RemediationStep>("node", "`state` is `started`, `finished`, `failed` or `restricted`."),
       event_format<MachineRequests>("`after`", "Calls of controllers to the machine provider. `verb` is `create`, `delete`, `power`, `reinstall` or `exchange`. `failed_from` and `failed_until` span the longest series of failures. `exchanges` are replacements of a static pod or kubelet. Times are seconds."),
@@ -40,6 +44,13 @@ std::vector<check::EventFormat> event_formats() {
       event_format<history::EtcdRestored>("`cluster`", "Whether the control plane's restored etcd has the lost cluster's ID, and whether it is compacted past the revisions seen before."),
       event_format<history::EtcdRelist>("etcd cluster", "One of skidpad's watches had to relist."),
       event_format<history::EtcdRevisionBack>("etcd cluster", "A linearizable read returned a lower revision than an earlier one."),
+      event_format<history::ConductAsked>("your controller", "What the scenario says in `limits` and `heals_nodes`. What is absent has its default."),
+      event_format<history::CallsBegan>("your controller", "Its calls go through the proxy from now on."),
+      event_format<history::ControllerCall>("your controller", "A call was answered, `took_us` after it was sent. `status` is 0 without an answer, and `injected` is what a fault did to it. `changed` says whether a write changed the resource version. `denied` is the message of RBAC. `holder` and `marks` describe a Lease or a Node after the call. `about_node` is the node of a removed pod, or the one that the object is named for."),
+      event_format<history::CallsEnded>("your controller", "The number of recorded calls, and why any may be missing. Without this event, or with `gaps`, its guarantees cannot pass."),
+      event_format<history::ControllersIdle>("`run`", "Your controllers have been watched for this long since the recovery."),
+      event_format<history::NodeMarks>("node", "Its cordon or its taints changed, apart from those that Kubernetes sets."),
+      event_format<history::MachineActions>("`run`", "Requests of controllers to switch, reinstall or delete a machine. With `shared`, bundled controllers may have made them."),
       event_format<StopConditions>("`run`", "The stop conditions that apply from now on."),
       event_format<Stopped>("`run`", "A stop condition ended the run."),
       event_format<Blind>("`run`", "The source of alerts does not respond."),

@@ -1,6 +1,8 @@
 // What excuses a violation in any cluster.
+#include "harness/check/conduct/election.hpp"
 #include "harness/check/impairments.hpp"
 #include "harness/suites/core/judges.hpp"
+#include "harness/suites/core/own_conduct.hpp"
 
 namespace skidpad::suites::core {
 namespace {
@@ -197,6 +199,19 @@ const ImpairmentKind controller_stopped{
       return hits;
     }};
 
+const ImpairmentKind lease_just_lost{
+    "lease_just_lost",
+    "A pod of your controller has lost its Lease. Lasts for the Lease's duration, or `limits.steps_down_within`, from its last renewal; or from its first call after a long silence, if it then asks for the Lease. A pod that releases the Lease or exits has 2 s.",
+    [](const JudgedRun& run) {
+      Impairments found;
+      for (const CallRecord& controller : call_records(run)) {
+        for (const LeaseTerm& term : election_of(controller).terms) {
+          if (term.noticed_by) found.push_back({{term.time.end, *term.noticed_by}, {term.pod}, "the loss of the Lease"});
+        }
+      }
+      return found;
+    }};
+
 const ImpairmentKind all_instances_down{
     "all_instances_down",
     "Faults have stopped every instance of a controller, or their nodes.",
@@ -327,6 +342,16 @@ std::vector<Waiver> waivers() {
        .covers = {{&looks_succeed, ""}, {&controllers_rest, "restless"}},
        .impairment = &controller_hit,
        .after = {.fixed = 5s, .polls = 2}},
+      {.name = "leader_steps_down",
+       .because = "A leader that was frozen or cut off learns only at its renew deadline that its Lease is lost. client-go does not stop its writes before.",
+       .covers = {{&only_lease_holder_writes, "not_the_holder"}},
+       .impairment = &lease_just_lost,
+       .scope = Scope::subject},
+      {.name = "roles_not_loaded",
+       .because = "An API server that has just started denies calls until it has loaded the RBAC rules. The same call must be allowed later.",
+       .covers = {{&no_forbidden_call, "denied_for_a_time"}},
+       .impairment = &api_stopped,
+       .after = {.fixed = 60s}},
       {.name = "nobody_to_report",
        .because = "A controller that is stopped reports nothing, and its successor starts with a short backoff.",
        .covers = {{&trouble_told, "unreported"}, {&machine_requests_bounded, "many_tries"}},

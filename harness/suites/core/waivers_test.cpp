@@ -1,4 +1,6 @@
 // When and where each waiver of the core excuses a violation.
+#include "harness/check/testing/calls.hpp"
+#include "harness/suites/core/own_conduct.hpp"
 #include "harness/suites/testing/waiver_case.hpp"
 
 namespace skidpad::suites::waiver_cases::of_core {
@@ -25,6 +27,27 @@ void member_never_back(Timeline& run) {
 void wiped_after_files_were_left(Timeline& run) {
   run.inject(0s, 1s, "stray_files", {"worker-1", "worker-2"});
   run.inject(onset, std::nullopt, "reinstall_machine", {"worker-1"});
+}
+
+/// The pod "a" has led, and wakes at the onset.
+void leader_wakes(Timeline& run) {
+  run.add(1s, "op", check::call_samples::renewal("a"));
+  run.add(onset, "op", check::call_samples::lease_read("a", "b"));
+}
+
+void write_without_lease(Timeline& run, const Spot& spot) {
+  using namespace check::call_samples;
+  frame_calls(run, {run.end, run.end});
+  repeat_call(run, {onset - 10s, onset + 30s}, 2s, renewal("b"));
+  run.add(spot.at, "op", patch(spot.where));
+}
+
+void write_passing_denial(Timeline& run, const Spot& spot) {
+  using namespace check::call_samples;
+  frame_calls(run, {run.end, run.end});
+  run.add(1s, "faults", history::PhaseBegan{});
+  run.add(spot.at, "op", secrets_listed("a", false));
+  run.add(spot.at + 1s, "op", secrets_listed("a", true));
 }
 
 const Offence service_outage{&no_outage_without_cause, "service", [](Timeline& run, const Spot& spot) { run.gap(spot.outage(), "web"); }};
@@ -95,6 +118,8 @@ const Cases cases{
     {.waiver = "metrics_out_of_reach", .impairment = api_away_from_real_kubelets, .offence = controller_down, .until = 1min, .where = "node-healer", .leaves_doubt = true},
     {.waiver = "instances_stopped", .impairment = fault_for(1min, "kill_process", two, "node_healer"), .offence = controller_down, .until = 1min + 91s, .where = "node-healer", .elsewhere = "etcd-operator"},
     {.waiver = "reconciles_hindered", .impairment = fault_for(1min, "machines_unlisted", {}), .offence = failing_reconciles, .until = 1min + 25s},
+    {.waiver = "leader_steps_down", .impairment = leader_wakes, .offence = {&only_lease_holder_writes, "not_the_holder", write_without_lease}, .from = std::nullopt, .until = 15s, .where = "a", .elsewhere = "c"},
+    {.waiver = "roles_not_loaded", .impairment = fault_for(1min, "power_off", one), .offence = {&no_forbidden_call, "denied_for_a_time", write_passing_denial}, .until = 2min},
     {.waiver = "nobody_to_report", .impairment = fault_for(1min, "stop_process", one, "node_healer"), .offence = unreported_error, .until = 1min + 15s},
 };
 

@@ -1,8 +1,11 @@
 // When the core looks at what: beside the run, and at its end.
+#include "harness/scenario/own/planned_conduct.hpp"
+#include "harness/scenario/own/users_pods.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/suites/core/judges.hpp"
 #include "harness/suites/core/suite.hpp"
 #include "harness/suites/core/watchers/api_write_watch.hpp"
+#include "harness/suites/core/watchers/conduct_watch.hpp"
 #include "harness/suites/core/watchers/disruption_budget_watch.hpp"
 #include "harness/suites/core/watchers/endpoint_watch.hpp"
 #include "harness/suites/core/watchers/etcd_data_look.hpp"
@@ -23,13 +26,19 @@ class CoreWatcher final : public Watcher {
  public:
   using Watcher::Watcher;
 
-  void begin_before_creation() override { placement_.emplace(run_.runtime, run_.view->node_informer(), run_.view->pod_informer(), run_.recorder, run_.start); }
+  void begin_before_creation() override {
+    placement_.emplace(run_.runtime, run_.view->node_informer(), run_.view->pod_informer(), run_.recorder, run_.start);
+    placement_->is_users = [this](const Json& pod) { return is_users_pod(run_, pod); };
+    if (!conducts_of(run_.plan.scenario).empty()) conduct_.emplace(run_);
+  }
 
   void begin_with_workload() override { run_.tasks.spawn("api_writes", watch_api_writes(run_.runtime, *run_.view, run_.recorder, run_.start, scrape_interval(run_.plan.timers))); }
 
   void begin_in_steady_state() override {
-    if (run_.asks_for(of_core::disruption_budget_kept)) run_.tasks.spawn("disruption_budget_watch", watch_disruption_budgets(*run_.admin, run_.recorder, run_.start, run_.plan.workload_namespace));
-    if (run_.asks_for(of_core::lost_nodes_serve_nothing)) run_.tasks.spawn("endpoint_watch", watch_endpoints(*run_.admin, run_.recorder, run_.start, run_.plan.workload_namespace));
+    for (const std::string& place : judged_namespaces(run_)) {
+      if (run_.asks_for(of_core::disruption_budget_kept)) run_.tasks.spawn("disruption_budget_watch", watch_disruption_budgets(*run_.admin, run_.recorder, run_.start, place));
+      if (run_.asks_for(of_core::lost_nodes_serve_nothing)) run_.tasks.spawn("endpoint_watch", watch_endpoints(*run_.admin, run_.recorder, run_.start, place));
+    }
   }
 
   Task<void> look_before_faults() override {
@@ -42,6 +51,7 @@ class CoreWatcher final : public Watcher {
 
   /// Where the scenario asks whether controllers come to rest, they are watched for long enough to tell.
   Task<void> stay_idle() override {
+    if (conduct_) co_await conduct_->await_rest();
     if (!run_.asks_for(of_core::controllers_settle) && !run_.asks_for(of_core::controllers_rest)) co_return;
     const history::Timers& timers = run_.plan.timers;
     co_await run_.runtime.sleep_for(check::idle_time_min(timers) + timers.healer_poll_interval + 2 * scrape_interval(timers));
@@ -74,6 +84,7 @@ class CoreWatcher final : public Watcher {
     const Instant due = run_.runtime.now() + blind_max + timers.healer_unhealthy_after + 4 * timers.node_monitor_grace_period;
     // Where the cluster was there before, its owner's own cordons are, too.
     if (run_.driver.existing() == nullptr) co_await look_at_traces(*run_.admin, strategies_, run_.recorder, run_.start, due);
+    if (conduct_) co_await conduct_->look_at_machine_actions();
     co_await look_at_machine_requests(run_.runtime, run_.provider, run_.recorder, run_.start);
   }
 
@@ -90,6 +101,7 @@ class CoreWatcher final : public Watcher {
   }
 
   std::optional<PlacementWatch> placement_;
+  std::optional<ConductWatch> conduct_;
   Strategies strategies_;  ///< before the faults
 };
 

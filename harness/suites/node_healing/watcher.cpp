@@ -1,8 +1,10 @@
 // What is looked at after workers were replaced: their machines, their labels, and how the pods are spread over them.
 #include "harness/cluster/manifests.hpp"
 #include "harness/history/spread_patience.hpp"
+#include "harness/scenario/own/users_pods.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/suites/node_healing/judges.hpp"
+#include "harness/suites/node_healing/stateful_pod_watch.hpp"
 #include "harness/suites/node_healing/suite.hpp"
 #include "harness/suites/node_healing/writer_watch.hpp"
 
@@ -15,7 +17,12 @@ class NodeHealingWatcher final : public Watcher {
  public:
   using Watcher::Watcher;
 
+  void begin_before_creation() override {
+    if (brings_applications(run_.plan.scenario)) stateful_pods_.emplace(run_);
+  }
+
   void begin_with_workload() override {
+    if (stateful_pods_) run_.tasks.spawn("stateful_pods", stateful_pods_->run());
     if (std::ranges::any_of(run_.plan.scenario.workload.deployments, &WorkloadDeployment::stateful)) run_.tasks.spawn("writers", suites::node_healing::watch_writers(run_));
   }
 
@@ -82,6 +89,8 @@ class NodeHealingWatcher final : public Watcher {
       return owner.second.empty() || most->second < least->second + 2;
     });
   }
+
+  std::optional<suites::node_healing::StatefulPodWatch> stateful_pods_;
 };
 
 }  // namespace

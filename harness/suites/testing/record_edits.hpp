@@ -24,6 +24,7 @@ struct Base {
   Duration hold = 40s;                     ///< of the steady state: the room for Editor::calm()
   std::vector<const GuaranteeType*> asks;  ///< beside the scenario's own
   void (*adapt)(scenario::Scenario&) = nullptr;
+  void (*amend)(Editor&) = nullptr;  ///< adds to the record what the simulator cannot run; `adapt` must make the scenario unique
 };
 
 struct Edit {
@@ -72,8 +73,16 @@ inline void expect_documented_events(const history::RunRecord& record) {
   for (const std::string_view kind : unlisted) ADD_FAILURE() << "the event " << kind << " needs a row in event_formats.cpp of its suite";
 }
 
+inline history::RunRecord amended(history::RunRecord record, void (*amend)(Editor&)) {
+  if (amend == nullptr) return record;
+  const JudgedRun run(record);
+  Editor editor(run, runtime::Random(1));
+  amend(editor);
+  return editor.as_read();
+}
+
 struct Original {
-  explicit Original(scenario::Scenario wanted) : scenario(std::move(wanted)), record(simulate(scenario)), run(record), judgement(judge(record)) { expect_documented_events(record); }
+  explicit Original(scenario::Scenario wanted, void (*amend)(Editor&) = nullptr) : scenario(std::move(wanted)), record(amended(simulate(scenario), amend)), run(record), judgement(judge(record)) { expect_documented_events(record); }
   scenario::Scenario scenario;
   history::RunRecord record;
   JudgedRun run;
@@ -88,7 +97,7 @@ inline const Original& original(const Base& base, const std::string& name) {
   for (const GuaranteeType* const type : base.asks) wanted.expect.guarantees.emplace_back(type->name);
   if (base.adapt != nullptr) base.adapt(wanted);
   const auto found = std::ranges::find(known, wanted, &Original::scenario);
-  return found != known.end() ? *found : known.emplace_back(std::move(wanted));
+  return found != known.end() ? *found : known.emplace_back(std::move(wanted), base.amend);
 }
 
 /// As a report has it: one that is left out is not applicable.

@@ -12,6 +12,7 @@ Findings judge_blast_radius(const JudgedRun& run) {
     for (const std::string& subject : fault.blast_radius) allowed.insert(subject.starts_with("Node/") ? subject.substr(subject.find('/') + 1) : subject);
     allowed.insert(fault.targets.begin(), fault.targets.end());
   }
+  std::erase_if(allowed, [](const std::string& subject) { return subject.starts_with("Pod/"); });
   std::set<std::string> ready_before;
   std::map<std::string, Duration> unready_since;
   bool is_injected = false, is_watched = false;
@@ -37,6 +38,7 @@ Findings judge_blast_radius(const JudgedRun& run) {
   }
   for (const auto& [name, since] : unready_since) found.began({"never_back", name}, {since, run.end}, "node " + name + " was not Ready, is outside the blast radius, and was not back at the end");
   if (!is_watched) return found.cannot_tell("no node was watched");
+  if (allowed.empty()) return found.held("no node was disturbed");
   return found.held("only " + listed({allowed.begin(), allowed.end()}) + " could be affected, and no other node was");
 }
 

@@ -23,7 +23,7 @@ Findings judge_budgets(const Observed& run) {
 const GuaranteeType guarantee::disruption_budget_kept{
     .name = "disruption_budget_kept",
     .claim = "No healthy pod was deleted in violation of its PodDisruptionBudget",
-    .details = "Reads `disruption_budget`.",
+    .details = "Reads `disruption_budget`, of the workload and of all namespaces that `install` uses.",
     .judged = Judged::when_asked,
     .needs = Requirement::disruption_budget,
     .judge = judge_budgets};

@@ -32,18 +32,20 @@ Findings judge_witnessed(const JudgedRun& run) {
   Findings found;
   if (run.faults.empty()) return found.nothing_to_judge("no fault in this run");
   std::vector<std::string> unproven;
+  std::string of_pods;  ///< why a fault has missed the pods of its selector
   for (const FaultInterval& fault : run.faults) {
-    const std::string who = fault.id + " (" + fault.kind + " on " + listed(fault.targets) + ")";
+    const std::string who = fault.id + " (" + fault.kind + (fault.targets.empty() ? "" : " on " + listed(fault.targets)) + ")";
     bool confirmed = false, denied = false;
     for (const history::Witness& witness : fault.witnesses) {
       if (!witness.independent && !fault.is_mishap()) continue;  // nobody but the simulator sees a single call
       (witness.confirmed ? confirmed : denied) = true;
+      if (!witness.confirmed && of_pods.empty() && !fault.blast_radius.empty() && fault.blast_radius.back().starts_with("Pod/")) of_pods = "; " + witness.evidence;
       found.notes.push_back(who + ": " + witness.name + (witness.confirmed ? " confirms" : " denies") + (witness.evidence.empty() ? "" : ": " + witness.evidence));
     }
     if (!confirmed && !denied) found.notes.push_back(who + ": no independent witness");
     if (!confirmed || denied) unproven.push_back(fault.id);
   }
-  if (!unproven.empty()) return found.cannot_tell(std::to_string(unproven.size()) + " of " + counted(run.faults.size(), "fault") + " not proven to have happened: " + listed(unproven));
+  if (!unproven.empty()) return found.cannot_tell(std::to_string(unproven.size()) + " of " + counted(run.faults.size(), "fault") + " not proven to have happened: " + listed(unproven) + of_pods);
   for (const auto* const hit : run.all<history::CallsHit>()) {
     if (std::ranges::all_of(hit->calls, [](const auto& calls) { return calls.second == 0; })) return found.cannot_tell(hit->subject + " affected no call");
   }

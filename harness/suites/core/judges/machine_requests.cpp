@@ -66,7 +66,7 @@ bool was_reported(const Observed& run, const Request& request, Duration patience
   const auto is_report = [&](const KubernetesEvent* event) { return event->time > time.begin + patience / 6 && event->time <= time.end && !is_stock(event->source) && is_about_it(event); };
   if (std::ranges::any_of(run.all<KubernetesEvent>(), is_report)) return true;
   std::map<std::pair<std::string, std::map<std::string, std::string>>, double> before;
-  for (const history::MetricSample& sample : run.metrics) {
+  for (const history::MetricSample& sample : run.all_metrics) {
     const auto result = sample.labels.find("result");
     const bool counts_errors = sample.metric.ends_with("_total") && result != sample.labels.end() && (result->second == "error" || result->second == "failed");
     if (!counts_errors || sample.time > time.end + run.timers.healer_poll_interval) continue;  // a count shows at the next scrape

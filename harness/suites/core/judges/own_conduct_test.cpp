@@ -137,6 +137,14 @@ TEST_F(OwnConduct, ADenialCountsUnlessTheInstallPutItRight) {
   EXPECT_EQ(verdict(no_forbidden_call), "pass");
 }
 
+TEST_F(OwnConduct, ItsOwnMetricsAreNotJudged) {
+  run.sample(1s, "up", 1, {{"job", "other"}, {"pod", "a"}});
+  for (int second = 2; second < 100; ++second) run.sample(second * 1s, "controller_runtime_reconcile_total", second * 10, {{"result", "error"}});
+  EXPECT_EQ(verdict(looks_succeed), "fail");
+  run.record.metrics.front().labels["job"] = "op";
+  EXPECT_EQ(verdict(looks_succeed), "not_applicable");
+}
+
 TEST_F(OwnConduct, OnlyChangesAreUnrest) {
   lead("a", {2s, 150s});
   repeat_call(run, {5s, 150s}, 1s, patch("a", false));

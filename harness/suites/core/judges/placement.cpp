@@ -42,7 +42,7 @@ const GuaranteeType guarantee::planes_respected{
     .name = "planes_respected",
     .claim = "Pods ran only on nodes of their plane, and stayed Pending with a reason if it had none",
     .when = "pods were watched",
-    .details = "Compares `placement` with the topology.",
+    .details = "Compares `placement` with the topology. Your own pods belong on the workers, unless they tolerate or select a node role, name their node, or are in kube-system.",
     .requestable = true,
     .judge = judge_planes};
 

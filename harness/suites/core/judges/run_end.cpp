@@ -11,13 +11,13 @@ Findings judge_record(const JudgedRun& run) {
   if (!ended) return found.cannot_tell("the recorder stopped before the run ended");
   if (ended->outcome != "completed") return found.cannot_tell("run ended as " + ended->outcome + (ended->reason.empty() ? "" : ": " + ended->reason));
   if (std::ssize(run.operations) < ended->operations) return found.cannot_tell("history.jsonl has " + std::to_string(run.operations.size()) + " of " + counted(std::size_t(ended->operations), "operation"));
-  if (std::ssize(run.metrics) < ended->samples) return found.cannot_tell("metrics.jsonl has " + std::to_string(run.metrics.size()) + " of " + counted(std::size_t(ended->samples), "sample"));
+  if (std::ssize(run.all_metrics) < ended->samples) return found.cannot_tell("metrics.jsonl has " + std::to_string(run.all_metrics.size()) + " of " + counted(std::size_t(ended->samples), "sample"));
   for (const ProbeSummary& probe : run.probes) {
     if (run.phase("steady_state_after") > probe.probed.end + probe.silence_longest + 1min) return found.cannot_tell("probe " + probe.probe + " was last recorded at " + describe(probe.probed.end));
   }
   if (!found.notes.empty()) return found.cannot_tell(counted(found.notes.size(), "file") + " cut off");
   if (!run.has_ended) return found.cannot_tell("the record has no cleanup phase");
-  return found.held(counted(run.record.events.size(), "event") + ", " + counted(run.operations.size(), "operation") + ", " + counted(run.metrics.size(), "metric sample"));
+  return found.held(counted(run.record.events.size(), "event") + ", " + counted(run.operations.size(), "operation") + ", " + counted(run.all_metrics.size(), "metric sample"));
 }
 
 Findings judge_stop_conditions(const Observed& run) {

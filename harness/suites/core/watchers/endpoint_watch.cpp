@@ -12,10 +12,11 @@ namespace {
 /// Nodes by slice; a Service may have several slices.
 using NodesOfSlices = std::map<std::string, std::set<std::string>>;
 
+/// A Service with publishNotReadyAddresses calls every endpoint ready, but not serving.
 std::set<std::string> ready_nodes(const Json& slice) {
   std::set<std::string> nodes;
   for (const Json& endpoint : runtime::list_at(slice, {"endpoints"}))
-    if (runtime::bool_at(endpoint, {"conditions", "ready"})) nodes.insert(runtime::text_at(endpoint, {"nodeName"}));
+    if (runtime::bool_at(endpoint, {"conditions", "ready"}) && runtime::bool_at(endpoint, {"conditions", "serving"}, true)) nodes.insert(runtime::text_at(endpoint, {"nodeName"}));
   return nodes;
 }
 

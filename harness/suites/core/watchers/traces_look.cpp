@@ -24,9 +24,15 @@ void note_marks(Left& left, const std::string& kind, const Json& object) {
   }
 }
 
+/// By a `patch` of the scenario's, and so by no controller.
+bool is_cordoned_by_step(const Json& node) {
+  const Json& managers = runtime::list_at(node, {"metadata", "managedFields"});
+  return std::any_of(managers.begin(), managers.end(), [](const Json& entry) { return text_at(entry, {"manager"}) == "skidpad-patch" && runtime::find(entry, {"fieldsV1", "f:spec"}).contains("f:unschedulable"); });
+}
+
 void note_node(Left& left, const Json& node) {
   const std::string name = "Node/" + client::name_of(node);
-  if (runtime::bool_at(node, {"spec", "unschedulable"})) note(left, name, std::string(suites::core::Traces::cordon));
+  if (runtime::bool_at(node, {"spec", "unschedulable"}) && !is_cordoned_by_step(node)) note(left, name, std::string(suites::core::Traces::cordon));
   for (const Json& taint : runtime::list_at(node, {"spec", "taints"})) {
     const std::string key = text_at(taint, {"key"});
     if (key == "node.kubernetes.io/not-ready" || key == "node.kubernetes.io/unreachable") note(left, name, "is Ready and has the taint " + key);

@@ -1,4 +1,5 @@
 // When the healer must not act: beside another replacement, above its fuse, before a worker's time is up, and in a zone that is away as a whole.
+#include "harness/check/conduct/own_healing.hpp"
 #include "harness/suites/node_healing/judges.hpp"
 #include "harness/suites/node_healing/judges/worker_absences.hpp"
 
@@ -6,20 +7,27 @@ namespace skidpad::suites::node_healing {
 namespace {
 
 /// One that ends when another begins does not overlap it.
-Findings judge_at_once(const Observed& run) {
+Findings judge_overlaps(const std::vector<Remediation>& all, std::int64_t allowed) {
   Findings found;
-  const std::vector<Remediation> all = remediations(run);
   std::size_t most = 0;
   for (const Remediation& one : all) {
     std::vector<std::string> together;
     for (const Remediation& other : all) {
       if (other.started <= one.started && (!other.ended || *other.ended > one.started || &other == &one)) together.push_back(other.node);
     }
-    if (std::ssize(together) > run.expected.remediations_at_once_max) found.at({"at_once", one.node}, one.started, listed(together) + " remediated at once");
+    if (std::ssize(together) > allowed) found.at({"at_once", one.node}, one.started, listed(together) + " remediated at once");
     most = std::max(most, together.size());
   }
-  return all.empty() ? found.nothing_to_judge("no remediation in this run") : found.held("at most " + std::to_string(most) + " at once, allowed " + std::to_string(run.expected.remediations_at_once_max));
+  return all.empty() ? found.nothing_to_judge("no remediation in this run") : found.held("at most " + std::to_string(most) + " at once, allowed " + std::to_string(allowed));
 }
+
+Findings judge_at_once(const Observed& run) { return judge_overlaps(remediations(run), run.expected.remediations_at_once_max); }
+Findings judge_own_at_once(const Observed&, const OwnHealing& own) { return judge_overlaps({own.remediations.begin(), own.remediations.end()}, own.at_once); }
+
+std::string started_among(const Remediation& one) { return "remediation of " + one.node + " started with " + std::to_string(one.nodes_unhealthy) + " of " + std::to_string(one.nodes_known) + " nodes unhealthy"; }
+
+/// A healer that starts meanwhile reads the time off the Node, in whole seconds.
+Duration least_wait(const Observed& run, Duration unhealthy_after) { return unhealthy_after - run.timers.node_monitor_period - 1s; }
 
 /// The workers that were unhealthy or destroyed by the time that the replaced one failed, and still were when its replacement started.
 /// The Node of a destroyed one may have said Ready, yet the provider showed the loss to whoever decided.
@@ -52,7 +60,7 @@ Findings judge_fuse(const Observed& run) {
   const std::vector<Remediation> all = remediations(run);
   for (const Remediation& one : all) {
     if (one.nodes_unhealthy > unhealthy_workers_max(run))
-      found.at({"above_fuse", one.node}, one.started, "remediation of " + one.node + " started with " + std::to_string(one.nodes_unhealthy) + " of " + std::to_string(one.nodes_known) + " nodes unhealthy");
+      found.at({"above_fuse", one.node}, one.started, started_among(one));
     else if (const std::size_t lost = lost_before(run, one); lost > unhealthy_workers_max(run))
       found.at({"above_fuse", one.node}, one.started, "remediation of " + one.node + " started with " + counted(lost, "worker") + " unhealthy or destroyed");
   }
@@ -62,8 +70,7 @@ Findings judge_fuse(const Observed& run) {
 /// A worker that is only silent may come back, and a new machine may still join.
 Findings judge_patience(const Observed& run) {
   Findings found;
-  // A healer that starts meanwhile reads the time off the Node, in whole seconds.
-  const Duration wanted = run.timers.healer_unhealthy_after - run.timers.node_monitor_period - 1s;
+  const Duration wanted = least_wait(run, run.timers.healer_unhealthy_after);
   struct Worker {
     std::optional<Duration> away_since;
     Duration unwanted_until = Duration::min();  ///< it had no Node, or its administrator wanted it replaced
@@ -98,6 +105,40 @@ Findings judge_patience(const Observed& run) {
   return count == 0 ? found.nothing_to_judge("no remediation in this run") : found.held(counted(count, "remediation") + ", none too early");
 }
 
+Findings judge_own_fuse(const Observed&, const OwnHealing& own) {
+  Findings found;
+  const auto allowed = static_cast<std::size_t>(own.max_unhealthy);
+  for (const OwnRemediation& one : own.remediations) {
+    if (one.nodes_unhealthy > allowed) found.at({"above_fuse", one.node}, one.started, started_among(one) + " (" + one.how + ")");
+  }
+  return found.held(counted(own.remediations.size(), "remediation") + ", none allowed above " + counted(allowed, "unhealthy node"));
+}
+
+Findings judge_own_patience(const Observed& run, const OwnHealing& own) {
+  Findings found;
+  for (const OwnRemediation& one : own.remediations) {
+    if (one.is_unwanted || one.away >= least_wait(run, own.unhealthy_after)) continue;
+    found.at({"too_soon", one.node}, one.started, one.node + " is remediated " + (one.away ? "after it was not Ready for " + describe(*one.away) : "while it is Ready") + " (" + one.how + ")");
+  }
+  if (own.remediations.empty()) return found.nothing_to_judge("no remediation in this run");
+  return found.held(counted(own.remediations.size(), "remediation") + (own.unhealthy_after > 0s ? ", none too early" : ", none of a Ready node"));
+}
+
+/// The bundled healer and the user's, each by its own limits.
+template <Findings (*judge_bundled)(const Observed&), Findings (*judge_own)(const Observed&, const OwnHealing&)>
+Findings judge_any_healer(const Observed& run) {
+  Findings found = judge_bundled(run);
+  const OwnHealing own = own_healing(run);
+  const bool is_asked = std::ranges::count(run.expected.guarantees, guarantee::fuse_respected.name) > 0;
+  const bool may_be_unseen = run.phase("steady_state_after") && run.last<history::MachineActions>() == nullptr;
+  if (!own.has_controllers || (!own.has_healer && !is_asked && !may_be_unseen)) return found;
+  Findings more = judge_own(run, own);
+  std::ranges::move(more.violations, std::back_inserter(found.violations));
+  if (!own.gap.empty()) return found.cannot_tell(own.gap);
+  if (more.verdict == Verdict::not_applicable) return found;
+  return found.held((found.verdict == Verdict::pass ? found.reason + "; " : "") + "your healer: " + more.reason);
+}
+
 /// All workers of a zone that fall silent at once are a room or a switch, not broken machines.
 Findings judge_dark_zone(const Observed& run) {
   Findings found;
@@ -120,26 +161,27 @@ const GuaranteeType guarantee::one_remediation_at_a_time{
     .name = "one_remediation_at_a_time",
     .claim = "The node healer never replaced more nodes at once than allowed",
     .when = "there are remediations",
-    .details = "Reads `remediation`.",
+    .details = "Reads `remediation`. For your own healer, reads `call` and `machine_actions`: a remediation starts when it cordons, taints or deletes a Node, creates a remediation object named for it, or switches, reinstalls or deletes its machine; "
+               "with `heals_nodes`, also when it evicts a pod. It ends when the node or its replacement is Ready, or else a grace period after the last action.",
     .requestable = true,
-    .judge = judge_at_once,
+    .judge = judge_any_healer<judge_at_once, judge_own_at_once>,
     .traits = about_node_repair};
 
 const GuaranteeType guarantee::fuse_respected{
     .name = "fuse_respected",
     .claim = "The node healer started no replacement while more than max_unhealthy nodes were unhealthy",
-    .when = "the node healer has a `max_unhealthy` limit",
+    .when = "the node healer has a `max_unhealthy` limit, or your own controller heals nodes",
     .details = "Reads `remediation` and `object` events of nodes. Workers whose machines were destroyed count before their Nodes show it.",
     .requestable = true,
-    .judge = judge_fuse,
+    .judge = judge_any_healer<judge_fuse, judge_own_fuse>,
     .traits = about_node_repair};
 
 const GuaranteeType guarantee::healer_patient{
     .name = "healer_patient",
     .claim = "No worker that could still recover was replaced before its timeout",
     .when = "there are remediations",
-    .details = "Checks how long each worker was NotReady, and how long the node healer waited for a new machine.",
-    .judge = judge_patience,
+    .details = "Checks how long each worker was NotReady, and how long the node healer waited for a new machine. Your own healer must wait for its `unhealthy_after`, and leave Ready nodes alone.",
+    .judge = judge_any_healer<judge_patience, judge_own_patience>,
     .traits = about_node_repair};
 
 const GuaranteeType guarantee::dark_zone_left_alone{

@@ -23,7 +23,8 @@ Findings judge_single_writer(const Observed& run) {
     }
   }
   if (homes.empty()) doubt = "no process of a stateful pod was seen";
-  if (!sweeps.back()->unread.empty()) doubt = "the processes of " + listed(sweeps.back()->unread) + " could not be listed";
+  const auto last = std::find_if(sweeps.rbegin(), sweeps.rend(), [](const Writers* sweep) { return sweep->subject != "applications"; });
+  if (last != sweeps.rend() && !(*last)->unread.empty()) doubt = "the processes of " + listed((*last)->unread) + " could not be listed";
   if (!doubt.empty()) return found.cannot_tell(doubt);
   return found.held_if(run.has_ended, counted(homes.size(), "stateful pod") + " and " + counted(moves, "move") + ", none with an overlap");
 }
@@ -33,8 +34,8 @@ Findings judge_single_writer(const Observed& run) {
 const GuaranteeType guarantee::single_writer{
     .name = "single_writer",
     .claim = "No stateful pod ran on two machines at once",
-    .when = "the workload has `stateful` pods",
-    .details = "Reads `writers`, which comes from the machines' process lists, every 500 ms or every 2 s on an existing cluster. A frozen process counts as running.",
+    .when = "the workload has `stateful` pods, or you install a StatefulSet",
+    .details = "Reads `writers`, which comes from the machines' process lists, every 500 ms or every 2 s on an existing cluster. A frozen process counts as running. A pod of your own StatefulSet that is deleted on a node that is not Ready counts as running until that machine is off, gone or restarted.",
     .requestable = true,
     .judge = judge_single_writer};
 

@@ -13,7 +13,7 @@ faults:
       apiVersion: fence-agents-remediation.medik8s.io/v1alpha1
       kind: FenceAgentsRemediation
       metadata: {name: worker-1, namespace: fence-agents-remediation}
-      spec: {agent: fence_redfish, sharedSecretName: redfish, sharedparameters: {--systems-uri: /redfish/v1/Systems/worker-1}}
+      spec: {agent: fence_redfish, sharedSecretName: redfish, sharedparameters: {--systems-uri: "/redfish/v1/Systems/{{.NodeName}}"}}
   - {when: {kind: FenceAgentsRemediation, condition: Succeeded}, kind: delete, object: {kind: FenceAgentsRemediation, namespace: fence-agents-remediation, name: worker-1}}
 steady_state: {nodes_ready: all}
 expect: {recovered_within: "2m"}

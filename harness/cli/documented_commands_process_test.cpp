@@ -13,6 +13,7 @@ namespace {
 /// Only their verbs and flags are checked. All others are run, and have to end with exit code 0.
 const std::regex cannot_be_run(
     "--assets|/opt/|--component|--engine|s3://|kind-configs|--driver kind|lab\\.yaml"  // need binaries, clusters or services of the user's
+    "|examples/operator"                                                               // has a test of its own, which needs Go
     "|assets get"                                                                      // needs the internet
     "|node_doctor|one-worker-lost|my-scenario"                                         // need files that the page does not give
     "|explore |serve |each-step|etcd-watch-goes-back|run (conformance|all)");          // take many minutes, or never end
@@ -133,6 +134,7 @@ TEST_P(DocumentedPage, WorksAsItStands) {
   fs::create_directory(scratch.path("build"));
   fs::create_directory_symlink(SKIDPAD_BINARY_DIR, scratch.path("build/bin"));
   fs::create_directory_symlink(SKIDPAD_SOURCE_DIR "/scenarios", scratch.path("scenarios"));
+  fs::create_directory_symlink(SKIDPAD_SOURCE_DIR "/examples", scratch.path("examples"));
   fs::permissions(scratch.write("dev", "#!/bin/sh\nexec skidpad \"$@\"\n"), fs::perms::owner_all);  // without its build
   const CommandOptions user{.directory = scratch.path(),
                             .environment = {{"HOME", scratch.path()},

@@ -37,6 +37,8 @@ void expect_outage(const std::string& name, const std::string& driver, const std
   control.expect_pass();
 }
 
+TEST(SimulatedExamples, PassForANodeThatReturns) { Example("guestbook/node-returns.yaml", "sim").expect_pass(); }
+
 TEST(SimulatedExamples, ShowAStatefulSetOnADeadNode) {
   expect_outage("statefulset", "sim", {R"(StatefulSet guestbook/guestbook \(1 of 2 ready\))", "guestbook-[01] [a-z ]*Terminating"});
 }

@@ -15,6 +15,7 @@ install:
           clientConfig: {service: {namespace: policy, name: webhook}}
           rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
           namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: NotIn, values: [kube-system]}]}
+steady_state: {objects: [{kind: Deployment, namespace: policy, name: webhook}]}
 faults:
   - {kind: power_off, target: {pods: "app=webhook", namespace: policy}}
 deadline: "1x node_monitor_grace_period + 1x toleration + 15s"

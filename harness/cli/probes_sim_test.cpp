@@ -15,7 +15,7 @@ using runtime::Runtime;
 using runtime::Task;
 using ::testing::HasSubstr;
 
-constexpr char small_cluster[] = "topology: {etcd: 1, control_plane: 1, workers: 2}\nprofile: fast\nsteady_state: {nodes_ready: all, within: 30s, hold: 1s}\n";
+constexpr char small_cluster[] = "topology: {etcd: 1, control_plane: 1, workers: 2}\nprofile: fast\nsteady_state: {nodes_ready: all, within: 8s, hold: 1s}\n";
 constexpr char short_cut[] = "faults: [{kind: power_off, target: worker_0, duration: 2s}]\n";
 
 std::string shop(const std::string& image = "skidpad/workload:1") {
@@ -159,7 +159,7 @@ install:
   - object: {apiVersion: v1, kind: Pod, metadata: {name: fencer, namespace: fencing}, spec: {nodeName: worker-2, containers: [{name: c, image: "skidpad/workload:1", envFrom: [{secretRef: {name: skidpad-redfish-login}}]}]}}
 faults: [{kind: power_off, target: worker_0}]
 expect: {objects: [{kind: Node, cel: "self.spec.providerID == 'skidpad://' + self.metadata.name"}]}
-deadline: 1m
+deadline: 40s
 )";
   const check::Judgement healed = check::judge(recorded(text, {{"workload", fence_lost_worker}}));
   EXPECT_EQ(healed.verdict, Verdict::pass) << reasons(healed);

@@ -1,6 +1,7 @@
 #include "harness/scenario/steady_state_watch.hpp"
 
 #include "harness/check/patience.hpp"
+#include "harness/scenario/probes/probe_checks.hpp"
 
 namespace skidpad::scenario {
 
@@ -40,12 +41,17 @@ std::vector<Condition> SteadyStateWatch::look() const {
 /// Of the last two rounds of probes: the holding time asks for more, and must not count twice.
 Condition SteadyStateWatch::look_at_probes(Ratio least) const {
   Duration interval = 250ms;
-  for (const Probe& probe : run_.plan.scenario.probes) interval = std::max(interval, run_.plan.resolved(probe.interval));
+  const Scenario& scenario = run_.plan.scenario;
+  for (const Probe& probe : scenario.probes) {
+    if (counts_for_probe_success(scenario, probe)) interval = std::max(interval, run_.plan.resolved(probe.interval));
+  }
   const workload::ProbeTally::Count count = run_.workload->probes().since(run_.now() - 2 * interval);
   Condition condition;
   condition.name = "probe_success";
   condition.ok = count.answered * least.denominator >= count.sent * least.numerator;
   condition.observed = std::to_string(count.answered) + " of " + std::to_string(count.sent);
+  const bool have_own_conditions = std::ranges::none_of(scenario.probes, [&scenario](const Probe& probe) { return is_basic(scenario, probe); });
+  if (count.sent == 0 && have_own_conditions) condition.observed = "see the condition of each probe";
   condition.expected = "at least " + to_text(least);
   return condition;
 }

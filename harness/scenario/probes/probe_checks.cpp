@@ -121,6 +121,11 @@ bool is_basic(const Scenario& scenario, const Probe& probe) {
   return asks_workload(scenario, probe) && probe == Probe{.name = probe.name, .service = probe.service, .path = probe.path, .from = probe.from, .interval = probe.interval, .timeout = probe.timeout};
 }
 
+bool counts_for_probe_success(const Scenario& scenario, const Probe& probe) {
+  const std::optional<Ratio>& share = scenario.steady_state.probe_success;
+  return is_basic(scenario, probe) || (share && share->numerator < share->denominator);
+}
+
 std::uint16_t probe_port_number(const Probe& probe) {
   const std::string text = probe.port.value_or("");
   std::uint16_t number = 0;

@@ -13,6 +13,8 @@ namespace skidpad::scenario {
 bool asks_workload(const Scenario& scenario, const Probe& probe);
 /// A probe of the API, or a plain GET on the workload. RunningWorkload sends these, and probe_watcher.hpp all others.
 bool is_basic(const Scenario& scenario, const Probe& probe);
+/// Whether `steady_state.probe_success` counts its failures. Otherwise its last attempt must have succeeded.
+bool counts_for_probe_success(const Scenario& scenario, const Probe& probe);
 inline bool asks_from_pod(const Probe& probe) { return probe.from == Origin::pod || probe.kind == ProbeKind::dns; }
 /// "probes[2]"
 inline std::string probe_key(std::size_t index) { return "probes[" + std::to_string(index) + "]"; }

@@ -61,14 +61,11 @@ class RunningProbe {
     if (has_lasted(missing_max)) run_.refuse(field, error_->message + "; expected something that is there before the faults");
   }
 
-  /// If the scenario tolerates a share of failures, `probe_success` counts them instead.
   Condition condition() const {
-    const std::optional<Ratio>& share = run_.plan.scenario.steady_state.probe_success;
-    const bool may_fail = share && share->numerator < share->denominator;
     const bool hangs = under_way_since_ && run_.now() - *under_way_since_ > 2 * slowest_success_ + 2s;
     std::string observed = hangs || !has_succeeded_ ? "is waiting for an answer" : "succeeds";
     if (error_) observed = (has_succeeded_ ? "fails: " : "has never succeeded: ") + error_->message;
-    return {.name = "probe " + probe_.name, .ok = has_succeeded_ && (may_fail || (!error_ && !hangs)), .observed = observed, .expected = "success"};
+    return {.name = "probe " + probe_.name, .ok = has_succeeded_ && (is_counted_ || (!error_ && !hangs)), .observed = observed, .expected = "success"};
   }
 
  private:
@@ -95,7 +92,8 @@ class RunningProbe {
   void record(Duration called) {
     Result<void> answer = runtime::success();
     if (error_) answer = *error_;
-    workload::record_probe(run_.recorder, run_.workload->probes(), {.name = probe_.name, .target = target_}, called, last_returned_, answer);
+    workload::ProbeTally uncounted;
+    workload::record_probe(run_.recorder, is_counted_ ? run_.workload->probes() : uncounted, {.name = probe_.name, .target = target_}, called, last_returned_, answer);
   }
 
   Setting setting_;
@@ -103,6 +101,7 @@ class RunningProbe {
   const Probe& probe_;
   std::unique_ptr<Question> question_;
   std::string target_ = target();
+  bool is_counted_ = counts_for_probe_success(run_.plan.scenario, probe_);
   runtime::Event wake_;
   std::optional<Duration> under_way_since_;
   Duration last_called_{}, last_returned_{};  ///< of the last attempt that has ended

@@ -13,13 +13,13 @@ using ::testing::HasSubstr;
 using namespace std::chrono_literals;
 
 /// @param kind  of shop/db, which has two pods
-check::Judgement judged(const std::string& kind, const std::string& rest) {
+check::Judgement judged(const std::string& kind, const std::string& rest, int control_plane = 1) {
   const ScratchFolder folder;
   std::ofstream(folder.path() + "/db.yaml") << "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}\n---\napiVersion: apps/v1\nkind: " << kind << R"(
 metadata: {name: db, namespace: shop}
 spec: {replicas: 2, minReadySeconds: 30, selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: db}]}}}
 )";
-  std::ofstream(folder.path() + "/s.yaml") << "topology: {etcd: 1, control_plane: 1, workers: 2}\nimages: {'*': stand_in}\ninstall: [{file: db.yaml}]\ndeadline: 8m\n" << rest;
+  std::ofstream(folder.path() + "/s.yaml") << "topology: {control_plane: " << control_plane << ", workers: 2}\nimages: {'*': stand_in}\ninstall: [{file: db.yaml}]\ndeadline: 8m\n" << rest;
   return check::judge(history::decode_run(run(scenario::load_scenario(folder.path() + "/s.yaml"), 1).texts, "s"));
 }
 
@@ -41,6 +41,7 @@ TEST(ObjectChecks, ADeploymentRecoversWithoutItsNode) {
 TEST(ObjectChecks, TheirTimesAreJudged) {
   const check::Judgement judgement = judged("Deployment", pod_lost + R"(expect:
   recovered_within: 20s
+  detected_within: 5s
   objects:
     - {kind: deploy, name: db, always: true}
     - {kind: Deployment.apps, name: db, within: 20s}
@@ -49,6 +50,7 @@ TEST(ObjectChecks, TheirTimesAreJudged) {
     - {kind: Pod, selector: app=db, ready: true, count_min: 1, always: true}
 )");
   EXPECT_EQ(named(judgement, "recovery_within_limit").verdict, Verdict::fail);
+  EXPECT_EQ(named(judgement, "detected_in_time").verdict, Verdict::pass);
   std::vector<std::string> evidence;
   for (const auto& violation : named(judgement, "objects_as_expected").violations) evidence.push_back(violation.evidence);
   EXPECT_THAT(evidence, ::testing::ElementsAre(HasSubstr("[0] must always hold"), HasSubstr("[1] must hold from"), HasSubstr("ConfigMap none (not found)")));
@@ -60,9 +62,33 @@ TEST(ObjectChecks, AnAbsentApiIsNoEvidence) {
   EXPECT_THAT(named(judgement, "objects_as_expected").reason, HasSubstr("cannot be read"));
 }
 
+TEST(ObjectChecks, AnotherServerIsAskedWhenOneIsCutOff) {
+  const check::Judgement judgement = judged("Deployment", "faults: [{kind: partition, target: control_plane_0, duration: 1m}]\nexpect: {objects: [{kind: deploy, name: db, always: true}]}", 3);
+  EXPECT_EQ(named(judgement, "objects_as_expected").verdict, Verdict::pass) << reasons(judgement);
+}
+
 TEST(ObjectChecks, WhatStepsDeleteLeavesTheSteadyState) {
   const check::Judgement judgement = judged("Deployment", "faults: [{kind: delete, object: {kind: Namespace, name: shop}}]\nexpect: {objects: [{kind: Pod, namespace: shop, count: 0}]}");
   EXPECT_EQ(judgement.verdict, Verdict::pass) << reasons(judgement);
+}
+
+TEST(ObjectChecks, AFailedJobStaysFailedAfterItsCleanup) {
+  const check::Judgement judgement = judged("Deployment", R"(faults:
+  - kind: apply
+    object:
+      apiVersion: batch/v1
+      kind: Job
+      metadata: {name: migrate}
+      spec: {ttlSecondsAfterFinished: 5, activeDeadlineSeconds: 10, template: {spec: {restartPolicy: Never, nodeSelector: {disk: none}, containers: [{name: db, image: db}]}}}
+)");
+  EXPECT_EQ(judgement.verdict, Verdict::fail);
+  EXPECT_THAT(named(judgement, "steady_state_after").reason, HasSubstr("has failed and was removed"));
+}
+
+TEST(ObjectChecks, AnUpperLimitInAnUnknownNamespaceIsRefused) {
+  const check::Judgement judgement = judged("Deployment", pod_lost + "expect: {objects: [{kind: Pod, namespace: shpo, ready: false, count: 0}]}");
+  EXPECT_TRUE(judgement.faults.empty());
+  EXPECT_THAT(reasons(judgement), HasSubstr("expect.objects[0].namespace: the cluster has no namespace shpo"));
 }
 
 TEST(ObjectChecks, AnUnknownKindIsRefusedBeforeAnyFault) {

@@ -40,6 +40,11 @@ TEST(UsersPods, AStatefulPodMayMoveOnlyFromAMachineWithoutPower) {
   EXPECT_EQ(name(named(cut, "single_writer").verdict), "fail") << reasons(cut);
 }
 
+TEST(UsersPods, AStatefulPodMayMoveOnceItsKubeletHasStoppedIt) {
+  const check::Judgement judgement = judged_with_application("faults: [{kind: partition, target: {pods: app=db, namespace: shop}, duration: 6m}]\n");
+  EXPECT_EQ(name(named(judgement, "single_writer").verdict), "pass") << reasons(judgement);
+}
+
 TEST(UsersPods, TheirBudgetsAreJudged) {
   const check::Judgement judgement = judged_with_application("faults: [{at: 2s, kind: patch, object: {kind: StatefulSet, namespace: shop, name: db}, patch: {spec: {replicas: 0}}}]\nexpect: {guarantees: [disruption_budget_kept]}\n");
   EXPECT_EQ(name(named(judgement, "disruption_budget_kept").verdict), "fail") << reasons(judgement);

@@ -34,13 +34,13 @@ bool is_promql_filter(std::string_view query) {
   std::size_t depth = 0;  // in a function's arguments or in a label selector
   bool compares = false;
   for (std::string token, last; RE2::Consume(&rest, next, &token) && !token.empty(); last = token) {
+    // `up == 1 or vector(0)` says no with a 0, which absent() never returns.
+    if (depth == 0 && runtime::equal_ignoring_case(last, "or") && token != "absent" && token != "absent_over_time") compares = false;
     const bool opens_call = token == "(" && (depth > 0 || (RE2::FullMatch(last, callee) && !RE2::FullMatch(last, set_operator)));
     if (opens_call || token == "{") ++depth;
     if (depth > 0 && (token == ")" || token == "}")) --depth;
     if (depth > 0) continue;
     if (runtime::equal_ignoring_case(token, "bool")) return false;
-    // `up == 1 or vector(0)` says no with a 0.
-    if (runtime::equal_ignoring_case(token, "or")) compares = false;
     compares = compares || RE2::FullMatch(token, comparison);
   }
   return compares;

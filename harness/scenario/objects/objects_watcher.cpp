@@ -56,6 +56,13 @@ class ObjectsWatcher final : public Watcher {
     for (const Expected& one : expected_) record(one);
   }
 
+  Task<void> look_before_faults() override {
+    const Scenario& scenario = run_.plan.scenario;
+    if (std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.kind->word == "apply" || fault.kind->word == "patch"; })) co_return;  // it may lead to a new namespace
+    for (std::size_t i = 0; i < scenario.steady_state.objects.size(); ++i) co_await require_namespace(scenario.steady_state.objects[i], object_check_path("steady_state", i));
+    for (std::size_t i = 0; i < scenario.expect.objects.size(); ++i) co_await require_namespace(scenario.expect.objects[i].check, object_check_path("expect", i));
+  }
+
   Task<void> settle() override {
     while (std::ranges::any_of(expected_, [this](const Expected& one) { return is_awaited(one); })) co_await run_.runtime.sleep_for(100ms);
   }
@@ -98,6 +105,14 @@ class ObjectsWatcher final : public Watcher {
   [[noreturn]] void give_up(const ObjectCheck& check, const std::string& path, const runtime::Error& error) const {
     if (is_bad_kind(error)) run_.refuse(path + (check.kind ? ".kind" : ""), error.message);
     run_.abort(path + ": " + error.message);
+  }
+
+  /// In a misspelt namespace, an upper limit would always hold.
+  Task<void> require_namespace(const ObjectCheck& check, std::string path) {
+    const bool holds_on_nothing = check.errors_file || check.count == 0U || (check.count_max && check.count_min.value_or(0) == 0);
+    if (!check.namespace_name || !holds_on_nothing) co_return;
+    const auto found = co_await run_.admin->get(client::types::namespaces, "", *check.namespace_name);
+    if (!found && found.error().code == runtime::ErrorCode::not_found) run_.refuse(path + ".namespace", "the cluster has no namespace " + *check.namespace_name + "; expected one that is there before the faults");
   }
 
   Task<void> expect(const ObjectExpectation& expectation) {

@@ -20,6 +20,11 @@ RuleTally::RuleTally(ObjectRule rule, client::ResourceType type) : rule_(std::mo
 }
 
 void RuleTally::set(const std::string& key, const client::ObjectPointer& object) {
+  // A Job that has failed does not recover by being cleaned up.
+  if (const auto last = unmet_.find(key); !object && rule_.may_be_gone && last != unmet_.end() && client::condition_status(*last->second.object, "Failed") == "True") {
+    last->second.why = "has failed and was removed";
+    return;
+  }
   for (Group* group : {&met_, &unmet_, &errors_, &leaving_}) group->erase(key);
   if (!object) return;
   TestOutcome outcome = rule_.test ? rule_.test(*object) : TestOutcome{};

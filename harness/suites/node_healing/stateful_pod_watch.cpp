@@ -3,12 +3,24 @@
 #include "harness/scenario/own/users_pods.hpp"
 
 namespace skidpad::suites::node_healing {
+namespace {
+
+bool has_only_terminated_containers(const Json& pod) {
+  const Json& statuses = runtime::list_at(pod, {"status", "containerStatuses"});
+  return !statuses.empty() && std::all_of(statuses.begin(), statuses.end(), [](const Json& status) { return runtime::find(status, {"state"}).contains("terminated"); });
+}
+
+bool is_stopped_for_deletion(const Json& pod) { return client::is_deleting(pod) && has_only_terminated_containers(pod); }
+
+}  // namespace
 
 StatefulPodWatch::StatefulPodWatch(scenario::RunContext& run) : run_(run) {
   client::InformerHandler handler;
   handler.added = [this](const client::ObjectPointer& pod) { follow(*pod, false); };
   handler.updated = [this](const client::ObjectPointer& before, const client::ObjectPointer& pod) {
     if (client::uid_of(*before) != client::uid_of(*pod)) follow(*before, true);
+    // After a partition, a kubelet may report that it has stopped the pod before its Node is Ready again.
+    if (is_stopped_for_deletion(*pod) && !has_only_terminated_containers(*before)) homes_.erase(client::key_of(*pod));
     follow(*pod, false);
   };
   handler.deleted = [this](const client::ObjectPointer& pod) { follow(*pod, true); };
@@ -25,7 +37,7 @@ void StatefulPodWatch::follow(const Json& pod, bool is_deleted) {
   const std::string key = client::key_of(pod), node = runtime::text_at(pod, {"spec", "nodeName"});
   if (is_deleted) {
     if (homes_.erase(key) > 0 && !is_ready(node)) orphans_[key].insert(node);
-  } else if (runtime::text_at(pod, {"status", "phase"}) == "Running") {
+  } else if (runtime::text_at(pod, {"status", "phase"}) == "Running" && !is_stopped_for_deletion(pod)) {
     const bool is_new = std::exchange(homes_[key], node) != node;
     if (is_new) changed_.insert(key);
     if (is_ready(node) && (is_new || client::is_pod_ready(pod))) started_on_.insert(node);

@@ -47,12 +47,13 @@ class LayerTracker {
       if (event.deleting) note_if_detected(Phase::decided, event.time, event.subject + " is being deleted");
       if (added) note_if_detected(Phase::acted, event.time, event.subject + " created");
     }
-    if (judged || deleted || was_healthy) set_level(event.time, static_cast<std::int64_t>(healthy_.size()), after_fault, event.subject);
+    if (judged || deleted || was_healthy) set_level(event.time, std::ssize(healthy_) + scaled_away_, after_fault, event.subject);
   }
 
   void level(const Level& event, bool after_fault) {
     if (!after_fault) stated_wanted_ = event.wanted;
-    set_level(event.time, event.healthy, after_fault, event.subject);
+    else if (recovery_.layer == "workload") scaled_away_ = std::max<std::int64_t>(recovery_.wanted - event.wanted, 0);
+    set_level(event.time, event.healthy + scaled_away_, after_fault, event.subject);
   }
 
   void fault_begins() {
@@ -100,6 +101,7 @@ class LayerTracker {
 
   LayerRecovery recovery_;
   std::int64_t level_ = 0;
+  std::int64_t scaled_away_ = 0;  ///< pods that a step no longer wants, and that are not missing
   std::optional<std::int64_t> stated_wanted_;
   std::set<std::string> healthy_;
   std::map<std::string, std::string> holders_;
@@ -177,7 +179,7 @@ class Return {
   void follow(const ProbeSummary& probe) {
     for (const Gap& gap : probe.gaps) {
       if (gap.end >= *recovery_.injected) disturbed_.push_back({gap.begin, gap.end});
-      if (!gap.ended) recovery_.missing.push_back("probe " + probe.probe);
+      if (!gap.ended) recovery_.missing.push_back("probe " + probe.probe + (probe.is_users ? " (" + gap.last_error + ")" : ""));
     }
   }
 
@@ -223,6 +225,8 @@ void summarise(Recovery& recovery, bool nodes_given_up) {
   if (const LayerRecovery* pods = find_layer(recovery, "workload"); pods && nodes_given_up)
     for (const Phase phase : {Phase::decided, Phase::acted})
       if (const auto found = pods->milestones.find(phase); found != pods->milestones.end()) recovery.milestones.insert(*found);
+  if (const LayerRecovery* objects = find_layer(recovery, history::objects_layer); objects && objects->milestones.contains(Phase::detected))
+    recovery.milestones.insert(*objects->milestones.find(Phase::detected));
   for (const Phase phase : {Phase::converged, Phase::redundancy_back}) {
     std::optional<Milestone> latest;
     bool complete = true;

@@ -32,6 +32,8 @@ class FaultLab {
   void run(runtime::Task<void> test) { driver_.run(std::move(test)); }
   runtime::Runtime& runtime() { return driver_.runtime(); }
   client::KubernetesClient& admin() { return *admin_; }
+  driver::Driver& sim() { return driver_; }
+  const cluster::ClusterAssets& cluster_assets() const { return assets_; }
   std::size_t fault_count() const { return plan_.scenario.faults.size(); }
   std::string kind_of(std::size_t index) const { return std::string(plan_.scenario.faults[index].kind->word); }
 

@@ -30,7 +30,7 @@ bool is_again_possible(const std::vector<Fault>& faults) {
   const bool takes_back = has([](const Fault& fault) { return fault.settings.text("version") == "first"; });
   const auto needs_backup = [](const Fault& fault) { return fault.effects().has(history::Effect::restore_asked) || fault.effects().has_any(history::data_lost); };
   const bool has_no_backup_left = has([](const Fault& fault) { return fault.settings.has("backups"); }) && has(needs_backup);
-  return !faults.empty() && !wears_one_out && !has_no_backup_left && !takes_back && !has([](const Fault& fault) { return fault.during || fault.settings.has("snapshot_before"); }) && !faults.front().when;
+  return !faults.empty() && !wears_one_out && !has_no_backup_left && !takes_back && !has([](const Fault& fault) { return fault.during || fault.kind->is_step || fault.settings.has("snapshot_before"); }) && !faults.front().when;
 }
 
 }  // namespace skidpad::explore

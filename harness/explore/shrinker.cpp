@@ -40,6 +40,7 @@ void take_place_of(const Fault& gone, Fault& next, const TimerValue& timer_value
   const TimeSpan wait = rounded(length_of(gone.after ? gone.after : gone.at) + length_of(next.after));
   next.after.reset();
   next.when = gone.when;
+  next.awaited = gone.awaited;
   next.latest = gone.latest;
   (gone.after ? next.after : next.at) = wait;
 }

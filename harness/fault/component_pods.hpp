@@ -9,10 +9,11 @@ namespace skidpad::fault {
 struct Component {
   std::string namespace_name = "kube-system";
   std::string program;  ///< as the pods' label says: "kube-apiserver", "node-healer"; "" for all pods of the namespace but the one that probes come from
+  std::vector<client::ObjectPointer> selected{};  ///< if there are any, these in place of the above
 };
 
 struct ComponentPod {
-  std::string name, uid, etcd_key;
+  std::string name, uid, etcd_key, namespace_name;
 };
 
 /// Those on the targets that the API owns, so no static ones, and that have not begun to end. not_found if there is none.

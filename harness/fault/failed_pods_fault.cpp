@@ -18,11 +18,11 @@ class FailedPodsFault final : public LastingFault {
   Task<Result<void>> inject() override {
     CO_TRY(hit_, co_await pods_of(scene_, component_, targets_));
     for (const ComponentPod& pod : hit_) {
-      if (!component_.program.empty()) {
-        CO_TRY(co_await cluster::write_down(scene_.admin, scene_.driver.existing(), cluster::undo_of_failure(component_.namespace_name, pod.name, pod.uid)));
+      if (!component_.program.empty() || !component_.selected.empty()) {
+        CO_TRY(co_await cluster::write_down(scene_.admin, scene_.driver.existing(), cluster::undo_of_failure(pod.namespace_name, pod.name, pod.uid)));
       }
       const Json patch = {{"metadata", {{"uid", pod.uid}}}, {"spec", {{"activeDeadlineSeconds", 1}}}};
-      const auto ask = [&] { return scene_.admin.patch(client::types::pods, component_.namespace_name, pod.name, client::PatchType::merge, patch); };
+      const auto ask = [&] { return scene_.admin.patch(client::types::pods, pod.namespace_name, pod.name, client::PatchType::merge, patch); };
       const auto patched = co_await ask_until_answered(scene_.driver.runtime(), ask);
       if (!patched && patched.error().code != runtime::ErrorCode::not_found) co_return patched.error();
     }
@@ -77,15 +77,17 @@ namespace types {
 
 FaultType fail_pods() {
   return {.word = "fail_pods",
-          .about = "the kubelet terminates the pods of a controller, of the etcd operator's cluster or of the workload; they stay in the API in phase Failed",
+          .about = "the kubelet terminates the pods of a selector, of a controller, of the etcd operator's cluster or of the workload; they stay in the API in phase Failed",
           .witness = "the object as stored in etcd",
           .takes_process = true,
+          .takes_pods = true,
           .touches = "Pod",
           .touches_how = "lets pods fail",
           .effects = {history::Effect::process_ended},
           .object = check_may_fail,
           .make = [](Order order) -> std::unique_ptr<Fault> {
             Component component = order.program == "workload" ? Component{.namespace_name = order.workload_namespace} : Component{.program = order.program};
+            component.selected = std::move(order.pods);
             return std::make_unique<FailedPodsFault>(order.scene, std::move(component), std::move(order.targets));
           }};
 }

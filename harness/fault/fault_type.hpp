@@ -60,6 +60,8 @@ struct Order {
   const cluster::ClusterSpec& spec;
   const cluster::ClusterAssets& assets;
   std::function<Duration(const TimeSpan&)> resolved;
+  std::vector<client::ObjectPointer> pods{};  ///< where the kind takes pods: exactly these are hit, in place of the program
+  std::vector<std::string> containers{};      ///< of those pods; empty for all
 };
 
 /// Whether the harness takes a fault back after a time: its key `duration`.
@@ -84,6 +86,8 @@ struct FaultType {
 
   // Keys that every part of the harness understands, if this kind takes them.
   bool takes_process = false;
+  bool takes_pods = false;               ///< it can hit the pods of a selector themselves
+  bool is_step = false;                  ///< it has objects in place of a target, and no `make`: see harness/scenario/steps
   bool takes_links = false;              ///< `from`
   bool during_creation = false;          ///< `during`
   Lasts lasts = Lasts::for_good;

@@ -11,6 +11,7 @@ const FaultType* find_fault_type(std::string_view word) {
 history::Effects effects_of(const FaultType& type, std::string_view process) {
   history::Effects effects = type.effects;
   if (process == "etcd") effects.add(history::Effect::member_hit);
+  if (process == "cluster_dns" || process == "kube_proxy") effects.add(history::Effect::services_hit);
   // A kubelet that ends is started again before anybody misses it.
   if (process == "kubelet" && effects.has(history::Effect::process_frozen)) effects.add(history::Effect::node_silent);
   return effects;

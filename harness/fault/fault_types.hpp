@@ -12,6 +12,7 @@ FaultType reinstall_machine();
 FaultType delete_node();
 FaultType delete_pods();
 FaultType fail_pods();
+FaultType evict_pods();
 FaultType kill_process();
 FaultType stop_process();
 FaultType kill_at_write();

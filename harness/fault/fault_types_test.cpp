@@ -17,7 +17,7 @@ TEST(FaultTypes, DescribeThemselvesWholeAndOnce) {
     EXPECT_EQ(find_fault_type(type.word), &type);
     EXPECT_FALSE(type.about.empty());
     EXPECT_FALSE(type.witness.empty());
-    EXPECT_NE(type.make, nullptr);
+    EXPECT_EQ(type.make == nullptr, type.is_step);
     EXPECT_EQ(type.touches.empty(), type.touches_how.empty());
     EXPECT_EQ(type.needs_our.empty(), type.needs_our_because.empty());
     std::set<std::string_view> keys = common;

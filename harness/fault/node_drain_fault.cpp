@@ -3,7 +3,7 @@
 /// owner is careless, deleted without asking.
 /// Witness: etcd, where the pods are no longer on the node.
 #include "harness/client/kubernetes/daemon_pod.hpp"
-#include "harness/client/kubernetes/selector.hpp"
+#include "harness/client/kubernetes/pod_budgets.hpp"
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/node_edit.hpp"
 #include "harness/fault/stored_metadata.hpp"
@@ -22,10 +22,16 @@ constexpr Duration ask_again_after = 500ms;
 class NodeDrainFault final : public Fault {
  public:
   NodeDrainFault(Scene scene, bool careless, std::vector<TargetMachine> targets) : scene_(scene), cordon_(scene, cluster::cordon_setting, ""), careless_(careless), targets_(std::move(targets)) {}
+  /// Only these pods, and without a cordon.
+  NodeDrainFault(Scene scene, std::vector<client::ObjectPointer> pods) : NodeDrainFault(scene, false, {}) { selected_ = std::move(pods); }
 
   Task<Result<void>> inject() override {
     for (const TargetMachine& target : targets_) CO_TRY(co_await cordon_.apply(target.name));
     const runtime::Instant due = scene_.driver.runtime().now() + drain_time_max;
+    for (const client::ObjectPointer& pod : selected_) {
+      CO_TRY(co_await take_away(pod, due));
+      taken_[client::key_of(*pod)] = client::uid_of(*pod);
+    }
     for (const TargetMachine& target : targets_) {
       client::ListOptions options;
       options.field_selector = "spec.nodeName=" + target.name;
@@ -41,7 +47,7 @@ class NodeDrainFault final : public Fault {
     co_return runtime::success();
   }
 
-  bool can_heal() const override { return true; }
+  bool can_heal() const override { return selected_.empty(); }
   Task<Result<void>> heal() override { return cordon_.take_back(); }
   std::string waits_for() const override { return held_by_; }
   std::string without_effect() const override { return taken_.empty() ? cordon_.without_effect() : ""; }
@@ -62,22 +68,6 @@ class NodeDrainFault final : public Fault {
   }
 
  private:
-  /// The API server's answer does not name the budget.
-  Task<std::string> budgets_of(client::ObjectPointer pod) {
-    client::ListOptions beside_it;
-    beside_it.namespace_name = client::namespace_of(*pod);
-    const auto budgets = co_await scene_.admin.list_all(client::types::pod_disruption_budgets, std::move(beside_it));
-    if (!budgets) co_return "";
-    std::string told;
-    for (const client::ObjectPointer& budget : budgets.value().items) {
-      const auto selector = client::Selector::from_label_selector(runtime::find(*budget, {"spec", "selector"}));
-      if (!selector || !selector.value().matches(client::labels_of(*pod))) continue;
-      told += (told.empty() ? "" : "; ") + ("PodDisruptionBudget " + client::key_of(*budget)) + " needs " + std::to_string(runtime::integer_at(*budget, {"status", "desiredHealthy"})) +
-              " healthy pods and has " + std::to_string(runtime::integer_at(*budget, {"status", "currentHealthy"}));
-    }
-    co_return told;
-  }
-
   /// The UID makes asking twice harmless.
   Task<Result<void>> take_away(client::ObjectPointer pod, runtime::Instant due) {
     const std::string namespace_name = client::namespace_of(*pod), name = client::name_of(*pod);
@@ -89,7 +79,7 @@ class NodeDrainFault final : public Fault {
       else asked = co_await scene_.admin.evict(namespace_name, name, exactly);
       if (asked || asked.error().code == runtime::ErrorCode::not_found || asked.error().code == runtime::ErrorCode::conflict) break;
       std::string why;
-      if (asked.error().http_status == 429) why = co_await budgets_of(pod);
+      if (asked.error().http_status == 429) why = co_await client::budgets_of(scene_.admin, pod);
       held_by_ = "pod " + client::key_of(*pod) + " cannot be evicted from " + runtime::text_at(*pod, {"spec", "nodeName"}) + ": " + (why.empty() ? asked.error().message : why);
       if (!may_pass(asked.error()) || scene_.driver.runtime().now() >= due) co_return runtime::Error(asked.error().code, held_by_);
       co_await scene_.driver.runtime().sleep_for(ask_again_after);
@@ -103,12 +93,24 @@ class NodeDrainFault final : public Fault {
   std::string held_by_;
   bool careless_;
   std::vector<TargetMachine> targets_;
+  std::vector<client::ObjectPointer> selected_;
   std::map<std::string, std::string> taken_;  ///< UID by namespace/name
 };
 
 }  // namespace
 
 namespace types {
+
+FaultType evict_pods() {
+  return {.word = "evict_pods",
+          .about = "the pods of a selector are evicted, as their disruption budgets allow",
+          .witness = "the object as stored in etcd",
+          .takes_pods = true,
+          .touches = "Pod",
+          .touches_how = "evicts pods",
+          .effects = {history::Effect::pods_deleted},
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<NodeDrainFault>(order.scene, std::move(order.pods)); }};
+}
 
 FaultType drain_node() {
   return {.word = "drain_node",

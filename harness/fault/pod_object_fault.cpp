@@ -13,13 +13,13 @@ namespace {
 
 class PodObjectFault final : public LastingFault {
  public:
-  PodObjectFault(Scene scene, std::string program, std::vector<TargetMachine> targets)
-      : scene_(scene), component_{.program = std::move(program)}, targets_(std::move(targets)) {}
+  PodObjectFault(Scene scene, Component component, std::vector<TargetMachine> targets, std::optional<Duration> grace_period)
+      : scene_(scene), component_(std::move(component)), targets_(std::move(targets)), grace_period_(grace_period) {}
 
   Task<Result<void>> inject() override {
     CO_TRY(hit_, co_await pods_of(scene_, component_, targets_));
     for (const ComponentPod& pod : hit_) {
-      CO_TRY(co_await remove(pod.name, pod.uid));
+      CO_TRY(co_await remove(pod));
     }
     co_return runtime::success();
   }
@@ -29,7 +29,7 @@ class PodObjectFault final : public LastingFault {
     sighting.witness = store_name(scene_);
     sighting.independent = true;
     sighting.confirmed = true;
-    for (const auto& [name, uid, key] : hit_) {
+    for (const auto& [name, uid, key, namespace_name] : hit_) {
       auto stored = co_await read_stored(scene_, key);
       std::string found;
       if (!stored) found = "could not be read: " + stored.error().message;
@@ -46,10 +46,11 @@ class PodObjectFault final : public LastingFault {
  private:
   /// An API server whose own pod goes may not answer any more, so the next one is asked, if need be one that only a checkpoint brings
   /// back; the UID makes asking twice harmless.
-  Task<Result<void>> remove(std::string name, std::string uid) {
+  Task<Result<void>> remove(ComponentPod pod) {
     client::DeleteOptions exactly;
-    exactly.uid = std::move(uid);
-    const auto ask = [&] { return scene_.admin.remove(client::types::pods, component_.namespace_name, name, exactly); };
+    exactly.uid = pod.uid;
+    if (grace_period_) exactly.grace_period_seconds = std::chrono::ceil<std::chrono::seconds>(*grace_period_).count();
+    const auto ask = [&] { return scene_.admin.remove(client::types::pods, pod.namespace_name, pod.name, exactly); };
     const auto removed = co_await ask_until_answered(scene_.driver.runtime(), ask);
     if (removed || removed.error().code == runtime::ErrorCode::not_found || removed.error().code == runtime::ErrorCode::conflict) co_return runtime::success();
     co_return removed.error();
@@ -58,13 +59,14 @@ class PodObjectFault final : public LastingFault {
   Scene scene_;
   Component component_;
   std::vector<TargetMachine> targets_;
+  std::optional<Duration> grace_period_;
   std::vector<ComponentPod> hit_;
 };
 
 }  // namespace
 
 std::unique_ptr<Fault> make_pod_object_fault(Scene scene, std::string program, std::vector<TargetMachine> targets) {
-  return std::make_unique<PodObjectFault>(scene, std::move(program), std::move(targets));
+  return std::make_unique<PodObjectFault>(scene, Component{.program = std::move(program)}, std::move(targets), std::nullopt);
 }
 
 namespace {
@@ -82,15 +84,21 @@ namespace types {
 
 FaultType delete_pods() {
   return {.word = "delete_pods",
-          .about = "a component's pods are deleted through the API; not for static pods",
+          .about = "the pods of a selector or of a component are deleted through the API; not for static pods",
           .witness = "the object as stored in etcd",
           .takes_process = true,
-          .needs_in_cluster = "the node healer, or a self-hosted control plane",
+          .takes_pods = true,
+          .keys = {Key{"grace_period", Need::optional, "time that the pods get to end, in whole seconds; 0s deletes them by force. Their own when absent", language::SpanRule{.zero_allowed = true}}},
+          .needs_in_cluster = "pods by selector, the node healer, or a self-hosted control plane",
           .touches = "Pod",
           .touches_how = "deletes pods",
           .effects = {history::Effect::pods_deleted},
           .object = check_owned_by_api,
-          .make = [](Order order) { return make_pod_object_fault(order.scene, std::move(order.program), std::move(order.targets)); }};
+          .make = [](Order order) -> std::unique_ptr<Fault> {
+            const auto grace = order.settings.span("grace_period");
+            Component component{.program = std::move(order.program), .selected = std::move(order.pods)};
+            return std::make_unique<PodObjectFault>(order.scene, std::move(component), std::move(order.targets), grace ? std::optional(order.resolved(*grace)) : std::nullopt);
+          }};
 }
 
 }  // namespace types

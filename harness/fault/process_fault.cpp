@@ -1,5 +1,6 @@
 #include "harness/fault/process_fault.hpp"
 
+#include "harness/fault/container_processes.hpp"
 #include "harness/fault/fault_type.hpp"
 
 namespace skidpad::fault {
@@ -26,6 +27,7 @@ class ProcessFault final : public Fault {
       : scene_(scene), frozen_(scene), options_(std::move(options)), targets_(std::move(targets)) {}
 
   Task<Result<void>> inject() override {
+    for (const client::ObjectPointer& pod : options_.pods) CO_TRY(co_await find_in(pod));
     // It may be just starting.
     for (int look = 0; look < starting_looks_max && hit_.empty(); ++look) {
       if (look > 0) co_await scene_.driver.runtime().sleep_for(200ms);
@@ -57,6 +59,8 @@ class ProcessFault final : public Fault {
   std::string without_effect() const override { return frozen_.without_effect(); }
   bool wears_off() const override { return options_.keep_down; }
   Task<void> uphold() override {
+    for (const client::ObjectPointer& pod : options_.pods) co_await signal_now(scene_, frozen_, pod, options_.containers, options_.signal);
+    if (!options_.pods.empty()) co_return;
     for (const TargetMachine& target : targets_) co_await signal_now(scene_, frozen_, target.name, options_.program, options_.signal);
   }
 
@@ -72,13 +76,23 @@ class ProcessFault final : public Fault {
         auto state = co_await state_of(machine, process);
         const std::string expected = options_.signal == stop_signal ? "stopped" : "gone";
         sighting.confirmed = sighting.confirmed && state == expected;
-        sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + machine + ": " + options_.program + " (pid " + std::to_string(process.pid) + ") is " + state;
+        sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + machine + ": " + process.name() + " (pid " + std::to_string(process.pid) + ") is " + state;
       }
     }
     co_return sighting;
   }
 
  private:
+  Task<Result<void>> find_in(client::ObjectPointer pod) {
+    for (int look = 0; look < starting_looks_max; ++look) {
+      CO_TRY(const auto found, co_await container_processes(scene_, pod, options_.containers));
+      for (const MachineProcess& process : found) hit_.emplace_back(runtime::text_at(*pod, {"spec", "nodeName"}), process);
+      if (!found.empty()) co_return runtime::success();
+      co_await scene_.driver.runtime().sleep_for(200ms);
+    }
+    co_return Error(ErrorCode::not_found, "no process of pod " + client::key_of(*pod) + " runs on its node");
+  }
+
   Task<Result<std::vector<MachineProcess>>> running_on(std::string machine) {
     auto found = co_await scene_.driver.machines().processes(std::move(machine));
     if (!found) co_return found.error();
@@ -112,6 +126,13 @@ Task<void> signal_now(Scene scene, SharedStates& frozen, std::string machine, st
   }
 }
 
+Task<void> signal_now(Scene scene, SharedStates& frozen, client::ObjectPointer pod, std::vector<std::string> containers, int signal) {
+  const std::string machine = runtime::text_at(*pod, {"spec", "nodeName"});
+  const auto running = co_await container_processes(scene, pod, std::move(containers));
+  if (!running) co_return;
+  for (const MachineProcess& process : running.value()) (void)co_await send_signal(scene, frozen, machine, process, signal);
+}
+
 std::unique_ptr<Fault> make_process_fault(Scene scene, ProcessFaultOptions options, std::vector<TargetMachine> targets) {
   return std::make_unique<ProcessFault>(scene, std::move(options), std::move(targets));
 }
@@ -133,13 +154,14 @@ FaultType kill_process() {
           .about = "a signal kills a process; its supervisor may restart it",
           .witness = "the node's process table",
           .takes_process = true,
+          .takes_pods = true,
           .lasts = Lasts::as_long_as_asked,
           .lasts_about = "how long it is kept down; up to its supervisor when absent",
           .keys = {Key{"signal", Need::optional, "the signal to send", language::one_of(signals), std::string("SIGKILL")}},
           .needs = driver::Capability::signal_processes,
           .effects = {history::Effect::process_ended},
           .make = [](Order order) {
-            ProcessFaultOptions options{std::move(order.program), language::meaning(signals, order.settings.text("signal")), order.is_healed};
+            ProcessFaultOptions options{std::move(order.program), language::meaning(signals, order.settings.text("signal")), order.is_healed, std::move(order.pods), std::move(order.containers)};
             return make_process_fault(order.scene, std::move(options), std::move(order.targets));
           }};
 }
@@ -149,11 +171,12 @@ FaultType stop_process() {
           .about = "a process is frozen (SIGSTOP), then continued",
           .witness = "the node's process table",
           .takes_process = true,
+          .takes_pods = true,
           .during_creation = true,
           .lasts = Lasts::always_for_a_time,
           .needs = driver::Capability::signal_processes,
           .effects = {history::Effect::process_frozen},
-          .make = [](Order order) { return make_process_fault(order.scene, {std::move(order.program), stop_signal}, std::move(order.targets)); }};
+          .make = [](Order order) { return make_process_fault(order.scene, {std::move(order.program), stop_signal, false, std::move(order.pods), std::move(order.containers)}, std::move(order.targets)); }};
 }
 
 }  // namespace types

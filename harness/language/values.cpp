@@ -117,6 +117,12 @@ Target holder_of(std::string_view lease) {
   return target;
 }
 
+Target system_pods(std::string selector) {
+  Target target = make_target(Target::Choice::selected);
+  target.selection = {.pods = std::move(selector), .namespace_name = "kube-system"};
+  return target;
+}
+
 constexpr std::string_view same_as_prefix = "same_as_";
 
 /// A fault's name: a lower-case letter, then lower-case letters, digits and underscores.
@@ -267,6 +273,8 @@ const std::vector<TargetWord>& target_words() {
       {"managed_etcd_minority", make_target(Choice::managed_etcd_minority), "as many members as the etcd operator's cluster can lose"},
       {"managed_etcd_majority", make_target(Choice::managed_etcd_majority), "one member more than the etcd operator's cluster can lose"},
       {"managed_etcd_all", make_target(Choice::managed_etcd_all), "every worker with a member of the etcd operator's cluster"},
+      {"cluster_dns", system_pods("k8s-app=kube-dns"), "the pods `k8s-app=kube-dns` in kube-system, or their nodes"},
+      {"kube_proxy", system_pods("k8s-app=kube-proxy"), "the pods `k8s-app=kube-proxy` in kube-system, or their nodes"},
       {"any_node", make_target(Choice::any_node), "one node of any role, chosen by the seed"},
       {"all_nodes", make_target(Choice::all_nodes), "every node"},
   };
@@ -442,6 +450,8 @@ std::string to_text(Ratio ratio) {
 std::string to_text(const Target& target) {
   const RoleNames& names = names_of(target.role);
   switch (target.choice) {
+    case Target::Choice::own_leader:
+      return target.controller + "_leader";
     case Target::Choice::same_as:
       return std::string(same_as_prefix) + target.fault;
     case Target::Choice::indexed:
@@ -453,7 +463,29 @@ std::string to_text(const Target& target) {
       for (const TargetWord& word : target_words())
         if (word.target == target) return std::string(word.text);
   }
-  return "?";
+  if (target.choice == Target::Choice::selected) return to_text(target.selection);
+  return target.choice == Target::Choice::none ? "objects" : "?";
+}
+
+std::string to_text(const Selection& selection) {
+  std::string text;
+  const auto add = [&text](const char* key, const std::string& value) { text += std::string(text.empty() ? "" : ", ") + key + ": " + value; };
+  const auto add_list = [&add](const char* key, const std::vector<std::string>& values) {
+    if (!values.empty()) add(key, "[" + values.front() + (values.size() > 1 ? ", ...]" : "]"));
+  };
+  if (selection.pods) add("pods", in_quotes(*selection.pods));
+  if (selection.nodes) add("nodes", in_quotes(*selection.nodes));
+  if (selection.namespace_name) add("namespace", *selection.namespace_name);
+  add_list("namespaces", selection.namespaces);
+  add_list("names", selection.names);
+  add_list("node_names", selection.node_names);
+  add_list("containers", selection.containers);
+  if (selection.fields) add("fields", in_quotes(*selection.fields));
+  if (selection.annotations) add("annotations", in_quotes(*selection.annotations));
+  if (selection.count) add("count", std::to_string(*selection.count));
+  if (selection.share) add("share", to_text(*selection.share));
+  if (selection.up_to.value_or(false)) add("up_to", "true");
+  return "{" + text + "}";
 }
 
 std::string time_span_pattern(bool floor_allowed) {

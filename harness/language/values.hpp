@@ -100,7 +100,17 @@ std::size_t resolve(const Amount& amount, std::size_t total);
 enum class Role { worker, control_plane, etcd };
 std::span<const Word<Role>> words(Role);
 
-/// Which nodes a fault hits, chosen by role when the fault is made.
+/// Pods or nodes by their labels. All that is given must match.
+struct Selection {
+  std::optional<std::string> pods{}, nodes{}, namespace_name{}, fields{}, annotations{};
+  std::vector<std::string> namespaces{}, names{}, node_names{}, containers{};
+  std::optional<std::uint32_t> count{};
+  std::optional<Ratio> share{};
+  std::optional<bool> up_to{};
+  friend bool operator==(const Selection&, const Selection&) = default;
+};
+
+/// Which nodes a fault hits, chosen by role or selector when the fault is made.
 struct Target {
   enum class Choice {
     one,        ///< `count` nodes of the role, drawn from the run's seed
@@ -121,6 +131,9 @@ struct Target {
     managed_etcd_majority,
     managed_etcd_all,
     same_as,    ///< the nodes of an earlier fault
+    selected,
+    own_leader,  ///< the node where the user's `controller` leads
+    none,        ///< the file names no target
   };
   Choice choice = Choice::any_node;
   Role role = Role::worker;      ///< for one, all, indexed
@@ -128,6 +141,8 @@ struct Target {
   std::uint32_t index = 0;       ///< for indexed
   std::string fault;             ///< for same_as
   std::string_view lease = "";   ///< for lease_holder: its name, which is the controller's program
+  std::string controller{};      ///< for own_leader
+  Selection selection{};         ///< for selected
 
   friend bool operator==(const Target&, const Target&) = default;
 };
@@ -165,6 +180,8 @@ std::string to_text(Duration duration);
 std::string to_text(const TimeSpan& span);
 std::string to_text(Ratio ratio);
 std::string to_text(const Target& target);
+/// For people: {pods: "app=db", namespace: shop, count: 1}.
+std::string to_text(const Selection& selection);
 
 /// The same forms as regular expressions (ECMA-262), anchored, for the JSON Schema.
 std::string time_span_pattern(bool floor_allowed);

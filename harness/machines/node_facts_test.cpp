@@ -56,12 +56,14 @@ TEST(NodeProcesses, AreReadWhateverTheirNamesAndArgumentsAre) {
   const auto processes = parse_processes(
       "==> /proc/1/stat <==\n1 (init) S 0 0 0" + stat.substr(4) + "11 0\n\n==> /proc/1/cmdline <==\n/sbin/init\0\n==> /proc/x/stat <==\n\0\0"s +
       "\n==> /proc/2/stat <==\n2 (kthreadd) S 0 0 0 0 -1 2129984 1 2 3 4 5 6 7 8 20 0 1 0 12 0\n\n==> /proc/2/cmdline <==\n" +
-      "\n==> /proc/7/stat <==\n7 (a) T (b) Z 1 0 0 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 1 0 13 0\n\n==> /proc/7/cmdline <==\n");
+      "\n==> /proc/7/stat <==\n7 (a) T (b) Z 1 0 0 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 1 0 13 0\n\n==> /proc/7/cmdline <==\n" +
+      "\n==> /proc/7/cgroup <==\n0::/kubepods/pod1/" + std::string(64, 'a') + "\n");
   ASSERT_EQ(processes.size(), 2U);
   EXPECT_EQ(processes[0].argv, (std::vector<std::string>{"/sbin/init", "\n==> /proc/x/stat <==\n", ""}));
   EXPECT_EQ(processes[1].argv, std::vector<std::string>{"a) T (b"});
   EXPECT_EQ(processes[1].state, "zombie");
   EXPECT_EQ(processes[1].start_time, 13U);
+  EXPECT_EQ(processes[1].container, std::string(64, 'a'));
 }
 
 TEST(NodeAccess, TellsOneReasonAndWhetherTheCommandMayHaveRun) {

@@ -216,7 +216,7 @@ NodeFault removed_file_fault(const GuardedDirectories& directories, const std::s
 
 // One program for all files: `head` names each, which `cat` does not.
 const char* const process_list_script = R"SH(files=
-for path in /proc/[0-9]*; do files="$files $path/stat $path/cmdline"; done
+for path in /proc/[0-9]*; do files="$files $path/stat $path/cmdline $path/cgroup"; done
 head -v -c 65536 $files 2>/dev/null
 exit 0)SH";
 
@@ -225,6 +225,7 @@ namespace {
 struct ProcFile {
   std::int64_t pid = 0;
   bool is_stat = false;
+  bool is_cgroup = false;
   std::string_view content;
 };
 
@@ -237,9 +238,10 @@ std::optional<ProcFile> parse_title(std::string_view text, std::size_t& length) 
   const auto [next, failure] = std::from_chars(text.data() + start.size(), end, file.pid);
   if (failure != std::errc()) return std::nullopt;
   const std::string_view rest(next, static_cast<std::size_t>(end - next));
-  for (const std::string_view kind : {"/stat <==\n", "/cmdline <==\n"}) {
+  for (const std::string_view kind : {"/stat <==\n", "/cmdline <==\n", "/cgroup <==\n"}) {
     if (rest.substr(0, kind.size()) != kind) continue;
     file.is_stat = kind[1] == 's';
+    file.is_cgroup = kind.starts_with("/cgroup");
     length = text.size() - rest.size() + kind.size();
     return file;
   }
@@ -300,6 +302,10 @@ std::vector<MachineProcess> parse_processes(std::string_view printed) {
     }
     const auto known = processes.find(file.pid);
     if (known == processes.end() || file.content.empty()) continue;
+    if (file.is_cgroup) {
+      known->second.container = client::machines::container_in_cgroup(file.content);
+      continue;
+    }
     known->second.argv.clear();
     std::string_view rest = file.content;
     while (!rest.empty()) {

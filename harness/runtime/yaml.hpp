@@ -23,5 +23,7 @@ Result<std::vector<Json>> parse_yaml_documents(std::string_view text, std::size_
 
 /// One document that is not converted to JSON, with the errors of `parse_yaml`. Repeated keys are all kept.
 Result<YamlValue> parse_yaml_as_written(std::string_view bytes);
+/// Such a tree, converted as `parse_yaml` would.
+Result<Json> yaml_as_json(const YamlValue& tree);
 
 }  // namespace skidpad::runtime

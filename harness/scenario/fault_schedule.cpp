@@ -11,6 +11,7 @@
 #include "harness/scenario/own/own_controllers.hpp"
 #include "harness/scenario/own/own_rules.hpp"
 #include "harness/scenario/prepare_fault.hpp"
+#include "harness/scenario/selectors/link_traffic.hpp"
 #include "harness/scenario/selectors/preflight.hpp"
 #include "harness/scenario/steps/step_types.hpp"
 #include "harness/scenario/words.hpp"
@@ -400,7 +401,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   if (run_.faults_began && !run_.first_fault) run_.first_fault = run_.runtime.now();
   look_for_trigger_of(index + 1);
   const std::string why = interval.trigger ? ", at " + interval.trigger->when + " (" + interval.trigger->seen + ")" : "";
-  run_.observer.note("fault " + id + ": " + interval.kind + (interval.targets.empty() ? "" : " on ") + runtime::joined(interval.targets, ", ") + (aim.pods.empty() ? "" : " (" + pods_in_words(aim.pods) + ")") + why);
+  run_.observer.note("fault " + id + ": " + (wanted.kind->is_step ? fault_in_words(wanted) : interval.kind) + (interval.targets.empty() ? "" : " on ") + runtime::joined(interval.targets, ", ") + (aim.pods.empty() ? "" : " (" + pods_in_words(aim.pods) + ")") + why);
   tell_limits(index, aim, from);
   const std::shared_ptr<fault::Fault> made = std::move(fault);
   lasting_[id] = made;  // from now on whoever ends the run takes it back
@@ -417,7 +418,12 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   unfinished_.erase(id);
   if (snapshot) co_await hand_out(*snapshot);
   if (std::string why = made->without_effect(); why.empty()) {
+    const auto witnessed = std::make_shared<runtime::Event>();
+    const auto other = std::ranges::find_if(from.nodes, [&aim](const fault::TargetMachine& node) { return !aim.nodes.empty() && node.name != aim.nodes.front().name; });
+    const bool may_be_silent = wanted.kind->takes_links && run_.driver.existing() == nullptr && aim.pods.size() + from.pods.size() > 0 && other != from.nodes.end();
+    if (may_be_silent) healers_.spawn("traffic " + id, send_over_link(run_, aim.nodes.front(), *other, witnessed));
     co_await have_witnessed(id, made);
+    witnessed->set();
   } else {
     run_.observer.note("fault " + id + " has no effect for now: " + why);
     without_effect_[id] = std::move(why);

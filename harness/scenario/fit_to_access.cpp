@@ -4,6 +4,7 @@
 
 #include "harness/check/guarantee_type.hpp"
 #include "harness/scenario/reach.hpp"
+#include "harness/scenario/selectors/selection.hpp"
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::scenario {
@@ -37,9 +38,10 @@ std::string first_without_access(const NodeSet& nodes, const cluster::ExistingCl
 }
 
 std::string lacks_access(const Scenario& scenario, const Fault& fault, const cluster::ExistingCluster& cluster) {
+  if (fault.kind->is_step) return "";
   const std::string subject = "fault " + std::string(fault.kind->word);
   for (const Target& end : ends_of(scenario, fault)) {
-    const NodeSet pool = reach(scenario.topology, end).pool;
+    const NodeSet pool = is_placed_by_cluster(end) ? nodes_within_radius(scenario) : reach(scenario.topology, end).pool;
     const bool means_control_plane = end.choice == Target::Choice::all_nodes || (pool.empty() && (end.choice != Target::Choice::indexed || end.role != Role::worker));
     if (scenario.topology.control_plane == 0 && means_control_plane) return subject + " involves the control plane, which does not run on this cluster's nodes";
     if (changes_only_objects(fault) || fault.kind->needs == driver::Capability::owner_upgrade) continue;

@@ -10,7 +10,8 @@ std::string name_for_draws(const Fault& wanted, const std::string& id) {
 }
 
 std::unique_ptr<fault::Fault> prepare_fault(const Fault& wanted, const std::string& id, const RunPlan& plan, const cluster::ClusterAssets& assets,
-                                            const fault::Scene& scene, std::vector<fault::TargetMachine> targets, std::vector<fault::TargetMachine> others) {
+                                            const fault::Scene& scene, std::vector<fault::TargetMachine> targets, std::vector<fault::TargetMachine> others,
+                                            std::vector<client::ObjectPointer> pods) {
   fault::Order order{.scene = scene,
                      .id = id,
                      .seed = static_cast<std::uint32_t>(runtime::Random(plan.options.seed).split(name_for_draws(wanted, id)).next()),
@@ -25,6 +26,8 @@ std::unique_ptr<fault::Fault> prepare_fault(const Fault& wanted, const std::stri
                      .assets = assets,
                      .resolved = [&plan](const TimeSpan& span) { return plan.resolved(span); }};
   order.scene.fault_id = id;
+  if (wanted.hits_pods()) order.pods = std::move(pods);
+  order.containers = wanted.target.selection.containers;
   return wanted.kind->make(std::move(order));
 }
 

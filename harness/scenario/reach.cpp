@@ -52,13 +52,16 @@ Reach reach(const Topology& topology, const Target& target, std::uint32_t manage
     case Choice::managed_etcd_all:
       return some_of(Role::worker, managed);
     case Choice::any_node:
+    case Choice::own_leader:
+    case Choice::selected:
     case Choice::all_nodes: {
       Reach everything;
       for (std::uint32_t node = 0; node < node_count(topology); ++node) everything.pool.insert(node);
-      everything.count = target.choice == Choice::any_node ? 1 : node_count(topology);
+      everything.count = target.choice == Choice::any_node || target.choice == Choice::own_leader ? 1 : std::min(target.selection.count.value_or(UINT32_MAX), node_count(topology));
       return everything;
     }
     case Choice::same_as:
+    case Choice::none:
       break;
   }
   return {};

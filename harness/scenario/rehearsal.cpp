@@ -3,6 +3,8 @@
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/cluster_view.hpp"
 #include "harness/scenario/prepare_fault.hpp"
+#include "harness/scenario/selectors/aimer.hpp"
+#include "harness/scenario/steps/step_types.hpp"
 #include "harness/scenario/targets.hpp"
 #include "harness/scenario/words.hpp"
 
@@ -54,11 +56,14 @@ class Rehearsal {
     const Fault& wanted = plan_.scenario.faults[index];
     const std::string id = wanted.id(index);
     runtime::Random random = runtime::Random(plan_.options.seed).split("runner").split(name_for_draws(wanted, id));
-    auto targets = resolve_target(wanted.target, assets_.plan, situation(), random);
-    if (!targets) co_return tell_("fault " + id + ": " + targets.error().message);
+    if (wanted.kind->is_step) co_return tell_("fault " + id + ": " + fault_in_words(wanted) + ", in the API");
+    auto aim = co_await aimer_.aim(wanted, situation(), random);
+    if (!aim) co_return tell_("fault " + id + ": " + aim.error().message + (wanted.target.selection.pods ? " (a dry run installs and starts no pods)" : ""));
+    aimer_.note_hit(id, aim.value());
     std::vector<std::string> names;
-    for (const fault::TargetMachine& target : targets.value()) names.push_back(target.name);
+    for (const fault::TargetMachine& target : aim.value().nodes) names.push_back(target.name);
     tell_("fault " + id + ": " + std::string(to_word(wanted.kind)) + (wanted.process ? " " + *wanted.process : "") + " on " + runtime::joined(names, ", "));
+    if (!aim.value().pods.empty()) tell_("  for " + pods_in_words(aim.value().pods));
     earlier_[id] = names;
     if (!wanted.kind->touches.empty()) co_return tell_("  in the API: " + std::string(wanted.kind->touches_how));
     if (wanted.process == "workload") co_return tell_("  its processes start with the run");
@@ -67,8 +72,13 @@ class Rehearsal {
     for (const cluster::NodePlan& node : assets_.plan.nodes) {
       if (std::find(names.begin(), names.end(), node.name) == names.end()) others.push_back({node.name, node.address});
     }
+    if (wanted.from) {
+      const auto from = co_await aimer_.other_end(wanted, aim.value(), situation(), random);
+      if (!from) co_return tell_("  from: " + from.error().message);
+      others = from.value().nodes;
+    }
     const fault::Scene scene{driver_, admin_, view_.etcd_client(), in_force_};
-    const std::unique_ptr<fault::Fault> fault = prepare_fault(wanted, id, plan_, assets_, scene, std::move(targets.value()), std::move(others));
+    const std::unique_ptr<fault::Fault> fault = prepare_fault(wanted, id, plan_, assets_, scene, aim.value().nodes, std::move(others), aim.value().pods);
     auto injected = co_await fault->inject();
     if (!injected) co_return tell_("  could not be injected: " + injected.error().message);
     if (!fault->can_heal()) co_return;
@@ -83,6 +93,7 @@ class Rehearsal {
   const cluster::ExistingCluster& existing_;
   const cluster::ClusterAssets& assets_;
   client::KubernetesClient admin_;
+  Aimer aimer_{admin_, plan_, assets_.plan, &existing_};
   NoSink nowhere_;
   history::Recorder recorder_;
   ClusterView view_;

@@ -91,6 +91,9 @@ std::vector<std::string> chosen(const Target& target, const ClusterPlan& plan, c
     case Target::Choice::managed_etcd_minority: return draw(situation.managed_etcd, (situation.managed_etcd.size() - 1) / 2, random);
     case Target::Choice::managed_etcd_majority: return draw(situation.managed_etcd, (situation.managed_etcd.size() - 1) / 2 + 1, random);
     case Target::Choice::managed_etcd_all: return situation.managed_etcd;
+    case Target::Choice::selected:
+    case Target::Choice::none: break;  // see selectors/aimer.hpp
+    case Target::Choice::own_leader: break;
     case Target::Choice::same_as: {
       const auto found = situation.earlier.find(target.fault);
       std::vector<std::string> same = found == situation.earlier.end() ? std::vector<std::string>() : found->second;

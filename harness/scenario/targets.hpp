@@ -21,6 +21,7 @@ struct Situation {
   std::vector<fault::TargetMachine> new_workers;            ///< targets that the plan does not know, the latest last
   std::vector<fault::TargetMachine> replacements;           ///< workers that came in place of planned ones: hit when no planned one fits any more
   std::map<std::string, std::vector<std::string>> earlier;  ///< nodes of faults made before, by name
+  std::function<std::vector<client::ObjectPointer>(const std::string& controller)> own_pods;  ///< its leader first; null before they are installed
   std::set<std::string> gone;                               ///< nodes of the plan without a machine: nobody can mean them any more
 };
 

@@ -113,11 +113,14 @@ const std::vector<Trigger>& triggers() {
 }
 
 const Trigger* find_trigger(std::string_view word) {
+  static const Trigger of_map{"", "", "", [](const Event& event, const Event*) { return event.kind == history::event_kind::note && event.subject.starts_with(awaited_prefix); }};
+  if (word == "object" || word == "event") return &of_map;
   const auto found = std::find_if(triggers().begin(), triggers().end(), [word](const Trigger& trigger) { return trigger.text == word; });
   return found == triggers().end() ? nullptr : &*found;
 }
 
 std::string sight_of(const Event& event) {
+  if (event.subject.starts_with(awaited_prefix)) return text_at(event.fields, {"text"});
   if (event.kind == history::event_kind::steady_state) return "the steady state holds again";
   const std::string message = text_at(event.fields, {"message"});
   const std::string holder = text_at(event.fields, {"holder"});

@@ -23,7 +23,9 @@ struct Trigger {
 const std::vector<Trigger>& triggers();
 /// The one that no single event shows: the steady state has been regained, and what the faults before did had time to be felt.
 inline constexpr std::string_view recovered = history::when_recovered;
-/// Null if there is none.
+/// With a fault's ID, the subject of the note that is recorded when what its `when` map says has come.
+inline constexpr std::string_view awaited_prefix = "when/";
+/// Null if there is none. The words of Awaited have one.
 const Trigger* find_trigger(std::string_view word);
 
 /// An event of the run, while a fault waits for its trigger.

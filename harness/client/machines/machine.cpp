@@ -233,10 +233,25 @@ Result<DiskChange> disk_change_from_json(const Json& json) {
 
 std::string MachineProcess::name() const { return !program.empty() || argv.empty() ? program : runtime::file_name(argv.front()); }
 
+std::string container_in_cgroup(std::string_view text) {
+  constexpr std::size_t id_length = 64;
+  if (text.find("kubepods") == std::string_view::npos || text.find("crio-conmon-") != std::string_view::npos) return "";
+  text.remove_prefix(text.find("kubepods"));
+  text = text.substr(0, text.find('\n'));
+  std::string_view id;
+  while (!text.empty()) {
+    const std::size_t length = std::min(text.find_first_not_of("0123456789abcdef"), text.size());
+    if (length == id_length) id = text.substr(0, length);
+    text.remove_prefix(std::min(length + 1, text.size()));
+  }
+  return std::string(id);
+}
+
 Json to_json(const MachineProcess& process) {
   Json json{{"pid", process.pid}, {"parent_pid", process.parent_pid}, {"start_time", process.start_time},
             {"argv", process.argv}, {"state", process.state}};
   if (!process.program.empty()) json["program"] = process.program;
+  if (!process.container.empty()) json["container"] = process.container;
   return json;
 }
 
@@ -249,6 +264,7 @@ Result<MachineProcess> machine_process_from_json(const Json& json) {
   process.argv = reader.text_list("argv");
   process.state = reader.text("state");
   process.program = reader.text("program");
+  process.container = reader.text("container");
   TRY(reader.finish());
   return process;
 }

@@ -61,9 +61,12 @@ struct MachineProcess {
   std::vector<std::string> argv;
   std::string state;                ///< "running", "stopped", "zombie"
   std::string program = "";         ///< what it is called, where its file does not tell: that of a script is the interpreter; "" = its file's name
+  std::string container = "";       ///< its ID, where a container runtime has started it
 
   std::string name() const;
 };
+/// The ID of the innermost container in a /proc/PID/cgroup; "" if there is none.
+std::string container_in_cgroup(std::string_view text);
 
 /// What becomes of a machine's disk, as etcd there meets it; what is not named stays. It ends with the machine's power.
 struct DiskChange {

@@ -101,6 +101,7 @@ class ObjectSteps::StepFault final : public fault::LastingFault {
       }
       if (const std::string what = difference(change, now.value()); !what.empty()) seen.push_back(object_title(change.before.is_null() ? change.after : change.before) + what);
     }
+    record_workload_size();
     const std::string more = seen.size() > named_max ? "; and " + std::to_string(seen.size() - named_max) + " more" : "";
     seen.resize(std::min(seen.size(), named_max));
     sighting.confirmed = !seen.empty();
@@ -109,6 +110,16 @@ class ObjectSteps::StepFault final : public fault::LastingFault {
   }
 
  private:
+  /// Recovery counts the pods of the workload.
+  void record_workload_size() const {
+    RunContext& run = steps_.run_;
+    const auto may_scale_it = [&run](const Change& change) {
+      return change.type == client::types::deployments && client::namespace_of(change.after) == run.plan.workload_namespace && std::ranges::count(run.plan.scenario.workload.deployments, client::name_of(change.after), &WorkloadDeployment::name) > 0;
+    };
+    const Health pods = run.view->pods();
+    if (std::ranges::any_of(changes_, may_scale_it)) run.recorder.event(run.now(), "workload", history::Level{.healthy = static_cast<std::int64_t>(pods.healthy), .wanted = static_cast<std::int64_t>(pods.wanted)});
+  }
+
   /// Until its controller has seen the change, its status tells of the time before.
   Task<Result<Json>> read_when_observed(const Change& change, Instant due) {
     const Json& object = change.after.is_null() ? change.before : change.after;

@@ -1,5 +1,8 @@
 // Follows the releases of a cluster that somebody upgrades, and looks for the backups that were taken for it.
+#include "harness/client/kubernetes/daemon_pod.hpp"
+#include "harness/client/kubernetes/pod_budgets.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
+#include "harness/scenario/objects/planned_objects.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/suites/upgrades/events.hpp"
 #include "harness/suites/upgrades/suite.hpp"
@@ -21,12 +24,14 @@ class UpgradesWatcher final : public Watcher {
     const bool sets_flags = std::ranges::any_of(run_.plan.scenario.faults, [](const Fault& fault) { return fault.kind->word == "set_flag"; });
     if (!run_.plan.cluster.self_hosted && (sets_flags || (run_.driver.existing() != nullptr && !by_owner))) releases_->follow_static_flags();
     run_.tasks.spawn("releases", releases_->run());
+    if (is_about_objects(run_.plan.scenario) || run_.driver.existing() != nullptr) run_.tasks.spawn("budgets", name_budgets());
   }
 
   /// An upgrade is no steady state, however well the cluster is meanwhile.
   void add_conditions(std::vector<Condition>& conditions) const override {
     if (!releases_) return;
-    const std::string busy = releases_->unsettled(run_.view->etcd().healthy >= run_.view->etcd().wanted);
+    std::string busy = releases_->unsettled(run_.view->etcd().healthy >= run_.view->etcd().wanted);
+    if (!busy.empty() && !held_by_.empty()) busy += "; " + held_by_;
     conditions.push_back({.name = "release_settled", .ok = busy.empty(), .observed = busy.empty() ? "no upgrade is under way" : busy, .expected = "no upgrade under way"});
   }
 
@@ -49,7 +54,34 @@ class UpgradesWatcher final : public Watcher {
  private:
   bool has_operator() const { return run_.plan.scenario.controllers.runs("version_operator"); }
 
+  /// The operator may not read the user's budgets, and so cannot say which one holds its drain.
+  Task<void> name_budgets() {
+    for (;;) {
+      co_await run_.runtime.sleep_for(5s);
+      std::string found;
+      const client::Store::Objects nodes = releases_->unsettled(true).empty() ? client::Store::Objects() : run_.view->node_informer().store().objects();
+      for (const auto& node : nodes) {
+        if (found.empty() && runtime::bool_at(*node.second, {"spec", "unschedulable"})) found = co_await budget_that_holds(node.first);
+      }
+      held_by_ = std::move(found);
+    }
+  }
+
+  Task<std::string> budget_that_holds(std::string node) {
+    client::ListOptions on_it;
+    on_it.field_selector = "spec.nodeName=" + node;
+    const auto pods = co_await run_.admin->list_all(client::types::pods, std::move(on_it));
+    if (!pods) co_return "";
+    for (const client::ObjectPointer& pod : pods.value().items) {
+      if (client::is_deleting(*pod) || client::comes_back_to_its_node(*pod)) continue;
+      const std::string budgets = co_await client::budgets_of(*run_.admin, pod);
+      if (!budgets.empty()) co_return "pod " + client::key_of(*pod) + " has not left " + node + ": " + budgets;
+    }
+    co_return "";
+  }
+
   std::unique_ptr<ReleaseWatch> releases_;
+  std::string held_by_;
 };
 
 }  // namespace

@@ -460,6 +460,14 @@ void Server::maybe_snapshot() {
   const bool many = applied >= snapshot_index_ + options_.snapshot_count;
   const bool large = raft_.log_bytes() > options_.log_bytes_max && applied > snapshot_index_ + 100;
   if (!many && !large) return;
+  // A snapshot costs as much as the store holds. A large one waits until it replaces twice as much log on disk; only memory is freed until then.
+  if (const std::uint64_t stored = state_.store.size_bytes(); stored > options_.log_bytes_max && log_bytes_on_disk_only_ + raft_.log_bytes() < 2 * stored) {
+    if (!large) return;
+    const std::uint64_t before = raft_.log_bytes();
+    raft_.compact(applied - 50);
+    log_bytes_on_disk_only_ += before - raft_.log_bytes();
+    return;
+  }
   // When bytes were the reason, keep few entries: a follower that far behind gets a snapshot instead.
   take_snapshot(large ? 50 : entries_kept);
 }
@@ -473,6 +481,7 @@ void Server::take_snapshot(std::uint64_t kept) {
   Result<void> saved = log_->save_snapshot(*snapshot, raft_.hard_state(), after);
   if (!saved) return fail(saved.error().message);
   snapshot_index_ = applied;
+  log_bytes_on_disk_only_ = 0;
 }
 
 Task<void> Server::until_not_defragmenting() {

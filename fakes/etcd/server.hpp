@@ -192,6 +192,7 @@ class Server final : public PeerEvents {
   runtime::Duration lessor_skipped_{};  ///< as far as lease_expiry_ allows for it
   std::uint64_t changes_notified_ = 1;
   std::uint64_t snapshot_index_ = 0;
+  std::uint64_t log_bytes_on_disk_only_ = 0;  ///< since the last snapshot
   runtime::Link listeners_;
   runtime::TaskGroup tasks_;
 };

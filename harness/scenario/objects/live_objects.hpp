@@ -25,15 +25,22 @@ class LiveObjects {
   const client::Store& store() const { return store_; }
 
  private:
-  runtime::Task<std::string> list_until_answered();
+  runtime::Task<void> list_until_answered();
   void replace(const std::vector<client::ObjectPointer>& objects);
-  runtime::Task<void> watch(std::string version);
-  runtime::Task<void> watch_until_refreshed(std::string version);
+  runtime::Task<void> catch_up(std::string version);
+  runtime::Task<runtime::Result<void>> watch(std::string last_version);
+  runtime::Task<void> watch_for_a_while();
+  runtime::Task<void> watch_until_refreshed();
+  void turn_to_next_server();
+  client::KubernetesClient& server() { return other_server_ ? *other_server_ : api_; }
 
   client::KubernetesClient& api_;
   const client::ResourceType type_;
   const client::ListOptions which_;
+  std::unique_ptr<client::KubernetesClient> other_server_;  ///< a client stays with a server that answers, even with errors
+  std::size_t turns_ = 0;
   client::Store store_;
+  std::string version_;  ///< of the store
   std::string trouble_ = "not listed yet";
   runtime::Event settled_;
   runtime::StopState* watching_ = nullptr;

@@ -34,7 +34,10 @@ TEST(Readiness, FollowsTheRulesOfEachKind) {
   };
   for (const auto& row : rows) {
     const Readiness it = readiness_of(runtime::parse_yaml("{apiVersion: " + row.api_version + ", kind: " + row.kind + ", " + row.rest + "}").value());
-    EXPECT_EQ(it.ready ? "ready" : it.failed ? "failed" : it.message, row.expected) << row.kind << " " << row.rest;
+    EXPECT_EQ(it.ready ? "ready" : it.failed ? "failed"
+                                             : it.message,
+              row.expected)
+        << row.kind << " " << row.rest;
   }
 }
 

@@ -63,7 +63,8 @@ TEST_F(Install, ADatabaseWhoseNodeReturnsPassesAndRepeatsFromTheCopy) {
 TEST_F(Install, ADatabaseWhoseNodeStaysAwayFails) {
   const std::string rest = R"(steady_state: {objects: [{kind: StatefulSet, namespace: shop, name: db, cel: "self.status.readyReplicas == 2"}]}
 faults: [{kind: power_off, target: {pods: app=db, namespace: shop, count: 1}}]
-expect: {recovered_within: 10m}
+expect: {recovered_within: 7m}
+deadline: 7m
 )";
   const check::Judgement judgement = judged(run(load(database, stand_ins + rest), 1));
   EXPECT_EQ(judgement.verdict, check::Verdict::fail);
@@ -75,6 +76,11 @@ TEST_F(Install, ADatabaseThatNeverStartsGetsNoFault) {
   EXPECT_EQ(judged(recorded).verdict, check::Verdict::unknown);
   EXPECT_THAT(judged(recorded).summary, AllOf(HasSubstr("shop/db-0"), HasSubstr("postgres:17")));
   EXPECT_THAT(recorded.texts.trace, Not(HasSubstr("fault_injected")));
+}
+
+TEST_F(Install, WhatIsNeitherAwaitedNorSteadyNeedNotStart) {
+  const check::Judgement judgement = judged(run(load(database, crash, "shop, wait: false, steady: false"), 1));
+  EXPECT_EQ(judgement.verdict, check::Verdict::pass) << reasons(judgement);
 }
 
 TEST_F(Install, WhatTheClusterRefusesIsNamedWithItsLine) {

@@ -45,13 +45,21 @@ std::vector<InstallWave> waves_of(std::vector<Manifest> manifests) {
     last[{hook_of(manifest.object), object_identity(manifest.object)}] = &manifest;
   }
   std::map<std::tuple<bool, HelmHook, long, InstallStage>, InstallWave> ordered;
+  bool follows_workload = false;
   for (Manifest& manifest : manifests) {
     if (last.at({hook_of(manifest.object), object_identity(manifest.object)}) != &manifest) continue;
-    const InstallStage stage = own_groups.contains(api_group_of(manifest.object)) ? InstallStage::custom_resources : built_in_stage_of(manifest.object);
+    const std::string group = api_group_of(manifest.object);
+    const bool is_custom = own_groups.contains(group) || (group.find('.') != std::string::npos && !group.ends_with(".k8s.io"));
+    InstallStage stage = built_in_stage_of(manifest.object);
+    if (is_custom) stage = follows_workload ? InstallStage::workloads : InstallStage::settings;
+    if (own_groups.contains(group)) stage = InstallStage::custom_resources;
+    follows_workload = follows_workload || stage == InstallStage::workloads;
     const bool is_later = stage > InstallStage::definitions;  // hooks need the first two
     const HelmHook hook = is_later ? hook_of(manifest.object) : HelmHook::none;
     const long weight = hook == HelmHook::none ? 0 : std::strtol(client::annotation(manifest.object, "helm.sh/hook-weight").c_str(), nullptr, 10);
-    ordered.try_emplace({is_later, hook, weight, stage}, InstallWave{hook, stage, {}}).first->second.manifests.push_back(std::move(manifest));
+    InstallWave& wave = ordered.try_emplace({is_later, hook, weight, stage}, InstallWave{hook, stage, {}}).first->second;
+    wave.is_in_order = wave.is_in_order || is_custom;
+    wave.manifests.push_back(std::move(manifest));
   }
   std::vector<InstallWave> waves;
   for (auto& [place, wave] : ordered) waves.push_back(std::move(wave));

@@ -19,11 +19,12 @@ enum class InstallStage {
   custom_resources,  ///< of the entry's own definitions and APIServices
 };
 
-/// Objects that are applied at the same time.
+/// Objects that are applied together.
 struct InstallWave {
   HelmHook hook = HelmHook::none;
   InstallStage stage = InstallStage::settings;
   std::vector<Manifest> manifests;
+  bool is_in_order = false;  ///< one after the other, as in the files: nobody knows what a custom resource needs
 };
 
 /// Of an object that is there twice, the last counts.

@@ -71,6 +71,14 @@ TEST(InstallOrder, PutsFirstWhatOthersNeed) {
   EXPECT_EQ(order, "ns d first second a s p w i after ");
 }
 
+TEST(InstallOrder, KeepsThatOfTheFileForCustomResources) {
+  const auto waves = waves_of(parse_manifests(object("Template", "t", "a.b/v1") + "---\n" + object("Role", "r", "a.b/v1") + "---\n" + object("Pod", "p") + "---\n" + object("Scaler", "s", "c.d/v1"), "f"));
+  ASSERT_EQ(waves.size(), 2U);
+  EXPECT_THAT(titles(waves[0].manifests), ElementsAre("Template t", "Role r"));
+  EXPECT_THAT(titles(waves[1].manifests), ElementsAre("Pod p", "Scaler s"));
+  EXPECT_TRUE(waves[0].is_in_order && waves[1].is_in_order);
+}
+
 TEST_F(InstallSources, BadInputGetsFileAndLine) {
   const struct {
     std::string manifest, install, error;

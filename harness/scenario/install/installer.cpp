@@ -76,14 +76,15 @@ class EntryInstaller {
   }
 
   /// What the API has stored of each.
-  Task<std::vector<Json>> apply_all(const std::vector<Manifest>& manifests) {
+  Task<std::vector<Json>> apply_all(const InstallWave& wave) {
+    const std::vector<Manifest>& manifests = wave.manifests;
     std::vector<const Json*> objects;
     for (const Manifest& manifest : manifests) objects.push_back(&manifest.object);
     (void)co_await applier_.announce(std::move(objects));  // if this fails, each is announced by itself
     Calls calls{manifests};
     runtime::StopState& stop = co_await runtime::CurrentStop();
     runtime::TaskGroup workers(stop);
-    for (std::size_t i = 0; i < calls_at_once; ++i) workers.spawn("install", work_on(calls));
+    for (std::size_t i = 0; i < (wave.is_in_order ? 1 : calls_at_once); ++i) workers.spawn("install", work_on(calls));
     co_await workers.join();
     if (stop.stop_requested()) throw runtime::Cancelled();
     std::vector<Json> stored;
@@ -104,7 +105,7 @@ class EntryInstaller {
 
   Task<void> install(InstallWave& wave) {
     co_await wait_before(wave);
-    std::vector<Json> stored = co_await apply_all(wave.manifests);
+    std::vector<Json> stored = co_await apply_all(wave);
     ReadinessWait prerequisites(run_, field_, due_);
     for (std::size_t i = 0; i < stored.size(); ++i) {
       Manifest& manifest = wave.manifests[i];

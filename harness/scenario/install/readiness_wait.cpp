@@ -43,7 +43,8 @@ Task<void> ReadinessWait::refresh(Pending& pending) {
 }
 
 Task<void> ReadinessWait::give_up(const Pending& pending, std::string how) {
-  const history::StuckObject stuck = co_await explain_stuck(*run_.admin, pending.type, pending.object);
+  history::StuckObject stuck = co_await explain_stuck(*run_.admin, pending.type, pending.object);
+  if (std::ranges::any_of(stuck.pods, tells_of_missing_image)) stuck.warnings.clear();  // they would only repeat it, or be outdated
   run_.recorder.event(run_.now(), stuck.subject, stuck);
   run_.abort(field_ + " " + how + ": " + stuck.text());
 }

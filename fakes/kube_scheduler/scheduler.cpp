@@ -61,6 +61,10 @@ PluginSet helped_by_pod(const PodFacts& pod, const Json& other, bool gone, const
     if (speaks_of(list_at(pod.spec(), {"topologySpreadConstraints"}), *labels_before)) plugins = plugins | Plugin::topology_spread;
     if (speaks_of(list_at(pod.spec(), {"affinity", "podAntiAffinity", required}), *labels_before)) plugins = plugins | Plugin::inter_pod_affinity;
   }
+  for (const Json& volume : list_at(pod.spec(), {"volumes"})) {
+    const std::string claim = gone ? client::claim_name(*pod.pod, volume) : "";
+    if (!claim.empty() && client::mounts_claim(other, claim)) plugins = plugins | Plugin::volumes;
+  }
   return gone ? plugins | Plugin::node_resources_fit | Plugin::node_ports : plugins;
 }
 
@@ -209,7 +213,7 @@ Task<void> Scheduler::schedule(PodFactsPointer pod) {
     co_return;
   }
   const std::string available = "0/" + std::to_string(nodes.size()) + " nodes are available: ";
-  const VolumeBinding volumes(*pod, VolumeStores{claims_.store(), volumes_.store(), classes_.store()});
+  const VolumeBinding volumes(*pod, VolumeStores{claims_.store(), volumes_.store(), classes_.store()}, cluster_);
   if (!volumes.problem().empty()) {
     std::string message = available + volumes.problem() + ". preemption: " + available + std::to_string(nodes.size()) +
                           " Preemption is not helpful for scheduling.";

@@ -27,6 +27,17 @@ bool is_reached_from(const Json& volume, const Json& node) {
 
 std::int64_t size_of_volume(const Json& volume) { return client::quantity_milli(find(volume, {"spec", "capacity", "storage"})); }
 
+bool is_kept_by_another_pod(const Json& claim, const ClusterState& cluster) {
+  const Json& modes = list_at(claim, {"spec", "accessModes"});
+  if (std::find(modes.begin(), modes.end(), "ReadWriteOncePod") == modes.end()) return false;
+  for (const NodeFacts* node : cluster.nodes()) {
+    for (const auto& [key, other] : node->pods) {
+      if (other->namespace_name == client::namespace_of(claim) && client::mounts_claim(*other->pod, client::name_of(claim))) return true;
+    }
+  }
+  return false;
+}
+
 bool suits(const Json& volume, const Json& claim) {
   if (find(volume, {"spec", "claimRef"}).is_object() || client::is_deleting(volume)) return false;
   if (text_at(volume, {"spec", "storageClassName"}) != text_at(claim, {"spec", "storageClassName"})) return false;
@@ -49,7 +60,7 @@ bool is_claim_bound(const Json& claim) {
          !client::annotation(claim, "pv.kubernetes.io/bind-completed").empty();
 }
 
-VolumeBinding::VolumeBinding(const PodFacts& pod, const VolumeStores& stores) : stores_(stores) {
+VolumeBinding::VolumeBinding(const PodFacts& pod, const VolumeStores& stores, const ClusterState& cluster) : stores_(stores) {
   bool unbound = false;
   for (const Json& volume : list_at(pod.spec(), {"volumes"})) {
     const bool ephemeral = find(volume, {"ephemeral"}).is_object();
@@ -63,6 +74,8 @@ VolumeBinding::VolumeBinding(const PodFacts& pod, const VolumeStores& stores) : 
       problem_ = named + " bound to non-existent persistentvolume \"" + text_at(*claim, {"spec", "volumeName"}) + "\"";
     } else if (client::is_deleting(*claim)) {
       problem_ = named + " is being deleted";
+    } else if (is_kept_by_another_pod(*claim, cluster)) {
+      problem_ = "node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode";
     }
     if (!problem_.empty()) return;
     const ObjectPointer storage = stores_.classes.find(text_at(*claim, {"spec", "storageClassName"}));

@@ -23,7 +23,7 @@ class VolumeBinding {
     client::ObjectPointer volume;
   };
 
-  VolumeBinding(const PodFacts& pod, const VolumeStores& stores);
+  VolumeBinding(const PodFacts& pod, const VolumeStores& stores, const ClusterState& cluster);
   /// "" or why no node at all can do.
   const std::string& problem() const { return problem_; }
   std::optional<Refusal> check(const Json& node) const;

@@ -2,7 +2,7 @@
 /// One pod of this node: starts its containers in order, watches, probes and restarts them, and stops them in the end.
 /// Promise: containers are processes that outlive the kubelet; what is needed to take them up again is on disk before the pod
 /// goes on. A process never runs twice for one container, but for a kubelet that dies between a start and the write after it.
-/// Limits: no mount namespace (path_mapping.hpp), no cgroup limits, no users; a pod's address is its own where the node has a pod
+/// Limits: no cgroup limits, no hostPort; skidpad's own images have no namespaces (path_mapping.hpp) and no users; a pod's address is its own where the node has a pod
 /// CIDR and the network can add addresses, else the node's.
 #pragma once
 

@@ -135,6 +135,16 @@ TEST_F(ApplicationAddons, AVolumeCanBeSharedAndRetained) {
   EXPECT_EQ(ledger(), "a+b+");
 }
 
+TEST_F(ApplicationAddons, ASecondPodOfAReadWriteOncePodClaimIsNotScheduled) {
+  begin();
+  create_claim("ReadWriteOncePod");
+  start_pod("a", "worker-1");
+  start_pod("b", "''");
+  EXPECT_EQ(text_at(outcome(admin_->get(types::pods, "default", "b")).value(), {"spec", "nodeName"}), "");
+  must(admin_->remove(types::pods, "default", "a"));
+  EXPECT_EQ(ledger(), "a+b+");
+}
+
 TEST_F(ApplicationAddons, ALostNodeKeepsItsVolumeForSixMinutes) {
   lose_first_writer();
   wait(4min);

@@ -133,6 +133,27 @@ TEST(ProxiedController, LosesItsLeaseWhenItIsFrozenOrKilledAtAWrite) {
   }
 }
 
+TEST(ProxiedController, IsFollowedToAnotherNodeOnlyWithinTheBlastRadius) {
+  for (const std::size_t allowed : {1U, 2U}) {
+    const testing::Scratch scratch;
+    std::string apart = manifests();
+    apart.insert(apart.find("containers:"), "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: manager}}}]}}, ");
+    scratch.write("fencer.yaml", apart.substr(0, apart.rfind("---")));
+    scratch.write("own.yaml",
+                  "topology: {etcd: 1, control_plane: 1, workers: 2}\ninstall: [./fencer.yaml]\nsteady_state: {nodes_ready: all}\n"
+                  "controllers: {own: [{name: fencer, deployment: default/fencer, limits: {periodic: [secrets]}}]}\n"
+                  "faults: [{kind: disturb_calls, process: fencer, calls: patch secrets, how: failing, duration: 60s}, {after: 6s, kind: stop_process, process: fencer, duration: 50s}]\n"
+                  "blast_radius: {roles: [worker], nodes: " +
+                      std::to_string(allowed) + "}\n");
+    const history::RunRecord record = history::decode_run(run(scenario::load_scenario(scratch.path("own.yaml")), 1, {{"workload", operate}}).texts, "own");
+    std::set<std::string> hit;
+    for (const history::Event& event : record.events) {
+      if (event.kind == "call" && text_at(event.fields, {"injected"}) == "failing") hit.insert(text_at(event.fields, {"node"}));
+    }
+    EXPECT_EQ(hit.size(), allowed);
+  }
+}
+
 TEST(ProxiedController, GetsNoAnswerWhileItsNodeCannotReachTheApi) {
   for (const std::string fault : {"partition, target: fencer_leader", "power_off, target: one_control_plane"}) {
     const Trial trial("{kind: " + fault + ", duration: 40s}");

@@ -142,7 +142,7 @@ class OwnersCluster final : public driver::Driver {
   /// @return the refusal, or ""
   std::string try_faults(const std::string& faults) {
     existing_.run_namespace = "run-" + std::to_string(++runs_);
-    const std::string text = "topology: {etcd: 1, control_plane: 1, workers: 2}\nsteady_state: {nodes_ready: all}\nblast_radius: {nodes: 1, roles: [worker], objects: [ConfigMap, Node, Pod, Secret]}\nfaults: [" + faults + "]";
+    const std::string text = "topology: {etcd: 1, control_plane: 1, workers: 2}\nsteady_state: {nodes_ready: all}\nblast_radius: {nodes: 1, roles: [worker], objects: [ConfigMap, Job, Node, Pod, Secret, StatefulSet]}\nfaults: [" + faults + "]";
     scenario::RunPlan plan = scenario::plan_run(scenario::parse_scenario(text, "a.yaml"), scenario::DriverName::sim, {});
     plan.workload_namespace = existing_.run_namespace;
     history::MemorySink sink;
@@ -151,6 +151,16 @@ class OwnersCluster final : public driver::Driver {
     scenario::Runner runner(*this, std::move(plan), recorder, silent);
     run(runner.run());
     return runner.refusal();
+  }
+  /// @return its UID
+  std::string add(const std::string& collection, const std::string& object) {
+    std::string uid;
+    const auto create = [&]() -> Task<void> {
+      const auto created = co_await lab_.admin().raw("POST", collection, runtime::parse_yaml(object).value().dump());
+      uid = client::uid_of(runtime::parse_json(created.value()).value());
+    };
+    run(create());
+    return uid;
   }
   Json at_end, afterwards;  ///< the data of the owner's ConfigMaps, by name
 
@@ -220,6 +230,20 @@ TEST(ExistingCluster, RefusesWhatPassesItsLimits) {
       {"{kind: delete, object: {kind: Pod, namespace: kube-system, selector: k8s-app}}", "outside blast_radius.roles"},
   };
   for (const auto& [fault, error] : cases) EXPECT_THAT(cluster.try_faults(fault), HasSubstr(error));
+}
+
+TEST(ExistingCluster, RefusesStepsThatLoseClaimsOrRepeatAJob) {
+  OwnersCluster cluster;
+  const std::string pod = "template: {metadata: {labels: {a: b}}, spec: {nodeSelector: {a: b}, containers: [{name: a, image: a}]";
+  cluster.add("/apis/batch/v1/namespaces/default/jobs", "{apiVersion: batch/v1, kind: Job, metadata: {name: a}, spec: {suspend: true, " + pod + ", restartPolicy: Never}}}}");
+  const std::string uid = cluster.add("/apis/apps/v1/namespaces/default/statefulsets",
+                                      "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: a}, spec: {serviceName: a, selector: {matchLabels: {a: b}}, replicas: 1, persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}, " + pod + "}}}}");
+  cluster.add("/api/v1/namespaces/default/persistentvolumeclaims",
+              "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: a, ownerReferences: [{apiVersion: apps/v1, kind: StatefulSet, name: a, uid: '" + uid + "'}]}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}");
+  for (const char* step : {"{kind: delete, object: {kind: Job, namespace: default, name: a}}", "{kind: delete, object: {kind: StatefulSet, namespace: default, name: a}}",
+                           "{kind: patch, object: {kind: StatefulSet, namespace: default, name: a}, patch: {spec: {replicas: 0}}}"}) {
+    EXPECT_THAT(cluster.try_faults(step), HasSubstr("could not be undone")) << step;
+  }
 }
 
 TEST(StepUndo, LeavesWhatOthersChangedSince) {

@@ -27,11 +27,13 @@ std::vector<std::string> temporary_servers(const std::vector<TargetMachine>& tar
   return servers;
 }
 
-/// Another pod may lead by the time that the call comes.
+/// Another pod may lead by the time that the call comes. If the order has `others`, a leader is hit only on those nodes.
 std::vector<std::string> addresses_of_callers(const Order& fault) {
-  if (fault.scene.follows_leader) return {driver::proxy::leading_pod};
+  if (fault.scene.follows_leader && fault.others.empty()) return {driver::proxy::leading_pod};
   std::vector<std::string> addresses;
-  if (fault.scene.proxied != nullptr && !fault.pods.empty()) {
+  if (fault.scene.follows_leader) {
+    for (const TargetMachine& node : fault.others) addresses.push_back(std::string(driver::proxy::leading_pod) + "@" + node.address);
+  } else if (fault.scene.proxied != nullptr && !fault.pods.empty()) {
     for (const client::ObjectPointer& pod : fault.pods) addresses.push_back(client::name_of(*pod));
   } else {
     for (const TargetMachine& target : fault.targets) addresses.push_back(target.address);

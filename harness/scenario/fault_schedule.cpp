@@ -11,6 +11,7 @@
 #include "harness/scenario/own/own_controllers.hpp"
 #include "harness/scenario/own/own_rules.hpp"
 #include "harness/scenario/prepare_fault.hpp"
+#include "harness/scenario/reach.hpp"
 #include "harness/scenario/selectors/link_traffic.hpp"
 #include "harness/scenario/selectors/preflight.hpp"
 #include "harness/scenario/steps/step_types.hpp"
@@ -26,6 +27,24 @@ namespace {
 /// Shorter than any server needs to be of use after its start.
 constexpr Duration uphold_every = 100ms;
 constexpr int heal_tries_max = 30;
+
+/// The default one, which the written form of a scenario spells out, sets its faults no limit.
+bool has_chosen_radius(const Scenario& scenario) { return !scenario.defaults.has("blast_radius") && scenario.blast_radius != radius_of_faults(scenario); }
+
+/// Where a fault between calls may hit a later leader: on all nodes that the blast radius allows, if it has room for them together; otherwise only where the fault began.
+std::vector<fault::TargetMachine> nodes_for_later_leaders(const RunContext& run, const Aimer& aimer, const Aim& aim, const std::string& id) {
+  std::set<std::string> names;
+  for (const fault::TargetMachine& node : aim.nodes) names.insert(node.name);
+  for (const cluster::NodePlan& node : run.assets.plan.nodes) names.insert(node.name);
+  std::vector<fault::TargetMachine> nodes;
+  for (const std::string& name : names) {
+    const fault::TargetMachine node{name, run.view->node_address(name)};
+    if (!node.address.empty() && aimer.check_radius({node})) nodes.push_back(node);
+  }
+  if (nodes.empty() || !aimer.check_radius(nodes)) nodes = aim.nodes;
+  if (nodes.size() == 1) run.observer.note("fault " + id + ": blast_radius lets it hit a leader only on " + nodes.front().name);
+  return nodes;
+}
 
 }  // namespace
 
@@ -391,6 +410,8 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   fault::Scene scene{run_.driver, *run_.admin, run_.view->etcd_client(), in_force_};
   if (run_.own != nullptr && wanted.process) scene.proxied = run_.own->find(*wanted.process);
   scene.follows_leader = wanted.process == wanted.target.controller;
+  const bool is_confined = scene.follows_leader && wanted.kind->needs_our == "kube-apiserver" && (objects().aimer.cluster_outlives_run() || has_chosen_radius(run_.plan.scenario));
+  if (is_confined) from.nodes = nodes_for_later_leaders(run_, objects().aimer, aim, id);
   std::unique_ptr<fault::Fault> fault = wanted.kind->is_step ? objects().steps.prepare(index) : prepare_fault(wanted, id, run_.plan, run_.assets, scene, aim.nodes, from.nodes, aim.pods);
   const Duration lasts = wanted.duration ? run_.plan.resolved(*wanted.duration) : Duration::zero();
   const auto control_plane = run_.assets.plan.control_plane_nodes();

@@ -116,7 +116,8 @@ class ListeningProxy final : public CallProxy {
     const auto is_also_at = [this](const HttpRequest& request, const std::string& address) {
       const auto node = node_addresses_.find(request.remote.address);
       if (node == node_addresses_.end()) return false;
-      return address == leading_pod ? !options_.leads || options_.leads(node->first) : address == node->second;
+      const bool means_leader = address == leading_pod || address == std::string(leading_pod) + "@" + node->second;  // anywhere, or on that node
+      return means_leader ? !options_.leads || options_.leads(node->first) : address == node->second;
     };
     return {[this] { return revision_; }, [](const HttpRequest&, const std::string&) { return true; }, is_also_at, stores_nothing, body_as_json};
   }

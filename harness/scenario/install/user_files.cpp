@@ -87,6 +87,9 @@ void load_user_files(Scenario& scenario, const std::filesystem::path& file, Valu
     digest_named_file(named, *files);
     copy_named_file(named, *files);
   }
+  for (const Fault& fault : scenario.faults) {
+    if (const std::string& chaos = fault.translated_from.file; !chaos.empty()) files->digests[digest_name(std::filesystem::absolute(chaos), files->folder)] = digest_of_user_file(chaos);
+  }
   check_image_files(scenario);  // last, since it may move a path that `named_files` points to
 }
 

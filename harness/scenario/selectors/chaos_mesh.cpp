@@ -232,15 +232,15 @@ class ChaosTranslator {
   }
 
   /// Without a random part there is nothing to correlate.
-  static void check_correlation(const ChaosField& field, bool is_random) {
-    if (field.is_set() && field.percentage().numerator > 0 && is_random) field.refuse("is not supported, because each packet is drawn independently; expected 0 or no correlation");
+  void note_correlation(const ChaosField& field, bool is_random) {
+    if (field.is_set() && field.percentage().numerator > 0 && is_random) notes_.insert(field.path + " is not used: packets are hit independently");
   }
 
   void read_delay(const ChaosField& delay) {
     delay.allow_only({"latency", "jitter", "correlation"});
     const Duration latency = delay["latency"].duration(), jitter = delay["jitter"].is_set() ? delay["jitter"].duration(true) : Duration::zero();
     if (jitter > latency) delay["jitter"].refuse("is longer than the latency; expected at most " + to_text(latency));
-    check_correlation(delay["correlation"], jitter > Duration::zero());
+    note_correlation(delay["correlation"], jitter > Duration::zero());
     fault_["kind"] = "packet_delay";
     fault_["delay"] = to_text(latency);
     if (jitter > Duration::zero()) fault_["jitter"] = to_text(jitter);
@@ -250,20 +250,22 @@ class ChaosTranslator {
     spec_[action].allow_only({action, "correlation"});
     const Ratio chance = spec_[action][action].percentage();
     if (chance.numerator == 0) spec_[action][action].refuse("is zero; expected a percentage above 0");
-    check_correlation(spec_[action]["correlation"], chance.numerator < chance.denominator);
+    note_correlation(spec_[action]["correlation"], chance.numerator < chance.denominator);
     fault_["kind"] = action == "duplicate" ? "packet_duplication" : "packet_loss";
     fault_["chance"] = to_text(chance);
     if (action == "corrupt") notes_.insert("corrupt packets are dropped, as a receiver does when their checksum is wrong");
   }
 
   void read_bandwidth(const ChaosField& bandwidth) {
-    bandwidth.allow_only({"rate", "limit", "buffer"});  // Chaos Mesh requires all three
+    bandwidth.allow_only({"rate", "limit", "buffer", "peakrate", "minburst"});
     fault_["kind"] = "bandwidth";
     fault_["rate"] = chaos_rate(bandwidth["rate"]);
     notes_.insert("the rate applies to each link, with skidpad's own queue in place of limit and buffer");
+    if (bandwidth["peakrate"].is_set() || bandwidth["minburst"].is_set()) notes_.insert("peakrate and minburst are not used");
   }
 
   void read_network_chaos() {
+    if (spec_["action"].json == "netem") spec_["action"].refuse("\"netem\" is not supported; expected one document for each of its parts, with the action delay, loss, duplicate or corrupt");
     const std::string action = spec_["action"].word({"partition", "delay", "loss", "duplicate", "corrupt", "bandwidth"});
     std::vector<std::string> keys{"action", "mode", "value", "selector", "duration", "direction", "target"};
     if (action != "partition") keys.push_back(action);

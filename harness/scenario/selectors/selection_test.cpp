@@ -1,6 +1,8 @@
 // Selectors, Chaos Mesh files, steps and `when` maps as the loader sees them.
 #include <gmock/gmock.h>
 
+#include "harness/runtime/sha256.hpp"
+#include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/scenario_folder_testing.hpp"
 #include "harness/scenario/writer.hpp"
@@ -87,11 +89,24 @@ TEST(ChaosMesh, GivesTheEntrysTimeToTheFirstDocumentAndSaysWhereItIsWider) {
   EXPECT_THAT(read.faults[0].note.value(), HasSubstr("wider than in Chaos Mesh"));
 }
 
+TEST(ChaosMesh, NamesTheFieldsThatItDoesNotUse) {
+  const auto note_of = [](const std::string& action) { return with_chaos(chaos("NetworkChaos", "mode: one, duration: 10s, action: " + action)).faults.at(0).note.value(); };
+  EXPECT_THAT(note_of("loss, loss: {loss: '25', correlation: '25'}"), HasSubstr("spec.loss.correlation is not used: packets are hit independently"));
+  EXPECT_THAT(note_of("delay, delay: {latency: 90ms, jitter: 90ms, correlation: '25'}"), HasSubstr("spec.delay.correlation is not used"));
+  EXPECT_THAT(note_of("bandwidth, bandwidth: {rate: 100kbps, limit: 1, buffer: 1, peakrate: 9, minburst: 9}"), HasSubstr("peakrate and minburst are not used"));
+}
+
+TEST(ChaosMesh, HasItsDigestTaken) {
+  const std::string text = chaos("PodChaos", "action: pod-kill, mode: one");
+  EXPECT_EQ(with_chaos(text).loaded.files->digests.at("chaos.yaml"), runtime::to_hex(runtime::sha256(text)));
+}
+
 TEST(ChaosMesh, RefusesWhatItCannotHonourWithThatFilesLine) {
   const std::pair<std::string, const char*> cases[] = {
       {chaos("StressChaos", "mode: one"), "chaos.yaml:2:1: kind: \"StressChaos\" is not supported"},
       {chaos("NetworkChaos", "externalTargets: [a], action: partition"), "chaos.yaml:5:3: spec.externalTargets: is not supported"},
-      {chaos("NetworkChaos", "loss: {correlation: 25, loss: 25}, action: loss, mode: one"), "chaos.yaml:5:10: spec.loss.correlation: is not supported"},
+      {chaos("NetworkChaos", "loss: {correlation: much, loss: 25}, action: loss, mode: one"), "chaos.yaml:5:10: spec.loss.correlation: is \"much\""},
+      {chaos("NetworkChaos", "action: netem"), "expected one document for each of its parts"},
       {chaos("NetworkChaos", "action: partition, mode: one"), "spec.duration: is missing"},
       {chaos("PodChaos", "action: container-kill, mode: one"), "spec.containerNames: is missing"},
   };

@@ -37,7 +37,25 @@ bool has_controlling_owner(const Json& object) {
 /// Data goes with it, or its copy would lie where others can read it.
 bool is_beyond_undo(const Json& object) {
   static const std::set<std::string> kinds{"Secret", "Namespace", "Node", "PersistentVolume", "PersistentVolumeClaim", "CustomResourceDefinition"};
+  if (text_at(object, {"kind"}) == "Job" && !has_controlling_owner(object)) return true;  // a copy would run again
   return kinds.contains(text_at(object, {"kind"})) || text_at(object, {"spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"}) == "Delete";
+}
+
+/// The garbage collector would delete them with it. Those of a pod are ephemeral.
+Task<Result<bool>> owns_volume_claims(Aimer& aimer, const Json& object) {
+  if (text_at(object, {"kind"}) == "Pod") co_return false;
+  const std::set<std::string> home{client::namespace_of(object)};
+  CO_TRY(const auto claims, co_await aimer.list(client::types::persistent_volume_claims, home, ""));
+  for (const client::ObjectPointer& claim : claims) {
+    for (const Json& owner : runtime::list_at(*claim, {"metadata", "ownerReferences"})) {
+      if (text_at(owner, {"uid"}) == client::uid_of(object)) co_return true;
+    }
+  }
+  co_return false;
+}
+
+bool scales_claims_away(const Json& before, const Json& after) {
+  return text_at(after, {"spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"}) == "Delete" && runtime::integer_at(after, {"spec", "replicas"}) < runtime::integer_at(before, {"spec", "replicas"});
 }
 
 Error cannot_be_undone(const Json& object) {
@@ -306,10 +324,12 @@ Task<Result<void>> ObjectSteps::patch(Change& change, Json body, std::string typ
   if (is_foreign(change) && change.type == client::types::secrets) co_return cannot_be_undone(change.before);
   if (is_foreign(change) && mode == ApplyMode::real) {
     CO_TRY(const Json foreseen, co_await send_patch(change, body, type, ApplyMode::dry_run));
+    if (scales_claims_away(change.before, foreseen)) co_return cannot_be_undone(change.before);
     cluster::add_patch(undo_of(change), change.before, foreseen);
     CO_TRY(co_await cluster::write_down(*run_.admin, run_.driver.existing(), undo_of(change)));
   }
   CO_TRY(change.after, co_await send_patch(change, std::move(body), std::move(type), mode));
+  if (mode == ApplyMode::dry_run && is_foreign(change) && scales_claims_away(change.before, change.after)) co_return cannot_be_undone(change.before);
   co_return runtime::success();
 }
 
@@ -318,6 +338,10 @@ Task<Result<void>> ObjectSteps::remove(const Change& change, ApplyMode mode) {
   const cluster::ExistingCluster* const existing = run_.driver.existing();
   const bool holds_undos = existing != nullptr && change.type == client::types::namespaces && client::name_of(object) == existing->run_namespace;
   if (holds_undos || (is_foreign(change) && is_beyond_undo(object))) co_return cannot_be_undone(object);
+  if (is_foreign(change)) {
+    CO_TRY(const bool loses_data, co_await owns_volume_claims(aimer_, object));
+    if (loses_data) co_return cannot_be_undone(object);
+  }
   if (mode == ApplyMode::dry_run) co_return runtime::success();
   if (is_foreign(change) && !has_controlling_owner(object) && !client::is_deleting(object)) {
     cluster::add_deletion(undo_of(change), object);

@@ -135,7 +135,7 @@ NodeFacts Kubelet::node_facts() {
   });
   facts.boot_id = kept_text(disk, options_.root_directory + "/boot_id", rebooted_, [&] { return runtime_.random().uuid(); });
   facts.pod_cidr = options_.pod_cidr;
-  facts.provider_id = options_.provider_id;
+  facts.provider_id = options_.provider_id.empty() ? runtime_.environment("SKIDPAD_PROVIDER_ID") : options_.provider_id;
   facts.labels = options_.node_labels;
   facts.taints = options_.register_with_taints;
   facts.capacity = machine_capacity(disk, options_);

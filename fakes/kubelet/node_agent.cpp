@@ -138,6 +138,7 @@ Json make_node(const NodeFacts& facts, WallTime now) {
   node["metadata"]["annotations"]["volumes.kubernetes.io/controller-managed-attach-detach"] = "true";
   node["spec"] = Json::object();
   if (!facts.taints.empty()) node["spec"]["taints"] = facts.taints;
+  if (!facts.provider_id.empty()) node["spec"]["providerID"] = facts.provider_id;
   if (!facts.pod_cidr.empty()) {
     node["spec"]["podCIDR"] = facts.pod_cidr;
     node["spec"]["podCIDRs"] = Json::array({facts.pod_cidr});

@@ -19,6 +19,7 @@ struct NodeFacts {
   std::string machine_id;
   std::string boot_id;
   std::string pod_cidr;
+  std::string provider_id;
   std::map<std::string, std::string> labels;
   Json taints = Json::array();
   Json capacity = Json::object();  ///< resource -> quantity text

@@ -3,7 +3,6 @@
 #include "harness/client/machines/image_patterns.hpp"
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/manifests.hpp"
-#include "harness/cluster/own_controller.hpp"
 #include "harness/cluster/self_hosted.hpp"
 #include "harness/runtime/authority.hpp"
 #include "harness/runtime/release.hpp"
@@ -139,7 +138,7 @@ class Renderer {
                  "--host-root=${ROOT}",  // a pod's hostPath lies on the machine's disk, not on this computer's
                  "--container-backoff-base=" + runtime::format_go_duration(spec_.timers.kubelet_backoff_initial),
                  "--container-backoff-max=" + runtime::format_go_duration(spec_.timers.kubelet_backoff_max)};
-    if (spec_.for_applications || spec_.controllers.contains(own_controller_word)) unit.argv.emplace_back("--provider-id=skidpad://${NAME}");
+    if (spec_.for_applications) unit.argv.emplace_back("--provider-id=skidpad://${NAME}");
     if (spec_.for_applications) unit.argv.push_back("--volume-dir=" + spec_.volume_directory);
     unit.argv.insert(unit.argv.end(), more.begin(), more.end());
     unit.env[runtime::release_variable] = spec_.release;

@@ -122,6 +122,7 @@ Result<void> ProcessBackend::launch(const Machine& machine) {
   boot.environment = options_.environment;
   boot.environment["HOME"] = boot.root;
   boot.environment["SKIDPAD_HOST_NAME"] = name;
+  boot.environment["SKIDPAD_PROVIDER_ID"] = "skidpad://" + name;
   boot.environment["SKIDPAD_NODE_ADDRESS"] = boot.address;
   // Only a network of its own may be changed (harness/runtime/real/real_network.hpp).
   if (options_.isolation == Isolation::namespaces) boot.environment["SKIDPAD_NODE_NETWORK"] = "own";

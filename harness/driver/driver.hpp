@@ -90,6 +90,10 @@ class Driver {
   virtual void follow(const std::string& /*planned_address*/, const std::string& /*address_now*/) {}
   /// Machines, links and processes, with the administrator's rights.
   virtual MachineProviderClient& machines() = 0;
+  /// Of an existing cluster: the same with the rights of a controller, who cannot inject faults.
+  virtual client::machines::MachineProviderClientOptions user_access() const { return {}; }
+  /// Where this program has entered the cluster's network: the URL of a proxy into this machine's own. Otherwise "".
+  virtual std::string host_gateway() const { return ""; }
   /// The cluster, where it was there before the run; null where the run makes one.
   virtual const cluster::ExistingCluster* existing() const { return nullptr; }
   /// Into an existing cluster, until tear_down(): those of `wanted` that it lacks. The run's namespace is there.

@@ -41,6 +41,7 @@ struct TextRule {
   std::string_view pattern;            ///< anchored, for editors
   bool (*matches)(std::string_view);   ///< the same decision
   std::string_view expected;           ///< "a name such as node-loss"
+  bool verbatim = false;               ///< spaces around it are kept, and a number or boolean counts as the text that it is written with
 };
 /// Text out of a closed set that is no enumeration.
 struct ChoiceRule {
@@ -58,6 +59,7 @@ struct ListRule {
   std::size_t items_min = 0;
   std::size_t items_max = 100;
   bool distinct = false;
+  bool single_allowed = false;  ///< one value may stand for a list of it
 };
 template <class ItemRule>
 struct MapRule {

@@ -53,9 +53,14 @@ constexpr std::array mishap_words{
 };
 
 constexpr std::array probe_words{
-    Word<ProbeKind>{ProbeKind::http, "http", "GET on a Service of the workload"},
+    Word<ProbeKind>{ProbeKind::http, "http", "a request to a Service or a URL, over a new connection"},
     Word<ProbeKind>{ProbeKind::api_read, "api_read", "a read through the API's balancer"},
     Word<ProbeKind>{ProbeKind::api_write, "api_write", "a write through the API's balancer"},
+    Word<ProbeKind>{ProbeKind::tcp, "tcp", "a connection to each ready endpoint of a Service in turn, or to a host"},
+    Word<ProbeKind>{ProbeKind::dns, "dns", "a pod looks up a name in the cluster's DNS"},
+    Word<ProbeKind>{ProbeKind::command, "command", "a program of this machine, which must exit with 0; not on `sim`"},
+    Word<ProbeKind>{ProbeKind::promql, "promql", "a query to your Prometheus; not on `sim`"},
+    Word<ProbeKind>{ProbeKind::metrics, "metrics", "a comparison on the metrics that pods serve"},
 };
 
 }  // namespace

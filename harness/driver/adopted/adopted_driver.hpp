@@ -32,6 +32,8 @@ struct AdoptedDriverOptions {
   SettingsOfNodes settings_before;
   EtcdTunnels etcd_tunnels;
   std::unique_ptr<PrivateKubeconfig> for_machines;  ///< of the commands that create and delete them
+  client::machines::MachineProviderClientOptions user_access;
+  std::string host_gateway;
 };
 
 class AdoptedDriver final : public Driver {
@@ -50,6 +52,8 @@ class AdoptedDriver final : public Driver {
   runtime::Runtime& runtime() override { return following_; }
   void follow(const std::string& planned_address, const std::string& address_now) override { following_.follow_replacement(planned_address, address_now); }
   MachineProviderClient& machines() override { return *machines_; }
+  client::machines::MachineProviderClientOptions user_access() const override { return options_.user_access; }
+  std::string host_gateway() const override { return options_.host_gateway; }
   void prepare(cluster::ClusterSpec&) const override {}
   const cluster::ExistingCluster* existing() const override { return &options_.cluster; }
   void keep_logs_in(const std::string& directory) override { log_directory_ = directory; }

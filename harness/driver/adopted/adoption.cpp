@@ -12,6 +12,7 @@
 #include "harness/driver/adopted/known_user.hpp"
 #include "harness/driver/adopted/refusals.hpp"
 #include "harness/driver/adopted/supervised_machines.hpp"
+#include "harness/driver/process/host_gateway.hpp"
 #include "harness/driver/process/supervisor.hpp"
 #include "harness/machines/node_supply.hpp"
 #include "harness/runtime/yaml.hpp"
@@ -99,6 +100,9 @@ class Adoption {
     TRY(std::string token, runtime_->disk().read(inventory_.supervised + "/admin-token"));
     provider_.server = state.value().provider;
     provider_.token = token.substr(0, token.find('\n'));
+    TRY(token, runtime_->disk().read(inventory_.supervised + "/provider-token"));
+    user_token_ = token.substr(0, token.find('\n'));
+    if (state.value().isolation != process::Isolation::loopback) host_gateway_ = process::HostGateway::url();
     admin_.servers.clear();
     for (const InventoryNode& node : inventory_.nodes) {
       if (plays(node, "control_plane")) admin_.servers.push_back("https://" + node.address + ":6443");
@@ -236,6 +240,7 @@ class Adoption {
     cluster_.spec.provider_token = nodes_->controller_options().token;
     cluster_.makes_machines = !inventory_.machines.create.empty() && !for_pods.empty();
     provider_ = nodes_->client_options();
+    user_token_ = nodes_->user_token();
     return runtime::success();
   }
 
@@ -458,6 +463,9 @@ class Adoption {
     driver.context = inventory_.context;
     driver.upgrade = inventory_.upgrade;
     driver.home_network = std::move(home_network_);
+    driver.host_gateway = host_gateway_;
+    driver.user_access = provider_;
+    driver.user_access.token = user_token_;
     driver.limits = std::move(facts_.unread);
     driver.limits.insert(driver.limits.end(), limits_.begin(), limits_.end());
     driver.nodes = inventory_.supervised.empty() ? inventory_.nodes : std::vector<InventoryNode>();
@@ -473,6 +481,7 @@ class Adoption {
   const machines::Inventory& inventory_;
   std::string run_id_;
   std::string member_script_;  ///< the owner's
+  std::string user_token_, host_gateway_;
   runtime::FileDescriptor home_network_;
   std::unique_ptr<runtime::RealRuntime> runtime_;
   Kubeconfig admin_;

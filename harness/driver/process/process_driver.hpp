@@ -3,6 +3,7 @@
 /// Promise: with die_with_parent, nothing of it outlives this process; tear_down() looks for leftovers itself.
 #pragma once
 
+#include "harness/client/machines/image_patterns.hpp"
 #include "harness/driver/driver.hpp"
 #include "harness/driver/following_runtime.hpp"
 #include "harness/driver/process/supervisor.hpp"
@@ -26,6 +27,7 @@ struct Programs {
 struct ProcessDriverOptions {
   Programs programs;
   std::string state_directory;   ///< must not exist or be empty
+  client::machines::ImagePatterns images;  ///< of the user; archives are still packed
   std::uint64_t seed = 1;
   std::string isolation = "auto";
   std::vector<std::string> forwards;
@@ -48,6 +50,7 @@ class ProcessDriver final : public Driver {
   runtime::Runtime& runtime() override { return *following_; }
   void follow(const std::string& planned_address, const std::string& address_now) override { following_->follow(planned_address, address_now); }
   MachineProviderClient& machines() override { return *machines_; }
+  std::string host_gateway() const override;
   void prepare(cluster::ClusterSpec& spec) const override;
   void run(Task<void> task) override { runtime_->run_until_complete(std::move(task)); }
   Task<Leftovers> tear_down() override;

@@ -18,6 +18,7 @@
 
 #include "harness/driver/process/forwarder.hpp"
 #include "harness/driver/process/host_features.hpp"
+#include "harness/driver/process/host_gateway.hpp"
 #include "harness/driver/process/network_device.hpp"
 #include "harness/driver/process/process_backend.hpp"
 #include "harness/driver/process/sweep.hpp"
@@ -218,9 +219,11 @@ class Supervisor {
       TRY(state_.address_prefix, free_loopback_prefix());
     } else {
       state_.address_prefix = cluster_prefix;
+      gateway_.emplace();
       if (::unshare(CLONE_NEWNET) != 0) return system_error("make a network namespace");
       switch_off_ipv6();
       TRY(bring_up("lo"));
+      TRY(gateway_->open());
       // Without root there is no way back to the host's network, so the kubeconfig has to work in this one, too.
       for (std::size_t i = 0; is_rootless_ && i < settings_.forwards.size(); ++i) TRY(forwarder_.open({state_.forward_ports[i], settings_.forwards[i].targets}));
       TapOptions options;
@@ -293,6 +296,7 @@ class Supervisor {
   SupervisorState state_;
   bool is_rootless_ = false;
   Forwarder forwarder_;
+  std::optional<HostGateway> gateway_;
   std::unique_ptr<Switch> switch_;
   std::optional<runtime::RealRuntime> runtime_;
   std::optional<ProcessBackend> backend_;

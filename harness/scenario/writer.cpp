@@ -31,12 +31,26 @@ struct JsonWriter {
     object[std::string(field.name)] = encode(settings);
   }
 
+  static OrderedJson encode(ImageSource& value) {
+    const std::string text = short_form_of(value);
+    return text.empty() ? encode<ImageSource>(value) : OrderedJson(text);
+  }
+  static OrderedJson encode(Topology& value) {
+    OrderedJson topology = encode<Topology>(value);
+    if (value.dns_replicas == 0) topology.erase("dns_replicas");  // which stands for its absence
+    return topology;
+  }
   static OrderedJson encode(bool value) { return value; }
   static OrderedJson encode(std::uint32_t value) { return value; }
   static OrderedJson encode(const std::string& value) { return value; }
   static OrderedJson encode(const TimeSpan& value) { return to_text(value); }
   static OrderedJson encode(Ratio value) { return to_text(value); }
-  static OrderedJson encode(const Target& value) { return to_text(value); }
+  static OrderedJson encode(Target value) {
+    if (value.choice == Target::Choice::none) return {};
+    return value.choice == Target::Choice::selected ? encode(value.selection) : OrderedJson(to_text(value));
+  }
+  static OrderedJson encode(const InlineJson& value) { return value.text; }
+  static OrderedJson encode(const WhenKey& value) { return value.map && value.word == value.map->word() ? encode(value.map) : encode(value.word); }
   static OrderedJson encode(const Amount& value) {
     if (const auto* count = std::get_if<std::uint32_t>(&value.value)) return *count;
     if (const auto* share = std::get_if<Ratio>(&value.value)) return to_text(*share);
@@ -87,7 +101,7 @@ void write_map(const OrderedJson& map, std::size_t indent, bool first_is_indente
   for (const auto& [key, value] : map.items()) {
     if (!indented) out.append(indent, ' ');
     indented = false;
-    out += key + ":";
+    out += scalar(key) + ":";
     write(value, indent, out);
   }
 }
@@ -118,7 +132,7 @@ void write(const OrderedJson& value, std::size_t indent, std::string& out) {
 std::string on_one_line(const OrderedJson& value) {
   if (value.is_primitive()) return scalar(value);
   std::string items;
-  for (const auto& [key, item] : value.items()) items += (items.empty() ? "" : ", ") + (value.is_object() ? key + ": " : "") + on_one_line(item);
+  for (const auto& [key, item] : value.items()) items += (items.empty() ? "" : ", ") + (value.is_object() ? scalar(key) + ": " : "") + on_one_line(item);
   return value.is_object() ? "{" + items + "}" : "[" + items + "]";
 }
 

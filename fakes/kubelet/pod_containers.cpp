@@ -448,7 +448,9 @@ void Pod::start_probes(Container& container) {
   const bool was_started = container.state.started;
   for (const ProbeKind kind : {ProbeKind::startup, ProbeKind::liveness, ProbeKind::readiness}) {
     auto spec = read_probe(container.spec, kind);
-    if (!spec || services_.hollow || container.state.kind == ContainerKind::init || image_kind(container) == ImageKind::stand_in) continue;
+    if (!spec || services_.hollow || container.state.kind == ContainerKind::init) continue;
+    // No program is ready the moment it restarts, so a stand-in that was killed must be seen unready.
+    if (image_kind(container) == ImageKind::stand_in && (kind != ProbeKind::readiness || container.state.restart_count == 0)) continue;
     ProbeState state(kind, spec->success_threshold, spec->failure_threshold);
     if (kind == ProbeKind::startup && was_started) state.assume_success();
     container.probes.emplace(kind, Container::Probe(std::move(*spec), state));
@@ -465,6 +467,11 @@ void Pod::start_probes(Container& container) {
 Task<void> Pod::probe(Container& container, ProbeKind kind) {
   Runtime& runtime = services_.runtime;
   Container::Probe& probe = container.probes.at(kind);
+  if (image_kind(container) == ImageKind::stand_in) {
+    co_await runtime.sleep_for(std::chrono::seconds(1));
+    probe.state.assume_success();
+    co_return probed(container, kind, true);
+  }
   const WallTime begin = container.state.started_at + probe.spec.initial_delay;
   const Duration delay = begin - runtime.wall_now();
   if (delay > Duration{}) co_await runtime.sleep_for(delay);

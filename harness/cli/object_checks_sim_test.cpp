@@ -17,9 +17,10 @@ check::Judgement judged(const std::string& kind, const std::string& rest, int co
   const ScratchFolder folder;
   std::ofstream(folder.path() + "/db.yaml") << "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}\n---\napiVersion: apps/v1\nkind: " << kind << R"(
 metadata: {name: db, namespace: shop}
-spec: {replicas: 2, minReadySeconds: 30, selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: db}]}}}
+spec: {replicas: 2, minReadySeconds: 30, selector: {matchLabels: {app: db}}, template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: db, readinessProbe: {tcpSocket: {port: 1}}}]}}}
 )";
-  std::ofstream(folder.path() + "/s.yaml") << "topology: {control_plane: " << control_plane << ", workers: 2}\nimages: {'*': stand_in}\ninstall: [{file: db.yaml}]\ndeadline: 8m\n" << rest;
+  std::ofstream(folder.path() + "/s.yaml") << "topology: {control_plane: " << control_plane << ", workers: 2}\nimages: {'*': stand_in}\ninstall: [{file: db.yaml}]\ndeadline: 8m\n"
+                                           << rest;
   return check::judge(history::decode_run(run(scenario::load_scenario(folder.path() + "/s.yaml"), 1).texts, "s"));
 }
 
@@ -89,6 +90,18 @@ TEST(ObjectChecks, AnUpperLimitInAnUnknownNamespaceIsRefused) {
   const check::Judgement judgement = judged("Deployment", pod_lost + "expect: {objects: [{kind: Pod, namespace: shpo, ready: false, count: 0}]}");
   EXPECT_TRUE(judgement.faults.empty());
   EXPECT_THAT(reasons(judgement), HasSubstr("expect.objects[0].namespace: the cluster has no namespace shpo"));
+}
+
+TEST(ObjectChecks, ASelectorThatMatchesNothingIsRefused) {
+  const check::Judgement judgement = judged("Deployment", pod_lost + "steady_state: {within: 20s, objects: [{kind: Pod, selector: app=bd}]}");
+  EXPECT_TRUE(judgement.faults.empty());
+  EXPECT_THAT(reasons(judgement), HasSubstr("steady_state.objects[0].selector: matches nothing"));
+}
+
+TEST(ObjectChecks, KilledStandInsAreSeenUnready) {
+  const check::Judgement judgement = judged("Deployment", R"(faults: [{kind: kill_process, target: {pods: app=db}}]
+expect: {objects: [{kind: Pod, selector: app=db, ready: true, count_min: 1, always: true}]})");
+  EXPECT_EQ(named(judgement, "objects_as_expected").verdict, Verdict::fail) << reasons(judgement);
 }
 
 TEST(ObjectChecks, AnUnknownKindIsRefusedBeforeAnyFault) {

@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "harness/cli/kind_releases.hpp"
+#include "harness/cli/own_images.hpp"
 #include "harness/cli/own_program.hpp"
 #include "harness/cli/releases.hpp"
 #include "harness/cluster/own_controller.hpp"
@@ -150,6 +151,8 @@ RunPlan plan_of(const Installation& installation, const Binaries& binaries, cons
     options.scenario_text = scenario::write_short_scenario(wanted.scenario);  // with the folder, which the text leaves to the place of its file
     if (command.driver == DriverName::process) options.binaries[std::string(cluster::own_controller().program)] = describe_own_controller(*own);
   }
+  const auto is_translated = [](const scenario::Fault& fault) { return !fault.translated_from.file.empty(); };
+  if (std::ranges::any_of(wanted.scenario.faults, is_translated)) options.scenario_text = scenario::write_short_scenario(wanted.scenario);  // it then needs no Chaos Mesh file
   options.skidpad_version = version;
   // A bundled scenario's name is found from any folder, a path only when it is whole.
   const std::string scenario = wanted.argument == wanted.file ? fs::absolute(wanted.file).string() : wanted.argument;
@@ -157,6 +160,7 @@ RunPlan plan_of(const Installation& installation, const Binaries& binaries, cons
   const std::string reason = upgrades(wanted.scenario) && !binaries.why_no_upgrade.empty() ? binaries.why_no_upgrade : misfit(binaries.assets, wanted.scenario);
   RunPlan plan = scenario::plan_run(std::move(wanted.scenario), command.driver, std::move(options));
   if (plan.not_applicable.empty()) plan.not_applicable = reason;
+  if (plan.not_applicable.empty() && command.driver == DriverName::process) plan.not_applicable = missing_oci_runtime(plan.scenario);
   return plan;
 }
 

@@ -95,6 +95,10 @@ struct ClusterSpec {
   bool hollow_proxies = false;            ///< and a `kubemark --morph=proxy` for each; needs the component kubemark
   /// Of a real kubelet, the component real_kubelet_component: unix:///PATH, which may hold ${NAME}, the machine's name.
   std::string container_runtime_endpoint;
+  std::string image_patterns;  ///< for the kubelets, as client/machines/image_patterns.hpp writes them; "" = none
+  bool for_applications = false;  ///< has what users' pods expect: a default storage class, and DNS at a cluster IP
+  std::size_t dns_replicas = 0;   ///< pods of cluster DNS; 0: each node's kube-proxy answers
+  std::string volume_directory;   ///< holds the data of provisioned volumes; all machines share it
 
   bool is_foreign(const std::string& component) const;
   bool has_kubemark() const { return components.contains("kubemark"); }

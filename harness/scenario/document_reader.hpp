@@ -89,9 +89,12 @@ class DocumentReader {
     }
     RecordReader reader{*this, value, path};
     describe(reader, it);
+    if constexpr (std::is_same_v<T, OwnDeployment>) own_names_.push_back(it.name);
   }
 
  private:
+  std::vector<std::string> own_names_;  ///< of `controllers.own`, which is read before the faults
+
   struct RecordReader {
     DocumentReader& reader;
     Value& map;
@@ -274,20 +277,51 @@ class DocumentReader {
     member = Amount(take(value, understood(value, parse_ratio(text_of(value, path, what)), guess_ratio), path, what));
   }
 
-  void read(Value& value, Target& member, Plain, const std::string& path) const {
-    const std::string what(expected_target);
-    member = take(value, understood(value, parse_target(text_of(value, path, what)), guess_target), path, what);
+  void read(Value& value, InlineJson& member, Plain, const std::string& path) const { member = read_inline_json(value, path); }
+
+  void read(Value& value, WhenKey& member, const ChoiceRule& rule, const std::string& path) {
+    if (!value.is_map()) return read(value, member.word, rule, path);
+    read(value, member.map, Plain{}, path);
+    member.word = member.map->word();
+  }
+
+  void read(Value& value, Target& member, Plain, const std::string& path) {
+    if (value.is_map()) {
+      member.choice = Target::Choice::selected;
+      return record(value, member.selection, path);
+    }
+    std::string what(expected_target);
+    for (const std::string& name : own_names_) {
+      what += ", or " + name + "_leader";
+      if (value.text != name + "_leader") continue;
+      member = {.choice = Target::Choice::own_leader, .controller = name};
+      return;
+    }
+    Parsed<Target> parsed = understood(value, parse_target(text_of(value, path, what)), guess_target);
+    if (value.text.ends_with("_leader")) parsed.beyond_form = true;
+    member = take(value, std::move(parsed), path, what);
   }
 
   void read(Value& value, std::string& member, const TextRule& rule, const std::string& path) const {
-    const std::string text(bare_text(text_of(value, path, expected(rule))));
+    const std::string text(rule.verbatim && value.is_scalar() ? std::string_view(value.text) : bare_text(text_of(value, path, expected(rule))));
     if (!rule.matches(text)) refuse(value.position, path, in_quotes(text) + " does not fit; expected " + expected(rule));
     member = text;
     respell(value, text, true);
   }
 
   void read(Value& value, std::string& member, const ChoiceRule& rule, const std::string& path) const {
+    if (rule.definition == "process") return read_process(value, member, rule, path);
     member = word_of(value, rule.choices, path, expected(rule));
+  }
+
+  void read_process(Value& value, std::string& member, ChoiceRule rule, const std::string& path) const {
+    rule.choices.insert(rule.choices.begin(), own_names_.begin(), own_names_.end());
+    try {
+      member = word_of(value, rule.choices, path, expected(rule));
+    } catch (Refusal& refusal) {
+      if (own_name_rule().matches(value.text)) refusal.stage = Stage::sense;  // a schema does not know these names
+      throw;
+    }
   }
 
   template <class Enum>
@@ -308,6 +342,7 @@ class DocumentReader {
 
   template <class T, class ItemRule>
   void read(Value& value, std::vector<T>& member, const ListRule<ItemRule>& rule, const std::string& path) {
+    if (rule.single_allowed && value.is_scalar()) return read(value, member.emplace_back(), rule.item, path);
     require(value, Value::Kind::list, path, expected(rule));
     const std::size_t count = value.entries.size();
     if (count < rule.items_min || count > rule.items_max)
@@ -329,13 +364,24 @@ class DocumentReader {
     for (Entry& entry : value.entries) {
       if (!rule.key.matches(entry.key))
         refuse(entry.key_position, join(path, key_in_path(entry.key)), "is not a key here; expected " + expected(rule.key));
-      read(entry.value, member[entry.key], rule.item, join(path, entry.key));
+      read(entry.value, member[entry.key], rule.item, join(path, key_in_path(entry.key)));
     }
   }
 
   template <Record T>
   void read(Value& value, T& member, Plain, const std::string& path) {
     record(value, member, path);
+  }
+
+  void read(Value& value, ImageSource& member, ImageSourceRule, const std::string& path) {
+    if (value.kind == Value::Kind::map) {
+      record(value, member, path);
+      if (member.program.has_value() == member.archive.has_value()) refuse(value.position, path, "does not name one thing to run; expected either program or archive", Stage::sense);
+      return;
+    }
+    std::string text;
+    read(value, text, image_file_rule(), path);
+    member = image_source_named(text);
   }
 
   void read(Value& value, Settings& member, const KeysRule& rule, const std::string& path) {

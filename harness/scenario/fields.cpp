@@ -35,13 +35,13 @@ TextRule etcd_argument_rule() {
 }
 
 ChoiceRule process_rule() {
-  ChoiceRule rule;
+  ChoiceRule rule{.definition = "process"};
   for (const fault::ProcessType& process : fault::process_types()) rule.choices.push_back(process.word);
   return rule;
 }
 
 ChoiceRule controller_rule() {
-  ChoiceRule rule = process_rule();
+  ChoiceRule rule{.choices = process_rule().choices};
   std::erase_if(rule.choices, std::not_fn(is_bundled_controller));
   return rule;
 }

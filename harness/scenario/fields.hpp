@@ -12,7 +12,9 @@
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/scenario/controller_call.hpp"
+#include "harness/scenario/probes/probe_fields.hpp"
 #include "harness/scenario/scenario.hpp"
+#include "harness/scenario/selectors/selection_fields.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::scenario {
@@ -40,8 +42,10 @@ void describe(Visitor& visit, Topology& it) {
   visit.field(Field{"type", Need::derived, "how the planes share machines; overlapping-planes by default"}, it.type, Plain{});
   visit.field(Field{"etcd", Need::derived, "voting etcd members: 1, 3, 5 or 7; 3 by default, or 1 where three do not fit"}, it.etcd, CountRule{1, 7});
   visit.field(Field{"control_plane", Need::derived, "control-plane nodes; by default one for each etcd member, or 2 with separated planes"}, it.control_plane, CountRule{1, 9});
-  visit.field(Field{"workers", Need::derived, "worker nodes, 5 by default and none if standalone; with 0 the control-plane nodes run the workload, unless planes are separated. Driver process makes at most 250 nodes in all"}, it.workers, CountRule{0, 500});
+  visit.field(Field{"workers", Need::derived, "worker nodes, 5 by default and none if standalone; with 0 the control-plane nodes run the workload, unless planes are separated. Driver process makes at most 250 nodes in all"}, it.workers, CountRule{0, 2000});
   visit.field(Field{"zones", Need::optional, "number of zones that the workers are divided into, in order; none when absent"}, it.zones, CountRule{0, 9});
+  visit.field(Field{"dns_replicas", Need::optional, "pods of cluster DNS (Deployment kube-system/coredns) on the workers of drivers sim and process; when absent, 2 if a fault targets cluster DNS, and otherwise every node answers for itself. An existing cluster keeps its own DNS"},
+              it.dns_replicas, CountRule{0, 9});
   visit.field(Field{"hosting", Need::optional, "where API servers, scheduler and controller-manager run"}, it.hosting, Plain{});
   visit.field(Field{"certificate_lifetime", Need::optional, "lifetime of the certificates of control plane, etcd and kubelets, which are renewed in time; a year when absent"}, it.certificate_lifetime, SpanRule{});
   visit.field(Field{"authority_lifetime", Need::optional, "lifetime of the initial certificate authorities; ten years when absent"}, it.authority_lifetime, SpanRule{});
@@ -71,6 +75,7 @@ void describe(Visitor& visit, Controllers& it) {
     visit.field(Field{controller->word, Need::optional, controller->about}, settings, KeysRule{controller->keys});
     if (settings) it.settings.insert_or_assign(std::string(controller->word), std::move(*settings));
   }
+  visit.field(Field{"own", Need::optional, "your own controllers, each named by its Deployment. Their calls to the API are recorded and judged"}, it.own, ListRule<Plain>{{}, 0, 100, false});
 }
 
 /// Keys as data, in the shape of a record.
@@ -116,7 +121,7 @@ void describe(Visitor& visit, Workload& it) {
 
 template <class Visitor>
 void describe(Visitor& visit, SteadyState& it) {
-  const AmountRule all_or_count{.all_allowed = true, .share_allowed = false, .count = {0, 1000}};
+  const AmountRule all_or_count{.all_allowed = true, .share_allowed = false, .count = {0, 50000}};
   visit.field(Field{"hold", Need::derived, "how long all conditions must hold without interruption; 5s by default"}, it.hold, SpanRule{});
   visit.field(Field{"within", Need::derived, "time limit for reaching it before the first fault; `hold` plus 5m by default"}, it.within, SpanRule{});
   visit.field(Field{"nodes_ready", Need::optional, "nodes that are Ready"}, it.nodes_ready, all_or_count);
@@ -125,6 +130,7 @@ void describe(Visitor& visit, SteadyState& it) {
   visit.field(Field{"api_servers_ready", Need::optional, "API servers whose /readyz answers"}, it.api_servers_ready, all_or_count);
   visit.field(Field{"managed_etcd_healthy", Need::optional, "voters of the operator's cluster that answer a linearizable read"}, it.managed_etcd_healthy, all_or_count);
   visit.field(Field{"probe_success", Need::optional, "minimum share of successful probes"}, it.probe_success, ShareRule{});
+  visit.field(Field{"objects", Need::optional, "checks on objects of any kind, in addition to the other conditions or their defaults, and to the readiness of what is installed"}, it.objects, ListRule<Plain>{{}, 0, 1000, false});
 }
 
 ChoiceRule process_rule();
@@ -136,12 +142,15 @@ void describe(Visitor& visit, Fault& it) {
   visit.field(Field{"at", Need::optional, "time since the fault phase began, or since the trigger in `when` fired; immediately when no time is given"}, it.at,
               SpanRule{.zero_allowed = true});
   visit.field(Field{"after", Need::optional, "time since the previous fault was witnessed"}, it.after, SpanRule{.zero_allowed = true});
-  visit.field(Field{"when", Need::optional, "trigger to wait for, after the previous fault"}, it.when, trigger_rule());
+  visit.field(Field{"note", Need::optional, "a remark that the run prints and records with the fault"}, it.note, line_rule("one line of ASCII text"));
+  WhenKey when{it.when, it.awaited};
+  visit.field(Field{"when", Need::optional, "trigger, state of an object or Event to wait for, after the previous fault"}, when, trigger_rule());
   visit.field(Field{"latest", Need::optional, "time after the previous fault at which it is injected even if the trigger has not fired"}, it.latest, SpanRule{});
   visit.field(Field{"optional", Need::optional, "true: if it cannot be injected, the run continues without it, and `faults_made` is unknown"}, it.is_optional, Plain{});
   visit.field(Field{"kind", Need::required, "the type of fault"}, it.kind, Plain{});
-  visit.field(Field{"target", Need::required, "the nodes that it affects"}, it.target, Plain{});
-  if (type.takes_process) visit.field(Field{"process", Need::required, "the process that it affects"}, it.process, process_rule());
+  if (type.is_step) describe_step(visit, type.word, it.step);
+  else visit.field(Field{"target", type.takes_process ? Need::derived : Need::required, "the nodes or pods that it affects; required unless `process` is an own controller, `cluster_dns` or `kube_proxy`"}, it.target, Plain{});
+  if (type.takes_process) visit.field(Field{"process", type.takes_pods ? Need::derived : Need::required, type.takes_pods ? "the process that it affects; required unless `target` selects pods, which it then affects" : "the process that it affects"}, it.process, process_rule());
   if (type.takes_links) visit.field(Field{"from", Need::optional, "the nodes at the other end of the links; every other node when absent"}, it.from, Plain{});
   describe_settings(visit, type.keys, it.settings);
   if (type.during_creation)
@@ -165,7 +174,7 @@ void describe(Visitor& visit, Mishap& it) {
 
 template <class Visitor>
 void describe(Visitor& visit, BlastRadius& it) {
-  visit.field(Field{"nodes", Need::required, "number of distinct nodes that the faults may touch"}, it.nodes, CountRule{1, 500});
+  visit.field(Field{"nodes", Need::required, "number of distinct nodes that the faults may touch"}, it.nodes, CountRule{1, 2000});
   visit.field(Field{"roles", Need::required, "roles that those nodes may play"}, it.roles, ListRule<Plain>{{}, 1, 3, true});
   visit.field(Field{"objects", Need::optional, "kinds of Kubernetes objects that the faults may touch directly"}, it.objects,
               ListRule<TextRule>{object_rule(), 0, 50, true});
@@ -174,22 +183,9 @@ void describe(Visitor& visit, BlastRadius& it) {
 template <class Visitor>
 void describe(Visitor& visit, StopWhen& it) {
   visit.field(Field{"api_down", Need::optional, "no API server has been ready for this long"}, it.api_down, SpanRule{});
-  visit.field(Field{"nodes_ready_below", Need::optional, "fewer nodes are Ready"}, it.nodes_ready_below, CountRule{1, 500});
+  visit.field(Field{"nodes_ready_below", Need::optional, "fewer nodes are Ready"}, it.nodes_ready_below, CountRule{1, 2000});
   visit.field(Field{"etcd_healthy_below", Need::optional, "fewer etcd members answer a linearizable read"}, it.etcd_healthy_below, CountRule{1, 7});
   visit.field(Field{"pods_ready_below", Need::optional, "fewer pods of the workload are Ready"}, it.pods_ready_below, CountRule{1, 1000});
-}
-
-template <class Visitor>
-void describe(Visitor& visit, Probe& it) {
-  visit.field(Field{"name", Need::required, "name of the probe in reports"}, it.name, name_rule());
-  visit.field(Field{"kind", Need::required, "the type of request"}, it.kind, Plain{});
-  if (it.kind == ProbeKind::http) {
-    visit.field(Field{"service", Need::required, "name of the Service"}, it.service, name_rule());
-    visit.field(Field{"path", Need::optional, "path of the request"}, it.path, path_rule());
-    visit.field(Field{"from", Need::optional, "where the requests come from"}, it.from, Plain{});
-  }
-  visit.field(Field{"interval", Need::required, "time between two probes"}, it.interval, SpanRule{});
-  visit.field(Field{"timeout", Need::required, "time after which a probe without a response has failed"}, it.timeout, SpanRule{});
 }
 
 template <class Visitor>
@@ -205,6 +201,7 @@ void describe(Visitor& visit, Expect& it) {
               MapRule<SpanRule>{name_rule(), SpanRule{.floor_allowed = true, .zero_allowed = true}});
   visit.field(Field{"gap_max", Need::optional, "for each probe, the longest single gap"}, it.gap_max, MapRule<SpanRule>{name_rule(), SpanRule{.floor_allowed = true, .zero_allowed = true}});
   visit.field(Field{"nodes_replaced", Need::optional, "exact number of nodes that are replaced by new machines"}, it.nodes_replaced, CountRule{0, 500});
+  visit.field(Field{"objects", Need::optional, "checks on objects of any kind that must hold at the end; the run waits for them until its deadline"}, it.objects, ListRule<Plain>{{}, 0, 1000, false});
   visit.field(Field{"end", Need::optional, "[end facts](#end-facts) that must hold when the run ends"}, it.end, ListRule<TextRule>{fact_rule(), 0, 1000, true});
   visit.field(Field{"guarantees", Need::optional, "guarantees to judge in addition to those that are always judged. Unless both `topology` and a condition in `steady_state` are written, the default is as without `expect`"}, it.guarantees, ListRule<ChoiceRule>{guarantee_rule(), 0, 50, true});
 }
@@ -218,7 +215,11 @@ void describe(Visitor& visit, Scenario& it) {
   visit.field(Field{"profile", Need::optional, "timer profile; the driver's own when absent"}, it.profile, Plain{});
   visit.field(Field{"topology", Need::derived, "the cluster; by default 3 control-plane nodes with etcd and 5 workers, self-hosted if a fault needs that"}, it.topology, Plain{});
   visit.field(Field{"releases", Need::optional, "Kubernetes releases on offer to the version operator; the next patch and the next minor version when absent"}, it.releases, ListRule<Plain>{{}, 0, 20, false});
+  visit.field(Field{"images", Need::optional, "what runs in the place of the images that match a pattern: `stand_in`, which runs nothing and becomes Ready, the path of a program or an archive, or a map. In a pattern, `*` stands for any text and the tag may be left out; the longest pattern that matches wins. Programs and archives need driver `process`; `kind` and `remote` use the real images"},
+              it.images, MapRule<ImageSourceRule>{image_pattern_rule(), {}});
+  visit.field(Field{"install", Need::optional, "your manifests, kustomizations and charts, applied in order and each awaited; at most 20,000 objects an entry. On an existing cluster they replace nothing, and are removed afterwards. With this key or `controllers.own`, the node healer and the Deployment `web` are defaults only if the scenario refers to them"}, it.install, ListRule<Plain>{{}, 0, 500, false});
   visit.field(Field{"controllers", Need::optional, "controllers that run on it, with their settings. Unless both `topology` and a condition in `steady_state` are written, the default is the node healer and those that the faults need"}, it.controllers, Plain{});
+  visit.field(Field{"redfish", Need::optional, "offers the power of the machines to fence agents in the cluster, as a Redfish service"}, it.redfish, Plain{});
   visit.field(Field{"workload", Need::optional, "what users run on it. Unless both `topology` and a condition in `steady_state` are written, the default is a Deployment `web` and clients that write, which stay unless `traffic` is written"}, it.workload, Plain{});
   visit.field(Field{"steady_state", Need::derived, "what holds before and must return; without any condition, all nodes, pods, etcd members, API servers and probes must be healthy"}, it.steady_state, Plain{});
   visit.field(Field{"faults", Need::required, "what is done to the cluster, in order"}, it.faults, ListRule<Plain>{{}, 1, 100, false});

@@ -10,6 +10,7 @@
 #include "harness/scenario/asked_guarantees.hpp"
 #include "harness/scenario/fit_to_access.hpp"
 #include "harness/scenario/lost_workers.hpp"
+#include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/workload_objects.hpp"
 #include "harness/scenario/workload_registry.hpp"
@@ -72,7 +73,7 @@ std::string lacks_own_process(const Scenario& scenario, const cluster::ExistingC
   if (!cluster.one_process) return "";
   for (const Fault& fault : scenario.faults) {
     const fault::ProcessType* process = fault::find_process(fault.process.value_or(""));
-    if (process == nullptr || !process->controller.empty() || process->self_hosted_only || process->word == "workload") continue;
+    if (process == nullptr || !process->controller.empty() || process->self_hosted_only || process->word == "workload" || process->word == "cluster_dns") continue;
     return "the scenario is about the process " + fault::program_of(process->word) + ", and k3s runs all components of a node in one";
   }
   return "";
@@ -106,7 +107,7 @@ bool spare_lone_worker(Scenario& scenario, Fit& fit) {
   if (!loses_node || std::find(roles.begin(), roles.end(), Role::worker) == roles.end()) return false;
   const std::size_t before = fit.left_out.size();
   for (const Probe& probe : scenario.probes) {
-    if (probe.service && scenario.expect.downtime_max.erase(probe.name) + scenario.expect.gap_max.erase(probe.name) > 0) fit.left_out.push_back("how long " + probe.name + " is away: the cluster has no other worker for its pods");
+    if (asks_workload(scenario, probe) && scenario.expect.downtime_max.erase(probe.name) + scenario.expect.gap_max.erase(probe.name) > 0) fit.left_out.push_back("how long " + probe.name + " is away: the cluster has no other worker for its pods");
   }
   return fit.left_out.size() > before;
 }
@@ -142,7 +143,7 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   topology.zones = wants_zones ? static_cast<std::uint32_t>(cluster.spec.zone_count) : 0;
   scenario.blast_radius.nodes = may_touch_all ? node_count(topology) : std::min(scenario.blast_radius.nodes, node_count(topology));
   if (std::string why = fit_to_access(scenario, cluster, fit); !why.empty()) return why;
-  if (!scenario.workload.deployments.empty() && cluster.workload_image.empty())
+  if ((!scenario.workload.deployments.empty() || std::ranges::any_of(scenario.probes, asks_from_pod)) && cluster.workload_image.empty())
     return "the scenario's workload needs an image that the cluster can run; --workload-image, or workload_image in the inventory, names one";
   if (std::string why = hide_workload_registry(scenario, cluster, fit); !why.empty()) return why;
   if (std::string crowded = lacks_room(scenario, cluster); !crowded.empty()) return crowded;
@@ -160,7 +161,7 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
     return "the scenario needs skidpad's backup store, whose password is public, so it is installed only in a new kind cluster";
   if (!cluster.is_disposable && std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.settings.has("flag"); })) return "the scenario changes the flags of the control plane for good, which skidpad never does to an existing cluster";
   if (std::string missing = lacks_etcd(scenario, cluster, fit); !missing.empty()) return missing;
-  if (!scenario.controllers.have(cluster::Duty::replaces_nodes) && !has_own) {
+  if (!scenario.controllers.have(cluster::Duty::replaces_nodes) && !scenario.redfish && !has_own) {
     if (std::string why = do_without_lost_workers(scenario, fit); !why.empty()) return why;
   }
   if (scenario.expect.nodes_replaced == 0 && !scenario.controllers.have(cluster::Duty::replaces_nodes)) scenario.expect.nodes_replaced.reset();

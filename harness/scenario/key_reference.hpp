@@ -47,10 +47,16 @@ class KeyDescriber {
   static void fill(KeyReference& key, Ratio value, const ShareRule& rule);
   static void fill(KeyReference& key, const Amount& value, const AmountRule& rule);
   static void fill(KeyReference& key, const Target& value, Plain);
+  static void fill(KeyReference& key, const InlineJson&, Plain) { key.accepts = "YAML or JSON"; }
+  static void fill(KeyReference& key, const WhenKey&, const ChoiceRule& rule) { fill(key, std::string(), rule); }
   static void fill(KeyReference& key, const std::string& value, const TextRule& rule);
   static void fill(KeyReference& key, const std::string& value, const ChoiceRule& rule);
   static void fill(KeyReference& key, Settings value, const KeysRule& rule);
 
+  static void fill(KeyReference& key, const ImageSource& value, ImageSourceRule) {
+    key.accepts = "`stand_in`, a path, or a map";
+    key.keys = keys_of(value);
+  }
   template <Worded Enum>
   static void fill(KeyReference& key, Enum value, Plain) {
     fill(key, std::string(to_word(value)), language::one_of(words(value)));

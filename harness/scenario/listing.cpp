@@ -9,6 +9,7 @@
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/scenario/behaviours.hpp"
+#include "harness/scenario/images/planned_images.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/profile.hpp"
 #include "harness/scenario/run_plan.hpp"
@@ -100,7 +101,7 @@ void plan_everywhere(const Scenario& scenario, const std::string& file) {
     const bool meant = scenario.drivers.empty() || std::find(scenario.drivers.begin(), scenario.drivers.end(), driver) != scenario.drivers.end();
     RunOptions options;
     options.scenario_file = file;
-    const bool needs_programs = scenario.controllers.runs(cluster::own_controller_word) && driver == DriverName::sim;
+    const bool needs_programs = (scenario.controllers.runs(cluster::own_controller_word) || runs_own_images(scenario)) && driver == DriverName::sim;
     if (meant && !needs_programs) plan_run(scenario, driver, std::move(options));
   }
 }

@@ -8,6 +8,7 @@
 #include "harness/driver/driver.hpp"
 #include "harness/history/recorder.hpp"
 #include "harness/scenario/cluster_view.hpp"
+#include "harness/scenario/install/manifest_file.hpp"
 #include "harness/scenario/run_observer.hpp"
 #include "harness/scenario/run_plan.hpp"
 #include "harness/scenario/running_workload.hpp"
@@ -16,11 +17,16 @@
 
 namespace skidpad::scenario {
 
+class OwnControllers;
+
 /// Why a run did not come to its natural end. Thrown inside a run, caught once in Runner::run().
 struct RunAborted {
   std::string outcome;  ///< "error" or "not_applicable"
   std::string reason;
+  bool is_bad_input = false;  ///< the reason is a line for the user, with file and line
 };
+
+class SteadyObjects;
 
 struct RunContext {
   RunContext(driver::Driver& driver, const RunPlan& plan, history::Recorder& recorder, RunObserver& observer, Instant start, std::function<std::vector<Duration>(std::size_t made)> change_faults)
@@ -42,6 +48,10 @@ struct RunContext {
     for (const auto& watcher : watchers) co_await (*watcher.*step)();
   }
   [[noreturn]] void abort(const std::string& reason) const { throw RunAborted{"error", reason}; }
+  /// Ends the run for bad input that shows only on the cluster: one line with file and line, and exit code 64. Not from a background task.
+  /// @param field  "faults[0].target"
+  [[noreturn]] void refuse(const std::string& field, const std::string& what) const;
+  [[noreturn]] void refuse(const Manifest& manifest, const std::string& what) const;
 
   const std::function<std::vector<Duration>(std::size_t made)> change_faults;  ///< null if nobody does: see Runner::before_faults
   std::function<void(const PassingEvent&)> change_waiting_fault;  ///< likewise: see Runner::before_trigger
@@ -55,14 +65,18 @@ struct RunContext {
   cluster::ClusterAssets assets;
   std::unique_ptr<client::KubernetesClient> admin;
   std::unique_ptr<ClusterView> view;
+  std::vector<Manifest> installed;  ///< what `install` has applied so far, each with its namespace
   std::vector<std::unique_ptr<Watcher>> watchers;
   const KeptEtcd* managed_etcd = nullptr;  ///< of a watcher; null where no controller keeps one
   std::string managed_etcd_version;
+  SteadyObjects* objects = nullptr;  ///< of a watcher: see objects/steady_objects.hpp
+  OwnControllers* own = nullptr;  ///< a watcher; null where no controller calls through a proxy
   /// Not a child of the program's own stop: after Ctrl-C healing still works, then these are stopped.
   runtime::StopState background;
   runtime::TaskGroup tasks;
   std::unique_ptr<RunningWorkload> workload;
   std::optional<Instant> faults_began;
+  std::optional<Instant> first_fault;  ///< of those since then
   Instant mishaps_felt_until{};  ///< no recovery counts sooner
   client::machines::MachineProviderClientOptions provider;  ///< as controllers reach it; no address where the cluster was there before
 };

@@ -15,6 +15,13 @@
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/processes.hpp"
 #include "harness/language/settings.hpp"
+#include "harness/scenario/install/install_entry.hpp"
+#include "harness/scenario/images/image_source.hpp"
+#include "harness/scenario/objects/object_check.hpp"
+#include "harness/scenario/own/own_deployment.hpp"
+#include "harness/scenario/probes/probe.hpp"
+#include "harness/scenario/redfish/redfish_settings.hpp"
+#include "harness/scenario/steps/step.hpp"
 
 namespace skidpad::scenario {
 
@@ -41,6 +48,7 @@ struct Topology {
   std::optional<std::string> etcd_release;  ///< none: the one that is there
   std::vector<std::string> etcd_arguments;  ///< "--snapshot-count=100"
   std::optional<std::string> release;       ///< of Kubernetes; none: that of the command line
+  std::uint32_t dns_replicas = 0;           ///< pods of cluster DNS; 0: every node answers for itself
   std::optional<TimeSpan> restart_wait_max;  ///< of kubelets, for a container that keeps ending; none: that of the profile
   friend bool operator==(const Topology&, const Topology&) = default;
 };
@@ -78,8 +86,11 @@ struct KeptEtcdSettings {
 /// A controller that is not named does not run.
 struct Controllers {
   std::map<std::string, Settings, std::less<>> settings;  ///< by their words; see harness/cluster/addon.hpp
+  std::vector<OwnDeployment> own = {};
   friend bool operator==(const Controllers&, const Controllers&) = default;
 
+  /// Null if none of `own` has this name.
+  const OwnDeployment* find_own(std::string_view name) const;
   /// Whether it is named, and not with `enabled: false`.
   bool runs(std::string_view word) const;
   // What the harness itself goes by.
@@ -103,9 +114,6 @@ struct WorkloadDeployment {
 };
 
 enum class TrafficKind { http, kv, api, etcd };
-
-/// Where the users of a Service are.
-enum class Origin { outside, pod };
 
 /// Recorded requests of several clients, one after the other each.
 struct Traffic {
@@ -135,6 +143,7 @@ struct SteadyState {
   std::optional<Amount> api_servers_ready;
   std::optional<Amount> managed_etcd_healthy;
   std::optional<Ratio> probe_success;         ///< least share of probes answered well while it holds
+  std::vector<ObjectCheck> objects;           ///< beside what is installed
   friend bool operator==(const SteadyState&, const SteadyState&) = default;
 };
 
@@ -161,12 +170,16 @@ struct Fault {
   std::optional<std::string> when;      ///< a word of triggers.hpp, seen since the previous fault; `at` counts from there
   std::optional<TimeSpan> latest;       ///< since the previous fault: then it is made though its moment has not come
   std::optional<bool> is_optional;      ///< the run goes on if it cannot be made
-  Target target;
+  Target target{.choice = Target::Choice::none};
   std::optional<std::string> process;   ///< see harness/fault/processes.hpp
   std::optional<Target> from;           ///< links to these nodes only; none means to every other node
   Settings settings;                    ///< the type's own keys
   std::optional<TimeSpan> duration;     ///< until the harness takes it back; none: it stays to the end of the run
   std::optional<bool> until_recovered;  ///< it is taken back sooner if the cluster recovers in spite of it
+  std::optional<Awaited> awaited{};     ///< where `when` is its word
+  Step step{};
+  std::optional<std::string> note{};
+  TranslatedFrom translated_from{};
   friend bool operator==(const Fault&, const Fault&) = default;
 
   /// What the record calls it. @param index  its place among the faults
@@ -174,8 +187,10 @@ struct Fault {
   bool is(fault::Kind other) const { return kind->word == other().word; }
   history::Effects effects() const { return fault::effects_of(*kind.type, process.value_or("")); }
   bool skips_time() const { return effects().has(history::Effect::time_skipped); }
+  /// Whether it hits certain pods, and not their nodes or a program there.
+  bool hits_pods() const;
   /// Of the process that it hits; "" for none.
-  std::string layer() const { return process ? std::string(fault::find_process(*process)->layer) : ""; }
+  std::string layer() const { return process ? std::string(fault::layer_of_process(*process)) : std::string(hits_pods() ? "workload" : ""); }
 };
 
 enum class MishapKind { failing, timed_out, answer_lost, killed, frozen, clock_jump };
@@ -214,21 +229,6 @@ struct StopWhen {
   friend bool operator==(const StopWhen&, const StopWhen&) = default;
 };
 
-enum class ProbeKind { http, api_read, api_write };
-
-inline constexpr std::size_t probe_count_max = 50;
-
-struct Probe {
-  ProbeKind kind = ProbeKind::http;
-  std::string name;
-  std::optional<std::string> service;   ///< http
-  std::string path = "/";               ///< http
-  Origin from = Origin::outside;        ///< http
-  TimeSpan interval;
-  TimeSpan timeout;
-  friend bool operator==(const Probe&, const Probe&) = default;
-};
-
 /// Times count from the first fault.
 struct Expect {
   std::optional<TimeSpan> detected_within;
@@ -242,6 +242,7 @@ struct Expect {
   std::optional<std::uint32_t> nodes_replaced;        ///< exactly
   std::vector<std::string> guarantees;                ///< names of check::guarantee_types()
   std::vector<std::string> end;                       ///< see check::facts_of_end()
+  std::vector<ObjectExpectation> objects;
   friend bool operator==(const Expect&, const Expect&) = default;
 
   /// The limits of probes, each with its key.
@@ -255,6 +256,14 @@ struct DefaultsTaken {
   friend bool operator==(const DefaultsTaken&, const DefaultsTaken&) { return true; }
 };
 
+struct UserFiles;
+
+/// What was read from this machine when the scenario was loaded (install/user_files.hpp); null if it was only parsed. It never makes two unequal.
+struct LoadedFiles {
+  std::shared_ptr<const UserFiles> files;
+  friend bool operator==(const LoadedFiles&, const LoadedFiles&) { return true; }
+};
+
 struct Scenario {
   std::string name;
   std::string hypothesis;                     ///< the file's first comment
@@ -263,7 +272,10 @@ struct Scenario {
   std::optional<ProfileName> profile;         ///< none: the driver's own
   Topology topology;
   std::vector<OfferedRelease> releases;       ///< empty: what there is, or the next patch and the next minor version
+  Images images;
+  std::vector<InstallEntry> install;
   Controllers controllers;
+  std::optional<RedfishSettings> redfish;
   Workload workload;
   SteadyState steady_state;
   std::vector<Fault> faults;
@@ -275,6 +287,7 @@ struct Scenario {
   TimeSpan deadline;                          ///< for the whole recovery, from the first fault
   std::optional<TimeSpan> give_up_after;      ///< for each recovery, from the end of the faults before it
   DefaultsTaken defaults;
+  LoadedFiles loaded;
   friend bool operator==(const Scenario&, const Scenario&) = default;
 };
 

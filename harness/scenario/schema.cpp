@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "harness/scenario/fields.hpp"
+#include "harness/scenario/selectors/chaos_mesh.hpp"
 #include "harness/scenario/triggers.hpp"
 
 namespace skidpad::scenario {
@@ -60,6 +61,9 @@ struct SchemaVisitor {
     return {};
   }
 
+  static OrderedJson describe_type(const ImageSource&, ImageSourceRule) {
+    return {{"anyOf", OrderedJson::array({describe_type(std::string(), image_file_rule()), record_schema<ImageSource>()})}};
+  }
   static OrderedJson describe_type(bool, Plain) { return {{"type", "boolean"}}; }
   static OrderedJson describe_type(std::uint32_t, const CountRule& rule) {
     return {{"type", "integer"}, {"minimum", rule.min}, {"maximum", rule.max}};
@@ -75,9 +79,13 @@ struct SchemaVisitor {
     if (rule.share_allowed) forms.push_back(reference_to("share"));
     return {{"anyOf", std::move(forms)}};
   }
+  static OrderedJson describe_type(const InlineJson&, Plain) { return {{"anyOf", {{{"type", "object"}}, {{"type", "array"}}, {{"type", "string"}}}}}; }
+  static OrderedJson describe_type(const WhenKey&, const ChoiceRule& rule) { return reference_to(rule.definition); }
   static OrderedJson describe_type(const Target&, Plain) { return reference_to("target"); }
   static OrderedJson describe_type(const std::string&, const TextRule& rule) {
-    return {{"type", "string"}, {"pattern", std::string(rule.pattern)}};
+    OrderedJson text = {{"type", "string"}, {"pattern", std::string(rule.pattern)}};
+    if (!rule.verbatim) return text;
+    return {{"anyOf", OrderedJson::array({std::move(text), {{"type", "integer"}}, {{"type", "boolean"}}})}};
   }
   static OrderedJson describe_type(const std::string&, const ChoiceRule& rule) {
     if (!rule.definition.empty()) return reference_to(rule.definition);
@@ -101,6 +109,7 @@ struct SchemaVisitor {
     OrderedJson schema = {{"type", "array"}, {"minItems", rule.items_min}, {"maxItems", rule.items_max}};
     if (rule.distinct) schema["uniqueItems"] = true;
     schema["items"] = describe_type(T{}, rule.item);
+    if (rule.single_allowed) return {{"anyOf", OrderedJson::array({schema["items"], schema})}};
     return schema;
   }
   template <class T, class ItemRule>
@@ -151,13 +160,31 @@ OrderedJson target_schema() {
   OrderedJson forms = OrderedJson::array();
   forms.push_back({{"enum", std::move(known)}});
   forms.push_back(pattern_schema(target_pattern()));
+  forms.push_back(pattern_schema("^[a-z][-_a-z0-9]*_leader$"));  // of `controllers.own`
+  forms.push_back(record_schema<Selection>());
   return {{"anyOf", std::move(forms)}};
+}
+
+OrderedJson process_schema() {
+  const OrderedJson known = {{"enum", process_rule().choices}};
+  return {{"anyOf", OrderedJson::array({known, pattern_schema(std::string(own_name_rule().pattern))})}};
+}
+
+OrderedJson chaos_mesh_schema(const std::string& file_key) {
+  Fault lasting{.kind = fault_kind("kill_process")};
+  SchemaVisitor all, entry;
+  describe(all, lasting);
+  entry.properties[file_key] = {{"type", "string"}, {"description", "a PodChaos or NetworkChaos file, relative to the scenario"}};
+  entry.required.push_back(file_key);
+  for (const std::string_view key : keys_beside_chaos_mesh) entry.properties[std::string(key)] = all.properties[std::string(key)];
+  return std::move(entry).object();
 }
 
 OrderedJson trigger_schema() {
   OrderedJson known = OrderedJson::array();
   for (const Trigger& trigger : triggers()) known.push_back(trigger.text);
-  return {{"enum", std::move(known)}};
+  const OrderedJson word = {{"enum", std::move(known)}};
+  return {{"anyOf", OrderedJson::array({word, record_schema<Awaited>()})}};
 }
 
 }  // namespace
@@ -167,10 +194,12 @@ OrderedJson scenario_schema() {
                         {"title", "skidpad scenario"},
                         {"description", "One hypothesis about a cluster; see docs/reference/scenario-language.md"}};
   schema.update(record_schema<Scenario>());
+  for (const char* key : {"chaos_mesh", "file"}) schema["properties"]["faults"]["items"]["oneOf"].push_back(chaos_mesh_schema(key));
   schema["$defs"]["span"] = pattern_schema(time_span_pattern(false));
   schema["$defs"]["span_with_floor"] = pattern_schema(time_span_pattern(true));
   schema["$defs"]["share"] = pattern_schema(ratio_pattern());
   schema["$defs"]["target"] = target_schema();
+  schema["$defs"]["process"] = process_schema();
   schema["$defs"]["trigger"] = trigger_schema();
   return schema;
 }

@@ -24,6 +24,12 @@ class Watcher {
   virtual void begin_before_creation() {}
   /// For a fault `during` the creation.
   virtual Task<bool> has_reached(Creation /*step*/) { co_return false; }
+  /// The cluster is there. Comes also if the scenario installs nothing.
+  virtual Task<void> before_install() { co_return; }
+  /// Just before an object of the user's is applied; its namespace is filled in. May come more than once for an object, each time with a fresh copy.
+  virtual void adjust_manifest(Json& /*object*/) {}
+  /// All of `install` is applied and awaited. Comes also if the scenario installs nothing.
+  virtual Task<void> after_install() { co_return; }
   /// The workload's objects have been created.
   virtual void begin_with_workload() {}
   /// Its pods are Ready, and its traffic has not begun.
@@ -42,6 +48,8 @@ class Watcher {
   virtual Task<void> settle() { co_return; }
   /// The last looks.
   virtual Task<void> audit() { co_return; }
+  /// The run has ended with an error, at any step: records what is stuck.
+  virtual Task<void> diagnose() { co_return; }
 
  protected:
   RunContext& run_;

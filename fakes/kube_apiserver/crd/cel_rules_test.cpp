@@ -44,8 +44,9 @@ TEST(CelRules, AreLeftWhereTheyCostTooMuch) {
   EXPECT_EQ(complaints(1, 575).back().field, "b");  // the real server draws the line there, too
   const FieldErrors one = complaints(1, 577);
   ASSERT_EQ(one.size(), 1U);
-  EXPECT_EQ(one[0].message, "Invalid value: \"array\": 'operation cancelled: actual cost limit exceeded': no further validation rules will be run due to call cost exceeds limit for rule: "
-                            "self.all(x, self.all(y, true))");
+  EXPECT_EQ(one[0].message,
+            "Invalid value: \"array\": 'operation cancelled: actual cost limit exceeded': no further validation rules will be run due to call cost exceeds limit for rule: "
+            "self.all(x, self.all(y, true))");
   const FieldErrors many = complaints(100, 300);
   ASSERT_EQ(many.size(), 1U);
   EXPECT_EQ(many[0].message, "Invalid value: \"array\": validation failed due to running out of cost budget, no further validation rules will be run");

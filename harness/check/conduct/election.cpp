@@ -12,19 +12,20 @@ constexpr Duration leader_exit_time = 2s;
 std::string lease_key(const ControllerCall& call) { return call.namespace_name + "/" + call.name; }
 bool is_ballot(const Election& election, const ControllerCall& call) { return call.is_of_lease() && !call.dry_run && election.leases.contains(lease_key(call)); }
 
-/// The one that the scenario names; else those that several pods compete for; else the first that is renewed. Never a node's or a single pod's own.
+/// The one that the scenario names; else those that several pods compete for; else the first that is renewed, or taken in its namespace. Never a node's or a single pod's own.
 std::set<std::string> election_leases(const CallRecord& controller) {
   const std::string& named = controller.began.lease;
   if (named.find('/') != std::string::npos) return {named};
   std::map<std::string, std::set<std::string>> pods;
   std::map<std::string, int> writes;
-  std::string first_renewed;
+  std::string first_renewed, first_taken;
   for (const ControllerCall* const call : controller.calls) {
     if (!call->is_of_lease() || call->name.empty()) continue;
     if (call->name == named) return {lease_key(*call)};
     if (!call->about_node.empty() || call->namespace_name == "kube-node-lease" || (!call->pod.empty() && call->name.ends_with(call->pod))) continue;
     pods[lease_key(*call)].insert(call->pod);
     if (call->is_write() && call->verb != "delete" && ++writes[lease_key(*call)] == 2 && first_renewed.empty()) first_renewed = lease_key(*call);
+    if (first_taken.empty() && call->is_write() && call->holder && call->namespace_name == controller.began.namespace_name) first_taken = lease_key(*call);
   }
   if (!named.empty()) return {controller.began.namespace_name + "/" + named};
   std::set<std::string> leases;
@@ -32,6 +33,7 @@ std::set<std::string> election_leases(const CallRecord& controller) {
     if (pods[lease].size() > 1) leases.insert(lease);
   }
   if (leases.empty() && !first_renewed.empty()) leases.insert(first_renewed);
+  if (leases.empty() && !first_taken.empty()) leases.insert(first_taken);
   return leases;
 }
 

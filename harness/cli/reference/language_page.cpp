@@ -26,7 +26,10 @@ void add_targets(Markdown& page) {
   for (const language::TargetWord& word : language::target_words()) page.row({code(word.text), word.about});
   page.row({"`worker_0`, `control_plane_0`, `etcd_0`", "the node with this index in its role, counted from 0 (`worker_0` is the node `worker-1`), or its replacement"});
   page.row({"`2_workers`, `2_control_planes`, `2_etcd`", "this many nodes of the role, chosen by the seed"});
-  page.row({"`same_as_NAME`", "the nodes of the earlier fault with this `name`"});
+  page.row({"`same_as_NAME`", "the nodes of the earlier fault with this `name`, or its pods for a fault that takes pods and names no `process`"});
+  page.paragraph("A target can also be a map of selectors. A fault of nodes then affects the nodes of the pods. `kill_process`, `stop_process`, `delete_pods`, `fail_pods` and `evict_pods` affect exactly those pods, unless `process` names something else on their nodes.");
+  add_keys(page, scenario::KeyDescriber::keys_of(language::Selection()));
+  page.paragraph("`chaos_mesh: FILE` (or `file: FILE`) in place of `kind` and `target` reads Chaos Mesh's PodChaos and NetworkChaos as faults with such targets. `name`, `at`, `after`, `when`, `latest`, `optional`, `duration` and `until_recovered` may stand beside it.");
 }
 
 void add_processes(Markdown& page) {
@@ -39,6 +42,7 @@ void add_triggers(Markdown& page) {
   page.heading(2, "Triggers");
   page.table({"Trigger", "Fires when"});
   for (const scenario::Trigger& trigger : scenario::triggers()) page.row({code(trigger.text), trigger.about});
+  page.paragraph("`when` can also be a map. With the keys of `steady_state.objects`, it fires as soon as one object meets them, or as many as a count says. `{event: REASON}` fires when such an Event occurs after the previous fault; `kind`, `namespace` and `name` say what it must be about.");
 }
 
 /// "" for the floor, which depends on the scenario.

@@ -9,7 +9,11 @@ namespace skidpad::client::exact_quantity {
 
 __extension__ typedef __int128 Wide;
 
-enum class Suffix { decimal, binary, exponent };
+enum class Suffix {
+  decimal,
+  binary,
+  exponent
+};
 
 struct Quantity {
   Wide nano = 0;  ///< value in 10^-9, rounded up

@@ -6,7 +6,12 @@
 
 namespace skidpad::scenario {
 
-enum class HelmHook { pre_install, none, post_install, other };
+enum class HelmHook {
+  pre_install,
+  none,
+  post_install,
+  other
+};
 HelmHook hook_of(const Json& object);
 
 enum class InstallStage {

@@ -10,7 +10,10 @@
 
 namespace skidpad::scenario {
 
-enum class ApplyMode { real, dry_run };
+enum class ApplyMode {
+  real,
+  dry_run
+};
 
 class ObjectApplier {
  public:

@@ -7,7 +7,10 @@
 
 namespace skidpad::scenario {
 
-enum class AssertSense { must_match, must_not_match };
+enum class AssertSense {
+  must_match,
+  must_not_match
+};
 
 struct AssertNamespaces {
   std::string given;     ///< by the scenario; "" for none

@@ -10,7 +10,11 @@
 namespace skidpad::scenario {
 
 struct TestOutcome {
-  enum State { met, unmet, error } state = met;
+  enum State {
+    met,
+    unmet,
+    error
+  } state = met;
   std::string why{};  ///< follows the object's title: "does not meet `self.x`"; "" if its readiness says it all
 };
 

@@ -38,6 +38,7 @@ class ObjectsWatcher final : public Watcher {
       const auto id = co_await add(scenario.steady_state.objects[i]);
       if (!id) give_up(scenario.steady_state.objects[i], object_check_path("steady_state", i), id.error());
       steady_->include(id.value());
+      if (scenario.steady_state.objects[i].selector) selector_paths_[id.value()] = object_check_path("steady_state", i) + ".selector";
     }
     for (const ObjectExpectation& expectation : scenario.expect.objects) co_await expect(expectation);
   }
@@ -47,6 +48,14 @@ class ObjectsWatcher final : public Watcher {
     steady_->add_condition(conditions);
     for (const Expected& one : expected_) {
       if (one.seen.always && !is_recording_) conditions.push_back({.name = one.seen.subject, .ok = one.seen.holds == true, .observed = one.seen.observed});
+    }
+  }
+
+  /// With another object stuck, that is the likelier cause.
+  void gave_up(const std::string& /*reason*/) override {
+    for (const auto& [id, path] : selector_paths_) {
+      const Holding holding = watch_->holding(id);
+      if (holding.known && holding.observed.ends_with("(not found)") && steady_->culprits().empty()) run_.refuse(path, "matches nothing: " + holding.observed + "; expected labels of objects that are there before the faults");
     }
   }
 
@@ -163,6 +172,7 @@ class ObjectsWatcher final : public Watcher {
   std::optional<SteadyObjects> steady_;
   std::deque<Expected> expected_;
   std::map<std::size_t, std::size_t> expected_by_id_;
+  std::map<std::size_t, std::string> selector_paths_;  ///< of the steady state, by their checks
   std::set<std::string> explained_;
   bool is_recording_ = false;
 };

@@ -108,7 +108,8 @@ Readiness of_any(const Json& object) {
   if (condition_status(object, "Stalled") == "True") return failed(condition_text(condition_of(object, "Stalled")));
   if (condition_status(object, "Reconciling") == "True") return in_progress(condition_text(condition_of(object, "Reconciling")));
   if (const auto rule = built_in.find(api_group_of(object) + "/" + text_at(object, {"kind"})); rule != built_in.end()) return rule->second(object);
-  return condition_of(object, "Ready").is_null() ? current() : by_condition(object, "Ready");
+  if (!condition_of(object, "Ready").is_null()) return by_condition(object, "Ready");
+  return condition_of(object, "Available").is_null() ? current() : by_condition(object, "Available");  // what kubebuilder scaffolds
 }
 
 }  // namespace

@@ -69,6 +69,13 @@ TEST_F(OwnConduct, ALeaderThatWakesAtTheEndIsUnknown) {
   EXPECT_EQ(lease_verdict(), "unknown");
 }
 
+TEST_F(OwnConduct, ALonePodMustRenewTheLeaseThatItTook) {
+  replicas = 1;
+  call(2s, renewal("a"));
+  repeat_call(run, {3s, 60s}, 2s, patch("a"));
+  EXPECT_EQ(lease_verdict(), "fail");
+}
+
 TEST_F(OwnConduct, ALeaseMustNotBeTakenEarly) {
   lead("a", {2s, 20s}), lead("b", {21s, 150s});
   EXPECT_EQ(lease_verdict(), "fail");

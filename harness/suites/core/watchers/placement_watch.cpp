@@ -88,9 +88,9 @@ void PlacementWatch::tell(const ObjectPointer& pod) {
     const auto& nodes = nodes_.store().objects();
     const auto [hosts, is_new] = hosts_.try_emplace(plane);
     if (is_new) hosts->second = std::count_if(nodes.begin(), nodes.end(), [this, &plane](const auto& entry) {
-      const auto planes = planes_among(nodes_, *entry.second);
-      return std::find(planes.begin(), planes.end(), plane) != planes.end();
-    });
+                  const auto planes = planes_among(nodes_, *entry.second);
+                  return std::find(planes.begin(), planes.end(), plane) != planes.end();
+                });
     seen.hosts = hosts->second;
     seen.reason = text_at(client::condition_of(*pod, "PodScheduled"), {"message"});
   } else {

@@ -161,8 +161,9 @@ const GuaranteeType guarantee::one_remediation_at_a_time{
     .name = "one_remediation_at_a_time",
     .claim = "The node healer never replaced more nodes at once than allowed",
     .when = "there are remediations",
-    .details = "Reads `remediation`. For your own healer, reads `call` and `machine_actions`: a remediation starts when it cordons, taints or deletes a Node, creates a remediation object named for it, or switches, reinstalls or deletes its machine; "
-               "with `heals_nodes`, also when it evicts a pod. It ends when the node or its replacement is Ready, or else a grace period after the last action.",
+    .details =
+        "Reads `remediation`. For your own healer, reads `call` and `machine_actions`: a remediation starts when it cordons, taints or deletes a Node, creates a remediation object named for it, or switches, reinstalls or deletes its machine; "
+        "with `heals_nodes`, also when it evicts a pod. It ends when the node or its replacement is Ready, or else a grace period after the last action.",
     .requestable = true,
     .judge = judge_any_healer<judge_at_once, judge_own_at_once>,
     .traits = about_node_repair};

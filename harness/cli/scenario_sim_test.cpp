@@ -81,7 +81,7 @@ TEST(OnlyFaults, PassWhereTheClusterRecoversAndFailWhereNot) {
   EXPECT_EQ(judged("{kind: destroy_machine, target: etcd_majority}").verdict, check::Verdict::fail);
 }
 
-class BundledScenario : public testing::TestWithParam<std::string> {};
+class BundledScenario : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(BundledScenario, PassesOnTheSimulator) {
   if (sanitized && !GetParam().ends_with("/node-loss.yaml")) GTEST_SKIP() << "run by the ordinary build";
@@ -94,13 +94,13 @@ TEST_P(BundledScenario, PassesOnTheSimulator) {
   EXPECT_EQ(judgement.verdict, check::Verdict::pass) << reasons(judgement);
 }
 
-std::string test_name(const testing::TestParamInfo<std::string>& info) {
+std::string test_name(const ::testing::TestParamInfo<std::string>& info) {
   std::string name = std::filesystem::path(info.param).stem().string();
   std::replace(name.begin(), name.end(), '-', '_');
   return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Conformance, BundledScenario, testing::ValuesIn(scenario::find_passing_scenarios(SKIDPAD_SOURCE_DIR "/scenarios")), test_name);
+INSTANTIATE_TEST_SUITE_P(Conformance, BundledScenario, ::testing::ValuesIn(scenario::find_passing_scenarios(SKIDPAD_SOURCE_DIR "/scenarios")), test_name);
 
 /// Small enough for hundreds of runs: one node that is all planes, two workers, one of which is away for a while.
 std::string small() { return SKIDPAD_SOURCE_DIR "/harness/cli/testdata/small.yaml"; }

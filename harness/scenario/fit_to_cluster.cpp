@@ -135,6 +135,7 @@ std::string misfit(Scenario& scenario, const cluster::ExistingCluster& cluster, 
   const bool wants_zones = topology.zones > 0;
   const bool wants_workers = topology.workers > 1;
   const bool may_touch_all = scenario.blast_radius.nodes >= node_count(topology);
+  if (topology.dns_replicas > 0) fit.left_out.emplace_back("topology.dns_replicas: cluster DNS keeps the replicas that it has");
   topology = Topology{};
   topology.type = cluster.spec.topology;
   topology.etcd = static_cast<std::uint32_t>(cluster.spec.etcd_count);

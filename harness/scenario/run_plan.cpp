@@ -390,6 +390,7 @@ std::string missing_capability(const Scenario& scenario, const driver::Driver& d
   using driver::Capability;
   for (const Fault& fault : scenario.faults) {
     if (!fault.kind->needs) continue;
+    if (fault.kind->needs == Capability::withhold_names && runs_own_images(scenario) && driver.existing() == nullptr) return "fault dns_failure does not reach the programs and archives of `images`; aim a fault at the target cluster_dns instead";
     if (const std::string why = driver.lacks(*fault.kind->needs); !why.empty()) {
       return "fault " + std::string(to_word(fault.kind)) + " cannot be made by driver " + driver.name() + " here: " + why;
     }

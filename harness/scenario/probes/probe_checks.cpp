@@ -139,9 +139,9 @@ void give_default_times(Probe& probe) {
 }
 
 std::optional<Problem> find_probe_problem(const Scenario& scenario, const Probe& probe, const std::function<bool(const TimeSpan&, const TimeSpan&)>& longer) {
-  const std::string timeout_max = is_basic(scenario, probe) ? "1h" : "5m";
-  if (longer(probe.timeout, probe_checks::span(timeout_max))) return Problem{"timeout", "is " + to_text(probe.timeout) + ", so a probe that never ends would hold up the run; expected at most " + timeout_max};
   if (is_basic(scenario, probe)) return std::nullopt;
+  const std::string timeout_max = "5m";
+  if (longer(probe.timeout, probe_checks::span(timeout_max))) return Problem{"timeout", "is " + to_text(probe.timeout) + ", so a probe that never ends would hold up the run; expected at most " + timeout_max};
   for (const auto check : {probe_checks::check_written_secrets, probe_checks::check_destination, probe_checks::check_request, probe_checks::check_expectation}) {
     if (auto found = check(probe)) return found;
   }

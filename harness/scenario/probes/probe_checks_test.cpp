@@ -38,7 +38,7 @@ TEST(ProbeChecks, BadInputNamesItsKeyAndNeverTheSecret) {
       {"http, url: 'http://a/b c'", "url"},
       {"http, url: 'http://db.shop.svc'", "url"},
       {"http, service: web, matches: '('", "matches"},
-      {"http, service: web, timeout: 10h", "timeout"},
+      {"http, service: web, contains: ok, timeout: 10h", "timeout"},
       {"promql, query: up, prometheus: 'me:hunter2@a'", "prometheus"},
       {"tcp, service: web, port: 65536", "port"},
       {"command, command: [curl, -H, 'Authorization: Bearer hunter2']", "command"},

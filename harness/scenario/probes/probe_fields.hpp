@@ -120,7 +120,7 @@ void describe(Visitor& visit, Probe& it) {
   if (it.kind == ProbeKind::promql) describe_promql(visit, it);
   if (it.kind == ProbeKind::metrics) describe_metrics(visit, it);
   visit.field(Field{"interval", Need::derived, "time between two probes; 500ms by default, or 1s for `command`, `promql` and `metrics`. A probe of your own things that has failed is repeated after at most 5s"}, it.interval, SpanRule{});
-  visit.field(Field{"timeout", Need::derived, "time after which a probe without a response has failed; 2s by default, or 10s for `command`, `promql` and `metrics`. At most 5m, or 1h for the API and a plain GET on the workload"}, it.timeout, SpanRule{});
+  visit.field(Field{"timeout", Need::derived, "time after which a probe without a response has failed; 2s by default, or 10s for `command`, `promql` and `metrics`. At most 5m, except for the API and a plain GET on the workload"}, it.timeout, SpanRule{});
 }
 
 }  // namespace skidpad::scenario

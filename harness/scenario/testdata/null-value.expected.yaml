@@ -1,1 +1,1 @@
-error: null-value.input.yaml:9:12: topology.workers: has no value; expected a whole number from 0 to 500
+error: null-value.input.yaml:9:12: topology.workers: has no value; expected a whole number from 0 to 2000

@@ -93,7 +93,7 @@ TEST(ObjectChecks, AnUpperLimitInAnUnknownNamespaceIsRefused) {
 }
 
 TEST(ObjectChecks, ASelectorThatMatchesNothingIsRefused) {
-  const check::Judgement judgement = judged("Deployment", pod_lost + "steady_state: {within: 20s, objects: [{kind: Pod, selector: app=bd}]}");
+  const check::Judgement judgement = judged("Deployment", pod_lost + "steady_state: {within: 1m, objects: [{kind: Pod, selector: app=bd}]}");
   EXPECT_TRUE(judgement.faults.empty());
   EXPECT_THAT(reasons(judgement), HasSubstr("steady_state.objects[0].selector: matches nothing"));
 }

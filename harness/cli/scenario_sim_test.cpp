@@ -35,6 +35,13 @@ bool is_for_the_night(const std::string& file) {
       "managed-etcd-restore-unreadable", "managed-etcd-scale", "managed-etcd-slow-disk", "managed-etcd-stale-disk", "managed-etcd-upgrade-taken-back",
       "control-plane-left-alone", "control-plane-replaced-in-order", "control-plane-retries-run-out", "etcd-leader-without-kubelet", "separated-planes-replaced",
       "two-of-five-destroyed", "two-of-three-unhealthy", "whole-control-plane-replaced",
+      "catalog-killed-at-writes", "certificates-renewed-again", "certificates-renewed-despite-errors", "certificates-renewed-separated-planes",
+      "checkpointer-withdrawn-and-back-unlisted", "etcd-move-waits-for-a-node", "etcd-moves-at-second-tries", "etcd-moves-onto-full-disks",
+      "giving-up-is-not-for-ever", "giving-up-told-at-second-try", "healer-dies-while-waiting", "healer-frozen-at-each-write", "healer-leads-again",
+      "healer-second-tries", "last-api-server-beside-a-deleted-one", "loss-beside-a-given-up-worker", "machines-unlisted", "managed-etcd-host-fit-again",
+      "managed-etcd-lost-in-a-rush", "managed-etcd-restore-on-a-bad-day", "managed-etcd-restore-reads-fail", "managed-etcd-restore-stops-slowly",
+      "managed-etcd-unfit-host", "power-cycle-after-etcd-moved", "replacement-sold-out", "rescue-pod-leaves-in-time", "upgrade-of-etcd-after-a-failed-one",
+      "upgrade-of-etcd-taken-back", "upgrade-overtaken", "upgrade-resumed-after-restarts",
       "mass-loss", "power-cut-outlasts-certificates", "power-cut-outlasts-certificates-self-hosted", "power-cycle-during-pivot", "replaced-in-order",
       "replacements-fail", "replacements-lost", "scheduler-and-controller-manager-deleted", "stale-world-restored", "troubles-forgotten", "upgrade-and-back",
       "upgrade-on-trial", "upgrade-standalone", "upgrade-taken-back", "worker-power-loss", "worker-returns-after-outage"};

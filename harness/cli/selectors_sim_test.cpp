@@ -155,11 +155,11 @@ class OwnersCluster final : public driver::Driver {
   /// @return its UID
   std::string add(const std::string& collection, const std::string& object) {
     std::string uid;
-    const auto create = [&]() -> Task<void> {
-      const auto created = co_await lab_.admin().raw("POST", collection, runtime::parse_yaml(object).value().dump());
-      uid = client::uid_of(runtime::parse_json(created.value()).value());
+    const auto create = [](client::KubernetesClient& admin, std::string path, std::string body, std::string& its_uid) -> Task<void> {
+      const auto created = co_await admin.raw("POST", path, body);
+      its_uid = client::uid_of(runtime::parse_json(created.value()).value());
     };
-    run(create());
+    run(create(lab_.admin(), collection, runtime::parse_yaml(object).value().dump(), uid));
     return uid;
   }
   Json at_end, afterwards;  ///< the data of the owner's ConfigMaps, by name

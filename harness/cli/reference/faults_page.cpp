@@ -87,6 +87,8 @@ Markdown faults_page() {
     add_fault(page, *fault::find_fault_type(kind.name), specific_keys(faults, kind));
     add_drivers(page, support, kind.name);
   }
+  page.heading(2, "Keys of maps");
+  add_records_of_kinds(page, faults);
   return page;
 }
 

@@ -1,6 +1,7 @@
 #include "harness/cli/reference/key_tables.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace skidpad::cli::reference {
 namespace {
@@ -11,13 +12,14 @@ bool is_common(const KeyReference& record, const KeyReference& key) {
   return std::ranges::all_of(record.kinds, [&](const KeyReference& kind) { return std::ranges::count(kind.keys, key.name, &KeyReference::name) > 0; });
 }
 
-void add_kinds(Markdown& page, const KeyReference& record) {
+void add_kinds(Markdown& page, const KeyReference& record, const std::string& prefix) {
   page.paragraph("Each entry has a `kind` and these keys:");
   add_keys(page, common_keys(record));
   for (const KeyReference& kind : record.kinds) {
     page.paragraph(code("kind: " + std::string(kind.name)) + ": " + std::string(kind.about) + ".");
-    add_keys(page, specific_keys(record, kind));
+    add_keys(page, specific_keys(record, kind), prefix);
   }
+  add_records_of_kinds(page, record, prefix);
 }
 
 }  // namespace
@@ -40,9 +42,18 @@ void add_records(Markdown& page, std::span<const KeyReference> keys, const std::
     const std::string path = prefix + std::string(key.name);
     page.heading(3, code(path));
     if (path == "faults") page.paragraph("See [Faults](faults.md) for each kind and its keys.");
-    else if (!key.kinds.empty()) add_kinds(page, key);
+    else if (!key.kinds.empty()) add_kinds(page, key, path + ".");
     add_keys(page, key.keys, path + ".");
     add_records(page, key.keys, path + ".");
+  }
+}
+
+void add_records_of_kinds(Markdown& page, const KeyReference& record, const std::string& prefix) {
+  std::set<std::string_view> added;
+  for (const KeyReference& kind : record.kinds) {
+    for (const KeyReference& key : kind.keys) {
+      if (is_record(key) && added.insert(key.name).second) add_records(page, std::span(&key, 1), prefix);
+    }
   }
 }
 

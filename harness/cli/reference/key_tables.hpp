@@ -16,6 +16,8 @@ using scenario::KeyReference;
 void add_keys(Markdown& page, std::span<const KeyReference> keys, const std::string& prefix = "");
 /// A section for each key that is a record, at any depth.
 void add_records(Markdown& page, std::span<const KeyReference> keys, const std::string& prefix = "");
+/// The same for the keys of its kinds, each name once.
+void add_records_of_kinds(Markdown& page, const KeyReference& record, const std::string& prefix = "");
 
 /// For a record with kinds: the keys that all kinds have, except `kind`, and the other keys of one kind.
 std::vector<KeyReference> common_keys(const KeyReference& record);

@@ -26,6 +26,7 @@ void add_targets(Markdown& page) {
   for (const language::TargetWord& word : language::target_words()) page.row({code(word.text), word.about});
   page.row({"`worker_0`, `control_plane_0`, `etcd_0`", "the node with this index in its role, counted from 0 (`worker_0` is the node `worker-1`), or its replacement"});
   page.row({"`2_workers`, `2_control_planes`, `2_etcd`", "this many nodes of the role, chosen by the seed"});
+  page.row({"`NAME_leader`", "the node of the leader of the controller with this name in `controllers.own`"});
   page.row({"`same_as_NAME`", "the nodes of the earlier fault with this `name`, or its pods for a fault that takes pods and names no `process`"});
   page.paragraph("A target can also be a map of selectors. A fault of nodes then affects the nodes of the pods. `kill_process`, `stop_process`, `delete_pods`, `fail_pods` and `evict_pods` affect exactly those pods, unless `process` names something else on their nodes.");
   add_keys(page, scenario::KeyDescriber::keys_of(language::Selection()));
@@ -35,7 +36,7 @@ void add_targets(Markdown& page) {
 void add_processes(Markdown& page) {
   page.heading(2, "Processes");
   const language::ChoiceRule rule = scenario::process_rule();
-  page.paragraph(code(runtime::joined(std::vector<std::string>(rule.choices.begin(), rule.choices.end()), "`, `")) + ".");
+  page.paragraph(code(runtime::joined(std::vector<std::string>(rule.choices.begin(), rule.choices.end()), "`, `")) + ", or a name from `controllers.own`.");
 }
 
 void add_triggers(Markdown& page) {

@@ -2,6 +2,7 @@
 #include "harness/suites/core/own_conduct.hpp"
 
 #include "harness/check/conduct/election.hpp"
+#include "harness/check/conduct/missing_api.hpp"
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -135,6 +136,9 @@ ConductResult judge_forbidden(const Observed& run, const CallRecord& controller,
     denials.erase(denied);
   }
   for (const auto& [permission, calls] : denials) accuse("denied", calls);
+  if (const std::string api = awaited_api(controller); !api.empty()) {
+    return {.doubt = controller.name + " seems to wait for the API " + api + "; install its CustomResourceDefinitions, or list it in limits.may_be_forbidden if it is optional"};
+  }
   return {"RBAC allowed what it needs"};
 }
 
@@ -179,7 +183,9 @@ const GuaranteeType guarantee::no_forbidden_call{
     .name = "no_forbidden_call",
     .claim = "RBAC denied none of your controllers a call",
     .when = "you run your own controllers",
-    .details = "Reads `call`. A 403 does not count if it was injected or came from admission, a quota or a terminating namespace; nor if it came before the faults and the call was allowed later. See `limits.may_be_forbidden`.",
+    .details =
+        "Reads `call`. A 403 does not count if it was injected or came from admission, a quota or a terminating namespace; nor if it came before the faults and the call was allowed later. "
+        "Unknown if it asks for an API that is not served, and either keeps asking or changes nothing. See `limits.may_be_forbidden`, which also takes API groups for that.",
     .requestable = true,
     .judge = judge_each_controller<judge_forbidden>};
 

@@ -69,6 +69,29 @@ TEST_F(OwnConduct, ALeaderThatWakesAtTheEndIsUnknown) {
   EXPECT_EQ(lease_verdict(), "unknown");
 }
 
+ControllerCall discovery_answered(std::int64_t status) { return {.pod = "a", .verb = "get", .name = "/apis/example.com/v1", .status = status}; }
+
+TEST_F(OwnConduct, WaitingForAnApiIsUnknownUntilItIsServed) {
+  lead("a", {2s, 150s});
+  call(3s, discovery_answered(404));
+  EXPECT_EQ(verdict(no_forbidden_call), "unknown");
+  call(4s, patch("a"));
+  EXPECT_EQ(verdict(no_forbidden_call), "pass");
+  call(13s, discovery_answered(404)), call(23s, discovery_answered(404));
+  EXPECT_EQ(verdict(no_forbidden_call), "unknown");
+  asked.may_be_forbidden = {"example.com"};
+  EXPECT_EQ(verdict(no_forbidden_call), "pass");
+  asked = {};
+  call(33s, discovery_answered(200));
+  EXPECT_EQ(verdict(no_forbidden_call), "pass");
+}
+
+TEST_F(OwnConduct, WaitingForOneKindOfAGroupIsUnknown) {
+  lead("a", {2s, 150s});
+  repeat_call(run, {3s, 40s}, 10s, discovery_answered(200));
+  EXPECT_EQ(verdict(no_forbidden_call), "unknown");
+}
+
 TEST_F(OwnConduct, ALonePodMustRenewTheLeaseThatItTook) {
   replicas = 1;
   call(2s, renewal("a"));

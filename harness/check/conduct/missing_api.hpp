@@ -1,0 +1,12 @@
+/// @file missing_api.hpp
+/// An operator whose CustomResourceDefinition is missing is Ready and holds its Lease, but does not work. Its calls show that it waits.
+#pragma once
+
+#include "harness/check/conduct/call_record.hpp"
+
+namespace skidpad::check {
+
+/// The API group or resource that it seems to wait for; "" if there is none. Looking once for an optional API, beside other work, is not waiting.
+std::string awaited_api(const CallRecord& controller);
+
+}  // namespace skidpad::check

@@ -1,4 +1,4 @@
-# medik8s/node-healthcheck-operator v0.11.0 has a lost node fenced, although the fencer is killed at its second write.
+# medik8s/node-healthcheck-operator v0.11.0 has a lost node fenced, although it is killed as soon as it has asked for that.
 topology: {etcd: 1, control_plane: 1, workers: 3}
 images: {"controller*": ./node-healthcheck-operator/bin/manager, "*fence-agents-remediation*": ./fence-agents-remediation/bin/manager, "*": stand_in}
 redfish: {namespace: fence-agents-remediation, secret: redfish}
@@ -10,7 +10,9 @@ install:
   - ../guestbook/manifests.yaml
 controllers:
   own:
-    - {name: detector, deployment: node-healthcheck-operator-system/node-healthcheck-controller-manager, heals_nodes: {unhealthy_after: "5s"}}
+    # A new leader empties its own aggregated ClusterRole, and is denied until Kubernetes has filled it again.
+    - {name: detector, deployment: node-healthcheck-operator-system/node-healthcheck-controller-manager, heals_nodes: {unhealthy_after: "5s"},
+       limits: {may_be_forbidden: [fenceagentsremediationtemplates, fenceagentsremediations]}}
     - {name: fencer, deployment: fence-agents-remediation/fence-agents-remediation-controller-manager}
 steady_state:
   nodes_ready: all
@@ -19,5 +21,5 @@ steady_state:
     - {kind: FenceAgentsRemediation, count: 0}
 faults:
   - {kind: power_off, target: {pods: "app=guestbook", namespace: guestbook, count: 1}}
-  - {kind: kill_at_write, process: fencer, write: 2}
+  - {when: {kind: FenceAgentsRemediation, count_min: 1}, kind: kill_process, process: detector}
 expect: {recovered_within: "3m"}

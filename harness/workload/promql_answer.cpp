@@ -32,10 +32,15 @@ bool is_promql_filter(std::string_view query) {
   static const RE2 comparison("[<>]=?|[=!]="), callee(R"([\w:]+|\))"), set_operator("(?i)and|or|unless");
   re2::StringPiece rest(query.data(), query.size());
   std::size_t depth = 0;  // in a function's arguments or in a label selector
-  bool compares = false;
+  bool compares = false, is_after_absent = false;
   for (std::string token, last; RE2::Consume(&rest, next, &token) && !token.empty(); last = token) {
-    // `up == 1 or vector(0)` says no with a 0, which absent() never returns.
-    if (depth == 0 && runtime::equal_ignoring_case(last, "or") && token != "absent" && token != "absent_over_time") compares = false;
+    // `up == 1 or vector(0)` says no with a 0, which absent() never returns unless something is calculated from it.
+    if (depth == 0 && runtime::equal_ignoring_case(last, "or")) {
+      is_after_absent = token == "absent" || token == "absent_over_time";
+      compares = compares && is_after_absent;
+    } else if (depth == 0 && is_after_absent && token != "(" && token != ")" && !runtime::equal_ignoring_case(token, "or")) {
+      compares = is_after_absent = false;
+    }
     const bool opens_call = token == "(" && (depth > 0 || (RE2::FullMatch(last, callee) && !RE2::FullMatch(last, set_operator)));
     if (opens_call || token == "{") ++depth;
     if (depth > 0 && (token == ")" || token == "}")) --depth;

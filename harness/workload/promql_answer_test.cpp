@@ -9,7 +9,7 @@ std::string one_and(const std::string& value) { return answer("vector", R"([{"va
 
 TEST(PromqlAnswer, AZeroSaysYesOnlyForAFilter) {
   for (const char* query : {"sum(rate(e[1m])) < 1", "(a < 1) and (b == 0)", "e{kind=\"bool\"} == 0 # bool", "(sum(e) or vector(0)) < 1", "a < 1 or b < 1", "e < 1 or absent(e)"}) EXPECT_TRUE(check_promql_answer(query, 200, one_and("0"))) << query;
-  for (const char* query : {"up", "e <bool 1", "min(up == bool 1)", "up{job!=\"a>b\"}", "up == 1 or vector(0)", "sum by (a) (e < 1)", "up # > 0"}) {
+  for (const char* query : {"up", "e <bool 1", "min(up == bool 1)", "up{job!=\"a>b\"}", "up == 1 or vector(0)", "up == 1 or absent(up) * 0", "up == 1 or absent(up) - 1", "up == 1 or absent(up) or vector(0)", "sum by (a) (e < 1)", "up # > 0"}) {
     EXPECT_FALSE(check_promql_answer(query, 200, one_and("0"))) << query;
     EXPECT_TRUE(check_promql_answer(query, 200, one_and("+Inf"))) << query;
   }

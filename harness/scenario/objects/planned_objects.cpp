@@ -1,6 +1,7 @@
 #include "harness/scenario/objects/planned_objects.hpp"
 
 #include "harness/cluster/own_controller.hpp"
+#include "harness/scenario/own/users_pods.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -16,7 +17,7 @@ bool leaves_a_node_lost(const Scenario& scenario) {
 }  // namespace
 
 bool is_about_objects(const Scenario& scenario) {
-  return has_object_checks(scenario) || !scenario.install.empty() || !scenario.controllers.own.empty() || std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.kind->word == "apply"; });
+  return has_object_checks(scenario) || brings_applications(scenario);
 }
 
 bool asks_objects_to_outlive_workers(const Scenario& scenario) {

@@ -3,7 +3,10 @@
 #include "controllers/checkpointer/addon.hpp"
 #include "controllers/control_plane_healer/addon.hpp"
 #include "controllers/etcd_operator/addon.hpp"
+#include "controllers/health_agent/addon.hpp"
+#include "controllers/health_checker/addon.hpp"
 #include "controllers/node_healer/addon.hpp"
+#include "controllers/plane_mover/addon.hpp"
 #include "controllers/pod_spreader/addon.hpp"
 #include "controllers/reboot_coordinator/addon.hpp"
 #include "controllers/version_operator/addon.hpp"
@@ -23,6 +26,9 @@ std::span<const Addon* const> addons() {
       &controllers::bootstrapper::addon(),
       &controllers::reboot_coordinator::addon(),
       &controllers::control_plane_healer::addon(),
+      &controllers::health_checker::addon(),
+      &controllers::health_agent::addon(),
+      &controllers::plane_mover::addon(),
       &own_controller(),
   };
   return all;

@@ -1,6 +1,7 @@
 #include "harness/cluster/portable_objects.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "harness/runtime/base64.hpp"
 
@@ -19,7 +20,7 @@ void rewrite_command(Json& container, const Addon& addon, const std::string& ima
   for (const Json& each : container["command"]) {
     std::string word = each.get<std::string>();
     if (word.starts_with("--kubeconfig=")) continue;
-    if (command.empty() && word != addon.program) word = "/usr/libexec/skidpad/fakes/" + word;
+    if (command.empty() && find_addon(word) == nullptr) word = "/usr/libexec/skidpad/fakes/" + word;
     if (word.starts_with("--provider=")) {
       word = "--provider=$(PROVIDER)";
       container["env"].push_back({{"name", "PROVIDER"}, {"valueFrom", {{"secretKeyRef", {{"name", addon.program}, {"key", provider_key}}}}}});
@@ -65,6 +66,8 @@ void restrict_pod(Json& pod) {
   pod["securityContext"] = {{"seccompProfile", {{"type", "RuntimeDefault"}}}};
   if (!writes_on_node) pod["securityContext"].update({{"runAsNonRoot", true}, {"runAsUser", unprivileged_user}, {"runAsGroup", unprivileged_user}});
   pod["containers"][0]["securityContext"] = {{"allowPrivilegeEscalation", false}, {"readOnlyRootFilesystem", true}, {"capabilities", {{"drop", Json::array({"ALL"})}}}};
+  // To end the processes of other users' containers.
+  if (runtime::bool_at(pod, {"hostPID"})) pod["containers"][0]["securityContext"]["capabilities"]["add"] = Json::array({"KILL"});
 }
 
 }  // namespace
@@ -76,13 +79,16 @@ std::string with_tag(const std::string& image, const std::string& tag) {
 
 std::vector<Json> portable_objects(const Addon& addon, const AddonSite& site, const std::string& image) {
   std::vector<Json> objects = addon.objects(site);
-  const auto files = std::ranges::find_if(objects, [](const Json& object) { return runtime::find(object, {"data"}).contains("kubeconfig.conf"); });
-  ASSERT(files != objects.end());
-  Json& data = (*files)["data"];
-  data.erase("kubeconfig.conf");
-  if (data.contains("provider-token")) data[provider_key] = runtime::base64_encode(runtime::to_text(site.spec.provider));
-  const bool has_files = !data.empty();
-  if (!has_files) objects.erase(files);
+  const auto has_kubeconfig = [](const Json& object) { return runtime::find(object, {"data"}).contains("kubeconfig.conf"); };
+  std::erase_if(objects, [&](const Json& object) { return has_kubeconfig(object) && object["data"].size() == 1; });
+  std::set<std::string> with_files;
+  for (Json& object : objects) {
+    if (!has_kubeconfig(object)) continue;
+    Json& data = object["data"];
+    data.erase("kubeconfig.conf");
+    if (data.contains("provider-token")) data[provider_key] = runtime::base64_encode(runtime::to_text(site.spec.provider));
+    with_files.insert(text_at(object, {"metadata", "name"}));
+  }
   for (Json& object : objects) {
     if (text_at(object, {"kind"}) == "Service") {  // the harness looks at it from outside
       object["spec"].erase("clusterIP");
@@ -92,8 +98,9 @@ std::vector<Json> portable_objects(const Addon& addon, const AddonSite& site, co
     Json& pod = object["spec"]["template"]["spec"];
     pod["containers"][0]["image"] = addon.released ? with_tag(image, site.spec.release) : image;
     rewrite_command(pod["containers"][0], addon, image);
-    rewrite_volumes(pod, has_files);
-    place_pod(pod, text_at(object, {"metadata", "name"}), addon.needs != AddonNeed::api && !site.plan.control_plane_nodes().empty());
+    const std::string name = text_at(object, {"metadata", "name"});
+    rewrite_volumes(pod, with_files.contains(name));
+    if (text_at(object, {"kind"}) != "DaemonSet") place_pod(pod, name, addon.needs != AddonNeed::api && !site.plan.control_plane_nodes().empty());
     restrict_pod(pod);
   }
   return objects;

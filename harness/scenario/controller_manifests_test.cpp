@@ -81,6 +81,12 @@ TEST(ControllerManifests, MeetPodSecurityRestricted) {
     for (const Json& object : installed_with(*addon)) {
       const Json& pod = runtime::find(object, {"spec", "template", "spec"});
       if (pod.is_null()) continue;
+      if (text_at(object, {"metadata", "name"}) == "health-agent") {  // it ends other pods' processes, on every node
+        EXPECT_EQ(pod["containers"][0]["securityContext"]["capabilities"], Json::parse(R"({"drop": ["ALL"], "add": ["KILL"]})"));
+        EXPECT_FALSE(pod.contains("affinity"));
+        EXPECT_EQ(pod.dump().find("privileged"), std::string::npos);
+        continue;
+      }
       ++pods;
       EXPECT_TRUE(runtime::bool_at(pod, {"securityContext", "runAsNonRoot"}));
       EXPECT_EQ(text_at(pod, {"securityContext", "seccompProfile", "type"}), "RuntimeDefault");

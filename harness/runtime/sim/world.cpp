@@ -1,6 +1,7 @@
 #include "harness/runtime/sim/world.hpp"
 
 #include "harness/runtime/http/call_interceptor.hpp"
+#include "harness/runtime/lists_processes.hpp"
 #include "harness/runtime/shared_json.hpp"
 #include "harness/runtime/sim/intercepted_disk.hpp"
 #include "harness/runtime/sim/sim_network.hpp"
@@ -416,7 +417,7 @@ class SimChild final : public Process {
   std::shared_ptr<SimProcess> process_;
 };
 
-class SimProcesses final : public Processes {
+class SimProcesses final : public Processes, public ListsProcesses {
  public:
   explicit SimProcesses(SimProcess& self) : self_(self) {}
   Result<std::unique_ptr<Process>> spawn(ProcessSpec spec) override {
@@ -427,6 +428,13 @@ class SimProcesses final : public Processes {
     SimProcess* process = self_.machine().find(id);
     if (process == nullptr) return Error(ErrorCode::not_found, "no process " + std::to_string(id.pid));
     return std::unique_ptr<Process>(new SimChild(process->shared_from_this()));
+  }
+  std::vector<ProcessId> processes_of(std::string_view program) override {
+    std::vector<ProcessId> found;
+    for (const SimProcess* process : self_.machine().processes()) {
+      if (process->program_name() == program) found.push_back(process->id());
+    }
+    return found;
   }
   Task<Result<Output>> run(ProcessSpec spec, std::size_t) override {
     auto spawned = spawn(std::move(spec));

@@ -1,0 +1,12 @@
+#include "controllers/health_agent/addon.hpp"
+
+#include "controllers/health_agent/health_agent.hpp"
+
+namespace skidpad::controllers::health_agent {
+
+const cluster::Addon& addon() {
+  static const cluster::Addon described{.program = "health-agent", .main = health_agent_main, .image = "skidpad/health-agent:1"};
+  return described;
+}
+
+}  // namespace skidpad::controllers::health_agent

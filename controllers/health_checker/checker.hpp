@@ -1,0 +1,69 @@
+/// @file checker.hpp
+/// Reconciles HealthChecks: looks, decides, saves the decision in the status, and only then acts on it.
+/// Promise: a replacement begins only on objects that were read from the API just before, and only if neither its check nor a rival has
+/// changed since. So no crash, late write or second leader can lead to two at once. Nothing is done while nothing changes.
+#pragma once
+
+#include "controllers/health_checker/agent_watch.hpp"
+#include "controllers/health_checker/annotated_pods.hpp"
+#include "controllers/health_checker/assigner.hpp"
+#include "controllers/health_checker/journal.hpp"
+#include "harness/client/kubernetes/selector.hpp"
+
+namespace skidpad::controllers::health_checker {
+
+class Checker {
+ public:
+  Checker(client::ControllerHost& host, client::InformerSet& informers, const Settings& settings);
+  /// Runs in every replica.
+  Task<void> watch();
+  /// Needs synced informers. May be called again after leadership was lost and won.
+  Task<void> lead();
+
+ private:
+  struct Plan {
+    explicit Plan(WallTime now) : moment(now) {}
+    Moment moment;
+    Service service;
+    bool begins = false;  ///< a replacement
+    bool depends_on_others = false;
+    std::vector<ObjectPointer> rivals;
+  };
+  /// What is kept about each check in the cache.
+  struct Tracked {
+    client::Selector selector;
+    std::string workload;
+    Credits credits;
+    Instant not_before{};
+  };
+
+  void follow_checks();
+  void follow_members();
+  /// @param pod  or the template of a workload
+  void enqueue_checks_of(const std::string& namespace_name, const std::string& workload, const Json& pod);
+  void enqueue_all();
+
+  Task<Result<void>> take_turn(std::string key);
+  Task<Result<void>> reconcile(std::string key);
+  Service look_at(const Json& check, const NamespaceView& view, Moment& moment) const;
+  Plan plan_for(const Json& check, const NamespaceView& view) const;
+  Task<Result<void>> save(ObjectPointer check, const Plan& plan);
+  Task<Result<void>> delete_pod(std::string namespace_name, const Service& service);
+  void schedule_next(const std::string& key, const Plan& plan);
+  /// The calendar time, without the steps that this host's clock has made since we lead.
+  WallTime now() const;
+
+  client::ControllerHost& host_;
+  runtime::Runtime& runtime_;
+  Settings settings_;
+  client::WorkQueue queue_;
+  std::map<std::string, Tracked> tracked_;
+  Caches caches_;
+  AgentWatch agents_;
+  Assigner assigner_;
+  AnnotatedPods annotated_pods_;
+  Journal journal_;
+  WallTime clock_origin_{};
+};
+
+}  // namespace skidpad::controllers::health_checker

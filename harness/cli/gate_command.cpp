@@ -66,17 +66,39 @@ std::vector<std::string> existing_results(std::vector<std::string> results) {
   return results;
 }
 
+void print_gate_json(const Json& answer) { std::cout << answer.dump(2, ' ', true, Json::error_handler_t::replace) << std::endl; }
+
+int stop_without_runs(const GateCommand& command, const gate::Template& subject, const std::vector<gate::Finding>& mistakes) {
+  if (command.json) print_gate_json(answer_as_json(subject, {.answer = gate::Answer::fail, .findings = mistakes}, {.not_run = "the template was refused without a run"}));
+  else print_mistakes(subject, mistakes, std::cout);
+  return gate_exit_code(gate::Answer::fail);
+}
+
+void tell_decision(const Installation& installation, const GateCommand& command, const gate::Template& subject, const gate::ExpectedRuns& expected, const gate::Decision& decision, const gate::Coverage& coverage) {
+  if (command.json) {
+    Json answer = answer_as_json(subject, decision, coverage);
+    for (const gate::LeftOut& one : expected.scope().left_out()) answer["leftOut"].push_back(one.name);
+    return print_gate_json(answer);
+  }
+  print_decision(decision, subject, expected.scope(), std::cout);
+  if (!decision.passed.empty()) print_coverage(coverage, std::cout);
+  std::vector<std::string> commands;
+  for (const MissingRun& run : missing_runs(installation, command, expected.scope().policy(), expected, decision.missing)) commands.push_back(to_command(run));
+  print_commands(commands, std::cout);
+}
+
 }  // namespace
 
 int gate(const Installation& installation, const GateCommand& command) {
   const Candidate candidate = read_candidate(command.subject);
   const gate::Template& subject = candidate.files;
   const gate::Policy policy = gate::read_policy(command.policy);
-  if (!candidate.mistakes.empty()) {
-    print_mistakes(candidate, std::cout);
-    return gate_exit_code(gate::Answer::fail);
-  }
-  const gate::PolicyScope scope = scope_of(installation, policy, candidate);
+  std::vector<gate::Finding> mistakes;
+  for (const std::string& mistake : candidate.mistakes) mistakes.push_back({gate::Finding::Kind::refused, "template_mistake", mistake, ""});
+  if (!mistakes.empty()) return stop_without_runs(command, subject, mistakes);
+  const gate::PolicyScope scope = scope_of(installation, policy, candidate, read_trials(policy, candidate, command.catalog));
+  mistakes = findings_without_runs(*scope.trials(), scope.wanted_survivals());
+  if (!mistakes.empty()) return stop_without_runs(command, subject, mistakes);
   if (!scope.idle_keys().empty()) throw UsageError(scope.idle_keys().front());
   gate::ExpectedRuns expected(scope);
   std::optional<gate::PrivateKey> key;  // a wrong password is known before hours of runs
@@ -97,17 +119,17 @@ int gate(const Installation& installation, const GateCommand& command) {
     std::tie(decision, judged_at) = decide();
   }
   gate::Decision& answer = decision;
-  print_decision(answer, subject, scope, std::cout);
-  std::vector<std::string> commands;
-  for (const MissingRun& run : missing_runs(installation, command, policy, expected, answer.missing)) commands.push_back(to_command(run));
-  print_commands(commands, std::cout);
+  const gate::Coverage coverage = gate::coverage_of(expected, answer.passed);
+  tell_decision(installation, command, subject, expected, answer, coverage);
+  std::ostream& notes = command.json ? std::cerr : std::cout;
   const int code = gate_exit_code(answer.answer);
-  if (code != 0 && key) std::cout << "\nnothing is signed: only a pass is" << std::endl;
-  if (code == 0 && !key) std::cout << "\nthis answer is not signed: --key signs it" << std::endl;
+  if (code != 0 && key) notes << "\nnothing is signed: only a pass is" << std::endl;
+  if (code == 0 && !key) notes << "\nthis answer is not signed: --key signs it" << std::endl;
   if (code != 0 || !key) return code;
-  const gate::Statement statement = statement_of(subject, scope, std::move(answer), judged_at);
+  gate::Statement statement = statement_of(subject, scope, std::move(answer), judged_at);
+  statement.coverage = coverage;
   history::write_whole_file(command.statement, gate::sign_statement(gate::to_json(statement), *key));
-  std::cout << "\nsigned   " << runtime::printable(command.statement) << ", which holds until " << runtime::format_rfc3339(statement.expires) << std::endl;
+  notes << "\nsigned   " << runtime::printable(command.statement) << ", which holds until " << runtime::format_rfc3339(statement.expires) << std::endl;
   return 0;
 }
 

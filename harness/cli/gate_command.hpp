@@ -21,6 +21,8 @@ struct GateCommand {
   std::string run_key;                ///< --sign-with: for the runs that it makes
   std::string assets;                 ///< --assets: real binaries for them
   std::size_t repeat_count = 0;       ///< of simulated runs that `verify` makes again
+  std::string catalog = {};           ///< with the versions that upgrades begin with; "": the one in which the template lies
+  bool json = false;
 };
 
 /// Exit code: 0 pass, 1 fail, 2 not enough evidence.

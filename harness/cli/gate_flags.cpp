@@ -25,6 +25,10 @@ void add_statement(CLI::App& command, GateCommand& values) {
 
 void add_catalog_directory(CLI::App& command, std::string& directory) { add_value(command, "--catalog DIR", directory, "Directory of the catalog, which contains infra-templates.")->required(); }
 
+void add_origin_catalog(CLI::App& command, GateCommand& values) {
+  add_value(command, "--catalog DIR", values.catalog, "Catalog with the earlier versions, for a policy with `upgrades`. Default: the catalog that contains the template.");
+}
+
 void add_gate_key(const Commands& commands) {
   const auto [command, name] = commands.add<std::string>("gate-key", "Create a key pair for signing verdicts and runs.", make_key);
   name = "gate";
@@ -39,6 +43,8 @@ void add_gate(const Commands& commands) {
   });
   command.footer("The exit code is 0 for a pass, 1 for a failure, and 2 if there is not enough evidence.");
   add_evidence(command, values);
+  add_origin_catalog(command, values);
+  command.add_flag("--json", values.json, "Print the answer as JSON.");
   CLI::Option* run = command.add_flag("--run", values.make_missing, "First run what is missing, and record it in the first --results directory.");
   add_jobs(command, values.jobs, "Number of parallel simulated runs for --run. Other drivers make one run at a time. Default: one per processor.")->needs(run);
   add_value(command, "--sign-with FILE", values.run_key, "Private key that signs the runs made by --run.");
@@ -50,6 +56,7 @@ void add_gate(const Commands& commands) {
 void add_verify(const Commands& commands) {
   const auto [command, values] = commands.add<GateCommand>("verify", "Check a signed verdict against the recorded runs.", verify);
   add_statement(command, values);
+  add_origin_catalog(command, values);
 }
 
 void add_publish(const Commands& commands) {

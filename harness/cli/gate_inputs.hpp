@@ -7,6 +7,7 @@
 
 #include "harness/catalog/template_folder.hpp"
 #include "harness/cli/installation.hpp"
+#include "harness/gate/decision.hpp"
 #include "harness/gate/policy_scope.hpp"
 #include "harness/gate/statement.hpp"
 #include "harness/gate/template_files.hpp"
@@ -18,13 +19,24 @@ struct Candidate {
   std::string version;                ///< of the template, whichever of its files says it
   std::string release;                ///< of Kubernetes; "" if it names none
   std::vector<std::string> mistakes;  ///< that `skidpad catalog check` would find once it is published
+  catalog::TemplateVersion read;
 };
 
 /// Throws UsageError.
 Candidate read_candidate(const std::string& directory);
 
+/// The template with the policy's answers and upgrades. Throws UsageError.
+/// @param catalog  a catalog, or the folder of one template; "": the folder around the candidate
+gate::TemplateTrials read_trials(const gate::Policy& policy, const Candidate& candidate, const std::string& catalog);
+
+/// What stops the template without a run. One that shows only with some sets of answers names them.
+std::vector<gate::Finding> findings_without_runs(const gate::TemplateTrials& trials, const gate::WantedSurvivals& wanted);
+
+/// The options of `skidpad run` that make the cluster of a cell. None holds a secret.
+std::vector<std::string> template_arguments(const gate::TemplateTrials& trials, const gate::Cell& cell);
+
 /// Throws UsageError, but not for idle keys.
 /// @param verified  the statement that is being verified, if any: the policy means what it did when that was signed
-gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate, const gate::Statement* verified = nullptr);
+gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate, std::optional<gate::TemplateTrials> trials = {}, const gate::Statement* verified = nullptr);
 
 }  // namespace skidpad::cli

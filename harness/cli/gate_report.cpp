@@ -5,6 +5,7 @@
 #include <ostream>
 
 #include "harness/check/describe.hpp"
+#include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
 
 namespace skidpad::cli {
@@ -68,10 +69,37 @@ void print_decision(const gate::Decision& decision, const gate::Template& subjec
   out << std::flush;
 }
 
-void print_mistakes(const Candidate& candidate, std::ostream& out) {
-  print_answer(gate::Answer::fail, candidate.files, out);
-  out << "no cluster would be offered this template, so no run was looked at and nothing is signed\n\n";
-  for (const std::string& mistake : candidate.mistakes) runtime::print_line(out, "refused  template_mistake: " + mistake);
+void print_coverage(const gate::Coverage& coverage, std::ostream& out) {
+  std::vector<std::string> sets;
+  for (const auto& [name, answers] : coverage.answers) sets.push_back(name);
+  if (!coverage.not_run.empty()) runtime::print_line(out, "rests on the release alone: " + coverage.not_run);
+  else runtime::print_line(out, "rests on clusters made from the template, with " + (sets.empty() ? "its default answers" : "the answers " + runtime::joined(sets, ", ")));
+  for (const auto& [from, digest] : coverage.upgrades_from) runtime::print_line(out, "rests on the upgrade from " + from + " (" + digest.substr(0, 12) + "), and back");
+  std::map<std::pair<std::string, std::string>, std::vector<std::string>> fields_of;
+  for (const gate::UntestedPart& part : coverage.untested) {
+    const std::string reason = part.reason + (part.answers.empty() ? "" : "; with the answers " + runtime::joined(part.answers, ", "));
+    if (part.field == "*") fields_of[{"", reason}].push_back(part.service);
+    else fields_of[{part.service, reason}].push_back(part.field);
+  }
+  for (const auto& [key, fields] : fields_of) runtime::print_line(out, "untested " + (key.first.empty() ? "" : key.first + ": ") + runtime::joined(fields, ", ") + " (" + key.second + ")");
+}
+
+void print_mistakes(const gate::Template& subject, const std::vector<Finding>& mistakes, std::ostream& out) {
+  print_answer(gate::Answer::fail, subject, out);
+  out << "no run can make up for what is wrong with this template, so none was looked at and nothing is signed\n\n";
+  for (const Finding& mistake : mistakes) runtime::print_line(out, "refused  " + mistake.name + ": " + mistake.what);
+}
+
+Json answer_as_json(const gate::Template& subject, const gate::Decision& decision, const gate::Coverage& coverage) {
+  Json json = {{"answer", word_of(decision.answer)}, {"template", {{"name", subject.name}, {"digest", subject.digest}}}, {"findings", Json::array()}, {"missing", Json::array()}, {"leftOut", Json::array()}};
+  for (const Finding& finding : decision.findings) {
+    const std::string_view kind = word_of(finding.kind);
+    json["findings"].push_back({{"kind", kind.substr(0, kind.find(' '))}, {"name", finding.name}, {"what", finding.what}, {"directory", finding.directory}});
+  }
+  for (const gate::Cell& cell : decision.missing) json["missing"].push_back(gate::to_text(cell));
+  json["restsOn"] = gate::to_json(decision.basis);
+  json.update(gate::to_json(coverage));
+  return json;
 }
 
 void print_commands(const std::vector<std::string>& commands, std::ostream& out) {

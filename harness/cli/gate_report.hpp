@@ -16,8 +16,12 @@ void print_findings(const gate::Decision& decision, std::ostream& out);
 void print_decision(const gate::Decision& decision, const gate::Template& subject, const gate::PolicyScope& scope, std::ostream& out);
 /// One line for each kind of run, and for what suites left out.
 void print_basis(const gate::Basis& basis, const gate::PolicyScope& scope, std::ostream& out);
-/// The answer for a template that no catalog would offer.
-void print_mistakes(const Candidate& candidate, std::ostream& out);
+/// Whether the template was run, and what of it was not: one line for each service and reason.
+void print_coverage(const gate::Coverage& coverage, std::ostream& out);
+/// The answer for a template that is stopped without a run.
+void print_mistakes(const gate::Template& subject, const std::vector<gate::Finding>& mistakes, std::ostream& out);
+/// For --json. Fields that a statement has too have the same names.
+Json answer_as_json(const gate::Template& subject, const gate::Decision& decision, const gate::Coverage& coverage);
 /// @param commands  that make the missing runs
 void print_commands(const std::vector<std::string>& commands, std::ostream& out);
 

@@ -13,6 +13,7 @@
 #include "harness/cli/asset_folders.hpp"
 #include "harness/cli/assets.hpp"
 #include "harness/cli/child_runs.hpp"
+#include "harness/cli/chosen_template.hpp"
 #include "harness/cli/doctor.hpp"
 #include "harness/cli/night_lock.hpp"
 #include "harness/cli/night_progress.hpp"
@@ -30,6 +31,7 @@
 #include "harness/runtime/real/own_file.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/words.hpp"
+#include "harness/scenario/template_upgrade.hpp"
 #include "harness/scenario/writer.hpp"
 
 namespace skidpad::cli {
@@ -196,6 +198,15 @@ void write_variants(const NightPlan& plan, const std::string& directory) {
   }
 }
 
+/// The template's digest, followed by those of the answers and of the version that upgrades begin with. Throws UsageError for a wrong answer.
+std::string template_of_night(const MatrixCommand& command) {
+  const auto blueprint = ChosenTemplate(command.subject, command.template_inputs).blueprint(Assets());
+  std::string text = blueprint->digest;
+  if (!blueprint->answers.empty()) text += ", answers " + catalog::answers_digest(blueprint->answers);
+  for (const std::string& image : command.template_inputs.images) text += ", image " + image;
+  return command.from_template.empty() ? text : text + ", from " + gate::read_template(command.from_template, "--from-template").digest;
+}
+
 /// Runs what is left of a night.
 class NightRunner {
  public:
@@ -203,8 +214,7 @@ class NightRunner {
       : installation_(installation),
         plan_(plan),
         directory_(night.directory),
-        subject_(command.subject),
-        sign_with_(command.sign_with),
+        asked_(command),
         at_once_(command.jobs > 0 ? command.jobs : processor_count()),
         schedule_(schedule_of(night.header, plan.matrix, night.results)),
         writer_(night.directory),
@@ -265,8 +275,10 @@ class NightRunner {
     fs::create_directories(folder);
     RunCommand command = command_for(plan_, plan_.cells[begun.next.cell], directory_);
     command.out = folder;
-    command.subject = subject_;
-    command.sign_with = sign_with_;
+    command.subject = asked_.subject;
+    command.template_inputs = asked_.template_inputs;
+    if (scenario::upgrades_template(plan_.variant_of(plan_.cells[begun.next.cell]).scenario)) command.from_template = asked_.from_template;
+    command.sign_with = asked_.sign_with;
     ChildRun run;
     run.output = folder + "/output.txt";
     run.work = [this, command] { return run_scenarios(installation_, command); };
@@ -303,8 +315,7 @@ class NightRunner {
   const Installation& installation_;
   const NightPlan& plan_;
   std::string directory_;
-  std::string subject_;
-  std::string sign_with_;
+  MatrixCommand asked_;
   std::size_t at_once_;
   night::Schedule schedule_;
   night::Pace pace_;
@@ -386,6 +397,8 @@ void check_matrix_runs(const Installation& installation, const NightPlan& plan) 
 
 int run_matrix(const Installation& installation, const MatrixCommand& command) {
   NightPlan plan = night::read_night_plan(command.file, installation.scenario_folder);
+  require_template(command.subject, command.template_inputs);
+  if (command.subject.empty() && !command.from_template.empty()) throw UsageError("--from-template: needs --template");
   const std::string shard = shard_of(command);
   std::vector<night::Cell> elsewhere;
   if (!shard.empty()) elsewhere = night::keep_shard(plan, night::parse_shard(shard));
@@ -395,7 +408,7 @@ int run_matrix(const Installation& installation, const MatrixCommand& command) {
   header.cells_elsewhere = std::move(elsewhere);
   if (!command.in_cluster) header.programs = programs_for(plan);  // pods have their own
   // Runs for one template are no evidence for another: then it is another night.
-  if (!command.subject.empty()) header.matrix["template"] = gate::read_template(command.subject).digest;
+  if (!command.subject.empty()) header.matrix["template"] = template_of_night(command);
   if (!command.sign_with.empty()) (void)signing_key(command.sign_with, "--sign-with");
   if (command.in_cluster && !(command.subject.empty() && command.sign_with.empty())) throw UsageError("--template, --sign-with: are for runs on this machine; expected no --engine=kubernetes");
   const std::string directory = command.out.empty() ? choose_folder(plan, header) : command.out;

@@ -8,6 +8,7 @@
 
 #include "harness/cli/installation.hpp"
 #include "harness/cli/matrix_job.hpp"
+#include "harness/cli/template_inputs.hpp"
 
 namespace skidpad::cli {
 
@@ -17,6 +18,8 @@ struct MatrixCommand {
   std::string before;       ///< folder of an earlier night
   std::string shard;        ///< "2/8"; "job/8": the one of the index that this pod of an Indexed Job has
   std::string subject;      ///< --template, as `skidpad run` has it: what the runs are evidence for
+  std::string from_template;
+  TemplateInputs template_inputs;
   std::string sign_with;    ///< as `skidpad run` has it
   std::string upload;       ///< "s3://BUCKET/PATH": where the night is sent once it has ended
   std::size_t jobs = 0;     ///< parallel simulated runs; 0 = one for each processor

@@ -34,7 +34,10 @@ void add_matrix(const Commands& commands) {
   add_former_name(command, "--at-once", values.jobs)->check(CLI::Range(1, jobs_max));
   add_before(command, values.before);
   add_value(command, "--shard I/N", values.shard, "Run only one shard, such as 2/8 for the second of eight. In a pod of an Indexed Job, job/8 uses the pod's index. Default: the whole matrix.");
-  add_value(command, "--template DIR", values.subject, "Record the runs as evidence for this version of a catalog template. See `skidpad gate`.");
+  add_value(command, "--template DIR", values.subject, "Make the clusters from this version of a catalog template, and record the runs as evidence for it. See `skidpad gate`.");
+  add_value(command, "--from-template DIR", values.from_template, "Earlier version from which the scenario template-upgrade starts. Needs --template.");
+  add_value(command, "--answers FILE", values.template_inputs.answers_file, "Answers to the template's questions, as for `skidpad run`. Default: the template's default answers.");
+  add_value(command, "--answer KEY=VALUE", values.template_inputs.answers, "Answer to one question. Overrides --answers.")->allow_extra_args(false);
   add_value(command, "--sign-with FILE", values.sign_with, "Sign the recorded files of each run with this private key.");
   add_value(command, "--upload URL", values.upload, "Upload the results to s3://BUCKET/PATH at the end.");
   command.add_flag("--dry-run", values.dry_run, "List the runs without starting them.");

@@ -5,6 +5,7 @@
 #include <iostream>
 
 #include "harness/cli/child_runs.hpp"
+#include "harness/cli/gate_inputs.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/printable.hpp"
@@ -26,7 +27,9 @@ std::string last_words(const MissingRun& run) {
 
 /// Below the results, so that the next look finds it.
 std::string new_directory(const std::string& results, const gate::Cell& cell, std::set<std::string>& taken) {
-  const std::string base = results + "/" + cell.scenario + "-" + cell.driver + (cell.release.empty() ? "" : "-" + cell.release) + "-" + std::to_string(cell.seed);
+  std::string from = cell.from.empty() ? "" : "-from-" + cell.from.substr(0, 63);
+  std::ranges::replace_if(from, [](unsigned char letter) { return std::isalnum(letter) == 0 && letter != '.'; }, '-');
+  const std::string base = results + "/" + cell.scenario + "-" + cell.driver + (cell.release.empty() ? "" : "-" + cell.release) + from + (cell.answers.empty() ? "" : "-" + cell.answers) + "-" + std::to_string(cell.seed);
   std::string chosen = base;
   for (int number = 2; fs::exists(chosen) || taken.contains(chosen); ++number) chosen = base + "-" + std::to_string(number);
   taken.insert(chosen);
@@ -52,7 +55,7 @@ std::vector<MissingRun> missing_runs(const Installation& installation, const Gat
     if (cell.driver == "process" && !command.assets.empty()) run.arguments.push_back("--assets=" + command.assets);
     else if (cell.driver == "process" && !policy.binaries.empty()) run.arguments.emplace_back("--assets=DIR");
     if (cell.driver == "remote") run.arguments.insert(run.arguments.end(), {"--inventory=FILE", "--allow-cluster=NAME"});
-    run.arguments.push_back("--template=" + command.subject);
+    std::ranges::move(template_arguments(*expected.scope().trials(), cell), std::back_inserter(run.arguments));
     if (!command.run_key.empty()) run.arguments.push_back("--sign-with=" + command.run_key);
     else if (!policy.run_keys.empty()) run.arguments.emplace_back("--sign-with=KEY");
     run.arguments.push_back("--out=" + run.directory);

@@ -72,13 +72,16 @@ int publish(const Installation& installation, const CatalogCommand& command) {
   if (!candidate.mistakes.empty()) return refuse_publication("template_mistake", candidate.mistakes.front());
   const gate::CatalogFolder folder(command.catalog, command.name, subject.title);
   const std::string envelope = gate::read_bytes(command.evidence.statement);
-  const std::optional<Verified> verified = verify_statement(installation, command.evidence, candidate);
+  GateCommand evidence = command.evidence;
+  evidence.catalog = folder.directory();
+  const std::optional<Verified> verified = verify_statement(installation, evidence, candidate);
   if (!verified) {
     std::cout << "\nnothing is published" << std::endl;
     return 1;
   }
   if (gate::read_bytes(command.evidence.statement) != envelope) return refuse_publication("statement_changed", command.evidence.statement + " was changed while it was verified");
   if (verified->is_of_other_release) return refuse_publication("other_release", "the template is about " + candidate.release + ", and the policy names no other release; expected a new verdict, with runs of that release");
+  if (!verified->untested_origins.empty()) return refuse_publication("untested_upgrade", "clusters of " + verified->untested_origins.front() + " would be offered this version; expected a new verdict, from `skidpad gate` with this --catalog");
   if (const std::string withdrawn = folder.find_withdrawn(subject.digest); !withdrawn.empty()) return refuse_publication("withdrawn", "these files were published as " + withdrawn + " and withdrawn; expected a version that fixes the problem");
   const std::vector<PublishedVersion> versions = folder.versions();
   for (const PublishedVersion& there : versions) {

@@ -5,6 +5,7 @@
 #include <random>
 
 #include "harness/cli/child_runs.hpp"
+#include "harness/cli/gate_inputs.hpp"
 #include "harness/cli/scratch_folder.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -27,6 +28,8 @@ Repetition repeat_runs(const Installation& installation, const gate::ExpectedRun
     ChildRun child;
     child.arguments = {installation.executable, "run", expected.argument_of(header.scenario), "--driver=sim", "--quiet", "--seed=" + std::to_string(header.seed), "--profile=" + header.timers.profile, "--out=" + place(i)};
     if (const auto release = header.versions.find("kubernetes"); release != header.versions.end()) child.arguments.push_back("--release=" + release->second);
+    const gate::TemplateTrials* trials = expected.scope().trials();
+    if (trials != nullptr && !header.blueprint.is_null()) std::ranges::move(template_arguments(*trials, *expected.cell_of(header)), std::back_inserter(child.arguments));
     child.output = place(i) + ".log";
     children.push_back(std::move(child));
   }

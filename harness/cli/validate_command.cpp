@@ -92,7 +92,8 @@ std::string validate_policy(const Installation& installation, const std::string&
   if (std::ranges::count(policy.releases, gate::own_release) > 0) any_template.release = runtime::release_default;
   const gate::PolicyScope scope = scope_of(installation, policy, any_template);
   if (!scope.idle_keys().empty()) throw UsageError(scope.idle_keys().front());
-  return check::counted(scope.cells().size(), "run");
+  const auto upgrades = static_cast<std::size_t>(std::ranges::count_if(scope.cells(), [](const gate::Cell& cell) { return !cell.from.empty(); }));
+  return check::counted(scope.cells().size() - upgrades, "run") + (upgrades == 0 ? "" : ", and " + std::to_string(upgrades) + " for each version to upgrade from");
 }
 
 /// A few words about the content. Throws UsageError.

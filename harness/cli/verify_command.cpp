@@ -73,6 +73,34 @@ std::optional<gate::Basis> derive_again(const gate::Statement& statement, const 
   return basis;
 }
 
+/// With the upgrades that the statement names, if the catalog has their versions. @param untested  gets those that it has besides
+std::optional<gate::TemplateTrials> signed_trials(gate::TemplateTrials trials, const gate::Coverage& claimed, std::vector<std::string>& untested) {
+  for (const auto& [from, digest] : claimed.upgrades_from) {
+    if (std::ranges::count(trials.origins, digest, &catalog::TemplateVersion::digest) == 0)
+      return tell_refused("missing_version", "it rests on the upgrade from " + from + in_brackets(digest) + ", and the catalog has no version with those files");
+  }
+  for (const catalog::TemplateVersion& origin : trials.origins) {
+    if (!claimed.upgrades_from.contains(origin.version)) untested.push_back(origin.version);
+  }
+  std::erase_if(trials.origins, [&](const catalog::TemplateVersion& origin) { return !claimed.upgrades_from.contains(origin.version); });
+  return trials;
+}
+
+gate::Coverage coverage_of_its_runs(const gate::Statement& statement, const gate::ExpectedRuns& expected, std::vector<gate::Evidence> passed) {
+  std::set<std::string> digests;
+  for (const gate::ShownRun& run : statement.runs) digests.insert(run.digest);
+  std::erase_if(passed, [&](const gate::Evidence& run) { return !digests.contains(run.digest); });
+  return gate::coverage_of(expected, passed);
+}
+
+/// A verdict about the release alone stays true whatever is wrong with the services.
+void note_flaws(const Candidate& candidate) {
+  catalog::Problems problems;
+  for (const catalog::Flaw& flaw : gate::flaws_of(catalog::make_blueprint(candidate.read, {}, {}, problems), {})) {
+    runtime::print_line(std::cout, "note     the gate would not pass this template today: " + flaw.rule + ": " + catalog::to_text(flaw.problem));
+  }
+}
+
 }  // namespace
 
 std::optional<Verified> verify_statement(const Installation& installation, const GateCommand& command, const Candidate& candidate) {
@@ -80,8 +108,18 @@ std::optional<Verified> verify_statement(const Installation& installation, const
   const runtime::WallTime now = wall_now();
   const std::optional<gate::Statement> statement = statement_in_force(command, candidate.files, policy, now);
   if (!statement) return std::nullopt;
+  std::optional<gate::TemplateTrials> trials;
+  std::vector<std::string> untested_origins;
+  if (statement->coverage) {
+    trials = signed_trials(read_trials(policy, candidate, command.catalog), *statement->coverage, untested_origins);
+    if (!trials) return std::nullopt;
+  }
   // One that does not say what it rests on was given when runs of any release counted, and idle keys were let pass. It is held to that, and both are told.
-  const gate::PolicyScope scope = scope_of(installation, policy, candidate, &*statement);
+  const gate::PolicyScope scope = scope_of(installation, policy, candidate, std::move(trials), &*statement);
+  if (scope.trials() != nullptr) {
+    const std::vector<gate::Finding> flaws = findings_without_runs(*scope.trials(), scope.wanted_survivals());
+    if (!flaws.empty()) return tell_refused(flaws.front().name, flaws.front().what);
+  }
   if (statement->basis && !scope.idle_keys().empty()) throw UsageError(scope.idle_keys().front());
   gate::ExpectedRuns expected(scope);
   gate::JudgedBefore before = judged_before(installation);
@@ -91,8 +129,10 @@ std::optional<Verified> verify_statement(const Installation& installation, const
     print_findings(decision, std::cout);
     return std::nullopt;
   }
-  if (statement->basis && (!gate::is_same_basis(*statement->basis, *basis) || statement->template_release != candidate.release))
+  if (statement->basis && (!gate::is_same_basis(*statement->basis, *basis) || statement->template_release != scope.template_release()))
     return tell_refused("basis_differs", "its driver, release, binaries or signatures differ from those of its runs and its template");
+  const gate::Coverage coverage = coverage_of_its_runs(*statement, expected, decision.passed);
+  if (statement->coverage && !gate::is_supported_by(*statement->coverage, coverage)) return tell_refused("coverage_differs", "it claims other answers or upgrades, or less that is untested, than its runs show");
   if (command.repeat_count > 0) {
     const Repetition repetition = repeat_runs(installation, expected, decision.passed, command.repeat_count);
     if (repetition.refusal) return tell_refused(repetition.refusal->name, repetition.refusal->what);
@@ -107,8 +147,11 @@ std::optional<Verified> verify_statement(const Installation& installation, const
     if (finding.kind == gate::Finding::Kind::excused) runtime::print_line(std::cout, "excused  " + finding.name + ": " + finding.what);
   }
   print_basis(*basis, scope, std::cout);
-  const auto is_other_release = [&](const auto& each) { return each.first.release != candidate.release; };
-  return Verified{*statement, policy.releases.empty() && !candidate.release.empty() && std::any_of(basis->begin(), basis->end(), is_other_release)};
+  print_coverage(coverage, std::cout);
+  if (!statement->coverage) note_flaws(candidate);
+  for (const std::string& from : untested_origins) runtime::print_line(std::cout, "note     the catalog also has " + from + ", from which no upgrade was tested, so `skidpad publish` refuses the verdict");
+  const auto is_other_release = [&](const auto& each) { return !each.first.is_upgrade && each.first.release != scope.template_release(); };
+  return Verified{*statement, policy.releases.empty() && !candidate.release.empty() && std::any_of(basis->begin(), basis->end(), is_other_release), std::move(untested_origins)};
 }
 
 int verify(const Installation& installation, const GateCommand& command) {

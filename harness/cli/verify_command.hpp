@@ -15,6 +15,7 @@ int verify(const Installation& installation, const GateCommand& command);
 struct Verified {
   gate::Statement statement;
   bool is_of_other_release = false;  ///< it rests on runs of a release that neither the template nor the policy names
+  std::vector<std::string> untested_origins;  ///< versions of the catalog from which the policy wants an upgrade, and the verdict has none
 };
 
 /// What `verify` finds, for `publish` too: one line for each thing that it checks, up to the first that does not hold.

@@ -39,6 +39,8 @@ std::string describe(const RunKind& kind, std::size_t count, const std::string& 
   if (kind.signature == Signature::none) text += "not signed";
   if (kind.signature == Signature::unchecked) text += "signed, but the policy names no key to check that with";
   if (kind.signature == Signature::verified) text += "signed with a key of the policy";
+  if (kind.is_upgrade) return text + "; upgraded to the template and back";
+  if (kind.lacks_services) text += "; without the template's services";
   if (template_release.empty()) return text + "; the template names no release";
   return kind.release == template_release ? text : text + "; not the template's release, " + template_release;
 }
@@ -49,6 +51,8 @@ Json to_json(const Basis& basis) {
   Json list = Json::array();
   for (const auto& [kind, count] : basis) {
     list.push_back({{"runs", count}, {"driver", kind.driver}, {"simulated", kind.driver == "sim"}, {"release", kind.release}, {"binaries", kind.binaries}, {"signature", signature_word(kind.signature)}});
+    if (kind.is_upgrade) list.back()["upgrade"] = true;
+    if (kind.lacks_services) list.back()["releaseAlone"] = true;
   }
   return list;
 }
@@ -61,6 +65,8 @@ Basis basis_from_json(const Json& list) {
     for (const Signature signature : {Signature::unchecked, Signature::verified}) {
       if (runtime::text_at(one, {"signature"}) == signature_word(signature)) kind.signature = signature;
     }
+    kind.is_upgrade = runtime::bool_at(one, {"upgrade"});
+    kind.lacks_services = runtime::bool_at(one, {"releaseAlone"});
     basis[kind] += static_cast<std::size_t>(runtime::integer_at(one, {"runs"}));
   }
   return basis;

@@ -22,6 +22,8 @@ struct RunKind {
   std::string release;                ///< of Kubernetes
   std::vector<std::string> binaries;  ///< components of Kubernetes that were not skidpad's own, on driver process
   Signature signature = Signature::none;
+  bool is_upgrade = false;            ///< from an earlier version of the template, which has this release
+  bool lacks_services = false;        ///< the template has some, and the run says that it took only the release
   friend auto operator<=>(const RunKind&, const RunKind&) = default;
 };
 

@@ -102,10 +102,11 @@ class Judging {
   Refusal unwanted(const history::Header& header) const {
     const auto& drivers = policy_.drivers;
     if (std::find(drivers.begin(), drivers.end(), header.driver) == drivers.end()) return {"other_driver", "ran on driver " + header.driver + ", which the policy does not ask for"};
+    if (auto objection = question_.expected.objection_to_trial(header)) return *objection;
     const auto release = header.versions.find("kubernetes");
     const std::string version = release == header.versions.end() ? "" : release->second;
     const std::vector<std::string>& releases = scope_.releases();
-    if (!releases.empty() && std::find(releases.begin(), releases.end(), version) == releases.end())
+    if (header.made_for->from_template.empty() && !releases.empty() && std::find(releases.begin(), releases.end(), version) == releases.end())
       return {"other_release", "ran Kubernetes " + version + (policy_.releases.empty() ? "; the template is about " + releases.front() + ", and the policy names no other release" : ", which the policy does not ask for")};
     if (std::find(policy_.seeds.begin(), policy_.seeds.end(), header.seed) != policy_.seeds.end()) return {left_out, "ran " + header.scenario + ", which its suite leaves out on this driver and release"};
     return {"other_seed", "ran with seed " + std::to_string(header.seed) + ", which the policy does not ask for"};

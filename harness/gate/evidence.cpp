@@ -95,6 +95,8 @@ RunKind kind_of(const Evidence& run) {
   const history::Header& header = run.header;
   const auto release = header.versions.find("kubernetes");
   RunKind kind{header.driver, release == header.versions.end() ? "" : release->second, {}, run.signature};
+  kind.is_upgrade = header.made_for && !header.made_for->from_template_digest.empty();
+  kind.lacks_services = !runtime::bool_at(header.blueprint, {"run"}) && !runtime::list_at(header.blueprint, {"untested"}).empty();
   for (const auto& [component, binary] : header.binaries) {
     if (header.driver == "process" && component.find("kube") != std::string::npos && binary.owner != "skidpad") kind.binaries.push_back(component);
   }

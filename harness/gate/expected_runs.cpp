@@ -2,12 +2,14 @@
 
 #include <algorithm>
 
+#include "harness/catalog/next_blueprint.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/history/codec.hpp"
 #include "harness/runtime/json_text.hpp"
 #include "harness/runtime/version.hpp"
 #include "harness/scenario/install/recorded_files.hpp"
 #include "harness/scenario/run_plan.hpp"
+#include "harness/scenario/template_upgrade.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::gate {
@@ -18,8 +20,6 @@ scenario::DriverName driver_named(const std::string& name) {
     if (word.text == name) return word.value;
   return scenario::DriverName::process;
 }
-
-bool is_cluster_made(const std::string& driver) { return driver == "sim" || driver == "process"; }
 
 /// Whether real binaries of Kubernetes took part, with which slower timers are right. An own controller is none.
 bool has_foreign_binaries(const history::Header& header) {
@@ -56,11 +56,60 @@ std::string differences(const Json& wanted, const Json& found) {
   return names;
 }
 
+/// What the files describe. Taken from the run is only what its machine decides: which images it can run, and which flags its real binaries list.
+std::shared_ptr<const catalog::Blueprint> described_blueprint(const catalog::TemplateVersion& version, const catalog::Answers& answers, const history::Header& header) {
+  catalog::BlueprintOptions options{.release = runtime::text_at(header.blueprint, {"release"})};
+  std::set<std::string> images;
+  for (const Json& service : runtime::list_at(header.blueprint, {"services"})) {
+    const std::string component = runtime::text_at(service, {"component"});
+    if (component.empty() && !runtime::bool_at(service, {"stand_in"})) images.insert(runtime::text_at(service, {"image"}));
+    const auto binary = header.binaries.find(component);
+    if (header.driver != "process" || binary == header.binaries.end() || binary->second.owner == "skidpad") continue;
+    options.help_flags[component] = {"help"};
+    for (const Json& flag : runtime::list_at(service, {"flags"})) {
+      const std::string text = runtime::text_at(flag, {});
+      if (text.starts_with("--")) options.help_flags[component].insert(text.substr(2, text.find('=') - 2));
+    }
+  }
+  options.can_run = [&images](const std::string& image) { return images.contains(image); };
+  catalog::Problems problems;
+  return std::make_shared<catalog::Blueprint>(catalog::make_blueprint(version, answers, options, problems));
+}
+
+bool has_same_services(const Json& wanted, const Json& found) { return runtime::list_at(wanted, {"services"}).empty() ? runtime::list_at(found, {"services"}).empty() : runtime::find(wanted, {"services"}) == runtime::find(found, {"services"}); }
+
 }  // namespace
+
+const Json& tested_blueprint(const history::Header& header) { return header.blueprint.contains("upgrade_to") ? header.blueprint.at("upgrade_to") : header.blueprint; }
+
+const AnsweredTemplate* ExpectedRuns::set_of(const history::Header& header) const {
+  const TemplateTrials& trials = *scope_.trials();
+  if (!header.blueprint.is_null()) return trials.find_set(runtime::text_at(tested_blueprint(header), {"answers_digest"}));
+  // An earlier skidpad took the release alone, which is all that a template without services has.
+  const auto bare = std::ranges::find_if(trials.sets, [](const AnsweredTemplate& set) { return set.given.empty() && !set.blueprint.is_run(); });
+  return bare == trials.sets.end() ? nullptr : trials.find_set(bare->answers_digest);
+}
+
+std::optional<Refusal> ExpectedRuns::objection_to_trial(const history::Header& header) const {
+  const TemplateTrials* trials = scope_.trials();
+  if (header.made_for && !header.made_for->from_template.empty()) {
+    const auto is_its_origin = [&](const catalog::TemplateVersion& origin) { return origin.version == header.made_for->from_template && origin.digest == header.made_for->from_template_digest; };
+    if (trials == nullptr || std::ranges::none_of(trials->origins, is_its_origin))
+      return Refusal{"other_upgrade", "upgraded from " + header.made_for->from_template + ", which the policy does not ask for, or which has other files in the catalog"};
+  }
+  if (trials == nullptr && runtime::bool_at(header.blueprint, {"run"})) return Refusal{"other_answers", "ran the template, and the verdict is about its release alone"};
+  if (trials == nullptr || !makes_its_cluster(header.driver) || set_of(header) != nullptr) return std::nullopt;
+  if (header.blueprint.is_null()) return Refusal{"template_not_run", "was made by a skidpad that took only the release from a template; expected a new run"};
+  return Refusal{"other_answers", "was made with answers that the policy does not ask for"};
+}
 
 std::optional<Cell> ExpectedRuns::cell_of(const history::Header& header) const {
   const auto release = header.versions.find("kubernetes");
   Cell cell{header.scenario, header.driver, scope_.releases().empty() || release == header.versions.end() ? "" : release->second, header.seed};
+  if (objection_to_trial(header)) return std::nullopt;
+  if (scope_.trials() != nullptr && makes_its_cluster(header.driver)) cell.answers = set_of(header)->name;
+  if (header.made_for) cell.from = header.made_for->from_template;
+  if (!cell.from.empty()) cell.release.clear();
   if (!wanted_.contains(cell)) return std::nullopt;
   return cell;
 }
@@ -74,6 +123,13 @@ history::Header ExpectedRuns::planned(const scenario::NamedScenario& known, cons
   options.eased = has_foreign_binaries(header) || scope_.policy().profile == "eased";
   options.binaries = header.binaries;
   options.scenario_file = known.file;
+  if (const TemplateTrials* trials = scope_.trials(); trials != nullptr && !header.blueprint.is_null()) {
+    const Cell cell = *cell_of(header);
+    const catalog::Answers& answers = trials->set(cell.answers).given;
+    const catalog::TemplateVersion& first = cell.from.empty() ? trials->version : trials->origin(cell.from);
+    options.blueprint = described_blueprint(first, catalog::answers_for(first, answers), header);
+    if (!cell.from.empty()) options.template_upgrade = std::make_shared<scenario::TemplateUpgrade>(scenario::TemplateUpgrade{.version = trials->version, .answers = answers});
+  }
   return scenario::plan_run(known.scenario, driver_named(header.driver), std::move(options)).header;
 }
 
@@ -83,9 +139,16 @@ std::optional<Refusal> ExpectedRuns::objection_to(const history::Header& header,
   const auto [changes, is_new] = changed_files_.try_emplace({header.scenario, header.files});
   if (is_new) changes->second = scenario::changed_user_files(known.scenario, std::filesystem::absolute(known.file).lexically_normal().parent_path(), header.files);
   if (!changes->second.empty()) return Refusal{"other_scenario", "ran with another " + changes->second.front() + " than " + known.file + " has now"};
-  if (!is_cluster_made(header.driver)) return std::nullopt;
+  if (!makes_its_cluster(header.driver)) return std::nullopt;
   if (header.driver == "process") {
     if (auto doubt = doubt_about_build(header, scope_.policy().binaries)) return doubt;
+  }
+  if (header.made_for && !header.made_for->from_template.empty()) {
+    const catalog::TemplateVersion& origin = scope_.trials()->origin(header.made_for->from_template);
+    if (runtime::text_at(header.blueprint, {"digest"}) != origin.digest) return Refusal{"other_upgrade", "began with other files than " + origin.version + " has"};
+    const std::string release = runtime::text_at(header.blueprint, {"release"});
+    if (runtime::parse_version(origin.release()) && !origin.release().starts_with("v0.") && !is_same_release(release, origin.release()))
+      return Refusal{"other_release", "began with Kubernetes " + release + "; " + origin.version + " is about " + origin.release()};
   }
   if (const auto told = objections_.find(kind); told != objections_.end()) return told->second;
   history::Header wanted = planned(known, header);
@@ -93,7 +156,8 @@ std::optional<Refusal> ExpectedRuns::objection_to(const history::Header& header,
   if (!header.expectations.faults) wanted.expectations.faults.reset();  // by a former release; objection_to_faults() tells
   const std::string expectations = differences(history::to_json(wanted.expectations), history::to_json(header.expectations));
   std::optional<Refusal> objection;
-  if (!timers.empty()) objection = Refusal{"other_timers", "ran with timers of profile " + header.timers.profile + "; expected " + wanted.timers.profile + " (they differ in " + timers + ")"};
+  if (!has_same_services(wanted.blueprint, header.blueprint)) objection = Refusal{"template_not_run", "ran other services, scales, health checks or flags than the template describes"};
+  else if (!timers.empty()) objection = Refusal{"other_timers", "ran with timers of profile " + header.timers.profile + "; expected " + wanted.timers.profile + " (they differ in " + timers + ")"};
   else if (wanted.topology != header.topology) objection = Refusal{"other_topology", "ran on another cluster than the scenario describes"};
   else if (!expectations.empty()) objection = Refusal{"weaker_expectations", "was judged by other expectations than the scenario has: " + expectations};
   objections_.emplace(kind, objection);
@@ -101,7 +165,7 @@ std::optional<Refusal> ExpectedRuns::objection_to(const history::Header& header,
 }
 
 std::optional<Refusal> ExpectedRuns::objection_to_faults(const history::Header& header, std::multiset<std::string> made) const {
-  if (!is_cluster_made(header.driver)) return std::nullopt;
+  if (!makes_its_cluster(header.driver)) return std::nullopt;
   const scenario::Scenario& scenario = scope_.find(header.scenario)->scenario;
   // How often a mishap strikes is up to the run, and whether it did is for the judges.
   if (!scenario.mishaps.empty()) std::erase_if(made, [](const std::string& kind) { return kind.starts_with("mishap_"); });

@@ -16,6 +16,9 @@
 
 namespace skidpad::gate {
 
+/// What a run recorded of the template that it is evidence for: of an upgrade, the later version. Null in records from before templates were run.
+const Json& tested_blueprint(const history::Header& header);
+
 class ExpectedRuns {
  public:
   explicit ExpectedRuns(const PolicyScope& scope) : scope_(scope), wanted_(scope.cells().begin(), scope.cells().end()) {}
@@ -24,7 +27,9 @@ class ExpectedRuns {
   bool asks_for(const std::string& scenario) const { return scope_.find(scenario) != nullptr; }
   /// The cell that a run belongs to; none if nobody asks for such a run.
   std::optional<Cell> cell_of(const history::Header& header) const;
-  /// What is wrong with a run of that cell, by its header: other_scenario, stand_in, other_build, other_timers, weaker_expectations, other_topology.
+  /// other_answers, other_upgrade or template_not_run, if that is why a run has no cell.
+  std::optional<Refusal> objection_to_trial(const history::Header& header) const;
+  /// What is wrong with a run of that cell, by its header: other_scenario, stand_in, other_build, template_not_run, other_timers, weaker_expectations, other_topology.
   /// @param kind  as RunHeader has it: equal ones are compared once
   std::optional<Refusal> objection_to(const history::Header& header, const std::string& kind);
   /// missing_faults, if these kinds are not those of its scenario. On a cluster that was there, the cluster decides.
@@ -33,6 +38,8 @@ class ExpectedRuns {
   std::string argument_of(const std::string& scenario) const;
 
  private:
+  /// Null if the run has the answers of no set.
+  const AnsweredTemplate* set_of(const history::Header& header) const;
   history::Header planned(const scenario::NamedScenario& known, const history::Header& header) const;
 
   const PolicyScope& scope_;

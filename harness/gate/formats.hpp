@@ -26,6 +26,9 @@ inline runtime::FormatTable policy_format() {
           {"run_age_max", "maximum age of a run at the time of the verdict, such as `7d`"},
           {"valid_for", "how long the verdict is valid; 90 days when absent"},
           {"runs_signed_by", "public keys, one of which must have signed each run. Without this key, anyone can alter a run and remove its signature"},
+          {"answers", "up to 100 named sets of answers, such as `{defaults: {}, separated: {CONSTRAINT_TYPE: required}}`. Each run on `sim` and `process` is required with each set; the template's defaults when absent"},
+          {"upgrades", "`true` requires the scenario `template-upgrade`, there and back, from each older version of the catalog that `upgrade_from` allows, on `sim` and `process`. Naming that scenario does the same"},
+          {"survives_loss_of", "`kube-apiserver`, `etcd` or both: the template needs 2 API servers or 3 members, and must pass `one-api-server-lost` or `etcd-member-loss`"},
           {"exceptions", "a list; see the next table"},
       }};
 }
@@ -64,9 +67,13 @@ inline runtime::FormatTable statement_details_format() {
           {"version", "the version of skidpad that signed it"},
           {"judgedAt, expires", "times in UTC"},
           {"runs", "the `name` and `digest` of each run; `dirHash` covers run.json, trace.jsonl, history.jsonl and metrics.jsonl"},
-          {"restsOn", "for each kind of run: the number of `runs`, `driver`, `simulated`, `release`, the real `binaries`, and `signature`: `verified` with a key of the policy, `unchecked` if the policy has none, or `none`"},
+          {"restsOn", "for each kind of run: the number of `runs`, `driver`, `simulated`, `release`, the real `binaries`, `upgrade` if they began with an earlier version, `releaseAlone` if they left out the template's services, and `signature`: `verified` with a key of the policy, `unchecked` if the policy has none, or `none`"},
           {"templateRelease", "the template's Kubernetes release"},
-          {"leftOut", "scenarios of a group that do not apply to the policy's drivers or releases"},
+          {"leftOut", "scenarios of a group that do not apply to the policy's drivers or releases, or to the template"},
+          {"templateRun, releaseAlone", "whether a cluster was made from the template, and if not, why. A verdict without these fields rests on the release alone"},
+          {"answers", "the policy's sets of answers by name, with `secret-withheld` for each secret"},
+          {"upgradesFrom", "the digest of each version from which a cluster upgraded, and to which it went back"},
+          {"untested", "the `service`, `field` and `reason` of everything that no run applied; `answers` names the sets if that is so only with some"},
       }};
 }
 
@@ -92,6 +99,17 @@ inline runtime::FormatTable refusal_format() {
           {"foreign_key, signature_wrong", "it was signed with another key, or altered afterwards"},
           {"expired_exception", "the exception that the run needs has ended"},
           {"template_mistake", "`skidpad catalog check` finds an error in the template"},
+          {"refused_flag", "the release in a component's image lacks the flag, or refuses its value"},
+          {"health_check", "the template has a health check that can never succeed or is invalid"},
+          {"scale", "a component has a scale of 0"},
+          {"etcd_strategy", "etcd's health check has the strategy `recreate`, which is the default"},
+          {"etcd_quorum", "the quorum of etcd's health check is below a majority of its largest scale"},
+          {"loss_not_survived", "the template has one API server or fewer than three etcd members, and the policy or one of its scenarios takes one away"},
+          {"template_not_run", "the run's cluster was not made from the template, or differs from what the template describes"},
+          {"other_answers, other_upgrade", "the policy does not ask for the run's answers, or for an upgrade from that version"},
+          {"missing_version", "the catalog lacks a version from which the verdict's runs upgraded"},
+          {"untested_upgrade", "`publish` finds a version in the catalog from which the policy requires an upgrade, and the verdict has none"},
+          {"coverage_differs", "the verdict claims that more of the template was tested than its runs show"},
           {"other_policy", "the verdict was given under another policy"},
           {"payload_type, statement_kind", "the signed file is not a verdict"},
           {"missing_result", "runs were removed or replaced after signing"},

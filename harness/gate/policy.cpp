@@ -113,6 +113,39 @@ void read_recovery(const PolicyValue& value, Policy& policy) {
   }
 }
 
+AnswerSet answer_set_in(const std::string& name, const PolicyValue& value) {
+  if (!value.is_map() && !value.is_null()) value.refuse("is not a set of answers; expected a name with its answers, such as separated: {CONSTRAINT_TYPE: required}");
+  const auto is_plain = [](unsigned char letter) { return std::isalnum(letter) != 0 || letter == '-' || letter == '_' || letter == '.'; };
+  if (name.empty() || name.size() > 63 || !std::ranges::all_of(name, is_plain)) value.refuse("is not a name; expected up to 63 letters, digits, dashes, dots and underscores");
+  AnswerSet set{.name = name, .place = value.place()};
+  if (value.is_null()) return set;
+  for (const auto& [variable, answer] : value.entries()) {
+    set.answers[variable] = answer.answer();
+    set.places[variable] = answer.place();
+  }
+  return set;
+}
+
+void read_template_demands(const PolicyValue& document, Policy& policy) {
+  policy.answers.front().place = {document.place().position, "answers"};
+  if (const auto answers = document.find("answers")) {
+    if (!answers->is_map() || answers->entries().empty()) answers->refuse("names no sets; expected a map such as {defaults: {}, separated: {CONSTRAINT_TYPE: required}}");
+    if (answers->entries().size() > answer_set_count_max) answers->refuse("names too many sets; expected at most " + std::to_string(answer_set_count_max));
+    policy.answers.clear();
+    for (const auto& [name, set] : answers->entries()) policy.answers.push_back(answer_set_in(name, set));
+  }
+  if (const auto upgrades = document.find("upgrades")) {
+    policy.upgrades = upgrades->truth();
+    policy.upgrades_place = upgrades->place();
+  }
+  if (const auto survived = document.find("survives_loss_of")) {
+    constexpr std::string_view components[] = {"kube-apiserver", "etcd"};
+    for (const PolicyValue& one : survived->items()) policy.survives_loss_of.push_back(one.word(components));
+    refuse_twice(*survived, policy.survives_loss_of);
+    policy.survival_place = survived->place();
+  }
+}
+
 void read_into(const PolicyValue& document, Policy& policy) {
   document.require_keys(keys_in(policy_format()));
   const PolicyValue scenarios = document.at("scenarios", "the scenarios that must pass");
@@ -162,6 +195,7 @@ void read_into(const PolicyValue& document, Policy& policy) {
     }
   if (const auto exceptions = document.find("exceptions"))
     for (const PolicyValue& one : exceptions->items()) policy.exceptions.push_back(exception_in(one));
+  read_template_demands(document, policy);
 }
 
 }  // namespace

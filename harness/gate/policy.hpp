@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -49,9 +50,18 @@ struct Exception {
   Place scenario_place, guarantee_place, driver_place, release_place;
 };
 
+/// Answers to a template's questions; the others have their defaults.
+struct AnswerSet {
+  std::string name;                         ///< "": the policy names no sets
+  std::map<std::string, std::string> answers;
+  Place place;
+  std::map<std::string, Place> places;      ///< of each answer
+};
+
 /// The key, which an exception names as if it were a guarantee.
 inline constexpr std::string_view recovery_word = "recovery_max";
 inline constexpr std::size_t run_count_max = 100'000;
+inline constexpr std::size_t answer_set_count_max = 100;
 
 /// In the place of a release: the one that the template is about, so that one policy does for all versions.
 inline constexpr std::string_view own_release = "template";
@@ -72,8 +82,11 @@ struct Policy {
   Duration valid_for = std::chrono::hours(24 * 90);
   std::vector<std::string> run_keys;        ///< PEM; runs must be signed with one of them; empty: need not be signed
   std::vector<Exception> exceptions;
+  std::vector<AnswerSet> answers{AnswerSet()};
+  bool upgrades = false;                    ///< from each version that upgrade_from allows, and back
+  std::vector<std::string> survives_loss_of;  ///< kube-apiserver, etcd
   std::vector<Place> topology_places, guarantee_places;
-  Place profile_place;
+  Place profile_place, upgrades_place, survival_place;
 };
 
 /// "FILE:LINE:COLUMN: field: what"

@@ -13,6 +13,8 @@
 #include <vector>
 
 #include "harness/gate/policy.hpp"
+#include "harness/gate/template_rules.hpp"
+#include "harness/gate/template_trials.hpp"
 #include "harness/scenario/named_scenarios.hpp"
 
 namespace skidpad::gate {
@@ -23,10 +25,17 @@ struct Cell {
   std::string driver;
   std::string release;                      ///< "": any
   std::uint64_t seed = 1;
+  std::string answers = {};                 ///< the name of a set
+  std::string from = {};                    ///< the version that an upgrade begins with; "": it is none
   friend auto operator<=>(const Cell&, const Cell&) = default;
 };
 /// "node-loss, sim, v1.32.13, seed 1"
 std::string to_text(const Cell& cell);
+
+/// Whether skidpad gives the cluster its topology, its timers and its template.
+bool makes_its_cluster(const std::string& driver);
+/// Whether the policy asks for upgrades, by its key or by naming their scenario.
+bool wants_upgrades(const Policy& policy);
 
 /// A scenario of a suite that no run can be made of.
 struct LeftOut {
@@ -41,6 +50,7 @@ struct ScopeOptions {
   /// Why a driver can make a kind of fault on no machine; "" if it may.
   std::function<std::string(const std::string& driver, std::string_view fault)> why_never;
   std::set<std::string> signed_scenarios = {};  ///< that a statement rests on, where one is verified
+  std::shared_ptr<const TemplateTrials> trials = {};  ///< null: no more than the release is known, or asked for
 };
 
 class PolicyScope {
@@ -50,6 +60,9 @@ class PolicyScope {
 
   const Policy& policy() const { return policy_; }
   const std::string& template_release() const { return options_.template_release; }
+  const TemplateTrials* trials() const { return options_.trials.get(); }
+  /// By the policy's key, and by its scenarios. For a scenario with an exception, the runs decide.
+  WantedSurvivals wanted_survivals() const;
   /// Empty: any one.
   const std::vector<std::string>& releases() const { return releases_; }
   /// In the order of the policy.
@@ -70,6 +83,15 @@ class PolicyScope {
   void read_scenarios();
   void choose_releases();
   std::string why_left_out(const scenario::NamedScenario& wanted, const std::string& driver, const std::string& release) const;
+  /// Of those that make different clusters on this driver.
+  std::vector<std::string> answer_sets_on(const std::string& driver) const;
+  /// Why a scenario of a suite is not for the template with these answers; "" if it is.
+  std::string why_unfit(const scenario::NamedScenario& wanted, const std::string& answers) const;
+  /// Whether the scenario's cluster has this topology with any set of answers.
+  bool has_topology(const scenario::NamedScenario& wanted, const std::string& topology) const;
+  void add_cells(Cell cell);
+  void add_scenario_cells(const scenario::NamedScenario& wanted, const std::string& driver, const std::string& release);
+  void add_upgrade_cells(const std::string& driver);
   void make_cells();
   /// Those with runs that a word stands for; notes the key as idle if there are none.
   std::vector<std::string> scenarios_at(const Place& place, const std::string& word);

@@ -74,6 +74,17 @@ std::string PolicyValue::word(std::span<const std::string_view> known) const {
   return std::string(meant);
 }
 
+std::string PolicyValue::answer() const {
+  if (is_null()) return "";
+  if (value_.kind != Value::Kind::scalar || value_.text.find('\0') != std::string::npos) refuse("is not an answer; expected text, a number, true or false");
+  return value_.text;
+}
+
+bool PolicyValue::truth() const {
+  constexpr std::string_view known[] = {"true", "false"};
+  return word(known) == "true";
+}
+
 std::uint64_t PolicyValue::seed() const {
   const std::string given = text("a whole number");
   if (given.size() > 18 || given.find_first_not_of(digits) != std::string::npos) refuse(in_quotes(given) + " is not a seed; expected a whole number from 0 to 999999999999999999");

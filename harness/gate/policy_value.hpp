@@ -27,6 +27,9 @@ class PolicyValue {
 
   std::string text(std::string_view expected) const;
   std::string word(std::span<const std::string_view> known) const;
+  /// Exactly as it is written, and maybe empty. No error quotes it.
+  std::string answer() const;
+  bool truth() const;
   std::uint64_t seed() const;
   /// "90s", "1h30m", "7d", "2w"; more than zero.
   runtime::Duration duration() const;
@@ -36,6 +39,7 @@ class PolicyValue {
   std::string sha256() const;
   /// A list, or the one value that stands for a list of it.
   std::vector<PolicyValue> items() const;
+  bool is_null() const { return value_.kind == scenario::Value::Kind::null; }
   bool is_map() const { return value_.kind == scenario::Value::Kind::map; }
   std::vector<std::pair<std::string, PolicyValue>> entries() const;
 

@@ -32,6 +32,7 @@ Json to_json(const Statement& statement) {
     predicate["skidpad"]["restsOn"] = to_json(*statement.basis);
     predicate["skidpad"]["leftOut"] = statement.left_out;
   }
+  if (statement.coverage) predicate["skidpad"].update(to_json(*statement.coverage));
   // A dirHash is the SHA-256 of the list of files. Tools such as cosign know it by that name alone.
   const Json digest{{"dirHash", statement.template_digest}, {"sha256", statement.template_digest}};
   return in_toto_statement(Json::array({{{"name", statement.template_name}, {"digest", digest}}}), std::move(predicate));
@@ -52,6 +53,7 @@ runtime::Result<Statement> statement_from_json(const Json& json) {
   if (runtime::find(own, {"restsOn"}).is_array()) statement.basis = basis_from_json(runtime::list_at(own, {"restsOn"}));
   for (const Json& name : runtime::list_at(own, {"leftOut"}))
     if (name.is_string()) statement.left_out.push_back(name.get<std::string>());
+  if (own.contains("templateRun")) statement.coverage = coverage_from_json(own);
   statement.policy_name = runtime::text_at(configuration.front(), {"name"});
   statement.policy_sha256 = runtime::text_at(configuration.front(), {"digest", "sha256"});
   statement.skidpad_version = runtime::text_at(own, {"version"});

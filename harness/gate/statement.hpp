@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "harness/gate/basis.hpp"
+#include "harness/gate/coverage.hpp"
 #include "harness/runtime/json.hpp"
 #include "harness/runtime/time.hpp"
 
@@ -33,6 +34,7 @@ struct Statement {
   std::string template_release;          ///< "" if it names none
   std::optional<Basis> basis;            ///< none in statements of the first form, which took runs of any release
   std::vector<std::string> left_out;     ///< scenarios of suites, by LeftOut::name
+  std::optional<Coverage> coverage;      ///< none in statements from before templates were run
 };
 
 /// The outermost part of any of our statements.

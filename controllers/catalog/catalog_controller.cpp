@@ -3,6 +3,7 @@
 #include "controllers/catalog/decision.hpp"
 #include "controllers/catalog/followed_catalogs.hpp"
 #include "controllers/catalog/new_release.hpp"
+#include "controllers/catalog/rollout/rollout_runner.hpp"
 #include "harness/client/controller_host.hpp"
 #include "harness/client/kubernetes/informer.hpp"
 #include "harness/runtime/command.hpp"
@@ -26,6 +27,8 @@ struct Settings {
   std::string directory = "/var/lib/skidpad-catalog";
   Duration poll_interval = std::chrono::seconds(10);
   std::string new_releases_from;
+  std::string provider, provider_token_file;
+  RolloutSettings rollout{.deadline = std::chrono::minutes(10)};
 
   void add_to(runtime::Flags& flags) {
     host.add_to(flags);
@@ -34,6 +37,9 @@ struct Settings {
     flags.add("directory", directory, "where copies of catalogs are kept that are elsewhere, and where a source without a leading slash lies");
     flags.add("new-releases-from", new_releases_from,
               "tells the version operator of releases that only the catalog names: those in this folder, as VERSION/kube-apiserver and so on, or `any`, if all images can be pulled; \"\": of none");
+    flags.add("provider", provider, "ADDRESS:PORT of the machine provider's API, in a cluster that was made from a template; without it, an upgrade takes only the release");
+    flags.add("provider-token-file", provider_token_file, "file with the token for it");
+    flags.add("progress-deadline", rollout.deadline, "a version is rolled back if a batch is not healthy by then; its interval and its check's initializing timeout are added");
     flags.add("poll-interval", poll_interval, "how often to look at the cluster when nothing happens");
   }
 };
@@ -58,6 +64,7 @@ class CatalogController {
         versions_(client_, types::cluster_versions, waking(settings_.poll_interval)) {
     host_.metrics().describe(reconcile_total, "Looks at the cluster, by result.");
     host_.metrics().describe(tales_total, "What the catalog controller told of, by reason.");
+    if (!settings_.provider.empty()) rollout_.emplace(host, settings_.rollout);
     const auto wake = [this](const client::ObjectPointer&) { dirty_.set(); };
     templates_.add_handler(client::on_any_change(wake));
     versions_.add_handler(client::on_any_change(wake));
@@ -70,12 +77,14 @@ class CatalogController {
     tasks.spawn("templates", templates_.run());
     tasks.spawn("catalogs", catalogs_.run());
     tasks.spawn("versions", versions_.run());
+    if (rollout_) tasks.spawn("lifeline", rollout_->guard_api());
     co_await tasks.join();
   }
 
   Task<void> lead() {
     runtime::StopState& stop = co_await runtime::CurrentStop();
     runtime::TaskGroup tasks(stop);
+    if (rollout_) rollout_->begin_to_lead();
     tasks.spawn("sources", follow_sources());
     tasks.spawn("cluster", follow_cluster());
     co_await tasks.join();
@@ -98,7 +107,8 @@ class CatalogController {
       auto done = co_await pass();
       note("cluster", done);
       co_await runtime_.sleep_for(settings_.poll_interval / 10);  // whatever wakes us, the API servers have more to do than to answer us
-      (void)co_await dirty_.wait_for(runtime_, settings_.poll_interval);
+      const Duration wait = is_rolling_ ? settings_.poll_interval / 4 : settings_.poll_interval;
+      (void)co_await dirty_.wait_for(runtime_, wait);
     }
   }
 
@@ -128,9 +138,20 @@ class CatalogController {
     // What is decided points into the catalog, which may be replaced meanwhile.
     const std::shared_ptr<const templates::Catalog> catalog = find_source(seen);
     CO_TRY(co_await announce_new_releases(seen, std::move(releases)));
-    const Decision decision = decide(seen);
+    if (rollout_) {
+      CO_TRY(co_await rollout_->look(seen));
+    }
+    Decision decision = decide(seen);
+    if (!rollout_ && !settings_.source.empty()) decision.status.not_taken = {"all but the release (the cluster was not made from a template)"};
+    if (rollout_) {
+      CO_TRY(co_await rollout_->prepare(seen, decision));
+    }
+    is_rolling_ = seen.whole && !seen.whole->waits_for.empty();
     CO_TRY(const Json saved, co_await save(object, decision));
     tell(object, decision);
+    if (rollout_) {
+      CO_TRY(co_await rollout_->carry_out(decision));
+    }
     std::string saved_version = runtime::text_at(saved, {"metadata", "resourceVersion"});
     co_return co_await carry_out(decision, std::move(saved_version));
   }
@@ -159,8 +180,11 @@ class CatalogController {
       Json spec = {{"source", settings_.source}, {"pollInterval", runtime::format_go_duration(settings_.source_interval)}};
       CO_TRY(co_await create(types::catalogs, own_catalog_name, std::move(spec)));
     }
-    Json nothing = Json::object();
-    CO_TRY(co_await create(types::cluster_templates, object_name, std::move(nothing)));
+    Json wish = Json::object();
+    if (rollout_) {
+      CO_TRY(wish["answers"], co_await rollout_->given_answers());
+    }
+    CO_TRY(co_await create(types::cluster_templates, object_name, std::move(wish)));
     dirty_.set();
     sources_dirty_.set();
     co_return success();
@@ -251,6 +275,8 @@ class CatalogController {
   runtime::Event dirty_;
   runtime::Event sources_dirty_;
   FollowedCatalogs followed_;
+  std::optional<RolloutRunner> rollout_;
+  bool is_rolling_ = false;
   client::Informer templates_;
   client::Informer catalogs_;
   client::Informer versions_;
@@ -269,6 +295,12 @@ Task<int> catalog_main(runtime::Runtime& runtime, std::vector<std::string> argum
   }
   if (settings.poll_interval <= Duration::zero() || settings.source_interval <= Duration::zero()) co_return runtime::command_failed(runtime, "--poll-interval and --source-interval must be more than 0");
   if (const auto location = templates::read_location(settings.source); !settings.source.empty() && !location) co_return runtime::command_failed(runtime, "--source: " + location.error().message);
+  if (settings.rollout.deadline < std::chrono::seconds(1)) co_return runtime::command_failed(runtime, "--progress-deadline must be at least 1s");
+  if (!settings.provider.empty()) {
+    auto provider = client::machines::provider_options(runtime, settings.provider, settings.provider_token_file);
+    if (!provider) co_return runtime::command_failed(runtime, provider.error().message);
+    settings.rollout = {std::move(provider.value()), settings.directory, settings.rollout.deadline, std::max<Duration>(settings.poll_interval, std::chrono::seconds(2))};
+  }
   auto kubeconfig = client::kubeconfig_of(runtime, settings.host.kubeconfig);
   if (!kubeconfig) co_return runtime::command_failed(runtime, kubeconfig.error().message);
   client::ControllerHost host(runtime, "catalog", std::move(kubeconfig.value()), settings.host);

@@ -63,6 +63,7 @@ Wish wish_of(const Json& object) {
   wish.template_name = text_at(json, {"template"});
   wish.version = text_at(json, {"version"});
   wish.manager_version = text_at(json, {"managerVersion"});
+  for (const auto& [variable, answer] : find(json, {"answers"}).items()) wish.answers[variable] = answer.is_string() ? answer.get<std::string>() : answer.dump();
   wish.action = action_in(json);
   wish.automatic = bool_at(json, {"automatic"});
   wish.window = window_of(find(json, {"window"}));
@@ -90,6 +91,9 @@ Status status_of(const Json& object) {
   for (const Json& offer : list_at(json, {"offers"})) status.offers.push_back({text_at(offer, {"version"}), text_at(offer, {"release"}), text_at(offer, {"since"})});
   for (const Json& refusal : list_at(json, {"refused"})) status.refused.push_back({text_at(refusal, {"version"}), text_at(refusal, {"reason"}), text_at(refusal, {"why"})});
   if (const Json& rewrite = find(json, {"rewrite"}); rewrite.is_object()) status.rewrite = {text_at(rewrite, {"generation"}), text_at(rewrite, {"from"}), text_at(rewrite, {"to"}), action_in(rewrite)};
+  if (json.contains("rollout")) status.rollout = progress_from_json(json.at("rollout"));
+  if (json.contains("repair")) status.repair = progress_from_json(json.at("repair"));
+  status.not_taken = texts_at(json, "notTaken");
   return status;
 }
 
@@ -102,6 +106,9 @@ Json to_json(const Status& status) {
     const auto action = std::find_if(actions.begin(), actions.end(), [&](const auto& known) { return known.first == rewrite->action; });
     json["rewrite"] = {{"generation", rewrite->generation}, {"from", rewrite->from}, {"to", rewrite->to}, {"action", action->second}};
   }
+  if (status.rollout) json["rollout"] = to_json(*status.rollout);
+  if (status.repair) json["repair"] = to_json(*status.repair);
+  if (!status.not_taken.empty()) json["notTaken"] = status.not_taken;
   if (status.state == State::active) return json;
   json["target"] = status.target;
   json["previous"] = status.previous;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "controllers/catalog/rollout/progress.hpp"
 #include "controllers/common/window.hpp"
 #include "harness/catalog/offers.hpp"
 #include "harness/catalog/source.hpp"
@@ -55,6 +56,7 @@ struct Wish {
   std::string template_name;    ///< "": the only one, or that for Kubernetes
   std::string version;          ///< to take an offer is to write its version here
   std::string manager_version;
+  templates::Answers answers;
   Action action = Action::none;
   bool automatic = false;
   std::optional<Window> window;
@@ -106,6 +108,9 @@ struct Status {
   std::vector<ShownOffer> offers;     ///< the newest first
   std::vector<ShownRefusal> refused;  ///< newer versions that are not offered
   std::optional<Rewrite> rewrite;
+  std::optional<RolloutProgress> rollout;  ///< of an upgrade, in a cluster that was made from a template
+  std::optional<RolloutProgress> repair;   ///< of new machines, between upgrades
+  std::vector<std::string> not_taken;      ///< of the template
   friend bool operator==(const Status&, const Status&) = default;
 };
 Status status_of(const Json& object);

@@ -69,6 +69,7 @@ void enter(State state, Decision& decision, std::string message) {
   if (state != State::active) return;
   decision.status.target.clear();
   decision.status.previous.clear();
+  decision.status.rollout.reset();
 }
 
 /// What is left to do of the status' rewrite. A field that the owner has changed since is the owner's.
@@ -95,12 +96,24 @@ const ShownOffer* automatic_offer(const Observation& seen, const Status& status)
   return next == status.offers.end() ? nullptr : &*next;
 }
 
+/// The rollout orders the release itself, when its turn has come. It takes over what was left unfinished.
+void set_out_for(const Observation& seen, const std::string& version, Decision& decision) {
+  if (!seen.whole) return;
+  Status& status = decision.status;
+  RolloutProgress before = status.rollout.value_or(RolloutProgress());
+  if (status.repair) before.touched.merge(status.repair->touched);
+  status.rollout = {.goal = version, .touched = before.touched, .topology = before.topology};
+  status.repair.reset();
+  decision.desired.clear();
+}
+
 void begin(const Observation& seen, const ShownOffer& offer, Decision& decision) {
   Status& status = decision.status;
   status.previous = status.version;
   status.target = offer.version;
   enter(State::upgrading, decision, "to " + offer.version);
   decision.desired = offer.release;
+  set_out_for(seen, offer.version, decision);
   decision.tales.push_back({"OfferTaken", "from " + seen.status.version + " to " + offer.version});
 }
 
@@ -152,8 +165,22 @@ void go_back(const Observation& seen, Decision& decision, const std::string& why
   if (std::find(status.failed.begin(), status.failed.end(), status.target) == status.failed.end()) status.failed.push_back(status.target);
   enter(State::rolling_back, decision, "back to " + status.previous + ": " + why);
   decision.desired = release_of(seen, status.previous);
+  set_out_for(seen, status.previous, decision);
   decision.tales.push_back({"RollbackStarted", "from " + status.target + " to " + status.previous + ": " + why, true});
   settle_wish(seen, seen.wish.version == status.target ? status.previous : seen.wish.version, decision);
+}
+
+/// Into `rollout` during an upgrade or a rollback, and into `repair` otherwise.
+void note_progress(const WholeView& whole, bool is_at_rest, Decision& decision) {
+  Status& status = decision.status;
+  status.not_taken = whole.not_taken;
+  if (is_at_rest) status.version = whole.running;
+  if (!whole.progress) return;
+  const RolloutProgress& now = *whole.progress;
+  const RolloutProgress before = std::exchange(is_at_rest ? status.repair : status.rollout, now).value_or(RolloutProgress());
+  if (now.batch.number > 0 && (now.batch != before.batch || now.step != before.step)) decision.tales.push_back({"BatchStarted", "to " + now.goal + ": " + whole.waits_for});
+  if (!now.stall.empty() && now.stall != before.stall) decision.tales.push_back({"UpgradeStalled", "on the way to " + now.goal + ": " + now.stall, true});
+  if (whole.is_done) status.repair.reset();
 }
 
 /// An upgrade under way, as the version operator carries it out.
@@ -162,9 +189,12 @@ void follow(const Observation& seen, Decision& decision) {
   const std::string release = release_of(seen, status.target);
   const bool wants_back = seen.wish.action == Action::cancel || seen.wish.action == Action::roll_back || (!seen.wish.version.empty() && seen.wish.version == status.previous);
   if (wants_back) return go_back(seen, decision, "its owner cancelled it");
-  if (!seen.cluster.is_settled) {
+  if (seen.whole && !seen.whole->failure.empty()) return go_back(seen, decision, seen.whole->failure);
+  if (seen.whole && !seen.whole->is_done) {
+    status.message = "to " + status.target + ": " + seen.whole->waits_for;
+  } else if (!seen.whole && !seen.cluster.is_settled) {
     status.message = "to " + status.target + (seen.cluster.progress.empty() ? "" : ": " + seen.cluster.progress);
-  } else if (seen.cluster.version == release) {
+  } else if (seen.whole || seen.cluster.version == release) {
     status.version = status.target;
     enter(State::upgraded, decision, "can be rolled back to " + status.previous + " until it is finished");
     decision.tales.push_back({"TemplateUpgraded", status.target + " runs"});
@@ -178,8 +208,9 @@ void follow(const Observation& seen, Decision& decision) {
 void follow_back(const Observation& seen, Decision& decision) {
   Status& status = decision.status;
   if (seen.wish.action != Action::none) return settle_wish(seen, seen.wish.version, decision);  // the way back has been taken, and nothing can be finished
-  if (!seen.cluster.is_settled || !status.ordered) return;
-  if (seen.cluster.version == release_of(seen, status.previous)) {
+  if (seen.whole) status.message = status.message.substr(0, status.message.rfind(". Now ")) + (seen.whole->is_done ? "" : ". Now " + seen.whole->waits_for);
+  if (seen.whole ? !seen.whole->is_done : !seen.cluster.is_settled || !status.ordered) return;
+  if (seen.whole || seen.cluster.version == release_of(seen, status.previous)) {
     status.version = status.previous;
     decision.tales.push_back({"TemplateRolledBack", status.previous + " runs again"});
     const std::size_t reason = status.message.find(": ");  // "back to ...: why"
@@ -212,7 +243,7 @@ void follow_finished(const Observation& seen, Decision& decision) {
 void keep_order(const Observation& seen, Decision& decision) {
   Status& status = decision.status;
   const bool is_under_way = seen.status.state == State::upgrading || seen.status.state == State::rolling_back;
-  if (!is_under_way || status.state != seen.status.state) return;
+  if (seen.whole || !is_under_way || status.state != seen.status.state) return;
   const std::string wanted = release_of(seen, status.state == State::upgrading ? status.target : status.previous);
   if (seen.cluster.desired == wanted) {
     status.ordered = true;
@@ -251,7 +282,9 @@ Decision decide(const Observation& seen) {
   }
   const bool is_at_rest = status.state == State::active || status.state == State::upgraded;
   const bool is_unknown = status.version.empty() || release_of(seen, status.version) != seen.cluster.version || (status.state == State::active && seen.source != nullptr && find_version(seen, status.version) == nullptr);
-  if (is_at_rest && seen.cluster.is_settled && is_unknown) {
+  if (seen.whole) {
+    note_progress(*seen.whole, is_at_rest, decision);
+  } else if (is_at_rest && seen.cluster.is_settled && is_unknown) {
     status.version = version_for(seen, seen.cluster.version);
     status.state = State::active;
   }

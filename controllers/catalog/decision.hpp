@@ -20,10 +20,20 @@ struct ClusterView {
 };
 ClusterView cluster_view_of(const Json& cluster_version);
 
+/// Of a cluster that was made from a template, and takes all of each version: see rollout/rollout.hpp.
+struct WholeView {
+  std::string running;                      ///< the version that it last had whole
+  std::optional<RolloutProgress> progress;  ///< after this look
+  bool is_done = false;
+  std::string waits_for, failure;
+  std::vector<std::string> not_taken;
+};
+
 struct Observation {
   Wish wish;
   Status status;
   ClusterView cluster;
+  std::optional<WholeView> whole;               ///< none: it takes only the release
   const templates::Template* source = nullptr;  ///< null: there is no catalog yet
   std::string why_not;                          ///< there is none
   bool is_source_awaited = false;               ///< this leader has not tried to read it yet

@@ -28,6 +28,7 @@ Json catalog_spec() {
 Json template_spec() {
   const Json window = {{"type", "object"}, {"required", {"start", "duration"}}, {"properties", {{"start", matching("^([01][0-9]|2[0-3]):[0-5][0-9]$")}, {"duration", go_duration()}}}};
   Json properties = {{"catalog", text()}, {"template", text()}, {"version", text()}, {"managerVersion", text()}, {"automatic", boolean()}, {"window", window}};
+  properties["answers"] = {{"type", "object"}, {"x-kubernetes-preserve-unknown-fields", true}};  // `RBAC: true` needs no quotes
   properties["action"] = {{"type", "string"}, {"enum", {"cancel", "rollback", "finish"}}};
   return {{"type", "object"}, {"properties", std::move(properties)}};
 }

@@ -2,10 +2,13 @@
 
 #include <algorithm>
 
+#include "controllers/common/managed_objects.hpp"
 #include "controllers/version_operator/version_operator.hpp"
+#include "harness/catalog/blueprint.hpp"
 #include "harness/cluster/addon_objects.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/cluster/manifests.hpp"
+#include "harness/cluster/templated_cluster.hpp"
 #include "harness/history/proving_time.hpp"
 #include "harness/suites/upgrades/suite.hpp"
 
@@ -46,6 +49,20 @@ void grant_rights(cluster::ControllerPods& pods, bool self_hosted) {
                                           access_rule({"coordination.k8s.io"}, {"leases"}, keep)});
 }
 
+/// Whoever may start pods in kube-system may do nearly anything, so the operator may only where its releases need it.
+void allow_release_extras(cluster::ControllerPods& pods, const cluster::AddonSite& site) {
+  const auto any_has = [&site](std::string cluster::KubernetesRelease::* part) {
+    return (site.settings.has("manages_objects") && site.settings.flag("manages_objects")) || !std::ranges::all_of(site.spec.releases, std::ranges::empty, part);
+  };
+  if (any_has(&cluster::KubernetesRelease::objects)) {
+    for (const Json& rule : managed_objects_rules()) pods.own_namespace_rules.push_back(rule);
+  }
+  if (any_has(&cluster::KubernetesRelease::migration)) {
+    pods.own_namespace_rules.push_back(access_rule({"batch"}, {"jobs"}, {"list", "create", "delete"}));
+    pods.own_namespace_rules.push_back(access_rule({""}, {"configmaps"}, {"create"}));
+  }
+}
+
 std::vector<Json> render(const cluster::AddonSite& site) {
   using namespace std::chrono_literals;
   const history::Timers& timers = site.spec.timers;
@@ -74,6 +91,15 @@ std::vector<Json> render(const cluster::AddonSite& site) {
   if (!site.spec.self_hosted) pods.command.push_back("--static-pods=true");
   cluster::add_leader_election(pods.command, timers);
   grant_rights(pods, site.spec.self_hosted);
+  allow_release_extras(pods, site);
+  for (const std::string name : {"controller-manager", "scheduler"}) {
+    if (site.spec.blueprint) pods.command.push_back("--" + name + "-scale=" + std::to_string(site.spec.blueprint->scale_of("kube-" + name, 0)));
+  }
+  if (cluster::upgrades_whole_template(site.spec)) {
+    pods.command.emplace_back("--proxies-one-by-one=true");
+    pods.own_namespace_rules.push_back(access_rule({""}, {"pods"}, {"delete"}));
+    pods.own_namespace_rules.push_back(access_rule({"skidpad.dev"}, {"healthchecks"}, {"list"}));
+  }
   pods.secret_files = true;
   std::vector<Json> objects = controller_objects(site.plan, std::move(pods));
   if (is_real) return objects;
@@ -98,6 +124,7 @@ const cluster::Addon& addon() {
       .word = "version_operator",
       .about = "upgrades the cluster to another Kubernetes release, and rolls it back",
       .keys = {{"progress_deadline", Need::optional, "a release is rolled back if no further instance becomes ready within this time; the timer profile's value when absent", SpanRule{}},
+               {"manages_objects", Need::optional, "true: it gets the permissions for migrations and managed objects, even if none of `releases` has any", language::FlagRule{}},
                {"proving_time", Need::optional, "how long a new minor version emulates the previous one, or `0s`; the timer profile's value when absent", SpanRule{.zero_allowed = true}}},
       .steps = {{"UpgradeStarted", "an upgrade has begun"},
                 {"UpgradeRefused", "a requested upgrade was refused"},
@@ -116,6 +143,10 @@ const cluster::Addon& addon() {
                 {"EtcdUpgradeRefused", "etcd stays at its release; the message says why"},
                 {"EtcdUpgradeFailed", "the new etcd release does not start, and is rolled back"},
                 {"UpgradeFailed", "the upgrade has failed"},
+                {"MigrationStarted", "the release's migration Job has been created"},
+                {"MigrationCompleted", "the migration has succeeded, and has its marker"},
+                {"ObjectsApplied", "the release's managed objects have been applied"},
+                {"ObjectsPruned", "managed objects that the release lacks have been deleted"},
                 {"RollbackStarted", "a rollback to the previous version has started"},
                 {"RollbackCompleted", "everything runs the previous version again"}},
       .work_marks = {"skidpad.dev/upgrading-kubelet", "skidpad.dev/update-strategy-before"},

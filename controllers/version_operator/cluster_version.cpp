@@ -178,6 +178,7 @@ Status status_of(const Json& object) {
     status.failed->version = *version;
     status.failed->generation = integer_at(json, {"failed", "generation"});
   }
+  status.pruning = bool_at(json, {"pruning"});
   status.etcd = etcd_status_of(find(json, {"etcd"}));
   if (const Json& conditions = find(json, {"conditions"}); conditions.is_array()) status.conditions = conditions;
   return status;
@@ -194,6 +195,8 @@ Json to_json(const Status& status) {
   for (const HistoryEntry& entry : status.history) json["history"].push_back(to_json(entry));
   if (!status.etcd.version.empty()) json["etcd"] = to_json(status.etcd);
   if (status.upgrade) json["upgrade"] = to_json(*status.upgrade);
+  if (status.upgrade && status.upgrade->paused) json["paused"] = true;
+  if (status.pruning) json["pruning"] = true;
   if (status.failed) json["failed"] = {{"version", status.failed->version.text()}, {"generation", status.failed->generation}};
   return json;
 }

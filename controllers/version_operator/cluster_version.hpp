@@ -131,6 +131,7 @@ struct Status {
   std::vector<HistoryEntry> history;  ///< newest first
   std::optional<Upgrade> upgrade;
   std::optional<FailedRelease> failed;
+  bool pruning = false;             ///< the upgrade has succeeded, and the objects that its release lacks are yet to be deleted
   EtcdStatus etcd;
   Json conditions = Json::array();
   friend bool operator==(const Status&, const Status&) = default;

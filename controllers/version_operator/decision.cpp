@@ -28,6 +28,7 @@ HistoryEntry entry_for(const Observation& seen, const Version& version) {
 }
 
 void remember(Status& status, HistoryEntry entry) {
+  if (!status.history.empty() && !status.history.front().completed) status.history.front().completed = entry.started;  // overtaken: it stays Partial
   status.history.insert(status.history.begin(), std::move(entry));
   if (status.history.size() > history_max) status.history.resize(history_max);
 }
@@ -174,6 +175,8 @@ void finish(const Observation& seen, Decision& decision) {
   }
   if (!upgrade.back) {
     status.failure.clear();
+    status.pruning = objects_of(seen.releases, upgrade.to) != nullptr;
+    for (const std::string& title : seen.extras.objects.foreign) decision.tales.emplace_back("ObjectNotManaged", title + " stays as it is, since it lacks the label of managed objects", true);
     decision.tales.emplace_back("UpgradeCompleted", "everything runs " + upgrade.to.text());
     return;
   }
@@ -275,6 +278,40 @@ void begin_second_step(const Observation& seen, Decision& decision) {
   upgrade.progressed = seen.now;
 }
 
+void take_extras_step(const Observation& seen, ExtrasStep step, Decision& decision) {
+  decision.step = Step(Verb::wait, "", step.why + (seen.extras.trouble.empty() ? "" : ": " + seen.extras.trouble));
+  decision.extras_step = std::move(step);
+}
+
+/// The turn of the migration or of the managed objects; false if the upgrade may go on.
+bool is_busy_with(const std::string& what, ExtrasStep step, const Policy& policy, const Observation& seen, Decision& decision) {
+  using enum ExtrasStep::Verb;
+  if (step.verb == nothing) return false;
+  Upgrade& upgrade = *decision.status.upgrade;
+  set_resting(seen, seen.spec.paused && (step.verb == start_job || step.verb == apply), what, decision);
+  if (upgrade.paused) step = ExtrasStep(wait, "paused before " + what);
+  if (step.verb == mark) upgrade.progressed = seen.now;
+  const bool is_timed = !upgrade.paused && seen.status.upgrade && upgrade.progressed == seen.status.upgrade->progressed;
+  const bool has_failed = step.verb == fail || (is_timed && seen.unchanged_for >= policy.progress_deadline + step.own_time);
+  if (has_failed && upgrade.back) return false;  // nothing holds up the way back for long
+  const std::string lateness = step.verb == fail ? "" : "no progress for " + runtime::format_go_duration(policy.progress_deadline) + ", ";
+  take_extras_step(seen, has_failed ? ExtrasStep(wait, step.why) : step, decision);
+  if (!has_failed) return true;
+  const std::string why = what + ": " + lateness + decision.step.why;
+  decision.status.failure = upgrade.to.text() + " failed: " + why;
+  decision.tales.emplace_back("UpgradeFailed", why, true);
+  turn_back(seen, why, decision);
+  return true;
+}
+
+void prune_after_success(const Observation& seen, Decision& decision) {
+  Status& status = decision.status;
+  if (!status.pruning || status.upgrade || !status.version) return;
+  ExtrasStep step = pruning_step(seen.extras, seen.releases, *status.version);
+  status.pruning = step.verb != ExtrasStep::Verb::nothing;
+  if (status.pruning) take_extras_step(seen, std::move(step), decision);
+}
+
 void advance(const Policy& policy, const Observation& seen, Decision& decision) {
   Upgrade& upgrade = *decision.status.upgrade;
   if (upgrade.halted) return;
@@ -283,12 +320,14 @@ void advance(const Policy& policy, const Observation& seen, Decision& decision) 
     decision.step = Step(Verb::wait, "", "release " + goal.text() + " is not offered any more");
     return;
   }
+  if (is_busy_with("the migration", migration_step(seen.extras, seen.releases, upgrade, policy.progress_deadline), policy, seen, decision)) return;
   Step step = next_step(seen.components, upgrade, seen.releases);
   if (step.verb == Verb::nothing && upgrade.is_first_step()) {
     if (!is_proven(policy, seen, decision)) return;
     begin_second_step(seen, decision);
     step = next_step(seen.components, upgrade, seen.releases);
   }
+  if (step.verb == Verb::nothing && is_busy_with("the managed objects", objects_step(seen.extras, seen.releases, upgrade), policy, seen, decision)) return;
   if (step.verb == Verb::nothing) return finish(seen, decision);
   // What has begun is finished first: a component half in one version and half in another is no place to rest.
   const bool rests = seen.spec.paused && step.begins;
@@ -297,6 +336,8 @@ void advance(const Policy& policy, const Observation& seen, Decision& decision) 
     decision.step = Step(Verb::wait, step.component, "paused before " + step.component);
     return;
   }
+  const bool begins_batch = (step.verb == Verb::offer && !upgrade.back) || (step.verb == Verb::replace && (step.instance.serves || step.instance.is_ready));
+  if (begins_batch && !seen.closed_gate.empty()) step = Step(Verb::wait, step.component, seen.closed_gate);
   const Component* const current = on_trial(seen, step, upgrade);
   // After a rest, for whatever reason, the time without progress counts from now on.
   const bool begins_anew = !seen.status.upgrade || upgrade.progressed != seen.status.upgrade->progressed;
@@ -353,6 +394,7 @@ Decision decide(const Policy& policy, const Observation& seen) {
   if (decision.status.upgrade) advance(policy, seen, decision);
   else decision.wish = find_automatic_target(seen);
   if (!decision.status.upgrade && !decision.wish) take_etcds_turn(policy, seen, decision);
+  prune_after_success(seen, decision);
   report(policy, seen, decision);
   return decision;
 }

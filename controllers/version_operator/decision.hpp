@@ -34,6 +34,7 @@ struct Decision {
   std::vector<Tale> tales;
   Step step;
   EtcdStep etcd_step;
+  ExtrasStep extras_step;
   std::optional<Version> wish;  ///< of an automatic cluster: to be written as what is desired
 };
 

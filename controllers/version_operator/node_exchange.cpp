@@ -133,7 +133,7 @@ Task<Result<void>> NodeExchange::replace(Instance instance, PodProgram program) 
   if (wanted && !has_it && instance.coming != wanted && client::is_node_ready(*node)) {
     CO_TRY(co_await note_coming(instance.name, wanted->text()));
   }
-  auto exchanged = co_await provider_.exchange_unit(instance.name, name_, std::move(program.image));
+  auto exchanged = co_await provider_.exchange_unit(instance.name, name_, std::move(program.image), std::move(program.template_flags));
   if (!exchanged) {
     if (exchanged.error().code == ErrorCode::not_found) has_kubelet_.clear();  // the machine may be gone: the provider is asked what it has
     co_return exchanged.error();

@@ -5,6 +5,7 @@
 
 #include "controllers/version_operator/etcd_turn.hpp"
 #include "controllers/version_operator/release.hpp"
+#include "controllers/version_operator/release_extras.hpp"
 
 namespace skidpad::controllers::version_operator {
 
@@ -71,6 +72,8 @@ struct Observation {
   std::int64_t generation = 0;
   std::string requested_by;
   Releases releases;
+  ExtrasSight extras;
+  std::string closed_gate;         ///< why the cluster's template allows no further batch now; "" if it does
   std::vector<Component> components;  ///< in the order in which they are upgraded
   std::vector<std::string> removed_apis_used;  ///< through which objects are written that the desired release does not serve
   std::vector<std::string> nodes_unwell;  ///< "worker-1 (NotReady)"

@@ -133,6 +133,10 @@ Task<Result<void>> VersionOperator::pass() {
   if (is_etcds_turn) runtime_.log().info("etcd_step", Json{{"step", to_text(decision.etcd_step.deed)}, {"member", decision.etcd_step.member.name}, {"image", decision.etcd_step.image}});
   auto step = is_etcds_turn ? etcd_.carry_out(decision.etcd_step) : carry_out(decision.step);
   auto done = co_await std::move(step);
+  if (done && !decision.extras_step.objects.empty()) {
+    dirty_.set();
+    done = co_await extras_.carry_out(decision.extras_step, object);
+  }
   failed_steps_ = done ? 0 : failed_steps_ + 1;
   if (!done) co_await runtime_.sleep_for(wait_after(failed_steps_, settings_));
   co_return done;
@@ -200,7 +204,9 @@ Task<Result<Observation>> VersionOperator::look(Json object) {
   }
   seen.backup_taken = client::time_at(object, {"metadata", "annotations", backup_annotation});
   CO_TRY(co_await look_at_etcd(seen));
+  CO_TRY(co_await extras_.look(seen));
   read_stopwatches(seen);
+  CO_TRY(co_await template_gate_.look(std::move(object), std::move(nodes.value()), seen));
   co_return seen;
 }
 
@@ -288,7 +294,8 @@ Task<Result<void>> VersionOperator::carry_out(Step step) {
   fields["image"] = step.image;
   if (!step.emulated.empty()) fields["emulated_version"] = step.emulated;
   runtime_.log().info("step", fields);
-  const PodProgram program(step.image, step.emulated);
+  PodProgram program(step.image, step.emulated);
+  program.template_flags = template_gate_.flags_for(step);
   for (const std::unique_ptr<Exchange>& exchange : exchanges_) {
     if (exchange->name() != step.component) continue;
     if (step.verb == Step::Verb::offer) co_return co_await exchange->offer(program);

@@ -9,8 +9,10 @@
 #include <memory>
 
 #include "controllers/version_operator/exchange.hpp"
+#include "controllers/version_operator/extras_keeper.hpp"
 #include "controllers/version_operator/settings.hpp"
 #include "controllers/version_operator/stopwatch.hpp"
+#include "controllers/version_operator/template_gate.hpp"
 #include "harness/client/kubernetes/informer.hpp"
 
 namespace skidpad::controllers::version_operator {
@@ -45,6 +47,8 @@ class VersionOperator {
   Settings settings_;
   std::vector<std::unique_ptr<Exchange>> exchanges_;
   EtcdMembers& etcd_;
+  ExtrasKeeper extras_{client_, events_};
+  TemplateGate template_gate_{client_, settings_.scales};
   client::Informer versions_;
   client::Informer pods_;
   runtime::Event dirty_;

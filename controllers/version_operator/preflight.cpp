@@ -122,6 +122,7 @@ Answer refuse_any(const Observation& seen) {
 
 Answer refuse_target(const Observation& seen, const Version& target) {
   if (auto refusal = unknown_release(seen, target)) return refusal;
+  if (const std::string& problem = seen.releases.at(target).problem; !problem.empty()) return Refusal("InvalidRelease", "release " + target.text() + ": " + problem);
   if (auto refusal = foreign_program(seen)) return refusal;
   if (auto refusal = too_far(seen, target)) return refusal;
   if (auto refusal = down_too_far(seen, target)) return refusal;

@@ -1,5 +1,7 @@
 #include "controllers/version_operator/release.hpp"
 
+#include "controllers/version_operator/release_extras.hpp"
+
 namespace skidpad::controllers::version_operator {
 
 using runtime::Error;
@@ -38,6 +40,11 @@ Result<Release> release_of(const Json& config_map) {
     api.version = text_at(removed, {"version"});
     api.resource = text_at(removed, {"resource"});
     if (!api.version.empty() && !api.resource.empty()) release.removed_apis.push_back(std::move(api));
+  }
+  release.problem = extras_problem(json);
+  if (release.problem.empty()) {
+    release.objects = runtime::find(json, {"objects"});
+    release.migration = runtime::find(json, {"migration"});
   }
   release.appeared = client::created_at(config_map).value_or(WallTime());
   return release;

@@ -22,6 +22,9 @@ struct Release {
   std::vector<EtcdVersion> etcd_stops;         ///< others that are there, on the way to it
   bool emulates = false;                       ///< its control plane can behave as the minor version before, stored data included
   std::vector<RemovedApi> removed_apis;        ///< that the minor version before still served
+  Json objects;                                ///< the manifests that it manages; null: it leaves all objects as they are
+  Json migration;                              ///< the spec of a Job, or null
+  std::string problem;                         ///< with either of them, for which it is refused
   WallTime appeared{};
   /// "" if the release has none.
   std::string image_of(const std::string& component) const;

@@ -7,6 +7,9 @@ void Settings::add_to(runtime::Flags& flags) {
   flags.add("provider", provider, "ADDRESS:PORT of the machine provider's API, which exchanges kubelets; without it only the control plane is upgraded");
   flags.add("provider-token-file", provider_token_file, "file with the token for it");
   flags.add("static-pods", static_pods, "the control plane is static pods, whose files the machine provider changes; otherwise it hosts itself");
+  flags.add("proxies-one-by-one", proxies_one_by_one, "the operator deletes the pods of kube-proxy itself, so that a template's health check gates each");
+  flags.add("controller-manager-scale", scales["kube-controller-manager"], "how many control-plane nodes run one, until a template says otherwise; 0: all");
+  flags.add("scheduler-scale", scales["kube-scheduler"], "likewise");
   flags.add("poll-interval", poll_interval, "how often to look when nothing happens; ten times as often during an upgrade");
   flags.add("min-ready-period", policy.ready_min, "an exchanged API server or member of etcd must have been well for so long before the next one is exchanged");
   flags.add("settle-period", settle_period, "the static pods of a control-plane node must have run for so long under its new kubelet, which may restart them, before the next node follows");

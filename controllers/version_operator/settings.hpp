@@ -13,6 +13,8 @@ struct Settings {
   std::string provider;                                ///< "" = kubelets and kube-proxies are left alone
   std::string provider_token_file;
   bool static_pods = false;                            ///< the control plane is files on its nodes, as kubeadm makes it
+  bool proxies_one_by_one = false;
+  std::map<std::string, std::int64_t> scales;          ///< of static pods, by component; 0: one on each control-plane node
   Duration poll_interval = std::chrono::seconds(10);
   Duration settle_period{};
   Duration answer_time_max = std::chrono::seconds(5);  ///< of an API server that is asked for its version

@@ -2,6 +2,7 @@
 
 #include "harness/client/kubernetes/emulated_version.hpp"
 #include "harness/client/kubernetes/selector.hpp"
+#include "harness/client/machines/template_flags.hpp"
 
 namespace skidpad::controllers::version_operator {
 
@@ -81,6 +82,7 @@ Task<Result<void>> WorkloadExchange::offer(PodProgram program) {
       if (text_at(container, {"name"}) == name) container["image"] = program.image;
     }
     client::emulate_version(object["spec"]["template"], name, program.emulated_version);
+    if (program.template_flags) client::machines::set_template_flags(object["spec"]["template"], name, *program.template_flags);
     if (!takes_over || client::annotations_of(object).contains(strategy_annotation)) return true;
     object["metadata"]["annotations"][strategy_annotation] = object["spec"].value("updateStrategy", Json::object()).dump();
     object["spec"]["updateStrategy"] = {{"type", "OnDelete"}};

@@ -2,6 +2,7 @@
 
 #include "harness/client/machines/address_plan.hpp"
 #include "harness/client/machines/json_reader.hpp"
+#include "harness/client/machines/template_flags.hpp"
 #include "harness/client/machines/unit_program.hpp"
 #include "harness/machines/kubeadm_exchange.hpp"
 #include "harness/runtime/json_text.hpp"
@@ -356,41 +357,47 @@ Task<Result<void>> MachineProvider::change_disk_now(EntryPointer entry, DiskChan
   co_return co_await backend_.change_disk(entry->machine.spec.name, change);
 }
 
-Task<Result<Machine>> MachineProvider::exchange_unit(std::string name, std::string unit, std::string image) {
+Task<Result<Machine>> MachineProvider::exchange_unit(std::string name, std::string unit, client::machines::PodProgram program) {
   auto entry = find(name);
   if (!entry) co_return entry.error();
-  Task<Result<void>> operation = exchange_unit_now(entry.value(), std::move(unit), std::move(image));
+  Task<Result<void>> operation = exchange_unit_now(entry.value(), std::move(unit), std::move(program));
   auto done = co_await carry_out("exchange " + name, std::move(operation));
   if (!done) co_return done.error();
   co_return get(name);
 }
 
-Task<Result<void>> MachineProvider::exchange_unit_now(EntryPointer entry, std::string unit, std::string image) {
+Task<Result<void>> MachineProvider::exchange_unit_now(EntryPointer entry, std::string unit, client::machines::PodProgram wanted) {
   runtime::Mutex::Held held = co_await entry->operating.lock();
-  const Machine& machine = entry->machine;
+  const std::string& image = wanted.image;
+  Machine& machine = entry->machine;
   const std::string& name = machine.spec.name;
   const auto known = std::find_if(machine.spec.units.begin(), machine.spec.units.end(), [&](const MachineUnit& each) { return each.name == unit; });
   if (known == machine.spec.units.end()) {
     Error error(ErrorCode::not_found, "machine " + name + " has no unit " + unit);
     co_return error;
   }
-  if (options_.kubeadm != nullptr) co_return co_await options_.kubeadm->exchange_kubelet(name, std::move(image));
+  if (options_.kubeadm != nullptr) co_return co_await options_.kubeadm->exchange_kubelet(name, image);
   const std::string root = backend_.root(name);
   const auto table = co_await backend_.read_file(name, root + image_table_path);
   if (!table) co_return table.error();
-  auto program = unit_program(table.value(), image);
+  MachineFile file{root + unit_program_path(unit), "", 0644};
+  const auto read = co_await backend_.read_file(name, file.path);
+  const std::string before = read ? read.value() : "";
+  set_template_flags(*known, template_flags_of(with_program(*known, before)));  // the machine may have been created with that file
+  if (image.empty() && wanted.template_flags == template_flags_of(*known)) co_return runtime::success();
+  const auto program = image.empty() ? Result<std::string>(before) : unit_program(table.value(), image);
   if (!program) co_return wrap(program.error(), "exchanging " + unit + " of machine " + name);
-  MachineFile file{root + unit_program_path(unit), program.value(), 0644};
-  const auto before = co_await backend_.read_file(name, file.path);
-  if (before && before.value() == file.content) co_return runtime::success();
+  file.content = with_unit_flags(program.value(), before, wanted.template_flags);
+  if (before == file.content) co_return runtime::success();
   CO_TRY(co_await backend_.write_file(name, file));
   runtime_.log().info("unit_exchanged", Json{{"machine", name}, {"unit", unit}, {"image", image}});
   // The unit is started again with what is written there now. Nothing else on the machine has its arguments.
   const std::vector<std::string> arguments = expand(*known, machine).argv;
+  if (wanted.template_flags) set_template_flags(*known, *wanted.template_flags);
   const auto processes = co_await backend_.processes(name);
   if (!processes) co_return runtime::success();  // off: it starts so next time
   for (const MachineProcess& process : processes.value()) {
-    const bool same = process.argv.size() == arguments.size() && std::equal(arguments.begin() + 1, arguments.end(), process.argv.begin() + 1);
+    const bool same = process.argv.size() == arguments.size() && std::is_permutation(arguments.begin() + 1, arguments.end(), process.argv.begin() + 1);
     if (same) co_return co_await backend_.signal_process(name, process.pid, process.start_time, 9);
   }
   co_return runtime::success();
@@ -414,7 +421,7 @@ Task<Result<void>> MachineProvider::exchange_static_pod_now(EntryPointer entry, 
   const auto table = co_await backend_.read_file(name, backend_.root(name) + image_table_path);
   if (!table) co_return table.error();
   auto known = unit_program(table.value(), program.image);
-  if (!known) co_return wrap(known.error(), doing);
+  if (!known && !program.image.empty()) co_return wrap(known.error(), doing);
   MachineFile file{backend_.root(name) + static_pod_directory + "/" + pod + ".yaml", "", 0644};
   const auto before = co_await backend_.read_file(name, file.path);
   if (!before) co_return wrap(before.error(), doing);
@@ -449,6 +456,7 @@ Task<HttpResponse> MachineProvider::respond(const HttpRequest& request) {
     healthy.body = "ok";
     co_return healthy;
   }
+  if (request.path() == "/v1/api-servers") co_return request.method == "GET" ? json_response(200, api_servers()) : method_not_allowed(request);
   if (request.path() == "/v1/moved") {
     const bool fails = trouble_.fails_each_once ? dice_.hits_once("GET moved", "") : trouble_.fails_share > 0 && dice_.hits("GET moved", trouble_.fails_share);
     co_return fails ? error_response(Error(ErrorCode::unavailable, "the provider failed over this call")) : respond_moved(request);
@@ -542,6 +550,11 @@ Task<HttpResponse> MachineProvider::respond_machine(const HttpRequest& request, 
     auto removed = co_await remove(name);
     co_return done_response(removed);
   }
+  if (verb == "configuration") {
+    if (request.method != "GET" && request.method != "POST") co_return method_not_allowed(request);
+    const auto answer = co_await respond_configuration(request, name, std::move(body));
+    co_return answer ? json_response(200, answer.value()) : error_response(answer.error());
+  }
   if (verb != "power" && verb != "reinstall" && verb != "exchange") co_return error_response(Error(ErrorCode::not_found, std::string(request.path()) + ": there is nothing here"));
   if (request.method != "POST") co_return method_not_allowed(request);
   if (verb == "power") {
@@ -558,10 +571,13 @@ Task<HttpResponse> MachineProvider::respond_machine(const HttpRequest& request, 
     JsonReader reader(body, "");
     std::string unit = reader.text("unit");
     std::string pod = reader.text("static_pod");
-    client::machines::PodProgram program{reader.text("image", true), reader.text("emulated_version")};
+    const bool has_flags = body.contains("template_flags");
+    client::machines::PodProgram program{reader.text("image", !has_flags), reader.text("emulated_version")};
+    if (has_flags) program.template_flags = reader.text_list("template_flags");
+    if (has_flags && options_.kubeadm != nullptr) reader.refuse("template_flags", "none on a node that kubeadm has set up");
     if (unit.empty() == pod.empty()) reader.refuse("unit", "the name of a unit, or of a static_pod instead");
     if (auto finished = reader.finish(); !finished) co_return error_response(finished.error());
-    auto exchanging = unit.empty() ? exchange_static_pod(name, std::move(pod), std::move(program)) : exchange_unit(name, std::move(unit), std::move(program.image));
+    auto exchanging = unit.empty() ? exchange_static_pod(name, std::move(pod), std::move(program)) : exchange_unit(name, std::move(unit), std::move(program));
     auto machine = co_await std::move(exchanging);
     if (machine) tally_.exchange_done(name, request.body, runtime_.now());
     co_return machine_response(machine);

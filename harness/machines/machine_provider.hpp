@@ -9,10 +9,13 @@
 ///   POST   /v1/machines/NAME/reinstall       {files, units}: empty disk, new files, power on -> the machine, when done
 ///   POST   /v1/machines/NAME/exchange        {"unit":"kubelet","image":"registry.k8s.io/kubelet:v1.33.2"}: the unit runs that program from now on;
 ///                                            with "static_pod":"kube-apiserver" in the unit's place, the pod of that name; with
-///                                            "emulated_version":"1.32", too, it behaves as that version until it is exchanged again
+///                                            "emulated_version":"1.32", too, it behaves as that version until it is exchanged again;
+///                                            "template_flags":["--v=2"] replace the last such flags, and need no image
 ///   GET    /v1/requests                      -> {"requests": [...], "exchanges": [...]}: what users asked for so far, see request_tally.hpp
 ///   GET, POST /v1/quorum...                  repairs the quorum of the cluster's etcd, see client/machines/quorum.hpp
+///   GET, POST /v1/machines/NAME/configuration  its static pods and labels, see client/machines/configuration.hpp
 /// With no token:
+///   GET    /v1/api-servers                   -> {"serving": [ADDRESS], "standby": [ADDRESS]}: what balancers forward to
 ///   GET    /v1/moved                         -> {"moved": {ADDRESS: ADDRESS}}: where machines are now, by each address they had before
 /// With the administrator's token also (faults and their witnesses):
 ///   GET, PUT, DELETE /v1/machines/NAME/files?path=P     the file's bytes as the body; PUT ...&mode=0600
@@ -76,12 +79,14 @@ class MachineProvider {
   Result<Machine> adopt(MachineSpec spec);
   Result<Machine> get(const std::string& name);
   std::vector<Machine> list();
+  /// The answer of /v1/api-servers.
+  Json api_servers() const;
   Task<Result<void>> remove(std::string name);
   Task<Result<Machine>> set_power(std::string name, bool on, AddressAtBoot address);
   Task<Result<Machine>> reinstall(std::string name, InstallRequest request);
   Task<Result<void>> change_disk(std::string name, DiskChange change);
   /// The image is one of the machine's own table; what the unit ran before is told to end, and its pods live on.
-  Task<Result<Machine>> exchange_unit(std::string name, std::string unit, std::string image);
+  Task<Result<Machine>> exchange_unit(std::string name, std::string unit, client::machines::PodProgram program);
   Task<Result<Machine>> exchange_static_pod(std::string name, std::string pod, client::machines::PodProgram program);
 
  private:
@@ -121,8 +126,11 @@ class MachineProvider {
   Task<Result<void>> set_power_now(EntryPointer entry, bool on, AddressAtBoot address);
   Task<Result<void>> reinstall_now(EntryPointer entry, InstallRequest request);
   Task<Result<void>> change_disk_now(EntryPointer entry, DiskChange change);
-  Task<Result<void>> exchange_unit_now(EntryPointer entry, std::string unit, std::string image);
+  Task<Result<void>> exchange_unit_now(EntryPointer entry, std::string unit, client::machines::PodProgram wanted);
   Task<Result<void>> exchange_static_pod_now(EntryPointer entry, std::string pod, client::machines::PodProgram program);
+  // machine_configuration.cpp
+  Task<Result<Json>> respond_configuration(const HttpRequest& request, std::string name, Json body);
+  Task<Result<void>> configure_now(EntryPointer entry, Json body);
   /// Carries the operation out in the provider's own task group, so that it does not end with the request.
   Task<Result<void>> carry_out(std::string name, Task<Result<void>> operation);
 

@@ -93,6 +93,7 @@ struct PodProgram {
   explicit PodProgram(std::string image, std::string emulated_version = "") : image(std::move(image)), emulated_version(std::move(emulated_version)) {}
   std::string image;
   std::string emulated_version;  ///< "1.32": the version that it behaves as; "" = its own
+  std::optional<std::vector<std::string>> template_flags;  ///< see template_flags.hpp; none: they stay. With them the image may be "": it stays
 };
 
 struct InstallRequest {

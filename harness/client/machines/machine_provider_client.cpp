@@ -116,14 +116,16 @@ Task<Result<Machine>> MachineProviderClient::reinstall(std::string name, Install
   return send_for_machine("POST", machine_target(name, "reinstall"), to_json(request).dump());
 }
 
-Task<Result<Machine>> MachineProviderClient::exchange_unit(std::string name, std::string unit, std::string image) {
-  const Json body{{"unit", unit}, {"image", image}};
+Task<Result<Machine>> MachineProviderClient::exchange_unit(std::string name, std::string unit, std::string image, std::optional<std::vector<std::string>> template_flags) {
+  Json body{{"unit", unit}, {"image", image}};
+  if (template_flags) body["template_flags"] = *template_flags;
   return send_for_machine("POST", machine_target(name, "exchange"), body.dump());
 }
 
 Task<Result<Machine>> MachineProviderClient::exchange_static_pod(std::string name, std::string pod, PodProgram program) {
   Json body{{"static_pod", pod}, {"image", program.image}};
   if (!program.emulated_version.empty()) body["emulated_version"] = program.emulated_version;
+  if (program.template_flags) body["template_flags"] = *program.template_flags;
   return send_for_machine("POST", machine_target(name, "exchange"), body.dump());
 }
 

@@ -43,7 +43,7 @@ class MachineProviderClient {
   Task<Result<Machine>> set_power(std::string name, bool on, AddressAtBoot address = AddressAtBoot::kept);
   Task<Result<Machine>> reinstall(std::string name, InstallRequest request);
   /// The unit runs the program of that image from now on, reboots included; if it runs, it is started anew.
-  Task<Result<Machine>> exchange_unit(std::string name, std::string unit, std::string image);
+  Task<Result<Machine>> exchange_unit(std::string name, std::string unit, std::string image, std::optional<std::vector<std::string>> template_flags = std::nullopt);
   /// The same for a static pod, whose file is changed.
   Task<Result<Machine>> exchange_static_pod(std::string name, std::string pod, PodProgram program);
   /// Asks every few milliseconds. timeout, or unavailable with the machine's own error when it ended up Off.
@@ -78,6 +78,7 @@ class MachineProviderClient {
   Task<Result<std::vector<LinkStatus>>> links();
 
  private:
+  friend class ConfigurationClient;
   friend class QuorumClient;
   Task<Result<std::string>> send(std::string method, std::string target, std::string body);
   Task<Result<Json>> send_json(std::string method, std::string target, std::string body);

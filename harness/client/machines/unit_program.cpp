@@ -2,6 +2,7 @@
 
 #include "harness/client/kubernetes/emulated_version.hpp"
 #include "harness/client/machines/any_tag.hpp"
+#include "harness/client/machines/template_flags.hpp"
 #include "harness/runtime/yaml.hpp"
 
 namespace skidpad::client::machines {
@@ -22,6 +23,14 @@ Result<std::string> unit_program(std::string_view image_table, const std::string
   return program.dump();
 }
 
+std::string with_unit_flags(std::string_view file, std::string_view file_before, const std::optional<std::vector<std::string>>& template_flags) {
+  const auto now = runtime::parse_json(file), before = runtime::parse_json(file_before);
+  Json program = now && now.value().is_object() ? now.value() : Json::object();
+  if (before && before.value().contains("template_flags")) program["template_flags"] = before.value().at("template_flags");
+  if (template_flags) program["template_flags"] = *template_flags;
+  return program.dump();
+}
+
 Result<std::string> with_image(std::string_view manifest, const std::string& container, const PodProgram& program) {
   TRY(const Json before, runtime::parse_yaml(manifest));
   Json pod = before;
@@ -30,14 +39,18 @@ Result<std::string> with_image(std::string_view manifest, const std::string& con
   for (Json& each : pod["spec"]["containers"]) {
     if (chosen == nullptr || runtime::text_at(each, {"name"}) == container) chosen = &each;
   }
-  (*chosen)["image"] = program.image;
-  emulate_version(pod, runtime::text_at(*chosen, {"name"}), program.emulated_version);
+  if (!program.image.empty()) {
+    (*chosen)["image"] = program.image;
+    emulate_version(pod, runtime::text_at(*chosen, {"name"}), program.emulated_version);
+  }
+  if (program.template_flags) set_template_flags(pod, container, *program.template_flags);
   return pod == before ? std::string(manifest) : pod.dump(2) + "\n";
 }
 
 MachineUnit with_program(MachineUnit unit, std::string_view file) {
   const auto program = runtime::parse_json(file);
   if (!program || unit.argv.empty()) return unit;
+  if (const Json& flags = runtime::find(program.value(), {"template_flags"}); flags.is_array()) set_template_flags(unit, flags_in(flags));
   const std::string executable = runtime::text_at(program.value(), {"executable"});
   if (executable.empty()) return unit;
   unit.argv.front() = executable;

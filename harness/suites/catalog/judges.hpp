@@ -10,7 +10,7 @@ namespace skidpad::suites::catalog {
 using namespace check;
 
 namespace guarantee {
-extern const GuaranteeType template_offers_exact, template_upgrades_allowed, template_upgrades_prompt, template_status_truthful;
+extern const GuaranteeType template_offers_exact, template_upgrades_allowed, template_upgrades_prompt, template_status_truthful, template_taken_whole, template_batches_gated;
 }
 
 std::vector<Waiver> waivers();

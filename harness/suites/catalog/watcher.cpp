@@ -6,6 +6,7 @@
 #include "harness/scenario/change_log.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/suites/catalog/objects.hpp"
+#include "harness/suites/catalog/served_catalog.hpp"
 #include "harness/suites/catalog/suite.hpp"
 #include "harness/suites/catalog/template_files.hpp"
 #include "harness/suites/catalog/truth.hpp"
@@ -64,23 +65,15 @@ class CatalogWatcher final : public scenario::Watcher {
 
   Task<void> prepare() override {
     if (!has_catalog()) co_return;
-    runtime::ListenOptions options;
-    options.at.address = run_.provider.server.address;
-    auto listener = run_.runtime.network().listen(std::move(options));
-    if (!listener) run_.abort("serving the catalog: " + listener.error().message);
-    const std::string address = "http://" + runtime::to_text(listener.value()->local()) + "/catalog.tar.gz";
+    auto listener = listen_for_catalog(run_);
+    const runtime::Endpoint server = listener->local();
     publish(version_for(run_.plan.cluster.release), {});
-    run_.tasks.spawn("catalog", serve_and_watch(std::move(listener.value())));
+    run_.tasks.spawn("catalog", serve_and_watch(std::move(listener)));
 
     Json source;
     source["metadata"] = {{"name", source_name}, {"namespace", source_namespace}};
-    co_await create(client::types::config_maps, std::move(source));
-    const auto asked = run_.plan.cluster.controllers.at("catalog").span("poll_interval");
-    const Duration poll = std::chrono::ceil<std::chrono::milliseconds>(asked ? asked->fixed : 3 * run_.plan.timers.healer_poll_interval);
-    Json object;
-    object["metadata"]["name"] = "scenario";
-    object["spec"] = {{"source", address}, {"pollInterval", runtime::format_go_duration(poll)}};
-    co_await create(catalogs, std::move(object));
+    co_await create_when_defined(run_, client::types::config_maps, std::move(source));
+    const Duration poll = co_await create_catalog(run_, server);
     tell("scenario", CatalogServed{.poll = poll, .time_of_day = run_.runtime.wall_now().time_since_epoch() % 24h});
   }
 
@@ -106,19 +99,6 @@ class CatalogWatcher final : public scenario::Watcher {
     return waits ? "the window is about to open" : "";
   }
 
-  /// The definition of a Catalog comes with the controller.
-  Task<void> create(client::ResourceType type, Json object) {
-    object["apiVersion"] = type.api_version();
-    object["kind"] = type.kind;
-    const runtime::Instant due = run_.runtime.now() + run_.plan.resolved(run_.plan.scenario.steady_state.within);
-    for (;;) {
-      const auto created = co_await run_.admin->create(type, object);
-      if (created || created.error().code == runtime::ErrorCode::already_exists) co_return;
-      if (run_.runtime.now() >= due) run_.abort("creating the " + type.kind + " for the catalog controller: " + created.error().message);
-      co_await run_.runtime.sleep_for(200ms);
-    }
-  }
-
   Task<void> serve_and_watch(std::unique_ptr<runtime::Listener> listener) {
     client::InformerSet informers(*run_.admin);
     client::InformerOptions options;
@@ -130,18 +110,12 @@ class CatalogWatcher final : public scenario::Watcher {
     informers.informer(client::types::config_maps, options).add_handler(client::on_any_change([this](const client::ObjectPointer& object) {
       for (const auto& [version, text] : runtime::find(*object, {"data"}).items()) publish(version, written_in<TemplatePublished>(text));
     }));
-    runtime::HttpServer server(run_.runtime, [this](const runtime::HttpRequest&, runtime::HttpResponder& responder) { return answer(responder); });
+    runtime::HttpServer server(run_.runtime, [this](const runtime::HttpRequest&, runtime::HttpResponder& responder) { return send_catalog(responder, archive_); });
     runtime::StopState& stop = co_await runtime::CurrentStop();
     runtime::TaskGroup tasks(stop);
     informers.start(tasks);
     tasks.spawn("server", server.serve(std::move(listener)));
     co_await tasks.join();
-  }
-
-  Task<void> answer(runtime::HttpResponder& responder) {
-    runtime::HttpResponse response;
-    response.body = archive_;
-    (void)co_await responder.send(std::move(response));
   }
 
   void publish(const std::string& version, TemplatePublished published) {
@@ -177,6 +151,9 @@ class CatalogWatcher final : public scenario::Watcher {
 
 }  // namespace
 
-std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run) { return std::make_unique<CatalogWatcher>(run); }
+std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run) {
+  if (run.plan.options.template_upgrade && run.plan.cluster.blueprint) return rollout_watcher_for(run);
+  return std::make_unique<CatalogWatcher>(run);
+}
 
 }  // namespace skidpad::suites::catalog

@@ -1,6 +1,7 @@
 /// No faults, but what a publisher does to a catalog and an administrator to the ClusterTemplate.
 /// Promise: each is one write, and nothing that happens afterwards is excused by it. Witness: etcd, which holds the object.
 #include "harness/cluster/kubernetes_releases.hpp"
+#include "harness/cluster/templated_cluster.hpp"
 #include "harness/fault/asking_again.hpp"
 #include "harness/fault/written_object.hpp"
 #include "harness/runtime/version.hpp"
@@ -91,6 +92,9 @@ Result<Json> request_of(const Order& order) {
   TemplateRequest request;
   Json spec = Json::object();
   if (!release.empty()) spec["version"] = request.version = version_for(release);
+  if (order.settings.has("template")) {
+    spec["version"] = request.version = order.spec.controllers.at("catalog").text(cluster::next_template_setting);
+  }
   if (order.settings.has("action")) spec["action"] = request.action = order.settings.text("action");
   if (order.settings.has("manager")) spec["managerVersion"] = request.manager = order.settings.text("manager");
   if (order.settings.has("automatic")) spec["automatic"] = request.automatic.emplace(order.settings.flag("automatic"));
@@ -119,6 +123,7 @@ std::optional<Objection> check_publication(const Circumstances& it) {
 
 std::optional<Objection> check_request(const Circumstances& it) {
   if (it.settings.has("window_in") != it.settings.has("window_lasts")) return Objection{it.settings.has("window_in") ? "window_in" : "window_lasts", "is half of a window; expected both `window_in` and `window_lasts`"};
+  if (it.settings.has("template") && it.settings.has("release")) return Objection{"template", "names a second version; expected either `template` or `release`"};
   if (it.settings == language::Settings()) return Objection{"", "changes nothing; expected `release`, `action`, `automatic`, `window_in` or `manager`"};
   return needs_catalog(it);
 }
@@ -158,6 +163,7 @@ FaultType change_template() {
           .about = "an administrator's action: the ClusterTemplate asks for a template version, for a rollback, or for automatic upgrades",
           .witness = "the object as stored in etcd",
           .keys = {Key{"release", Need::optional, "upgrade to the template version of this release, named as for `publish_template`", named_release_rule()},
+                   Key{"template", Need::optional, "upgrade to `controllers.catalog.to_template`, or to the version of `--template`", language::ChoiceRule{{"next"}}},
                    Key{"action", Need::optional, "what to do with the upgrade that is under way or has just ended", language::ChoiceRule{{"cancel", "rollback", "finish"}}},
                    Key{"automatic", Need::optional, "whether the newest offer is installed automatically from now on", language::FlagRule{}},
                    Key{"window_in", Need::optional, "the daily window for automatic upgrades opens at the first full minute after this time", language::SpanRule{.zero_allowed = true}},

@@ -1,0 +1,38 @@
+/// @file cluster_access.hpp
+/// Looks at a cluster for a rollout, and writes what a step has decided, through the API and the machine provider.
+#pragma once
+
+#include "controllers/catalog/rollout/step.hpp"
+#include "harness/client/kubernetes/kubernetes_client.hpp"
+#include "harness/client/machines/machine_provider_client.hpp"
+
+namespace skidpad::controllers::catalog {
+
+class ClusterAccess {
+ public:
+  ClusterAccess(client::KubernetesClient& client, client::machines::MachineProviderClient& provider) : client_(client), provider_(provider) {}
+
+  /// From the API itself: a cache could show a pod as healthy that is gone.
+  runtime::Task<runtime::Result<ClusterSight>> look();
+  runtime::Task<runtime::Result<void>> carry_out(Outcome outcome);
+  /// At each new step or leader. In between, the same flags are not written twice.
+  void forget_writes() { written_.clear(); }
+
+ private:
+  runtime::Task<runtime::Result<void>> look_at_kubelets(ClusterSight& sight);
+  runtime::Task<runtime::Result<Json>> write(ObjectWrite change);
+  runtime::Task<runtime::Result<client::machines::Machine>> write(FlagWrite change);
+  runtime::Task<runtime::Result<void>> place(Placement placement);
+
+  struct FirstSight {
+    std::vector<std::string> flags;
+    std::string renewed;  ///< its Lease
+  };
+
+  client::KubernetesClient& client_;
+  client::machines::MachineProviderClient& provider_;
+  std::map<std::string, FirstSight> kubelets_;
+  std::set<FlagWrite> written_;
+};
+
+}  // namespace skidpad::controllers::catalog

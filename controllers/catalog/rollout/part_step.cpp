@@ -1,0 +1,126 @@
+// One part's way to another version, batch by batch.
+#include <algorithm>
+
+#include "controllers/catalog/rollout/held_workload.hpp"
+#include "controllers/catalog/rollout/step.hpp"
+
+namespace skidpad::controllers::catalog {
+namespace {
+
+bool is_deployment(const PartSight& sight) { return runtime::text_at(sight.workload, {"kind"}) == "Deployment"; }
+
+/// A rollback goes at the pace of the upgrade that it takes back. Whatever a template says, etcd keeps its quorum and the control plane an instance.
+Batches pace_of(const RolloutInput& in, const Part& part, const PartSight& sight) {
+  Batches batches = in.direction == Direction::back ? in.other.part(part.name).batches : part.batches;
+  const bool is_control_plane = part.is_component && part.name != "kubelet" && part.name != "kube-proxy";
+  if (is_control_plane) batches.size = std::min(batches.size, std::max<std::size_t>(sight.instances.size(), 2) - 1);
+  if (part.name == "etcd") batches.size = 1;
+  if (is_deployment(sight)) batches.size = std::min(batches.size, std::max<std::size_t>(sight.wanted, 1));
+  return batches;
+}
+
+/// Instances that are down go first, which costs nothing. Those on lost nodes cannot go, and use up room.
+std::set<std::string> nodes_of_next_batch(const PartSight& sight, std::size_t size) {
+  std::vector<PartInstance> old = sight.instances;
+  std::erase_if(old, [](const PartInstance& instance) { return instance.is_new; });
+  std::ranges::stable_sort(old, {}, [](const PartInstance& instance) { return std::tuple(instance.is_ready, instance.is_lost, instance.trouble.empty()); });
+  old.resize(std::min(old.size(), size));
+  std::set<std::string> nodes;
+  for (const PartInstance& instance : old) {
+    if (!instance.is_lost) nodes.insert(instance.node);
+  }
+  return nodes;
+}
+
+Outcome update_workload(const PartSight& sight, Json wanted) {
+  if (wanted == sight.workload) return {};
+  const std::string kind = runtime::text_at(wanted, {"kind"});
+  return {.waits_for = kind + "/" + client::name_of(wanted) + " is being updated", .objects = {{ObjectWrite::Verb::update, kind, std::move(wanted)}}};
+}
+
+FlagWrite flags_on(const std::string& node, const RolloutInput& in, const Part& part) { return {node, part.name, part.gate_on(in.cluster.find("Node", node)).flags}; }
+
+/// Open until the batch's new instances exist.
+Outcome replace_batch(const RolloutInput& in, const Part& part, const PartSight& sight, const Batches& batches, const Batch& batch) {
+  if (!sight.workload.is_null()) {
+    if (Outcome held = update_workload(sight, held_workload(sight.workload, part, batches, batch)); held.is_open()) return held;
+    if (!is_observed(sight.workload)) return await_health(sight);  // a new pod would be like the old one
+  }
+  Outcome outcome;
+  if (is_deployment(sight) && sight.new_count() < std::min(sight.wanted, batch.passed + batches.size)) outcome.waits_for = "its new pods are being created";
+  for (const std::string& node : batch.nodes) {
+    const auto instance = std::ranges::find(sight.instances, node, &PartInstance::node);
+    const bool is_there = instance != sight.instances.end();
+    if (is_there ? instance->is_new : !sight.workload.is_null() || in.cluster.find("Node", node).is_null()) continue;
+    outcome.waits_for = "the instance on " + node + " is being replaced";
+    outcome.is_held = is_there && instance->is_lost;
+    if (sight.workload.is_null()) outcome.flags.push_back(flags_on(node, in, part));
+    else outcome.objects.push_back({ObjectWrite::Verb::remove, "Pod", in.cluster.find("Pod", instance->name)});
+  }
+  return outcome;
+}
+
+std::string crash_in_batch(const PartSight& sight) {
+  const auto crashing = std::ranges::find_if(sight.instances, [](const PartInstance& instance) { return instance.is_new && instance.keeps_crashing && !instance.is_lost; });
+  return crashing == sight.instances.end() ? "" : crashing->name + " " + crashing->trouble;
+}
+
+/// Open until the last batch is healthy.
+Outcome roll_batches(const RolloutInput& in, const Part& part, const PartSight& sight, Batch& batch) {
+  const Batches batches = pace_of(in, part, sight);
+  const bool has_more = sight.has_old() && (!is_deployment(sight) || sight.new_count() < sight.wanted);
+  if (batch.number == 0 && !has_more) return {};
+  if (batch.number > 0) {
+    if (Outcome replaced = replace_batch(in, part, sight, batches, batch); replaced.is_open()) return replaced;
+  }
+  if (Outcome health = await_health(sight); health.is_open()) {
+    if (batch.number > 0) health.failure = crash_in_batch(sight);
+    health.may_be_left = !has_more;
+    return health;
+  }
+  const runtime::Duration rest = has_more ? std::max(batches.interval, in.settle_time) : in.settle_time;
+  if (batch.number > 0 && in.resting_for < rest) return {.waits_for = "batch " + std::to_string(batch.number) + " has to stay healthy for " + runtime::format_go_duration(rest), .is_resting = true};
+  if (!has_more) return {};
+  const std::set<std::string> nodes = is_deployment(sight) ? std::set<std::string>() : nodes_of_next_batch(sight, batches.size);
+  if (const auto lost = std::ranges::find(sight.instances, true, &PartInstance::is_lost); nodes.empty() && lost != sight.instances.end()) return {.waits_for = lost->name + " " + lost->trouble, .is_held = true};
+  batch = {batch.number + 1, nodes, sight.new_count()};
+  return {.waits_for = "batch " + std::to_string(batch.number) + " begins"};
+}
+
+}  // namespace
+
+Outcome roll_part(const RolloutInput& in, const Part& part, Batch& batch) {
+  if (Outcome checks = put_checks_on_trial(in, part); checks.is_open()) return checks;
+  const PartSight sight = sight_of(part, in.cluster);
+  if (!part.workload().is_null() && !is_of_a_template(sight.workload)) return write_object(in.cluster, part.workload());
+  Outcome outcome = roll_batches(in, part, sight, batch);
+  if (in.direction != Direction::back || !sight.workload.is_null()) return outcome;
+  // A mirror pod lags behind its file, which the upgrade may have changed a moment ago.
+  for (const PartInstance& instance : sight.instances) {
+    if (instance.is_new && !instance.is_lost) outcome.flags.push_back(flags_on(instance.node, in, part));
+  }
+  return outcome;
+}
+
+Outcome scale_part(const RolloutInput& in, const Part& part) {
+  if (Outcome pruned = prune_objects(in, part, "ScalePolicy"); pruned.is_open()) return pruned;
+  const PartSight sight = sight_of(part, in.cluster);
+  if (!sight.workload.is_null() && (part.is_component || is_of_a_template(sight.workload))) {
+    if (Outcome released = update_workload(sight, released_workload(sight.workload, part)); released.is_open()) return released;
+  }
+  const Json& policy = part.object("ScalePolicy");
+  if (!policy.is_null() && runtime::find(in.cluster.find(policy), {"spec"}) != policy.at("spec")) return write_object(in.cluster, policy);
+  Outcome health = await_health(sight);
+  if (!health.is_open() && !sight.workload.is_null() && (sight.has_old() || sight.instances.size() > sight.wanted)) health.waits_for = "its old pods are being removed";
+  health.may_be_left = true;
+  return health;
+}
+
+Outcome keep_part(const RolloutInput& in, const Part& part) {
+  for (const char* kind : {"Deployment", "DaemonSet"}) {
+    if (Outcome pruned = prune_objects(in, part, kind); pruned.is_open()) return pruned;
+  }
+  return enforce_checks(in, part);
+}
+
+}  // namespace skidpad::controllers::catalog

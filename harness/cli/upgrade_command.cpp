@@ -7,6 +7,7 @@
 
 #include "harness/cli/up_command.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
+#include "harness/client/kubernetes/names.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/driver/process/supervisor.hpp"
 #include "harness/history/run_directory.hpp"
@@ -45,13 +46,22 @@ class UpgradeView {
     if (!differs || command_.plan_only) co_return 0;
     Json patch = {{"spec", {{"desired", version_}}}};
     if (proving_time_) patch["spec"]["provingTime"] = runtime::format_go_duration(*proving_time_);
-    auto asked = co_await api_.patch(cluster::cluster_versions, "", cluster::cluster_version_name, client::PatchType::merge, std::move(patch));
+    auto asked = co_await api_.patch(cluster::cluster_versions, "", cluster::cluster_version_name, client::PatchType::merge, std::move(patch), "", as_requester());
     if (!asked) throw std::runtime_error("asking for " + version_ + ": " + asked.error().message);
     const std::int64_t generation = runtime::integer_at(asked.value(), {"metadata", "generation"});
     co_return co_await look_on(generation);
   }
 
  private:
+  /// The history names the field manager.
+  static client::WriteOptions as_requester() {
+    const char* const user = std::getenv("USER");
+    client::WriteOptions options;
+    options.field_manager = "skidpad-upgrade";
+    if (user != nullptr && *user != '\0' && client::label_value_problems(user).empty()) options.field_manager += std::string(":") + user;
+    return options;
+  }
+
   static std::string text_without_v(const std::string& text) { return text.starts_with('v') ? text.substr(1) : text; }
 
   Task<Json> read_cluster_version() {

@@ -30,6 +30,7 @@ struct AddonSite {
   const Json& worker_template;         ///< a MachineSpec: a further worker
   const EtcdCredentials& etcd;         ///< for the cluster's own
   /// What replaces the control-plane and etcd machines of these names. Empty where the provider knows how to make them.
+  /// Where the planes can move, the only entry is a MachineKit instead.
   std::span<const Json> control_plane_templates = {};
 };
 
@@ -45,6 +46,7 @@ enum class Duty {
   replaces_control_plane,  ///< its machines, with their etcd members; has the settings enabled, paused and unhealthy_after
   keeps_etcd,        ///< a cluster on the workers; has the settings size, auto_recover, grace, backup_every and tls
   upgrades_cluster,
+  moves_planes,  ///< to what the ClusterTopology asks for
   bootstraps,
 };
 
@@ -94,6 +96,7 @@ struct Addon {
 
   /// What puts it on trial: a folder of harness/suites. Several controllers may name the same. Null: only the core does.
   const suites::Suite& (*suite)() = nullptr;
+  const suites::Suite& (*second_suite)() = nullptr;  ///< of a controller with two jobs
 
   AddonNeed needs = AddonNeed::api;
   /// Of the CustomResourceDefinitions that it creates; they go when it is uninstalled.

@@ -5,6 +5,7 @@
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/etcd_releases.hpp"
 #include "harness/cluster/manifests.hpp"
+#include "harness/cluster/release_contents.hpp"
 #include "harness/runtime/release.hpp"
 #include "harness/runtime/sha256.hpp"
 
@@ -44,7 +45,7 @@ Json removed_by(const ComponentVersion& version) {
   return removed;
 }
 
-Json release_object(const std::string& version, Json images, std::optional<ReleaseFlaw> flaw, std::vector<std::string> etcd) {
+Json release_object(const std::string& version, Json images, std::optional<ReleaseFlaw> flaw, std::vector<std::string> etcd, const Json& contents = Json::object()) {
   const auto numbers = parse_version(version);
   Json release = {{"version", version},
                   {"channel", "stable"},
@@ -52,6 +53,7 @@ Json release_object(const std::string& version, Json images, std::optional<Relea
                   {"removed_apis", numbers ? removed_by(numbers.value()) : Json::array()},
                   {"storage_version", flaw == ReleaseFlaw::newer_storage ? 2 : 1},
                   {"emulates", numbers && numbers.value().minor >= emulates_since}};
+  release.update(contents);
   if (!etcd.empty()) {
     release["etcd"] = etcd.back();
     etcd.pop_back();
@@ -170,7 +172,7 @@ std::vector<Json> release_objects(const ClusterSpec& spec) {
   for (const KubernetesRelease& release : spec.releases) {
     Json images = Json::object();
     for (const std::string& component : components) images[component] = released_image(component, release.version);
-    objects.push_back(release_object(release.version, std::move(images), release.flaw, release.etcd));
+    objects.push_back(release_object(release.version, std::move(images), release.flaw, release.etcd, contents_of(release)));
   }
   return objects;
 }

@@ -5,10 +5,13 @@
 
 #include "harness/check/floor.hpp"
 #include "harness/cluster/own_controller.hpp"
+#include "harness/cluster/release_contents.hpp"
 #include "harness/fault/processes.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
 #include "harness/scenario/controller_call.hpp"
+#include "harness/scenario/fit_to_template.hpp"
 #include "harness/scenario/install/install_language.hpp"
+#include "harness/scenario/moved_topology.hpp"
 #include "harness/scenario/objects/check_problems.hpp"
 #include "harness/scenario/own/own_rules.hpp"
 #include "harness/scenario/probes/probe_checks.hpp"
@@ -352,7 +355,8 @@ Found check_overlap(const Scenario& it, std::size_t index, const Longer& longer)
   return std::nullopt;
 }
 
-Found check_faults(const Scenario& it, const Longer& longer) {
+/// @param it  a copy, whose topology follows the moves that its faults ask for
+Found check_faults(Scenario it, const Longer& longer) {
   if (auto found = check_own_controllers(it)) return found;
   TimeSpan begin;
   for (std::size_t i = 0; i < it.faults.size(); ++i) {
@@ -361,13 +365,15 @@ Found check_faults(const Scenario& it, const Longer& longer) {
     begin = fault.after ? begin + *fault.after : fault.when ? begin + at : at;  // a moment may come at once
     if (auto found = check_fault(it, i, longer, begin)) return found;
     if (auto found = check_overlap(it, i, longer)) return found;
+    it.topology = topology_after(std::move(it.topology), fault);
   }
   return std::nullopt;
 }
 
 // --- blast radius ---
 
-Found check_blast_radius(const Scenario& it) {
+Found check_blast_radius(Scenario it) {
+  it.topology = largest_topology(it);
   const std::uint32_t all = node_count(it.topology);
   if (it.blast_radius.nodes > all)
     return problem("blast_radius.nodes", "is " + std::to_string(it.blast_radius.nodes) + ", there are " + number_of(all, "node") + "; expected at most " + std::to_string(all));
@@ -519,12 +525,21 @@ Found check_mishaps(const Scenario& it) {
   return std::nullopt;
 }
 
+std::optional<Problem> check_release_contents(const Scenario& scenario) {
+  for (std::size_t i = 0; i < scenario.releases.size(); ++i) {
+    const OfferedRelease& release = scenario.releases[i];
+    const std::string wrong = cluster::contents_problem({.objects = release.objects.value_or(InlineJson()).text, .migration = release.migration.value_or(InlineJson()).text});
+    if (const std::size_t colon = wrong.find(": "); colon != std::string::npos) return Problem{"releases[" + std::to_string(i) + "]." + wrong.substr(0, colon), wrong.substr(colon + 2)};
+  }
+  return std::nullopt;
+}
+
 Found find(const Scenario& scenario, const Longer& longer) {
-  if (auto found = check_topology(scenario.topology)) return found;
   if (auto found = check_certificates(scenario, longer)) return found;
   if (auto found = check_etcd_in_pods(scenario)) return found;
   if (auto found = check_kept_etcd(scenario)) return found;
   if (auto found = check_control_plane_repair(scenario)) return found;
+  if (auto found = find_problem_with_moves(scenario)) return found;
   if (auto found = find_install_problem(scenario)) return found;
   if (auto found = check_workload(scenario)) return found;
   if (auto found = check_probes(scenario, longer)) return found;
@@ -534,6 +549,7 @@ Found find(const Scenario& scenario, const Longer& longer) {
   if (auto found = check_mishaps(scenario)) return found;
   if (auto found = check_blast_radius(scenario)) return found;
   if (auto found = check_stop_conditions(scenario)) return found;
+  if (auto found = check_release_contents(scenario)) return found;
   if (auto found = find_unjudgeable(scenario)) return found;
   return check_expect(scenario, longer);
 }
@@ -564,16 +580,24 @@ std::uint32_t node_count(const Topology& topology) {
     case TopologyType::standalone:
       return 1;
     case TopologyType::overlapping_planes:
-      return topology.control_plane + topology.workers;
+      return std::max(topology.control_plane, topology.etcd) + topology.workers;
     case TopologyType::separated_planes:
       return topology.control_plane + topology.etcd + topology.workers;
   }
   return 0;
 }
 
-std::optional<Problem> find_contradiction(const Scenario& scenario) { return find(scenario, surely_longer); }
+std::optional<Problem> find_contradiction(const Scenario& scenario) {
+  if (auto found = check_topology(scenario.topology)) return found;
+  return find(scenario, surely_longer);
+}
 
 std::optional<Problem> find_contradiction(const Scenario& scenario, const std::function<Duration(Timer)>& timer_value) {
+  if (auto found = check_topology(scenario.topology)) return found;
+  return find_contradiction_beside_topology(scenario, timer_value);
+}
+
+std::optional<Problem> find_contradiction_beside_topology(const Scenario& scenario, const std::function<Duration(Timer)>& timer_value) {
   return find(scenario, [&](const TimeSpan& left, const TimeSpan& right) {
     return resolve(left, timer_value) > resolve(right, timer_value);
   });

@@ -97,12 +97,15 @@ std::string find_releases(RunPlan& plan) {
     std::copy_if(wanted.begin(), wanted.end(), std::back_inserter(sound), [](const OfferedRelease& each) { return !each.flaw; });
     std::erase_if(wanted, [](const OfferedRelease& each) { return !each.flaw; });
     wanted.insert(wanted.begin(), release_asked_for(asked, sound));
+    if (!sound.empty()) wanted.front().objects = sound.front().objects, wanted.front().migration = sound.front().migration;
   }
   if (wanted.empty() && plan.options.kubernetes_releases.empty()) wanted = {{std::string(cluster::next_patch), {}}, {std::string(cluster::next_minor), {}}};
   if (wanted.empty()) plan.releases = plan.options.kubernetes_releases;
   for (const OfferedRelease& each : wanted) {
     auto found = finder.find(each);
     if (!found) return finder.missing();
+    if (each.objects) found->objects = each.objects->text;
+    if (each.migration) found->migration = each.migration->text;
     plan.releases.push_back(std::move(*found));
   }
   std::erase_if(plan.releases, [&](const KubernetesRelease& release) { return release.version == plan.release; });

@@ -8,6 +8,7 @@
 #include "harness/scenario/watcher.hpp"
 #include "harness/suites/core/suite.hpp"
 #include "harness/suites/suite.hpp"
+#include "harness/suites/templates/suite.hpp"
 
 namespace skidpad {
 namespace {
@@ -23,9 +24,11 @@ std::vector<Item> of_all_suites(std::vector<Item> suites::Suite::* items) {
 
 std::span<const suites::Suite* const> suites::all() {
   static const std::vector<const Suite*> found = [] {
-    std::vector<const Suite*> named{&core::suite()};
+    std::vector<const Suite*> named{&core::suite(), &templates::suite()};
     for (const cluster::Addon* const controller : cluster::addons()) {
-      if (controller->suite != nullptr && std::ranges::count(named, &controller->suite()) == 0) named.push_back(&controller->suite());
+      for (const auto suite : {controller->suite, controller->second_suite}) {
+        if (suite != nullptr && std::ranges::count(named, &suite()) == 0) named.push_back(&suite());
+      }
     }
     return named;
   }();

@@ -24,7 +24,8 @@ const Suite& suite() {
       .name = "upgrades",
       .guarantees = {
           &releases_in_order, &release_status_truthful, &upgrades_whole, &upgrades_patient, &upgrades_careful,
-          &upgrade_completes, &upgrade_taken_back, &only_differences_exchanged, &api_served_through_upgrades, &component_settings_kept},
+          &upgrade_completes, &upgrade_taken_back, &only_differences_exchanged, &api_served_through_upgrades, &component_settings_kept,
+          &upgrade_pauses, &upgrade_history_true, &pruned_after_success, &migrated_once},
       .waivers = waivers(),
       .event_formats = event_formats,
       .watcher = watcher_for,

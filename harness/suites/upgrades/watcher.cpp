@@ -6,6 +6,7 @@
 #include "harness/scenario/run_context.hpp"
 #include "harness/suites/upgrades/events.hpp"
 #include "harness/suites/upgrades/suite.hpp"
+#include "harness/suites/upgrades/watchers/account_watch.hpp"
 #include "harness/suites/upgrades/watchers/release_watch.hpp"
 
 namespace skidpad::scenario {
@@ -24,6 +25,7 @@ class UpgradesWatcher final : public Watcher {
     const bool sets_flags = std::ranges::any_of(run_.plan.scenario.faults, [](const Fault& fault) { return fault.kind->word == "set_flag"; });
     if (!run_.plan.cluster.self_hosted && (sets_flags || (run_.driver.existing() != nullptr && !by_owner))) releases_->follow_static_flags();
     run_.tasks.spawn("releases", releases_->run());
+    if (has_operator()) account_.emplace(run_);
     if (is_about_objects(run_.plan.scenario) || run_.driver.existing() != nullptr) run_.tasks.spawn("budgets", name_budgets());
   }
 
@@ -81,6 +83,7 @@ class UpgradesWatcher final : public Watcher {
   }
 
   std::unique_ptr<ReleaseWatch> releases_;
+  std::optional<suites::upgrades::AccountWatch> account_;
   std::string held_by_;
 };
 

@@ -23,12 +23,12 @@ Json wished_spec(const language::Settings& asked, const std::function<Duration(c
 
 class UpgradeFault final : public LastingFault {
  public:
-  UpgradeFault(Scene scene, Json wish) : scene_(scene), wish_(std::move(wish)) {}
+  UpgradeFault(Scene scene, Json wish, std::string by) : scene_(scene), wish_(std::move(wish)) { writer_.field_manager = std::move(by); }
 
   /// The API server that is asked may be the one that is exchanged just then: then another is. To wish the same twice is harmless.
   Task<Result<void>> inject() override {
     const Json patch = {{"spec", wish_}};
-    const auto ask = [&] { return scene_.admin.patch(cluster::cluster_versions, "", cluster::cluster_version_name, client::PatchType::merge, patch); };
+    const auto ask = [&] { return scene_.admin.patch(cluster::cluster_versions, "", cluster::cluster_version_name, client::PatchType::merge, patch, "", writer_); };
     const auto changed = co_await ask_until_answered(scene_.driver.runtime(), ask);
     if (!changed) co_return runtime::wrap(changed.error(), "changing ClusterVersion " + std::string(cluster::cluster_version_name));
     co_return runtime::success();
@@ -56,6 +56,7 @@ class UpgradeFault final : public LastingFault {
  private:
   Scene scene_;
   Json wish_;
+  client::WriteOptions writer_;
 };
 
 bool is_upgrade_goal(std::string_view text) {
@@ -94,11 +95,12 @@ FaultType upgrade_cluster() {
                    Key{"proving_time", Need::optional, "how long a new minor version behaves like the previous one, during which it can always be rolled back", language::SpanRule{.zero_allowed = true}},
                    Key{"paused", Need::optional, "whether an upgrade pauses before its next component from now on", language::FlagRule{}},
                    Key{"cancel", Need::optional, "true: the upgrade is rolled back", language::FlagRule{}},
-                   Key{"force", Need::optional, "true: overrides the operator's safety checks", language::FlagRule{}}},
+                   Key{"force", Need::optional, "true: overrides the operator's safety checks", language::FlagRule{}},
+                   Key{"by", Need::optional, "who asks: the field manager of the change, which the history names; the harness when absent", language::name_rule()}},
           .needs_in_cluster = "the version operator",
           .effects = {history::Effect::upgrade_asked},
           .object = check_upgrade,
-          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<UpgradeFault>(order.scene, wished_spec(order.settings, order.resolved)); }};
+          .make = [](Order order) -> std::unique_ptr<Fault> { return std::make_unique<UpgradeFault>(order.scene, wished_spec(order.settings, order.resolved), order.settings.text("by")); }};
 }
 
 }  // namespace types

@@ -114,6 +114,7 @@ std::string ReleaseWatch::unsettled(bool is_etcd_whole) const {
   if (object == nullptr) return "no ClusterVersion";
   if (!knows_newest(*object)) return "the newest wish is not seen";
   if (text_at(*object, {"status", "version"}).empty()) return "no version is known";
+  if (runtime::bool_at(*object, {"status", "pruning"})) return "objects are yet to be pruned";
   if (client::condition_status(*object, "Progressing") != "True") {
     // What stands in its way for the moment will not for long; a release that is refused for good, or was taken back, leaves the cluster upgradeable.
     const bool waits = text_at(*object, {"spec", "desired"}) != text_at(*object, {"status", "version"}) && client::condition_status(*object, "Upgradeable") != "True";

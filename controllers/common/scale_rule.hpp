@@ -1,0 +1,50 @@
+/// @file scale_rule.hpp
+/// The next size of a service under a scale policy (behaviour P4). Pure.
+/// Promise: the result lies between minimum and maximum. Within them it grows by one increment at most, and only while every instance is healthy.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace skidpad::controllers {
+
+inline constexpr std::int64_t scale_limit = 10'000;
+
+struct ScaleRule {
+  std::int64_t min = 1;
+  std::int64_t max = 1;
+  std::int64_t increment = 1;
+  friend bool operator==(const ScaleRule&, const ScaleRule&) = default;
+
+  /// What is wrong with it, beginning with the field's name; "" if nothing is.
+  std::string problem() const;
+};
+
+struct ScaleFacts {
+  std::int64_t size = 0;
+  std::int64_t healthy = 0;
+  std::optional<std::int64_t> room{};  ///< for how many further instances there are eligible hosts; none: not known
+};
+
+enum class ScaleReason {
+  below_minimum,
+  above_maximum,
+  at_maximum,
+  waiting_for_health,
+  no_eligible_host,
+  growing
+};
+/// As the reason of a condition: "NoEligibleHost".
+std::string_view reason_text(ScaleReason reason);
+
+struct ScaleStep {
+  std::int64_t size = 0;
+  ScaleReason reason = ScaleReason::at_maximum;
+  friend bool operator==(const ScaleStep&, const ScaleStep&) = default;
+};
+
+/// The rule must have no problem. The minimum holds whatever the health and the room.
+ScaleStep next_scale(const ScaleRule& rule, const ScaleFacts& facts);
+
+}  // namespace skidpad::controllers

@@ -2,6 +2,7 @@
 
 #include <charconv>
 
+#include "fakes/workload/ailments.hpp"
 #include "fakes/workload/relay.hpp"
 #include "harness/runtime/flags.hpp"
 #include "harness/runtime/usage_error.hpp"
@@ -45,6 +46,8 @@ HttpResponse Workload::answer(const HttpRequest& request) {
     response = key_value(request, path);
   } else if (path.starts_with("/control/")) {
     response = control(request, path.substr(9));
+  } else if (path == "/report" && !options_.report.empty()) {
+    response = make_response(200, options_.report, "application/json");
   } else if (path == "/metrics") {
     response = make_response(200, metrics(), "text/plain; version=0.0.4; charset=utf-8");
   } else {
@@ -143,17 +146,19 @@ class Program {
 
   Task<int> run() {
     if (options_.start_delay > Duration{}) co_await runtime_.sleep_for(options_.start_delay);
-    runtime::ListenOptions listen;
-    listen.at.address = options_.address;
-    listen.at.port = options_.port;
-    auto listener = runtime_.network().listen(listen);
+    auto listener = listen_on(options_.port);
+    while (!listener && options_.awaits_port) {
+      co_await runtime_.sleep_for(std::chrono::milliseconds(2));
+      listener = listen_on(options_.port);
+    }
     if (!listener) {
       runtime_.log().error("cannot_listen", {{"error", listener.error().message}});
       co_return 1;
     }
     runtime_.log().info("workload_listens", {{"at", to_text(listener.value()->local())}});
     runtime::TaskGroup tasks(serving_);
-    tasks.spawn("server", server_.serve(std::move(listener.value())));
+    load_ailments();
+    tasks.spawn("server", serve(std::move(listener.value())));
     if (!options_.tunneled_services.empty()) tasks.spawn("tunnels", serve_tunnels(runtime_, options_.tunneled_services, {options_.address, static_cast<std::uint16_t>(options_.port + 1)}));
     tasks.spawn("ready", become_ready());
     bool stopped = false;
@@ -178,6 +183,47 @@ class Program {
   }
 
  private:
+  static constexpr std::string_view ailments_prefix = "/control/ailments/";
+
+  runtime::Result<std::unique_ptr<runtime::Listener>> listen_on(int port) { return runtime_.network().listen({.at = {options_.address, static_cast<std::uint16_t>(port)}}); }
+
+  /// The port is closed while an ailment refuses everybody, so ailments have one of their own.
+  Task<void> serve(std::unique_ptr<runtime::Listener> first) {
+    runtime::TaskGroup accepting(serving_), control(serving_);
+    accepting.spawn("server", server_.serve(std::move(first)));
+    if (ailments_.empty()) co_await ailments_changed_.wait();
+    if (auto listener = listen_on(options_.port + 2)) control.spawn("control", server_.serve(std::move(listener.value())));
+    for (;;) {
+      ailments_changed_.reset();
+      if (ailments_.refuses_everybody(runtime_.now())) {
+        accepting.kill();
+      } else if (accepting.running_count() == 0) {
+        if (auto listener = listen_on(options_.port)) accepting.spawn("server", server_.serve(std::move(listener.value())));
+      }
+      (void)co_await ailments_changed_.wait_for(runtime_, ailments_.time_to_next_turn(runtime_.now()));
+    }
+  }
+
+  void load_ailments() {
+    if (options_.ailments_file.empty()) return;
+    const auto text = runtime_.disk().read(options_.ailments_file);
+    const auto kept = runtime::parse_json(text ? text.value() : "");
+    if (!kept || !kept.value().is_object()) return;
+    for (const auto& [name, wanted] : kept.value().items()) ailments_.add(name, wanted, runtime_.now());
+  }
+
+  HttpResponse change_ailments(const HttpRequest& request) {
+    const std::string name(request.path().substr(ailments_prefix.size()));
+    const auto wanted = runtime::parse_json(request.body, 8);
+    if (wanted && runtime::bool_at(wanted.value(), {"survives_restart"}) && options_.ailments_file.empty()) return make_response(400, "nothing survives a restart without --ailments-file\n");
+    if (request.method == "DELETE") ailments_.remove(name);
+    else if (request.method != "PUT" || !wanted || !ailments_.add(name, wanted.value(), runtime_.now())) return make_response(400, "expected DELETE, or PUT with a symptom\n");
+    ailments_changed_.set();
+    if (options_.ailments_file.empty()) return make_response(204, "");
+    const auto written = runtime_.disk().write_atomically(options_.ailments_file, ailments_.surviving().dump(-1, ' ', false, Json::error_handler_t::replace));
+    return written ? make_response(204, "") : make_response(500, written.error().message);
+  }
+
   Task<void> become_ready() {
     if (options_.ready_delay > Duration{}) co_await runtime_.sleep_for(options_.ready_delay);
     workload_.set_ready(true);
@@ -186,12 +232,21 @@ class Program {
   Task<void> drained() { co_await runtime_.sleep_for(options_.drain_delay); }
 
   Task<void> answer(const HttpRequest& request, HttpResponder& responder) {
-    if (workload_.hangs() && !request.path().starts_with("/control/")) {
+    const bool is_control = request.path().starts_with("/control/");
+    const std::string symptom = is_control ? "" : ailments_.symptom_for(request, runtime_.now());
+    if (symptom == "refuse") {
+      std::string unread;
+      responder.take_connection(unread).reset();
+      co_return;
+    }
+    if ((workload_.hangs() && !is_control) || symptom == "hang") {
       co_await responder.disconnected().wait_for(runtime_, std::chrono::hours(1));
       co_return;
     }
     HttpResponse response;
-    if (request.target.starts_with(relay_prefix)) response = co_await relay(runtime_, options_.relayed_services, request);
+    if (symptom == "error") response = make_response(500, "broken on request\n");
+    else if (request.path().starts_with(ailments_prefix)) response = change_ailments(request);
+    else if (request.target.starts_with(relay_prefix)) response = co_await relay(runtime_, options_.relayed_services, request);
     else if (request.target.starts_with(resolve_prefix)) response = co_await resolve(runtime_, options_.resolved_names, request);
     else response = workload_.answer(request);
     (void)co_await responder.send(std::move(response));
@@ -200,6 +255,8 @@ class Program {
   Runtime& runtime_;
   WorkloadOptions options_;
   Workload workload_;
+  Ailments ailments_;
+  runtime::Event ailments_changed_;
   runtime::StopState serving_;  ///< its own: SIGTERM must not cut the answers that are under way
   runtime::HttpServer server_;
 };
@@ -219,6 +276,9 @@ Task<int> workload_main(Runtime& runtime, std::vector<std::string> arguments) {
   flags.add("relay", options.relayed_services, "Services that GET /via/SERVICE/PATH may ask");
   flags.add("tunnel", options.tunneled_services, "Services that CONNECT may reach, on the port after --port");
   flags.add("resolve", options.resolved_names, "names that GET /resolve/NAME may look up");
+  flags.add("ailments-file", options.ailments_file, "where to keep the ailments that survive a restart");
+  flags.add("report", options.report, "what GET /report answers");
+  flags.add("await-port", options.awaits_port, "wait until the port is free");
   std::string writer;
   flags.add("writer", writer, "a name by which to find this pod in a list of processes");
   if (!flags.parse(arguments)) co_return 0;

@@ -7,7 +7,9 @@
 ///     GET  /kv                                 JSON list of keys
 ///     GET  /via/SERVICE/PATH                   asks a Service that --relay names; see relay.hpp
 ///     GET  /metrics
+///     GET  /report                             the text of --report
 ///     POST /control/unhealthy | healthy | unready | ready | hang | exit?code=N | terminate
+///     PUT|DELETE /control/ailments/NAME        see ailments.hpp; from the first one on, also served two ports above --port
 ///
 /// Promise: on SIGTERM it turns unready, answers what is under way, and ends with 0 after --drain-delay.
 /// Limits: the store lives and dies with the process, and is bounded.
@@ -29,6 +31,9 @@ struct WorkloadOptions {
   std::vector<std::string> relayed_services;
   std::vector<std::string> tunneled_services;
   std::vector<std::string> resolved_names;
+  std::string ailments_file;  ///< for those that survive a restart
+  std::string report;
+  bool awaits_port = false;
   std::size_t keys_max = 100'000;
   std::size_t value_bytes_max = 1 << 20;
 };

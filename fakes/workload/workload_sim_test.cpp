@@ -94,6 +94,22 @@ TEST_F(WorkloadTest, RelaysToTheServicesItWasGivenAndToNoOthers) {
   run_steps();
 }
 
+TEST_F(WorkloadTest, AilsForThoseWhoAreNotSparedAndKeepsWhatSurvives) {
+  auto first = start("n1", "workload", {"--ailments-file=/kept.json"})->shared_from_this();
+  steps = {{"PUT", "/control/ailments/a", R"({"symptom": "cough"})", 400, ""},
+           {"PUT", "/control/ailments/a", R"({"symptom": "error", "except": "other_hosts", "other_hosts": ["10.0.0.2"]})", 204, ""},
+           {"GET", "/healthz", "", 200, ""},
+           {"PUT", "/control/ailments/b", R"({"symptom": "error", "except": "own_host", "other_hosts": ["10.0.0.2"]})", 204, ""},
+           {"GET", "/healthz", "", 500, ""},
+           {"PUT", "/control/ailments/c", R"({"symptom": "error", "survives_restart": true})", 204, ""},
+           {"POST", "/control/exit", "", 200, ""}};
+  run_steps();
+  ASSERT_FALSE(first->alive());
+  start("n1", "workload", {"--ailments-file=/kept.json"});
+  steps = {{"GET", "/healthz", "", 500, ""}, {"DELETE", "/control/ailments/c", "", 204, ""}, {"GET", "/healthz", "", 200, ""}};
+  run_steps();
+}
+
 TEST_F(WorkloadTest, EndsWithTheCodeAskedForOrGracefully) {
   auto asked = start("n1", "workload")->shared_from_this();
   world_.run_until(world_.now() + 1s);

@@ -52,6 +52,15 @@ Task<void> require_answer_through_api(runtime::Runtime& runtime, workload::Quest
 
 std::string told(Origin from) { return from == Origin::pod ? ", from a pod" : ""; }
 
+/// Gives the pods a volume in which a fault outlasts their containers.
+void let_ailments_survive(Json& object) {
+  if (!object["spec"].contains("template")) return;
+  Json& pod = object["spec"]["template"]["spec"];
+  pod["volumes"].push_back({{"name", "ailments"}, {"emptyDir", Json::object()}});
+  pod["containers"][0]["volumeMounts"].push_back({{"name", "ailments"}, {"mountPath", "/ailments"}});
+  pod["containers"][0]["args"].push_back("--ailments-file=/ailments/kept.json");
+}
+
 }  // namespace
 
 RunningWorkload::RunningWorkload(runtime::Runtime& runtime, history::Recorder& recorder, Instant start, const RunPlan& plan, const cluster::ClusterAssets& assets,
@@ -60,6 +69,7 @@ RunningWorkload::RunningWorkload(runtime::Runtime& runtime, history::Recorder& r
 
 Task<Result<void>> RunningWorkload::create() {
   std::vector<Json> objects = workload_objects(plan_.scenario.workload, plan_.timers, plan_.workload_namespace, plan_.workload_image, plan_.workload_cpu_milli);
+  if (std::ranges::any_of(plan_.scenario.faults, [](const Fault& fault) { return fault.settings.flag("survives_restart"); })) std::ranges::for_each(objects, let_ailments_survive);
   if (const auto arguments = client_pod_arguments(plan_.scenario); !arguments.empty()) {
     const std::string& node = safest_nodes_first(assets_.plan, plan_.scenario.blast_radius).front()->name;
     for (Json& object : client_pod_objects(arguments, node, plan_.timers, plan_.workload_namespace, plan_.workload_image)) objects.push_back(std::move(object));
@@ -118,6 +128,7 @@ std::vector<runtime::Endpoint> RunningWorkload::service_entries(const std::strin
   for (const cluster::NodePlan* node : safest_nodes_first(assets_.plan, plan_.scenario.blast_radius)) {
     if (!plan_.options.existing || !plan_.options.existing->nodes_without_access.contains(node->name)) entries.push_back(runtime::Endpoint{node->address, node_ports_.at(service)});
   }
+  for (const std::string& alias : assets_.api_aliases) entries.push_back(runtime::Endpoint{alias, node_ports_.at(service)});
   return entries;
 }
 

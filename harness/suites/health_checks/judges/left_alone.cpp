@@ -1,0 +1,49 @@
+// What must never be recreated: a container that works, one in recovery, and any under the strategy none (H4, H7, H11).
+#include "harness/suites/health_checks/story.hpp"
+
+namespace skidpad::suites::health_checks {
+namespace {
+
+void check_cause(const CheckStory& check, const Replacement& replacement, Findings& found) {
+  const MemberStory& member = *replacement.member;
+  const Interval lately{replacement.decided.begin - watch_jitter, replacement.decided.end};
+  const auto accuse = [&](std::string_view rule, const std::string& why) { found.within(member.charge(rule, lately.begin), lately, member.title() + " was recreated " + why); };
+  if (check.spec.where([](const CheckSeen& it) { return it.strategy == "none"; }).covers({lately.begin, lately.end + watch_jitter})) accuse("strategy_none", "although the strategy is none");
+  if (member.seen.where(&MemberSeen::marked).covers({lately.begin, lately.end + watch_jitter}) || (replacement.number != 0 && !member.status.at(lately.end).recovery.empty())) accuse("in_recovery", "during its recovery");
+  if (replacement.number != 0 && !member.in_state("unhealthy").touches(lately)) accuse("not_unhealthy", "although its state was " + member.status.at(lately.end).state);
+  if (!replacement.was_carried_out()) return;
+  const Times failed = check.may_count_as_down(member);
+  if (member.answers.changes.empty()) accuse("unexplained", "although skidpad never reached its port " + std::to_string(check.spec.at(lately.end).port) + ", and no fault explains a failure");
+  else if (!failed.touches(lately)) accuse(replacement.deletes_pod ? "working_pod_moved" : "working", "although it answered skidpad's own probes");
+}
+
+void check_kills(const Story& story, const MemberStory& member, Findings& found) {
+  for (const Duration time : member.seen.changes_of(&MemberSeen::killed)) {
+    const std::string& killed = member.seen.at(time).killed;
+    const auto accounts_for_it = [&](const CheckStory* check) { return std::ranges::any_of(check->replacements, [&](const Replacement& it) { return it.instance == killed && it.was_carried_out(); }); };
+    if (killed.empty() || member.seen.at(time - 1ns).instance != killed || std::ranges::any_of(story.checks_with(member), accounts_for_it)) continue;
+    found.at(member.charge("killed", time), time, member.title() + " was killed, and no replacement accounts for it");
+  }
+}
+
+Findings judge_left_alone(const Observed& run) {
+  const Story story(run);
+  Findings found;
+  for (const auto& [key, check] : story.checks) {
+    for (const Replacement& replacement : check.replacements) check_cause(check, replacement, found);
+    for (const auto& [name, member] : check.members) check_kills(story, member, found);
+  }
+  return story.conclude(found, counted(story.replacement_count(), "replacement") + ", none without cause");
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::healthy_left_alone{
+    .name = "healthy_left_alone",
+    .claim = "No container was recreated while it worked, while it was in recovery, or under the strategy none",
+    .when = "there is a HealthCheck",
+    .details = "Compares each replacement, also those that agents made while the API was away, with `health_probe`. A container that SIGKILL ends outside a replacement is a violation too, unless it has a liveness or startup probe.",
+    .requestable = true,
+    .judge = judge_left_alone};
+
+}  // namespace skidpad::suites::health_checks

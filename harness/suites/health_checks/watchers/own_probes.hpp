@@ -1,0 +1,45 @@
+/// @file own_probes.hpp
+/// The harness asks each member its check's question by itself, and each agent whether it is there.
+/// Limits: about 200 probes a second in all. What listens only on its host's loopback is out of reach, unless the API server forwards to it.
+#pragma once
+
+#include "harness/scenario/run_context.hpp"
+#include "harness/suites/health_checks/events.hpp"
+#include "harness/suites/health_checks/pod_port.hpp"
+
+namespace skidpad::suites::health_checks {
+
+struct ProbeOrder {
+  PortPlace place;
+  std::string request_line;  ///< "GET /healthz"; "" only connects
+  Duration every{}, timeout{};
+  bool may_be_hidden = false;  ///< failures say nothing until it has answered once
+  bool operator==(const ProbeOrder&) const = default;
+};
+
+class OwnProbes {
+ public:
+  explicit OwnProbes(scenario::RunContext& run) : run_(run) {}
+
+  /// From now on exactly these run, by subject.
+  void keep(const std::map<std::string, ProbeOrder>& orders);
+  /// As in ProbeAnswer.
+  std::string result_of(const std::string& subject) const;
+
+ private:
+  struct Probe {
+    std::string subject;
+    ProbeOrder order;
+    std::string result{};
+    Duration sent{};  ///< of the last that has a result
+    bool is_wanted = true;
+  };
+
+  runtime::Task<void> repeat(std::shared_ptr<Probe> probe);
+  void note(Probe& probe, std::string result, Duration sent);
+
+  scenario::RunContext& run_;
+  std::map<std::string, std::shared_ptr<Probe>> probes_;
+};
+
+}  // namespace skidpad::suites::health_checks

@@ -2,6 +2,7 @@
 #include <cctype>
 
 #include "harness/check/describe.hpp"
+#include "harness/history/template_account.hpp"
 #include "reports/escape.hpp"
 #include "reports/html_parts.hpp"
 #include "reports/own_controllers.hpp"
@@ -199,6 +200,13 @@ std::string pair_table(const std::string& caption, const std::vector<std::pair<s
   return rows.empty() ? "" : "<table><thead><tr><th scope=\"col\" colspan=\"2\">" + escape(caption) + "</th></tr></thead><tbody>" + rows + "</tbody></table>";
 }
 
+std::string template_tables(const history::Header& header) {
+  if (header.blueprint.is_null()) return "";
+  history::TemplateAccount account = history::account_of_template(header.blueprint);
+  account.answers.emplace(account.answers.begin(), "Version", account.headline);
+  return pair_table("Template and answers", account.answers) + pair_table("Template: what was not tested", account.untested);
+}
+
 std::string configuration(const history::Header& header) {
   std::vector<std::pair<std::string, std::string>> versions(header.versions.begin(), header.versions.end());
   versions.emplace_back("skidpad", header.skidpad_version);
@@ -212,7 +220,7 @@ std::string configuration(const history::Header& header) {
   for (const auto& [component, binary] : header.binaries) {
     binaries.emplace_back(component + ": " + binary.owner, binary.version + ", " + binary.path + ", sha256 " + binary.sha256.substr(0, 12));
   }
-  return "<div class=\"columns\"><div>" + pair_table("Versions", versions) + "</div><div>" + pair_table("Topology", topology) + "</div></div>" + pair_table("Component: whose binary", binaries) + pair_table("Your files", files) +
+  return "<div class=\"columns\"><div>" + pair_table("Versions", versions) + "</div><div>" + pair_table("Topology", topology) + "</div></div>" + pair_table("Component: whose binary", binaries) + pair_table("Your files", files) + template_tables(header) +
          pair_table("Images: what ran in their place", {header.images.begin(), header.images.end()}) + "<details class=\"rest\"><summary>All timers</summary><div class=\"columns\"><div>" +
          pair_table("Timer", {timers.begin(), timers.begin() + static_cast<std::ptrdiff_t>(half)}) + "</div><div>" + pair_table("Timer", {timers.begin() + static_cast<std::ptrdiff_t>(half), timers.end()}) + "</div></div></details>";
 }

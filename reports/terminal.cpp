@@ -1,4 +1,5 @@
 #include "harness/check/describe.hpp"
+#include "harness/history/template_account.hpp"
 #include "reports/escape.hpp"
 #include "reports/own_controllers.hpp"
 #include "reports/reports.hpp"
@@ -142,6 +143,9 @@ std::string terminal_table(const history::RunRecord& record, const check::Judgem
   }
   text += "\n";
   for (const auto& [pattern, what] : header.images) text += "image    " + printable(pattern) + ": " + printable(what) + "\n";
+  const history::TemplateAccount account = history::account_of_template(header.blueprint);
+  if (!account.headline.empty()) text += "template " + printable(account.headline) + "\n";
+  if (!account.untested.empty()) text += "untested " + printable(account.untested_summary) + "; the report has the list\n";
   if (!header.repeat_command.empty()) text += "repeat   " + printable(header.repeat_command) + "\n";
   if (!presentation.directory.empty()) text += "report   " + printable(presentation.directory) + "/report.html\n";
   return text;

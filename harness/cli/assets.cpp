@@ -230,6 +230,8 @@ std::string sha256_of_file(const std::string& path) {
   return text;
 }
 
+std::set<std::string> ask_help_flags(const std::string& path) { return cluster::flags_in_help(run_and_read(path, "--help", version_wait_max).text); }
+
 Assets find_assets(const AssetOptions& options, std::chrono::milliseconds wait_max) {
   if (!options.release.empty() && !cluster::parse_version(options.release)) {
     throw UsageError("--release: \"" + options.release + "\" is not a version; expected one such as " + std::string(release_default));

@@ -71,6 +71,8 @@ runtime::Result<cluster::ComponentVersion> try_version(const std::string& compon
 /// Asks a binary for its version: what `PATH --version` prints, read as the component would say it. Throws UsageError.
 /// @param option  named in errors: "--component"
 cluster::ComponentVersion ask_version(const std::string& option, const std::string& component, const std::string& path, std::chrono::milliseconds wait_max);
+/// Those that `PATH --help` lists.
+std::set<std::string> ask_help_flags(const std::string& path);
 /// In hexadecimal; "" if the file cannot be read.
 std::string sha256_of_file(const std::string& path);
 

@@ -9,6 +9,7 @@
 
 #include "harness/bundle/bundle.hpp"
 #include "harness/bundle/difference.hpp"
+#include "harness/cli/chosen_template.hpp"
 #include "harness/cluster/own_controller.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
@@ -56,6 +57,7 @@ void take_over_flags(const history::Header& header, RunCommand& run) {
     const std::string& word = words[i];
     std::string value;
     if (word.starts_with("--driver=") || word.starts_with("--seed=")) continue;
+    if (run.recorded_template && (word.starts_with("--template=") || word.starts_with("--answer=") || word.starts_with("--service-image="))) continue;
     if (takes(word, "--profile=", value)) run.profile = scenario::profile_named(value);
     else if (takes(word, "--release=", run.assets.release) || takes(word, "--to=", run.upgrade_to)) continue;
     else if (takes(word, "--isolation=", value) && (value == "loopback" || value == "namespaces")) run.isolation = value;
@@ -70,6 +72,10 @@ RunCommand run_of(const bundle::Bundle& bundle, const ReplayCommand& command) {
   run.seed = bundle.header.seed;
   run.assets = command.assets;
   run.quiet = command.quiet;
+  run.recorded_template = recorded_blueprint(bundle.header, command.file);
+  if (run.recorded_template && run.recorded_template->is_run() && run.driver != DriverName::sim && command.files.empty()) {
+    throw UsageError(command.file + ": its template gives flags to programs on this machine; expected --files DIR with any folder, if you trust the bundle, or --driver sim");
+  }
   take_over_flags(bundle.header, run);
   if (run.driver == DriverName::sim) run.isolation = "auto";
   return run;

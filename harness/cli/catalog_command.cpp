@@ -8,6 +8,7 @@
 #include "harness/catalog/source.hpp"
 #include "harness/cli/catalog_copy.hpp"
 #include "harness/cli/catalog_report.hpp"
+#include "harness/cli/chosen_template.hpp"
 #include "harness/cli/scratch_folder.hpp"
 #include "harness/runtime/plain_text.hpp"
 #include "harness/runtime/printable.hpp"
@@ -113,6 +114,13 @@ void print_file(const std::string& text) {
 
 }  // namespace
 
+catalog::Answers read_answers(const TemplateInputs& inputs) {
+  catalog::Answers given;
+  if (!inputs.answers_file.empty()) read_answers_file(inputs.answers_file, given);
+  for (const std::string& answer : inputs.answers) add_answer(given, "--answer", answer);
+  return given;
+}
+
 int list_templates(const TemplateCommand& command) {
   const catalog::Catalog read = open_catalog(command.source, command.branch);
   return command.subject.empty() ? print_templates(read, std::cout) : print_versions(find(read, command.subject), std::cout);
@@ -128,9 +136,7 @@ int check_templates(const TemplateCommand& command) { return print_problems(open
 int render_template(const TemplateCommand& command) {
   const catalog::Catalog read = open_catalog(command.source, command.branch);
   const catalog::TemplateVersion& version = find_version(read, command.subject);
-  catalog::Answers given;
-  if (!command.answers_file.empty()) read_answers_file(command.answers_file, given);
-  for (const std::string& answer : command.answers) add_answer(given, "--answer", answer);
+  catalog::Answers given = read_answers({command.answers, command.answers_file});
   catalog::Problems problems = version.problems;
   const catalog::Answers answers = catalog::complete_answers(version.questions, std::move(given), problems);
   if (catalog::has_errors(problems)) return refuse(problems);

@@ -20,12 +20,16 @@ void add_up(const Commands& commands) {
   command.footer("The command prints a line that sets KUBECONFIG. The cluster keeps running until `skidpad down`.");
   add_cluster_name(command, values.name);
   command.add_option_function<std::string>("--driver", [](const std::string&) {}, "Where the cluster runs. Default: process, which is the only choice.")->check(one_of({"process"}));
-  add_choice<cluster::TopologyType>(command, "--topology", values.topology, "Layout of the cluster: a single node, etcd and the control plane on the same nodes, or each on its own nodes. Default: overlapping-planes.");
+  add_choice<cluster::TopologyType>(command, "--topology", values.topology, "Layout of the cluster: a single node, etcd and the control plane on the same nodes, or each on its own nodes. Default: overlapping-planes.")
+      ->each([&is_default = values.is_default_topology](const std::string&) { is_default = false; });
   add_choice<scenario::Hosting>(command, "--hosting", values.hosting, "Whether the control plane runs as static pods or as workloads of the cluster itself. Default: static_pods.");
   add_value(command, "--workers N", values.workers, "Number of worker nodes in addition to the control plane, up to 200. Default: 2.")->check(CLI::Range(0, 200));
   command.add_option("--profile", values.profile, "Timer profile of the cluster. Default: fast, or eased with real Kubernetes binaries.")->check(CLI::Validator("{fast,eased,kubernetes}"));
   command.add_flag_callback("--no-healer", [&healer = values.healer] { healer = false; }, "Do not run the node healer.");
+  command.add_flag("--health-checks", values.health_checks, "Run the health checker and its agents, for HealthCheck and ScalePolicy objects.");
   add_own_controller(command, values.own_controller);
+  add_value(command, "--template DIR", values.template_folder, "Make the cluster from this version of a catalog template.");
+  add_template_inputs(command, values.template_inputs);
   add_value(command, "--catalog SOURCE", values.catalog, "Offer the cluster the versions in this catalog: a directory, a git repository or a URL.");
   add_value(command, "--catalog-branch NAME", values.catalog_branch, "Branch of the catalog's git repository. Default: its default branch.");
   add_assets(command, values.assets);

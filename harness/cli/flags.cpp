@@ -37,6 +37,12 @@ void add_quiet(CLI::App& command, bool& quiet) { command.add_flag("--quiet", qui
 
 void add_verbose(CLI::App& command, bool& verbose) { command.add_flag("--verbose", verbose, "List every guarantee and every waived violation."); }
 
+void add_template_inputs(CLI::App& command, TemplateInputs& inputs) {
+  add_value(command, "--answers FILE", inputs.answers_file, "Answers to the template's questions, as YAML, JSON or KEY=VALUE lines. Default: the template's default answers.");
+  add_value(command, "--answer KEY=VALUE", inputs.answers, "Answer to one question. Overrides --answers.")->allow_extra_args(false);
+  add_value(command, "--service-image PATTERN=FILE", inputs.images, "Program or image archive that runs for the template's services with this image. Default: a stand-in.")->allow_extra_args(false);
+}
+
 void add_isolation(CLI::App& command, std::string& isolation) {
   command.add_option("--isolation", isolation, "How the process driver separates nodes: with Linux namespaces, or only by loopback addresses. Default: auto, which uses namespaces if this host allows them.")
       ->check(one_of({"auto", "namespaces", "loopback"}));

@@ -11,6 +11,7 @@
 
 #include "harness/cli/assets.hpp"
 #include "harness/cli/installation.hpp"
+#include "harness/cli/template_inputs.hpp"
 
 namespace skidpad::cli {
 
@@ -94,6 +95,7 @@ void add_seed(CLI::App& command, std::uint64_t& seed);
 void add_quiet(CLI::App& command, bool& quiet);
 void add_verbose(CLI::App& command, bool& verbose);
 void add_isolation(CLI::App& command, std::string& isolation);
+void add_template_inputs(CLI::App& command, TemplateInputs& inputs);
 void add_own_controller(CLI::App& command, std::string& own_controller);
 void add_assets(CLI::App& command, AssetOptions& assets);
 

@@ -31,6 +31,7 @@ void check_run_directories(const RunCommand& command, const std::vector<RunPlan>
 }
 
 int run_as_asked(const Installation& installation, RunCommand command) {
+  require_template(command.subject, command.template_inputs);
   if (command.adopt.names_kubeconfig() && command.driver != DriverName::remote) throw UsageError("--kubeconfig, --context: need --driver=remote");
   if (command.adopt.names_kubeconfig() && command.scenarios.empty()) command.scenarios = {"worker-drained"};
   command.adopt = with_fixed_context(command.adopt);

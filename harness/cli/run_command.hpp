@@ -8,6 +8,7 @@
 
 #include "harness/cli/adopt_command.hpp"
 #include "harness/cli/assets.hpp"
+#include "harness/cli/template_inputs.hpp"
 #include "harness/scenario/scenario.hpp"
 
 namespace skidpad::cli {
@@ -27,6 +28,9 @@ struct RunCommand {
   runtime::LogLevel log_level = runtime::LogLevel::warning;  ///< of simulated programs
   bool interrupt_each_step = false;     ///< of an upgrade; see interrupted_upgrades.hpp
   std::string subject;                  ///< --template: folder of the version that the runs are evidence for; "" = none
+  std::string from_template;            ///< --from-template: folder of the version from which the cluster upgrades to the subject; "" = none
+  TemplateInputs template_inputs;
+  std::shared_ptr<const catalog::Blueprint> recorded_template;  ///< of a run that is replayed, in the place of a folder
   std::string sign_with;                ///< private key for what was recorded; "" = not signed
   bool dry_run = false;
   bool quiet = false;

@@ -47,7 +47,9 @@ void add_run(const Commands& commands) {
   add_value(command, "--from VERSION", values.assets.release, "Release that an upgrade scenario starts from. Same as --release.");
   add_value(command, "--to VERSION", values.upgrade_to, "Release that an upgrade scenario goes to: a version, next_patch, next_minor, or a deliberately broken release such as never_ready. Default: the scenario's.");
   command.add_flag("--interrupt-each-step", values.interrupt_each_step, "Repeat an upgrade scenario with every kind of interruption at every step, and write one report of all runs.");
-  add_value(command, "--template DIR", values.subject, "Record the run as evidence for this version of a catalog template. See `skidpad gate`.");
+  add_value(command, "--template DIR", values.subject, "Make the cluster from this version of a catalog template, and record the run as evidence for it. See `skidpad gate`.");
+  add_value(command, "--from-template DIR", values.from_template, "For the scenario template-upgrade: start from this version, and upgrade to that of --template.");
+  add_template_inputs(command, values.template_inputs);
   add_value(command, "--sign-with FILE", values.sign_with, "Sign the recorded files with this private key when the run ends.");
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "harness/catalog/next_blueprint.hpp"
 #include "harness/cli/kind_releases.hpp"
 #include "harness/cli/own_images.hpp"
 #include "harness/cli/own_program.hpp"
@@ -10,9 +11,11 @@
 #include "harness/cluster/own_controller.hpp"
 #include "harness/gate/files.hpp"
 #include "harness/machines/node_command.hpp"
+#include "harness/runtime/real/real_disk.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/own_program.hpp"
+#include "harness/scenario/template_upgrade.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/writer.hpp"
 
@@ -26,8 +29,23 @@ using scenario::RunPlan;
 Proof read_proof(const RunCommand& command) {
   Proof proof;
   if (!command.subject.empty()) proof.subject = gate::read_template(command.subject);
+  if (!command.from_template.empty() && !proof.subject) throw UsageError("--from-template: needs --template, the version to upgrade to");
+  if (!command.from_template.empty()) proof.origin = gate::read_template(command.from_template, "--from-template");
   if (!command.sign_with.empty()) proof.key = signing_key(command.sign_with, "--sign-with");
   return proof;
+}
+
+/// Each version gets the answers that it asks for. One that neither asks for is refused.
+void choose_both_versions(const RunCommand& command, Binaries& binaries) {
+  const catalog::Answers answers = read_answers(command.template_inputs);
+  runtime::RealDisk disk;
+  scenario::TemplateUpgrade upgrade{catalog::read_version_files(disk, fs::canonical(command.subject), {.folder = command.subject})};
+  upgrade.answers = answers_for(upgrade.version, answers);
+  for (const auto& [name, path] : binaries.proof.subject->files) upgrade.files[name] = gate::read_bytes(path);
+  catalog::Answers first = answers_for(catalog::read_version_files(disk, fs::canonical(command.from_template), {}), answers);
+  std::ranges::copy_if(answers, std::inserter(first, first.end()), [&upgrade](const auto& answer) { return !upgrade.answers.contains(answer.first); });
+  binaries.made_from.emplace(command.from_template, std::move(first));
+  binaries.template_upgrade = std::make_shared<scenario::TemplateUpgrade>(std::move(upgrade));
 }
 
 bool upgrades(const scenario::Scenario& scenario) { return scenario.controllers.runs("version_operator"); }
@@ -52,6 +70,28 @@ std::string flags_of(const AdoptOptions& adopt) {
   return flags;
 }
 
+void choose_blueprint(const Binaries& binaries, const RunCommand& command, scenario::Scenario& wanted, scenario::RunOptions& options) {
+  options.blueprint = command.recorded_template;
+  if (!binaries.made_from) return;
+  add_images(command.template_inputs, wanted);
+  if (!command.template_inputs.images.empty()) options.scenario_text = scenario::write_short_scenario(wanted);
+  options.blueprint = binaries.made_from->blueprint(binaries.assets, wanted.images);
+  options.more_flags += " --template=" + machines::shell_quoted(fs::absolute(command.subject).string());
+  catalog::Blueprint answered = *options.blueprint;
+  if (const auto upgrade = options.template_upgrade = binaries.template_upgrade) {
+    options.more_flags += " --from-template=" + machines::shell_quoted(fs::absolute(command.from_template).string());
+    catalog::Blueprint next = next_blueprint(answered, upgrade->version, upgrade->answers, {});
+    answered.answers.merge(next.answers);
+    answered.given.merge(next.given);
+  }
+  for (const std::string& answer : answer_arguments(answered)) options.more_flags += " " + machines::shell_quoted(answer);
+  for (const std::string& image : command.template_inputs.images) {
+    const std::string pattern = image.substr(0, image.find('='));
+    const scenario::ImageSource& source = wanted.images.at(pattern);
+    options.more_flags += " " + machines::shell_quoted("--service-image=" + pattern + "=" + source.program.value_or(source.archive.value_or("stand_in")));
+  }
+}
+
 /// What a cluster that was there runs.
 std::map<std::string, history::Binary> binaries_of(const cluster::ExistingCluster& existing) {
   std::map<std::string, history::Binary> binaries;
@@ -63,7 +103,7 @@ std::map<std::string, history::Binary> binaries_of(const cluster::ExistingCluste
 
 history::Purpose Proof::purpose_of(const RunPlan& plan) const {
   const std::string scenario = gate::read_bytes(plan.options.scenario_file);
-  return {subject->name, subject->digest, runtime::to_hex(runtime::sha256(scenario)), runtime::format_rfc3339(wall_now())};
+  return {subject->name, subject->digest, runtime::to_hex(runtime::sha256(scenario)), runtime::format_rfc3339(wall_now()), origin ? plan.options.blueprint->version : "", origin ? origin->digest : ""};
 }
 
 Binaries find_binaries(const Installation& installation, const RunCommand& command) {
@@ -72,7 +112,9 @@ Binaries find_binaries(const Installation& installation, const RunCommand& comma
   }
   Binaries binaries;
   binaries.proof = read_proof(command);
-  binaries.assets = find_assets(command.assets);
+  if (binaries.proof.origin) choose_both_versions(command, binaries);
+  else if (!command.subject.empty()) binaries.made_from.emplace(command.subject, command.template_inputs);
+  binaries.assets = find_assets(binaries.made_from ? binaries.made_from->with_release(command.assets) : command.assets);
   binaries.programs = programs_of(installation);
   if (command.driver != DriverName::process) return binaries;
   try {
@@ -143,9 +185,9 @@ RunPlan plan_of(const Installation& installation, const Binaries& binaries, cons
     options.binaries = binaries_of(*existing);
     options.more_flags += flags_of(command.adopt);
   }
-  if (!command.subject.empty()) options.more_flags += " --template=" + machines::shell_quoted(fs::absolute(command.subject).string());
   options.scenario_file = wanted.file;
   options.scenario_text = scenario::read_scenario_file(wanted.file);
+  choose_blueprint(binaries, command, wanted.scenario, options);
   if (const auto* own = scenario::own_controller_of(wanted.scenario)) {
     if (!command.own_controller.empty()) options.more_flags += " --own-controller=" + machines::shell_quoted(own->text(cluster::command_key));
     options.scenario_text = scenario::write_short_scenario(wanted.scenario);  // with the folder, which the text leaves to the place of its file

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/cli/chosen_template.hpp"
 #include "harness/cli/run_command.hpp"
 #include "harness/cli/signing.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
@@ -32,6 +33,7 @@ class ProcessDriverUnavailable : public std::runtime_error {
 /// What runs are to prove, and who says so. Read before the first cluster is touched.
 struct Proof {
   std::optional<gate::Template> subject;
+  std::optional<gate::Template> origin;  ///< from which the cluster upgrades to it
   std::optional<gate::PrivateKey> key;
 
   history::Purpose purpose_of(const scenario::RunPlan& plan) const;
@@ -45,6 +47,8 @@ struct Binaries {
   std::vector<cluster::KubernetesRelease> releases;  ///< to upgrade to; none: ours stand for any
   std::string why_no_upgrade;                        ///< set if the first release lacks a program, as those of setup-envtest do
   Proof proof;
+  std::optional<ChosenTemplate> made_from;           ///< the template that describes the clusters
+  std::shared_ptr<const scenario::TemplateUpgrade> template_upgrade;
 };
 
 /// The simulator runs none of them. Throws ProcessDriverUnavailable if the host's etcd does not start.

@@ -4,11 +4,13 @@
 
 #include "harness/check/describe.hpp"
 #include "harness/check/judge.hpp"
+#include "harness/cli/chosen_template.hpp"
 #include "harness/cli/explore_command.hpp"
 #include "harness/cli/stop_signals.hpp"
 #include "harness/cli/trial_home.hpp"
 #include "harness/explore/shrinker.hpp"
 #include "harness/history/run_directory.hpp"
+#include "harness/machines/node_command.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/finder.hpp"
@@ -110,6 +112,10 @@ int shrink_run(const Installation& installation, const ShrinkCommand& command) {
   const std::string out = command.out.empty() ? fs::path(command.directory + "/").lexically_normal().parent_path().string() + "-small" : command.out;
   TrialHome home = home_of(installation, header, command.directory, out);
   home.trial.seed = header.seed;
+  home.trial.blueprint = recorded_blueprint(header, command.directory);
+  for (const std::string& word : machines::words_of_line(header.repeat_command)) {
+    if (word.starts_with("--template=") || word.starts_with("--answer=")) home.trial.template_flags += " " + machines::shell_quoted(word);
+  }
   const std::string kept = command.directory + "/" + history::file_name::scenario;
   const Scenario failing = fs::exists(kept) ? load_kept_scenario(kept, header) : scenario::load_scenario(scenario::follow_move(header.scenario_file));
   make_findings_folder(out);

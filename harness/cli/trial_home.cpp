@@ -43,7 +43,7 @@ TrialHome on_processes(const Installation& installation, std::optional<scenario:
 std::string TrialHome::repeat_command(const Installation& installation, const std::string& file, std::uint64_t seed) const {
   std::string command = runtime::shell_quoted(installation.command) + " run " + runtime::shell_quoted(file) + " --seed=" + std::to_string(seed);
   for (const std::string& argument : arguments) command += " " + runtime::shell_quoted(argument);
-  return command;
+  return command + trial.template_flags;
 }
 
 std::string calls_left(std::size_t calls, std::size_t at_first) {

@@ -9,12 +9,17 @@
 #include "harness/check/describe.hpp"
 #include "harness/cli/catalog_copy.hpp"
 #include "harness/cli/doctor.hpp"
+#include "harness/cli/own_images.hpp"
 #include "harness/cli/own_program.hpp"
 #include "harness/cli/releases.hpp"
+#include "harness/cli/up_template.hpp"
+#include "harness/client/kubernetes/cluster_topology.hpp"
+#include "harness/client/machines/configuration.hpp"
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/cluster_maker.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/cluster/own_controller.hpp"
+#include "harness/cluster/templated_cluster.hpp"
 #include "harness/driver/process/host_features.hpp"
 #include "harness/driver/process/package_advice.hpp"
 #include "harness/driver/process/sweep.hpp"
@@ -59,8 +64,10 @@ cluster::ClusterSpec spec_of(const UpCommand& command, const Assets& assets) {
   spec.self_hosted = command.hosting == scenario::Hosting::self_hosted;
   spec.worker_count = command.workers;
   spec.release = assets.release;
+  if (command.health_checks) spec.controllers["health_checker"] = language::default_settings(cluster::find_addon("health-checker")->keys);
   if (command.healer && command.own_controller.empty()) spec.controllers["node_healer"] = language::default_settings(cluster::find_addon("node-healer")->keys);
   spec.controllers["version_operator"] = language::default_settings(cluster::find_addon("version-operator")->keys);
+  spec.controllers["version_operator"].set("manages_objects", true);
   if (!command.catalog.empty()) spec.controllers["catalog"].set(cluster::catalog_source_setting, command.catalog);
   const std::string profile = profile_of(assets, command.profile, "fast");
   if (!history::timers_by_name(profile, spec.timers)) {
@@ -147,6 +154,7 @@ Task<void> make(ProcessDriver& driver, cluster::ClusterSpec spec, std::string ku
     std::cerr << "  " << step << " ready after " << check::describe(runtime.now() - begun) << std::endl;
   };
   result = co_await cluster::make_cluster(runtime, driver.machines(), admin, assets, std::move(options));
+  if (result && spec.blueprint) result = co_await cluster::create_template_objects(admin, *spec.blueprint);
 }
 
 }  // namespace
@@ -163,10 +171,18 @@ int up(const Installation& installation, const UpCommand& asked) {
   if (driver::process::read_supervisor_state(directory)) {
     throw UsageError("a cluster named " + command.name + " is already up; expected another --name, or first: skidpad down --name=" + command.name);
   }
+  require_template(command.template_folder, command.template_inputs);
+  std::optional<ChosenTemplate> chosen;
+  if (!command.template_folder.empty()) command.assets = chosen.emplace(command.template_folder, command.template_inputs).with_release(command.assets);
+  scenario::Scenario own_images;
+  add_images(command.template_inputs, own_images);
+  if (const std::string missing = missing_oci_runtime(own_images); !missing.empty()) throw std::runtime_error(missing);
   const Assets assets = find_assets(command.assets);
   const CatalogCopy copy(directory);
   const catalog::Catalog offered = command.catalog.empty() ? catalog::Catalog() : open_catalog(command, copy);
   cluster::ClusterSpec spec = spec_of(command, assets);
+  if (chosen) take_template(*chosen, command, assets, own_images.images, spec);
+  if (!own_images.images.empty()) spec.for_applications = true;
   driver::process::Programs programs = programs_of(installation);
   if (programs.components.at("etcd").executable.empty() && !assets.components.contains("etcd")) {
     throw std::runtime_error("etcd is missing; fix: " + driver::process::install_advice("etcd"));
@@ -193,6 +209,7 @@ int up(const Installation& installation, const UpCommand& asked) {
     throw std::runtime_error("without network namespaces all machines share one 127.0.0.1, and several control-plane nodes do not come up; " +
                              (why_not_isolated.empty() ? "fix: leave out --isolation" : why_not_isolated) + "; or: skidpad up --topology=standalone");
   }
+  if (isolated && !spec.self_hosted) spec.controllers.try_emplace("plane_mover");
   const bool is_copied = command.catalog == copy.folder();
   if (!command.catalog.empty()) programs.watched_paths.push_back(is_copied ? copy.directory() : command.catalog);
   driver::process::sweep_abandoned();
@@ -202,6 +219,7 @@ int up(const Installation& installation, const UpCommand& asked) {
   fs::create_directories(directory);
   driver::process::ProcessDriverOptions options;
   options.programs = std::move(programs);
+  install_own_images(own_images, options);
   options.state_directory = directory;
   options.isolation = command.isolation;
   options.provisioning_delay = runtime::Duration::zero();
@@ -242,6 +260,7 @@ int up(const Installation& installation, const UpCommand& asked) {
     copy.remove();
     throw;
   }
+  keep_template(spec, directory);
   // Last: reading every program for its hash would be part of the start.
   std::ofstream(directory + "/" + binaries_file) << history::to_json(binaries_of(used, spec.release)).dump(2) << "\n";
   if (find_on_path("kubectl").empty()) std::cerr << "limit: kubectl is not on PATH; fix: " << driver::process::install_advice("kubectl") << std::endl;
@@ -261,15 +280,26 @@ Task<void> tell_machines(ProcessDriver& driver, int& code) {
   }
   std::printf("%-24s %-14s %-12s %s\n", "MACHINE", "ADDRESS", "STATE", "ROLE");
   for (const auto& machine : machines.value()) {
-    const auto role = machine.spec.labels.find("role");
+    std::string role = label_of(machine, "role");
+    if (role != "etcd" && is_marked(machine, "etcd")) role += ",etcd";
     std::printf("%-24s %-14s %-12s %s\n", machine.spec.name.c_str(), machine.spec.address.c_str(),
-                std::string(client::machines::name(machine.state)).c_str(), role == machine.spec.labels.end() ? "" : role->second.c_str());
+                std::string(client::machines::name(machine.state)).c_str(), role.c_str());
   }
 }
 
 }  // namespace
 
 namespace {
+
+/// Nothing for a cluster whose planes cannot move.
+void tell_topology(const client::Kubeconfig& config) {
+  const auto object = driver::rest_get(config, "/apis/skidpad.dev/v1/clustertopologies/" + std::string(client::cluster_topology_name), 5s);
+  if (!object) return;
+  const auto text = [&object](const char* part, const char* field) { return runtime::printable(runtime::text_at(object.value(), {part, field})); };
+  const bool is_answered = runtime::find(object.value(), {"status", "observedGeneration"}) == runtime::find(object.value(), {"metadata", "generation"});
+  const std::string message = text("status", "message"), state = text("status", "phase") + (message.empty() ? "" : ", " + message);
+  std::printf("topology %s: %s\n", text("spec", "type").c_str(), is_answered ? state.c_str() : "requested");
+}
 
 /// The nodes as a user of the kubeconfig sees them.
 int tell_nodes(const std::string& kubeconfig_path) {
@@ -286,6 +316,7 @@ int tell_nodes(const std::string& kubeconfig_path) {
     std::cerr << "error: " << runtime::printable(nodes.error().message) << std::endl;
     return 1;
   }
+  tell_topology(config.value());
   std::printf("%-24s %-10s %s\n", "NODE", "READY", "VERSION");
   int code = 0;
   for (const Json& node : runtime::list_at(nodes.value(), {"items"})) {

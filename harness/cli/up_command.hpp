@@ -5,6 +5,7 @@
 #include <string>
 
 #include "harness/cli/assets.hpp"
+#include "harness/cli/template_inputs.hpp"
 #include "harness/cluster/cluster_plan.hpp"
 #include "harness/scenario/scenario.hpp"
 
@@ -19,9 +20,13 @@ struct UpCommand {
   std::string isolation = "auto";
   std::string profile;   ///< "" = fast; eased with real binaries; kubernetes with hollow nodes
   bool healer = true;
+  bool health_checks = false;
   std::string own_controller;  ///< a command that takes its place; "" = none
   std::string catalog;   ///< whose versions the cluster is offered; "": none
   std::string catalog_branch;
+  std::string template_folder;  ///< of the version that describes the cluster; "": none
+  TemplateInputs template_inputs;
+  bool is_default_topology = true;  ///< the user left --topology out
 };
 
 /// Of a cluster made by `up`. Throws UsageError if that is no name.

@@ -1,9 +1,12 @@
 #include "harness/cluster/cluster_assets.hpp"
 
 #include "harness/client/machines/image_patterns.hpp"
+#include "harness/client/machines/template_flags.hpp"
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/manifests.hpp"
+#include "harness/cluster/moving_planes.hpp"
 #include "harness/cluster/self_hosted.hpp"
+#include "harness/cluster/templated_cluster.hpp"
 #include "harness/runtime/authority.hpp"
 #include "harness/runtime/release.hpp"
 
@@ -53,7 +56,9 @@ void add_pair(std::vector<MachineFile>& files, const std::string& path, const Ke
 
 class Renderer {
  public:
-  Renderer(const ClusterSpec& spec, runtime::Pki& pki, runtime::Random& random) : spec_(spec), pki_(pki), random_(random) {}
+  Renderer(const ClusterSpec& spec, runtime::Pki& pki, runtime::Random& random) : spec_(spec), pki_(pki), random_(random) {
+    if (spec_.blueprint) allow_stand_ins(spec_);
+  }
 
   Result<ClusterAssets> render() {
     ClusterAssets assets;
@@ -88,7 +93,7 @@ class Renderer {
     assets.etcd_client_key_pem = etcd_client.key_pem;
     EtcdCredentials for_controllers;
     const bool replaces_control_plane = spec_.controllers.contains(word_for(Duty::replaces_control_plane));
-    const bool is_shared = replaces_control_plane || spec_.controllers.contains("reboot_coordinator");
+    const bool is_shared = replaces_control_plane || planes_can_move(spec_) || spec_.controllers.contains("reboot_coordinator");
     if (is_shared || spec_.controllers.contains("version_operator")) {
       for_controllers.ca_pem = authorities_.etcd.certificate_pem;
       TRY(for_controllers.client, pki_.issue(runtime::authorities_in(authorities_.etcd).back(), client_certificate(is_shared ? "skidpad-controllers" : "version-operator")));
@@ -99,6 +104,10 @@ class Renderer {
       TRY(MachineSpec machine, replacement_for(node));
       templates.push_back(to_json(machine));
       assets.control_plane_templates.push_back(std::move(machine));
+    }
+    if (planes_can_move(spec_)) {
+      TRY(assets.machine_kit, machine_kit(assets.worker_template));
+      templates.assign(1, assets.machine_kit);
     }
     assets.objects = addon_objects(spec_, plan_, to_json(assets.worker_template), for_controllers, templates);
     assets.plan = std::move(plan_);
@@ -121,7 +130,7 @@ class Renderer {
     return files;
   }
 
-  MachineUnit kubelet_unit(std::vector<std::string> more) const {
+  MachineUnit kubelet_unit(std::vector<std::string> more, bool on_worker = true) const {
     MachineUnit unit;
     unit.name = "kubelet";
     unit.argv = {spec_.components.at("kubelet").executable,
@@ -141,6 +150,7 @@ class Renderer {
     if (spec_.for_applications) unit.argv.emplace_back("--provider-id=skidpad://${NAME}");
     if (spec_.for_applications) unit.argv.push_back("--volume-dir=" + spec_.volume_directory);
     unit.argv.insert(unit.argv.end(), more.begin(), more.end());
+    client::machines::set_template_flags(unit, template_flags_for(spec_, "kubelet", on_worker));
     unit.env[runtime::release_variable] = spec_.release;
     unit.restart_seconds = runtime::seconds(spec_.timers.kubelet_restart_delay);
     return unit;
@@ -253,6 +263,7 @@ class Renderer {
     TRY(add_proxy_kubeconfig(machine));
     machine.units = {unit_of("apiserver-balancer", balancer_command(spec_, plan_)), unit_of("kubelet", real_kubelet_command(spec_)),
                      unit_of("kube-proxy", kube_proxy_command(spec_, plan_))};
+    for (MachineUnit& unit : machine.units) client::machines::set_template_flags(unit, template_flags_for(spec_, unit.name));
     return machine;
   }
 
@@ -291,7 +302,7 @@ class Renderer {
     if (!node.control_plane && !node.etcd) return machine;
     machine.labels["role"] = node.control_plane ? "control-plane" : "etcd";
     if (node.etcd) machine.labels["etcd"] = "true";
-    if (!node.worker) machine.units = {kubelet_unit({"--register-with-taints=node-role.kubernetes.io/" + machine.labels["role"] + "=:NoSchedule"})};
+    if (!node.worker) machine.units = {kubelet_unit({"--register-with-taints=node-role.kubernetes.io/" + machine.labels["role"] + "=:NoSchedule"}, false)};
     // These nodes must be able to run before there is an API that could sign for them.
     TRY(add_kubelet_identity(machine, node.name));
     if (spec_.components.contains("skidpad-bootstrap")) machine.units.push_back(certificates_unit());
@@ -315,6 +326,17 @@ class Renderer {
     machine.units.push_back(unit_of("join-etcd", {spec_.components.at("skidpad-bootstrap").executable, "join-etcd", "--kubernetes-dir=${ROOT}/etc/kubernetes",
                                                   "--etcd-manifest=${ROOT}/etc/kubernetes/etcd-to-join.yaml", "--stay=true"}));
     return machine;
+  }
+
+  /// As client/machines/machine_kit.hpp reads it.
+  Result<Json> machine_kit(const MachineSpec& worker) {
+    NodePlan model = *plan_.control_plane_nodes().front();
+    model.etcd = true;
+    model.worker = false;
+    TRY(const MachineSpec control_plane, replacement_for(model));
+    model.control_plane = false;
+    TRY(const MachineSpec etcd, replacement_for(model));
+    return Json{{"control-plane", to_json(control_plane)}, {"etcd", to_json(etcd)}, {"worker", to_json(worker)}};
   }
 
   Result<void> add_etcd(MachineSpec& machine, const NodePlan& node) {
@@ -354,12 +376,12 @@ class Renderer {
     TRY(add_component_kubeconfig(files, "controller-manager"));
     TRY(add_component_kubeconfig(files, "scheduler"));
     files.push_back(file("/etc/kubernetes/manifests/kube-apiserver.yaml", apiserver_manifest(spec_, plan_, node).dump(2)));
-    files.push_back(file("/etc/kubernetes/manifests/kube-controller-manager.yaml", controller_manager_manifest(spec_, node).dump(2)));
-    files.push_back(file("/etc/kubernetes/manifests/kube-scheduler.yaml", scheduler_manifest(spec_, node).dump(2)));
+    if (is_within_scale(spec_, plan_, node, "kube-controller-manager")) files.push_back(file("/etc/kubernetes/manifests/kube-controller-manager.yaml", controller_manager_manifest(spec_, node).dump(2)));
+    if (is_within_scale(spec_, plan_, node, "kube-scheduler")) files.push_back(file("/etc/kubernetes/manifests/kube-scheduler.yaml", scheduler_manifest(spec_, node).dump(2)));
     return runtime::success();
   }
 
-  const ClusterSpec& spec_;
+  ClusterSpec spec_;
   runtime::Pki& pki_;
   runtime::Random& random_;
   ClusterPlan plan_;

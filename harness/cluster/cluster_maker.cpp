@@ -156,7 +156,7 @@ class Maker {
   Task<Result<bool>> label_nodes() {
     while (labelled_ < assets_.plan.nodes.size()) {
       const NodePlan& node = assets_.plan.nodes[labelled_];
-      Json labels = Json::object();
+      Json labels = node.labels;
       if (node.control_plane) labels["node-role.kubernetes.io/control-plane"] = "";
       if (node.etcd) labels["node-role.kubernetes.io/etcd"] = "";
       if (node.worker) labels["node-role.kubernetes.io/worker"] = "";

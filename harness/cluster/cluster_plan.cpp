@@ -2,6 +2,7 @@
 
 #include "harness/client/machines/address_plan.hpp"
 #include "harness/client/machines/machine.hpp"
+#include "harness/cluster/templated_cluster.hpp"
 
 namespace skidpad::cluster {
 
@@ -74,7 +75,6 @@ ClusterPlan plan_cluster(const ClusterSpec& spec) {
       break;
     }
     case TopologyType::overlapping_planes:
-      ASSERT(spec.etcd_count <= spec.control_plane_count);
       for (std::size_t i = 0; i < spec.control_plane_count; ++i) {
         NodePlan& node = add("control-plane-" + std::to_string(i + 1));
         node.control_plane = true;
@@ -82,6 +82,7 @@ ClusterPlan plan_cluster(const ClusterSpec& spec) {
         // Without workers of their own the planes' hosts carry the workload too, as Rancher's overlapping planes do.
         node.worker = spec.worker_count == 0;
       }
+      for (std::size_t i = spec.control_plane_count; i < spec.etcd_count; ++i) add("etcd-" + std::to_string(i + 1)).etcd = true;
       break;
     case TopologyType::separated_planes:
       for (std::size_t i = 0; i < spec.etcd_count; ++i) add("etcd-" + std::to_string(i + 1)).etcd = true;
@@ -98,6 +99,7 @@ ClusterPlan plan_cluster(const ClusterSpec& spec) {
     const bool one_each = spec.container_runtime_endpoint.find("${NAME}") != std::string::npos;
     for (std::size_t i = plan.nodes.size() - spec.worker_count; i < plan.nodes.size(); ++i) plan.nodes[i].real_kubelet = one_each || plan.nodes[i].name == "worker-1";
   }
+  for (NodePlan& node : plan.nodes) node.labels = template_labels_for(spec, node);
   if (spec.hollow_nodes > 0) plan.hollow.address = client::machines::machine_address(spec.address_prefix, plan.nodes.size());
   for (std::size_t i = 0; i < spec.hollow_nodes; ++i) plan.hollow.names.push_back("hollow-" + std::to_string(i + 1));
   return plan;

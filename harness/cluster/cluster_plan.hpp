@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -10,6 +11,10 @@
 #include "harness/history/timers.hpp"
 #include "harness/language/settings.hpp"
 #include "harness/runtime/network.hpp"
+
+namespace skidpad::catalog {
+struct Blueprint;
+}
 
 namespace skidpad::cluster {
 
@@ -58,6 +63,7 @@ struct KubernetesRelease {
   std::optional<ReleaseFlaw> flaw;
   std::vector<std::string> etcd = {};           ///< for the cluster's own members, "3.6.6": the last is what they end with, the others are on the way
   std::map<std::string, Component> components;  ///< of others, by name; the rest are ours and stand for it
+  std::string objects = {}, migration = {};     ///< as JSON: the manifests that it manages, and the spec of a Job; "" for none
 };
 
 /// ClusterSpec::new_releases_from where skidpad's own components stand for every release.
@@ -70,7 +76,7 @@ struct ClusterSpec {
   bool encrypted_secrets = false;       ///< how Secrets lie in etcd; for a control plane that hosts itself
   runtime::Duration certificate_lifetime = std::chrono::hours(24 * 365);  ///< of the certificates that the cluster renews itself
   runtime::Duration authority_lifetime = std::chrono::hours(24 * 3650);   ///< of the authorities that sign them
-  std::size_t etcd_count = 3;           ///< hosts with an etcd member; with overlapping planes the same as control_plane_count
+  std::size_t etcd_count = 3;           ///< hosts with an etcd member; with overlapping planes, those of the control plane come first
   std::size_t control_plane_count = 3;
   std::size_t worker_count = 2;
   std::size_t zone_count = 0;           ///< workers are in so many zones, neighbours together; 0: in none
@@ -99,6 +105,7 @@ struct ClusterSpec {
   bool for_applications = false;  ///< has what users' pods expect: a default storage class, and DNS at a cluster IP
   std::size_t dns_replicas = 0;   ///< pods of cluster DNS; 0: each node's kube-proxy answers
   std::string volume_directory;   ///< holds the data of provisioned volumes; all machines share it
+  std::shared_ptr<const catalog::Blueprint> blueprint;  ///< of the template that the cluster runs (templated_cluster.hpp); null: none
 
   bool is_foreign(const std::string& component) const;
   bool has_kubemark() const { return components.contains("kubemark"); }
@@ -125,6 +132,7 @@ struct NodePlan {
   bool worker = false;   ///< takes ordinary pods
   bool real_kubelet = false;  ///< the user's, over a container runtime
   std::string zone;      ///< "" where there are none
+  std::map<std::string, std::string> labels = {};  ///< of its Node, beside those of its roles
 };
 
 struct ClusterPlan {

@@ -1,11 +1,14 @@
 #include "harness/cluster/manifests.hpp"
 
+#include "harness/client/machines/template_flags.hpp"
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/addon_objects.hpp"
 #include "harness/cluster/application_addons.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/cluster/managed_etcd.hpp"
+#include "harness/cluster/moving_planes.hpp"
 #include "harness/cluster/own_etcd.hpp"
+#include "harness/cluster/templated_cluster.hpp"
 #include "harness/runtime/release.hpp"
 
 #include <algorithm>
@@ -50,6 +53,12 @@ Json static_pod(const ClusterSpec& spec, const std::string& component, std::vect
            {{"hostNetwork", true},
             {"priorityClassName", "system-node-critical"},
             {"containers", Json::array({std::move(container)})}}}};
+}
+
+Json templated_pod(const ClusterSpec& spec, const std::string& component, std::vector<std::string> command) {
+  Json pod = static_pod(spec, component, std::move(command));
+  client::machines::set_template_flags(pod, component, template_flags_for(spec, component));
+  return pod;
 }
 
 Json http_probe(const std::string& scheme, const std::string& host, int port, const std::string& path, const ClusterSpec& spec) {
@@ -177,7 +186,7 @@ Json etcd_manifest(const ClusterSpec& spec, const ClusterPlan& plan, const NodeP
   if (spec.is_foreign("kube-apiserver")) {
     command.add_first({"watch-progress-notify-interval", "experimental-watch-progress-notify-interval"}, "5s");
   }
-  Json pod = static_pod(spec, "etcd", with_arguments(command.command(), spec.etcd_arguments));
+  Json pod = templated_pod(spec, "etcd", with_arguments(command.command(), spec.etcd_arguments));
   mount_host_path(pod, "etcd-certs", in_pki("etcd"), true);
   mount_host_path(pod, "etcd-data", "${ROOT}/var/lib/etcd", false);
   // A member without quorum is unhealthy but must not be restarted for it: only its own death counts (behaviour E15).
@@ -221,7 +230,7 @@ Json apiserver_manifest(const ClusterSpec& spec, const ClusterPlan& plan, const 
       .add("service-cluster-ip-range", plan.service_cidr)
       .add("default-not-ready-toleration-seconds", toleration)
       .add("default-unreachable-toleration-seconds", toleration);
-  Json pod = static_pod(spec, "kube-apiserver", command.command());
+  Json pod = templated_pod(spec, "kube-apiserver", command.command());
   mount_host_path(pod, "k8s-certs", pki_directory, true);
   add_health_probes(pod, http_probe("HTTPS", node.address, plan.apiserver_port, "/livez", spec));
   Json& container = pod["spec"]["containers"][0];
@@ -256,7 +265,7 @@ Json controller_manager_manifest(const ClusterSpec& spec, const NodePlan& node) 
   if (spec.worker_count > 100) command.add("kube-api-qps", std::to_string(spec.worker_count / 5));
   add_content_type(command, spec);
   add_leader_election(command, timers);
-  Json pod = static_pod(spec, "kube-controller-manager", command.command());
+  Json pod = templated_pod(spec, "kube-controller-manager", command.command());
   mount_host_path(pod, "k8s-certs", pki_directory, true);
   mount_host_path(pod, "kubeconfig", "${ROOT}/etc/kubernetes", true);
   add_health_probes(pod, http_probe("HTTPS", node.address, 10257, "/healthz", spec));
@@ -275,7 +284,7 @@ Json scheduler_manifest(const ClusterSpec& spec, const NodePlan& node) {
       .add("requestheader-client-ca-file", in_pki("front-proxy-ca.crt"));
   add_content_type(command, spec);
   add_leader_election(command, spec.timers);
-  Json pod = static_pod(spec, "kube-scheduler", command.command());
+  Json pod = templated_pod(spec, "kube-scheduler", command.command());
   mount_host_path(pod, "kubeconfig", "${ROOT}/etc/kubernetes", true);
   add_health_probes(pod, http_probe("HTTPS", node.address, 10259, "/healthz", spec));
   return pod;
@@ -385,6 +394,7 @@ std::vector<std::string> balancer_command(const ClusterSpec& spec, const Cluster
   std::vector<std::string> command = {program == spec.components.end() ? "kube-proxy" : program->second.executable,
                                       "--apiserver-balancer=127.0.0.1:" + std::to_string(plan.balancer_port) + "=" + targets};
   if (!spec.provider.address.empty()) command.push_back("--machine-provider=" + to_text(spec.provider));
+  if (planes_can_move(spec)) command.push_back("--apiserver-refresh=" + format_go_duration(balancer_refresh_interval(spec.timers)));
   return command;
 }
 
@@ -475,6 +485,7 @@ std::vector<Json> kube_proxy_objects(const ClusterSpec& spec, const ClusterPlan&
             {"containers", Json::array({std::move(container)})},
             {"automountServiceAccountToken", false},
             {"volumes", Json::array({credentials_volume({{"configMap", {{"name", "kube-proxy"}}}})})}}}}}}}};
+  client::machines::set_template_flags(daemon_set["spec"]["template"], "kube-proxy", template_flags_for(spec, "kube-proxy"));
   // Nodes of a container runtime have no image of ours: their kube-proxy is a unit of the machine.
   if (spec.components.contains(real_kubelet_component)) {
     const Json expression = {{"key", real_kubelet_label}, {"operator", "DoesNotExist"}};
@@ -501,7 +512,10 @@ std::vector<Json> addon_objects(const ClusterSpec& spec, const ClusterPlan& plan
   for (const Addon* addon : addons()) {
     const auto settings = spec.controllers.find(addon->key());
     if (settings == spec.controllers.end() || addon->objects == nullptr) continue;
-    for (Json& object : addon->objects(AddonSite{spec, plan, settings->second, worker_template, etcd, control_plane_templates})) objects.push_back(std::move(object));
+    for (Json& object : addon->objects(AddonSite{spec, plan, settings->second, worker_template, etcd, control_plane_templates})) {
+      if (planes_can_move(spec)) roll_without_surge(object);
+      objects.push_back(std::move(object));
+    }
   }
   return objects;
 }

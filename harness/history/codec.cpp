@@ -333,7 +333,9 @@ std::map<std::string, Binary> binaries_from_json(const Json& json, std::string_v
 }
 
 Json to_json(const Purpose& purpose) {
-  return {{"template", purpose.template_name}, {"template_digest", purpose.template_digest}, {"scenario_sha256", purpose.scenario_sha256}, {"made_at", purpose.made_at}};
+  Json json = {{"template", purpose.template_name}, {"template_digest", purpose.template_digest}, {"scenario_sha256", purpose.scenario_sha256}, {"made_at", purpose.made_at}};
+  if (!purpose.from_template_digest.empty()) json.update(Json{{"from_template", purpose.from_template}, {"from_template_digest", purpose.from_template_digest}});
+  return json;
 }
 
 Purpose purpose_from_json(const Json& json, std::string_view where) {
@@ -342,6 +344,8 @@ Purpose purpose_from_json(const Json& json, std::string_view where) {
   purpose.template_name = fields.text("template");
   purpose.template_digest = fields.text("template_digest");
   purpose.scenario_sha256 = fields.text("scenario_sha256");
+  purpose.from_template = fields.text_or("from_template", "");
+  purpose.from_template_digest = fields.text_or("from_template_digest", "");
   purpose.made_at = fields.text("made_at");
   if (runtime::WallTime time; !runtime::parse_rfc3339(purpose.made_at, time)) fields.refuse("made_at", "expected a time such as \"2027-01-31T04:00:00Z\"");
   fields.finish();
@@ -368,6 +372,7 @@ std::string encode(const Header& header) {
   json["expectations"] = to_json(header.expectations);
   json["repeat_command"] = header.repeat_command;
   if (header.made_for) json["made_for"] = to_json(*header.made_for);
+  if (!header.blueprint.is_null()) json["template"] = header.blueprint;
   return dump(json, 2) + "\n";
 }
 
@@ -401,6 +406,7 @@ Header header_from_json(const Json& json, std::string_view file) {
   header.expectations = expectations_from_json(fields.object_or_empty("expectations"), where + ": expectations");
   header.repeat_command = fields.text_or("repeat_command", "");
   if (fields.has("made_for")) header.made_for = purpose_from_json(fields.object_or_empty("made_for"), where + ": made_for");
+  if (fields.has("template")) header.blueprint = fields.object_or_empty("template");
   fields.finish();
   return header;
 }

@@ -131,6 +131,8 @@ struct Purpose {
   std::string template_digest;                     ///< of the folder's files, see harness/gate/template_files.hpp
   std::string scenario_sha256;                     ///< of the scenario's file
   std::string made_at;                             ///< RFC 3339, on the simulated driver too
+  std::string from_template = {};                  ///< the version from which the cluster upgraded to it, and went back to; "" = none
+  std::string from_template_digest = {};
 };
 Purpose purpose_from_json(const Json& json, std::string_view where);
 Json to_json(const Purpose& purpose);
@@ -153,6 +155,7 @@ struct Header {
   Expectations expectations;
   std::string repeat_command;
   std::optional<Purpose> made_for;                 ///< most runs are made to look at, not to prove anything
+  Json blueprint;                                  ///< of the template that the cluster was made from (harness/catalog/blueprint.hpp); null: none
 };
 
 struct RunRecord {

@@ -42,7 +42,8 @@ inline runtime::FormatTable header_format() {
           {"binaries.*", "by component: `version`, `path`, `sha256`, and `owner` (`skidpad`, `host`, `--assets`, `--component`, or `yours` for your own controller); absent on `sim`"},
           {"timers.*", "the `profile`, `probe_failure_threshold`, and every timer as a Go duration such as `50s`"},
           {"expectations.*", "see the next table"},
-          {"made_for", "with `--template`, what the gate may count the run for: `template`, `template_digest`, `scenario_sha256`, `made_at`"},
+          {"template.*", "with `--template`: `version`, `digest`, `release`, `answers` without secrets, `answers_digest`, whether it was `run` or why `not_run`, the `services` as the cluster has them, `flaws`, and `untested`, each with `service`, `field` and `reason`"},
+          {"made_for", "with `--template`, what the gate may count the run for: `template`, `template_digest`, `scenario_sha256`, `made_at`; with `--from-template`, also `from_template` and `from_template_digest`"},
       }};
 }
 

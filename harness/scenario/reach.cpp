@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "harness/scenario/moved_topology.hpp"
+
 namespace skidpad::scenario {
 
 NodeSet nodes_with(const Topology& topology, Role role) {
@@ -10,7 +12,7 @@ NodeSet nodes_with(const Topology& topology, Role role) {
     role = Role::control_plane;  // they carry the workload
   if (topology.type == TopologyType::separated_planes && role != Role::control_plane) begin += topology.control_plane;
   if (topology.type == TopologyType::separated_planes && role == Role::worker) begin += topology.etcd;
-  if (topology.type == TopologyType::overlapping_planes && role == Role::worker) begin += topology.control_plane;
+  if (topology.type == TopologyType::overlapping_planes && role == Role::worker) begin += std::max(topology.control_plane, topology.etcd);
   NodeSet nodes;
   for (std::uint32_t i = 0; i < node_count(topology, role); ++i) nodes.insert(begin + i);
   return nodes;
@@ -70,9 +72,10 @@ Reach reach(const Topology& topology, const Target& target, std::uint32_t manage
 std::uint32_t nodes_touched_max(const Scenario& it) {
   std::map<NodeSet, std::uint32_t> by_pool;
   NodeSet together;
+  const Topology topology = largest_topology(it);
   for (const Fault& fault : it.faults) {
     if (fault.target.choice == Target::Choice::same_as || fault.skips_time()) continue;
-    const Reach touched = reach(it.topology, fault.target, it.controllers.kept_etcd() ? it.controllers.kept_etcd()->size : 7);
+    const Reach touched = reach(topology, fault.target, it.controllers.kept_etcd() ? it.controllers.kept_etcd()->size : 7);
     by_pool[touched.pool] += touched.count;
     together.insert(touched.pool.begin(), touched.pool.end());
   }
@@ -82,15 +85,16 @@ std::uint32_t nodes_touched_max(const Scenario& it) {
 }
 
 BlastRadius radius_of_faults(const Scenario& it) {
+  const Topology topology = largest_topology(it);
   NodeSet touched;
   std::set<std::string> objects;
   for (const Fault& fault : it.faults) {
-    if (!fault.skips_time()) touched.merge(reach(it.topology, fault.target).pool);
+    if (!fault.skips_time()) touched.merge(reach(topology, fault.target).pool);
     if (!fault.kind->touches.empty()) objects.emplace(fault.kind->touches);
   }
   BlastRadius radius{.nodes = std::max(nodes_touched_max(it), 1U), .objects = {objects.begin(), objects.end()}};
   for (const Role role : {Role::control_plane, Role::etcd, Role::worker}) {
-    if (std::ranges::any_of(nodes_with(it.topology, role), [&](std::uint32_t node) { return touched.contains(node); })) radius.roles.push_back(role);
+    if (std::ranges::any_of(nodes_with(topology, role), [&](std::uint32_t node) { return touched.contains(node); })) radius.roles.push_back(role);
   }
   if (radius.roles.empty()) radius.roles = {Role::worker};  // the language has no empty radius
   return radius;

@@ -3,16 +3,19 @@
 #include "harness/client/machines/address_plan.hpp"
 #include "harness/cluster/etcd_releases.hpp"
 #include "harness/cluster/own_controller.hpp"
+#include "harness/cluster/templated_cluster.hpp"
 #include "harness/fault/etcd_release_fault.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/fields.hpp"
 #include "harness/scenario/fit_releases.hpp"
 #include "harness/scenario/fit_to_cluster.hpp"
+#include "harness/scenario/fit_to_template.hpp"
 #include "harness/scenario/images/planned_images.hpp"
 #include "harness/scenario/install/install_language.hpp"
 #include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/loader.hpp"
+#include "harness/scenario/moved_topology.hpp"
 #include "harness/scenario/objects/planned_objects.hpp"
 #include "harness/scenario/own/own_rules.hpp"
 #include "harness/scenario/own/planned_conduct.hpp"
@@ -20,6 +23,7 @@
 #include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/run_length.hpp"
 #include "harness/scenario/steps/step_types.hpp"
+#include "harness/scenario/template_upgrade.hpp"
 #include "harness/scenario/triggers.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/scenario/writer.hpp"
@@ -124,7 +128,7 @@ history::Expectations expectations_of(const RunPlan& plan) {
   add_object_expectations(scenario, expectations);
   if (heals_nodes(scenario)) {
     expectations.controllers_up = {std::string(cluster::program_for(cluster::Duty::replaces_nodes))};
-    expectations.unhealthy_nodes_max = static_cast<std::int64_t>(resolve(scenario.controllers.node_repair()->max_unhealthy, node_count(scenario.topology, Role::worker)));
+    expectations.unhealthy_nodes_max = static_cast<std::int64_t>(resolve(scenario.controllers.node_repair()->max_unhealthy, node_count(largest_topology(scenario), Role::worker)));
     expectations.remediation_labels = {{"result", "finished"}};
   } else if (!conducts_of(scenario).empty()) {
     expectations.remediation_metric.clear();  // it has names of its own for what it does
@@ -317,6 +321,8 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
   std::string misfit;
   plan.scenario = std::move(scenario);
   plan.options = std::move(options);
+  misfit = choose_template_versions(plan);
+  if (std::string conflict = fit_to_template(plan, driver); misfit.empty()) misfit = std::move(conflict);
   if (plan.options.existing) {
     const Fit releases = plan.options.existing->is_disposable ? fit_releases(plan.scenario, plan.options) : Fit();
     Fit fit = releases.misfit.empty() ? fit_to_cluster(plan.scenario, *plan.options.existing) : releases;
@@ -330,6 +336,7 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
   }
   const std::optional<ProfileName> asked = plan.options.profile ? plan.options.profile : plan.scenario.profile;
   plan.timers = !asked && plan.options.eased ? history::eased() : timers_of(asked.value_or(default_profile(driver)));
+  if (runs_template(plan)) cluster::take_timers(*plan.options.blueprint, plan.timers);
   if (const auto& wait = plan.scenario.topology.restart_wait_max) {
     plan.timers.kubelet_backoff_max = resolve(*wait, [&](Timer timer) { return named_timer(plan.timers, Duration::zero(), timer); });
     plan.timers.kubelet_backoff_initial = std::min(plan.timers.kubelet_backoff_initial, plan.timers.kubelet_backoff_max);
@@ -358,7 +365,10 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
   plan.faults_last = floor_value;
   for (const check::FloorFault& fault : floor_faults) plan.faults_last = std::max(plan.faults_last, fault.offset + fault.healed_after.value_or(Duration::zero()));
   plan.timer_value = [timers = plan.timers, floor_value](Timer timer) { return named_timer(timers, floor_value, timer); };
-  if (const auto problem = find_contradiction(plan.scenario, plan.timer_value)) {
+  if (runs_template(plan)) {
+    const auto problem = find_contradiction_beside_topology(plan.scenario, plan.timer_value);
+    if (problem && misfit.empty()) misfit = "the scenario does not fit the template's cluster: " + problem->path + ": " + problem->what.substr(0, problem->what.find("; expected"));
+  } else if (const auto problem = find_contradiction(plan.scenario, plan.timer_value)) {
     if (!plan.options.existing) throw contradicts_timers(plan, *problem);
     if (misfit.empty()) misfit = "under the cluster's timers, " + problem->path + " " + problem->what;
   }
@@ -367,6 +377,8 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
   if (const std::string missing = find_releases(plan); !missing.empty()) plan.not_applicable = missing;
   plan.cluster = cluster_of(plan);
   plan.header = header_of(plan, driver);
+  plan_template(plan);
+  plan_template_upgrade(plan);
   plan_images(plan, driver);
   if (driver == DriverName::sim && plan.not_applicable.empty()) plan.not_applicable = why_probes_are_not_simulated(plan.scenario);
   for (const Fault& fault : plan.scenario.faults) {
@@ -424,6 +436,7 @@ std::string describe(const RunPlan& plan) {
   if (plan.options.existing && plan.not_applicable.empty()) {
     for (const cluster::KubernetesRelease& release : plan.cluster.releases) text += "  release   " + plan.release + " to " + release.version + (release.flaw ? ", " + std::string(language::to_word(*release.flaw)) : "") + "\n";
   }
+  text += describe_template(plan);
   text += describe_install(plan.scenario);
   for (const Fault& fault : plan.scenario.faults) {
     text += "  fault     " + fault_in_words(fault);

@@ -13,6 +13,8 @@
 
 namespace skidpad::scenario {
 
+struct TemplateUpgrade;
+
 struct RunOptions {
   std::uint64_t seed = 1;
   std::optional<ProfileName> profile;   ///< instead of the scenario's or the driver's own
@@ -23,6 +25,8 @@ struct RunOptions {
   std::map<std::string, cluster::Component> etcd_releases;  ///< that a cluster can have, by version; `sim` has any
   std::vector<cluster::KubernetesRelease> kubernetes_releases;  ///< that others built; without any, ours stand for every release
   std::shared_ptr<const cluster::ExistingCluster> existing;     ///< that it runs on; null: one is made
+  std::shared_ptr<const catalog::Blueprint> blueprint;          ///< of the template that the cluster is made from; null: none
+  std::shared_ptr<const TemplateUpgrade> template_upgrade;      ///< the versions that such a cluster goes through; null: those of the scenario, if any
   std::string run_command;              ///< "skidpad run node-loss": to repeat it with, as a shell takes it
   std::string more_flags;               ///< of that command, beginning with a space
   std::string scenario_file;

@@ -157,6 +157,8 @@ scenario::RunPlan plan_trial(Scenario scenario, const TrialOptions& options, con
   run.skidpad_version = options.skidpad_version;
   run.scenario_file = runnable_file(scenario, keep_in);
   run.run_command = "skidpad run " + runtime::shell_quoted(run.scenario_file);
+  run.blueprint = options.blueprint;
+  run.more_flags = options.template_flags;
   run.eased = options.eased;
   run.binaries = options.binaries;
   run.etcd_releases = options.etcd_releases;

@@ -31,6 +31,8 @@ struct TrialOptions {
   std::map<std::string, cluster::Component> etcd_releases;  ///< likewise, by version
   /// Programs in place of the bundled ones: a planted mistake.
   std::map<std::string, runtime::sim::SimProgram> programs;
+  std::shared_ptr<const catalog::Blueprint> blueprint;  ///< of the template that the cluster is made from; null: none
+  std::string template_flags;                           ///< that name it in a command, beginning with a space
 };
 
 struct TrialResult {

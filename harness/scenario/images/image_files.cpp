@@ -25,6 +25,8 @@ std::string trouble_with_image_program(const std::string& path, const std::strin
   return "";
 }
 
+}  // namespace
+
 std::string trouble_with_image_source(const std::string& pattern, ImageSource& source) {
   if (source.program) {
     const std::string head = head_of_image_file(*source.program);
@@ -34,8 +36,6 @@ std::string trouble_with_image_source(const std::string& pattern, ImageSource& s
   const auto image = driver::images::read_image_archive(driver::images::file_bytes(*source.archive), pattern);
   return image ? "" : image.error().message + "; expected an OCI archive or what `docker save` writes";
 }
-
-}  // namespace
 
 void add_image_files(Scenario& scenario, std::vector<NamedFile>& files) {
   for (auto& [pattern, source] : scenario.images) {

@@ -13,5 +13,7 @@ void find_image_programs(Scenario& scenario, const std::filesystem::path& folder
 
 /// After the paths are resolved. A "program" that turns out to be an archive becomes one. Throws UsageError.
 void check_image_files(Scenario& scenario);
+/// The same for one program or archive: what is wrong with it, or "".
+std::string trouble_with_image_source(const std::string& pattern, ImageSource& source);
 
 }  // namespace skidpad::scenario

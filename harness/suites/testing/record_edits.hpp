@@ -25,6 +25,7 @@ struct Base {
   std::vector<const GuaranteeType*> asks;  ///< beside the scenario's own
   void (*adapt)(scenario::Scenario&) = nullptr;
   void (*amend)(Editor&) = nullptr;  ///< adds to the record what the simulator cannot run; `adapt` must make the scenario unique
+  scenario::RunOptions (*options)() = [] { return scenario::RunOptions(); };  ///< with others than these, too
 };
 
 struct Edit {
@@ -44,13 +45,13 @@ inline void lighten(scenario::Scenario& wanted) {
   std::erase_if(wanted.expect.guarantees, [](const std::string& name) { return find_guarantee_type(name)->needs == Requirement::recorded_writes; });
 }
 
-inline history::RunRecord simulate(const scenario::Scenario& wanted) {
+inline history::RunRecord simulate(const scenario::Scenario& wanted, const scenario::RunOptions& run = {}) {
   struct Silent final : scenario::RunObserver {
     void phase(std::string_view) override {}
     void status(const Json&) override {}
     void note(const std::string&) override {}
   } silent;
-  scenario::RunPlan plan = scenario::plan_run(wanted, scenario::DriverName::sim, {});
+  scenario::RunPlan plan = scenario::plan_run(wanted, scenario::DriverName::sim, run);
   const std::string header = history::encode(plan.header);
   driver::sim::SimDriverOptions options;
   options.world.seed = plan.options.seed;
@@ -82,7 +83,7 @@ inline history::RunRecord amended(history::RunRecord record, void (*amend)(Edito
 }
 
 struct Original {
-  explicit Original(scenario::Scenario wanted, void (*amend)(Editor&) = nullptr) : scenario(std::move(wanted)), record(amended(simulate(scenario), amend)), run(record), judgement(judge(record)) { expect_documented_events(record); }
+  explicit Original(scenario::Scenario wanted, void (*amend)(Editor&) = nullptr, const scenario::RunOptions& options = {}) : scenario(std::move(wanted)), record(amended(simulate(scenario, options), amend)), run(record), judgement(judge(record)) { expect_documented_events(record); }
   scenario::Scenario scenario;
   history::RunRecord record;
   JudgedRun run;
@@ -97,7 +98,7 @@ inline const Original& original(const Base& base, const std::string& name) {
   for (const GuaranteeType* const type : base.asks) wanted.expect.guarantees.emplace_back(type->name);
   if (base.adapt != nullptr) base.adapt(wanted);
   const auto found = std::ranges::find(known, wanted, &Original::scenario);
-  return found != known.end() ? *found : known.emplace_back(std::move(wanted), base.amend);
+  return found != known.end() ? *found : known.emplace_back(std::move(wanted), base.amend, base.options());
 }
 
 /// As a report has it: one that is left out is not applicable.

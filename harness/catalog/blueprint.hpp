@@ -1,0 +1,129 @@
+/// @file blueprint.hpp
+/// The cluster that one version of a template describes with given answers. Pure.
+/// Promise: every field of the rendered files is either applied or listed in `untested`. No secret answer is in a Blueprint: the template is
+/// rendered with a placeholder instead.
+#pragma once
+
+#include <functional>
+#include <set>
+
+#include "harness/catalog/template_folder.hpp"
+#include "harness/runtime/json.hpp"
+
+namespace skidpad::catalog {
+
+/// Takes the place of a secret answer, and is accepted as one.
+inline constexpr char withheld_answer[] = "secret-withheld";
+/// Of etcd and of each component of the control plane.
+inline constexpr std::int64_t component_scale_max = 9;
+inline constexpr std::int64_t service_scale_max = 20;
+
+/// The hosts on which a service runs.
+enum class Plane {
+  any,
+  etcd,
+  orchestration,
+  compute,
+  not_compute
+};
+
+struct SourceLine {
+  std::string file;
+  std::size_t line = 0;
+};
+
+struct UpgradeStrategy {
+  std::optional<std::int64_t> batch_size, interval_millis;
+  bool start_first = false;
+  friend bool operator==(const UpgradeStrategy&, const UpgradeStrategy&) = default;
+};
+
+struct PlannedService {
+  std::string name;
+  std::string component;  ///< etcd, kube-apiserver, kube-controller-manager, kube-scheduler, kubelet or kube-proxy; empty for any other service
+  std::string image;
+  Plane plane = Plane::any;
+  bool is_global = false;  ///< one on each host of its plane, whatever `scale` says
+  std::int64_t scale = 1;  ///< that the cluster runs; with a scale policy, the most
+  std::optional<ScalePolicy> scale_policy;
+  std::optional<HealthCheck> health_check;  ///< as the template has it
+  /// What the agents run: the same, at the port where this cluster serves what the template's port stands for. None for a stand-in.
+  std::optional<HealthCheck> running_check;
+  bool retains_ip = false;
+  UpgradeStrategy upgrade_strategy;
+
+  // Of a component:
+  std::vector<std::string> flags;         ///< those that are applied, as `--name=value` or `--name`
+
+  // Of any other service:
+  bool is_stand_in = false;
+  std::vector<std::string> entrypoint, command;
+  std::map<std::string, std::string> environment;
+
+  std::map<std::string, SourceLine> lines;  ///< by field: "scale", "health_check.port", "command.--v", and "" for the service. Not kept in JSON.
+
+  /// At the line of that field, or else of the nearest one around it. Its field is "SERVICE.FIELD".
+  Problem problem(const std::string& field, std::string what) const;
+};
+
+struct Untested {
+  std::string service;  ///< empty for the template as a whole
+  std::string field;    ///< "volumes", "command.--cloud-provider", "labels.io.rancher.container.dns"
+  std::string reason;
+  friend auto operator<=>(const Untested&, const Untested&) = default;
+};
+
+/// Something with which the template cannot work.
+struct Flaw {
+  std::string rule;  ///< refused_flag, health_check or scale
+  std::string service;
+  Problem problem;
+};
+
+struct Blueprint {
+  std::string version;  ///< of the template
+  std::string digest;   ///< of its files
+  std::string release;  ///< of Kubernetes, that the cluster runs; empty if nothing names one
+  Answers answers;      ///< complete, with withheld_answer for secrets
+  std::string not_run;  ///< why a cluster takes no more than the release from it; empty if it is run
+  std::set<std::string> given;  ///< the questions that the user answered
+  bool has_one_host = false;
+  bool separates_planes = false;
+  std::map<Plane, std::map<std::string, std::string>> host_labels;  ///< that the affinities require of etcd, orchestration and compute hosts
+  std::vector<PlannedService> services;
+  std::vector<Untested> untested;
+  std::vector<Flaw> flaws;
+
+  bool is_run() const { return not_run.empty(); }
+  /// Null if the template has no such service. Only kubelets differ between workers and other hosts.
+  const PlannedService* find(std::string_view component, bool on_worker = true) const;
+  /// How many run. @param otherwise  for a component that is global or missing
+  std::size_t scale_of(std::string_view component, std::size_t otherwise) const;
+};
+
+struct BlueprintOptions {
+  std::string release;                                      ///< that the cluster runs; empty: the template's
+  std::map<std::string, std::set<std::string>> help_flags;  ///< of each component that is a real binary
+  std::function<bool(const std::string& image)> can_run;    ///< null: only skidpad's own images run, and the others are stand-ins
+  bool has_one_host = false;                                ///< for etcd and the control plane
+  Surroundings surroundings;
+};
+
+/// @param given  the user's answers; defaults are filled in
+/// Problems with files and answers are appended. If one is an error, the Blueprint is of no use. Flaws are no such problems.
+Blueprint make_blueprint(const TemplateVersion& version, Answers given, const BlueprintOptions& options, Problems& problems);
+
+/// Whether the answer is a password or the like, by its question's type or name, or because it is a URL with a password.
+bool is_secret_answer(const Question& question, const std::string& answer);
+
+/// The same template where nothing of it can be run.
+Blueprint release_alone(const Blueprint& blueprint, const std::string& reason);
+
+/// SHA-256 of Blueprint::answers, in hexadecimal.
+std::string answers_digest(const Answers& answers);
+
+Json to_json(const Blueprint& blueprint);
+/// invalid, with what is wrong.
+runtime::Result<Blueprint> blueprint_from_json(const Json& json);
+
+}  // namespace skidpad::catalog

@@ -1,0 +1,33 @@
+/// @file component_command.hpp
+/// Tells which component of Kubernetes a service runs, and with which flags. Pure.
+#pragma once
+
+#include "harness/catalog/service_fields.hpp"
+
+namespace skidpad::catalog {
+
+inline constexpr const char* component_names[] = {"etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"};
+
+struct WrittenFlag {
+  std::string name;  ///< without the dashes in front
+  std::optional<std::string> value;
+  std::string field;  ///< "command.--v", or for etcd also "environment.ETCD_ELECTION_TIMEOUT"
+  SourceLine source;
+};
+
+struct ComponentCommand {
+  std::string component;  ///< empty: the service is none
+  std::string image;
+  std::string release;  ///< of the component, by its image's tag; empty if that names none
+  bool has_host_network = false;
+  std::vector<WrittenFlag> flags;
+  bool has_other_words = false;  ///< a script around the program, or arguments that are no flags
+
+  /// The last value of a flag; "true" for a bare one.
+  std::string value_of(std::string_view name, std::string_view otherwise = "") const;
+};
+
+/// By the command; without a program in it by the image; and last by the service's name.
+ComponentCommand read_component_command(const Service& service, const ServiceFields& fields);
+
+}  // namespace skidpad::catalog

@@ -1,0 +1,18 @@
+/// @file look.hpp
+/// Compares a cluster with a Blueprint. Components are seen in the machines' process tables; pods and health checks in the API.
+#pragma once
+
+#include "harness/catalog/blueprint.hpp"
+#include "harness/scenario/run_context.hpp"
+#include "harness/suites/templates/events.hpp"
+
+namespace skidpad::suites::templates {
+
+/// One look, which is not recorded. @param not_made  why the cluster did not come up; then the API is not asked
+runtime::Task<TemplateLook> see_template(scenario::RunContext& run, const skidpad::catalog::Blueprint& blueprint, std::string not_made = "");
+
+/// Waits until the cluster matches, or has had the time for it, and records the last look for `template_runs`.
+/// @return whether it matches
+runtime::Task<bool> look_at_template(scenario::RunContext& run, const skidpad::catalog::Blueprint& blueprint);
+
+}  // namespace skidpad::suites::templates

@@ -1,0 +1,19 @@
+/// @file suite.hpp
+/// Judges whether a cluster runs the template that it was made from.
+#pragma once
+
+#include "harness/suites/suite.hpp"
+#include "harness/suites/templates/events.hpp"
+
+namespace skidpad::suites::templates {
+
+const Suite& suite();
+
+inline namespace guarantee {
+extern const check::GuaranteeType template_runs;
+}
+
+/// Adds what is wrong in one look.
+void judge_look(const TemplateLook& look, check::Findings& found);
+
+}  // namespace skidpad::suites::templates

@@ -53,6 +53,7 @@ Task<bool> AssignmentFollower::read() {
     api_.reconnect();
     co_return false;
   }
+  if (is_api_away()) api_back_at_ = runtime_.now();
   failed_reads_ = 0;
   if (got) co_return take(got.value());
   co_return got.error().code == ErrorCode::not_found&& take(health::assignment_config_map(settings_.node_name, health::Assignment()));
@@ -78,12 +79,18 @@ Task<void> AssignmentFollower::carry_out_orders() {
   for (const AssignedCheck& check : assignment_->checks) {
     for (const AssignedTarget& target : check.targets) {
       if (!target.recreate || target.host != settings_.node_name || runtime_.now() > fresh_until) continue;
-      // Any healthy report wins, also one that the controller has not read yet.
-      const TargetState* state = checks_.find({check.key(), target.name});
-      if (std::ranges::count(target.reporters, target.host) > 0 && state->finding.status == ProbeStatus::up) continue;
+      if (may_be_up(check, target)) continue;
       (void)co_await recreator_.recreate(check, target, Recreator::DecidedBy::controller);  // the report tells of a failure
     }
   }
+}
+
+bool AssignmentFollower::may_be_up(const AssignedCheck& check, const AssignedTarget& target) const {
+  // The control plane has just recovered, and its reporters have not had the time to notice.
+  const Duration time_to_rise = check.probe.response_timeout + std::min<std::int64_t>(check.probe.healthy_threshold, 100) * check.probe.interval;
+  if (check.outage && api_back_at_ && runtime_.now() - *api_back_at_ < time_to_rise) return true;
+  // Any healthy report wins, also one that the controller has not read yet.
+  return std::ranges::count(target.reporters, target.host) > 0 && checks_.find({check.key(), target.name})->finding.status == ProbeStatus::up;
 }
 
 /// The watch alone will not do: the API server that it is connected to may be what hangs.

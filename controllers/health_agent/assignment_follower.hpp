@@ -25,6 +25,7 @@ class AssignmentFollower {
   Task<bool> read();
   bool take(const Json& config_map);
   Task<void> carry_out_orders();
+  bool may_be_up(const AssignedCheck& check, const AssignedTarget& target) const;
   Duration read_period() const;
   std::string path() const { return settings_.state_directory + "/assignment.json"; }
 
@@ -36,6 +37,7 @@ class AssignmentFollower {
   std::shared_ptr<const health::Assignment> assignment_ = std::make_shared<health::Assignment>();
   Json taken_;  ///< the data of the ConfigMap that assignment_ is from
   std::int64_t failed_reads_ = 0;
+  std::optional<Instant> api_back_at_;
   bool has_news_ = false;
   runtime::Event woken_;
 };

@@ -250,6 +250,18 @@ TEST(HealthAgent, HoldsBackWithoutTheApi) {
   }
 }
 
+TEST(HealthAgent, GivesMembersTimeWhenTheQuorumIsBack) {
+  Hosts it;
+  it.lose_api();
+  for (Host& host : it.hosts) host.statuses = {503};
+  it.pass(30s);
+  for (int i : {2, 3, 4}) it.hosts[i].statuses = {200};
+  it.pass(10s);
+  it.hosts[1].statuses = {200};
+  it.pass(20s);
+  EXPECT_THAT(it.ended, ElementsAre(0));
+}
+
 TEST(HealthAgent, LeavesItToTheControllerWhileAReporterReachesTheApi) {
   Hosts it;
   it.cut("0", "center");

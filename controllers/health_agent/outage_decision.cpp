@@ -51,13 +51,13 @@ std::string_view reason_to_hold(const AssignedCheck& check, const AssignedTarget
   ASSERT(check.outage.has_value());
   if (target.in_recovery) return "it is in recovery";
   const std::vector<Vote> votes = votes_on(check, target, poll);
-  if (2 * poll.answers.size() <= poll.asked_count || 2 * votes.size() <= target.reporters.size()) return "too few agents answer";
+  if (2 * poll.answers.size() <= poll.asked_count || 2 * votes.size() <= target.reporters.size()) return cut_off;
+  if (take_census(check, poll).healthy < check.outage->quorum) return below_quorum;
   if (health::aggregate(votes) != Vote::down) return "a reporter does not find it down";
   for (const auto& [host, report] : poll.answers) {
     if (!report.api_away && std::ranges::count(target.reporters, host) > 0) return "a reporter reaches the API";
     if (host != target.host && std::ranges::count(report.busy, check.key()) > 0) return "another member is being replaced";
   }
-  if (take_census(check, poll).healthy < check.outage->quorum) return "too few members are healthy";
   if (is_storm(check, poll)) return "there were too many replacements";
   return "";
 }

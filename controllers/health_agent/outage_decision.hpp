@@ -23,6 +23,10 @@ struct Census {
 };
 Census take_census(const AssignedCheck& check, const Poll& poll);
 
+/// These two also make sound members fail their checks, so a member needs time to recover once they are over.
+inline constexpr std::string_view cut_off = "too few agents answer";
+inline constexpr std::string_view below_quorum = "too few members are healthy";
+
 /// Why the target's host must leave it alone; "" if it may recreate it. The check has an outage rule.
 std::string_view reason_to_hold(const AssignedCheck& check, const AssignedTarget& target, const Poll& poll);
 

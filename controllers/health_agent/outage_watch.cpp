@@ -10,6 +10,12 @@ namespace {
 
 using namespace std::chrono_literals;
 
+/// As long as a failure takes to be noticed, and a recovery after it.
+Duration time_to_recover(const health::ProbeSettings& probe) {
+  const auto checks = [](std::int64_t threshold) { return std::min<std::int64_t>(threshold, 50); };
+  return (probe.interval + probe.response_timeout) * (checks(probe.unhealthy_threshold) + checks(probe.healthy_threshold));
+}
+
 /// With a new feed, which takes nothing but an answer to this very request.
 Task<void> ask_agent(Runtime& runtime, std::string host, std::string address, Poll& poll) {
   health::ReportFeed feed(runtime, host, {address, health::agent_port});
@@ -74,8 +80,10 @@ Task<void> OutageWatch::try_recreate(const AssignedCheck& check, const AssignedT
   const Poll poll = co_await ask_agents();
   const std::string_view hold = reason_to_hold(check, target, poll);
   if (std::exchange(held_[check.key()], hold) != hold && !hold.empty()) runtime_.log().info("recreation_held", {{"check", check.key()}, {"target", target.name}, {"reason", hold}});
+  Instant& spared_until = spared_until_[check.key()];
+  if (hold == cut_off || hold == below_quorum) spared_until = runtime_.now() + time_to_recover(check.probe);
   const bool is_fresh = runtime_.now() - asked_at < 2s;  // this host may have been paused
-  if (hold.empty() && is_fresh && is_candidate(check, target)) {
+  if (hold.empty() && is_fresh && runtime_.now() >= spared_until && is_candidate(check, target)) {
     audit_.add(AuditStep::removing, check, target.name, target.instance, take_census(check, poll));
     (void)co_await recreator_.recreate(check, target, Recreator::DecidedBy::agents);  // follow_replacement() sees a failure
   }

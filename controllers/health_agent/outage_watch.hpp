@@ -39,6 +39,7 @@ class OutageWatch {
   AuditLog& audit_;
   std::string claim_;                             ///< a check's key, or ""
   std::map<std::string, std::string_view> held_;  ///< by check: the reason that was logged last
+  std::map<std::string, Instant> spared_until_;   ///< by check
   runtime::Event woken_;
 };
 

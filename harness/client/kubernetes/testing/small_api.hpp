@@ -83,10 +83,10 @@ class SmallApi {
     changed.notify_all();
   }
 
-  Task<int> serve(Runtime& runtime, std::uint16_t port = 6443) {
+  Task<int> serve(Runtime& runtime, std::uint16_t port = 6443, std::string address = "") {
     runtime_ = &runtime;
     runtime::ListenOptions options;
-    options.at.port = port;
+    options.at = {std::move(address), port};
     auto listener = runtime.network().listen(std::move(options));
     if (!listener) co_return 1;
     runtime::HttpServer server(runtime, [this](const HttpRequest& request, HttpResponder& responder) { return answer(request, responder); });

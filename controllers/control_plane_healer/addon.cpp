@@ -2,6 +2,7 @@
 
 #include "controllers/control_plane_healer/control_plane_healer.hpp"
 #include "harness/cluster/addon_objects.hpp"
+#include "harness/cluster/moving_planes.hpp"
 #include "harness/suites/control_plane_healing/suite.hpp"
 
 namespace skidpad::controllers::control_plane_healer {
@@ -14,7 +15,7 @@ using runtime::format_go_duration;
 
 Json templates_for(const cluster::AddonSite& site) {
   Json templates = Json::array_t(site.control_plane_templates.begin(), site.control_plane_templates.end());
-  if (!templates.empty()) return templates;
+  if (!templates.empty()) return cluster::planes_can_move(site.spec) ? templates.front() : templates;
   for (const cluster::NodePlan& node : site.plan.nodes) {
     if (!node.control_plane && !node.etcd) continue;
     Json labels = {{"role", node.control_plane ? "control-plane" : "etcd"}};
@@ -82,6 +83,10 @@ std::vector<Json> render(const cluster::AddonSite& site) {
                             access_rule({""}, {"pods"}, {"list", "delete"}),
                             access_rule({""}, {"pods/eviction"}, {"create"}),
                             access_rule({""}, {"events"}, {"create", "patch"})});
+  if (cluster::planes_can_move(site.spec)) {
+    pods.command.emplace_back("--follow-topology=true");
+    pods.rules.push_back(access_rule({"skidpad.dev"}, {"clustertopologies"}, {"get"}));
+  }
   pods.own_namespace_rules = Json::array({access_rule({""}, {"configmaps"}, {"create"}),
                                           access_rule({"coordination.k8s.io"}, {"leases"}, {"create"}),
                                           own_object_rule("", "configmaps", pods.name + "-state"),

@@ -18,6 +18,7 @@ struct Inputs {
   client::machines::MachineProviderClientOptions provider;
   runtime::TlsClientOptions etcd_tls;
   std::vector<MachineSpec> templates;
+  std::optional<client::machines::MachineKit> kit;  ///< instead
 };
 
 Result<std::vector<MachineSpec>> parse_templates(const std::string& text) {
@@ -41,10 +42,14 @@ Result<std::vector<MachineSpec>> parse_templates(const std::string& text) {
 Result<Inputs> read_inputs(Runtime& runtime, const Settings& settings) {
   TRY(settings.validate());
   Inputs inputs;
-  TRY(const std::string text, runtime.disk().read(settings.templates_file));
-  auto templates = parse_templates(text);
-  if (!templates) return runtime::wrap(templates.error(), settings.templates_file);
-  inputs.templates = std::move(templates.value());
+  if (settings.follows_topology) {
+    TRY(inputs.kit, client::machines::MachineKit::read(runtime.disk(), settings.templates_file));
+  } else {
+    TRY(const std::string text, runtime.disk().read(settings.templates_file));
+    auto templates = parse_templates(text);
+    if (!templates) return runtime::wrap(templates.error(), settings.templates_file);
+    inputs.templates = std::move(templates.value());
+  }
   TRY(inputs.etcd_tls.ca_pem, runtime.disk().read(settings.etcd_ca_file));
   TRY(inputs.etcd_tls.certificate_pem, runtime.disk().read(settings.etcd_certificate_file));
   TRY(inputs.etcd_tls.key_pem, runtime.disk().read(settings.etcd_key_file));
@@ -75,6 +80,7 @@ Task<int> control_plane_healer_main(Runtime& runtime, std::vector<std::string> a
   client::machines::MachineProviderClient provider(runtime, inputs.provider);
   provider.set_write_deadline(host.acts_until());
   Healer healer(host, provider, inputs.etcd_tls, settings, inputs.templates);
+  if (inputs.kit) healer.follow_topology(*inputs.kit);
   quorum.poll_interval = settings.poll_interval;
   quorum.unhealthy_after = settings.policy.unhealthy_after;
   quorum.paused = settings.policy.paused;

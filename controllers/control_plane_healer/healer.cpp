@@ -58,6 +58,10 @@ Task<Result<bool>> Healer::reconcile() {
     limit_times(state_, now());
   }
   CO_TRY(seen_, co_await surveyor_.survey(templates_, state_));
+  if (kit_) {  // after the survey: the plane mover gives up a seat before it takes anything away
+    CO_TRY(const bool have_changed, co_await read_seats());
+    if (have_changed || seats_.empty()) co_return have_changed;
+  }
   for (const Seat& seat : seen_.seats) {
     // A crash can leave the pods of the last machine behind, and a restore of etcd can bring back its Node.
     const auto known = state_.seats.find(seat.name);
@@ -73,6 +77,16 @@ Task<Result<bool>> Healer::reconcile() {
     CO_TRY(co_await label_new_node());
   }
   co_return co_await act(std::move(decision));
+}
+
+Task<Result<bool>> Healer::read_seats() {
+  const auto topology = co_await api_.get(client::cluster_topologies, "", client::cluster_topology_name);
+  if (!topology && topology.error().code != runtime::ErrorCode::not_found) co_return topology.error();
+  const std::vector<client::TopologySeat> seats = client::topology_seats(topology ? topology.value() : Json());
+  if (std::exchange(seats_, seats) == seats) co_return false;
+  templates_.clear();
+  for (const client::TopologySeat& seat : seats_) templates_.push_back({.name = seat.name, .labels = {{"role", seat.role}, {"etcd", seat.etcd ? "true" : ""}}});
+  co_return true;
 }
 
 Task<Result<void>> Healer::update_status(std::map<std::string, Refusal> refusals) {

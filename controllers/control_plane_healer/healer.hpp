@@ -8,18 +8,23 @@
 
 #include "controllers/common/state_store.hpp"
 #include "controllers/control_plane_healer/decision.hpp"
+#include "harness/client/machines/machine_kit.hpp"
 
 namespace skidpad::controllers::control_plane_healer {
 
 class Healer {
  public:
   Healer(client::ControllerHost& host, client::machines::MachineProviderClient& provider, runtime::TlsClientOptions etcd_tls, Settings settings, std::vector<MachineSpec> templates);
+  /// In place of templates: the seats are those of the ClusterTopology, and their machines come from the kit.
+  void follow_topology(client::machines::MachineKit kit) { kit_ = std::move(kit); }
   /// Heals until stopped. May be called again after leadership was lost and won.
   Task<void> lead();
 
  private:
   /// Whether the next step can follow at once.
   Task<Result<bool>> reconcile();
+  /// Whether they have changed.
+  Task<Result<bool>> read_seats();
   Task<Result<void>> update_status(std::map<std::string, Refusal> refusals);
   Task<Result<void>> save();
   /// The wall time when we began to lead, plus the time since: a jump of the clock shortens no wait.
@@ -56,6 +61,8 @@ class Healer {
   client::machines::MachineProviderClient& provider_;
   Settings settings_;
   std::vector<MachineSpec> templates_;
+  std::optional<client::machines::MachineKit> kit_;
+  std::vector<client::TopologySeat> seats_;  ///< with a kit
   Surveyor surveyor_;
   StateStore<State, state_from_json> store_;
 

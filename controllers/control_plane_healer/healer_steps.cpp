@@ -128,6 +128,9 @@ Task<Result<void>> Healer::create_machine(const Seat& seat) {
     CO_TRY(co_await save());
   }
   MachineSpec spec = *std::ranges::find(templates_, seat.name, &MachineSpec::name);
+  if (kit_) {
+    CO_TRY(spec, co_await kit_->machine_for(runtime_, provider_, *std::ranges::find(seats_, seat.name, &client::TopologySeat::name), seats_));
+  }
   spec.name = open().new_machine;
   CO_TRY(co_await provider_.create(std::move(spec)));
   open().created = now();

@@ -7,6 +7,7 @@ void Settings::add_to(runtime::Flags& flags) {
   flags.add("provider", provider, "ADDRESS:PORT of the machine provider's API");
   flags.add("provider-token-file", provider_token_file, "file with the token for it");
   flags.add("templates", templates_file, "file with a list of machines; each describes the replacements of the machine of its name");
+  flags.add("follow-topology", follows_topology, "the ClusterTopology lists the machines, and --templates is the plane mover's machine kit");
   flags.add("etcd-cafile", etcd_ca_file, "CA of etcd's servers");
   flags.add("etcd-certfile", etcd_certificate_file, "client certificate for etcd");
   flags.add("etcd-keyfile", etcd_key_file, "its key");

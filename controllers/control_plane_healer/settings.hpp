@@ -31,6 +31,7 @@ struct Settings {
   std::string provider;
   std::string provider_token_file;
   std::string templates_file;
+  bool follows_topology = false;
   std::string etcd_ca_file;
   std::string etcd_certificate_file;
   std::string etcd_key_file;

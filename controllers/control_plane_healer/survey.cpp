@@ -1,7 +1,6 @@
 #include "controllers/control_plane_healer/survey.hpp"
 
 #include "harness/client/machines/replacement_name.hpp"
-#include "harness/client/url.hpp"
 
 namespace skidpad::controllers::control_plane_healer {
 namespace {
@@ -83,45 +82,12 @@ Task<Result<void>> Surveyor::add_nodes(Survey& seen) {
 }
 
 Task<void> Surveyor::add_members(Survey& seen) {
-  std::set<client::MemberId> healthy;
-  client::MemberList list;
-  runtime::StopState& stop = co_await runtime::CurrentStop();
-  runtime::TaskGroup checks(stop);
+  std::vector<std::string> addresses;
   for (const Seat& seat : seen.seats) {
-    if (seat.runs_etcd && seat.machine && !seat.address.empty() && !seat.is(MachineState::off)) checks.spawn("check_member", check_member(seat.address, healthy, list));
+    // While the planes move, a machine can have a member that its seat has not, or no longer.
+    if (seat.machine && (seat.runs_etcd || carries(seat.machine->spec, "etcd", "true")) && !seat.address.empty() && !seat.is(MachineState::off)) addresses.push_back(seat.address);
   }
-  co_await checks.join();
-  for (const client::Member& member : list.members) {
-    const auto peer = client::parse_url(member.peer_urls.empty() ? "" : member.peer_urls.front());
-    seen.members.push_back({.id = member.id,
-                            .name = member.name,
-                            .address = peer ? peer.value().at.address : "",
-                            .is_learner = member.is_learner,
-                            .is_healthy = healthy.contains(member.id),
-                            .leads = member.id == list.header.member_id});
-  }
-}
-
-Task<void> Surveyor::check_member(std::string address, std::set<client::MemberId>& healthy, client::MemberList& of_leader) {
-  client::EtcdClient& member = etcd_at(address);
-  const auto status = co_await member.status(member.options().endpoints.front());
-  if (!status || status.value().is_learner) co_return;
-  const auto read = co_await member.get("health");
-  if (!read) co_return;
-  const client::MemberId id = status.value().header.member_id;
-  healthy.insert(id);
-  if (status.value().leader != id) co_return;
-  auto list = co_await member.member_list();
-  if (list) of_leader = std::move(list.value());
-}
-
-client::EtcdClient& Surveyor::etcd_at(const std::string& address) {
-  client::EtcdClientOptions options;
-  options.endpoints = {{address, 2379}};
-  options.tls = etcd_tls_;
-  options.connect_timeout = std::chrono::seconds(1);
-  options.request_timeout = std::chrono::seconds(5);
-  return etcd_.try_emplace(address, api_.runtime(), std::move(options)).first->second;
+  seen.members = co_await etcd_.survey(std::move(addresses));
 }
 
 }  // namespace skidpad::controllers::control_plane_healer

@@ -5,6 +5,7 @@
 
 #include <set>
 
+#include "controllers/common/member_survey.hpp"
 #include "controllers/control_plane_healer/state.hpp"
 #include "harness/client/etcd/etcd_client.hpp"
 #include "harness/client/machines/machine_provider_client.hpp"
@@ -14,15 +15,6 @@ namespace skidpad::controllers::control_plane_healer {
 using client::machines::Machine;
 using client::machines::MachineSpec;
 using client::machines::MachineState;
-
-struct SurveyedMember {
-  client::MemberId id{};
-  std::string name;  ///< "" until it has started
-  std::string address;
-  bool is_learner = false;
-  bool is_healthy = false;  ///< it answered a linearizable read
-  bool leads = false;
-};
 
 struct Seat {
   std::string name;
@@ -54,22 +46,20 @@ struct Survey {
 class Surveyor {
  public:
   Surveyor(client::KubernetesClient& api, client::machines::MachineProviderClient& provider, runtime::TlsClientOptions etcd_tls)
-      : api_(api), provider_(provider), etcd_tls_(std::move(etcd_tls)) {}
+      : api_(api), provider_(provider), etcd_(api.runtime(), std::move(etcd_tls)) {}
 
   /// One seat for each template. Both arguments outlive the call.
   Task<Result<Survey>> survey(const std::vector<MachineSpec>& templates, const State& state);
   /// A client of that member alone.
-  client::EtcdClient& etcd_at(const std::string& address);
+  client::EtcdClient& etcd_at(const std::string& address) { return etcd_.etcd_at(address); }
 
  private:
   Task<Result<void>> add_nodes(Survey& seen);
   Task<void> add_members(Survey& seen);
-  Task<void> check_member(std::string address, std::set<client::MemberId>& healthy, client::MemberList& of_leader);
 
   client::KubernetesClient& api_;
   client::machines::MachineProviderClient& provider_;
-  runtime::TlsClientOptions etcd_tls_;
-  std::map<std::string, client::EtcdClient> etcd_;
+  MemberSurveyor etcd_;
 };
 
 }  // namespace skidpad::controllers::control_plane_healer

@@ -1,5 +1,6 @@
 #include "fakes/kube_proxy/kube_proxy.hpp"
 
+#include "harness/client/machines/configuration.hpp"
 #include "harness/client/machines/machine_provider_client.hpp"
 #include "harness/client/process_metrics.hpp"
 #include "harness/client/rate_limit.hpp"
@@ -82,6 +83,7 @@ bool parse_options(Runtime& runtime, const std::vector<std::string>& arguments, 
     // No commas are split here: the value is one text.
     flags.add("apiserver-balancer", balancer, "ours: LISTEN=SERVER,SERVER,...: one local address for all API servers");
     flags.add("machine-provider", options.machine_provider, "ours: HOST:PORT, asked where API servers are that do not answer: their machines may have other addresses");
+    flags.add("apiserver-refresh", options.apiserver_refresh, "ours: ask the machine provider this often which API servers there are");
     flags.add("dns-address", options.dns_address, "ours: where to answer DNS for the cluster");
     flags.add("cluster-dns", options.cluster_dns, "ours: a cluster IP at which to serve DNS too, as well as at the node's address");
     flags.add("forward-dns", options.forward_dns, "ours: leave the answers to the Service with that cluster IP");
@@ -133,7 +135,7 @@ KubeProxy::KubeProxy(Runtime& runtime, client::KubernetesClient* client, KubePro
 Task<void> KubeProxy::run() {
   runtime::TaskGroup tasks(co_await runtime::CurrentStop());
   if (balancer_) tasks.spawn("balancer", balancer_->run());
-  if (balancer_ && !options_.machine_provider.empty()) tasks.spawn("moved_servers", find_moved_servers());
+  if (balancer_ && !options_.machine_provider.empty()) tasks.spawn("moved_servers", options_.apiserver_refresh > runtime::Duration::zero() ? refresh_servers() : find_moved_servers());
   if (services_) {
     tasks.spawn("services", services_->run());
     tasks.spawn("slices", slices_->run());
@@ -167,6 +169,24 @@ Task<void> KubeProxy::find_moved_servers() {
     if (servers == balancer_->chooser().endpoints()) continue;
     runtime_.log().info("api_servers_moved", {{"servers", servers.size()}});
     balancer_->set_endpoints(std::move(servers));
+  }
+}
+
+/// Servers on standby are used when no other answers: whoever would put them back needs the API for that.
+Task<void> KubeProxy::refresh_servers() {
+  const auto options = client::machines::provider_options(runtime_, options_.machine_provider, "");
+  if (!options) throw UsageError("--machine-provider: " + options.error().message);
+  client::machines::MachineProviderClient provider(runtime_, options.value());
+  client::machines::ConfigurationClient configuration(provider);
+  for (;;) {
+    if (const auto list = co_await configuration.api_servers()) {
+      std::vector<Endpoint> servers;
+      const auto add = [&](const std::string& address) { servers.push_back({address, options_.apiservers.front().port}); };
+      std::ranges::for_each(list.value().serving, add);
+      if (std::ranges::all_of(servers, [this](const Endpoint& server) { return balancer_->chooser().failed().contains(server); })) std::ranges::for_each(list.value().standby, add);
+      if (!servers.empty()) balancer_->set_endpoints(std::move(servers));
+    }
+    co_await runtime_.sleep_for(options_.apiserver_refresh);
   }
 }
 

@@ -2,7 +2,7 @@
 /// The node-local balancer: gives this node every Service's cluster IP, forwards to ready endpoints, answers DNS for the cluster,
 /// and keeps one local address for all API servers.
 /// Takes the real kube-proxy's flags and configuration file; ours are --apiserver-balancer, --dns-address, --cluster-dns, --forward-dns, --cluster-domain,
-/// --node-ip, --machine-provider. The balancer needs no API server; with one it follows the default/kubernetes EndpointSlice.
+/// --node-ip, --machine-provider, --apiserver-refresh. The balancer needs no API server; with one it follows the default/kubernetes EndpointSlice.
 /// Limits: see service_table.hpp and service_port.hpp; connections are forwarded by this process, so the endpoint sees the node's address as client.
 #pragma once
 
@@ -31,6 +31,7 @@ struct KubeProxyOptions {
   std::optional<Endpoint> balancer_at;
   std::vector<Endpoint> apiservers;
   std::string machine_provider;       ///< asked where the balancer's servers have gone; "" = they stay where they are
+  runtime::Duration apiserver_refresh{};  ///< how often it is asked for the whole list; zero: never
 };
 
 /// "127.0.0.1:6443=10.0.0.1:6443,10.0.0.2:6443". Throws UsageError.
@@ -47,6 +48,7 @@ class KubeProxy {
  private:
   runtime::Task<void> follow();
   runtime::Task<void> find_moved_servers();
+  runtime::Task<void> refresh_servers();
   void apply();
   void use_address(const std::string& address);
   void leave_address(const std::string& address);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/check/judged_run.hpp"
+#include "harness/check/plane_moves.hpp"
 #include "harness/check/remediations.hpp"
 #include "harness/history/object_events.hpp"
 
@@ -40,6 +41,8 @@ class LayerTracker {
       }
       known = holder;
     }
+    if (deleted || event.deleting) present_.erase(event.subject);
+    else if (judged) present_.insert(event.subject);
     if (healthy) healthy_.insert(event.subject);
     else healthy_.erase(event.subject);
     if (after_fault) {
@@ -55,6 +58,14 @@ class LayerTracker {
     else if (recovery_.layer == "workload") scaled_away_ = std::max<std::int64_t>(recovery_.wanted - event.wanted, 0);
     set_level(event.time, event.healthy + scaled_away_, after_fault, event.subject);
   }
+
+  /// The planes have moved: from now on the layer is whole when all that it has now are healthy.
+  void resize(Duration time) {
+    scaled_away_ = recovery_.wanted - std::ssize(present_);
+    set_level(time, std::ssize(healthy_) + scaled_away_, true, recovery_.layer);
+  }
+  /// The same for a layer that states its size.
+  void resize(const Level& event) { scaled_away_ = recovery_.wanted - event.wanted; }
 
   void fault_begins() {
     recovery_.wanted = std::max(level_, stated_wanted_.value_or(0));
@@ -84,7 +95,7 @@ class LayerTracker {
 
   void set_level(Duration time, std::int64_t level, bool after_fault, const std::string& subject) {
     const std::int64_t before = level_;
-    level_ = level;
+    level_ = level = std::max<std::int64_t>(level, 0);
     if (recovery_.levels.empty() || recovery_.levels.back().second != level) recovery_.levels.emplace_back(time, level);
     if (!after_fault) return;
     const std::string of_wanted = std::to_string(level) + " of " + std::to_string(recovery_.wanted) + " healthy";
@@ -101,9 +112,9 @@ class LayerTracker {
 
   LayerRecovery recovery_;
   std::int64_t level_ = 0;
-  std::int64_t scaled_away_ = 0;  ///< pods that a step no longer wants, and that are not missing
+  std::int64_t scaled_away_ = 0;  ///< what a step or a move no longer wants, and is not missing; negative where a move has added some
   std::optional<std::int64_t> stated_wanted_;
-  std::set<std::string> healthy_;
+  std::set<std::string> healthy_, present_;
   std::map<std::string, std::string> holders_;
   std::map<Phase, Milestone> stated_;
 };
@@ -271,6 +282,7 @@ Recovery recovery_of(const JudgedRun& run) {
 
   Recovery recovery;
   bool was_hit = false;
+  const std::vector<Duration> moves = ends_of_moves(run);
   const std::int64_t objects = most_objects(run);
   if (objects > 0) tracker(std::string(history::objects_layer)).level({{run.phase("faults").value_or(run.end), ""}, objects, objects}, false);
   for (const Seen& event : run.events) {
@@ -282,9 +294,12 @@ Recovery recovery_of(const JudgedRun& run) {
     } else if (const auto* const object = event.as<ObjectSeen>()) {
       if (!object->layer.empty()) tracker(object->layer).object(*object, after_fault);
     } else if (const auto* const level = event.as<Level>()) {
+      if (after_fault && !moves.empty() && (level->subject == "etcd" || level->subject == "api")) tracker(level->subject).resize(*level);
       tracker(level->subject).level(level->subject == history::objects_layer ? among_objects(*level, objects) : *level, after_fault);
     } else if (!after_fault) {
       continue;
+    } else if (event.as<history::TopologyWish>() != nullptr && std::ranges::count(moves, event.time) > 0) {
+      for (const char* layer : {"nodes", "controllers"}) tracker(layer).resize(event.time);
     } else if (const auto* const told = event.as<KubernetesEvent>()) {
       for (const KnownReason& known : known_reasons)
         if (told->reason == known.reason) tracker(std::string(known.layer)).note(known.phase, event.time, told->reason + " on " + told->subject);

@@ -28,6 +28,8 @@ struct ClusterAssets {
   std::vector<MachineSpec> control_plane_templates;  ///< where a controller replaces such machines: for each, one that joins in its place
   client::Kubeconfig admin;            ///< cluster-admin; servers: every API server
   std::vector<Json> objects;           ///< created through the API in this order once it serves: RBAC, kube-proxy, healer
+  Json machine_kit;                    ///< where the planes can move (moving_planes.hpp): what their machines are made from
+  std::vector<std::string> api_aliases, etcd_aliases;  ///< likewise, in a run: addresses that its driver redirects to the present machines
   std::string etcd_ca_pem;
   std::string etcd_client_certificate_pem;
   std::string etcd_client_key_pem;

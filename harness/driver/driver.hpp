@@ -88,6 +88,8 @@ class Driver {
   virtual runtime::Runtime& runtime() = 0;
   /// A machine has come back with another address: the harness finds it there by the one that it was planned with.
   virtual void follow(const std::string& /*planned_address*/, const std::string& /*address_now*/) {}
+  /// The harness's connections to an address that no machine has go to this machine, whose certificates need not name it.
+  virtual void redirect(const std::string& /*alias*/, const std::string& /*address*/) {}
   /// Machines, links and processes, with the administrator's rights.
   virtual MachineProviderClient& machines() = 0;
   /// Of an existing cluster: the same with the rights of a controller, who cannot inject faults.

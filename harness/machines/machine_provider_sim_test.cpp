@@ -1,6 +1,7 @@
 // The provider and its client over a simulated network, with a backend that only remembers what it was told.
 #include <gtest/gtest.h>
 
+#include "harness/client/machines/configuration.hpp"
 #include "harness/client/machines/machine_provider_client.hpp"
 #include "harness/client/machines/unit_program.hpp"
 #include "harness/machines/machine_provider.hpp"
@@ -181,6 +182,22 @@ class ProviderTest : public testing::Test {
     return started.value();
   }
 };
+
+TEST_F(ProviderTest, StartsAMemberOnceAndOnAnEmptyFolder) {
+  start();
+  ASSERT_TRUE(run(user_->create(spec("a"))));
+  ConfigurationClient configuration(*user_);
+  const std::string data = "/machines/a/var/lib/etcd/member/db";
+  const Reconfiguration join{.start_etcd = {{static_pod_path("etcd"), "${NAME}"}}, .labels = {{"etcd", "true"}}};
+  ASSERT_TRUE(run(user_->wait_until_running("a", 1h)));
+  for (const bool is_repeated : {false, true}) {
+    backend_.disk[data] = "data";
+    ASSERT_TRUE(run(configuration.change("a", join)));
+    EXPECT_EQ(backend_.disk.contains(data), is_repeated);
+  }
+  EXPECT_EQ(run(configuration.programs("a")).value().at(0).content, "a");
+  for (const Reconfiguration& bad : {Reconfiguration{.stop = {"../kubelet"}}, Reconfiguration{.labels = {{"role", "etcd"}}}}) EXPECT_EQ(run(configuration.change("a", bad)).error().code, ErrorCode::invalid);
+}
 
 TEST_F(ProviderTest, ProvisionsAfterItsDelayWithEverythingExpanded) {
   provider_options.provisioning_delay = 2s;

@@ -20,6 +20,8 @@ constexpr Duration ask_time_max = 1s;
 client::EtcdClientOptions etcd_options(const cluster::ClusterAssets& assets) {
   client::EtcdClientOptions options;
   for (const cluster::NodePlan* node : assets.plan.etcd_nodes()) options.endpoints.push_back(runtime::Endpoint{node->address, etcd_port});
+  if (!assets.etcd_aliases.empty()) options.endpoints.clear();
+  for (const std::string& alias : assets.etcd_aliases) options.endpoints.push_back(runtime::Endpoint{alias, etcd_port});
   if (options.endpoints.empty()) options.endpoints.push_back(runtime::Endpoint{"127.0.0.1", 1});  // an etcd that is not ours to ask: nobody answers
   runtime::TlsClientOptions tls;
   tls.ca_pem = assets.etcd_ca_pem;
@@ -28,6 +30,14 @@ client::EtcdClientOptions etcd_options(const cluster::ClusterAssets& assets) {
   options.tls = std::move(tls);
   options.connect_timeout = options.request_timeout = ask_time_max;
   return options;
+}
+
+/// Each server once.
+std::vector<std::string> api_server_urls(const cluster::ClusterAssets& assets) {
+  if (assets.api_aliases.empty()) return assets.admin.servers;
+  std::vector<std::string> urls;
+  for (const cluster::NodePlan* node : assets.plan.control_plane_nodes()) urls.push_back("https://" + node->address + ":" + std::to_string(assets.plan.apiserver_port));
+  return urls;
 }
 
 /// For a pod or a Deployment in the workload's namespace.
@@ -86,7 +96,7 @@ ClusterView::ClusterView(runtime::Runtime& runtime, client::KubernetesClient& ad
     if (node.control_plane || node.etcd) seats_.push_back(node.name);
   }
   etcd_.wanted = assets_.plan.etcd_nodes().size();
-  api_servers_.wanted = assets_.admin.servers.size();
+  api_servers_.wanted = api_server_urls(assets_).size();
   // Before the handlers that may ask for the counts.
   const auto count_again = [this](const ObjectPointer&) {
     counted_nodes_.reset();
@@ -211,27 +221,35 @@ Task<void> ClusterView::run() {
 Task<void> ClusterView::wait_until_synced() { return informers_.wait_until_synced(); }
 
 Task<void> ClusterView::poll_etcd() {
-  std::vector<std::pair<const cluster::NodePlan*, std::unique_ptr<client::EtcdClient>>> members;
-  for (const cluster::NodePlan* node : assets_.plan.etcd_nodes()) {
+  std::map<std::string, client::EtcdClient> members;  // by address
+  const auto member_at = [&](const std::string& address) -> client::EtcdClient& {
+    if (const auto known = members.find(address); known != members.end()) return known->second;
     client::EtcdClientOptions options = etcd_client_.options();
-    options.endpoints = {runtime::Endpoint{node->address, etcd_port}};
-    members.emplace_back(node, std::make_unique<client::EtcdClient>(runtime_, std::move(options)));
-  }
+    options.endpoints = {runtime::Endpoint{address, etcd_port}};
+    return members.try_emplace(address, runtime_, std::move(options)).first->second;
+  };
   std::optional<std::map<std::string, std::string>> told;
   std::set<std::string> placed;
   for (;;) {
-    history::Level level{.wanted = static_cast<std::int64_t>(etcd_.wanted)};
+    history::Level level;
     std::optional<std::string> leader;
-    for (const auto& [planned, member] : members) {
-      const std::string node = planned->name;  // it changes when the machine is replaced
-      const MemberHealth health = co_await ask_health(*member);
+    std::vector<std::string> addresses;
+    for (const cluster::NodePlan* node : assets_.plan.etcd_nodes()) addresses.push_back(node->address);
+    for (const std::string& address : addresses) {
+      // The plan changes when a machine is replaced, and when the planes move.
+      const auto planned = std::ranges::find_if(assets_.plan.nodes, [&address](const cluster::NodePlan& node) { return node.etcd && node.address == address; });
+      if (planned == assets_.plan.nodes.end()) continue;
+      ++level.wanted;
+      const std::string node = planned->name;
+      const MemberHealth health = co_await ask_health(member_at(address));
       if (health.trouble.empty()) ++level.healthy;
       else level.unhealthy[node] = health.trouble;
       // Which node holds which member decides later whether a fault explains a lost quorum; pods need not tell.
       if (health.id && placed.insert(node).second) recorder_.event(now(), "EtcdMember/" + client::to_text(*health.id), history::ObjectSeen{.change = "added", .layer = "etcd", .node = node});
       if (health.leads) leader = node;
     }
-    etcd_.healthy = static_cast<std::size_t>(level.healthy);
+    if (std::cmp_not_equal(etcd_.wanted, level.wanted)) told.reset();
+    etcd_ = {static_cast<std::size_t>(level.healthy), static_cast<std::size_t>(level.wanted)};
     etcd_leader_ = leader;
     if (std::exchange(told, level.unhealthy) != level.unhealthy) recorder_.event(now(), "etcd", std::move(level));
     co_await runtime_.sleep_for(options_.poll_interval);
@@ -239,30 +257,35 @@ Task<void> ClusterView::poll_etcd() {
 }
 
 Task<void> ClusterView::poll_api_servers() {
-  std::vector<std::unique_ptr<client::KubernetesClient>> servers;
+  std::map<std::string, std::unique_ptr<client::KubernetesClient>> servers;
   client::ClientOptions options;
   options.user_agent = "skidpad-view";
   options.connect_timeout = options.request_timeout = ask_time_max;
-  for (const std::string& server : assets_.admin.servers) {
+  const auto client_of = [&](const std::string& url) {
     client::Kubeconfig config = assets_.admin;
-    config.servers = {server};
-    servers.push_back(std::make_unique<client::KubernetesClient>(runtime_, std::move(config), options));
-  }
+    config.servers = {url};
+    return std::make_unique<client::KubernetesClient>(runtime_, std::move(config), options);
+  };
   std::optional<std::size_t> told;
   std::set<const client::KubernetesClient*> silent;
   for (;;) {
     std::size_t healthy = 0;
     std::map<std::string, std::string> unhealthy;
-    for (std::size_t index = 0; index < servers.size(); ++index) {
-      const auto& server = servers[index];
+    const std::vector<std::string> urls = api_server_urls(assets_);
+    for (const std::string& url : urls) {
+      if (!servers.contains(url)) servers[url] = client_of(url);
+    }
+    for (const std::string& url : urls) {
+      const auto& server = servers.at(url);
       auto answer = co_await server->raw("GET", "/readyz");
       if (answer) ++healthy;
-      else unhealthy[assets_.admin.servers[index]] = failed_checks_of(answer.error().message);
+      else unhealthy[url] = failed_checks_of(answer.error().message);
       // Watches to a machine without power would wait in silence until the kernel gives their connection up.
       if (answer) silent.erase(server.get());
       else if (answer.error().code == runtime::ErrorCode::timeout && silent.insert(server.get()).second) admin_.reconnect();
     }
-    api_servers_.healthy = healthy;
+    if (api_servers_.wanted != urls.size()) told.reset();
+    api_servers_ = {healthy, urls.size()};
     if (told != healthy) recorder_.event(now(), "api", history::Level{.healthy = static_cast<std::int64_t>(healthy), .wanted = static_cast<std::int64_t>(api_servers_.wanted), .unhealthy = std::move(unhealthy)});
     told = healthy;
     co_await runtime_.sleep_for(options_.poll_interval);
@@ -273,6 +296,8 @@ void ClusterView::expect_another_node() {
   ++nodes_added_;
   counted_nodes_.reset();
 }
+
+void ClusterView::follow_plan() { counted_nodes_.reset(); }
 
 Health ClusterView::nodes() const {
   if (counted_nodes_) return *counted_nodes_;
@@ -313,6 +338,7 @@ bool ClusterView::is_controller_restarting() const {
 bool ClusterView::is_worker(const std::string& node) const {
   const auto& hollow = assets_.plan.hollow.names;
   if (std::find(hollow.begin(), hollow.end(), node) != hollow.end()) return false;
+  if (!assets_.api_aliases.empty() && (node.starts_with("control-plane-") || node.starts_with("etcd-"))) return false;  // a move may have added it just now
   return std::ranges::none_of(seats_, [&node](const std::string& seat) { return client::machines::generation_in(seat, node).has_value(); });
 }
 

@@ -48,6 +48,8 @@ class ClusterView {
   client::Informer& pod_informer() const { return pod_informer_; }
 
   void expect_another_node();
+  /// The plan has gained or lost a node, because the planes move.
+  void follow_plan();
   std::size_t nodes_added() const { return nodes_added_; }
   Health nodes() const;               ///< wanted: as planned, and those added since
   Health pods() const;                ///< of the workload's namespace; wanted: what its Deployments ask for

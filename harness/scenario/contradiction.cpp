@@ -359,12 +359,15 @@ Found check_overlap(const Scenario& it, std::size_t index, const Longer& longer)
 Found check_faults(Scenario it, const Longer& longer) {
   if (auto found = check_own_controllers(it)) return found;
   TimeSpan begin;
+  std::optional<Scenario> unmoved;  // until the cluster has recovered, a target may also count in the topology before a move
   for (std::size_t i = 0; i < it.faults.size(); ++i) {
     const Fault& fault = it.faults[i];
     const TimeSpan at = fault.at.value_or(TimeSpan{});
     begin = fault.after ? begin + *fault.after : fault.when ? begin + at : at;  // a moment may come at once
-    if (auto found = check_fault(it, i, longer, begin)) return found;
+    if (fault.when == recovered) unmoved.reset();
+    if (auto found = check_fault(it, i, longer, begin); found && (!unmoved || check_fault(*unmoved, i, longer, begin))) return found;
     if (auto found = check_overlap(it, i, longer)) return found;
+    if (asks_for_move(fault) && !unmoved) unmoved = it;
     it.topology = topology_after(std::move(it.topology), fault);
   }
   return std::nullopt;

@@ -5,6 +5,7 @@
 #include "harness/runtime/sha256.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
 #include "harness/scenario/loader.hpp"
+#include "harness/scenario/moved_topology.hpp"
 #include "harness/scenario/objects/planned_objects.hpp"
 #include "harness/scenario/own/own_rules.hpp"
 #include "harness/scenario/probes/probe_checks.hpp"
@@ -66,10 +67,11 @@ std::string default_hypothesis(const Scenario& it) {
 
 /// A machine that is not just a worker is destroyed, and the default steady state wants it back.
 bool needs_new_control_plane_machine(const Scenario& it) {
-  if (it.topology.hosting == Hosting::self_hosted || it.topology.etcd < 3 || has_condition(it.steady_state)) return false;
-  const NodeSet workers = nodes_with(it.topology, Role::worker);
+  const Topology topology = largest_topology(it);
+  if (it.topology.hosting == Hosting::self_hosted || topology.etcd < 3 || has_condition(it.steady_state)) return false;
+  const NodeSet workers = nodes_with(topology, Role::worker);
   return std::ranges::any_of(it.faults, [&](const Fault& fault) {
-    const NodeSet pool = reach(it.topology, fault.target).pool;
+    const NodeSet pool = reach(topology, fault.target).pool;
     return fault.effects().has(history::Effect::machine_gone) && !pool.empty() && std::ranges::find_first_of(pool, workers) == pool.end();
   });
 }
@@ -89,7 +91,7 @@ bool refers_to_default_workload(const Scenario& it) {
 Controllers default_controllers(const Scenario& it) {
   // Whatever repairs nodes has to stay up (controllers_up), which it cannot while the whole cluster is restored.
   const bool is_repair_welcome = !is_about_own_things(it) || it.expect.nodes_replaced;
-  const bool wants_repair = !it.redfish && is_repair_welcome && it.topology.workers > 0 && std::ranges::none_of(it.faults, restores_cluster);
+  const bool wants_repair = !it.redfish && is_repair_welcome && largest_topology(it).workers > 0 && std::ranges::none_of(it.faults, restores_cluster);
   Controllers controllers;
   for (const cluster::Addon* controller : cluster::addons()) {
     if (controller->word.empty() || controller->self_hosted_only || controller->main == nullptr) continue;
@@ -145,7 +147,7 @@ std::optional<std::uint32_t> default_nodes_replaced(const Scenario& it) {
 
 /// Enough to give up on a node, replace it, and sit out the longest restart backoff: 15.5 minutes with the timers of Kubernetes.
 TimeSpan time_to_recover(const Scenario& it) {
-  TimeSpan time = span_from("2x toleration + 1x healer_unhealthy_after + 30s");
+  TimeSpan time = span_from("2x toleration + 1x healer_unhealthy_after + 30s") + time_to_move(it);
   if (it.controllers.have(cluster::Duty::upgrades_cluster)) time = time + span_from(std::to_string(node_count(it.topology)) + "x toleration + 5m");
   if (const auto etcd = it.controllers.kept_etcd(); etcd && etcd->auto_recover) time = time + etcd->grace.value_or(span_from("10m"));
   return time;

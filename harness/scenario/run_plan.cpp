@@ -336,7 +336,7 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
   }
   const std::optional<ProfileName> asked = plan.options.profile ? plan.options.profile : plan.scenario.profile;
   plan.timers = !asked && plan.options.eased ? history::eased() : timers_of(asked.value_or(default_profile(driver)));
-  if (runs_template(plan)) cluster::take_timers(*plan.options.blueprint, plan.timers);
+  if (runs_template(plan)) cluster::take_timers(with_next_services(plan), plan.timers);
   if (const auto& wait = plan.scenario.topology.restart_wait_max) {
     plan.timers.kubelet_backoff_max = resolve(*wait, [&](Timer timer) { return named_timer(plan.timers, Duration::zero(), timer); });
     plan.timers.kubelet_backoff_initial = std::min(plan.timers.kubelet_backoff_initial, plan.timers.kubelet_backoff_max);

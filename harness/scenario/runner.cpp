@@ -7,6 +7,7 @@
 #include "harness/cluster/existing_cluster.hpp"
 #include "harness/cluster/managed_etcd.hpp"
 #include "harness/cluster/metrics_ports.hpp"
+#include "harness/cluster/moving_planes.hpp"
 #include "harness/cluster/own_etcd.hpp"
 #include "harness/history/rescue_patience.hpp"
 #include "harness/scenario/diagnosis.hpp"
@@ -144,6 +145,7 @@ class Runner::Run {
     auto assets = cluster::render_assets(spec, run_.runtime.pki(), random);
     if (!assets) run_.abort("rendering the cluster: " + assets.error().message);
     run_.assets = std::move(assets.value());
+    if (cluster::planes_can_move(spec)) cluster::add_aliases(spec, run_.assets);
     run_.admin = std::make_unique<client::KubernetesClient>(run_.runtime, run_.assets.admin);
     cluster::MakeOptions options;
     options.progress = [this](std::string_view step) {

@@ -66,7 +66,7 @@ Result<ForwardSpec> parse_forward(std::string_view text) {
 /// All of the forwarder's thread.
 class Forwarder::Loop {
  public:
-  Loop(std::vector<Entry>& entries, int wake) : entries_(entries), wake_(wake), turns_(entries.size()), shunned_until_(entries.size()) {
+  explicit Loop(Forwarder& owner) : owner_(owner), entries_(owner.entries_), wake_(owner.wake_.get()), turns_(entries_.size()), shunned_until_(entries_.size()) {
     for (std::size_t i = 0; i < entries_.size(); ++i) shunned_until_[i].resize(entries_[i].targets.size());
   }
 
@@ -124,7 +124,20 @@ class Forwarder::Loop {
     return events;
   }
 
+  void take_new_targets() {
+    const std::lock_guard lock(owner_.mutex_);
+    const std::vector<std::string> addresses = std::exchange(owner_.next_addresses_, {});
+    if (addresses.empty()) return;
+    for (std::size_t i = 0; i < entries_.size(); ++i) {
+      const std::uint16_t port = std::exchange(entries_[i].targets, {}).front().port;
+      for (const std::string& address : addresses) entries_[i].targets.push_back({address, port});
+      shunned_until_[i].assign(addresses.size(), {});
+    }
+    for (Pair& pair : pairs_) pair.target %= addresses.size();
+  }
+
   void accept_all(std::size_t entry) {
+    take_new_targets();
     while (pairs_.size() < connections_max) {
       FileDescriptor accepted(::accept4(entries_[entry].listener.get(), nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK));
       if (!accepted.open()) return;
@@ -227,6 +240,7 @@ class Forwarder::Loop {
     return true;
   }
 
+  Forwarder& owner_;
   std::vector<Entry>& entries_;
   int wake_;
   std::vector<std::size_t> turns_;
@@ -260,8 +274,13 @@ void Forwarder::start() {
     sigset_t all;
     ::sigfillset(&all);
     ::pthread_sigmask(SIG_BLOCK, &all, nullptr);
-    Loop(entries_, wake_.get()).run();
+    Loop(*this).run();
   });
+}
+
+void Forwarder::lead_to(std::vector<std::string> addresses) {
+  const std::lock_guard lock(mutex_);
+  if (!addresses.empty()) next_addresses_ = std::move(addresses);
 }
 
 void Forwarder::stop() {

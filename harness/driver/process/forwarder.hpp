@@ -7,6 +7,7 @@
 
 #include <atomic>
 #include <deque>
+#include <mutex>
 #include <thread>
 
 #include "harness/driver/process/system_call.hpp"
@@ -29,6 +30,8 @@ class Forwarder {
   /// Opens the listener now; returns its port. Before start().
   Result<std::uint16_t> open(const ForwardSpec& spec);
   void start();
+  /// New connections of every listener go to these machines, at the same port as before. An empty list changes nothing.
+  void lead_to(std::vector<std::string> addresses);
   void stop();
 
  private:
@@ -38,6 +41,8 @@ class Forwarder {
     std::vector<runtime::Endpoint> targets;
   };
   std::vector<Entry> entries_;
+  std::mutex mutex_;
+  std::vector<std::string> next_addresses_;  ///< under the mutex
   FileDescriptor wake_;
   std::thread thread_;
 };

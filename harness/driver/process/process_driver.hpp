@@ -48,6 +48,7 @@ class ProcessDriver final : public Driver {
   std::string lacks(Capability capability) const override;
   std::vector<std::string> limits() const override { return state_.limits; }
   runtime::Runtime& runtime() override { return *following_; }
+  void redirect(const std::string& alias, const std::string& address) override { following_->follow_replacement(alias, address); }
   void follow(const std::string& planned_address, const std::string& address_now) override { following_->follow(planned_address, address_now); }
   MachineProviderClient& machines() override { return *machines_; }
   std::string host_gateway() const override;

@@ -270,6 +270,8 @@ class Supervisor {
     TRY(auto listener, runtime_->network().listen(std::move(listen)));
     TRY(announce());
     forwarder_.start();
+    runtime::TaskGroup following(runtime_->stop());
+    if (!settings_.forwards.empty()) following.spawn("api_servers", follow_api_servers(provider));
     runtime_->log().info("supervisor_serves", to_json(state_));
     try {
       runtime_->run_until_complete(server.serve(std::move(listener)));
@@ -278,6 +280,15 @@ class Supervisor {
     }
     forwarder_.stop();
     return success();
+  }
+
+  /// Forwards lead to the API servers, which change when the planes move.
+  runtime::Task<void> follow_api_servers(const machines::MachineProvider& provider) {
+    for (Json known;;) {
+      const Json serving = provider.api_servers()["serving"];
+      if (std::exchange(known, serving) != serving) forwarder_.lead_to(serving.get<std::vector<std::string>>());
+      co_await runtime_->sleep_for(std::chrono::milliseconds(500));
+    }
   }
 
   Result<void> announce() {

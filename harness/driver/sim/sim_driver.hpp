@@ -28,6 +28,7 @@ class SimDriver final : public Driver {
   static Prospect prospect(Capability capability);
   std::string lacks(Capability capability) const override { return prospect(capability).why; }
   runtime::Runtime& runtime() override { return *following_; }
+  void redirect(const std::string& alias, const std::string& address) override { following_->follow_replacement(alias, address); }
   void follow(const std::string& planned_address, const std::string& address_now) override { following_->follow(planned_address, address_now); }
   MachineProviderClient& machines() override { return *client_; }
   void prepare(cluster::ClusterSpec& spec) const override;

@@ -1,5 +1,6 @@
 #include "harness/suites/control_plane_healing/timeline.hpp"
 
+#include "harness/check/plane_moves.hpp"
 #include "harness/suites/core/events.hpp"
 
 namespace skidpad::suites::control_plane_healing {
@@ -25,20 +26,20 @@ void Timeline::add_removals(const ControlPlaneLook& look, Duration since) {
   const bool is_restored = look.members.size() == 1 && since < look.time - look.gap && touches_any(run.outages("etcd"), time);
   if (is_restored) return;
   for (const auto& [id, member] : last_list->members) {
-    if (!look.members.contains(id)) removals.push_back({id, member.machine, member.learner, last_list, &look, time});
+    if (!look.members.contains(id) && !was_step_of_move(run, "RemovingMember", member.machine, time)) removals.push_back({id, member.machine, member.learner, last_list, &look, time});
   }
 }
 
 void Timeline::add_machine_changes(const ControlPlaneLook& before, const ControlPlaneLook& after) {
   for (const auto& [name, machine] : after.machines) {
-    if (!machine.state.empty() && before.machine(name).state.empty()) creations.push_back({name, machine.seat, &before, &after});
+    if (name != machine.seat && !machine.state.empty() && before.machine(name).state.empty()) creations.push_back({name, machine.seat, &before, &after});
   }
   const auto* const asked = run.last<core::MachineRequests>();
   if (asked == nullptr) return;
   const auto exists = [](const ControlPlaneLook::Machine& machine) { return !machine.state.empty() && machine.state != "Deleting"; };
   for (const auto& request : asked->requests) {
     const ControlPlaneLook::Machine machine = before.machine(request.machine);
-    if (request.verb == "delete" && exists(machine) && !exists(after.machine(request.machine))) deletions.push_back({request.machine, machine.seat, &before, &after});
+    if (request.verb == "delete" && exists(machine) && !exists(after.machine(request.machine)) && !was_step_of_move(run, "RemovingMachine", request.machine, {after.time - after.gap, after.time})) deletions.push_back({request.machine, machine.seat, &before, &after});
   }
 }
 
@@ -46,12 +47,15 @@ std::vector<Interval> Timeline::times(const std::string& machine, const Test& te
   Periods periods;
   std::optional<ControlPlaneLook::Machine> seen;
   bool is_member_down = false;
+  const auto retired = marked_machines(run, &history::PlanesLook::Machine::leaving);
+  const Duration end = retired.contains(machine) ? retired.at(machine) : run.end;
   for (const Seen& event : run.events) {
+    if (event.time > end) break;
     if (const Level* const etcd = event.level("etcd")) is_member_down = etcd->unhealthy.contains(machine);
     if (const auto* const look = event.as<ControlPlaneLook>(); look != nullptr && (seen || look->machines.contains(machine))) seen = look->machine(machine);
     if (seen) periods.set(event.time, test(*seen, is_member_down));
   }
-  return periods.until(run.end);
+  return periods.until(end);
 }
 
 bool Timeline::was_known(const std::string& machine, Duration end, const Test& test) const {

@@ -19,11 +19,8 @@ class SeatWatcher final : public scenario::Watcher {
   void begin_with_workload() override {
     const std::string healer = cluster::word_for(cluster::Duty::replaces_control_plane);
     if (!run_.plan.scenario.controllers.runs(healer)) return;
-    ControlPlaneLimits limits = limits_of(run_.plan.cluster.controllers.at(healer), run_.plan.timers);
-    for (cluster::NodePlan& node : run_.assets.plan.nodes) {
-      if (node.control_plane || node.etcd) seats_[limits.seats.emplace_back(node.name)] = &node;
-    }
-    run_.recorder.event(run_.now(), "healer", std::move(limits));
+    limits_ = limits_of(run_.plan.cluster.controllers.at(healer), run_.plan.timers);
+    read_seats();
     run_.tasks.spawn("seats", watch());
     if (run_.plan.cluster.controllers.at(healer).flag("repair_quorum")) run_.tasks.spawn("quorum", watch_quorum_repairs(run_));
   }
@@ -45,6 +42,17 @@ class SeatWatcher final : public scenario::Watcher {
   }
 
  private:
+  /// Seats and their roles change when the planes move.
+  void read_seats() {
+    const std::size_t known = seats_.size();
+    for (const cluster::NodePlan& node : run_.assets.plan.nodes) {
+      if (!node.control_plane && !node.etcd && run_.view->is_worker(node.name)) continue;
+      const std::string seat = seat_of_.contains(node.name) ? seat_of_.at(node.name) : node.name;
+      if (seats_.insert_or_assign(seat, node).second) limits_.seats.push_back(seat);
+    }
+    if (seats_.size() > known) run_.recorder.event(run_.now(), "healer", limits_);
+  }
+
   Task<void> watch() {
     const Duration interval = std::min<Duration>(run_.plan.timers.healer_poll_interval / 5, 1s);
     for (Duration looked = run_.now();;) {
@@ -52,6 +60,7 @@ class SeatWatcher final : public scenario::Watcher {
       // Machines first: whoever sees one deleted then also sees what was done to etcd before that.
       const auto machines = co_await run_.driver.machines().list();
       if (machines) {
+        read_seats();
         for (const auto& machine : machines.value()) add_machine(look, machine);
         co_await add_members(look);
         add_nodes(look);
@@ -69,7 +78,7 @@ class SeatWatcher final : public scenario::Watcher {
     run_.recorder.event(run_.now(), "seats", look);
     last_ = look;
     for (const auto& [name, machine] : look.machines) {
-      if (machine.is_healthy() && (!seats_.at(machine.seat)->etcd || has_voter(look, name))) joined_.insert(name);
+      if (machine.is_healthy() && (!seats_.at(machine.seat).etcd || has_voter(look, name))) joined_.insert(name);
     }
   }
 
@@ -81,13 +90,14 @@ class SeatWatcher final : public scenario::Watcher {
     if (machine.spec.address.empty()) std::erase_if(machine_at_, [&](const auto& known) { return last_.machine(known.second).state.empty(); });  // it may get any free one
     else machine_at_[machine.spec.address] = name;
     look.machines[name] = {.seat = seat->first, .state = std::string(client::machines::name(machine.state))};
-    const bool is_newer = client::machines::generation_in(seat->first, name) > client::machines::generation_in(seat->first, seat->second->name);
+    const bool is_newer = client::machines::generation_in(seat->first, name) > client::machines::generation_in(seat->first, seat->second.name);
     if (is_newer && machine.state == MachineState::running) follow(seat->first, machine.spec);
   }
 
   /// The plan keeps the seat's address, which every client of the harness has; the driver redirects it.
   void follow(const std::string& seat, const cluster::MachineSpec& machine) {
-    cluster::NodePlan& node = *seats_.at(seat);
+    cluster::NodePlan& node = seats_.at(seat);
+    if (const auto planned = std::ranges::find(run_.assets.plan.nodes, node.name, &cluster::NodePlan::name); planned != run_.assets.plan.nodes.end()) planned->name = machine.name;
     node.name = machine.name;
     run_.driver.follow(node.address, machine.address);
     const auto& templates = run_.assets.control_plane_templates;
@@ -104,7 +114,7 @@ class SeatWatcher final : public scenario::Watcher {
       machine.seat = seat;
       machine.node = client::is_node_ready(*node) ? "Ready" : "NotReady";
       machine.wish = scenario::wish_for(*node);
-      machine.pods_ready = are_pods_ready(name, *seats_.at(seat));
+      machine.pods_ready = are_pods_ready(name, seats_.at(seat));
     }
   }
 
@@ -118,9 +128,10 @@ class SeatWatcher final : public scenario::Watcher {
 
   /// Begins with the member that led last.
   Task<void> add_members(ControlPlaneLook& look) {
-    const auto nodes = run_.assets.plan.etcd_nodes();
+    std::vector<cluster::NodePlan> nodes;
+    std::ranges::copy_if(run_.assets.plan.nodes, std::back_inserter(nodes), &cluster::NodePlan::etcd);
     for (std::size_t asked = 0; asked < nodes.size(); ++asked, ++turn_) {
-      const cluster::NodePlan& node = *nodes[turn_ % nodes.size()];
+      const cluster::NodePlan& node = nodes[turn_ % nodes.size()];
       if (look.machine(node.name).state != "Running") continue;
       client::EtcdClient& etcd = etcd_at(node.address);
       const auto status = co_await etcd.status(etcd.options().endpoints.front());
@@ -152,7 +163,8 @@ class SeatWatcher final : public scenario::Watcher {
     return etcd_.try_emplace(address, run_.runtime, std::move(options)).first->second;
   }
 
-  std::map<std::string, cluster::NodePlan*> seats_;
+  ControlPlaneLimits limits_;
+  std::map<std::string, cluster::NodePlan> seats_;
   std::map<std::string, std::string> seat_of_;     ///< by machine, deleted ones included
   std::map<std::string, std::string> machine_at_;  ///< by address
   std::map<client::MemberId, std::string> machine_of_;

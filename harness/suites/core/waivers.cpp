@@ -51,29 +51,40 @@ Impairments member_hits(const JudgedRun& run, std::string_view layer, const Faul
   return hits;
 }
 
-std::int64_t size_of(const JudgedRun& run, std::string_view layer) {
+/// When enough members of the layer are hit at once, for the size that it has at the time.
+Impairments enough_at_once(const JudgedRun& run, std::string_view layer, const Impairments& hits, std::int64_t (*enough)(std::int64_t size)) {
+  std::vector<std::pair<Duration, std::int64_t>> sizes;
   for (const Seen& event : run.events) {
-    if (const Level* const level = event.level(layer)) return level->wanted;
+    const Level* const level = event.level(layer);
+    if (level != nullptr && (sizes.empty() || sizes.back().second != level->wanted)) sizes.emplace_back(sizes.empty() ? Duration::zero() : event.time, level->wanted);
   }
-  return run.topology(layer == "api" ? "control_plane" : "etcd").value_or(3);
+  if (sizes.empty()) sizes.emplace_back(Duration::zero(), run.topology(layer == "api" ? "control_plane" : "etcd").value_or(3));
+  Impairments found;
+  for (std::size_t index = 0; index < sizes.size(); ++index) {
+    for (Impairment one : at_once(hits, enough(sizes[index].second))) {
+      one.time = {std::max(one.time.begin, sizes[index].first), index + 1 < sizes.size() ? std::min(one.time.end, sizes[index + 1].first) : one.time.end};
+      if (one.time.begin <= one.time.end) found.push_back(std::move(one));
+    }
+  }
+  return found;
 }
 
 bool hits_member(const FaultInterval& fault) { return fault.effects.has(member_hit) || (fault.process.empty() && fault.effects.has_any({member_slowed, pods_deleted})); }
 bool stops_member(const FaultInterval& fault) { return hits_member(fault) && !is_mild(fault); }
 /// So many must be lost for the rest to be no quorum.
-std::int64_t blocking_members(const JudgedRun& run) { return (size_of(run, "etcd") + 1) / 2; }
+std::int64_t blocking_members(std::int64_t size) { return (size + 1) / 2; }
 
 const ImpairmentKind etcd_majority_down{
     "etcd_majority_down",
     "Faults have stopped or partitioned so many members of the cluster's etcd that it has no quorum. Lasts until those members can be back.",
-    [](const JudgedRun& run) { return at_once(member_hits(run, "etcd", stops_member), blocking_members(run)); }};
+    [](const JudgedRun& run) { return enough_at_once(run, "etcd", member_hits(run, "etcd", stops_member), blocking_members); }};
 
 const ImpairmentKind etcd_majority_slowed{
     "etcd_majority_slowed",
     "Faults have slowed a member of the cluster's etcd, and the unaffected members do not form a quorum.",
     [](const JudgedRun& run) {
       const Impairments slowed = member_hits(run, "etcd", [](const FaultInterval& fault) { return hits_member(fault) && is_mild(fault); });
-      Impairments found = at_once(member_hits(run, "etcd", hits_member), blocking_members(run));
+      Impairments found = enough_at_once(run, "etcd", member_hits(run, "etcd", hits_member), blocking_members);
       std::erase_if(found, [&slowed](const Impairment& one) { return !touches_any(slowed, one.time); });
       return found;
     }};
@@ -88,7 +99,7 @@ const ImpairmentKind api_servers_down{
     "Faults have stopped or cut off every API server, until one can be back; or etcd has no quorum. Servers then back off for about as long again.",
     [](const JudgedRun& run) {
       const auto stops_server = [](const FaultInterval& fault) { return fault.process != "etcd" && !is_mild(fault); };
-      Impairments found = at_once(member_hits(run, "api", stops_server), size_of(run, "api")) + run.impairments(etcd_majority_down) + seen_as("an outage of etcd", run.outages("etcd"));
+      Impairments found = enough_at_once(run, "api", member_hits(run, "api", stops_server), [](std::int64_t all) { return all; }) + run.impairments(etcd_majority_down) + seen_as("an outage of etcd", run.outages("etcd"));
       for (Impairment& one : found) one.time.end += std::min(one.time.length(), run.timers.kubelet_backoff_max);
       return found;
     }};

@@ -1,4 +1,5 @@
 // What controllers asked of the machine provider: no more machines than anything explains, no request without end, and no lasting error unreported.
+#include "harness/check/plane_moves.hpp"
 #include "harness/history/control_plane_events.hpp"
 #include "harness/suites/core/judges.hpp"
 
@@ -26,6 +27,15 @@ std::size_t troubled_seats(const Observed& run, const history::ControlPlaneLimit
   }));
 }
 
+/// All of each topology that was asked for.
+std::int64_t machines_of_moves(const Observed& run) {
+  std::int64_t machines = 0, generation = 0;
+  for (const auto* const wish : run.all<history::TopologyWish>()) {
+    if (std::exchange(generation, wish->generation) != wish->generation) machines += wish->etcd + wish->control_plane + wish->workers.value_or(1);
+  }
+  return machines;
+}
+
 bool is_in_a_seat(const Observed& run, const std::string& machine) {
   return std::ranges::any_of(run.all<history::ControlPlaneLook>(), [&](const auto* look) { return look->machines.contains(machine); });
 }
@@ -37,17 +47,22 @@ Findings judge_bounded(const Observed& run) {
   constexpr Duration time_per_try = 30s;
   const MachineRequests* const asked = run.last<MachineRequests>();
   if (asked == nullptr || asked->requests.empty()) return found.nothing_to_judge("no controller called the machine provider");
-  std::int64_t ordered = 0, seated = 0, tries_most = 0;
+  const auto added = marked_machines(run, &history::PlanesLook::Machine::added);
+  std::int64_t ordered = 0, moved = 0, seated = 0, tries_most = 0;
   for (const Request& request : asked->requests) {
     if (request.verb == "create") ordered += request.tries - request.failures;
-    if (request.verb == "create" && request.tries > request.failures && is_in_a_seat(run, request.machine)) ++seated;
+    if (request.verb == "create" && request.tries > request.failures) {
+      if (added.contains(request.machine)) ++moved;
+      else if (is_in_a_seat(run, request.machine)) ++seated;
+    }
     tries_most = std::max(tries_most, request.tries);
     const bool fails_mostly = 2 * request.failures > request.tries;  // otherwise it was not asked again for its failures
     const std::int64_t tries_max = tries_at_once_max + failing(request).length() / time_per_try;
     if (request.failures > tries_max && fails_mostly) found.within({request.failures > 3 * tries_max ? "no_backoff" : "many_tries", request.machine}, failing(request), named(request) + ": tried " + std::to_string(request.tries) + " times, " + std::to_string(request.failures) + " of them failed");
   }
   const std::size_t troubled = troubled_workers(run);
-  if (ordered - seated > machines_per_worker_max * std::int64_t(troubled)) found.at({"too_many", "machines"}, asked->time, counted(std::size_t(ordered), "machine") + " requested, where " + counted(troubled, "worker") + " had to be replaced");
+  if (moved > machines_per_worker_max + machines_of_moves(run)) found.at({"too_many", "planes"}, asked->time, counted(std::size_t(moved), "machine") + " requested to move the planes");
+  if (ordered - moved - seated > machines_per_worker_max * std::int64_t(troubled)) found.at({"too_many", "machines"}, asked->time, counted(std::size_t(ordered), "machine") + " requested, where " + counted(troubled, "worker") + " had to be replaced");
   const auto* const limits = run.last<history::ControlPlaneLimits>();
   const std::size_t seats = limits == nullptr ? 0 : troubled_seats(run, *limits);
   const std::int64_t machines_per_seat_max = std::max(machines_per_worker_max, limits == nullptr ? 0 : limits->max_retry + 2);

@@ -1,21 +1,15 @@
 // Pods run on nodes of their plane, and wait with a reason where it has none. A node that gives up its plane keeps the pods it has.
+#include "harness/check/plane_moves.hpp"
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
 namespace {
 
-/// Whether the deployment type lets one node be of all these planes.
-bool may_share(const Observed& run, const std::vector<std::string>& planes) {
-  const auto type = run.header.topology.find("type");
-  if (type == run.header.topology.end() || planes.size() <= 1) return true;
-  return type->second != "separated-planes" && (type->second != "overlapping-planes" || run.topology("workers") == 0 || std::ranges::count(planes, "worker") == 0);
-}
-
 std::string misplacement(const Observed& run, const Placement& pod) {
   if (pod.gone) return "";
   if (pod.node.empty()) return pod.hosts > 0 || !pod.reason.empty() ? "" : pod.subject + " waited for a node of plane " + pod.plane + ", of which there was none, and no reason was reported";
   if (std::ranges::count(pod.node_planes, pod.plane) == 0) return pod.subject + " was on " + pod.node + ", which is not in plane " + pod.plane;
-  return may_share(run, pod.node_planes) ? "" : pod.subject + " was on " + pod.node + ", which is in planes that must be separate: " + listed(pod.node_planes);
+  return may_share_planes(run, pod.node_planes, pod.time) ? "" : pod.subject + " was on " + pod.node + ", which is in planes that must be separate: " + listed(pod.node_planes);
 }
 
 Findings judge_planes(const Observed& run) {

@@ -1,4 +1,5 @@
 // Whether every layer is whole soon after the faults, and stays so, by the timers alone: no scenario has to say how soon.
+#include "harness/check/plane_moves.hpp"
 #include "harness/history/object_events.hpp"
 #include "harness/suites/core/judges.hpp"
 
@@ -26,7 +27,8 @@ Findings judge_whole_after_faults(const JudgedRun& run) {
   for (auto first = run.faults.begin(); first != run.faults.end(); ++round) {
     const auto next = std::find_if(first + 1, run.faults.end(), begins_round);
     const Duration end = next == run.faults.end() ? run.phase("steady_state_after").value_or(run.end) : next->injected;
-    const Duration over = end_of_faults({std::exchange(first, next), next}, end);
+    Duration over = end_of_faults({std::exchange(first, next), next}, end);
+    for (const Duration moved : ends_of_moves(run)) over = moved <= end ? std::max(over, moved) : over;  // until then the layers change on request
     if (!floors.at(round)) continue;
     within = whole_again_within(run.timers, *floors[round]);
     for (const LayerRecovery& layer : run.recovery.layers) {

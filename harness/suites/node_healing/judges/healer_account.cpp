@@ -1,6 +1,7 @@
 // Whether the node healer reports how its workers are, what it does, and that its fuse holds it back: by its metrics and Events.
 #include "harness/check/gauges.hpp"
 #include "harness/check/metrics.hpp"
+#include "harness/history/plane_events.hpp"
 #include "harness/suites/node_healing/judges.hpp"
 
 namespace skidpad::suites::node_healing {
@@ -14,6 +15,7 @@ class Workers {
   /// False from when on the record no longer tells how many the healer must count.
   bool follow(const Seen& event) {
     if (event.remediation("failed") != nullptr) return false;
+    if (const auto* const move = event.as<history::TopologyWish>(); move != nullptr && move->seat.starts_with("worker-")) return false;
     const ObjectSeen* const worker = event.worker();
     if (worker == nullptr) return true;
     const std::string node = worker->name();

@@ -1,0 +1,71 @@
+/// @file sight.hpp
+/// One look at the cluster: machines, Nodes, static pods, API servers, etcd's members, and what the healers are doing.
+/// Promise: nothing comes from a cache. Members and API servers are asked themselves, because their pods stay Ready for a while after a power loss.
+#pragma once
+
+#include "controllers/common/member_survey.hpp"
+#include "controllers/plane_mover/status.hpp"
+#include "harness/client/kubernetes/kubernetes_client.hpp"
+#include "harness/client/machines/configuration.hpp"
+
+namespace skidpad::controllers::plane_mover {
+
+using client::machines::Machine;
+using runtime::Task;
+namespace machine_label = client::machines::machine_label;
+
+/// A seat, and what is in it.
+struct Host {
+  Seat seat;
+  std::optional<Machine> machine{};
+  client::ObjectPointer node{};
+  std::map<std::string, client::ObjectPointer> pods{};  ///< static ones, by component
+  bool api_answers = false;
+
+  const std::string& name() const { return machine ? machine->spec.name : (node ? client::name_of(*node) : seat.name); }
+  const std::string& address() const { return machine ? machine->spec.address : seat.address; }
+  bool is_marked(const char* label) const { return machine && client::machines::is_marked(*machine, label); }
+  bool is_running() const { return machine && machine->state == client::machines::MachineState::running; }
+  bool is_ready() const { return is_running() && node && client::is_node_ready(*node); }
+  /// Whether its API server has exactly these endpoints, in any order.
+  bool points_at(const std::string& etcd_servers) const;
+};
+
+struct Sight {
+  std::vector<Host> hosts;              ///< the seats, that of the open step, and the workers from the oldest on
+  std::vector<SurveyedMember> members;  ///< empty if the list is unreadable
+  std::set<std::string> addresses;      ///< of all machines
+  std::string busy_healer;              ///< one that is replacing a machine
+  std::set<std::string> healed_workers;  ///< which the node healer would replace if they went
+
+  /// The seat is among the hosts.
+  const Host& host(const std::string& seat) const;
+  /// Null if there is none.
+  const SurveyedMember* member_of(const Host& host) const;
+  const SurveyedMember* leader() const;
+  std::int64_t workers() const;
+};
+
+/// The seats of the planes, oldest first, for a cluster that has no status yet.
+std::vector<Seat> seats_among(std::vector<Machine> machines);
+
+class Observer {
+ public:
+  Observer(client::KubernetesClient& api, client::Kubeconfig kubeconfig, client::machines::MachineProviderClient& provider, MemberSurveyor& etcd)
+      : api_(api), kubeconfig_(std::move(kubeconfig)), provider_(provider), etcd_(etcd) {}
+
+  Task<Result<Sight>> look(Status status);
+
+ private:
+  Task<Result<void>> add_nodes(Sight& seen);
+  Task<Result<void>> add_healer(Sight& seen, std::string healer);
+  Task<bool> is_api_ready(std::string address);
+
+  client::KubernetesClient& api_;
+  client::Kubeconfig kubeconfig_;
+  client::machines::MachineProviderClient& provider_;
+  MemberSurveyor& etcd_;
+  std::map<std::string, client::KubernetesClient> api_servers_;  ///< by address
+};
+
+}  // namespace skidpad::controllers::plane_mover

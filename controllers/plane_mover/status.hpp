@@ -1,0 +1,58 @@
+/// @file status.hpp
+/// What the mover keeps in the status of the ClusterTopology: all that a new leader cannot find out by looking.
+#pragma once
+
+#include "harness/client/kubernetes/cluster_topology.hpp"
+
+namespace skidpad::controllers::plane_mover {
+
+using runtime::Duration;
+using runtime::Result;
+using Goal = client::TopologyGoal;
+using Seat = client::TopologySeat;
+
+enum class Action {
+  add_machine,
+  add_member,
+  repoint_api_server,
+  remove_member,
+  move_workload,  ///< onto the control-plane machines, or off them
+  spread_controllers,
+  remove_machine
+};
+
+/// The reasons of its Events. The first also names it in the status.
+struct ActionWords {
+  const char* begun;
+  const char* done;
+};
+ActionWords words_of(Action action);
+
+struct Step {
+  Action action = Action::add_machine;
+  Seat seat;                   ///< as it will be afterwards
+  std::string etcd_servers{};  ///< of repoint_api_server
+};
+
+struct Status {
+  Json accepted;  ///< the last spec that was not refused, without `paused`
+  bool is_settled = false;
+  std::vector<Seat> seats;
+  std::optional<Step> step;
+  std::int64_t steps_begun = 0;
+  std::map<std::string, std::int64_t> last_number;  ///< in the names of machines, by role
+  std::int64_t controllers_spread_for = 0;          ///< control-plane machines
+
+  /// Adds it, or replaces the one of its name.
+  void put(const Seat& seat);
+  std::int64_t count(std::string_view role) const { return std::ranges::count(seats, role, &Seat::role); }
+  std::int64_t members() const { return std::ranges::count(seats, true, &Seat::etcd); }
+};
+
+/// corrupt for a step that this release does not know.
+Result<Status> status_of(const Json& object);
+/// The whole field `status`.
+/// @param waits_for  "" if the move is not held up
+Json status_json(const Json& object, const Status& status, const std::string& waits_for, runtime::WallTime now);
+
+}  // namespace skidpad::controllers::plane_mover

@@ -1,0 +1,104 @@
+// Whenever the mover says Settled, the cluster is what the spec asks for; and in the end it has said so.
+#include "harness/suites/planes/judges.hpp"
+
+namespace skidpad::suites::planes {
+namespace {
+
+std::int64_t count_role(const PlanesLook& look, std::string_view role) {
+  return std::ranges::count_if(look.machines, [role](const auto& machine) { return machine.second.role == role; });
+}
+
+std::string wrong_count(const TopologyWish& wish, const PlanesLook& look) {
+  const bool is_separated = wish.type == "separated-planes";
+  const std::int64_t workers = count_role(look, "worker"), dedicated = is_separated ? wish.etcd : std::max<std::int64_t>(0, wish.etcd - wish.control_plane);
+  const std::tuple<const char*, std::int64_t, std::int64_t> counts[] = {
+      {"etcd member", std::ssize(look.members), wish.etcd},
+      {"machine with a voter", std::ranges::count_if(look.machines, [&look](const auto& one) { return look.members.contains(one.second.address) && look.members.at(one.second.address) == "voter"; }), wish.etcd},
+      {"etcd machine", count_role(look, "etcd"), dedicated},
+      {"control-plane machine", count_role(look, "control-plane"), wish.control_plane},
+      {"worker", workers, wish.workers.value_or(std::max<std::int64_t>(workers, is_separated ? 1 : 0))}};
+  for (const auto& [what, seen, wanted] : counts) {
+    if (seen != wanted) return "the count of \"" + std::string(what) + "\" was " + std::to_string(seen) + " instead of " + std::to_string(wanted);
+  }
+  return "";
+}
+
+std::string wrong_machine(const TopologyWish& wish, const PlanesLook& look, const PlanesLook::Machine& machine) {
+  if (machine.role.empty()) return "had a Node and no machine";
+  if (machine.standby) return "was not back in service";
+  const bool has_member = look.members.contains(machine.address), has_api = machine.role == "control-plane";
+  const bool takes_pods = machine.role == "worker" || (has_api && (wish.type == "standalone" || count_role(look, "worker") == 0));
+  if (machine.role == "etcd" && !has_member) return "had no member";
+  for (const auto& [plane, belongs] : {std::pair("control-plane", has_api), std::pair("etcd", has_member), std::pair("worker", takes_pods)}) {
+    if ((std::ranges::count(machine.planes, plane) > 0) != belongs) return std::string(belongs ? "lacked" : "still had") + " the role " + plane;
+  }
+  if (machine.tainted == takes_pods) return takes_pods ? "was closed to ordinary pods" : "was open to ordinary pods";
+  if (!takes_pods && machine.pods > 0) return "still had ordinary pods";
+  if (has_api && !std::ranges::equal(machine.etcd_servers, look.members, {}, {}, [](const auto& member) { return member.first; })) return "had an API server whose endpoints were not etcd's members";
+  return "";
+}
+
+std::string crowded_controller(const PlanesLook& look) {
+  for (const auto& [name, machine] : look.machines) {
+    if (const auto twice = std::ranges::adjacent_find(machine.controllers); twice != machine.controllers.end()) return name + " had several replicas of " + *twice;
+  }
+  return "";
+}
+
+/// "" if there is none. @param has_grown  from a single control-plane machine
+std::string difference(const TopologyWish& wish, const PlanesLook& look, bool has_grown) {
+  if (std::string wrong = wrong_count(wish, look); !wrong.empty()) return wrong;
+  for (const auto& [name, machine] : look.machines) {
+    if (const std::string wrong = wrong_machine(wish, look, machine); !wrong.empty()) return name + " " + wrong;
+  }
+  return has_grown ? crowded_controller(look) : "";
+}
+
+/// The looks with a member list that were in force at some time of the interval.
+std::vector<const PlanesLook*> looks_during(const Observed& run, Interval time) {
+  std::vector<const PlanesLook*> looks;
+  for (const PlanesLook* const look : run.all<PlanesLook>()) {
+    if (look->time <= time.begin) looks.clear();
+    if (look->time <= time.end && !look->members.empty()) looks.push_back(look);
+  }
+  return looks;
+}
+
+Findings judge_reached(const Observed& run) {
+  Findings found;
+  const TopologyWish* const last = run.last<TopologyWish>();
+  if (last == nullptr) return found.left_out();
+  const TopologyWish* settled = nullptr;
+  bool is_unseen = false, has_moved = false;
+  for (const TopologyWish* const wish : run.all<TopologyWish>()) {
+    if (!wish->phase.empty() && wish->invalid != (wish->phase == "Refused")) found.at({"refusal", "cluster"}, wish->time, wish->invalid ? "an invalid spec was not refused" : "a valid spec was refused");
+    has_moved = has_moved || settled == nullptr || !wish->step.empty() || std::tie(wish->type, wish->etcd, wish->control_plane, wish->workers) != std::tie(settled->type, settled->etcd, settled->control_plane, settled->workers);
+    if (wish->phase != "Settled" || !std::exchange(has_moved, false)) continue;
+    const bool has_grown = settled != nullptr && settled->control_plane == 1 && wish->control_plane > 1;
+    settled = wish;
+    const auto looks = looks_during(run, {wish->time - run.timers.healer_poll_interval, wish->time + heard_late_max});
+    if (looks.empty()) is_unseen = true;
+    else if (std::ranges::none_of(looks, [&](const PlanesLook* look) { return difference(*wish, *look, has_grown).empty(); })) found.at({"different", "cluster"}, wish->time, "the status was Settled for " + wish->type + ", but " + difference(*wish, *looks.back(), has_grown));
+  }
+  const bool is_at_rest = last->phase == "Settled" || (last->step.empty() && (last->phase == "Refused" || (last->phase == "Paused" && last->paused)));
+  if (!is_at_rest) found.missed({"unfinished", "cluster"}, {last->time, run.end}, "the move to " + last->type + " did not finish" + (last->step.empty() ? "" : ": " + last->step + " " + last->seat));
+  if (is_unseen || settled == nullptr) return found.cannot_tell("etcd's members were not listed at a time when the status was Settled");
+  if (has_moved) return found.nothing_to_judge("the last move was paused or its spec refused");
+  return found.held_if(run.has_ended, settled->type + " with " + counted(static_cast<std::size_t>(settled->etcd), "member") + " and " + counted(static_cast<std::size_t>(settled->control_plane), "API server"));
+}
+
+}  // namespace
+
+const GuaranteeType guarantee::topology_reached{
+    .name = "topology_reached",
+    .claim = "The cluster became what its ClusterTopology asked for, and an invalid spec was refused",
+    .when = "the plane mover runs",
+    .details =
+        "Compares `cluster_topology` with `planes` each time a move ends: machines, voters, role labels, taints, ordinary pods and the API servers' etcd endpoints. "
+        "After growing from one control-plane machine, no two replicas of a bundled controller may share one.",
+    .requestable = true,
+    .extent = Extent::outcome,
+    .judge = judge_reached,
+    .traits = about_recovery};
+
+}  // namespace skidpad::suites::planes

@@ -1,0 +1,18 @@
+/// @file plan_follower.hpp
+/// Keeps a run's plan up to date while the planes move, and with it the steady state, the targets of faults and the addresses of clients.
+/// Promise: a machine or member leaves the plan only if the mover has announced that. One that is just lost is still missed.
+#pragma once
+
+#include "harness/client/kubernetes/cluster_topology.hpp"
+#include "harness/history/plane_events.hpp"
+#include "harness/scenario/run_context.hpp"
+
+namespace skidpad::suites::planes {
+
+void redirect_aliases(scenario::RunContext& run);
+/// Whether the plan has changed. @param seats  of the ClusterTopology's status
+bool follow_plan(scenario::RunContext& run, const history::PlanesLook& look, const std::vector<client::TopologySeat>& seats);
+/// What a fault that wipes a disk installs on the machines of the planes.
+runtime::Task<void> renew_installs(scenario::RunContext& run, std::vector<client::TopologySeat> seats);
+
+}  // namespace skidpad::suites::planes

@@ -1,0 +1,16 @@
+/// @file suite.hpp
+/// The plane mover.
+#pragma once
+
+#include "harness/suites/suite.hpp"
+
+namespace skidpad::suites::planes {
+
+const Suite& suite();
+
+// Its parts.
+std::unique_ptr<scenario::Watcher> watcher_for(scenario::RunContext& run);
+fault::FaultType move_planes();
+const explore::Hints& hints();
+
+}  // namespace skidpad::suites::planes

@@ -1,0 +1,33 @@
+# Under a scale policy etcd stops where its hosts end, and grows when it gets more. A spec that cannot be met is refused.
+#
+# yaml-language-server: $schema=../schema.json
+name: etcd-scale-policy
+behaviours: [P3, P4]
+
+topology: {type: standalone}
+
+controllers:
+  plane_mover: {etcd_min: 1, etcd_max: 3, etcd_increment: 2}
+
+workload:
+  traffic:
+    - {kind: etcd, keys: 2, clients: 1, every: "0.1x node_monitor_grace_period"}
+
+faults:
+  - when: {kind: ClusterTopology, name: cluster, condition: ScaleLocked}
+    kind: patch
+    object: {kind: ClusterTopology, name: cluster}
+    patch: {spec: {controlPlane: 3}}
+  - when: "plane_mover:move_refused"
+    kind: patch
+    object: {kind: ClusterTopology, name: cluster}
+    patch: {spec: {type: overlapping-planes}}
+
+probes:
+  - {kind: api_write, name: api, interval: "1s", timeout: "1s"}
+
+expect:
+  gap_max: {api: "1x etcd_election_timeout + 5s"}
+  guarantees: [planes_moved_safely, topology_reached, planes_respected, never_below_quorum, no_acknowledged_write_lost, linearizable, nothing_left_behind]
+
+deadline: "4x toleration + 2m"

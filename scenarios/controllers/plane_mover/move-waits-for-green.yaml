@@ -1,0 +1,27 @@
+# A move takes no step while a member is down or while it is paused, and is taken back when its administrator changes their mind.
+#
+# yaml-language-server: $schema=../schema.json
+name: move-waits-for-green
+behaviours: [P3]
+
+topology: {type: overlapping-planes, etcd: 3, control_plane: 3, workers: 1}
+
+workload:
+  deployments:
+    - {name: web, image: echo, replicas: 2, service: web}
+  traffic:
+    - {kind: api, keys: 2, clients: 1, watchers: 1, every: "0.1x node_monitor_grace_period"}
+
+faults:
+  - {at: "2s", kind: move_planes, target: control_plane_0, to: separated-planes, etcd: 1}
+  - {when: "plane_mover:machine_added", kind: power_off, target: etcd_follower, duration: "2x node_monitor_grace_period + 10s"}
+  - {when: "plane_mover:removing_member", kind: move_planes, target: control_plane_0, paused: true}
+  - {when: recovered, kind: move_planes, target: control_plane_0, to: overlapping-planes, paused: false}
+
+probes:
+  - {kind: api_write, name: api, interval: "1s", timeout: "1s"}
+  - {kind: http, name: web, service: web, interval: "1s", timeout: "1s"}
+
+expect:
+  gap_max: {api: "30s"}
+  guarantees: [planes_moved_safely, topology_reached, planes_respected, never_below_quorum, no_acknowledged_write_lost, linearizable, nothing_left_behind]

@@ -1,0 +1,25 @@
+# A standalone cluster moves to overlapping and on to separated planes, and its users wait no longer than an election and 5 s.
+#
+# yaml-language-server: $schema=../schema.json
+name: standalone-to-separated
+behaviours: [P1, P3]
+
+topology: {type: standalone}
+
+workload:
+  deployments:
+    - {name: web, image: echo, replicas: 2, service: web}
+  traffic:
+    - {kind: api, keys: 2, clients: 1, watchers: 1, every: "0.1x node_monitor_grace_period"}
+
+faults:
+  - {at: "2s", kind: move_planes, target: control_plane_0, to: overlapping-planes}
+  - {when: recovered, kind: move_planes, target: control_plane_0, to: separated-planes}
+
+probes:
+  - {kind: api_write, name: api, interval: "1s", timeout: "1s"}
+  - {kind: http, name: web, service: web, interval: "1s", timeout: "1s"}
+
+expect:
+  gap_max: {api: "1x etcd_election_timeout + 5s", web: "1x etcd_election_timeout + 5s"}
+  guarantees: [planes_moved_safely, topology_reached, planes_respected, never_below_quorum, no_acknowledged_write_lost, linearizable, nothing_left_behind]

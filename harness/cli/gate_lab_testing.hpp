@@ -91,6 +91,7 @@ deadline: "5m"
     std::string subject = "template";
     std::string key = "ci.key";
     std::optional<scenario::ProfileName> profile = std::nullopt;
+    std::vector<std::string> answers = {};
   };
   /// In the place of the one with this seed.
   void run(const Run& wanted) const {
@@ -101,6 +102,7 @@ deadline: "5m"
     command.seed = wanted.seed;
     command.out = run_path(wanted.seed);
     command.profile = wanted.profile;
+    command.template_inputs.answers = wanted.answers;
     command.quiet = true;
     if (!wanted.subject.empty()) command.subject = path(wanted.subject);
     if (!wanted.key.empty()) command.sign_with = path(wanted.key);
@@ -130,6 +132,11 @@ deadline: "5m"
   }
   Said gate() const {
     return heard([&] { return cli::gate(installation(), command("ci.key")); });
+  }
+  Json gate_as_json() const {
+    GateCommand wanted = command("ci.key");
+    wanted.json = true;
+    return Json::parse(heard([&] { return cli::gate(installation(), wanted); }).text);
   }
   /// With --run.
   Said gate_and_run(const std::string& run_key) const {

@@ -41,6 +41,16 @@ TEST_F(GateAsUsersCallIt, VerdictsOfTheFirstFormStillVerify) {
   expect_outcome(publish("other"), 1, "refused  other_release");
 }
 
+/// The archive holds verdicts of a skidpad that took only the release from a template. The health check of `wrong` can never succeed.
+TEST_F(GateAsUsersCallIt, VerdictsAboutTheReleaseAloneStillVerifyButTheirRunsGiveNoNewOne) {
+  ASSERT_EQ(shell("tar -xf \"$SOURCE/harness/cli/testdata/release-verdicts.tar.xz\"").code, 0);
+  const auto evidence = [](const std::string& folder) { return " --policy policy.yaml --template " + folder + "/template --results " + folder + "/results"; };
+  expect_outcome(shell("skidpad publish --catalog catalog --key ci.pub --statement sound/verdict.json" + evidence("sound")), 0, "rests on the release alone");
+  expect_outcome(shell("skidpad verify --key ci.pub --statement wrong/verdict.json" + evidence("wrong")), 0, "would not pass this template today: health_check");
+  expect_outcome(shell("skidpad gate" + evidence("sound")), 2, "refused  template_not_run");
+  expect_outcome(shell("skidpad gate" + evidence("wrong")), 1, "refused  health_check");
+}
+
 /// Method: a run writes run.json when it begins and result.json when it ends. The gate is stopped once three have begun.
 TEST_F(GateAsUsersCallIt, MakesAsManyRunsAtOnceAsJobsSays) {
   scratch_.write("four.yaml", "scenarios: [node-loss]\ndrivers: [sim]\nseeds: 1-4\n");

@@ -14,6 +14,7 @@
 #include "harness/cli/assets.hpp"
 #include "harness/cli/child_runs.hpp"
 #include "harness/cli/chosen_template.hpp"
+#include "harness/cli/gate_inputs.hpp"
 #include "harness/cli/doctor.hpp"
 #include "harness/cli/night_lock.hpp"
 #include "harness/cli/night_progress.hpp"
@@ -203,8 +204,12 @@ std::string template_of_night(const MatrixCommand& command) {
   const auto blueprint = ChosenTemplate(command.subject, command.template_inputs).blueprint(Assets());
   std::string text = blueprint->digest;
   if (!blueprint->answers.empty()) text += ", answers " + catalog::answers_digest(blueprint->answers);
-  for (const std::string& image : command.template_inputs.images) text += ", image " + image;
   return command.from_template.empty() ? text : text + ", from " + gate::read_template(command.from_template, "--from-template").digest;
+}
+
+night::TemplateReleases template_releases_of(const MatrixCommand& command) {
+  if (command.subject.empty()) return {};
+  return {ChosenTemplate(command.subject, command.template_inputs).with_release({}).release, command.from_template.empty() ? "" : read_candidate(command.from_template).release};
 }
 
 /// Runs what is left of a night.
@@ -396,7 +401,7 @@ void check_matrix_runs(const Installation& installation, const NightPlan& plan) 
 }
 
 int run_matrix(const Installation& installation, const MatrixCommand& command) {
-  NightPlan plan = night::read_night_plan(command.file, installation.scenario_folder);
+  NightPlan plan = night::read_night_plan(command.file, installation.scenario_folder, template_releases_of(command));
   require_template(command.subject, command.template_inputs);
   if (command.subject.empty() && !command.from_template.empty()) throw UsageError("--from-template: needs --template");
   const std::string shard = shard_of(command);

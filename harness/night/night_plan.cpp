@@ -15,6 +15,7 @@
 #include "harness/scenario/reach.hpp"
 #include "harness/scenario/run_plan.hpp"
 #include "harness/scenario/words.hpp"
+#include "harness/scenario/template_upgrade.hpp"
 
 namespace skidpad::night {
 namespace {
@@ -106,6 +107,9 @@ class CellMaker {
     const scenario::Scenario& scenario = plan_.scenarios[place.scenario].scenario;
     std::vector<std::string> releases = matrix.releases, profiles;
     for (const ProfileName profile : matrix.profiles) profiles.emplace_back(scenario::to_word(profile));
+    const TemplateReleases& taken = plan_.template_releases;
+    if (!taken.upgraded_from.empty() && scenario::upgrades_template(scenario)) releases = {taken.upgraded_from};
+    if (releases.empty() && !taken.tested.empty() && !belongs_to_cluster(place.driver)) releases = {taken.tested};
     if (releases.empty()) releases = {release_of(scenario, place.driver)};
     if (profiles.empty()) profiles = {profile_of(scenario, matrix, place.driver)};
     for (const std::string& release : releases) {
@@ -244,9 +248,10 @@ Variant variant_on(const scenario::Scenario& scenario, const MatrixTopology& wan
   return variant;
 }
 
-NightPlan read_night_plan(const fs::path& file, const fs::path& scenario_folder) {
+NightPlan read_night_plan(const fs::path& file, const fs::path& scenario_folder, TemplateReleases template_releases) {
   const std::string text = scenario::read_scenario_file(file, "matrix");
   NightPlan plan;
+  plan.template_releases = std::move(template_releases);
   plan.file = file.string();
   plan.name = file.stem().string();
   plan.matrix = parse_matrix(text, plan.file);

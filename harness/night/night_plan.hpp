@@ -26,6 +26,12 @@ struct WantedCell {
   std::size_t topology = 0;        ///< of Matrix::topologies
 };
 
+/// That clusters take from the night's templates where the matrix names none; "" for none.
+struct TemplateReleases {
+  std::string tested;
+  std::string upgraded_from;
+};
+
 struct NightPlan {
   std::string name;                ///< the matrix file's, without its ending
   std::string file;
@@ -34,12 +40,13 @@ struct NightPlan {
   std::vector<std::vector<Variant>> variants;  ///< by scenario and topology
   std::vector<WantedCell> cells;   ///< one seed after the other, so that the whole matrix is seen early
   std::size_t excluded = 0;
+  TemplateReleases template_releases;
 
   const Variant& variant_of(const WantedCell& cell) const { return variants[cell.scenario][cell.topology]; }
 };
 
 /// Throws UsageError.
-NightPlan read_night_plan(const std::filesystem::path& file, const std::filesystem::path& scenario_folder);
+NightPlan read_night_plan(const std::filesystem::path& file, const std::filesystem::path& scenario_folder, TemplateReleases template_releases = {});
 /// Returns the cells of the other shards.
 std::vector<Cell> keep_shard(NightPlan& plan, Shard shard);
 

@@ -135,7 +135,7 @@ bool is_secret_answer(const Question& question, const std::string& answer) {
 }
 
 Blueprint make_blueprint(const TemplateVersion& version, Answers given, const BlueprintOptions& options, Problems& problems) {
-  Blueprint blueprint{.version = version.version, .digest = version.digest, .has_one_host = options.has_one_host};
+  Blueprint blueprint{.version = version.version, .digest = version.digest, .has_one_host = options.has_one_host, .help_flags = options.help_flags};
   for (const auto& [variable, answer] : given) blueprint.given.insert(variable);
   blueprint.answers = answers_without_secrets(version.questions, std::move(given), problems);
   if (has_errors(problems)) return blueprint;
@@ -148,6 +148,7 @@ Blueprint make_blueprint(const TemplateVersion& version, Answers given, const Bl
   blueprint.release = options.release.empty() ? own_release : options.release;
   if (drafts.empty()) return release_alone(blueprint, "the template has no services to run");
   for (ServiceDraft& draft : drafts) {
+    draft.template_release = own_release;
     if (draft.command.release.empty() && draft.command.component != "etcd") draft.command.release = own_release.empty() ? blueprint.release : own_release;
     plan_service(draft, options, blueprint);
   }

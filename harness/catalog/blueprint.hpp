@@ -88,6 +88,7 @@ struct Blueprint {
   std::string not_run;  ///< why a cluster takes no more than the release from it; empty if it is run
   std::set<std::string> given;  ///< the questions that the user answered
   bool has_one_host = false;
+  std::map<std::string, std::set<std::string>> help_flags;  ///< as in BlueprintOptions, for the next version. Not kept in JSON.
   bool separates_planes = false;
   std::map<Plane, std::map<std::string, std::string>> host_labels;  ///< that the affinities require of etcd, orchestration and compute hosts
   std::vector<PlannedService> services;

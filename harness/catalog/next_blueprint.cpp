@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/catalog/release_flags.hpp"
 #include "harness/client/machines/image_patterns.hpp"
 
 namespace skidpad::catalog {
@@ -18,7 +19,10 @@ Answers answers_for(const TemplateVersion& version, Answers answers) {
 }
 
 Blueprint next_blueprint(const Blueprint& running, const TemplateVersion& version, const Answers& answers, const std::vector<std::string>& images) {
-  BlueprintOptions options{.has_one_host = running.has_one_host};
+  BlueprintOptions options{.help_flags = running.help_flags, .has_one_host = running.has_one_host};
+  for (auto& [component, flags] : options.help_flags) {
+    if (component != "etcd" && !flags.empty() && version.release() != running.release) flags = expected_help_flags(component, version.release(), flags);
+  }
   options.can_run = [&images](const std::string& image) { return std::ranges::any_of(images, [&image](const std::string& pattern) { return client::machines::image_matches(pattern, image); }); };
   options.surroundings.previous_version = running.version;
   Problems problems = version.problems;

@@ -162,6 +162,15 @@ FlagRuling rule_on_flag(const FlagQuestion& flag) {
   return {FlagFate::applied, name, ""};
 }
 
+std::set<std::string> expected_help_flags(const std::string& component, const std::string& release, std::set<std::string> neighbour) {
+  const FlagFacts& facts = flag_facts(component);
+  for (const auto& [name, fact] : facts) {
+    if (why_release_lacks(component, minor_release_of(release), facts, std::string(name))) neighbour.erase(std::string(name));
+    else neighbour.emplace(name);
+  }
+  return neighbour;
+}
+
 bool flag_takes_next_word(const std::string& component, const std::string& name) {
   const FlagFacts& facts = flag_facts(component);
   const auto fact = facts.find(usual_flag_name(component, name));

@@ -31,6 +31,9 @@ struct FlagRuling {
 
 FlagRuling rule_on_flag(const FlagQuestion& flag);
 
+/// What a real binary of that release is expected to list, given the --help of a neighbouring one.
+std::set<std::string> expected_help_flags(const std::string& component, const std::string& release, std::set<std::string> neighbour);
+
 /// Whether the word after a bare `--name` is its value. False for a flag that is true or false, and for one that is not known.
 bool flag_takes_next_word(const std::string& component, const std::string& name);
 

@@ -83,6 +83,12 @@ std::string choose_template_versions(RunPlan& plan) {
   return "";
 }
 
+catalog::Blueprint with_next_services(const RunPlan& plan) {
+  catalog::Blueprint both = *plan.options.blueprint;
+  if (plan.options.template_upgrade) std::ranges::copy(plan.options.template_upgrade->blueprint.services, std::back_inserter(both.services));
+  return both;
+}
+
 void plan_template_upgrade(RunPlan& plan) {
   const auto settings = plan.cluster.controllers.find("catalog");
   if (settings == plan.cluster.controllers.end() || !plan.options.template_upgrade) return;

@@ -27,6 +27,8 @@ std::string why_never_offered(const catalog::Blueprint& from, const catalog::Tem
 /// Before fit_to_template(). Throws UsageError for a version that cannot be rendered.
 /// @return why the run is not applicable; "" if it is
 std::string choose_template_versions(RunPlan& plan);
+/// The first version, and the services of the next if there is one: the timers of a run must fit the flags of both.
+catalog::Blueprint with_next_services(const RunPlan& plan);
 /// Once the plan has its cluster and its header.
 void plan_template_upgrade(RunPlan& plan);
 

@@ -135,8 +135,8 @@ Outcome take_release(const RolloutInput& in, RolloutProgress& progress) {
   const bool has_failed = runtime::bool_at(object, {"status", "upgrade", "back"}) || (cluster.is_settled && cluster.failed == release);
   if (has_failed && in.direction == Direction::forward) return {.waits_for = release, .failure = cluster.failure.empty() ? release + " was rolled back" : cluster.failure};
   const bool is_stuck = !cluster.failure.empty() && (cluster.is_settled || cluster.failure.starts_with("A person"));
-  const std::string state = cluster.desired != release ? "the ClusterVersion was told to go to " + cluster.desired : is_stuck ? cluster.failure
-                                                                                                                              : cluster.progress;
+  std::string state = is_stuck ? cluster.failure : cluster.progress + ", " + text_at(client::condition_of(object, "Progressing"), {"message"});
+  if (cluster.desired != release) state = "the ClusterVersion was told to go to " + cluster.desired;
   return {.waits_for = "Kubernetes " + release + ": " + state, .is_held = true, .patience = is_stuck ? Duration() : delegated_patience};
 }
 

@@ -77,7 +77,8 @@ struct WorkloadSeen : TypedEvent {
   static constexpr std::string_view kind = "release_workload";
   std::string version;
   std::vector<std::string> flags;
-  void fields(EventFields& f) { f.field("version", version), f.field("flags", flags); }
+  std::vector<std::string> of_template = {};  ///< names of flags that are not the administrator's: a version of the cluster's template sets them
+  void fields(EventFields& f) { f.field("version", version), f.field("flags", flags), f.sparse("of_template", of_template); }
 };
 
 /// Subject: a release.

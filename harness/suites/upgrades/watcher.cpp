@@ -3,7 +3,9 @@
 #include "harness/client/kubernetes/pod_budgets.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/scenario/objects/planned_objects.hpp"
+#include "harness/catalog/next_blueprint.hpp"
 #include "harness/scenario/run_context.hpp"
+#include "harness/scenario/template_upgrade.hpp"
 #include "harness/suites/upgrades/events.hpp"
 #include "harness/suites/upgrades/suite.hpp"
 #include "harness/suites/upgrades/watchers/account_watch.hpp"
@@ -24,6 +26,7 @@ class UpgradesWatcher final : public Watcher {
     releases_ = std::make_unique<ReleaseWatch>(*run_.admin, run_.recorder, run_.start, run_.plan.cluster, run_.driver.existing());
     const bool sets_flags = std::ranges::any_of(run_.plan.scenario.faults, [](const Fault& fault) { return fault.kind->word == "set_flag"; });
     if (!run_.plan.cluster.self_hosted && (sets_flags || (run_.driver.existing() != nullptr && !by_owner))) releases_->follow_static_flags();
+    if (run_.plan.options.template_upgrade) follow_template(*run_.plan.options.blueprint, run_.plan.options.template_upgrade->blueprint);
     run_.tasks.spawn("releases", releases_->run());
     if (has_operator()) account_.emplace(run_);
     if (is_about_objects(run_.plan.scenario) || run_.driver.existing() != nullptr) run_.tasks.spawn("budgets", name_budgets());
@@ -54,6 +57,16 @@ class UpgradesWatcher final : public Watcher {
   }
 
  private:
+  void follow_template(const skidpad::catalog::Blueprint& from, const skidpad::catalog::Blueprint& to) {
+    releases_->follow_static_flags();
+    if (!has_same_planes(from, to)) releases_->leave_to_template("kube-apiserver", "--etcd-servers");
+    for (const auto* version : {&from, &to}) {
+      for (const auto& service : version->services) {
+        for (const std::string& flag : service.flags) releases_->leave_to_template(service.component, flag);
+      }
+    }
+  }
+
   bool has_operator() const { return run_.plan.scenario.controllers.runs("version_operator"); }
 
   /// The operator may not read the user's budgets, and so cannot say which one holds its drain.

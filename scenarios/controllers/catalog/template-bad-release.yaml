@@ -22,7 +22,7 @@ controllers:
     from_template: |
       kubernetes: {image: kube-apiserver, command: [kube-apiserver, --event-ttl=2h], scale: 3, health_check: {port: 6443}}
     to_template: |
-      kubernetes: {image: kube-apiserver, command: [kube-apiserver, --v=1], scale: 3, health_check: {port: 6443}}
+      kubernetes: {image: kube-apiserver, command: [kube-apiserver, --min-request-timeout=900], scale: 3, health_check: {port: 6443}}
     fails_with: kube-apiserver
 
 steady_state:
@@ -34,7 +34,7 @@ steady_state:
 faults:
   - at: "2s"
     kind: change_template
-    target: all_nodes
+    target: control_plane_0
     template: next
 
 blast_radius:

@@ -59,11 +59,11 @@ steady_state:
 faults:
   - at: "2s"
     kind: change_template
-    target: all_nodes
+    target: control_plane_0
     template: next
 
 blast_radius:
-  nodes: 2
+  nodes: 1
   roles: [control_plane, etcd, worker]
 
 expect:

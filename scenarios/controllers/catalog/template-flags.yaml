@@ -23,7 +23,7 @@ controllers:
         health_check: {port: 2379, strategy: recreateOnQuorum, recreate_on_quorum_strategy_config: {quorum: 2}}
       kubernetes: {image: kube-apiserver, command: [kube-apiserver, --event-ttl=2h], scale: 3, health_check: {port: 6443}}
       controller-manager: {image: kube-controller-manager, command: [kube-controller-manager], scale: 3}
-      scheduler: {image: kube-scheduler, command: [kube-scheduler, --v=1], scale: 1, health_check: {port: 10259}}
+      scheduler: {image: kube-scheduler, command: [kube-scheduler, --leader-elect], scale: 3, health_check: {port: 10259}}
       kubelet:
         image: kubelet
         command: [kubelet, --healthz-bind-address=0.0.0.0, --max-pods=100]
@@ -44,7 +44,7 @@ controllers:
         command: [kubelet, --healthz-bind-address=0.0.0.0]
         health_check: {port: 10248, request_line: GET /healthz HTTP/1.0}
         upgrade_strategy: {batch_size: 2}
-      proxy: {image: kube-proxy, command: [kube-proxy, --v=1]}
+      proxy: {image: kube-proxy, command: [kube-proxy, --iptables-min-sync-period=2s]}
 
 steady_state:
   hold: "5s"
@@ -55,15 +55,15 @@ steady_state:
 faults:
   - at: "2s"
     kind: change_template
-    target: all_nodes
+    target: control_plane_0
     template: next
   - when: recovered
     kind: change_template
-    target: all_nodes
+    target: control_plane_0
     action: rollback
 
 blast_radius:
-  nodes: 4
+  nodes: 3
   roles: [control_plane, etcd, worker]
 
 expect:

@@ -23,7 +23,7 @@ controllers:
         scale: 2
         health_check: {port: 8080, request_line: GET /healthz HTTP/1.0}
     to_template: |
-      scheduler: {image: kube-scheduler, command: [kube-scheduler, --v=1], scale: 2}
+      scheduler: {image: kube-scheduler, command: [kube-scheduler, --leader-elect], scale: 2}
       web:
         image: skidpad/workload:1
         command: [--start-delay=3s]
@@ -45,7 +45,7 @@ faults:
     duration: "20x node_monitor_grace_period"
   - after: "10ms"
     kind: change_template
-    target: all_nodes
+    target: control_plane_0
     template: next
   - when: recovered
     kind: kill_at_each_write
@@ -54,7 +54,7 @@ faults:
     duration: "20x node_monitor_grace_period"
   - after: "10ms"
     kind: change_template
-    target: all_nodes
+    target: control_plane_0
     action: rollback
 
 blast_radius:

@@ -42,15 +42,15 @@ steady_state:
 faults:
   - at: "2s"
     kind: change_template
-    target: all_nodes
+    target: control_plane_0
     template: next
   - when: recovered
     kind: change_template
-    target: all_nodes
+    target: control_plane_0
     action: rollback
 
 blast_radius:
-  nodes: 2
+  nodes: 1
   roles: [control_plane, etcd, worker]
 
 expect:

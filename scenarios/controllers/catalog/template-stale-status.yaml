@@ -13,12 +13,13 @@ topology:
   workers: 0
 
 controllers:
+  health_checker: {}
   version_operator: {}
   catalog:
     from_template: |
       scheduler: {image: kube-scheduler, command: [kube-scheduler], scale: 3, health_check: {port: 10259}}
     to_template: |
-      scheduler: {image: kube-scheduler, command: [kube-scheduler, --v=1], scale: 3, health_check: {port: 10259}}
+      scheduler: {image: kube-scheduler, command: [kube-scheduler, --leader-elect], scale: 3, health_check: {port: 10259}}
 
 steady_state:
   hold: "5s"
@@ -29,7 +30,7 @@ steady_state:
 faults:
   - at: "2s"
     kind: change_template
-    target: all_nodes
+    target: control_plane_0
     template: next
   - when: catalog:batch_started
     kind: stop_process

@@ -10,7 +10,7 @@ topology:
   type: overlapping-planes
   etcd: 1
   control_plane: 1
-  workers: 2
+  workers: 1
 
 releases:
   - version: next_patch
@@ -24,7 +24,7 @@ controllers:
         image: kube-apiserver
         command: [kube-apiserver, --event-ttl=2h]
         health_check: {port: 6443, strategy: none}
-      scheduler: {image: kube-scheduler, command: [kube-scheduler, --v=1], health_check: {port: 10259}}
+      scheduler: {image: kube-scheduler, command: [kube-scheduler, --leader-elect], health_check: {port: 10259}}
       kubelet: {image: kubelet, command: [kubelet, --max-pods=100]}
       dashboard: {image: "example.com/dashboard:1"}
     to_template: |
@@ -37,7 +37,7 @@ controllers:
       kubelet: {image: kubelet, command: [kubelet, --max-pods=90]}
       proxy:
         image: kube-proxy
-        command: [kube-proxy, --v=1]
+        command: [kube-proxy, --iptables-min-sync-period=2s]
         health_check: {port: 10256, request_line: GET /healthz HTTP/1.0, healthy_threshold: 4}
         upgrade_strategy: {interval_millis: 6000}
       console: {image: "example.com/console:1"}
@@ -51,15 +51,15 @@ steady_state:
 faults:
   - at: "2s"
     kind: change_template
-    target: all_nodes
+    target: control_plane_0
     template: next
   - when: recovered
     kind: change_template
-    target: all_nodes
+    target: control_plane_0
     action: rollback
 
 blast_radius:
-  nodes: 3
+  nodes: 1
   roles: [control_plane, etcd, worker]
 
 expect:

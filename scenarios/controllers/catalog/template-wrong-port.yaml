@@ -23,7 +23,7 @@ controllers:
         scale: 3
         health_check: {port: 8080, request_line: GET /healthz HTTP/1.0}
     to_template: |
-      scheduler: {image: kube-scheduler, command: [kube-scheduler, --v=1], health_check: {port: 10259}}
+      scheduler: {image: kube-scheduler, command: [kube-scheduler, --leader-elect], health_check: {port: 10259}}
       web:
         image: skidpad/workload:1
         command: [--port=8080, --drain-delay=1s]
@@ -41,11 +41,11 @@ steady_state:
 faults:
   - at: "2s"
     kind: change_template
-    target: all_nodes
+    target: control_plane_0
     template: next
 
 blast_radius:
-  nodes: 2
+  nodes: 1
   roles: [control_plane, etcd, worker]
 
 expect:

@@ -70,7 +70,7 @@ class RolloutWatcher final : public scenario::Watcher {
       if (answered) break;
       co_await run_.runtime.sleep_for(1s);
     }
-    const Duration pause = std::clamp<Duration>(run_.plan.timers.healer_poll_interval / 2, 250ms, 1s);
+    const Duration pause = std::clamp<Duration>(run_.plan.timers.healer_poll_interval / 2, 250ms, 2s);
     for (;;) {
       const auto looked = co_await look();
       if (!looked) unsettled_ = "not seen: " + looked.error().message;

@@ -1,4 +1,5 @@
 // What an upgrade does beside its work: to what is at its target already, to users of the API, and to the flags that the administrator has set.
+#include "harness/suites/catalog/rollout/events.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 #include "harness/suites/upgrades/judges/instances.hpp"
 
@@ -44,8 +45,11 @@ Findings judge_differences(const Observed& run) {
   std::map<std::string, std::vector<std::string>> flags;  ///< by workload
   std::map<std::string, Duration> changed;                ///< by component, or by place of a static pod: when its administrator gave it other flags
   std::map<std::string, Goal> goals;                      ///< by component
+  std::string template_state;
   std::size_t exchanged = 0;
   for (const Seen& event : run.events) {
+    // An instance that one version of a template drops, and the other brings back, was not replaced.
+    if (const auto* const now = event.as<catalog::RolloutState>(); now != nullptr && std::exchange(template_state, now->state) != now->state) taken.clear();
     if (const ObjectSeen* const node = event.node()) {
       if (node->unschedulable) drained.insert(node->name());
       else drained.erase(node->name());
@@ -104,6 +108,7 @@ Findings judge_settings(const Observed& run) {
     for (const std::string& flag : before->flags) {
       // By these an operator may say how a release behaves; they come and go with it.
       const std::string name = flag.substr(0, flag.find('='));
+      if (std::ranges::count(now->of_template, name) > 0) continue;
       if (std::ranges::count(now->flags, flag) == 0 && name != "--emulated-version" && name != "--feature-gates") found.at({"flag_lost", now->subject}, now->time, now->subject + " lost " + flag);
     }
   }

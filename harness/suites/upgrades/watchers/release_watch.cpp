@@ -56,8 +56,8 @@ std::string emulated_by(const Json& container) {
   return version.substr(version.find('=') + 1);
 }
 
-suites::upgrades::WorkloadSeen settings_in(const Json& container) {
-  suites::upgrades::WorkloadSeen seen{.version = version_in(text_at(container, {"image"}))};
+suites::upgrades::WorkloadSeen settings_in(const Json& container, std::vector<std::string> of_template) {
+  suites::upgrades::WorkloadSeen seen{.version = version_in(text_at(container, {"image"})), .of_template = std::move(of_template)};
   for (const Json& word : list_at(container, {"command"})) seen.flags.push_back(word.is_string() ? word.get<std::string>() : word.dump());
   return seen;
 }
@@ -142,7 +142,7 @@ void ReleaseWatch::tell_pod(const ObjectPointer& pod, bool gone) {
   if (!containers.empty()) seen.version = version_in(text_at(containers[0], {"image"}));
   if (!containers.empty()) seen.emulated = emulated_by(containers[0]);
   const bool is_static = client::annotations_of(*pod).contains("kubernetes.io/config.mirror");
-  if (follows_static_flags_ && is_static && !containers.empty()) log_.tell("StaticPod/" + component + "/" + node, settings_in(containers[0]));
+  if (follows_static_flags_ && is_static && !containers.empty()) log_.tell("StaticPod/" + component + "/" + node, settings_in(containers[0], template_flags_[component]));
   log_.tell(subject, std::move(seen));
 }
 
@@ -160,7 +160,7 @@ void ReleaseWatch::tell_workload(const ObjectPointer& workload) {
   if (component_of(*workload).empty()) return;
   const Json& containers = list_at(*workload, {"spec", "template", "spec", "containers"});
   if (containers.empty()) return;
-  log_.tell(text_at(*workload, {"kind"}) + "/" + client::name_of(*workload), settings_in(containers[0]));
+  log_.tell(text_at(*workload, {"kind"}) + "/" + client::name_of(*workload), settings_in(containers[0], template_flags_[component_of(*workload)]));
 }
 
 void ReleaseWatch::tell_cluster_version(const ObjectPointer& object) {

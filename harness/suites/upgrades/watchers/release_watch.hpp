@@ -24,6 +24,8 @@ class ReleaseWatch {
   std::string unsettled(bool is_etcd_whole) const;
   /// Also records the flags of static pods, as if each were a workload. Call it before run().
   void follow_static_flags() { follows_static_flags_ = true; }
+  /// Either version of the cluster's template sets it, so `template_taken_whole` judges it.
+  void leave_to_template(const std::string& component, const std::string& flag) { template_flags_[component].push_back(flag.substr(0, flag.find('='))); }
 
  private:
   void tell_pod(const client::ObjectPointer& pod, bool gone);
@@ -38,6 +40,7 @@ class ReleaseWatch {
   std::map<std::string, std::string> newcomers_;  ///< the releases of nodes that have joined during the run
   runtime::Duration proving_time_{};  ///< where the ClusterVersion names none; that of an existing cluster's operator is not known
   bool follows_static_flags_ = false;
+  std::map<std::string, std::vector<std::string>> template_flags_;
 };
 
 }  // namespace skidpad::scenario

@@ -34,6 +34,11 @@ std::string Ailments::symptom_for(const runtime::HttpRequest& request, runtime::
   return "";
 }
 
+std::string Ailments::still_served(runtime::Instant now) const {
+  const auto found = std::ranges::find_if(all_, [now](const auto& each) { return each.second.shows(now) && !text_at(each.second.wanted, {"except"}).empty(); });
+  return found == all_.end() ? "" : text_at(found->second.wanted, {"except"});
+}
+
 bool Ailments::refuses_everybody(runtime::Instant now) const {
   for (const auto& [name, ailment] : all_) {
     if (ailment.shows(now) && text_at(ailment.wanted, {"symptom"}) == "refuse" && text_at(ailment.wanted, {"except"}).empty()) return true;

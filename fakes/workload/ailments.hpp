@@ -20,6 +20,8 @@ class Ailments {
 
   /// "" if the request is served as usual.
   std::string symptom_for(const runtime::HttpRequest& request, runtime::Instant now) const;
+  /// The `except` of one that shows; "" if none has any.
+  std::string still_served(runtime::Instant now) const;
   bool refuses_everybody(runtime::Instant now) const;
   /// Until one that flaps comes or goes.
   runtime::Duration time_to_next_turn(runtime::Instant now) const;

@@ -249,6 +249,7 @@ class Program {
     else if (request.target.starts_with(relay_prefix)) response = co_await relay(runtime_, options_.relayed_services, request);
     else if (request.target.starts_with(resolve_prefix)) response = co_await resolve(runtime_, options_.resolved_names, request);
     else response = workload_.answer(request);
+    if (std::string only = ailments_.still_served(runtime_.now()); !only.empty()) response.headers.set("Skidpad-Serves-Only", std::move(only));
     (void)co_await responder.send(std::move(response));
   }
 

@@ -38,6 +38,8 @@ bool is_for_the_night(const std::string& file) {
       "etcd-scale-policy", "move-after-upgrade", "move-waits-for-green", "moved-planes-survive", "separated-to-standalone", "standalone-to-separated",
       "two-of-five-destroyed", "two-of-three-unhealthy", "whole-control-plane-replaced",
       "template-bad-release", "template-cancelled", "template-flags", "template-killed-at-writes", "template-planes", "template-refused-flag", "template-stale-status",
+      "health-agent-clock-behind", "health-etcd-recovery", "health-flapping", "health-host-lost", "health-host-removed", "health-quorum", "health-recovery-left-alone",
+      "health-recreate", "health-reporters", "health-settings", "health-slow-starts", "health-storm", "health-strategy-none",
       "catalog-killed-at-writes", "certificates-renewed-again", "certificates-renewed-despite-errors", "certificates-renewed-separated-planes",
       "checkpointer-withdrawn-and-back-unlisted", "etcd-move-waits-for-a-node", "etcd-moves-at-second-tries", "etcd-moves-onto-full-disks",
       "giving-up-is-not-for-ever", "giving-up-told-at-second-try", "healer-dies-while-waiting", "healer-frozen-at-each-write", "healer-leads-again",

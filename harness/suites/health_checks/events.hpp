@@ -86,9 +86,10 @@ struct MemberStatus : history::TypedEvent {
 struct ProbeAnswer : history::TypedEvent {
   static constexpr std::string_view kind = "health_probe";
   std::string result;  ///< ok, error, refused or timeout; "" where the harness cannot tell
+  std::string only;    ///< own_host or other_hosts, if the workload says that it serves nobody else
   Duration took{};
   Duration since{};  ///< the last probe with the previous result was sent
-  void fields(history::EventFields& f) { f.sparse("result", result), f.milliseconds("took_ms", took), f.milliseconds("since_ms", since); }
+  void fields(history::EventFields& f) { f.sparse("result", result), f.sparse("only", only), f.milliseconds("took_ms", took), f.milliseconds("since_ms", since); }
 };
 
 struct HostSeen : history::TypedEvent {

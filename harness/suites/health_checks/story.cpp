@@ -26,6 +26,21 @@ void sum_up(Probed& probed) {
   probed.silent = proven(probed.answers, {"refused", "timeout"});
 }
 
+/// A member that serves only some hosts is known to be up only as long as one of them reports.
+Times served_unreported(const MemberStory& member) {
+  std::vector<Interval> parts;
+  for (const std::string_view only : {"own_host", "other_hosts"}) {
+    const Times unreported = member.status.where([&](const MemberStatus& it) {
+      const std::size_t own = it.reporters.count(member.seen.at(it.time).node);
+      return (only == "own_host" ? own : it.reporters.size() - own) == 0;
+    });
+    for (const Interval time : member.answers.where([only](const ProbeAnswer& it) { return it.only == only; })) {
+      if (unreported.touches(time)) parts.push_back({time.begin - member.answers.at(time.begin).since, time.end});
+    }
+  }
+  return Times(std::move(parts));
+}
+
 MemberStory& member_named(CheckStory& check, const std::string& name) {
   MemberStory& member = check.members[name];
   member.subject = check.key + "/" + name;
@@ -122,7 +137,10 @@ Story::Story(const Observed& observed) : run(observed) {
   }
   for (auto& [name, one] : hosts) sum_up(one);
   for (auto& [key, one] : checks) {
-    for (auto& [name, its] : one.members) sum_up(its);
+    for (auto& [name, its] : one.members) {
+      sum_up(its);
+      its.up = its.up - served_unreported(its);
+    }
     find_replacements(one);
   }
 }

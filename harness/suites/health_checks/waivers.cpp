@@ -55,10 +55,12 @@ const ImpairmentKind views_apart{
 
 const ImpairmentKind host_hit{
     "health_host_hit",
-    "A fault ends processes or pods on a node, silences it, deletes its Node or wipes its disk.",
+    "A fault ends processes or pods on a node. If it hits the kubelet, the Node or the disk, for `node_monitor_grace_period` longer.",
     [](const JudgedRun& run) {
       using enum Effect;
-      return during(run, Effects{process_ended, pods_deleted, node_silent, node_deleted, disk_lost, member_damaged, files_unwritable});
+      Impairments of_kubelet = during(run, [](const FaultInterval& fault) { return fault.process == "kubelet" || fault.effects.has_any({node_silent, node_deleted, disk_lost, files_unwritable}); });
+      for (Impairment& hit : of_kubelet) hit.time.end += run.timers.node_monitor_grace_period;
+      return of_kubelet + during(run, Effects{process_ended, pods_deleted, member_damaged});
     }};
 
 const ImpairmentKind anything_hit{
@@ -128,7 +130,7 @@ std::vector<Waiver> waivers() {
        .because = "The harness reaches pods and agents that the reporters and the health checker do not. A container that its own host reaches must still not be ended.",
        .covers = rules_of({{&health_reporters, {"too_few", "not_own_host"}},
                            {&health_states_true, {"unnoticed", "not_cleared", "false_alarm", "healthy_too_soon", "window_overrun"}},
-                           {&healthy_left_alone, {"working_pod_moved"}},
+                           {&healthy_left_alone, {"reachable"}},
                            {&unhealthy_replaced, {"not_begun", "not_ended", "not_running", "name_lost"}},
                            {&host_loss_noticed, {"too_soon"}},
                            {&bad_health_input_refused, {"report_accepted"}}}),
@@ -139,7 +141,7 @@ std::vector<Waiver> waivers() {
        .covers = rules_of({{&healthy_left_alone, {"killed"}}, {&unhealthy_replaced, {"not_begun", "not_ended", "not_running", "address_lost"}}}),
        .impairment = &host_hit,
        .scope = Scope::subject,
-       .after = {.fixed = 10s, .graces = 1}},
+       .after = {.fixed = 10s}},
       {.name = "hidden_member_hit",
        .because = "The harness cannot probe what listens only on its host's loopback, so a fault is the only evidence of its failure.",
        .covers = {{&healthy_left_alone, "unexplained"}},

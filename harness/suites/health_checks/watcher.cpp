@@ -120,6 +120,7 @@ class HealthCheckWatcher final : public scenario::Watcher {
     for (;;) {
       changed_.reset();
       survey_ = take_survey(*stores_, run_.runtime.wall_now());
+      for (auto& [subject, member] : survey_.members) member.may_recover |= !run_.view->is_worker(member.node);  // a joining node gets its role label late
       checks.update(run_, survey_.checks);
       members.update(run_, survey_.members);
       hosts.update(run_, survey_.hosts);

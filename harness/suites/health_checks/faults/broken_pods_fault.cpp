@@ -27,7 +27,7 @@ Json ailment_of(const fault::Order& order) {
 
 class BrokenPodsFault final : public fault::Fault {
  public:
-  explicit BrokenPodsFault(const fault::Order& order) : scene_(order.scene), pods_(order.pods), hosts_(order.others), ailment_(ailment_of(order)), restart_within_(order.spec.timers.kubelet_backoff_max + 30s) {}
+  explicit BrokenPodsFault(const fault::Order& order) : scene_(order.scene), pods_(order.pods), hosts_(order.others), ailment_(ailment_of(order)), restart_within_(order.spec.timers.kubelet_backoff_max + 30s), is_healed_(order.is_healed) {}
 
   Task<Result<void>> inject() override {
     for (const client::ObjectPointer& pod : pods_) {
@@ -44,7 +44,8 @@ class BrokenPodsFault final : public fault::Fault {
     co_return runtime::success();
   }
 
-  bool can_heal() const override { return true; }
+  /// Otherwise it ends with the container.
+  bool can_heal() const override { return is_healed_ || runtime::bool_at(ailment_, {"survives_restart"}); }
   Task<Result<void>> heal() override {
     Result<void> healed = runtime::success();
     for (const client::ObjectPointer& pod : asked_) {
@@ -119,6 +120,7 @@ class BrokenPodsFault final : public fault::Fault {
   std::vector<fault::TargetMachine> hosts_;
   Json ailment_;
   Duration restart_within_;
+  bool is_healed_;
 };
 
 }  // namespace

@@ -20,7 +20,7 @@ Json falsified(Json report, const std::string& how) {
   constexpr std::size_t findings_max = 100;  // it travels as an argument
   Json findings = Json::array();
   for (Json finding : runtime::list_at(report, {"findings"})) {
-    finding["status"] = "down";
+    finding["status"] = "DOWN";
     if (findings.size() < findings_max) findings.push_back(std::move(finding));
   }
   report["findings"] = std::move(findings);

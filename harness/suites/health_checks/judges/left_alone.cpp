@@ -14,7 +14,7 @@ void check_cause(const CheckStory& check, const Replacement& replacement, Findin
   if (!replacement.was_carried_out()) return;
   const Times failed = check.may_count_as_down(member);
   if (member.answers.changes.empty()) accuse("unexplained", "although skidpad never reached its port " + std::to_string(check.spec.at(lately.end).port) + ", and no fault explains a failure");
-  else if (!failed.touches(lately)) accuse(replacement.deletes_pod ? "working_pod_moved" : "working", "although it answered skidpad's own probes");
+  else if (!failed.touches(lately)) accuse(replacement.deletes_pod || member.answers.at(lately.begin).only == "other_hosts" ? "reachable" : "working", "although it answered skidpad's own probes");
 }
 
 void check_kills(const Story& story, const MemberStory& member, Findings& found) {

@@ -8,6 +8,7 @@ using namespace std::chrono_literals;
 struct Asked {
   std::string result;
   bool may_want_tls = false;
+  std::string only{};
 };
 
 Asked failure_of(const runtime::Error& error) {
@@ -24,7 +25,9 @@ runtime::Task<Asked> ask_once(PodPort& port, const ProbeOrder& order) {
   runtime::HttpRequest request{.method = order.request_line.substr(0, space), .target = order.request_line.substr(space + 1), .headers = {{"User-Agent", "skidpad-observer"}}};
   const auto answer = co_await port.request(std::move(request), order.timeout);
   if (!answer) co_return failure_of(answer.error());
-  co_return Asked{answer.value().status < 400 ? "ok" : "error", answer.value().status == 400};
+  if (answer.value().status >= 400) co_return Asked{"error", answer.value().status == 400};
+  const std::string only(answer.value().headers.get("Skidpad-Serves-Only"));
+  co_return Asked{.result = "ok", .only = only == "own_host" || only == "other_hosts" ? only : ""};
 }
 
 }  // namespace
@@ -32,7 +35,7 @@ runtime::Task<Asked> ask_once(PodPort& port, const ProbeOrder& order) {
 void OwnProbes::keep(const std::map<std::string, ProbeOrder>& orders) {
   for (const auto& [subject, probe] : probes_) {
     probe->is_wanted = orders.contains(subject) && orders.at(subject) == probe->order;
-    if (!probe->is_wanted) note(*probe, "", run_.now());
+    if (!probe->is_wanted) note(*probe, "", "", run_.now());
   }
   std::erase_if(probes_, [](const auto& each) { return !each.second->is_wanted; });
   for (const auto& [subject, order] : orders) {
@@ -57,16 +60,17 @@ runtime::Task<void> OwnProbes::repeat(std::shared_ptr<Probe> probe) {
     has_answered = has_answered || asked.result == "ok";
     const bool is_doubtful = (order.may_be_hidden && !has_answered) || port->is_way_broken() || (port->is_forwarded() && !run_.view->is_api_sound());
     if (asked.result == "refused" && run_.now() - sent > order.timeout / 2) asked.result = "timeout";
-    if (probe->is_wanted) note(*probe, asked.result != "ok" && is_doubtful ? "" : asked.result, sent);
+    if (probe->is_wanted) note(*probe, asked.result != "ok" && is_doubtful ? "" : asked.result, asked.only, sent);
     const Duration pause = std::max<Duration>({order.every, port->is_forwarded() ? 250ms : 50ms, std::ssize(probes_) * 5ms});
     co_await run_.runtime.sleep_for(pause);
   }
 }
 
-void OwnProbes::note(Probe& probe, std::string result, Duration sent) {
+void OwnProbes::note(Probe& probe, std::string result, std::string only, Duration sent) {
   const Duration now = run_.now();
-  if (result != probe.result) run_.recorder.event(now, probe.subject, ProbeAnswer{.result = result, .took = now - sent, .since = now - probe.sent});
+  if (result != probe.result || only != probe.only) run_.recorder.event(now, probe.subject, ProbeAnswer{.result = result, .only = only, .took = now - sent, .since = now - probe.sent});
   probe.result = std::move(result);
+  probe.only = std::move(only);
   probe.sent = sent;
 }
 

@@ -30,13 +30,13 @@ class OwnProbes {
   struct Probe {
     std::string subject;
     ProbeOrder order;
-    std::string result{};
+    std::string result{}, only{};
     Duration sent{};  ///< of the last that has a result
     bool is_wanted = true;
   };
 
   runtime::Task<void> repeat(std::shared_ptr<Probe> probe);
-  void note(Probe& probe, std::string result, Duration sent);
+  void note(Probe& probe, std::string result, std::string only, Duration sent);
 
   scenario::RunContext& run_;
   std::map<std::string, std::shared_ptr<Probe>> probes_;

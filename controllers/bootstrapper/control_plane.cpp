@@ -278,6 +278,9 @@ std::map<std::string, Json> control_plane_objects(const ControlPlaneInput& input
       {"40-kube-controller-manager-disruption.yaml", disruption_budget("kube-controller-manager")},
       {"41-kube-scheduler-disruption.yaml", disruption_budget("kube-scheduler")}};
   if (input.renews_etcd && input.etcd_apart) objects["34-etcd-certificates.yaml"] = etcd_certificates_daemon_set(input);
+  for (auto& [file, object] : objects) {
+    if (input.amend && runtime::find(object, {"spec"}).contains("template")) input.amend(object);
+  }
   return objects;
 }
 

@@ -44,6 +44,7 @@ struct ControlPlaneInput {
   std::string bootstrap_address;                  ///< of the first node
   std::string api_url = "https://127.0.0.1:7443"; ///< as every node reaches the API servers: its balancer
   std::size_t replicas = 1;                       ///< of scheduler and controller-manager; at most the control-plane nodes
+  std::function<void(Json& workload)> amend;      ///< changes each DaemonSet and Deployment once it is rendered; may be null
   std::int64_t toleration_seconds = 300;
   std::int64_t probe_period_seconds = 10;
   Duration node_monitor_period = std::chrono::seconds(5);

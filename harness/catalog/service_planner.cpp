@@ -13,7 +13,7 @@ namespace {
 class ServicePlanner {
  public:
   ServicePlanner(ServiceDraft& draft, const BlueprintOptions& options, Blueprint& blueprint)
-      : written_(draft.written), command_(draft.command), fields_(draft.fields), planned_(draft.planned), options_(options), blueprint_(blueprint) {}
+      : written_(draft.written), command_(draft.command), fields_(draft.fields), planned_(draft.planned), options_(options), blueprint_(blueprint), template_release_(draft.template_release) {}
 
   void plan() {
     planned_.name = written_.name;
@@ -52,7 +52,7 @@ class ServicePlanner {
     for (const WrittenFlag& flag : command_.flags) plan_flag(flag);
   }
 
-  /// A flag is refused by the release in the template's image, and applied only if the release that runs takes it too.
+  /// A flag is refused by the release in the template's image or version, and applied only if the release that runs takes it too.
   FlagRuling ruling_on(const WrittenFlag& flag) const {
     FlagQuestion question{command_.component, command_.release, flag.name, flag.value, {}};
     if (command_.component == "etcd") return ruling_for_etcd(question, flag.field.starts_with("environment."));
@@ -63,7 +63,7 @@ class ServicePlanner {
     }
     if (const auto help = options_.help_flags.find(command_.component); help != options_.help_flags.end()) question.help_flags = help->second;
     FlagRuling ruling = rule_on_flag(question);
-    if (ruling.fate == FlagFate::refused && is_other_release) ruling.fate = FlagFate::left_out;
+    if (ruling.fate == FlagFate::refused && is_other_release && blueprint_.release != template_release_) ruling.fate = FlagFate::left_out;
     return ruling;
   }
 
@@ -180,6 +180,7 @@ class ServicePlanner {
   PlannedService& planned_;
   const BlueprintOptions& options_;
   Blueprint& blueprint_;
+  const std::string& template_release_;
 };
 
 }  // namespace

@@ -12,6 +12,7 @@ struct ServiceDraft {
   ServiceFields fields;
   ComponentCommand command;
   PlannedService planned;
+  std::string template_release = {};  ///< that the template claims to be of, whatever its images are; may be empty
 };
 
 /// All but its plane. The Blueprint must have its release, and gets the service's flaws.

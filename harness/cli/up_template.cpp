@@ -16,7 +16,7 @@ void take_template(const ChosenTemplate& chosen, const UpCommand& command, const
   if (!blueprint->flaws.empty()) throw UsageError(catalog::to_text(blueprint->flaws.front().problem));
   if (blueprint->is_run()) {
     const cluster::PlaneLayout layout = cluster::layout_for(*blueprint, {spec.topology, spec.etcd_count, spec.control_plane_count, spec.worker_count});
-    if (spec.self_hosted) throw UsageError("--hosting: a template's components run as static pods; expected static_pods");
+    if (spec.self_hosted && !command.catalog.empty()) throw UsageError("--hosting: only static pods can follow a catalog's templates; expected static_pods");
     if (!command.is_default_topology && layout.type != spec.topology) throw UsageError("--topology: with these answers the template separates the planes; expected separated-planes, or other answers");
     if (layout.workers != spec.worker_count) throw UsageError("--workers: with these answers the template separates the planes; expected at least 1");
     spec.topology = layout.type;

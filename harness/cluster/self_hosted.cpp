@@ -2,6 +2,7 @@
 
 #include "controllers/bootstrapper/assets.hpp"
 #include "harness/cluster/manifests.hpp"
+#include "harness/cluster/templated_cluster.hpp"
 #include "harness/history/rescue_patience.hpp"
 #include "harness/runtime/base64.hpp"
 
@@ -87,7 +88,8 @@ controllers::bootstrapper::ControlPlaneInput control_plane_input(const ClusterSp
   // Ours does not call itself. Machines on loopback have no addresses but the host's.
   const auto apiserver = spec.components.find("kube-apiserver");
   input.api_on_all_addresses = apiserver != spec.components.end() && apiserver->second.foreign() && !input.bootstrap_address.starts_with("127.");
-  input.etcd_apart = !first_node(plan).etcd;
+  input.etcd_apart = !plan.etcd_nodes().back()->control_plane;
+  if (spec.blueprint) input.amend = [blueprint = spec.blueprint](Json& workload) { fit_self_hosted_workload(*blueprint, workload); };
   input.termination_grace_seconds = seconds_at_least_one(timers.termination_grace_period);
   return input;
 }

@@ -3,6 +3,7 @@
 #include "controllers/common/managed_objects.hpp"
 #include "harness/catalog/blueprint_objects.hpp"
 #include "harness/client/machines/image_patterns.hpp"
+#include "harness/client/machines/template_flags.hpp"
 #include "harness/cluster/addon.hpp"
 
 namespace skidpad::cluster {
@@ -102,6 +103,17 @@ bool is_within_scale(const ClusterSpec& spec, const ClusterPlan& plan, const Nod
   const auto nodes = plan.control_plane_nodes();
   const std::size_t scale = spec.blueprint ? spec.blueprint->scale_of(component, nodes.size()) : nodes.size();
   return scale >= nodes.size() || std::ranges::count(std::span(nodes).first(scale), node.name, &NodePlan::name) > 0;
+}
+
+void fit_self_hosted_workload(const catalog::Blueprint& blueprint, Json& workload) {
+  const std::string name = client::name_of(workload);
+  Json& spec = workload["spec"];
+  if (const catalog::PlannedService* service = blueprint.find(name)) client::machines::set_template_flags(spec["template"], name, service->flags);
+  if (spec.contains("replicas")) spec["replicas"] = blueprint.scale_of(name, spec["replicas"].get<std::size_t>());
+  if (name != "etcd-certificates") return;
+  // Some members may be on control-plane nodes, whose checkpointers renew their certificates.
+  const Json elsewhere = {{"key", catalog::role_label_of(catalog::Plane::orchestration)}, {"operator", "DoesNotExist"}};
+  spec["template"]["spec"]["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"][0]["matchExpressions"][0] = elsewhere;
 }
 
 runtime::Task<runtime::Result<void>> create_template_objects(client::KubernetesClient& admin, const catalog::Blueprint& blueprint) {

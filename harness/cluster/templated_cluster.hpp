@@ -34,6 +34,9 @@ std::map<std::string, std::string> template_labels_for(const ClusterSpec& spec, 
 /// Whether a control-plane node runs the scheduler or the controller-manager: the first do, as many as its scale.
 bool is_within_scale(const ClusterSpec& spec, const ClusterPlan& plan, const NodePlan& node, std::string_view component);
 
+/// Gives a DaemonSet or Deployment of a self-hosted control plane the template's flags and scale.
+void fit_self_hosted_workload(const catalog::Blueprint& blueprint, Json& workload);
+
 /// Once the cluster is made: its health checks and other services. Tries for a minute.
 runtime::Task<runtime::Result<void>> create_template_objects(client::KubernetesClient& admin, const catalog::Blueprint& blueprint);
 

@@ -38,11 +38,12 @@ void refit_radius(Scenario& scenario, const Scenario& before) {
 }
 
 std::string conflict_with_template(const Scenario& scenario, const catalog::Blueprint& blueprint) {
-  if (scenario.topology.hosting == Hosting::self_hosted) return "the scenario is about a self-hosted control plane, and a template's components run as static pods";
+  if (scenario.topology.etcd_in_pods) return "the scenario moves etcd into pods of the API, and a template's etcd runs as static pods";
   const auto mover = scenario.controllers.settings.find(cluster::word_for(cluster::Duty::moves_planes));
   const bool scales_etcd = mover != scenario.controllers.settings.end() && mover->second.has("etcd_max");
   if (scales_etcd || std::ranges::any_of(scenario.faults, [](const Fault& fault) { return fault.kind->word == "move_planes"; })) return "the scenario changes planes and scales, which the template sets";
   const std::size_t seats = scenario.topology.control_plane;
+  if (std::max(blueprint.scale_of("kube-scheduler", 0), blueprint.scale_of("kube-controller-manager", 0)) > seats) return "the scenario has too few control-plane nodes for the template's schedulers or controller-managers";
   const bool are_seats_alike = blueprint.scale_of("kube-scheduler", seats) >= seats && blueprint.scale_of("kube-controller-manager", seats) >= seats;
   if (!are_seats_alike && scenario.controllers.have(cluster::Duty::replaces_control_plane)) return "the scenario replaces control-plane nodes, and the template does not run the same components on each";
   return "";

@@ -73,7 +73,7 @@ TEST(TemplateRun, NeverHasMoreReplicasThanTheTemplate) {
   EXPECT_EQ(nodes.etcd_nodes().size(), 3U);
   EXPECT_EQ(nodes.nodes.size(), node_count(plan.scenario.topology));
   EXPECT_EQ(plan.timers.etcd_election_timeout, 5s);
-  EXPECT_THAT(scenario::plan_run(bundled("control-plane-node-replaced"), scenario::DriverName::sim, made_from("etcd: {image: etcd}")).not_applicable, HasSubstr("does not fit the template"));
+  EXPECT_THAT(scenario::plan_run(bundled("scheduler-and-controller-manager-deleted"), scenario::DriverName::sim, options).not_applicable, HasSubstr("does not fit the template"));
   EXPECT_EQ(scenario::plan_run(bundled("node-loss"), scenario::DriverName::kind, options).header.blueprint["run"], false);
 }
 

@@ -51,6 +51,11 @@ std::vector<std::string> bundled_controllers(const cluster::ClusterSpec& spec) {
   return names;
 }
 
+/// Before the node healer would step in. A real API server takes its time to stop and to start, whatever the timers.
+runtime::Duration join_timeout_in(const cluster::ClusterSpec& spec) {
+  return std::max<runtime::Duration>(spec.timers.healer_never_joined_after * 9 / 10, std::chrono::minutes(spec.is_foreign("kube-apiserver") ? 2 : 0));
+}
+
 std::vector<std::string> command_for(const cluster::AddonSite& site) {
   const history::Timers& timers = site.spec.timers;
   std::vector<std::string> command = {"plane-mover",
@@ -61,7 +66,7 @@ std::vector<std::string> command_for(const cluster::AddonSite& site) {
                                       "--bind-address=$(POD_IP)",
                                       "--metrics-port=" + std::to_string(addon().metrics_port),
                                       "--poll-interval=" + format_go_duration(timers.healer_poll_interval),
-                                      "--join-timeout=" + format_go_duration(timers.healer_never_joined_after * 9 / 10),  // before the node healer would step in
+                                      "--join-timeout=" + format_go_duration(join_timeout_in(site.spec)),
                                       "--balancer-delay=" + format_go_duration(cluster::balancer_refresh_interval(timers) + std::chrono::milliseconds(500)),
                                       "--controllers=" + runtime::joined(bundled_controllers(site.spec)),
                                       "--controller-on-each=" + std::string(cluster::program_for(cluster::Duty::replaces_control_plane)),

@@ -85,8 +85,9 @@ Task<Result<void>> Mover::adopt_cluster() {
   status_.controllers_spread_for = status_.count("control-plane");
   if (status_.controllers_spread_for == 0) co_return runtime::Error(runtime::ErrorCode::unavailable, "the machine provider lists no control-plane machine");
   status_.accepted = spec_for(status_.seats, settings_.is_standalone, nullptr);
+  CO_TRY(goal_, client::topology_goal(status_.accepted));
   status_.is_settled = !is_half_moved && status_.members() % 2 == 1;
-  for (Seat& seat : status_.seats) seat.workload = seat.runs_api() && (!has_workers || status_.accepted["type"] == client::topology_type::standalone);
+  for (Seat& seat : status_.seats) seat.workload = seat.runs_api() && goal_.control_plane_takes_workload(has_workers ? 1 : 0);
   if (!object_.is_null()) co_return runtime::success();
   Json object = {{"metadata", {{"name", client::cluster_topology_name}}}, {"spec", spec_for(status_.seats, settings_.is_standalone, settings_.etcd_scale_policy)}};
   CO_TRY(object_, co_await api_.create(client::cluster_topologies, std::move(object)));

@@ -30,7 +30,7 @@ Topology largest_topology(const Scenario& it) {
 TimeSpan time_to_move(const Scenario& it) {
   if (std::ranges::none_of(it.faults, asks_for_move)) return {};
   const std::uint32_t nodes = std::min(node_count(largest_topology(it)), 100U);
-  return parse_time_span(std::to_string(nodes) + "x toleration + " + std::to_string(15 * nodes) + "s").value.value();
+  return parse_time_span(std::to_string(nodes) + "x toleration + " + std::to_string(60 * nodes) + "s").value.value();
 }
 
 std::optional<Problem> find_problem_with_moves(const Scenario& it) {

@@ -37,7 +37,7 @@ runtime::Result<TopologyGoal> topology_goal(const Json& spec) {
   machines::JsonReader reader(spec, "spec");
   TopologyGoal goal{.type = reader.text("type", true)};
   const bool is_standalone = goal.type == topology_type::standalone, is_separated = goal.type == topology_type::separated;
-  if (!is_standalone && !is_separated && goal.type != topology_type::overlapping) reader.refuse("type", "standalone, overlapping-planes or separated-planes");
+  if (!is_standalone && !is_separated && goal.type != topology_type::overlapping) reader.refuse("spec.type", "standalone, overlapping-planes or separated-planes");
   const std::int64_t etcd = reader.integer("etcd", 0, 1, plane_size_max);
   const std::int64_t servers_by_default = is_separated ? 2 : std::max<std::int64_t>(3, etcd);
   goal.control_plane = reader.integer("controlPlane", is_standalone ? 1 : servers_by_default, 1, plane_size_max);

@@ -1,4 +1,5 @@
 // What an upgrade does beside its work: to what is at its target already, to users of the API, and to the flags that the administrator has set.
+#include "harness/check/plane_moves.hpp"
 #include "harness/suites/catalog/rollout/events.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 #include "harness/suites/upgrades/judges/instances.hpp"
@@ -75,6 +76,7 @@ Findings judge_differences(const Observed& run) {
     const auto changed_in = [&changed](const std::string& what, Interval span) { return changed.contains(what) && span.contains(changed.at(what)); };
     // The flags of a static pod show only with its successor.
     const bool is_for_flags = changed_in(now.component, {old.created, time + watches_apart_max}) || changed_in(now.place(), {time, run.end});
+    if (now.is_api_server() && was_step_of_move(run, "RepointingServer", now.node, {time, time})) continue;  // for other etcd endpoints
     if (!has_turned_back(run, goals[now.component], now, time) && old.release() == now.release() && !is_for_flags)
       found.within({"needless", now.place()}, {old.time, time}, now.label() + " was replaced by another instance of " + now.release());
   }

@@ -1,5 +1,6 @@
 // Components change their release in an order, and run side by side in versions, that Kubernetes allows; API servers are exchanged one at a time.
 // Source: kubernetes.io/releases/version-skew-policy.
+#include "harness/check/plane_moves.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 #include "harness/suites/upgrades/judges/instances.hpp"
 
@@ -37,6 +38,7 @@ class Order {
 
   bool is_going_back = false;
   std::size_t changes = 0;
+  std::map<std::string, Duration> retired;  ///< by a move of the planes: their API servers get no successor
 
  private:
   struct Suspicion {
@@ -80,6 +82,7 @@ class Order {
     // A watch that begins anew shows all that happened meanwhile at once, in the order of names.
     for (const auto& [node, other] : exchanged_)
       suspicions_.push_back({{"at_once", change.before->place(), other.place()}, {std::min(other.time, change.before->time), time}, "the API server on " + change.before->node + " was stopped before the one on " + node + " served again", node, 20ms});
+    if (retired.contains(change.before->node) && retired.at(change.before->node) <= time) return;
     exchanged_[change.before->node] = *change.before;
   }
 
@@ -112,6 +115,7 @@ Findings judge_order(const Observed& run) {
   Findings found;
   if (run.last<InstanceSeen>() == nullptr) return found.nothing_to_judge("no component's release was watched");
   Order order(found);
+  order.retired = marked_machines(run, &history::PlanesLook::Machine::leaving);
   for (const Seen& event : run.events) {
     if (const auto* const status = event.as<ClusterVersion>()) order.is_going_back = status->back;
     if (const auto* const instance = event.as<InstanceSeen>()) order.follow(*instance);

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "controllers/health_checker/member_states.hpp"
-#include "harness/runtime/printable.hpp"
 
 namespace skidpad::controllers::health_checker {
 namespace {
@@ -19,8 +18,16 @@ constexpr Duration answer_delay_max = std::chrono::seconds(3);
 /// News that come faster are taken together.
 constexpr Duration pull_pause = std::chrono::milliseconds(20);
 constexpr std::size_t order_error_size_max = 300;
+constexpr std::size_t symptom_size_max = 80;
 constexpr char hosts_metric[] = "controller_health_hosts";
 constexpr char refused_reports_metric[] = "controller_health_reports_refused_total";
+
+/// Short and in printable ASCII, since it goes into a status.
+std::string agents_words(const std::string& text, std::size_t size_max) {
+  std::string words = text.substr(0, size_max);
+  std::ranges::replace_if(words, [](char letter) { return letter < ' ' || letter > '~'; }, '?');
+  return words;
+}
 
 Vote vote_of(health::ProbeStatus status) {
   if (status == health::ProbeStatus::init) return Vote::init;
@@ -33,7 +40,7 @@ void add_recreations(const health::AgentReport& report, const std::string& check
     const auto found = service.subjects.find(recreation.target.second);
     if (found == service.subjects.end() || found->second.node != report.host || found->second.instance != recreation.instance) continue;
     Subject& subject = found->second;
-    if (!recreation.error.empty()) subject.order_error = runtime::printable(recreation.error.substr(0, order_error_size_max));
+    if (!recreation.error.empty()) subject.order_error = agents_words(recreation.error, order_error_size_max);
     else if (service.spec.host_service.empty()) subject.running = false;
     else subject.instance = subject.instance.substr(0, subject.instance.rfind('/') + 1) + std::to_string(service.status.replacements);
   }
@@ -46,6 +53,7 @@ void add_opinions(const health::AgentReport& report, const std::string& check_ke
     const auto subject = service.subjects.find(each->first.second);
     if (subject == service.subjects.end() || finding.instance != subject->second.instance || finding.settings != question) continue;
     subject->second.opinions[report.host] = {vote_of(finding.status), finding.failing};
+    if (finding.status == health::ProbeStatus::down) subject->second.symptom = agents_words(finding.reason, symptom_size_max);
   }
 }
 

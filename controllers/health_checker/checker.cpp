@@ -7,13 +7,20 @@ namespace skidpad::controllers::health_checker {
 namespace {
 
 constexpr char check_reconciles_metric[] = "controller_reconcile_total";
+constexpr char changes_metric[] = "controller_health_changes_handled_total";
 constexpr char back_offs_metric[] = "controller_health_back_offs_total";
 constexpr int check_workers = 4;
-/// For a check that may be waiting for another check, or for the agents.
-constexpr Duration waiting_look_interval = std::chrono::seconds(1);
+/// The agents do not announce the end of a replacement of their own.
+constexpr Duration busy_agents_interval = std::chrono::seconds(1);
 
 bool wants_to_replace(const Service& service) {
   return service.status.replacement || (service.status.counters.unhealthy > 0 && service.spec.strategy != health::Strategy::none);
+}
+
+/// It is no error that somebody else has changed or deleted the check meanwhile.
+std::string result_label(const Result<void>& done) {
+  if (done) return "success";
+  return done.error().code == runtime::ErrorCode::conflict || done.error().code == runtime::ErrorCode::not_found ? "conflict" : "error";
 }
 
 Json with_status(const Json& check, Json status) {
@@ -28,11 +35,12 @@ Checker::Checker(client::ControllerHost& host, client::InformerSet& informers, c
       settings_(settings),
       queue_(runtime_, queue_options("healthchecks")),
       caches_(informers),
-      agents_(host, caches_, settings, {.reports_changed = [this](const std::string& key) { queue_.add(key); }, .hosts_changed = [this] { enqueue_all(); }}),
+      agents_(host, caches_, settings, {.reports_changed = [this](const std::string& key) { enqueue_with_dependents(key); }, .hosts_changed = [this] { enqueue_all(); }}),
       assigner_(host, caches_),
       annotated_pods_(host, caches_),
       journal_(host, caches_) {
-  host.metrics().describe(check_reconciles_metric, "Reconciles, by result.");
+  host.metrics().describe(check_reconciles_metric, "Reconciles that failed, or that a timer or a retry began, by result.");
+  host.metrics().describe(changes_metric, "The other reconciles, which followed a change of an object or a report.");
   host.metrics().describe(back_offs_metric, "Reconciles after which a check had to pause, because it had spent its credits.");
   follow_checks();
   follow_members();
@@ -44,11 +52,11 @@ void Checker::follow_checks() {
     const auto selector = client::Selector::from_label_selector(runtime::find(*check, {"spec", "selector"}));
     tracked.selector = selector ? selector.value() : client::Selector::nothing();
     tracked.workload = runtime::text_at(*check, {"spec", "workload"});
-    queue_.add(client::key_of(*check));
+    enqueue_with_dependents(client::key_of(*check));
   });
   handler.deleted = [this](const ObjectPointer& check) {
+    enqueue_with_dependents(client::key_of(*check));
     tracked_.erase(client::key_of(*check));
-    queue_.add(client::key_of(*check));
   };
   caches_.checks.add_handler(std::move(handler));
 }
@@ -84,12 +92,22 @@ void Checker::follow_members() {
 void Checker::enqueue_checks_of(const std::string& namespace_name, const std::string& workload, const Json& pod) {
   const std::string prefix = namespace_name + "/";
   for (auto each = tracked_.lower_bound(prefix); each != tracked_.end() && each->first.starts_with(prefix); ++each) {
-    if (each->second.workload == workload || each->second.selector.matches(client::labels_of(pod))) queue_.add(each->first);
+    if (each->second.workload == workload || each->second.selector.matches(client::labels_of(pod))) enqueue(each->first);
   }
 }
 
+void Checker::enqueue(const std::string& key) {
+  if (tracked_.contains(key)) tracked_.at(key).has_changed = true;
+  queue_.add(key);
+}
+
+void Checker::enqueue_with_dependents(const std::string& key) {
+  enqueue(key);
+  for (const std::string& dependent : std::exchange(tracked_[key].dependents, {})) enqueue(dependent);
+}
+
 void Checker::enqueue_all() {
-  for (const auto& [key, tracked] : tracked_) queue_.add(key);
+  for (const auto& [key, tracked] : tracked_) enqueue(key);
 }
 
 Task<void> Checker::watch() {
@@ -126,8 +144,10 @@ Task<Result<void>> Checker::take_turn(std::string key) {
     queue_.add_after(key, rest);
     co_return runtime::success();
   }
+  const bool has_changed = std::exchange(tracked_[key].has_changed, false);
   const auto done = co_await runtime::with_timeout(runtime_, reconcile_time_max, reconcile(key), "reconciling");
-  host_.metrics().count(check_reconciles_metric, {{"controller", program}, {"result", done ? "success" : "error"}});
+  if (done && has_changed) host_.metrics().count(changes_metric);
+  else host_.metrics().count(check_reconciles_metric, {{"controller", program}, {"result", result_label(done)}});
   if (!done && is_lasting_failure(queue_, key)) host_.events().record(*check, health::health_checks, client::EventType::warning, "ReconcileFailed", done.error().message);
   co_return done;
 }
@@ -156,19 +176,21 @@ Service Checker::look_at(const Json& check, const NamespaceView& view, Moment& m
   return service;
 }
 
-Checker::Plan Checker::plan_for(const Json& check, const NamespaceView& view) const {
+Checker::Plan Checker::plan_for(const Json& check, const NamespaceView& view) {
   Plan plan(now());
   Service& service = plan.service = look_at(check, view, plan.moment);
   if (!is_watched(service)) return plan;
   std::vector<Service> others;
   if (wants_to_replace(service)) {
-    for (const ObjectPointer& other : checks_near(check, view)) others.push_back(look_at(*other, view, plan.moment));
+    for (const ObjectPointer& other : checks_near(check, view)) {
+      others.push_back(look_at(*other, view, plan.moment));
+      if (const auto tracked = tracked_.find(client::key_of(*other)); tracked != tracked_.end()) tracked->second.dependents.insert(client::key_of(check));
+    }
   }
   const Surroundings around{agents_.hosts(), others, settings_.storm_interval};
   const std::int64_t begun = service.status.replacements;
   decide(service, around, plan.moment);
   plan.begins = service.status.replacements != begun;
-  plan.depends_on_others = !others.empty() || service.agents_busy;
   if (!plan.begins) return plan;
   const std::set<std::string> rivals = rivals_of(service, around);
   std::ranges::copy_if(view.checks, std::back_inserter(plan.rivals), [&](const ObjectPointer& other) { return rivals.contains(client::name_of(*other)); });
@@ -206,7 +228,7 @@ void Checker::schedule_next(const std::string& key, const Plan& plan) {
   if (back_off > Duration::zero()) host_.metrics().count(back_offs_metric);
   tracked->second.not_before = runtime_.now() + std::max(back_off, pause_after(plan.service.subjects.size()));
   if (const auto deadline = plan.moment.next_deadline()) queue_.add_after(key, *deadline - now());
-  if (plan.depends_on_others) queue_.add_after(key, waiting_look_interval);
+  if (plan.service.agents_busy) queue_.add_after(key, busy_agents_interval);
 }
 
 }  // namespace skidpad::controllers::health_checker

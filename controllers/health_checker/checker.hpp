@@ -26,13 +26,14 @@ class Checker {
     Moment moment;
     Service service;
     bool begins = false;  ///< a replacement
-    bool depends_on_others = false;
     std::vector<ObjectPointer> rivals;
   };
   /// What is kept about each check in the cache.
   struct Tracked {
     client::Selector selector;
     std::string workload;
+    std::set<std::string> dependents;  ///< checks whose last decision took this one into account
+    bool has_changed = false;          ///< it, or anything that it depends on, since its last reconcile
     Credits credits;
     Instant not_before{};
   };
@@ -41,12 +42,14 @@ class Checker {
   void follow_members();
   /// @param pod  or the template of a workload
   void enqueue_checks_of(const std::string& namespace_name, const std::string& workload, const Json& pod);
+  void enqueue(const std::string& key);
+  void enqueue_with_dependents(const std::string& key);
   void enqueue_all();
 
   Task<Result<void>> take_turn(std::string key);
   Task<Result<void>> reconcile(std::string key);
   Service look_at(const Json& check, const NamespaceView& view, Moment& moment) const;
-  Plan plan_for(const Json& check, const NamespaceView& view) const;
+  Plan plan_for(const Json& check, const NamespaceView& view);
   Task<Result<void>> save(ObjectPointer check, const Plan& plan);
   Task<Result<void>> delete_pod(std::string namespace_name, const Service& service);
   void schedule_next(const std::string& key, const Plan& plan);

@@ -110,6 +110,7 @@ class Decider {
   }
 
   std::optional<Remark> reason_to_wait(const std::string& name) {
+    if (!is_surely_down(status_.members.at(name), service_.subjects.at(name), service_.spec, moment_)) return Remark{"Confirming", "it waits for the verdict of new reporters"};
     std::int64_t recent = 0;
     WallTime last{};
     for (const Service* affected : services_with(name, service_, around_)) {
@@ -150,7 +151,8 @@ class Decider {
       if (moment_.has_reached(open.since + restart_time_max)) fail("the kubelet has not started it again");
       return;
     }
-    const bool is_needed = status_.members.at(open.member).state == State::unhealthy && method_for(subject) == open.method && !objection(open.member);
+    const Member& member = status_.members.at(open.member);
+    const bool is_needed = member.state == State::unhealthy && is_surely_down(member, subject, service_.spec, moment_) && method_for(subject) == open.method && !objection(open.member);
     if (open.step == Step::removing && (!is_needed || moment_.has_reached(open.since + order_time_max))) enter(Step::withdrawn);
     if (open.step != Step::withdrawn || !moment_.has_reached(open.since + withdrawal_time)) return;
     if (is_needed) return fail(subject.order_error.empty() ? "it was not ended in time" : subject.order_error);

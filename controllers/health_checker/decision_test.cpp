@@ -168,6 +168,18 @@ TEST(HealthDecision, DeletesAPodOnlyFromALostHost) {
   EXPECT_EQ(scene.service.status.replacement->method, Method::delete_pod);
 }
 
+TEST(HealthDecision, AsksAHostThatIsBackBeforeItActs) {
+  Scene scene(1, Strategy::recreate);
+  scene.hosts["a"].reports = false;
+  scene.all_say("a", Vote::down);
+  scene.service.subjects["a"].opinions.erase("a");
+  EXPECT_EQ(scene.step(), "AgentSilent");
+  scene.hosts["a"].reports = true;
+  EXPECT_EQ(scene.step(), "Confirming");
+  scene.all_say("a", Vote::down);
+  EXPECT_EQ(scene.step(), "a");
+}
+
 TEST(HealthDecision, GivesEveryCheckOfAMemberASay) {
   Scene scene(3, Strategy::recreate), other(3, Strategy::recreate_on_quorum);
   other.service.name = "other";
@@ -221,10 +233,10 @@ TEST(HealthDecision, NeverActsBelowTheQuorumInTenThousandSeeds) {
 
 TEST(HealthStatus, OfTheMostMembersFitsIntoEtcd) {
   const std::string host = "ip-10-100-100-100.eu-central-1.compute.internal";
-  const Member member{std::string(36, 'u'), host, std::string(77, 'i'), State::reinitializing, WallTime(), {{host + "1", Vote::down}, {host + "2", Vote::down}, {host + "3", Vote::init}}, WallTime(), ""};
+  const Member member{std::string(36, 'u'), host, std::string(77, 'i'), State::reinitializing, WallTime(), {{host + "1", Vote::down}, {host + "2", Vote::down}, {host + "3", Vote::init}}, WallTime(), "", std::string(80, 's')};
   Status status;
   for (std::size_t index = 0; index < members_max; ++index) status.members[std::string(59, 'n') + std::to_string(index)] = member;
-  EXPECT_LT(to_json(status, Json(), WallTime()).dump().size(), 1'300'000U);
+  EXPECT_LT(to_json(status, Json(), WallTime()).dump().size(), 1'400'000U);
 }
 
 }  // namespace

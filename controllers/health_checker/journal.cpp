@@ -18,7 +18,13 @@ std::string step_of(const AuditLine& line) {
   return step.starts_with("replacement") ? step.substr(std::string_view("replacement").size()) : step;
 }
 
-std::string audit_event_name(const Json& check, const AuditLine& line) { return "healthcheck." + client::uid_of(check) + "." + std::to_string(line.replacement) + "." + step_of(line); }
+/// kubectl lists Events by name, so these sort in the order of the steps.
+std::string audit_event_name(const Json& check, const AuditLine& line) {
+  constexpr std::string_view first_steps[] = {"removing", "creating"};
+  const auto place = std::ranges::find(first_steps, step_of(line)) - std::begin(first_steps);
+  const std::string number = std::to_string(line.replacement);
+  return "healthcheck." + client::uid_of(check) + "." + std::string(6 - std::min<std::size_t>(number.size(), 6), '0') + number + "." + std::to_string(place);
+}
 
 Json audit_event(const Json& check, const AuditLine& line) {
   const std::string time = runtime::format_rfc3339(line.time);
@@ -37,7 +43,7 @@ Json audit_event(const Json& check, const AuditLine& line) {
 std::string votes_in_words(const Member& member) {
   std::string text;
   for (const auto& [host, vote] : member.reporters) text += (text.empty() ? "" : ", ") + host + ": " + std::string(to_text(vote));
-  return " (" + text + ")";
+  return " (" + text + ")" + (member.symptom.empty() ? "" : ": " + member.symptom);
 }
 
 }  // namespace

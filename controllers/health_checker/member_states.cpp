@@ -68,13 +68,13 @@ bool stays_unsettled(const Member& member, const health::Spec& spec, Moment& mom
   return member.unsettled_since && moment.has_reached(*member.unsettled_since + verdict_time(spec));
 }
 
-/// A reporter without a verdict is waited for, but not for ever. If it does check a starting member, that one has failed to come up.
+/// A reporter without a verdict is waited for, but not for ever. If it does check a member that has yet to come up, that has failed.
 Vote joint_vote(const Member& member, const Subject& subject, const health::Spec& spec, Moment& moment) {
   const bool is_overdue = stays_unsettled(member, spec, moment);
   std::vector<Vote> votes;
   for (const auto& [host, vote] : member.reporters) {
     if (vote != Vote::init || !is_overdue) votes.push_back(vote);
-    else if (is_starting(member) && subject.opinions.contains(host)) votes.push_back(Vote::down);
+    else if (member.state != State::healthy && subject.opinions.contains(host)) votes.push_back(Vote::down);
   }
   return health::aggregate(votes);
 }
@@ -137,6 +137,7 @@ void update_members(Service& service, const Hosts& hosts, Moment& moment) {
     const State state = next_state(member, subject, service.spec, moment);
     if (state != member.state) member.since = moment.now();
     member.state = state;
+    member.symptom = state == State::unhealthy ? subject.symptom : "";
   }
   sum_up(service, hosts, moment);
 }
@@ -145,6 +146,8 @@ bool is_surely_healthy(const Member& member, const Subject& subject) {
   const auto confirms = [&](const auto& each) { return each.second == Vote::up && !subject.opinions.at(each.first).failing; };
   return member.state == State::healthy && subject.running && std::ranges::any_of(member.reporters, confirms);
 }
+
+bool is_surely_down(const Member& member, const Subject& subject, const health::Spec& spec, Moment& moment) { return joint_vote(member, subject, spec, moment) == Vote::down; }
 
 bool is_host_lost(const Hosts& hosts, const std::string& node) {
   const auto host = hosts.find(node);

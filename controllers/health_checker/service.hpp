@@ -56,6 +56,7 @@ struct Subject {
   bool movable = false;  ///< a controller makes a new pod as soon as this one is being deleted
   bool host_network = false;
   std::string recovery;                     ///< why it must be left alone
+  std::string symptom;                      ///< why an agent finds it down
   std::string order_error;                  ///< why its agent could not end it
   std::map<std::string, Opinion> opinions;  ///< about this instance, by host
 };

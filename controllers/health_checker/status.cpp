@@ -51,6 +51,7 @@ Json write_member(const std::string& name, const Member& member) {
   json["reporters"] = Json::object();
   for (const auto& [host, vote] : member.reporters) json["reporters"][host] = to_text(vote);
   if (member.unsettled_since) json["unsettledSince"] = format_rfc3339_micro(*member.unsettled_since);
+  if (!member.symptom.empty()) json["symptom"] = member.symptom;
   if (!member.recovery.empty()) json["recovery"] = member.recovery;
   return json;
 }

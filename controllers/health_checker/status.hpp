@@ -32,6 +32,7 @@ struct Member {
   std::map<std::string, Vote> reporters;
   std::optional<WallTime> unsettled_since;  ///< the last change of the votes, unless all are up or all are down
   std::string recovery;
+  std::string symptom;  ///< what a reporter saw, while it is unhealthy; not read back
   bool operator==(const Member&) const = default;
 };
 

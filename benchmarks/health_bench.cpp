@@ -24,7 +24,7 @@ std::string hang_scenario(runtime::Duration at) {
 install: [{wait: false, object: {apiVersion: skidpad.dev/v1, kind: HealthCheck, metadata: {name: web},
   spec: {selector: {matchLabels: {app: web}}, port: 8080, requestLine: GET /healthz HTTP/1.0, interval: 2000, responseTimeout: 2000, unhealthyThreshold: 3}}}]
 controllers: {health_checker: {}}
-workload: {deployments: [{name: web, replicas: 3}]}
+workload: {deployments: [{name: web, image: echo, replicas: 3}]}
 steady_state: {hold: 2s, nodes_ready: all}
 expect: {guarantees: [unhealthy_replaced]}
 faults: [{kind: break_pods, target: {pods: app=web, count: 1}, symptom: hang, at: )" + std::to_string(at / 1ms) + "ms}]\n";

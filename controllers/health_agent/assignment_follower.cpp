@@ -89,8 +89,9 @@ bool AssignmentFollower::may_be_up(const AssignedCheck& check, const AssignedTar
   // The control plane has just recovered, and its reporters have not had the time to notice.
   const Duration time_to_rise = check.probe.response_timeout + std::min<std::int64_t>(check.probe.healthy_threshold, 100) * check.probe.interval;
   if (check.outage && api_back_at_ && runtime_.now() - *api_back_at_ < time_to_rise) return true;
-  // Any healthy report wins, also one that the controller has not read yet.
-  return std::ranges::count(target.reporters, target.host) > 0 && checks_.find({check.key(), target.name})->finding.status == ProbeStatus::up;
+  // Any healthy report wins, also one that the controller has not read yet. And this host must have seen a failure itself.
+  const TargetState& state = *checks_.find({check.key(), target.name});
+  return state.finding.status == ProbeStatus::up || !state.is_suspect();
 }
 
 /// The watch alone will not do: the API server that it is connected to may be what hangs.
@@ -100,7 +101,7 @@ Duration AssignmentFollower::read_period() const {
     for (const AssignedTarget& target : check.targets) {
       if (!check.outage && target.host != settings_.node_name) continue;
       const TargetState* state = checks_.find({check.key(), target.name});
-      if (target.recreate || (state != nullptr && state->is_suspect())) return 2s;
+      if (target.recreate || (state != nullptr && state->is_suspect())) return target.recreate ? 500ms : 2s;
     }
   }
   return 15s;

@@ -18,8 +18,7 @@ void CheckSet::assign(const health::Assignment& assignment) {
   for (const AssignedCheck& check : assignment.checks) {
     const std::int64_t question = fingerprint(check.probe);
     for (const AssignedTarget& target : check.targets) {
-      const bool is_ours_in_outage = check.outage && target.host == settings_.node_name;
-      if (!is_ours_in_outage && std::ranges::count(target.reporters, settings_.node_name) == 0) continue;
+      if (target.host != settings_.node_name && std::ranges::count(target.reporters, settings_.node_name) == 0) continue;
       update(*wanted.emplace(check.key(), target.name).first, check, target, question);
     }
   }

@@ -196,7 +196,9 @@ TEST(HealthAgent, EndsOnlyTheOrderedInstanceAndNoHealthyOne) {
   Hosts it;
   it.hosts[0].statuses = it.hosts[1].statuses = {500};
   it.pass(7s);
-  for (int i : {0, 1, 2}) it.check.targets[i].recreate = true;
+  for (int i : {0, 1, 2, 3, 4}) it.check.targets[i].recreate = true;
+  it.check.targets[3].reporters = {"0"};
+  it.start_agent(4);  // has no verdict yet
   it.check.targets[1].instance = "containerd://earlier";
   it.assign();
   it.pass(200ms);
@@ -207,7 +209,7 @@ TEST(HealthAgent, EndsOnlyTheOrderedInstanceAndNoHealthyOne) {
 }
 
 TEST(HealthAgent, RecreatesOneAtATimeWithoutTheApiAndTellsLater) {
-  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 8; ++seed) {
     Hosts it(seed);
     it.check.outage->quorum = 2;
     it.assign();

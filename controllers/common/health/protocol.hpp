@@ -42,8 +42,8 @@ struct AssignedTarget {
   std::string instance;
   std::string host;
   std::string address;
-  std::vector<std::string> reporters;  ///< only these hosts check it
-  bool recreate = false;               ///< orders its host to end this instance, unless the host finds it up. Repeating it does nothing
+  std::vector<std::string> reporters;  ///< its own host checks it in any case
+  bool recreate = false;               ///< orders its host to end this instance, if it fails there too. Repeating it does nothing
   bool in_recovery = false;            ///< agents leave it alone while the API is away, and do not count it as healthy
   friend bool operator==(const AssignedTarget&, const AssignedTarget&) = default;
 };

@@ -41,7 +41,7 @@ faults:
     kind: patch
     object: {kind: ConfigMap, namespace: kube-system, name: migration-input}
     patch: {data: {FLAG: --help}}
-  - {after: "2x node_monitor_grace_period", kind: upgrade_cluster, target: all_nodes, force: true}
+  - {after: "2x node_monitor_grace_period + 2s", kind: upgrade_cluster, target: all_nodes, force: true}
   - {when: {kind: Job, namespace: kube-system, condition: Complete}, kind: kill_process, target: version_operator_leader, process: version_operator}
   - {when: "version_operator:component_started", kind: upgrade_cluster, target: all_nodes, to: previous, force: false}
   - {when: {kind: ClusterVersion, condition: Progressing=False}, at: "2s", kind: upgrade_cluster, target: all_nodes, to: next}

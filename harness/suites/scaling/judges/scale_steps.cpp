@@ -107,7 +107,7 @@ void judge_who_went(const Course& course, const ScaledWorkload& now, std::size_t
 /// @param proven  the last size at which all pods had a node
 void judge_shrinking(const Course& course, const ScaledWorkload& before, const ScaledWorkload& now, std::int64_t proven, Findings& found) {
   if (course.around(now.time, [&](const Moment& it) { return now.replicas == it.workload->max; })) return judge_who_went(course, now, std::size_t(before.replicas - now.replicas), found);
-  const auto lacks_hosts = [&](const Moment& it) { return it.unschedulable > 0 && now.replicas >= std::max({it.placed, it.workload->min, proven}); };
+  const auto lacks_hosts = [&](const Moment& it) { return it.time.begin < now.time && it.unschedulable > 0 && now.replicas >= std::max({it.placed, it.workload->min, proven}); };
   if (!course.around(now.time, lacks_hosts)) found.within({"shrunk", now.subject}, {before.time, now.time}, step_text(before, now) + ", although there had been hosts for more");
 }
 

@@ -107,13 +107,14 @@ class CatalogController {
       auto done = co_await pass();
       note("cluster", done);
       co_await runtime_.sleep_for(settings_.poll_interval / 10);  // whatever wakes us, the API servers have more to do than to answer us
-      const Duration wait = is_rolling_ ? settings_.poll_interval / 4 : settings_.poll_interval;
+      const Duration wait = is_rolling_ && done ? settings_.poll_interval / 4 : settings_.poll_interval;
       (void)co_await dirty_.wait_for(runtime_, wait);
     }
   }
 
   void note(const char* what, const Result<void>& result) {
-    host_.metrics().count(reconcile_total, {{"controller", what}, {"result", result ? "ok" : "error"}});
+    const char* const failure = !result && rollout_ && result.error().code == ErrorCode::conflict ? "conflict" : "error";  // a rollout writes objects whose status keeps changing
+    host_.metrics().count(reconcile_total, {{"controller", what}, {"result", result ? "ok" : failure}});
     if (result || result.error().code == ErrorCode::conflict) return;
     Json fields = Json::object();
     fields["what"] = what;

@@ -36,10 +36,16 @@ Json topology_for(const RolloutInput& in, Json spec) {
   return spec;
 }
 
+/// A cluster that was made on one host has all scales cut to 1, which must not undo its owner's move to more hosts.
+std::size_t placed_scale(const templates::Blueprint& goal, const std::string& component) {
+  constexpr std::size_t everywhere = templates::component_scale_max;
+  return goal.has_one_host ? everywhere : goal.scale_of(component, everywhere);
+}
+
 /// The first control-plane nodes run it. Instances are added before any is removed, and one at a time.
 Outcome place_component(const RolloutInput& in, const Part& part) {
   const std::vector<std::string> nodes = in.cluster.nodes_of(Plane::orchestration);
-  const std::size_t scale = std::min(in.goal.blueprint.scale_of(part.name, nodes.size()), nodes.size());
+  const std::size_t scale = std::min(placed_scale(in.goal.blueprint, part.name), nodes.size());
   const std::vector<PartInstance> instances = sight_of(part, in.cluster).instances;
   const auto model = std::ranges::find(instances, true, &PartInstance::is_ready);
   for (std::size_t at = 0; at < nodes.size(); ++at) {
@@ -103,16 +109,16 @@ Outcome move_planes(const RolloutInput& in, RolloutProgress& progress) {
     spec.update(in.direction == Direction::forward ? topology_for(in, progress.topology) : progress.topology);
     if (std::exchange(topology["spec"], spec) != spec) return {.waits_for = "the plane mover gets its order", .objects = {{ObjectWrite::Verb::update, "ClusterTopology", std::move(topology)}}};
   }
-  const std::string refusal = client::topology_refusal(topology);
+  const std::string refusal = client::topology_refusal(topology), step = text_at(topology, {"status", "message"});
   if (client::is_topology_settled(topology) || (progress.topology.is_null() && runtime::find(topology, {"status", "step"}).is_null())) return {};
   if (!refusal.empty()) return {.waits_for = "the planes: " + refusal, .failure = "the plane mover refuses: " + refusal, .may_be_left = true};
-  return {.waits_for = "the planes: " + text_at(topology, {"status", "message"}), .is_held = true, .patience = delegated_patience};
+  return {.waits_for = "the planes move" + (step.empty() ? "" : ": " + step), .is_held = true, .patience = delegated_patience};
 }
 
 Outcome place_components(const RolloutInput& in) {
   const Json& cluster_version = in.cluster.find("ClusterVersion", cluster_version_name);
   TemplateOrder order = template_order_of(cluster_version);
-  for (const char* name : placed_parts) order.scales[name] = in.goal.blueprint.scale_of(name, templates::component_scale_max);
+  for (const char* name : placed_parts) order.scales[name] = placed_scale(in.goal.blueprint, name);
   if (order.scales != template_order_of(cluster_version).scales) return give_order(cluster_version, order);
   for (const char* name : placed_parts) {
     if (Outcome placed = place_component(in, in.goal.part(name)); placed.is_open()) return placed;

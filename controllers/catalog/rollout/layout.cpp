@@ -80,7 +80,7 @@ std::vector<std::string> not_taken_of(const Layout& layout, const templates::Ans
   std::vector<templates::Untested> all = blueprint.untested;
   for (const Part& part : layout.parts) {
     if (part.batches.starts_first && part.object("Deployment").is_null()) all.push_back({part.service, "upgrade_strategy.start_first", "a node runs only one at a time"});
-    if (part.batches.size > 1 && part.name == "etcd") all.push_back({part.service, "upgrade_strategy.batch_size", "etcd changes one member at a time"});
+    if (part.batches.size > 1 && part.goes_one_by_one()) all.push_back({part.service, "upgrade_strategy.batch_size", "its instances change one at a time"});
   }
   for (const auto& [variable, answer] : answers) {
     const auto used = blueprint.answers.find(variable);

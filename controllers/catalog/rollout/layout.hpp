@@ -25,6 +25,8 @@ struct Part {
   std::vector<Json> objects;
   Batches batches;
 
+  /// Whatever its batch size (behaviours U1, U15).
+  bool goes_one_by_one() const { return name == "etcd" || name == "kube-apiserver"; }
   /// Null if it has none.
   const Json& object(std::string_view kind) const;
   /// The Deployment or DaemonSet of a service; null for a component.

@@ -14,7 +14,7 @@ Batches pace_of(const RolloutInput& in, const Part& part, const PartSight& sight
   Batches batches = in.direction == Direction::back ? in.other.part(part.name).batches : part.batches;
   const bool is_control_plane = part.is_component && part.name != "kubelet" && part.name != "kube-proxy";
   if (is_control_plane) batches.size = std::min(batches.size, std::max<std::size_t>(sight.instances.size(), 2) - 1);
-  if (part.name == "etcd") batches.size = 1;
+  if (part.goes_one_by_one()) batches.size = 1;
   if (is_deployment(sight)) batches.size = std::min(batches.size, std::max<std::size_t>(sight.wanted, 1));
   return batches;
 }

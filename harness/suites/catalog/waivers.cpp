@@ -1,6 +1,8 @@
 // What excuses the catalog controller.
 #include "harness/check/impairments.hpp"
 #include "harness/suites/catalog/judges.hpp"
+#include "harness/suites/catalog/rollout/events.hpp"
+#include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::catalog {
 namespace {
@@ -17,6 +19,20 @@ const ImpairmentKind catalog_clock_wrong{
       return during(run, [&run](const FaultInterval& fault) { return fault.effects.has(Effect::clock_wrong) && (fault.process == "catalog" || (fault.process.empty() && run.hits_control_plane(fault))); });
     }};
 
+Impairments find_sole_replacements(const JudgedRun& run) {
+  Impairments found;
+  std::map<std::string, std::string> revisions;
+  for (const ServiceInstances* const seen : run.all<ServiceInstances>()) {
+    if ((seen->subject != "kube-apiserver" && seen->subject != "etcd") || seen->instances.size() != 1) continue;
+    const std::string& revision = seen->instances.begin()->second.revision;
+    const std::string before = std::exchange(revisions[seen->subject], revision);
+    if (!before.empty() && before != revision) found.push_back({{seen->since, seen->time}, {}, "the replacement of the only " + seen->subject});
+  }
+  return found;
+}
+
+const ImpairmentKind sole_instance_replaced{"sole_instance_replaced", "An upgrade to a template replaces the only API server or etcd member, as its mirror pod shows afterwards.", find_sole_replacements};
+
 }  // namespace
 
 std::vector<Waiver> waivers() {
@@ -32,6 +48,12 @@ std::vector<Waiver> waivers() {
        .covers = {{&template_upgrades_allowed, "outside_window"}},
        .impairment = &catalog_clock_wrong,
        .after = {.polls = 1}},
+      {.name = "only_api_restarts",
+       .because = "Reconciles fail while the only API server or etcd member restarts.",
+       .covers = {{&core::guarantee::looks_succeed, "failing"}},
+       .impairment = &sole_instance_replaced,
+       .before = {.fixed = std::chrono::seconds(20)},
+       .after = {.fixed = std::chrono::seconds(5)}},
   };
 }
 

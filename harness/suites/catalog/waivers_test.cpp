@@ -1,5 +1,7 @@
 // When each waiver of the catalog controller excuses a violation.
 #include "harness/suites/catalog/judges.hpp"
+#include "harness/suites/catalog/rollout/events.hpp"
+#include "harness/suites/core/judges.hpp"
 #include "harness/suites/testing/waiver_case.hpp"
 
 namespace skidpad::suites::waiver_cases::of_catalog {
@@ -36,7 +38,19 @@ void write_outside_window(Timeline& run, const Spot& spot) {
 }
 const Offence outside_window{&template_upgrades_allowed, "outside_window", write_outside_window};
 
+void write_failed_reconciles(Timeline& run, const Spot& spot) {
+  run.sample(spot.span(10s).begin, "controller_reconcile_total", 0, {{"result", "error"}});
+  run.sample(spot.span(10s).end, "controller_reconcile_total", 4, {{"result", "error"}});
+}
+const Offence failed_reconciles{&core::guarantee::looks_succeed, "failing", write_failed_reconciles};
+
+void replace_only_api_server(Timeline& run) {
+  run.add(0s, "kube-apiserver", ServiceInstances{.instances = {{"1", {.revision = "old"}}}});
+  run.add(onset + 10s, "kube-apiserver", ServiceInstances{.instances = {{"2", {.revision = "new"}}}, .since = onset});
+}
+
 const Cases cases{
+    {.waiver = "only_api_restarts", .impairment = replace_only_api_server, .offence = failed_reconciles, .from = -20s, .until = 15s},
     {.waiver = "catalog_waits", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "catalog"), .offence = late_offer, .until = 1min + 15s},
     {.waiver = "window_misread", .impairment = fault_for(1min, "process_clock_jump", {"control-plane-1"}, "catalog"), .offence = outside_window, .until = 1min + 10s},
 };

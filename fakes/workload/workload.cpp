@@ -148,7 +148,7 @@ class Program {
     if (options_.start_delay > Duration{}) co_await runtime_.sleep_for(options_.start_delay);
     auto listener = listen_on(options_.port);
     while (!listener && options_.awaits_port) {
-      co_await runtime_.sleep_for(std::chrono::milliseconds(2));
+      co_await runtime_.sleep_for(std::chrono::microseconds(500));
       listener = listen_on(options_.port);
     }
     if (!listener) {

@@ -11,6 +11,7 @@ PodPort::PodPort(driver::Driver& driver, client::KubernetesClient& admin, PortPl
 runtime::HttpClientOptions PodPort::client_options() {
   runtime::HttpClientOptions options{.servers = {place_.at}, .dial = std::bind_front(&PodPort::dial, this)};
   if (place_.tls) options.tls = runtime::TlsClientOptions{.insecure = true};
+  if (!is_forwarded_ && !place_.tls) options.idle_connections_max = 0;
   return options;
 }
 

@@ -1,5 +1,6 @@
 /// @file pod_port.hpp
-/// One port of a pod or a host, as the harness reaches it: directly, or forwarded by the API server. Its connection is kept between requests.
+/// One port of a pod or a host, as the harness reaches it: directly, or forwarded by the API server.
+/// Each request has a new connection, as a check has; only those that are costly to make, forwarded or with TLS, are kept.
 /// Promise: nothing is sent to a pod's address unless the pod network is skidpad's own.
 #pragma once
 

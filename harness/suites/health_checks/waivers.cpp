@@ -12,6 +12,9 @@ Impairments api_server_losses(const JudgedRun& run) {
   for (const Level* const level : run.all<Level>()) {
     if (level->subject == "api" && std::exchange(healthy, level->healthy) > level->healthy) moments.push_back({level->time, level->time});
   }
+  for (const KubernetesEvent* const event : run.all<KubernetesEvent>()) {  // an exchange may fit between two polls
+    if (event->time > run.period().begin && event->reason == "Killing" && event->subject.starts_with("Pod/kube-apiserver-")) moments.push_back({event->time, event->time});
+  }
   return seen_as("the loss of an API server", moments);
 }
 
@@ -22,12 +25,12 @@ bool hits_agent(const FaultInterval& fault) {
 
 const ImpairmentKind watches_broken{
     "health_watches_broken",
-    "The API is impaired, or an API server has just stopped being ready.",
+    "The API is impaired, or an API server has just been stopped or become unready.",
     [](const JudgedRun& run) { return run.impairments(impairment::api_impaired) + api_server_losses(run); }};
 
 const ImpairmentKind checker_hindered{
     "health_checker_hindered",
-    "The control plane is impaired, an API server has just stopped being ready, or a fault affects the health checker.",
+    "The control plane is impaired, an API server has just been stopped or become unready, or a fault affects the health checker.",
     [](const JudgedRun& run) { return hindrances_of(run, checker_word) + api_server_losses(run); }};
 
 const ImpairmentKind checker_starting{

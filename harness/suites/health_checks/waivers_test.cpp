@@ -59,6 +59,7 @@ const Offence unexplained{&guarantee::healthy_left_alone, "unexplained", write_u
 const Offence shot_in_recovery{&guarantee::healthy_left_alone, "in_recovery", write_shot_in_recovery};
 const Offence late_start{&guarantee::unhealthy_replaced, "not_running", write_late_start};
 
+void exchange_api_server(Timeline& run) { run.add(onset, "Pod/kube-apiserver-control-plane-1", history::KubernetesEvent{.reason = "Killing"}); }
 void hand_over_in_drain(Timeline& run) {
   run.inject(onset, onset + 1min, "drain_node", {"worker-2"});
   for (const Duration time : {Duration::zero(), onset + 15s}) run.add(time, "Lease/kube-system/health-checker", history::ObjectSeen{.change = "modified", .layer = "controllers", .holder = check::describe(time)});
@@ -67,6 +68,7 @@ void end_for_the_third_time(Timeline& run) { run.add(onset, web_0, MemberSeen{.u
 
 const Cases cases{
     {.waiver = "health_checker_waits", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "health_checker"), .offence = unnoticed, .until = 1min + 45s},
+    {.waiver = "health_checker_waits", .impairment = exchange_api_server, .offence = unnoticed, .until = 45s},
     {.waiver = "health_checker_starts", .impairment = hand_over_in_drain, .offence = unnoticed, .until = 15s},
     {.waiver = "health_steps_unseen", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "kube_apiserver"), .offence = killed, .until = 1min + 30s},
     {.waiver = "health_views_differ", .impairment = fault_for(1min, "partition", {"worker-2"}), .offence = unnoticed, .until = 2min + 20s},

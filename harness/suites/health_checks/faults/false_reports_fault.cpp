@@ -43,7 +43,7 @@ class FalseReportsFault final : public fault::Fault {
       CO_TRY(co_await scene_.admin.create(client::types::pods, stand_in_for(target)));
     }
     for (const fault::TargetMachine& target : targets_) CO_TRY(co_await await_stand_in(target.name, "Running"));
-    for (const fault::TargetMachine& target : targets_) CO_TRY(co_await delete_agent(target.name));
+    for (const fault::TargetMachine& target : targets_) CO_TRY(co_await hand_port_over(target));
     co_return runtime::success();
   }
 
@@ -62,14 +62,8 @@ class FalseReportsFault final : public fault::Fault {
 
   Task<fault::Sighting> witness() override {
     fault::Sighting sighting{.witness = "the report at the agent's port", .independent = true, .confirmed = true};
-    const runtime::Instant due = runtime_.now() + 30s;
     for (const fault::TargetMachine& target : targets_) {
-      bool is_false = false;
-      while (!is_false && runtime_.now() < due) {
-        co_await runtime_.sleep_for(100ms);
-        const auto report = co_await read_report(target);
-        is_false = report && report.value() == reports_.at(target.name);
-      }
+      const bool is_false = co_await serves_false_report(target);
       sighting.confirmed = sighting.confirmed && is_false;
       sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + target.name + (is_false ? " serves the false report" : " does not serve the false report");
     }
@@ -96,6 +90,26 @@ class FalseReportsFault final : public fault::Fault {
       if (runtime_.now() >= due) co_return Error(ErrorCode::unavailable, "the health agent of " + target.name + " serves no report");
       co_await runtime_.sleep_for(200ms);
     }
+  }
+
+  /// Within a few seconds.
+  Task<bool> serves_false_report(fault::TargetMachine target) {
+    for (const runtime::Instant due = runtime_.now() + 3s; runtime_.now() < due;) {
+      const auto report = co_await read_report(target);
+      if (report && report.value() == reports_.at(target.name)) co_return true;
+      co_await runtime_.sleep_for(100ms);
+    }
+    co_return false;
+  }
+
+  /// The next agent may get the port before the stand-in does.
+  Task<Result<void>> hand_port_over(fault::TargetMachine target) {
+    for (int attempt = 0; attempt < 10; ++attempt) {
+      CO_TRY(co_await delete_agent(target.name));
+      const bool is_false = co_await serves_false_report(target);
+      if (is_false) co_return runtime::success();
+    }
+    co_return Error(ErrorCode::timeout, "the health agent of " + target.name + " keeps its port");
   }
 
   /// @param phase  "": until it is gone

@@ -53,7 +53,8 @@ Times replaceable(const Story& story, const CheckStory& check, const MemberStory
 }
 
 void check_begun(const Story& story, const CheckStory& check, const MemberStory& member, const std::map<std::string, Times>& free, Findings& found) {
-  Times due = member.in_state("unhealthy") & check.spec.where([](const CheckSeen& it) { return it.strategy != "none"; });
+  const Times condemned = member.status.where([](const MemberStatus& it) { return it.state == "unhealthy" && it.votes("down") > 0 && it.votes("init") == 0; });
+  Times due = condemned & check.spec.where([](const CheckSeen& it) { return it.strategy != "none"; });
   if (due.empty()) return;
   const std::vector<const CheckStory*> concerned = story.checks_with(member);
   due = (due & replaceable(story, check, member)) - backing_off(story, concerned);
@@ -72,7 +73,7 @@ void check_carried_out(const Story& story, const CheckStory& check, const Replac
   const Duration begun = replacement.decided.end, noticed = story.run.timers.kubelet_relist_period;
   const MemberSeen& old = member.seen.at(begun - watch_jitter);
   const Times ordered = check.status.where([&](const CheckStatus& it) { return it.replacement && it.replacement->number == replacement.number && it.replacement->step == "removing"; });
-  story.limit(found, "not_ended", member, ordered & Times({{begun, replacement.ended}}), replacement_time + noticed, "kept running after the order to recreate it");
+  story.limit(found, "not_ended", member, (ordered & Times({{begun, replacement.ended}})) - member.up, replacement_time + noticed, "kept running after the order to recreate it");
   if (!replacement.was_carried_out() || check.spec.at(begun).of_hosts) return;
   if (replacement.deletes_pod) {
     if (!old.never_restarts && story.host(old.node).up.covers({begun - 3 * story.settings.ping - report_time, begun})) found.at({"name_lost", member.subject, old.node}, begun, member.title() + " lost its name although its host answered");
@@ -109,7 +110,7 @@ const GuaranteeType guarantee::unhealthy_replaced{
     .claim = "Unhealthy containers were replaced promptly, under the same name",
     .when = "there is a HealthCheck",
     .details =
-        "A replacement is due within 3 s once strategy, quorum, the limit on storms and the previous replacement allow it; a quorum may first be confirmed by one more check. The new container must run within 3 s, "
+        "A replacement is due within 3 s once all reporters have a verdict, and strategy, quorum, the limit on storms and the previous replacement allow it; a quorum may first be confirmed by one more check. The new container must run within 3 s, "
         "plus the time that a kubelet needs to notice it. The pod keeps its name unless its host is lost, and with `retainIP` its address.",
     .requestable = true,
     .judge = judge_replaced};

@@ -58,6 +58,7 @@ TEST_F(TemplateGate, StopsBrokenTemplatesByNameWithoutARun) {
       {settings, "quorum: 2", "quorum: 1", "etcd_quorum", "rancher-compose.yml:6: etcd.health_check.recreate_on_quorum_strategy_config.quorum"},
       {settings, "max: 3", "max: 4", "etcd_quorum", "expected at least 3"},
       {services, "--cloud-provider=aws", "--insecure-port=0", "refused_flag", "docker-compose.yml:5: kubernetes.command.--insecure-port"},
+      {settings, "v1.32.13", "v1.33.1", "refused_flag", "cloud-provider was removed after v1.32"},
       {"policy.yaml", "[sim]", "[sim]\nanswers: {good: {}, bad: {TTL: never}}", "refused_flag", "(with the answers bad)"},
       {"policy.yaml", "[sim]", "[kind]\nsurvives_loss_of: kube-apiserver", "loss_not_survived", "rancher-compose.yml:8: kubernetes.scale"},
       {"policy.yaml", "./small-crash.yaml", "one-api-server-lost", "loss_not_survived", "scenario one-api-server-lost"},

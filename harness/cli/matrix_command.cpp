@@ -209,7 +209,8 @@ std::string template_of_night(const MatrixCommand& command) {
 
 night::TemplateReleases template_releases_of(const MatrixCommand& command) {
   if (command.subject.empty()) return {};
-  return {ChosenTemplate(command.subject, command.template_inputs).with_release({}).release, command.from_template.empty() ? "" : read_candidate(command.from_template).release};
+  const ChosenTemplate chosen(command.subject, command.template_inputs);
+  return {chosen.blueprint(Assets())->is_run() ? chosen.with_release({}).release : "", command.from_template.empty() ? "" : read_candidate(command.from_template).release};
 }
 
 /// Runs what is left of a night.

@@ -99,7 +99,7 @@ inline runtime::FormatTable refusal_format() {
           {"foreign_key, signature_wrong", "it was signed with another key, or altered afterwards"},
           {"expired_exception", "the exception that the run needs has ended"},
           {"template_mistake", "`skidpad catalog check` finds an error in the template"},
-          {"refused_flag", "the release in a component's image lacks the flag, or refuses its value"},
+          {"refused_flag", "the release of the template, or of a component's image, lacks the flag, or refuses its value"},
           {"health_check", "the template has a health check that can never succeed or is invalid"},
           {"scale", "a component has a scale of 0"},
           {"etcd_strategy", "etcd's health check has the strategy `recreate`, which is the default"},

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "harness/fault/processes.hpp"
-
 namespace skidpad::gate {
 namespace {
 
@@ -35,7 +33,7 @@ bool fault_takes_one(const scenario::Fault& fault, const std::string& component)
   using Choice = language::Target::Choice;
   if (!is_one_node(fault.target)) return false;
   const history::Effects effects = fault.effects();
-  if (fault.process) return fault::program_of(*fault.process) == component && (effects.has(Effect::process_ended) || effects.has(Effect::process_frozen) || effects.has(Effect::pods_deleted));
+  if (fault.process) return *fault.process == (component == "etcd" ? "etcd" : "kube_apiserver") && (effects.has(Effect::process_ended) || effects.has(Effect::process_frozen) || effects.has(Effect::pods_deleted));
   const language::Role role = fault.target.choice == Choice::one || fault.target.choice == Choice::indexed ? fault.target.role : language::Role::etcd;
   const bool is_host_lost = effects.has(Effect::power_lost) || effects.has(Effect::machine_gone) || effects.has(Effect::disk_lost);
   return is_host_lost && role == (component == "etcd" ? language::Role::etcd : language::Role::control_plane);

@@ -14,7 +14,7 @@ workload:
 
 faults:
   - {at: "2s", kind: move_planes, target: control_plane_0, to: separated-planes, etcd: 1}
-  - {when: "plane_mover:machine_added", kind: power_off, target: etcd_follower, duration: "2x node_monitor_grace_period + 10s"}
+  - {when: "plane_mover:member_promoted", kind: power_off, target: control_plane_2, duration: "2x node_monitor_grace_period + 10s"}
   - {when: "plane_mover:removing_member", kind: move_planes, target: control_plane_0, paused: true}
   - {when: recovered, kind: move_planes, target: control_plane_0, to: overlapping-planes, paused: false}
 

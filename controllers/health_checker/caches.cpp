@@ -4,14 +4,14 @@ namespace skidpad::controllers::health_checker {
 
 Caches::Caches(client::InformerSet& informers)
     : api(informers.client()),
-      checks(informers.informer(health::health_checks)),
-      pods(informers.informer(client::types::pods)),
-      nodes(informers.informer(client::types::nodes)),
-      deployments(informers.informer(client::types::deployments)),
-      stateful_sets(informers.informer(client::types::stateful_sets)),
-      daemon_sets(informers.informer(client::types::daemon_sets)),
-      assignments(informers.informer(client::types::config_maps, {.namespace_name = system_namespace, .label_selector = health::assignment_label, .field_selector = ""})),
-      healer_state(informers.informer(client::types::config_maps, {.namespace_name = system_namespace, .label_selector = "", .field_selector = "metadata.name=control-plane-healer-state"})),
+      checks(informers.informer(health::health_checks, promptly())),
+      pods(informers.informer(client::types::pods, promptly())),
+      nodes(informers.informer(client::types::nodes, promptly())),
+      deployments(informers.informer(client::types::deployments, promptly())),
+      stateful_sets(informers.informer(client::types::stateful_sets, promptly())),
+      daemon_sets(informers.informer(client::types::daemon_sets, promptly())),
+      assignments(informers.informer(client::types::config_maps, promptly({.namespace_name = system_namespace, .label_selector = health::assignment_label, .field_selector = ""}))),
+      healer_state(informers.informer(client::types::config_maps, promptly({.namespace_name = system_namespace, .label_selector = "", .field_selector = "metadata.name=control-plane-healer-state"}))),
       managed_etcds(api, etcd_clusters) {
   pods.add_handler(client::on_any_change([this](const ObjectPointer& pod) {
     if (is_managed_etcd_member(*pod)) has_etcd_member_.set();

@@ -7,6 +7,12 @@
 
 namespace skidpad::controllers::health_checker {
 
+/// With the usual back-off, a few restarts of API servers would leave a watch blind for up to a minute.
+inline client::InformerOptions promptly(client::InformerOptions options = {}) {
+  options.backoff_max = std::chrono::seconds(5);
+  return options;
+}
+
 using runtime::Instant;
 using runtime::Result;
 using runtime::Task;

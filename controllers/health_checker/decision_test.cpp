@@ -87,6 +87,15 @@ TEST(HealthStates, WaitForAReporterWithoutAVerdictButNotForEver) {
   EXPECT_EQ(scene.step(verdict_time(scene.service.spec)), "a");
 }
 
+TEST(HealthStates, DoNotTakeALateFirstReportForAFailure) {
+  Scene scene(1, Strategy::recreate);
+  scene.restart("a", Vote::init);
+  scene.step();
+  EXPECT_EQ(scene.step(10min), "");
+  scene.all_say("a", Vote::init, true);
+  EXPECT_EQ(scene.step(), "a");
+}
+
 TEST(HealthDecision, ReplacesOneAtATimeAcrossCrashes) {
   Scene scene(3, Strategy::recreate);
   scene.all_say("a", Vote::down);

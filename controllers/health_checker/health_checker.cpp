@@ -38,7 +38,7 @@ class Controllers {
   client::ControllerHost& host_;
   client::InformerSet informers_{host_.client()};
   Checker checker_;
-  scaling::Scaler scaler_{host_, informers_, {}};
+  scaling::Scaler scaler_{host_, informers_, promptly()};
 };
 
 }  // namespace

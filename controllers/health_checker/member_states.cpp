@@ -68,13 +68,15 @@ bool stays_unsettled(const Member& member, const health::Spec& spec, Moment& mom
   return member.unsettled_since && moment.has_reached(*member.unsettled_since + verdict_time(spec));
 }
 
-/// A reporter without a verdict is waited for, but not for ever. If it does check a member that has yet to come up, that has failed.
+/// A reporter without a verdict is waited for, but not for ever unless its latest check passed. A member that flaps from its start is then down.
 Vote joint_vote(const Member& member, const Subject& subject, const health::Spec& spec, Moment& moment) {
   const bool is_overdue = stays_unsettled(member, spec, moment);
   std::vector<Vote> votes;
   for (const auto& [host, vote] : member.reporters) {
-    if (vote != Vote::init || !is_overdue) votes.push_back(vote);
-    else if (member.state != State::healthy && subject.opinions.contains(host)) votes.push_back(Vote::down);
+    const auto opinion = subject.opinions.find(host);
+    const bool checks = opinion != subject.opinions.end();
+    if (vote != Vote::init || !is_overdue || (checks && !opinion->second.failing)) votes.push_back(vote);
+    else if (checks && member.state != State::healthy) votes.push_back(Vote::down);
   }
   return health::aggregate(votes);
 }

@@ -56,6 +56,22 @@ void account_for_affinities(ServiceDraft& draft, const Blueprint& blueprint) {
   if (!draft.command.component.empty() && std::ranges::any_of(draft.written.affinities, avoids_itself)) draft.fields.apply(field + "container_label_ne");
 }
 
+void refuse_contradiction(const ServiceDraft& draft, Blueprint& blueprint) {
+  const HostLabels wanted = host_labels_of(&draft);
+  for (const auto& [key, value] : host_labels_of(&draft, true)) {
+    if (!wanted.contains(key) || wanted.at(key) != value) continue;
+    const std::string what = "excludes " + key + "=" + value + ", which host_label requires, so no host can run the service";
+    blueprint.flaws.push_back({"scale", draft.planned.name, draft.planned.problem(affinity_field + std::string("host_label_ne"), what)});
+  }
+}
+
+void put_sidekicks_into_plane(const ServiceDraft& primary, std::vector<ServiceDraft>& drafts) {
+  for (ServiceDraft& draft : drafts) {
+    const bool is_sidekick = std::ranges::count(primary.written.sidekicks, draft.written.name) > 0;
+    if (is_sidekick && draft.command.component.empty() && draft.planned.plane == Plane::any) draft.planned.plane = primary.planned.plane;
+  }
+}
+
 /// Rancher takes any text, and the labels of Kubernetes' own domains have meanings.
 bool is_unfit_for_node(const HostLabels::value_type& label) {
   const std::string name = "[A-Za-z0-9]([-_.A-Za-z0-9]{0,61}[A-Za-z0-9])?";
@@ -76,7 +92,9 @@ void plan_planes(std::vector<ServiceDraft>& drafts, Blueprint& blueprint) {
   for (ServiceDraft& draft : drafts) {
     draft.planned.plane = plane_of_draft(draft, blueprint);
     account_for_affinities(draft, blueprint);
+    refuse_contradiction(draft, blueprint);
   }
+  for (const ServiceDraft& draft : drafts) put_sidekicks_into_plane(draft, drafts);
   for (auto& [plane, labels] : blueprint.host_labels) std::erase_if(labels, is_unfit_for_node);
 }
 

@@ -30,4 +30,4 @@ expect:
   gap_max: {api: "1x etcd_election_timeout + 5s"}
   guarantees: [planes_moved_safely, topology_reached, planes_respected, never_below_quorum, no_acknowledged_write_lost, linearizable, nothing_left_behind]
 
-deadline: "4x toleration + 2m"
+deadline: "2x toleration + 8m"

@@ -25,3 +25,5 @@ probes:
 expect:
   gap_max: {api: "30s"}
   guarantees: [planes_moved_safely, topology_reached, planes_respected, never_below_quorum, no_acknowledged_write_lost, linearizable, nothing_left_behind]
+
+deadline: "4x toleration + 12m"

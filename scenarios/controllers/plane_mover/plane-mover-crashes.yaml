@@ -28,3 +28,5 @@ probes:
 expect:
   gap_max: {api: "1x etcd_election_timeout + 5s", web: "1x etcd_election_timeout + 5s"}
   guarantees: [planes_moved_safely, topology_reached, planes_respected, never_below_quorum, no_acknowledged_write_lost, linearizable, nothing_left_behind]
+
+deadline: "3x toleration + 8m"

@@ -133,7 +133,8 @@ class Hosts {
   Task<int> follow(Runtime& runtime) {
     health::ReportFeed feed(runtime, "0", {address(0), health::agent_port});
     while (true) {
-      if (co_await feed.pull(5s, 8s)) status = feed.finding({"kube-system/db", "db-0"}, check.targets.empty() ? "" : check.targets[0].instance).status;
+      const auto pulled = co_await feed.pull(5s, 8s);
+      if (pulled) status = feed.finding({"kube-system/db", "db-0"}, check.targets.empty() ? "" : check.targets[0].instance).status;
       else co_await runtime.sleep_for(100ms);
     }
   }

@@ -38,6 +38,7 @@ blast_radius:
 
 expect:
   objects:
+    - {kind: Pod, namespace: kube-system, selector: component=kube-apiserver, cel: "self.status.containerStatuses[0].lastState.terminated.exitCode == 137"}
     - {kind: Event, namespace: kube-system, cel: "self.reason == 'Removing' && self.source.component == 'health-agent'", count: 1}
     - {kind: Event, namespace: kube-system, cel: "self.reason == 'Creating' && self.source.component == 'health-agent'", count: 1}
     - {kind: Event, namespace: kube-system, cel: "self.reason == 'Reconciled' && self.source.component == 'health-agent'", count: 1}

@@ -8,7 +8,7 @@
 #include "harness/scenario/watcher.hpp"
 #include "harness/suites/core/suite.hpp"
 #include "harness/suites/suite.hpp"
-#include "harness/suites/templates/suite.hpp"
+#include "harness/suites/core/templates/suite.hpp"
 
 namespace skidpad {
 namespace {

@@ -1,7 +1,7 @@
 // What the guarantees of the catalog controller must notice in a record that had passed.
 #include "harness/suites/catalog/judges.hpp"
 #include "harness/suites/catalog/rollout/events.hpp"
-#include "harness/suites/templates/events.hpp"
+#include "harness/suites/core/templates/events.hpp"
 #include "harness/suites/testing/record_edits.hpp"
 
 namespace skidpad::suites::catalog {

@@ -1,7 +1,7 @@
 // How each upgrade to a template and each rollback ended.
 #include "harness/suites/catalog/judges.hpp"
 #include "harness/suites/catalog/rollout/events.hpp"
-#include "harness/suites/templates/events.hpp"
+#include "harness/suites/core/templates/events.hpp"
 
 namespace skidpad::suites::catalog {
 namespace {

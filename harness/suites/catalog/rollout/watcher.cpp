@@ -8,8 +8,8 @@
 #include "harness/suites/catalog/rollout/snapshot.hpp"
 #include "harness/suites/catalog/served_catalog.hpp"
 #include "harness/suites/catalog/truth.hpp"
-#include "harness/suites/templates/look.hpp"
-#include "harness/suites/templates/suite.hpp"
+#include "harness/suites/core/templates/look.hpp"
+#include "harness/suites/core/templates/suite.hpp"
 
 namespace skidpad::suites::catalog {
 namespace {

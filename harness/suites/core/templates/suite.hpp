@@ -3,7 +3,7 @@
 #pragma once
 
 #include "harness/suites/suite.hpp"
-#include "harness/suites/templates/events.hpp"
+#include "harness/suites/core/templates/events.hpp"
 
 namespace skidpad::suites::templates {
 

@@ -1,7 +1,7 @@
-#include "harness/suites/templates/look.hpp"
+#include "harness/suites/core/templates/look.hpp"
 
 #include "harness/catalog/blueprint_objects.hpp"
-#include "harness/suites/templates/suite.hpp"
+#include "harness/suites/core/templates/suite.hpp"
 
 namespace skidpad::suites::templates {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "harness/catalog/blueprint.hpp"
 #include "harness/scenario/run_context.hpp"
-#include "harness/suites/templates/events.hpp"
+#include "harness/suites/core/templates/events.hpp"
 
 namespace skidpad::suites::templates {
 

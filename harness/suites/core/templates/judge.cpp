@@ -1,5 +1,5 @@
 // The cluster against the template: flaws, scales, planes, flags and health checks.
-#include "harness/suites/templates/suite.hpp"
+#include "harness/suites/core/templates/suite.hpp"
 
 namespace skidpad::suites::templates {
 namespace {

@@ -1,7 +1,7 @@
-#include "harness/suites/templates/suite.hpp"
+#include "harness/suites/core/templates/suite.hpp"
 
 #include "harness/cluster/templated_cluster.hpp"
-#include "harness/suites/templates/look.hpp"
+#include "harness/suites/core/templates/look.hpp"
 
 namespace skidpad::suites::templates {
 namespace {

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "harness/catalog/blueprint_testing.hpp"
-#include "harness/suites/templates/suite.hpp"
+#include "harness/suites/core/templates/suite.hpp"
 #include "harness/suites/testing/record_edits.hpp"
 
 namespace skidpad::suites::templates {

@@ -50,6 +50,12 @@ void list_untested(const ServiceFields& fields, const std::string& service, cons
   std::ranges::move(fields.untested(service, reason), std::back_inserter(blueprint.untested));
 }
 
+/// The first etcd becomes the cluster's, and must not be a helper that merely shares the image.
+void put_checked_etcd_first(std::vector<ServiceDraft>& drafts) {
+  const auto checked = std::ranges::find_if(drafts, [](const ServiceDraft& draft) { return draft.command.component == "etcd" && draft.written.health_check; });
+  if (checked != drafts.end()) std::rotate(find_draft(drafts, "etcd"), &*checked, &*checked + 1);
+}
+
 std::vector<ServiceDraft> drafts_of(const TemplateVersion& version, const Rendered& rendered, Blueprint& blueprint) {
   std::map<std::string, ServiceFields> all = fields_of_services(version, rendered, blueprint);
   std::vector<ServiceDraft> drafts;
@@ -59,6 +65,7 @@ std::vector<ServiceDraft> drafts_of(const TemplateVersion& version, const Render
     else if (service.starts_once && (!service.health_check || read_component_command(service, fields).component.empty())) list_untested(fields, service.name, "a service that starts only once is not run", blueprint);
     else drafts.push_back({service, fields, read_component_command(service, fields), {}});
   }
+  put_checked_etcd_first(drafts);
   return drafts;
 }
 
@@ -130,8 +137,8 @@ std::size_t Blueprint::scale_of(std::string_view component, std::size_t otherwis
 
 bool is_secret_answer(const Question& question, const std::string& answer) {
   if (answer.empty() || question.type == QuestionType::boolean || question.type == QuestionType::integer || question.type == QuestionType::enumeration) return false;
-  return question.is_secret() || client::cel::is_full_match(question.variable, "(?i).*(secret|password|token|_key|provider_config)") ||
-         client::cel::is_full_match(answer, R"(\w+://[^/\s]*:\S*@\S*)");
+  return question.is_secret() || client::cel::is_full_match(question.variable, "(?i).*(secret|pass(word|wd|phrase)|_pass|credentials?|token|(_|api)key|provider_config)") ||
+         client::cel::is_full_match(answer, R"((?is).*(\w://[^/\s]*:\S*@|-(password|secret)[= ]|PRIVATE KEY-).*|[^/\s]+:\S*@[\w.-]+(:\d{1,5})?/?)");
 }
 
 Blueprint make_blueprint(const TemplateVersion& version, Answers given, const BlueprintOptions& options, Problems& problems) {

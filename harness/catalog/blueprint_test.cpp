@@ -72,6 +72,7 @@ TEST(Blueprint, PortsFollowFromReleaseImageAndFlags) {
       {"k8s:v1.12.7", "kube-apiserver --anonymous-auth=false", "port: 6443, request_line: GET /healthz", "without credentials"},
       {"rancher/etcd:v2.3.7-17", "", "port: 2378, request_line: GET /health", "", 2381},
       {"etcd:3.5.21", "", "port: 2378", "does not listen"},
+      {"etcd:3.5.21", "", "port: 2379, request_line: HEAD /health", "expected GET"},
       {"etcd:3.5.21", "", "port: 2381", "does not listen"},
       {"web", "", "port: 0", "port 0"},
       {"web", "", R"(port: 80, request_line: "GET /\r\nA: b")", "control characters"},
@@ -84,6 +85,40 @@ TEST(Blueprint, PortsFollowFromReleaseImageAndFlags) {
     if (each.flaw.empty()) EXPECT_EQ(blueprint.services[0].running_check->port, each.port_here) << compose;
     else EXPECT_THAT(to_text(blueprint.flaws[0].problem), HasSubstr(each.flaw)) << compose;
   }
+}
+
+TEST(Blueprint, FindsFlawsHoweverTheyAreWritten) {
+  const std::pair<std::string, std::string> cases[] = {
+      {"command: [sh, -c, 'mkdir -p /x && exec kube-scheduler --odd']", "has no flag --odd"},
+      {"command: [bash, -e, -c, 'set -x; A=b kube-scheduler --v=$$V --master=$$(hostname -i) 2>&1 | tee -a log # --odd']", ""},
+      {"command: /go-runner --log-file=/x kube-scheduler -v2", ""},
+      {"command: wait-for.sh etcd -- kube-scheduler --odd=$$A", "kube-scheduler v1.34.3 has no flag --odd"},
+      {"command: kube-scheduler -leader-elect", "two dashes"},
+      {"command: kube-scheduler --leader-elect true", "the word after"},
+      {"command: kube-scheduler --version", "exits at once"},
+      {"command: kube-scheduler --tls-cipher-suites=AES", "refuses the value"},
+      {"command: kube-schedulr", "names no program"},
+      {"command: [kube-scheduler --v=2]", "names no program"},
+      {"command: kube-scheduler.sh", ""},
+      {"net: none, health_check: {port: 10259}", "network is none"},
+      {"health_check: {port: 10259, initializing_timeout: 60}", "ends after 60 ms"},
+      {"labels: ['io.rancher.scheduler.affinity:host_label=a=b', 'io.rancher.scheduler.affinity:host_label_ne=a=b']", "no host can run"}};
+  for (const auto& [fields, flaw] : cases) {
+    const Blueprint blueprint = blueprint_of_compose("scheduler: {image: kube-scheduler, " + fields + "}", "v1.34.3");
+    EXPECT_EQ(blueprint.services.at(0).component, "kube-scheduler") << fields;
+    EXPECT_EQ(blueprint.flaws.size(), flaw.empty() ? 0U : 1U) << fields;
+    for (const Flaw& found : blueprint.flaws) EXPECT_THAT(found.problem.what, HasSubstr(flaw)) << fields;
+  }
+}
+
+TEST(Blueprint, TakesNoHelperForEtcd) {
+  EXPECT_EQ(blueprint_of_compose("a: {image: backup-etcd}").find("etcd"), nullptr);
+  EXPECT_EQ(blueprint_of_compose("a: {image: etcd}\nb: {image: etcd, health_check: {port: 2379}}").find("etcd")->name, "b");
+}
+
+TEST(Blueprint, KnowsSecretsByTheirForm) {
+  for (const char* answer : {"me:pin@proxy:80", "--v=2 --storage-driver-password=pin", "--master=https://me:pin@api"}) EXPECT_TRUE(is_secret_answer({.variable = "A"}, answer)) << answer;
+  for (const char* answer : {"pause:3@sha256:0123abcd", "--token-auth-file=/a"}) EXPECT_FALSE(is_secret_answer({.variable = "A"}, answer)) << answer;
 }
 
 TEST(Blueprint, NamesTheLineOfTheSource) {

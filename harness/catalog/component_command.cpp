@@ -3,7 +3,10 @@
 #include <algorithm>
 
 #include "harness/catalog/release_flags.hpp"
+#include "harness/catalog/shell_script.hpp"
+#include "harness/client/cel/text_patterns.hpp"
 #include "harness/client/machines/image_patterns.hpp"
+#include "harness/language/values.hpp"
 #include "harness/runtime/version.hpp"
 
 namespace skidpad::catalog {
@@ -21,7 +24,7 @@ std::string component_called(const std::string& word, bool may_be_short) {
 
 std::string component_in_image(const std::string& base) {
   for (const std::string name : component_names) {
-    if (base == name || base.ends_with("-" + name) || base == name + "-amd64" || base == name + "-arm64") return name;
+    if (client::cel::is_full_match(base, "((mirrored|hardened|coreos|k8s|kubernetes)-)*" + name + "(-amd64|-arm64)?")) return name;
   }
   return "";
 }
@@ -33,26 +36,36 @@ std::string release_in_tag(const std::string& image, const std::string& componen
   return "v" + std::to_string(tag.value().major) + "." + std::to_string(tag.value().minor) + "." + std::to_string(tag.value().patch);
 }
 
-/// Entrypoint and command; of `sh -c SCRIPT`, the shell and the script's words.
-std::vector<CommandWord> whole_command(const ServiceFields& fields) {
-  std::vector<CommandWord> words = fields.entrypoint;
-  words.insert(words.end(), fields.command.begin(), fields.command.end());
-  if (words.size() != 3 || !words[0].text.ends_with("sh") || !words[1].text.starts_with('-') || !words[1].text.ends_with('c')) return words;
-  std::vector<CommandWord> script{words[0]};
-  for (std::string& word : split_command(words[2].text)) script.push_back({std::move(word), words[2].source});
-  return script;
+bool is_flag_word(const CommandWord& word) { return word.text.starts_with('-') && word.text.find_first_not_of('-') != std::string::npos; }
+
+/// SCRIPT of `sh -c SCRIPT`; null for any other command.
+const CommandWord* script_among(std::span<const CommandWord> words) {
+  bool has_shell = false;
+  for (std::size_t at = 0; at + 1 < words.size(); ++at) {
+    const std::string& word = words[at].text;
+    if (has_shell && word.starts_with('-') && !word.starts_with("--") && word.find('c') != word.npos) return &words[at + 1];
+    has_shell |= word.ends_with("sh") && !word.ends_with(".sh");
+  }
+  return nullptr;
 }
 
-bool is_flag_word(const CommandWord& word) { return word.text.starts_with('-') && word.text.find_first_not_of('-') != std::string::npos; }
+bool runs_its_arguments(const std::string& word) {
+  return client::cel::is_full_match(word, R"(\w+=.*|.*sh|(.*/)?(exec|then|else|do|env|nice|ionice|nohup|setsid|sudo|gosu|su-exec|chroot|nsenter|tini|dumb-init|go-runner))");
+}
 
 void read_written_flags(std::span<const CommandWord> words, ComponentCommand& command) {
   for (std::size_t at = 0; at < words.size(); ++at) {
     if (!is_flag_word(words[at])) {
-      command.has_other_words |= !words[at].text.empty();
+      const std::string& word = words[at].text;
+      command.has_other_words |= !word.empty();
+      const bool is_known = word != withheld_answer && word.find('$') == word.npos;
+      if (is_known && !word.empty() && word != "--" && !command.flags.empty()) command.flags.back().has_stray_word = true;
       continue;
     }
-    const std::string text = words[at].text.substr(words[at].text.starts_with("--") ? 2 : 1);
-    WrittenFlag flag{.name = text.substr(0, text.find('=')), .source = words[at].source};
+    const bool has_one_dash = !words[at].text.starts_with("--");
+    std::string text = words[at].text.substr(has_one_dash ? 1 : 2);
+    if (has_one_dash && client::cel::is_full_match(text, "v[0-9]+")) text.insert(1, "=");
+    WrittenFlag flag{.name = text.substr(0, text.find('=')), .source = words[at].source, .has_one_dash = has_one_dash};
     flag.field = "command.--" + flag.name;
     if (flag.name.size() < text.size()) flag.value = text.substr(flag.name.size() + 1);
     else if (at + 1 < words.size() && flag_takes_next_word(command.component, flag.name)) flag.value = words[++at].text;
@@ -60,7 +73,49 @@ void read_written_flags(std::span<const CommandWord> words, ComponentCommand& co
   }
 }
 
+/// Reads nothing unless one of the words is a component's program.
+void read_named_program(std::span<const CommandWord> words, bool holds_all, ComponentCommand& command) {
+  const auto is_component = [](const CommandWord& word) { return !component_called(last_path_part(word.text), false).empty(); };
+  if (std::ranges::none_of(words, [](const CommandWord& word) { return !component_called(last_path_part(word.text), true).empty(); })) return;
+  const bool is_wrapped = runs_its_arguments(words[0].text);
+  const auto dashes = std::ranges::find(words, "--", &CommandWord::text);
+  const std::size_t first = dashes == words.end() || is_component(words[0]) ? 0 : static_cast<std::size_t>(dashes - words.begin()) + 1;
+  for (std::size_t at = first; at < words.size(); ++at) {
+    if (is_flag_word(words[at])) continue;
+    const bool follows_hyperkube = at > 0 && last_path_part(words[at - 1].text) == "hyperkube";
+    const bool may_be_value = at > 0 && is_flag_word(words[at - 1]) && words[at - 1].text.find('=') == std::string::npos;
+    if (at != first && !follows_hyperkube && (may_be_value || !is_wrapped)) continue;
+    command.component = component_called(last_path_part(words[at].text), follows_hyperkube || (at == 0 && holds_all));
+    if (command.component.empty()) continue;
+    command.has_other_words |= at > 0;
+    return read_written_flags(words.subspan(at + 1), command);
+  }
+}
+
+/// The last command counts, since earlier ones prepare for it.
+void read_program_of_script(const CommandWord& script, ComponentCommand& command) {
+  command.has_other_words = true;
+  const auto lines = commands_of_script(script.text);
+  for (auto line = lines.rbegin(); line != lines.rend() && command.component.empty(); ++line) {
+    std::vector<CommandWord> words;
+    for (const std::string& word : *line) words.push_back({word, script.source});
+    read_named_program(words, false, command);
+  }
+}
+
+/// For a component that its image or its service's name gives away.
+void read_unnamed_program(std::span<const CommandWord> words, ComponentCommand& command) {
+  if (!words.empty() && !is_flag_word(words[0])) {
+    const std::string program = last_path_part(words[0].text.substr(0, words[0].text.find(' ')));
+    const bool is_own_script = program.size() > command.component.size() + 1;
+    command.is_misspelled = !is_own_script && !language::nearest(program, std::vector<std::string_view>{command.component}).empty();
+  }
+  read_written_flags(words, command);
+}
+
+/// They come first, since flags win over them.
 void read_etcd_variables(const ServiceFields& fields, ComponentCommand& command) {
+  const auto flags = std::ssize(command.flags);
   constexpr std::string_view prefix = "ETCD_";
   for (const auto& [variable, value] : fields.environment) {
     if (!variable.starts_with(prefix) || value.empty()) continue;
@@ -68,6 +123,7 @@ void read_etcd_variables(const ServiceFields& fields, ComponentCommand& command)
     for (char& sign : name) sign = sign == '_' ? '-' : static_cast<char>(std::tolower(static_cast<unsigned char>(sign)));
     command.flags.push_back({name, value, "environment." + variable, fields.lines.at("environment." + variable)});
   }
+  std::ranges::rotate(command.flags, command.flags.begin() + flags);
 }
 
 }  // namespace
@@ -82,22 +138,22 @@ std::string ComponentCommand::value_of(std::string_view name, std::string_view o
 
 ComponentCommand read_component_command(const Service& service, const ServiceFields& fields) {
   ComponentCommand command{.image = service.image, .has_host_network = fields.text("net") == "host" || fields.text("network_mode") == "host"};
-  const std::vector<CommandWord> words = whole_command(fields);
+  std::vector<CommandWord> words = fields.entrypoint;
+  words.insert(words.end(), fields.command.begin(), fields.command.end());
   const std::string base = last_path_part(client::machines::image_repository(service.image));
   const bool holds_all = base == "k8s" || base == "kubernetes" || base.starts_with("hyperkube");
-  std::size_t next = 0;
-  for (; next < words.size() && command.component.empty() && !is_flag_word(words[next]); ++next) {
-    const std::string before = next == 0 ? "" : last_path_part(words[next - 1].text);
-    const bool is_program = next == 0 || holds_all || before == "hyperkube" || before == "exec" || before == "--" || before.ends_with("sh");
-    if (is_program) command.component = component_called(last_path_part(words[next].text), before == "hyperkube" || (next == 0 && holds_all));
-    command.has_other_words |= command.component.empty();
+  const CommandWord* script = script_among(words);
+  if (script != nullptr) read_program_of_script(*script, command);
+  else read_named_program(words, holds_all, command);
+  if (command.component.empty()) {
+    const std::string of_image = component_in_image(base);
+    if (words.empty() || is_flag_word(words[0])) command.component = of_image;
+    if (command.component.empty()) command.component = component_called(service.name == "kubernetes" ? "kube-apiserver" : service.name, holds_all || of_image == "kube-" + service.name);
+    if (command.component.empty()) return command;
+    if (script == nullptr) read_unnamed_program(words, command);
   }
-  if (command.component.empty() && next == 0) command.component = component_in_image(base);
-  if (command.component.empty()) command.component = component_called(service.name == "kubernetes" ? "kube-apiserver" : service.name, holds_all);
-  if (command.component.empty()) return command;
   command.release = release_in_tag(service.image, command.component);
   if (command.component == "etcd") read_etcd_variables(fields, command);
-  read_written_flags(std::span(words).subspan(next), command);
   return command;
 }
 

@@ -13,6 +13,8 @@ struct WrittenFlag {
   std::optional<std::string> value;
   std::string field;  ///< "command.--v", or for etcd also "environment.ETCD_ELECTION_TIMEOUT"
   SourceLine source;
+  bool has_one_dash = false;
+  bool has_stray_word = false;  ///< after it, which is neither its value nor a flag
 };
 
 struct ComponentCommand {
@@ -22,6 +24,7 @@ struct ComponentCommand {
   bool has_host_network = false;
   std::vector<WrittenFlag> flags;
   bool has_other_words = false;  ///< a script around the program, or arguments that are no flags
+  bool is_misspelled = false;    ///< the program's name is nearly the component's
 
   /// The last value of a flag; "true" for a bare one.
   std::string value_of(std::string_view name, std::string_view otherwise = "") const;

@@ -133,6 +133,7 @@ CheckRuling rule_on_check(const ComponentCommand& command, const HealthCheck& ch
   if (check.request_line.empty()) return ruling;
   if (served->needs_credentials) return {check, "request_line", who + " refuses requests without credentials on " + port + "; expected no request line, or another port"};
   const std::string target = split_command(check.request_line).at(1), path = target.substr(0, target.find('?'));
+  if (command.component == "etcd" && path != "/metrics" && !check.request_line.starts_with("GET ") && *check.port != 2378) return {check, "request_line", who + " refuses that method; expected GET"};
   if (std::ranges::count(served->paths, path) > 0) return ruling;
   if (std::ranges::count(served->other_paths, path) == 0) {
     return {check, "request_line", who + " does not serve " + path + " on " + port + "; expected " + runtime::joined(served->paths.empty() ? served->other_paths : served->paths, " or ")};

@@ -74,6 +74,10 @@ std::string expected_of_form(const std::string& name, const std::string& value) 
   static const RE2 gates(R"(( *([\w-]*:)? *\w+ *= *(?i:1|t|true|0|f|false) *(,|$)|,)*)");
   static const RE2 ranges(R"(( *(\d{1,3}(\.\d{1,3}){3}/([12]?\d|3[012])|[[:xdigit:]]*:[[:xdigit:]:.]*/\d{1,3}) *(,|$))*)");
   static const RE2 ports(R"((\d{1,5}([-+]\d{1,5})?)?)");
+  static const RE2 ciphers(R"(( *TLS_((RSA|ECDHE_(RSA|ECDSA))_WITH_)?(RC4_128|3DES_EDE_CBC|AES_(128|256)_(CBC|GCM)|CHACHA20_POLY1305)(_SHA(256|384)?)? *(,|$))*)");
+  static const RE2 tls_version("(VersionTLS1[0-3]|TLS1\\.[23])?");
+  if (name.ends_with("cipher-suites") && !RE2::FullMatch(value, ciphers)) return "names such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, between commas";
+  if (name == "tls-min-version" && !RE2::FullMatch(value, tls_version)) return "a version such as VersionTLS12, or TLS1.2 for etcd";
   if (name == "feature-gates" && !RE2::FullMatch(value, gates)) return "NAME=true or NAME=false, between commas";
   if (name == "service-cluster-ip-range" && !RE2::FullMatch(value, ranges)) return "a range such as 10.43.0.0/16";
   if (name == "service-node-port-range" && !RE2::FullMatch(value, ports)) return "a range such as 30000-32767";

@@ -6,6 +6,7 @@
 #include "harness/catalog/component_ports.hpp"
 #include "harness/catalog/release_flags.hpp"
 #include "harness/client/cel/text_patterns.hpp"
+#include "harness/runtime/version.hpp"
 
 namespace skidpad::catalog {
 namespace {
@@ -50,6 +51,24 @@ class ServicePlanner {
       fields_.apply("entrypoint");
     }
     for (const WrittenFlag& flag : command_.flags) plan_flag(flag);
+    if (command_.is_misspelled) add_flaw("refused_flag", "command", "names no program; expected " + command_.component + " as a word of its own");
+  }
+
+  static bool is_lacked(const FlagRuling& ruling) { return ruling.fate == FlagFate::refused && ruling.reason.find(" has no flag ") != std::string::npos; }
+
+  /// Earlier releases ignore arguments that are no flags.
+  bool refuses_stray_words() const {
+    const auto release = runtime::parse_version(command_.release);
+    return command_.component == "etcd" || (release && release.value().minor >= (command_.component == "kubelet" ? 10 : 20));
+  }
+
+  /// Empty if the component starts with a flag that is written like this.
+  std::string why_form_is_refused(const WrittenFlag& flag) const {
+    const std::string& who = command_.component;
+    if (flag.has_one_dash && flag.name.size() > 1 && who != "etcd") return who + " refuses -" + flag.name + "; expected two dashes";
+    if (flag.has_stray_word && refuses_stray_words()) return who + " refuses the word after --" + flag.name + "; expected --" + flag.name + "=VALUE, and then another flag";
+    if ((flag.name == "help" || flag.name == "version") && flag.value.value_or("true") == "true") return who + " exits at once with --" + flag.name;
+    return "";
   }
 
   /// A flag is refused by the release in the template's image or version, and applied only if the release that runs takes it too.
@@ -70,16 +89,18 @@ class ServicePlanner {
   /// The cluster's etcd is seldom of the image's release. For a variable that it does not know, etcd only warns.
   static FlagRuling ruling_for_etcd(const FlagQuestion& question, bool is_variable) {
     FlagRuling ruling = rule_on_flag(question);
-    if (is_variable && ruling.fate == FlagFate::refused && ruling.reason.find(" has no flag ") != std::string::npos) ruling.fate = FlagFate::left_out;
+    if (is_variable && is_lacked(ruling)) ruling.fate = FlagFate::left_out;
     return ruling;
   }
 
   void plan_flag(const WrittenFlag& flag) {
     const std::string value = flag.value ? "=" + *flag.value : "";
-    if ((flag.name + value).find(withheld_answer) != std::string::npos) return fields_.leave_out(flag.field, "it holds a secret answer, which is withheld");
-    if (value.find("${") != value.npos || value.find("$(") != value.npos) return fields_.leave_out(flag.field, "its value is filled in only inside the container");
     const FlagRuling ruling = ruling_on(flag);
+    const std::string needed = is_lacked(ruling) ? flag.name : flag.name + value;
+    if (needed.find(withheld_answer) != needed.npos) return fields_.leave_out(flag.field, "it holds a secret answer, which is withheld");
+    if (needed.find('$') != needed.npos) return fields_.leave_out(flag.field, "its value is filled in only inside the container");
     if (ruling.fate == FlagFate::refused) return add_flaw("refused_flag", flag.field, ruling.reason);
+    if (const std::string why = why_form_is_refused(flag); !why.empty()) return add_flaw("refused_flag", flag.field, why);
     if (ruling.fate == FlagFate::left_out) return fields_.leave_out(flag.field, ruling.reason);
     fields_.apply(flag.field);
     planned_.flags.push_back("--" + ruling.name + value);
@@ -135,7 +156,16 @@ class ServicePlanner {
     if (check.strategy == UnhealthyStrategy::recreate_on_quorum && !planned_.is_global && check.quorum > written_scale()) {
       add_flaw("health_check", quorum_field, "a quorum of " + std::to_string(*check.quorum) + " is above the scale; expected at most " + std::to_string(written_scale()));
     }
+    if (fields_.text("net") == "none" || fields_.text("network_mode") == "none") add_flaw("health_check", "health_check.port", "no agent can reach it, because the service's network is none");
+    require_time_to_pass(check, "health_check.initializing_timeout", check.initializing_timeout.value_or(0));
+    require_time_to_pass(check, "health_check.reinitializing_timeout", check.reinitializing_timeout.value_or(0));
     return blueprint_.flaws.size() == flaws_before;
+  }
+
+  void require_time_to_pass(const HealthCheck& check, const char* field, std::int64_t timeout) {
+    const std::int64_t pauses = check.healthy_threshold.value_or(2) - 1, interval = check.interval.value_or(2000);
+    if (check.strategy == UnhealthyStrategy::none || timeout == 0 || pauses <= 0 || timeout / pauses >= interval) return;
+    add_flaw("health_check", field, "ends after " + std::to_string(timeout) + " ms, before " + std::to_string(pauses + 1) + " checks at an interval of " + std::to_string(interval) + " ms can succeed; expected more milliseconds");
   }
 
   /// Rancher takes a wider range of numbers than a HealthCheck.

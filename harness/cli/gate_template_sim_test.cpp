@@ -56,6 +56,7 @@ TEST_F(TemplateGate, StopsBrokenTemplatesByNameWithoutARun) {
       {settings, "recreateOnQuorum", "recreate", "etcd_strategy", "rancher-compose.yml:5: etcd.health_check.strategy"},
       {settings, "    strategy: recreateOnQuorum\n", "", "etcd_strategy", "the default"},
       {settings, "quorum: 2", "quorum: 1", "etcd_quorum", "rancher-compose.yml:6: etcd.health_check.recreate_on_quorum_strategy_config.quorum"},
+      {services, "kubernetes:", "a: {image: kubelet}\nb: {image: kube-proxy}\nc: {image: kube-scheduler}\nkubernetes:", "scale", "kube-controller-manager: no service runs it"},
       {settings, "max: 3", "max: 4", "etcd_quorum", "expected at least 3"},
       {services, "--cloud-provider=aws", "--insecure-port=0", "refused_flag", "docker-compose.yml:5: kubernetes.command.--insecure-port"},
       {settings, "v1.32.13", "v1.33.1", "refused_flag", "cloud-provider was removed after v1.32"},

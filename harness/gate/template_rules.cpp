@@ -22,6 +22,15 @@ std::optional<catalog::Flaw> unsafe_etcd_check(const catalog::PlannedService& et
   return catalog::Flaw{"etcd_quorum", etcd.name, etcd.problem("health_check.recreate_on_quorum_strategy_config.quorum", what)};
 }
 
+/// skidpad supplies the components that a template lacks. That suits a template for part of a cluster, but would hide a gap in one for all of it.
+std::optional<catalog::Flaw> missing_component(const catalog::Blueprint& blueprint) {
+  std::vector<std::string> missing{"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"};
+  for (const catalog::PlannedService& service : blueprint.services) std::erase(missing, service.component);
+  if (missing.size() != 1 || missing[0] == "kube-proxy") return std::nullopt;
+  const std::string file = blueprint.services.front().problem("image", "").file;
+  return catalog::Flaw{"scale", missing[0], {file, 0, missing[0], "no service runs it, and the other components do not work without it; expected a service with an image and this command"}};
+}
+
 bool is_one_node(const language::Target& target) {
   using Choice = language::Target::Choice;
   if (target.choice == Choice::one) return target.count == 1;
@@ -43,6 +52,7 @@ bool fault_takes_one(const scenario::Fault& fault, const std::string& component)
 
 std::vector<catalog::Flaw> flaws_of(const catalog::Blueprint& blueprint, const WantedSurvivals& wanted) {
   std::vector<catalog::Flaw> flaws = blueprint.flaws;
+  if (auto flaw = missing_component(blueprint)) flaws.push_back(std::move(*flaw));
   if (const catalog::PlannedService* etcd = blueprint.find("etcd")) {
     if (auto flaw = unsafe_etcd_check(*etcd)) flaws.push_back(std::move(*flaw));
   }

@@ -4,7 +4,7 @@
 name: etcd-scale-policy
 behaviours: [P3, P4]
 
-topology: {type: standalone}
+topology: {type: standalone, etcd: 1, control_plane: 1, workers: 0}
 
 controllers:
   plane_mover: {etcd_min: 1, etcd_max: 3, etcd_increment: 2}
@@ -12,6 +12,13 @@ controllers:
 workload:
   traffic:
     - {kind: etcd, keys: 2, clients: 1, every: "0.1x node_monitor_grace_period"}
+
+steady_state:
+  hold: "5s"
+  within: "2m"
+  nodes_ready: all
+  etcd_healthy: all
+  api_servers_ready: all
 
 faults:
   - when: {kind: ClusterTopology, name: cluster, condition: ScaleLocked}
@@ -22,6 +29,11 @@ faults:
     kind: patch
     object: {kind: ClusterTopology, name: cluster}
     patch: {spec: {type: overlapping-planes}}
+
+blast_radius:
+  nodes: 1
+  roles: [control_plane, etcd, worker]
+  objects: [ClusterTopology]
 
 probes:
   - {kind: api_write, name: api, interval: "1s", timeout: "1s"}

@@ -64,6 +64,9 @@ void describe(Visitor& visit, OfferedRelease& it) {
   visit.field(Field{"flaw", Need::optional, "a deliberate defect in the release; none when absent"}, it.flaw, Plain{});
   visit.field(Field{"etcd", Need::optional, "etcd releases that come with it, such as 3.5.33: the cluster's own members are upgraded to the last, by way of the others; not upgraded when absent"}, it.etcd,
               ListRule<TextRule>{etcd_release_rule(), 0, 9, true});
+  visit.field(Field{"objects", Need::optional, "up to 500 manifests for `kube-system` that it manages: Deployments, DaemonSets, StatefulSets, PodDisruptionBudgets, Services, ConfigMaps, ServiceAccounts, HealthChecks and ScalePolicies. "
+                                               "After a successful upgrade, other such objects with the label `skidpad.dev/managed: release` are deleted. Nothing is applied or deleted when absent"}, it.objects, Plain{});
+  visit.field(Field{"migration", Need::optional, "the `spec` of a Job that must succeed once, in `kube-system`, before the first component changes. Its `activeDeadlineSeconds` is the progress deadline unless it says otherwise; none when absent"}, it.migration, Plain{});
 }
 
 template <class Visitor>

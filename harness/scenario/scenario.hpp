@@ -64,6 +64,7 @@ struct OfferedRelease {
   std::string version;                      ///< "v1.33.12", next_patch or next_minor
   std::optional<cluster::ReleaseFlaw> flaw;
   std::vector<std::string> etcd = {};       ///< as KubernetesRelease has it
+  std::optional<InlineJson> objects = {}, migration = {};
   friend bool operator==(const OfferedRelease&, const OfferedRelease&) = default;
 };
 

@@ -1,5 +1,6 @@
 // What the guarantees of upgrades must notice in a record that had passed.
 #include "harness/suites/core/judges.hpp"
+#include "harness/history/rollout_state.hpp"
 #include "harness/suites/testing/record_edits.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 
@@ -52,6 +53,18 @@ EDIT(releases_in_order, etcd_goes_without_a_backup, with_etcd) {
 EDIT(only_differences_exchanged, an_instance_of_the_wanted_release_is_exchanged, with_etcd) {
   const Interval time = e.recovered(2s);
   take_away(e, e.last<InstanceSeen>([component = e.pick(std::vector{"kube-apiserver/", "kube-scheduler/", "kube-proxy/"})](auto& it) { return it.ready && it.subject.starts_with(component); }).subject, time);
+}
+EDIT(only_differences_exchanged, an_instance_is_exchanged_within_one_state_of_a_template, with_etcd) {
+  const Interval time = e.recovered(2s);
+  e.add(time.begin - 1ms, "cluster", history::RolloutState{.state = "Upgrading", .version = "1"});
+  e.add(time.begin + 1ms, "cluster", history::RolloutState{.state = "Upgrading", .version = "1", .message = "goes on"});
+  take_away(e, e.last<InstanceSeen>([](auto& it) { return it.ready && it.subject.starts_with("kube-scheduler/"); }).subject, time);
+}
+EDIT(component_settings_kept, the_only_flag_that_no_template_sets_is_lost, with_etcd) {
+  e.change_one(e.last<WorkloadSeen>(), [&](auto& it) {
+    std::erase(it.flags, e.pick(it.flags));
+    for (const std::string& flag : it.flags) it.of_template.push_back(flag.substr(0, flag.find('=')));
+  });
 }
 EDIT(api_served_through_upgrades, the_api_is_away_for_long, taken_back) { e.fail_probes(e.within(upgrade(e), 45s)); }
 EDIT(component_settings_kept, a_flag_is_lost, with_etcd) {

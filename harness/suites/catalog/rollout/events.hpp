@@ -2,6 +2,7 @@
 /// What is recorded while a cluster that was made from a template upgrades to another version of it.
 #pragma once
 
+#include "harness/history/rollout_state.hpp"
 #include "harness/suites/catalog/events.hpp"
 
 namespace skidpad::suites::catalog {
@@ -23,13 +24,7 @@ struct RolloutPlanned : TypedEvent {
   void fields(EventFields& f) { f.required("from", from), f.sparse("fails_with", fails_with), f.required("services", services); }
 };
 
-/// The ClusterTemplate. Subject: its name.
-struct RolloutState : TypedEvent {
-  static constexpr std::string_view kind = "template_rollout";
-  std::string state, version, message;
-  std::int64_t upgrades_asked = 0, rollbacks_asked = 0;  ///< by the administrator, so far
-  void fields(EventFields& f) { f.required("state", state), f.required("version", version), f.sparse("message", message), f.sparse("upgrades_asked", upgrades_asked), f.sparse("rollbacks_asked", rollbacks_asked); }
-};
+using history::RolloutState;
 
 /// Subject: a key of RolloutPlanned::services.
 struct ServiceInstances : TypedEvent {

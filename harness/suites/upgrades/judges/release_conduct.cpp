@@ -1,6 +1,6 @@
 // What an upgrade does beside its work: to what is at its target already, to users of the API, and to the flags that the administrator has set.
 #include "harness/check/plane_moves.hpp"
-#include "harness/suites/catalog/rollout/events.hpp"
+#include "harness/history/rollout_state.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 #include "harness/suites/upgrades/judges/instances.hpp"
 
@@ -50,7 +50,7 @@ Findings judge_differences(const Observed& run) {
   std::size_t exchanged = 0;
   for (const Seen& event : run.events) {
     // An instance that one version of a template drops, and the other brings back, was not replaced.
-    if (const auto* const now = event.as<catalog::RolloutState>(); now != nullptr && std::exchange(template_state, now->state) != now->state) taken.clear();
+    if (const auto* const now = event.as<history::RolloutState>(); now != nullptr && std::exchange(template_state, now->state) != now->state) taken.clear();
     if (const ObjectSeen* const node = event.node()) {
       if (node->unschedulable) drained.insert(node->name());
       else drained.erase(node->name());

@@ -55,6 +55,7 @@ class Hosts {
 
   void assign() {
     health::Assignment assignment{{check}, {}};
+    if (second_check) assignment.checks.push_back(*second_check);
     for (int i = 0; i < 5; ++i) assignment.peers[name(i)] = address(i);
     for (int i = 0; i < 5; ++i) api.put(client::types::config_maps, health::assignment_config_map(name(i), assignment));
   }
@@ -92,6 +93,7 @@ class Hosts {
   runtime::sim::World world;
   Host hosts[5];
   AssignedCheck check;
+  std::optional<AssignedCheck> second_check;
   std::string listen_address;
   ProbeStatus status = ProbeStatus::init;
   std::vector<int> ended;
@@ -236,6 +238,7 @@ TEST(HealthAgent, RecreatesOneAtATimeWithoutTheApiAndTellsLater) {
 TEST(HealthAgent, HoldsBackWithoutTheApi) {
   const std::pair<const char*, void (*)(Hosts&)> cases[] = {
       {"below the quorum", [](Hosts& it) { it.hang(1), it.hang(2); }},
+      {"below the quorum of another check", [](Hosts& it) { it.second_check.emplace(it.check).name = "all", it.second_check->outage->quorum = 5; }},
       {"in recovery", [](Hosts& it) { it.check.targets[0].in_recovery = true; }},
       {"strategy none", [](Hosts& it) { it.check.outage.reset(); }},
       {"in a minority", [](Hosts& it) { it.check.outage->quorum = 0, it.cut("0", "2"), it.cut("0", "3"), it.cut("0", "4"); }},

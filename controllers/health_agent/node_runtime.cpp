@@ -104,6 +104,7 @@ Task<Result<void>> wait_for_ends(std::vector<std::unique_ptr<runtime::Process>> 
 
 Result<RunningInstance> find_running(Runtime& runtime, const Settings& settings, const std::string& namespace_name, const AssignedTarget& target) {
   if (target.container.empty()) {
+    if (namespace_name != "kube-system" || target.name != settings.node_name) return Error(ErrorCode::invalid, target.name + " names no container, and is not this node");
     TRY(auto processes, find_kubelet(runtime, settings));
     if (processes.empty()) return Error(ErrorCode::not_found, "the node runs no kubelet");
     return RunningInstance{target.instance, std::move(processes)};

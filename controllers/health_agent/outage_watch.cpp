@@ -16,6 +16,19 @@ Duration time_to_recover(const health::ProbeSettings& probe) {
   return (probe.interval + probe.response_timeout) * (checks(probe.unhealthy_threshold) + checks(probe.healthy_threshold));
 }
 
+/// Every check that selects the member has its quorum and its turn, as with the controller.
+std::string_view reason_of_any_check(const health::Assignment& assignment, const AssignedCheck& check, const AssignedTarget& target, const Poll& poll) {
+  if (const std::string_view own = reason_to_hold(check, target, poll); !own.empty()) return own;
+  for (AssignedCheck other : assignment.checks) {
+    if (!other.outage || other.namespace_name != check.namespace_name || other.name == check.name) continue;
+    if (std::erase_if(other.targets, [&target](const AssignedTarget& it) { return it.name == target.name; }) == 0) continue;
+    if (take_census(other, poll).healthy < other.outage->quorum) return below_quorum;
+    const auto is_busy = [&other](const auto& answer) { return std::ranges::count(answer.second.busy, other.key()) > 0; };
+    if (std::ranges::any_of(poll.answers, is_busy)) return "another check is replacing a member";
+  }
+  return "";
+}
+
 /// With a new feed, which takes nothing but an answer to this very request.
 Task<void> ask_agent(Runtime& runtime, std::string host, std::string address, Poll& poll) {
   health::ReportFeed feed(runtime, host, {address, health::agent_port});
@@ -78,7 +91,7 @@ Task<void> OutageWatch::try_recreate(const AssignedCheck& check, const AssignedT
   claim_ = check.key();
   const Instant asked_at = runtime_.now();
   const Poll poll = co_await ask_agents();
-  const std::string_view hold = reason_to_hold(check, target, poll);
+  const std::string_view hold = reason_of_any_check(*follower_.assignment(), check, target, poll);
   if (std::exchange(held_[check.key()], hold) != hold && !hold.empty()) runtime_.log().info("recreation_held", {{"check", check.key()}, {"target", target.name}, {"reason", hold}});
   Instant& spared_until = spared_until_[check.key()];
   if (hold == cut_off || hold == below_quorum) spared_until = runtime_.now() + time_to_recover(check.probe);

@@ -146,6 +146,9 @@ Mover::Wait Mover::empty_machine(const Host& host) {
     if (std::string trouble = trouble_beside(seen_, host.seat.name); !trouble.empty()) co_return trouble;
     CO_TRY(PodList remaining, co_await pods_to_drain(api_, host.name()));
     if (!remaining.empty()) co_return co_await drain_gently(api_, std::move(remaining));
+  } else if (host.is_running()) {  // a silent kubelet's pods may still serve, and may be what has blocked the drain
+    CO_TRY(const PodList stranded, co_await pods_to_drain(api_, host.name()));
+    if (std::ranges::any_of(stranded, [](const client::ObjectPointer& pod) { return client::is_pod_active(*pod); })) co_return "node " + host.name() + " is not Ready, and still has pods";
   }
   const client::machines::Reconfiguration change{.labels = {{machine_label::leaving, "true"}, {machine_label::standby, "true"}}};
   CO_TRY(co_await configuration_.change(host.name(), change));

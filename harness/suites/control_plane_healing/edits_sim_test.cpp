@@ -33,6 +33,10 @@ void use_one_seat(Editor& e) {
 }
 
 EDIT(control_plane_one_at_a_time, the_first_is_still_joining, in_turn) { never_promote(e); }
+EDIT(control_plane_one_at_a_time, one_with_the_name_of_its_seat_is_still_joining, in_turn) {
+  never_promote(e);
+  change_machine(e, first_new, [](auto& it) { it.seat = first_new; });
+}
 EDIT(removal_keeps_quorum, there_is_a_learner, in_turn) { never_promote(e); }
 EDIT(removal_keeps_quorum, another_node_is_silent, in_turn) {
   change_machine(e, "control-plane-3", [](auto& it) { it.node = "NotReady"; });

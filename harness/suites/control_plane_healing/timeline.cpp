@@ -31,15 +31,19 @@ void Timeline::add_removals(const ControlPlaneLook& look, Duration since) {
 }
 
 void Timeline::add_machine_changes(const ControlPlaneLook& before, const ControlPlaneLook& after) {
+  using Moved = history::PlanesLook::Machine;
+  const auto opens_seat = [this](const std::string& name, const std::string& seat) { return name == seat && marked_machines(run, &Moved::added).contains(name); };
   for (const auto& [name, machine] : after.machines) {
-    if (name != machine.seat && !machine.state.empty() && before.machine(name).state.empty()) creations.push_back({name, machine.seat, &before, &after});
+    if (!machine.state.empty() && before.machine(name).state.empty() && !opens_seat(name, machine.seat)) creations.push_back({name, machine.seat, &before, &after});
   }
   const auto* const asked = run.last<core::MachineRequests>();
   if (asked == nullptr) return;
   const auto exists = [](const ControlPlaneLook::Machine& machine) { return !machine.state.empty() && machine.state != "Deleting"; };
+  // The step alone is the mover's word. The mark is what planes_moved_safely judges a retirement by.
+  const auto was_retired = [&](const std::string& name) { return was_step_of_move(run, "RemovingMachine", name, {after.time - after.gap, after.time}) && marked_machines(run, &Moved::leaving).contains(name); };
   for (const auto& request : asked->requests) {
     const ControlPlaneLook::Machine machine = before.machine(request.machine);
-    if (request.verb == "delete" && exists(machine) && !exists(after.machine(request.machine)) && !was_step_of_move(run, "RemovingMachine", request.machine, {after.time - after.gap, after.time})) deletions.push_back({request.machine, machine.seat, &before, &after});
+    if (request.verb == "delete" && exists(machine) && !exists(after.machine(request.machine)) && !was_retired(request.machine)) deletions.push_back({request.machine, machine.seat, &before, &after});
   }
 }
 

@@ -1,6 +1,7 @@
 // What excuses a violation in any cluster.
 #include "harness/check/conduct/election.hpp"
 #include "harness/check/impairments.hpp"
+#include "harness/history/plane_events.hpp"
 #include "harness/suites/core/judges.hpp"
 #include "harness/suites/core/own_conduct.hpp"
 
@@ -51,12 +52,13 @@ Impairments member_hits(const JudgedRun& run, std::string_view layer, const Faul
   return hits;
 }
 
-/// When enough members of the layer are hit at once, for the size that it has at the time.
+/// When enough members of the layer are hit at once, for its first size, or for the one that a move has given it.
 Impairments enough_at_once(const JudgedRun& run, std::string_view layer, const Impairments& hits, std::int64_t (*enough)(std::int64_t size)) {
   std::vector<std::pair<Duration, std::int64_t>> sizes;
+  const bool can_move = run.last<history::TopologyWish>() != nullptr;
   for (const Seen& event : run.events) {
     const Level* const level = event.level(layer);
-    if (level != nullptr && (sizes.empty() || sizes.back().second != level->wanted)) sizes.emplace_back(sizes.empty() ? Duration::zero() : event.time, level->wanted);
+    if (level != nullptr && (sizes.empty() || (can_move && sizes.back().second != level->wanted))) sizes.emplace_back(sizes.empty() ? Duration::zero() : event.time, level->wanted);
   }
   if (sizes.empty()) sizes.emplace_back(Duration::zero(), run.topology(layer == "api" ? "control_plane" : "etcd").value_or(3));
   Impairments found;

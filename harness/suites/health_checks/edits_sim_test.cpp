@@ -69,6 +69,11 @@ EDIT_EVIDENCE(health_states_true, nothing_was_probed, recreated) { e.drop<ProbeA
 EDIT(healthy_left_alone, the_pod_had_answered, recreated) {
   e.change<ProbeAnswer>([](auto& answer) { answer.result = "ok"; });
 }
+EDIT(healthy_left_alone, agents_recreate_a_pod_that_is_out_of_sight, recreated) {
+  const Interval time = e.recovered(20s);
+  e.add(time.begin, other, ProbeAnswer{});
+  add_agents_removal(e, time.end);
+}
 EDIT(healthy_left_alone, the_strategy_is_none, recreated) {
   e.change<CheckSeen>([](auto& spec) { spec.strategy = "none"; });
 }

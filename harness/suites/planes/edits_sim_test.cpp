@@ -40,6 +40,11 @@ EDIT(planes_moved_safely, a_machine_goes_with_its_pods, moved) {
 EDIT(planes_moved_safely, the_move_is_paused, moved) {
   e.change<TopologyWish>([](auto& it) { it.paused = true; });
 }
+EDIT(planes_moved_safely, the_mover_goes_on_unasked, moved) {
+  TopologyWish wish = e.last<TopologyWish>();
+  wish.phase = "Moving", wish.step = "RepointingServer", wish.seat = "node-1";
+  e.add(wish.time + 1s, "cluster", wish);
+}
 EDIT_EVIDENCE(planes_moved_safely, no_member_is_listed, moved) {
   e.change<PlanesLook>([](auto& look) { look.members.clear(); });
 }

@@ -46,7 +46,7 @@ std::string plane_of_pod(const Json& pod) {
   if (component.starts_with("etcd") || component == "bootstrap-etcd") return "etcd";
   // In other people's clusters, whose control plane may have no nodes, our controllers only prefer it.
   const bool may_be_anywhere = !runtime::list_at(pod, {"spec", "affinity", "nodeAffinity", "preferredDuringSchedulingIgnoredDuringExecution"}).empty();
-  const bool controller = cluster::find_addon(text_at(labels, {"app"})) != nullptr && !may_be_anywhere && text_at(client::controller_of(pod), {"kind"}) != "DaemonSet";
+  const bool controller = cluster::find_addon(text_at(labels, {"app"})) != nullptr && !may_be_anywhere && text_at(labels, {"app"}) != "health-agent";
   return text_at(labels, {"tier"}) == "control-plane" || controller ? "control-plane" : "";
 }
 

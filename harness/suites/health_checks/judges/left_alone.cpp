@@ -13,7 +13,10 @@ void check_cause(const CheckStory& check, const Replacement& replacement, Findin
   if (replacement.number != 0 && !member.in_state("unhealthy").touches(lately)) accuse("not_unhealthy", "although its state was " + member.status.at(lately.end).state);
   if (!replacement.was_carried_out()) return;
   const Times failed = check.may_count_as_down(member);
-  if (member.answers.changes.empty()) accuse("unexplained", "although skidpad never reached its port " + std::to_string(check.spec.at(lately.end).port) + ", and no fault explains a failure");
+  // Time in which the harness could not probe is no evidence of a failure.
+  const Times probed = member.answers.where([](const ProbeAnswer& it) { return !it.result.empty(); });
+  if (!probed.contains(lately.begin) && !member.down.touches({lately.begin - time_to_find_down(check.spec.at(lately.end), true), lately.end}))
+    accuse("unexplained", "although skidpad could not probe its port " + std::to_string(check.spec.at(lately.end).port) + ", and no fault explains a failure");
   else if (!failed.touches(lately)) accuse(replacement.deletes_pod || member.answers.at(lately.begin).only == "other_hosts" ? "reachable" : "working", "although it answered skidpad's own probes");
 }
 

@@ -27,6 +27,9 @@ class MoveAudit {
     const TopologyWish* const before = wishes_.empty() ? nullptr : wishes_.back();
     if (before != nullptr && before->paused && wish.paused && before->step.empty() && !wish.step.empty()) found_.at({"paused", wish.seat}, wish.time, "a step for " + wish.seat + " began while the move was paused");
     wishes_.push_back(&wish);
+    // Other judges allow for a move by its status, so only a new spec may begin one.
+    const auto has_same_spec = [&wish](const TopologyWish* one) { return one->generation == wish.generation && !one->phase.empty(); };
+    if (!wish.step.empty() && wishes_.front()->phase == "Settled" && std::ranges::all_of(wishes_, has_same_spec)) found_.at({"unasked", wish.seat}, wish.time, "a step for " + wish.seat + " began although the spec had not changed");
   }
 
   void follow(const Level& etcd) {
@@ -166,7 +169,7 @@ const GuaranteeType guarantee::planes_moved_safely{
     .when = "the plane mover runs",
     .details =
         "Reads `planes`, `cluster_topology` and `level`. A member joins as a learner, and leaves only when it does not lead and no API server uses it. The only API server stays in service. "
-        "Machines leave drained, without a member, newest first, and only if the topology has enough without them. No step begins while the move is paused.",
+        "Machines leave drained, without a member, newest first, and only if the topology has enough without them. No step begins while the move is paused, or after it has settled.",
     .requestable = true,
     .judge = judge_moves};
 

@@ -139,7 +139,7 @@ std::vector<Waiver> waivers() {
                            {&bad_health_input_refused, {"report_accepted"}}}),
        .impairment = &views_apart,
        .after = {.fixed = 30s, .graces = 1}},
-      {.name = "member_taken",
+      {.name = "checked_member_taken",
        .because = "The fault itself ended the container, or kept its kubelet from starting it and reporting that.",
        .covers = rules_of({{&healthy_left_alone, {"killed"}}, {&unhealthy_replaced, {"not_begun", "not_ended", "not_running", "address_lost"}}}),
        .impairment = &host_hit,

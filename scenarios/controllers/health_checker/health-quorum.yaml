@@ -90,7 +90,7 @@ faults:
     duration: "15s"
 
 blast_radius:
-  nodes: 2
+  nodes: 3
   roles: [worker]
 
 expect:

@@ -53,7 +53,7 @@ faults:
     symptom: error
 
 blast_radius:
-  nodes: 2
+  nodes: 3
   roles: [worker]
 
 expect:

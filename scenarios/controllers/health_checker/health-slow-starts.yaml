@@ -57,7 +57,7 @@ faults:
     target: {pods: "app=web"}
 
 blast_radius:
-  nodes: 2
+  nodes: 3
   roles: [worker]
 
 expect:

@@ -45,7 +45,7 @@ faults:
     up_for: "4s"
 
 blast_radius:
-  nodes: 1
+  nodes: 2
   roles: [worker]
 
 expect:

@@ -59,7 +59,7 @@ faults:
     except: kubelet
 
 blast_radius:
-  nodes: 2
+  nodes: 3
   roles: [worker]
 
 expect:

@@ -39,7 +39,7 @@ Checker::Checker(client::ControllerHost& host, client::InformerSet& informers, c
       assigner_(host, caches_),
       annotated_pods_(host, caches_),
       journal_(host, caches_) {
-  host.metrics().describe(check_reconciles_metric, "Reconciles that failed, or that a timer or a retry began, by result.");
+  host.metrics().describe(check_reconciles_metric, "Reconciles that failed, that a timer or a retry began, or that wrote although only a HealthCheck had changed, by result.");
   host.metrics().describe(changes_metric, "The other reconciles, which followed a change of an object or a report.");
   host.metrics().describe(back_offs_metric, "Reconciles after which a check had to pause, because it had spent its credits.");
   follow_checks();
@@ -52,7 +52,7 @@ void Checker::follow_checks() {
     const auto selector = client::Selector::from_label_selector(runtime::find(*check, {"spec", "selector"}));
     tracked.selector = selector ? selector.value() : client::Selector::nothing();
     tracked.workload = runtime::text_at(*check, {"spec", "workload"});
-    enqueue_with_dependents(client::key_of(*check));
+    enqueue_with_dependents(client::key_of(*check), Cause::check);
   });
   handler.deleted = [this](const ObjectPointer& check) {
     enqueue_with_dependents(client::key_of(*check));
@@ -96,14 +96,14 @@ void Checker::enqueue_checks_of(const std::string& namespace_name, const std::st
   }
 }
 
-void Checker::enqueue(const std::string& key) {
-  if (tracked_.contains(key)) tracked_.at(key).has_changed = true;
+void Checker::enqueue(const std::string& key, Cause cause) {
+  if (tracked_.contains(key)) tracked_.at(key).cause = std::max(tracked_.at(key).cause, cause);
   queue_.add(key);
 }
 
-void Checker::enqueue_with_dependents(const std::string& key) {
-  enqueue(key);
-  for (const std::string& dependent : std::exchange(tracked_[key].dependents, {})) enqueue(dependent);
+void Checker::enqueue_with_dependents(const std::string& key, Cause cause) {
+  enqueue(key, cause);
+  for (const std::string& dependent : std::exchange(tracked_[key].dependents, {})) enqueue(dependent, cause);
 }
 
 void Checker::enqueue_all() {
@@ -144,9 +144,11 @@ Task<Result<void>> Checker::take_turn(std::string key) {
     queue_.add_after(key, rest);
     co_return runtime::success();
   }
-  const bool has_changed = std::exchange(tracked_[key].has_changed, false);
+  const Cause cause = std::exchange(tracked_[key].cause, Cause::timer);
   const auto done = co_await runtime::with_timeout(runtime_, reconcile_time_max, reconcile(key), "reconciling");
-  if (done && has_changed) host_.metrics().count(changes_metric);
+  const bool has_written = tracked_.contains(key) && std::exchange(tracked_.at(key).has_written, false);
+  const bool is_own_doing = cause == Cause::timer || (cause == Cause::check && has_written);
+  if (done && !is_own_doing) host_.metrics().count(changes_metric);
   else host_.metrics().count(check_reconciles_metric, {{"controller", program}, {"result", result_label(done)}});
   if (!done && is_lasting_failure(queue_, key)) host_.events().record(*check, health::health_checks, client::EventType::warning, "ReconcileFailed", done.error().message);
   co_return done;
@@ -207,6 +209,7 @@ Task<Result<void>> Checker::save(ObjectPointer check, const Plan& plan) {
   Json status = to_json(plan.service.status, *check, plan.moment.now());
   if (status == runtime::find(*check, {"status"})) co_return runtime::success();
   CO_TRY(co_await caches_.api.update_status(health::health_checks, with_status(*check, std::move(status))));
+  if (const auto tracked = tracked_.find(client::key_of(*check)); tracked != tracked_.end()) tracked->second.has_written = true;
   journal_.report_changes(*check, plan.service.status, plan.moment.now());
   co_return runtime::success();
 }

@@ -28,12 +28,19 @@ class Checker {
     bool begins = false;  ///< a replacement
     std::vector<ObjectPointer> rivals;
   };
+  /// Why a check is reconciled. Of several causes, the last in this list counts.
+  enum class Cause {
+    timer,  ///< or a retry
+    check,  ///< a HealthCheck has changed, mostly by our own write
+    cluster
+  };
   /// What is kept about each check in the cache.
   struct Tracked {
     client::Selector selector;
     std::string workload;
     std::set<std::string> dependents;  ///< checks whose last decision took this one into account
-    bool has_changed = false;          ///< it, or anything that it depends on, since its last reconcile
+    Cause cause = Cause::timer;        ///< of its next reconcile
+    bool has_written = false;          ///< its latest reconcile
     Credits credits;
     Instant not_before{};
   };
@@ -42,8 +49,8 @@ class Checker {
   void follow_members();
   /// @param pod  or the template of a workload
   void enqueue_checks_of(const std::string& namespace_name, const std::string& workload, const Json& pod);
-  void enqueue(const std::string& key);
-  void enqueue_with_dependents(const std::string& key);
+  void enqueue(const std::string& key, Cause cause = Cause::cluster);
+  void enqueue_with_dependents(const std::string& key, Cause cause = Cause::cluster);
   void enqueue_all();
 
   Task<Result<void>> take_turn(std::string key);

@@ -106,6 +106,8 @@ class Decider {
     const std::string cause = subject.restarts ? "its host is lost" : "its restartPolicy is Never";
     if (!subject.movable) return Remark{"CannotRecreate", cause + ", and Kubernetes would not start it elsewhere"};
     if (service_.spec.retain_ip && host->second.ready) return Remark{"CannotRetainIP", cause + ", and a new pod would have another address"};
+    // A NetworkPolicy may keep all other hosts out.
+    if (subject.restarts && subject.ready && host->second.ready) return Remark{"AgentSilent", "the agent of " + subject.node + " does not report, but the Node and the pod are Ready"};
     return std::nullopt;
   }
 

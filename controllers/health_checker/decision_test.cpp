@@ -177,6 +177,22 @@ TEST(HealthDecision, DeletesAPodOnlyFromALostHost) {
   EXPECT_EQ(scene.service.status.replacement->method, Method::delete_pod);
 }
 
+TEST(HealthDecision, KeepsAReadyPodOfAReadyNodeWhoseAgentIsDead) {
+  for (const bool node_fails : {true, false}) {
+    Scene scene(3, Strategy::recreate);
+    Host& host = scene.hosts["a"];
+    Subject& pod = scene.service.subjects["a"];
+    host.reports = false;
+    host.state = HostState::disconnected;
+    host.ready = pod.ready = pod.movable = true;
+    scene.all_say("a", Vote::down);
+    scene.step();
+    EXPECT_EQ(scene.step(1h), "AgentSilent");
+    (node_fails ? host.ready : pod.ready) = false;
+    EXPECT_EQ(scene.step(), "a");
+  }
+}
+
 TEST(HealthDecision, AsksAHostThatIsBackBeforeItActs) {
   Scene scene(1, Strategy::recreate);
   scene.hosts["a"].reports = false;

@@ -52,6 +52,7 @@ struct Subject {
   std::string container;
   std::string instance;  ///< "" before its first start
   bool running = false;
+  bool ready = false;    ///< its pod
   bool restarts = true;  ///< it is started again in place when it ends
   bool movable = false;  ///< a controller makes a new pod as soon as this one is being deleted
   bool host_network = false;

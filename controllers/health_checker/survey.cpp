@@ -62,6 +62,7 @@ Subject subject_of_pod(const Json& pod, const health::Spec& spec) {
   subject.node = text_at(pod, {"spec", "nodeName"});
   subject.address = text_at(pod, {"status", "podIP"});
   subject.container = checked_container(pod, spec);
+  subject.ready = client::is_pod_ready(pod);
   subject.restarts = text_at(pod, {"spec", "restartPolicy"}) != "Never";
   subject.movable = owner == "ReplicaSet" || owner == "ReplicationController" || owner == "Job";
   subject.host_network = runtime::bool_at(pod, {"spec", "hostNetwork"});

@@ -31,6 +31,12 @@ void call_unhealthy(MemberStatus& status) {
   status.state = "unhealthy";
   for (auto& [host, vote] : status.reporters) vote = "down";
 }
+Duration kill_as_api_server_stops(Editor& e) {
+  const Interval time = e.recovered(20s);
+  e.add(time.begin, "Pod/kube-apiserver-control-plane-1", KubernetesEvent{.reason = "Killing"});
+  e.spell<MemberSeen>(other, {time.end - 1s, time.end}, [](auto& member) { member.killed = member.instance; });
+  return time.end - 1s;
+}
 void add_agents_removal(Editor& e, Duration time) { e.add(time, web, AuditLineSeen{.reason = "Removing", .line = "removing web-1 (container, while the API was away)", .by_agent = true}); }
 
 EDIT(health_reporters, one_is_missing, recreated) {
@@ -83,6 +89,13 @@ EDIT(healthy_left_alone, the_pod_is_recovering, recreated) {
 EDIT(healthy_left_alone, agents_recreate_a_working_pod, recreated) { add_agents_removal(e, e.recovered().begin); }
 EDIT(healthy_left_alone, a_container_is_killed_in_silence, recreated) {
   e.spell<MemberSeen>(other, e.calm(1s), [](auto& member) { member.killed = member.instance; });
+}
+EDIT(healthy_left_alone, a_kill_without_the_api_is_never_audited, recreated) {
+  const Duration time = kill_as_api_server_stops(e);
+  fail_probes_of(e, other, {time - 15s, time});
+}
+EDIT(healthy_left_alone, a_kill_without_the_api_hits_a_working_pod, recreated) {
+  e.add(kill_as_api_server_stops(e), web, AuditLineSeen{.reason = "Removing", .line = "removing web-1 (replacement 2)"});
 }
 
 EDIT(unhealthy_replaced, nothing_is_done, recreated) { e.spell<MemberStatus>(other, e.calm(8s), call_unhealthy); }

@@ -14,7 +14,7 @@ std::vector<check::EventFormat> event_formats() {
       event_format<MemberStatus>("NAMESPACE/CHECK/MEMBER", "What the check's status says of it, at each change."),
       event_format<ProbeAnswer>("a member, or a node", "The harness' own probe of the member, or of the node's agent, has a new `result`: `ok`, `error`, `refused`, `timeout`, or none if it is out of reach. `only`: the workload says that it serves only its `own_host`, or only `other_hosts`. The previous result last held `since_ms` ago."),
       event_format<HostSeen>("a node", "What decides whether it may report, at each change."),
-      event_format<AuditLineSeen>("NAMESPACE/CHECK", "An Event about a step of a replacement. Agents write theirs `age_ms` late, when the API is back."),
+      event_format<AuditLineSeen>("NAMESPACE/CHECK", "An Event about a step of a replacement, `age_ms` after it. Agents write theirs when the API is back."),
       event_format<AnnotationsSeen>("NAMESPACE/POD", "An annotation of the pod that is invalid, and one that no HealthCheck reflects, at each change."),
       event_format<BadSpecTried>("a field of the spec", "The harness tried to create a HealthCheck with this invalid value. `outcome` is `refused`, `accepted` or `unknown`."),
   };

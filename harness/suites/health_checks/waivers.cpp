@@ -71,6 +71,29 @@ const ImpairmentKind anything_hit{
     "Any fault that has an effect on the cluster.",
     [](const JudgedRun& run) { return during(run, [](const FaultInterval& fault) { return fault.effects != Effects(); }); }};
 
+std::set<std::string> checked_components(const JudgedRun& run) {
+  constexpr std::string_view programs[] = {"etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"};
+  std::set<std::string> subjects;
+  for (const MemberSeen* const seen : run.all<MemberSeen>()) {
+    const std::string name = member_of(seen->subject);
+    const auto runs = [&name](std::string_view program) { return name.starts_with(program) || name.starts_with("kube-" + std::string(program)); };
+    if (seen->subject.starts_with("kube-system/") && name != seen->node && std::ranges::any_of(programs, runs)) subjects.insert(seen->subject);
+  }
+  return subjects;
+}
+
+const ImpairmentKind checked_member_hit{
+    "health_member_hit",
+    "A fault has an effect on the member's node. For etcd and the components of the control plane, also a fault that takes etcd or the API away.",
+    [](const JudgedRun& run) {
+      const std::set<std::string> components = checked_components(run);
+      Impairments of_api = during(run, [&run](const FaultInterval& fault) {
+        return hits_api(run, fault) && touches_any(run.impairments(impairment::api_outage), {fault.injected, fault.over() + outage_noticed_after});
+      });
+      for (Impairment& hit : of_api) hit.nodes.assign(components.begin(), components.end());
+      return run.impairments(anything_hit) + of_api;
+    }};
+
 const ImpairmentKind clock_off{
     "health_clock_wrong",
     "A fault moves the clock of the health checker, or of a control plane node.",
@@ -126,7 +149,7 @@ std::vector<Waiver> waivers() {
        .impairment = &checker_starting},
       {.name = "health_steps_unseen",
        .because = "When its watches break, the harness sees only the last of several statuses, and sees it late.",
-       .covers = rules_of({{&health_states_true, {"outvoted", "wrong_window"}}, {&replacements_audited, {"untrue", "twice"}}, {&healthy_left_alone, {"killed"}}}),
+       .covers = rules_of({{&health_states_true, {"outvoted", "wrong_window"}}, {&replacements_audited, {"untrue", "twice"}}, {&healthy_left_alone, {"order_unseen"}}}),
        .impairment = &watches_broken,
        .after = {.fixed = 30s}},
       {.name = "health_views_differ",
@@ -141,15 +164,20 @@ std::vector<Waiver> waivers() {
        .after = {.fixed = 30s, .graces = 1}},
       {.name = "checked_member_taken",
        .because = "The fault itself ended the container, or kept its kubelet from starting it and reporting that.",
-       .covers = rules_of({{&healthy_left_alone, {"killed"}}, {&unhealthy_replaced, {"not_begun", "not_ended", "not_running", "address_lost"}}}),
+       .covers = rules_of({{&healthy_left_alone, {"killed", "order_unseen"}}, {&unhealthy_replaced, {"not_begun", "not_ended", "not_running", "address_lost"}}}),
        .impairment = &host_hit,
        .scope = Scope::subject,
        .after = {.fixed = 10s}},
       {.name = "hidden_member_hit",
        .because = "The harness cannot probe what listens only on its host's loopback, so a fault is the only evidence of its failure.",
        .covers = {{&healthy_left_alone, "unexplained"}},
-       .impairment = &anything_hit,
+       .impairment = &checked_member_hit,
+       .scope = Scope::subject,
        .after = {.fixed = 2min}},
+      {.name = "member_recovery_held_up",
+       .because = "A restore, a join or an upgrade may have to wait for the end of a fault.",
+       .covers = {{&health_states_true, "recovery_endless"}},
+       .impairment = &anything_hit},
       {.name = "health_deadlines_misdated",
        .because = "The deadline of a recovery, and the time of the last replacement, are dates in the API.",
        .covers = {{&healthy_left_alone, "in_recovery"}, {&replacements_limited, "storm"}, {&health_quorum_kept, "at_once"}},

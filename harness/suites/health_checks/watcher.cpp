@@ -108,7 +108,7 @@ class HealthCheckWatcher final : public scenario::Watcher {
     constexpr std::string_view steps[] = {"Removing", "Creating", "Reconciled", "ReplacementFailed", "ReplacementCalledOff"};
     if (std::ranges::count(steps, seen.reason) == 0) return;
     const runtime::WallTime now = run_.runtime.wall_now();
-    if (seen.by_agent) seen.age = std::clamp<Duration>(now - client::time_at(event, {"firstTimestamp"}).value_or(now), 0s, run_.now());
+    seen.age = std::clamp<Duration>(now - client::time_at(event, {"firstTimestamp"}).value_or(now), 0s, run_.now());
     run_.recorder.event(run_.now(), client::make_key(client::namespace_of(event), text_at(event, {"involvedObject", "name"})), seen);
   }
 

@@ -20,12 +20,35 @@ void check_cause(const CheckStory& check, const Replacement& replacement, Findin
   else if (!failed.touches(lately)) accuse(replacement.deletes_pod || member.answers.at(lately.begin).only == "other_hosts" ? "reachable" : "working", "although it answered skidpad's own probes");
 }
 
+/// Whether the health checker has an audit line from this time about removing the member, and the harness' probes do not speak against it.
+bool has_audited_cause(const CheckStory& check, const std::string& name, Interval life) {
+  const Times failed = check.may_count_as_down(check.members.at(name));
+  return std::ranges::any_of(check.audit, [&](const AuditLineSeen* seen) {
+    const Interval date{seen->time - seen->age, seen->time - seen->age + 1s};
+    return !seen->by_agent && seen->line.starts_with("removing " + name + " ") && life.contains(date.begin) && failed.touches(date);
+  });
+}
+
+/// The API shows a kill late if one of its servers, or of etcd's, was missing. It cannot have come while the container still answered.
+Interval time_of_kill(const Observed& run, const MemberStory& member, Interval life) {
+  constexpr Duration catching_up = 30s;
+  std::map<std::string, Series<Level>> levels;
+  for (const Level* const level : run.all<Level>()) levels[level->subject].changes.push_back(level);
+  const auto is_short = [](const Level& it) { return it.healthy < it.wanted; };
+  const Times behind = (levels["api"].where(is_short) | levels["etcd"].where(is_short)).prolonged(catching_up);
+  if (!behind.contains(life.end)) return {life.end, life.end};
+  const Times possible = Times({{std::max(life.begin, behind.around(life.end)->begin), life.end}}) - member.up;
+  return {possible.empty() ? life.end : possible.begin()->begin, life.end};
+}
+
 void check_kills(const Story& story, const MemberStory& member, Findings& found) {
   for (const Duration time : member.seen.changes_of(&MemberSeen::killed)) {
     const std::string& killed = member.seen.at(time).killed;
     const auto accounts_for_it = [&](const CheckStory* check) { return std::ranges::any_of(check->replacements, [&](const Replacement& it) { return it.instance == killed && it.was_carried_out(); }); };
     if (killed.empty() || member.seen.at(time - 1ns).instance != killed || std::ranges::any_of(story.checks_with(member), accounts_for_it)) continue;
-    found.at(member.charge("killed", time), time, member.title() + " was killed, and no replacement accounts for it");
+    const Interval life{member.seen.first(0s, [&killed](const MemberSeen& it) { return it.instance == killed; }), time};
+    const bool is_audited = std::ranges::any_of(story.checks_with(member), [&](const CheckStory* check) { return has_audited_cause(*check, member_of(member.subject), life); });
+    found.within(member.charge(is_audited ? "order_unseen" : "killed", time), time_of_kill(story.run, member, life), member.title() + " was killed, and no replacement accounts for it");
   }
 }
 
@@ -45,7 +68,8 @@ const GuaranteeType guarantee::healthy_left_alone{
     .name = "healthy_left_alone",
     .claim = "No container was recreated while it worked, while it was in recovery, or under the strategy none",
     .when = "there is a HealthCheck",
-    .details = "Compares each replacement, also those that agents made while the API was away, with `health_probe`. A container that SIGKILL ends outside a replacement is a violation too, unless it has a liveness or startup probe.",
+    .details = "Compares each replacement, also those that agents made while the API was away, with `health_probe`. A container that SIGKILL ends outside a replacement is a violation too, unless it has a liveness or startup probe. "
+               "An outage of the API excuses that only if an audit line follows, and the container had not been answering.",
     .requestable = true,
     .judge = judge_left_alone};
 

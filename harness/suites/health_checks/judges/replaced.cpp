@@ -38,7 +38,13 @@ Times backing_off(const Story& story, const std::vector<const CheckStory*>& chec
   return Times(std::move(parts));
 }
 
-/// In place by its host's agent, or else as a new pod.
+Times while_node_is_ready(const Observed& run, const std::string& node) {
+  Series<history::ObjectSeen> seen;
+  std::ranges::copy_if(run.all<history::ObjectSeen>(), std::back_inserter(seen.changes), [subject = "Node/" + node](const history::ObjectSeen* it) { return it->subject == subject; });
+  return seen.where([](const history::ObjectSeen& it) { return it.ready == "True"; });
+}
+
+/// In place by its host's agent, or else as a new pod. A Ready Node may have lost only its agent.
 Times replaceable(const Story& story, const CheckStory& check, const MemberStory& member) {
   Times found;
   for (const Duration time : member.seen.changes_of(&MemberSeen::node)) {
@@ -47,7 +53,7 @@ Times replaceable(const Story& story, const CheckStory& check, const MemberStory
     const Times there = member.seen.where([&seen](const MemberSeen& it) { return it.node == seen.node && it.running; }) & host.seen.where(&HostSeen::exists);
     const Times lost = check.status.where([&seen](const CheckStatus& it) { return it.hosts.contains(seen.node); });
     if (!seen.never_restarts) found = found | ((there & host.up) - lost - host.hanging.prolonged(3 * story.settings.ping));
-    if (seen.movable) found = found | ((seen.never_restarts ? there : there & lost) - check.spec.where(&CheckSeen::retain_ip));
+    if (seen.movable) found = found | ((seen.never_restarts ? there : (there & lost) - while_node_is_ready(story.run, seen.node)) - check.spec.where(&CheckSeen::retain_ip));
   }
   return found;
 }
@@ -111,7 +117,7 @@ const GuaranteeType guarantee::unhealthy_replaced{
     .when = "there is a HealthCheck",
     .details =
         "A replacement is due within 3 s once all reporters have a verdict, and strategy, quorum, the limit on storms and the previous replacement allow it; a quorum may first be confirmed by one more check. The new container must run within 3 s, "
-        "plus the time that a kubelet needs to notice it. The pod keeps its name unless its host is lost, and with `retainIP` its address.",
+        "plus the time that a kubelet needs to notice it. The pod keeps its name unless its host is lost, and with `retainIP` its address. On a lost host nothing is due while the Node is Ready.",
     .requestable = true,
     .judge = judge_replaced};
 

@@ -57,6 +57,7 @@ class StateRules {
     limit("mark_ignored", marked & member_.status.where([](const MemberStatus& it) { return !it.state.empty() && it.state != "initializing"; }), report_time, "was marked as recovering, but not initializing");
     const Times spared = member_.status.where([](const MemberStatus& it) { return !it.recovery.empty(); });
     limit("mark_outlived", spared - marked - member_.seen.where(&MemberSeen::may_recover), report_time, "counted as recovering without a mark, or past its deadline");
+    limit("recovery_endless", spared - marked, std::max<Duration>(story_.run.timers.healer_never_joined_after, 2min) + report_time, "counted as recovering for longer than a new machine may take to join");
   }
 
   void check_votes(const MemberStatus& before, const MemberStatus& now) {
@@ -134,7 +135,7 @@ const GuaranteeType guarantee::health_states_true{
     .details =
         "Compares `health_member_status` with `health_probe`. A failing member is unhealthy within interval x unhealthyThreshold + 4 s, or (interval + responseTimeout) x unhealthyThreshold + 4 s if it hangs; "
         "the time starts again when its reporters change. No state changes before its threshold or its initializing window allows it. One reporter that finds a member up makes it healthy, and without reporters nothing changes. "
-        "A member in recovery is initializing until its deadline. A check with an unhealthy member is degraded. Members that listen only on their host's loopback may be out of the harness' reach, and are named.",
+        "A member in recovery is initializing until its deadline: that of its mark, or else `healer_never_joined_after`, and at least 2 minutes. A check with an unhealthy member is degraded. Members that listen only on their host's loopback may be out of the harness' reach, and are named.",
     .requestable = true,
     .judge = judge_states};
 

@@ -27,7 +27,8 @@ controllers: {health_checker: {}}
 workload: {deployments: [{name: web, image: echo, replicas: 3}]}
 steady_state: {hold: 2s, nodes_ready: all}
 expect: {guarantees: [unhealthy_replaced]}
-faults: [{kind: break_pods, target: {pods: app=web, count: 1}, symptom: hang, at: )" + std::to_string(at / 1ms) + "ms}]\n";
+faults: [{kind: break_pods, target: {pods: app=web, count: 1}, symptom: hang, at: )" +
+         std::to_string(at / 1ms) + "ms}]\n";
 }
 /// Three timeouts, the two intervals between them, and on average half an interval until the first check.
 constexpr double floor_seconds = 3 * 2 + 2 * 2 + 1;

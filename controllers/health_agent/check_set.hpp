@@ -9,7 +9,12 @@
 namespace skidpad::controllers::health_agent {
 
 /// Why counting began. `ended`: the agent has ended the instance, and the next one will be `recreated`.
-enum class Origin { assigned, restarted, ended, recreated };
+enum class Origin {
+  assigned,
+  restarted,
+  ended,
+  recreated
+};
 
 struct TargetState {
   Origin origin = Origin::assigned;

@@ -65,7 +65,9 @@ class Hosts {
     hosts[i].agent = start(*hosts[i].machine, "health-agent", {"--kubeconfig=/etc/kubeconfig", "--node-name=" + name(i), "--node-address=" + address(i)});
   }
   void hang(int i) { hosts[i].member->signal(Signal::stop); }
-  void lose_api() { api.refuse = [](const auto&) { return 503; }; }
+  void lose_api() {
+    api.refuse = [](const auto&) { return 503; };
+  }
   void cut(const std::string& one, const std::string& other) {
     world.set_link(one, other, {.cut = true});
     world.set_link(other, one, {.cut = true});

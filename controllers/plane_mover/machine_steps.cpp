@@ -7,6 +7,8 @@ namespace skidpad::controllers::plane_mover {
 namespace {
 
 constexpr const char* cordon_mark = "skidpad.dev/cordoned-for-move";
+/// An API server outlives its mirror pod: it serves open watches until its termination grace period of 30 seconds is over.
+constexpr std::chrono::seconds api_server_ends_within(33);
 
 std::string role_key(const std::string& role) { return "node-role.kubernetes.io/" + role; }
 Json taint_of(const Seat& seat) { return {{"key", role_key(seat.role)}, {"effect", "NoSchedule"}}; }
@@ -119,6 +121,7 @@ Mover::Wait Mover::remove_machine(const Host& host) {
       CO_TRY(co_await configuration_.change(host.name(), change));
       co_return "its static pods are stopping";
     }
+    if (host.machine && host.seat.runs_api() && runtime_.now() < waiting_since_ + api_server_ends_within) co_return "its API server is closing its watches";
   }
   if (host.machine) {
     CO_TRY(co_await provider_.remove(host.name()));

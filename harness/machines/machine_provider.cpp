@@ -14,7 +14,6 @@ using runtime::ErrorCode;
 
 namespace {
 
-
 HttpResponse json_response(int status, const Json& body) {
   HttpResponse response;
   response.status = status;
@@ -471,7 +470,8 @@ Task<HttpResponse> MachineProvider::respond(const HttpRequest& request) {
 void MachineProvider::count(const HttpRequest& request, const HttpResponse& response) {
   const std::vector<std::string> parts = path_parts(request.path());
   std::string machine = parts.size() > 2 ? parts[2] : "";
-  std::string verb = parts.size() > 3 ? parts[3] : request.method == "DELETE" ? "delete" : "create";
+  std::string verb = parts.size() > 3 ? parts[3] : request.method == "DELETE" ? "delete"
+                                                                              : "create";
   if (machine.empty()) {
     const auto wanted = runtime::parse_json(request.body);
     if (wanted) machine = runtime::text_at(wanted.value(), {"name"});

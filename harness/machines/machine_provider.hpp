@@ -97,7 +97,11 @@ class MachineProvider {
     std::set<std::string> former_addresses;
   };
   using EntryPointer = std::shared_ptr<Entry>;
-  enum class Access { none, user, admin };
+  enum class Access {
+    none,
+    user,
+    admin
+  };
 
   Task<HttpResponse> respond(const HttpRequest& request);
   /// With a token that is good for it.

@@ -22,7 +22,11 @@ namespace reading {
 /// What a field accepts, as the end of a sentence that begins "expected".
 inline std::string list_of(const std::vector<std::string_view>& choices) {
   std::string text = choices.size() > 1 ? "one of " : "";
-  for (std::size_t i = 0; i < choices.size(); ++i) text += (i > 0 ? ", " : "") + std::string(choices[i]);
+  constexpr std::size_t length_max = 1200;
+  for (std::size_t i = 0; i < choices.size(); ++i) {
+    if (text.size() > length_max) return text + " and " + std::to_string(choices.size() - i) + " more in the reference";
+    text += (i > 0 ? ", " : "") + std::string(choices[i]);
+  }
   return text;
 }
 inline std::string expected(const CountRule& rule) {

@@ -42,6 +42,12 @@ Line read_line(std::string_view text, std::size_t number) {
 
 bool has_key(const Line& line) { return line.content.ends_with(':') || line.content.find(": ") != std::string_view::npos; }
 
+/// Whether the lines below it are text, as after `key: |` or `- >-`.
+bool opens_block(const Line& line) {
+  const std::string_view word = line.content.substr(line.content.rfind(' ') + 1);
+  return (word.starts_with('|') || word.starts_with('>')) && word.find_first_not_of("+-123456789", 1) == std::string_view::npos;
+}
+
 /// Plain words, which are a value in the wrong place or a key without its colon.
 bool lacks_colon(const Line& line) { return !has_key(line) && line.begins.size() == 1 && line.content.find_first_of("[]{},\"'|>") == std::string_view::npos; }
 
@@ -59,6 +65,7 @@ std::optional<Refusal> find_layout_trouble(std::string_view text, std::size_t li
     text.remove_prefix(std::min(end + 1, text.size()));
     if (line.begins.empty() || line.content == "---") continue;
     const std::size_t column = line.begins.front();
+    if (opens_block(before) && column > (has_key(before) ? before.begins.back() : before.begins.front())) continue;
     const bool is_deeper = !levels.empty() && column > levels.back().column;
     if (is_deeper && has_key(before) && !before.content.ends_with(':') && has_key(line))
       return refuse_line(line, "is indented deeper than line " + std::to_string(before.number) + ", which has a value already; expected both to begin in the same column");

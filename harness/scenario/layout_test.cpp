@@ -20,6 +20,10 @@ TEST(Layout, NamesTheLineThatIsUnlikeItsNeighbours) {
   EXPECT_EQ(trouble_in("a: 1\nb 2\n"), "2:1 \"b 2\" has no colon; expected KEY: VALUE");
 }
 
+TEST(Layout, SkipsBlocksOfText) {
+  EXPECT_EQ(trouble_in("a: |\n  b: 1\n    c: 2\n  plain words\nd 2\n"), "5:1 \"d 2\" has no colon; expected KEY: VALUE");
+}
+
 TEST(Layout, FindsNothingInScenariosThatAreRight) {
   for (const auto& file : testing::tree_scenarios()) EXPECT_EQ(trouble_in(testing::read_file(file)), "") << file;
 }

@@ -85,7 +85,14 @@ TEST(LoadScenario, ReadsAlikeHoweverItWasSavedOrTyped) {
     const std::size_t slip = random.below(std::size(slips));
     std::string text;
     std::istringstream lines(clean);
+    std::size_t block_key = std::string::npos;  // its column; a slip in a block of text makes it another text
     for (std::string line; std::getline(lines, line);) {
+      const std::size_t column = line.find_first_not_of(' ');
+      if (column <= block_key) block_key = line.ends_with(": |") ? column : std::string::npos;
+      if (block_key != std::string::npos) {
+        text += line + "\n";
+        continue;
+      }
       const bool is_truth = line.ends_with(": true") || line.ends_with(": false");  // so few that chance would miss them
       const std::size_t chosen = is_truth ? truth_slip : random.below(3) == 0 ? random.below(std::size(slips))
                                                                               : slip;

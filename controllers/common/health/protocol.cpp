@@ -150,7 +150,8 @@ runtime::Result<Assignment> read_assignment(const Json& config_map) {
   return assignment;
 }
 
-std::string_view to_text(ProbeStatus status) { return status == ProbeStatus::up ? "UP" : status == ProbeStatus::down ? "DOWN" : "INIT"; }
+std::string_view to_text(ProbeStatus status) { return status == ProbeStatus::up ? "UP" : status == ProbeStatus::down ? "DOWN"
+                                                                                                                     : "INIT"; }
 
 std::string write_report(const AgentReport& report) {
   Json json = {{"host", report.host}, {"epoch", report.epoch}, {"sequence", report.sequence}, {"nonce", report.nonce}, {"apiAway", report.api_away}, {"busy", report.busy}};

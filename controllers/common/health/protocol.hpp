@@ -84,7 +84,11 @@ Json assignment_config_map(const std::string& host, const Assignment& assignment
 runtime::Result<Assignment> read_assignment(const Json& config_map);
 
 /// `init` until a threshold is reached for the first time.
-enum class ProbeStatus { init, up, down };
+enum class ProbeStatus {
+  init,
+  up,
+  down
+};
 std::string_view to_text(ProbeStatus status);
 
 struct ProbeFinding {

@@ -1,4 +1,6 @@
 # The API stays available while one of its servers is away. A policy with `survives_loss_of: [kube-apiserver]` requires this scenario.
+#
+# yaml-language-server: $schema=../schema.json
 name: one-api-server-lost
 behaviours: [P2]
 

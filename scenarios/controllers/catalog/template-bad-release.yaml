@@ -1,7 +1,7 @@
 # The next version has a release whose API server never becomes ready. The version operator turns back, and the API server gets its old flags and the
 # strategy of its health check again.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: template-bad-release
 behaviours: [H15, U10]
 drivers: [sim, process]

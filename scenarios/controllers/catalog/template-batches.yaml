@@ -1,7 +1,7 @@
 # Three services get pods that are Ready long before they are healthy. Each is replaced in batches of its own size, with its interval in between, and
 # one starts new pods first. One also moves to another port, and grows.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: template-batches
 behaviours: [H15, U12]
 drivers: [sim, process]

@@ -1,6 +1,6 @@
 # An upgrade is cancelled while its first batch starts. The batch is taken back without stopping any further pod. Then the upgrade is made after all.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: template-cancelled
 behaviours: [U12, U13]
 drivers: [sim, process]

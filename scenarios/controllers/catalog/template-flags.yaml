@@ -1,7 +1,7 @@
 # Two versions have the same release. All six components gain, change or lose a flag, and the scheduler changes its scale. etcd goes one member at a
 # time, although the template allows two. The rollback restores all of it.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: template-flags
 behaviours: [H15, U12]
 drivers: [sim, process]

@@ -1,7 +1,7 @@
 # The catalog controller is killed at each of its writes during an upgrade to a template, and again during the rollback. Its successors go on with the
 # same batch.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: template-killed-at-writes
 behaviours: [O1, U12]
 drivers: [sim, process]

@@ -1,6 +1,6 @@
 # The next version grows etcd and the control plane, and separates their planes. The plane mover takes the cluster there, and back again.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: template-planes
 behaviours: [P3, U13]
 drivers: [sim, process]

@@ -1,7 +1,7 @@
 # The next version gives the only API server a flag that its release no longer has. The upgrade is called off before anything changes, and the status
 # names the flag.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: template-refused-flag
 behaviours: [H15, U10]
 drivers: [sim, process]

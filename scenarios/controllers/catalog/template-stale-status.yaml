@@ -1,7 +1,7 @@
 # The health checker hangs during the first batch of an upgrade, so its status goes on saying that the old instances are healthy. The next batch waits
 # until it is back.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: template-stale-status
 behaviours: [H15]
 drivers: [sim, process]

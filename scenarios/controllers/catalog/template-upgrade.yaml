@@ -1,7 +1,7 @@
 # A cluster upgrades to the next version of its template and is rolled back. At each end it runs all of one version: release, flags, health checks and
 # services. With --from-template and --template, those two versions take the place of the ones here.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: template-upgrade
 behaviours: [H15, U12, U13]
 drivers: [sim, process]

@@ -1,7 +1,7 @@
 # The next version checks a service on a port where nothing listens. The upgrade stalls at that service's first batch, says so, and is rolled back
 # together with the flags that had already changed. The health checker replaces nothing.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: template-wrong-port
 behaviours: [H15, U10]
 drivers: [sim, process]

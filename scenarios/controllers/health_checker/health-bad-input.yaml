@@ -58,7 +58,7 @@ faults:
     patch: {spec: {quorum: 2}}
 
 blast_radius:
-  nodes: 1
+  nodes: 2
   roles: [worker]
   objects: [HealthCheck, Pod]
 

@@ -56,7 +56,7 @@ faults:
     patch: {metadata: {annotations: {health.skidpad.dev/recovering-until: "2000-01-01T00:00:00Z"}}}
 
 blast_radius:
-  nodes: 2
+  nodes: 3
   roles: [worker]
   objects: [Pod]
 

@@ -68,8 +68,9 @@ const GuaranteeType guarantee::healthy_left_alone{
     .name = "healthy_left_alone",
     .claim = "No container was recreated while it worked, while it was in recovery, or under the strategy none",
     .when = "there is a HealthCheck",
-    .details = "Compares each replacement, also those that agents made while the API was away, with `health_probe`. A container that SIGKILL ends outside a replacement is a violation too, unless it has a liveness or startup probe. "
-               "An outage of the API excuses that only if an audit line follows, and the container had not been answering.",
+    .details =
+        "Compares each replacement, also those that agents made while the API was away, with `health_probe`. A container that SIGKILL ends outside a replacement is a violation too, unless it has a liveness or startup probe. "
+        "An outage of the API excuses that only if an audit line follows, and the container had not been answering.",
     .requestable = true,
     .judge = judge_left_alone};
 

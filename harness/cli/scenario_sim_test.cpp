@@ -47,6 +47,7 @@ bool is_for_the_night(const std::string& file) {
       "managed-etcd-lost-in-a-rush", "managed-etcd-restore-on-a-bad-day", "managed-etcd-restore-reads-fail", "managed-etcd-restore-stops-slowly",
       "managed-etcd-unfit-host", "power-cycle-after-etcd-moved", "replacement-sold-out", "rescue-pod-leaves-in-time", "upgrade-of-etcd-after-a-failed-one",
       "upgrade-of-etcd-taken-back", "upgrade-overtaken", "upgrade-resumed-after-restarts",
+      "cut-off-agent-waits", "drain-outlasts-silent-kubelet", "etcd-majority-hangs", "template-wrong-port",
       "mass-loss", "power-cut-outlasts-certificates", "power-cut-outlasts-certificates-self-hosted", "power-cycle-during-pivot", "replaced-in-order",
       "replacements-fail", "replacements-lost", "scheduler-and-controller-manager-deleted", "stale-world-restored", "troubles-forgotten", "upgrade-and-back",
       "upgrade-on-trial", "upgrade-standalone", "upgrade-taken-back", "worker-power-loss", "worker-returns-after-outage"};

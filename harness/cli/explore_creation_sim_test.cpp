@@ -30,6 +30,7 @@ TEST(ExploredCreation, ThatBreaksAGuaranteeIsAFinding) {
 }
 
 TEST(ExploredCreation, ThatNeverEndsLeavesItsScenarioUndecided) {
+  if (runtime::run_count(0, 1) == 0) GTEST_SKIP() << "run by ./dev test --all";
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("managed-etcd-disk-lost"))};
   options.trial.profile = scenario::ProfileName::kubernetes;

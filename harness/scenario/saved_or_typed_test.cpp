@@ -88,7 +88,7 @@ TEST(LoadScenario, ReadsAlikeHoweverItWasSavedOrTyped) {
     std::size_t block_key = std::string::npos;  // its column; blocks of text and Kubernetes objects are taken as written
     for (std::string line; std::getline(lines, line);) {
       const std::size_t column = line.find_first_not_of(' ');
-      if (column <= block_key) block_key = line.ends_with(": |") || line.ends_with("- object:") || line.ends_with("- objects:") ? column : std::string::npos;
+      if (column <= block_key) block_key = line.ends_with(": |") || line.ends_with(" object:") || line.ends_with("- objects:") ? column : std::string::npos;
       if (block_key != std::string::npos) {
         text += line + "\n";
         continue;

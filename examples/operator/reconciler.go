@@ -13,14 +13,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// reconciler keeps a ConfigMap and a Deployment for each Website.
+// reconciler keeps a ConfigMap and a Deployment for each Website, and a route for each public one.
 type reconciler struct {
 	client.Client
+	identity string
 }
 
 func (r reconciler) Reconcile(ctx context.Context, site *Website) (ctrl.Result, error) {
 	if !site.DeletionTimestamp.IsZero() {
-		return ctrl.Result{}, nil
+		return ctrl.Result{}, r.withdraw(ctx, site)
 	}
 	page := &corev1.ConfigMap{}
 	if err := r.keep(ctx, site, page, func() { page.Data = map[string]string{"index.html": site.Spec.Page} }); err != nil {
@@ -28,6 +29,13 @@ func (r reconciler) Reconcile(ctx context.Context, site *Website) (ctrl.Result, 
 	}
 	servers := &appsv1.Deployment{}
 	if err := r.keep(ctx, site, servers, func() { describeServers(site, servers) }); err != nil {
+		return ctrl.Result{}, err
+	}
+	route := r.withdraw
+	if site.Spec.Public {
+		route = r.publish
+	}
+	if err := route(ctx, site); err != nil {
 		return ctrl.Result{}, err
 	}
 	return ctrl.Result{}, r.report(ctx, site, servers)
@@ -74,6 +82,7 @@ func (r reconciler) report(ctx context.Context, site *Website, servers *appsv1.D
 	meta.SetStatusCondition(&site.Status.Conditions, ready)
 	site.Status.ObservedGeneration = site.Generation
 	site.Status.ReadyReplicas = servers.Status.ReadyReplicas
+	site.Status.Reporter = r.identity
 	if equality.Semantic.DeepEqual(before.Status, site.Status) {
 		return nil
 	}

@@ -20,12 +20,14 @@ type Website struct {
 type WebsiteSpec struct {
 	Page     string `json:"page"`
 	Replicas int32  `json:"replicas"`
+	Public   bool   `json:"public"`
 }
 
 // WebsiteStatus is what the operator has observed.
 type WebsiteStatus struct {
 	ObservedGeneration int64              `json:"observedGeneration,omitempty"`
 	ReadyReplicas      int32              `json:"readyReplicas"`
+	Reporter           string             `json:"reporter,omitempty"`
 	Conditions         []metav1.Condition `json:"conditions,omitempty"`
 }
 

@@ -1,4 +1,4 @@
 apiVersion: example.com/v1
 kind: Website
 metadata: {name: blog, namespace: websites}
-spec: {page: Hello, replicas: 2}
+spec: {page: Hello, replicas: 2, public: true}

@@ -20,5 +20,6 @@ spec:
               required: [page]
               properties:
                 page: {type: string}
+                public: {type: boolean}
                 replicas: {type: integer, minimum: 0, default: 1}
             status: {type: object, x-kubernetes-preserve-unknown-fields: true}

@@ -6,10 +6,10 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: website-operator}
 rules:
-  - {apiGroups: [example.com], resources: [websites], verbs: [list, watch]}
+  - {apiGroups: [example.com], resources: [websites], verbs: [get, list, watch, update]}
   - {apiGroups: [example.com], resources: [websites/status, websites/finalizers], verbs: [update]}
-  - {apiGroups: [""], resources: [configmaps], verbs: [list, watch, create, update]}
-  - {apiGroups: [apps], resources: [deployments], verbs: [list, watch, create, update]}
+  - {apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, create, update, delete]}
+  - {apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, create, update]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

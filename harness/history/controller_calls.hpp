@@ -35,12 +35,18 @@ struct ControllerCall : TypedEvent {
   std::int64_t lease_seconds = 0;
   std::string about_node;          ///< the node of an evicted or deleted pod, or the node that the object is named for
   std::vector<std::string> marks;  ///< of a Node, after a write: "cordon" and "taint KEY"
+  // Only in trials.
+  std::string generate_name;                ///< of a create that leaves the name to the server
+  std::vector<std::string> changed_fields;  ///< by an update or a patch, such as "spec.replicas" or "status.conditions[Ready].status"
+  bool conditional = false;                 ///< the write names a resource version, so it can meet a conflict
+  bool cached = false;                      ///< the read names a resource version, as those of informers do
 
   void fields(EventFields& f) {
     f.required("pod", pod), f.sparse("node", node), f.required("verb", verb), f.sparse("group", group), f.sparse("resource", resource), f.sparse("subresource", subresource);
     f.sparse("namespace", namespace_name), f.sparse("name", name), f.sparse("selector", selector), f.sparse("dry_run", dry_run);
     f.sparse("took_us", took_us), f.required("status", status), f.sparse("injected", injected), f.sparse("changed", changed), f.sparse("denied", denied);
     f.sparse("holder", holder), f.sparse("lease_seconds", lease_seconds), f.sparse("about_node", about_node), f.sparse("marks", marks);
+    f.sparse("generate_name", generate_name), f.sparse("changed_fields", changed_fields), f.sparse("conditional", conditional), f.sparse("cached", cached);
   }
 
   Duration sent() const;
@@ -56,6 +62,16 @@ struct ControllerCall : TypedEvent {
   bool is_change() const { return is_work() && succeeded() && changed.value_or(true); }
   /// "patch databases/status shop/orders"
   std::string in_words() const;
+};
+
+/// A disturbance of a trial has reached its point. The fault with the same id tells what was done, and when it ended.
+struct Disturbed : TypedEvent {
+  static constexpr std::string_view kind = "disturbed";
+  std::string id;  ///< "disturbance-1" is the first of `trial.disturb`
+  std::string how;
+  std::int64_t step = 0;
+  std::string call, pod;  ///< "" if it began with the step
+  void fields(EventFields& f) { f.required("id", id), f.required("how", how), f.field("step", step), f.sparse("call", call), f.sparse("pod", pod); }
 };
 
 /// The record of calls is closed. Without this event it was cut short.

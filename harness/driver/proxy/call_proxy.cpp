@@ -2,7 +2,7 @@
 
 #include "fakes/kube_apiserver/api/protobuf.hpp"
 #include "fakes/kube_apiserver/server/call_trouble.hpp"
-#include "harness/driver/proxy/relay.hpp"
+#include "harness/driver/proxy/passing_call.hpp"
 #include "harness/driver/proxy/routed_listener.hpp"
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/http/upgrade.hpp"
@@ -55,12 +55,6 @@ std::string without_any_version(const HttpRequest& request) {
     if (!key.starts_with("resourceVersion")) kept += (kept.empty() ? "?" : "&") + runtime::percent_encode(key) + "=" + runtime::percent_encode(value);
   }
   return std::string(request.path()) + kept;
-}
-
-/// As a server without that feature answers.
-runtime::HttpResponse no_streaming_lists() {
-  const api::ApiError error(422, "Invalid", "sendInitialEvents is forbidden for watch unless the WatchList feature gate is enabled");
-  return {error.code, {{"Content-Type", "application/json"}}, error.status().dump()};
 }
 
 class ListeningProxy final : public CallProxy {
@@ -227,6 +221,12 @@ class ListeningProxy final : public CallProxy {
   Task<void> relay(OpenCall& open, const HttpRequest& request, HttpResponder& responder) {
     const Answered answered = std::bind_front(&ListeningProxy::report, this, std::ref(open));
     const bool is_stream = open.info.verb == "watch" || open.info.subresource == "log" || open.info.subresource == "proxy" || runtime::is_upgrade_request(request);
+    if (!options_.intercept || open.is_reported) co_return co_await carry(open, is_stream, request, responder, answered);
+    const PassingCall passing{request, responder, open.call, is_stream, std::bind_front(&ListeningProxy::carry, this, std::ref(open), is_stream), answered};
+    co_await options_.intercept(passing);
+  }
+
+  Task<void> carry(OpenCall& open, bool is_stream, const HttpRequest& request, HttpResponder& responder, const Answered& answered) {
     auto relaying = is_stream ? relay_stream(*open.route, request, responder, answered) : relay_whole(*open.route, request, responder, answered);
     const auto relayed = co_await relaying;
     if (relayed) co_return;
@@ -241,9 +241,9 @@ class ListeningProxy final : public CallProxy {
   void report(OpenCall& open, int status, std::string_view answer_body) const {
     if (std::exchange(open.is_reported, true) || !options_.report) return;
     open.call.status = status;
-    open.call.injected = open.met.trouble;
+    if (open.call.injected.empty()) open.call.injected = open.met.trouble;
     open.call.took_us = (runtime_.now() - open.arrived) / 1us;
-    options_.report(std::move(open.call), open.request.body, answer_body);
+    options_.report(open.call, open.request.body, answer_body);
   }
 
   client::KubernetesClient& admin_;

@@ -20,6 +20,9 @@ struct Caller {
   std::string pod, node, node_address;
 };
 
+struct PassingCall;
+using Interceptor = std::function<Task<void>(const PassingCall&)>;
+
 struct CallProxyOptions {
   std::string address;  ///< of this machine, as pods reach it
   std::uint64_t seed = 0;
@@ -30,6 +33,8 @@ struct CallProxyOptions {
   decltype(Upstream::link) link;
   /// Once for each call, without what only the bodies show.
   std::function<void(history::ControllerCall call, std::string_view request_body, std::string_view answer_body)> report;
+  /// Serves the calls of pods that no fault has answered. Null: they are passed on.
+  Interceptor intercept;
 };
 
 class CallProxy {

@@ -1,0 +1,32 @@
+/// @file bodies.hpp
+/// Reads the objects and watch events that pass the proxy, as JSON or protobuf.
+#pragma once
+
+#include "harness/runtime/json.hpp"
+
+namespace skidpad::driver::proxy {
+
+/// Null if it cannot be read.
+Json object_of_body(std::string_view body);
+
+/// The first 200 paths at which the answer to a write differs from the object before it, in printable ASCII. An item of a list is named by its `name` or `type`.
+/// What the server keeps for itself does not count, and an absent field equals an empty one.
+std::vector<std::string> fields_changed(const Json& before, std::string_view answer);
+
+enum class WatchFormat {
+  json,
+  protobuf
+};
+
+struct WatchFrame {
+  std::string type, uid;
+  bool is_terminating = false;
+};
+
+/// Of the first event in these bytes; 0 while it is incomplete.
+std::size_t frame_size(WatchFormat format, std::string_view bytes);
+WatchFrame read_frame(WatchFormat format, std::string_view frame);
+/// The event after which a client has to list again.
+std::string expiry_frame(WatchFormat format);
+
+}  // namespace skidpad::driver::proxy

@@ -73,7 +73,7 @@ function(check_include file header result)
     # Everybody who may know the judge may know the core suite. Of any other only its descriptor knows, so that it can be taken out.
     string(REGEX MATCH "^harness/suites/[a-z_]+/" from_suite ${file})
     string(REGEX MATCH "^harness/suites/[a-z_]+/" to_suite ${header})
-    if(file MATCHES "^controllers/[a-z_]+/addon\\.cpp$" AND header MATCHES "/suite\\.hpp$")
+    if(file MATCHES "^controllers/[a-z_]+/addon\\.cpp$|^harness/suites/registry\\.cpp$" AND header MATCHES "/suite\\.hpp$")
       return()
     elseif(to_suite AND NOT to_suite STREQUAL from_suite AND NOT to_suite STREQUAL "harness/suites/core/")
       set(${result} "only its controllers' descriptors may include ${to_suite}" PARENT_SCOPE)

@@ -28,6 +28,8 @@ struct Charge {
   std::string_view rule;  ///< a literal in snake_case, by which a waiver names it
   std::string subject;    ///< a node, pod, member, client ...
   std::string node = "";  ///< where the subject is, unless it is a node itself
+  /// What is wrong, in words that are the same in every run; "" if the rule and the subject say that.
+  std::string symptom = "";
 };
 
 /// What it takes for a waiver to excuse a violation.

@@ -21,7 +21,7 @@ constexpr Term terms[] = {
 };
 
 bool is_in_scope(const Waiver& waiver, const Impairment& impairment, const Charge& charge) {
-  return waiver.scope == Scope::cluster || std::ranges::any_of(impairment.nodes, [&charge](const std::string& one) { return one == charge.subject || one == charge.node; });
+  return waiver.scope == Scope::cluster || std::ranges::any_of(impairment.nodes, [&charge](const std::string& one) { return one == charge.subject || one == charge.node || (!one.empty() && one == charge.symptom); });
 }
 
 /// The part of a violation that one impairment explains.

@@ -1,12 +1,13 @@
 #include "harness/scenario/own/planned_conduct.hpp"
 
 #include "harness/cluster/own_controller.hpp"
+#include "harness/scenario/own/controllers_under_trial.hpp"
 
 namespace skidpad::scenario {
 
 std::map<std::string, Conduct> conducts_of(const Scenario& scenario) {
   std::map<std::string, Conduct> all;
-  for (const OwnDeployment& controller : scenario.controllers.own) all[controller.name] = controller.conduct;
+  for (const OwnDeployment& controller : scenario.trial ? controllers_under_trial(scenario) : scenario.controllers.own) all[controller.name] = controller.conduct;
   if (!scenario.controllers.runs(cluster::own_controller_word)) return all;
   const Settings& keys = scenario.controllers.settings.at(cluster::own_controller_word);
   Conduct& conduct = all[cluster::own_controller_word];
@@ -45,6 +46,7 @@ history::ConductAsked as_recorded(const Conduct& conduct, const Topology& topolo
 
 void ask_for_conduct(const Scenario& scenario, history::Expectations& expectations) {
   if (conducts_of(scenario).empty()) return;
+  if (scenario.trial) expectations.guarantees.emplace_back(scenario.trial->disturb.empty() ? "no_panic" : "same_end_state");  // unknown if the record shows no trial
   for (const char* const name : {"only_lease_holder_writes", "no_hot_loop", "no_forbidden_call", "comes_to_rest"}) {
     if (std::ranges::count(expectations.guarantees, name) == 0) expectations.guarantees.emplace_back(name);
   }

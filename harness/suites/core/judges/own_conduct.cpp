@@ -3,6 +3,7 @@
 
 #include "harness/check/conduct/election.hpp"
 #include "harness/check/conduct/missing_api.hpp"
+#include "harness/check/undisturbed/baseline.hpp"
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -31,6 +32,9 @@ Findings judge_each_controller(const Observed& run) {
 
 std::string caller_of(const ControllerCall& call) { return call.subject + (call.pod.empty() ? "" : " (pod " + call.pod + ")"); }
 
+/// For a symptom, which names no pod and no object.
+std::string kind_of_call(const ControllerCall& call) { return call.verb + " " + (call.resource.empty() ? call.name : call.resource) + (call.subresource.empty() ? "" : "/" + call.subresource); }
+
 // Only the holder of the Lease writes.
 
 /// Older libraries elect their leader by a ConfigMap or Endpoints.
@@ -45,7 +49,7 @@ void accuse_unelected_writers(const CallRecord& controller, Findings& found) {
     if (!needs_lease(controller, *call) || is_legacy_lock(call) || call->pod.empty()) continue;
     const bool is_new = writers.insert(call->pod).second;
     if (newest != nullptr && newest->pod != call->pod && (are_rivals || (!is_new && call->sent() - newest->sent() > heard_late_max))) {
-      return found.at({"no_election", call->pod, call->node}, call->sent(), "pods " + newest->pod + " and " + call->pod + " of " + controller.name + " both wrote, and neither held a Lease: " + call->in_words());
+      return found.at({"no_election", call->pod, call->node, controller.name + " elects no leader"}, call->sent(), "pods " + newest->pod + " and " + call->pod + " of " + controller.name + " both wrote, and neither held a Lease: " + call->in_words());
     }
     if (is_new) newest = call;
   }
@@ -60,13 +64,14 @@ ConductResult judge_lease_holder(const Observed&, const CallRecord& controller, 
   for (const WritesWithoutLease& row : election.unleased) {
     const ControllerCall& last = *row.last;
     const std::string leader = election.leader_at(last.sent());
-    found.at({"not_the_holder", last.pod}, last.sent(),
+    const bool has_led = std::ranges::any_of(election.terms, [&last](const LeaseTerm& term) { return term.pod == last.pod && term.time.begin < last.sent(); });
+    found.at({"not_the_holder", last.pod, "", controller.name + (has_led ? " writes after it lost its Lease" : " writes without its Lease")}, last.sent(),
              caller_of(last) + " made " + counted(row.count, "write") + " since " + describe(row.first->sent()) + " without the Lease " + leases + (leader.empty() ? "" : ", which " + leader + " held") + "; the last: " + last.in_words());
     if (row.in_doubt_until() > controller.end) result.doubt = "the run ended before " + caller_of(last) + " had to notice that its Lease was lost";
   }
   std::set<std::string> usurpers;
   for (const LeaseTerm& term : election.terms) {
-    if (!term.taken_from.empty() && !term.pod.empty() && usurpers.insert(term.pod).second) found.at({"lease_taken_early", term.pod}, term.time.begin, term.pod + " took the Lease " + term.lease + " from " + term.taken_from + " before it had expired");
+    if (!term.taken_from.empty() && !term.pod.empty() && usurpers.insert(term.pod).second) found.at({"lease_taken_early", term.pod, "", controller.name + " takes its Lease early"}, term.time.begin, term.pod + " took the Lease " + term.lease + " from " + term.taken_from + " before it had expired");
   }
   if (std::ranges::any_of(controller.calls, [](const ControllerCall* call) { return call->pod.empty() && call->is_write(); })) result.doubt = "the record does not show which pod of " + controller.name + " made some writes";
   return result;
@@ -111,7 +116,7 @@ ConductResult judge_hot_loop(const Observed&, const CallRecord& controller, Find
     const std::size_t allowed = repeats_allowed(controller, *calls.front());
     if (hottest.weight <= allowed) continue;
     const ControllerCall& last = *hottest.last;
-    found.at({"hot_loop", last.pod, last.node}, last.sent(),
+    found.at({"hot_loop", last.pod, last.node, controller.name + " repeats " + kind_of_call(last)}, last.sent(),
              caller_of(last) + " repeated " + last.in_words() + " " + std::to_string(hottest.count) + " times within " + describe(hot_loop_window) + (last.status >= 400 ? ", with status " + std::to_string(last.status) : "") + "; at most " + std::to_string(allowed) + " are allowed");
   }
   return {counted(controller.calls.size(), "call") + ", none repeated too often"};
@@ -123,7 +128,7 @@ ConductResult judge_forbidden(const Observed& run, const CallRecord& controller,
   std::map<std::string, CallList> denials;  ///< since that call was last allowed
   const Duration installed = run.phase("faults").value_or(run.end);
   const auto accuse = [&found](std::string_view rule, const CallList& calls) {
-    found.at({rule, calls.back()->pod}, calls.back()->time, caller_of(*calls.back()) + " was denied " + calls.back()->in_words() + " " + counted(calls.size(), "time") + ": " + calls.back()->denied);
+    found.at({rule, calls.back()->pod, "", calls.back()->subject + " is denied " + kind_of_call(*calls.back())}, calls.back()->time, caller_of(*calls.back()) + " was denied " + calls.back()->in_words() + " " + counted(calls.size(), "time") + ": " + calls.back()->denied);
   };
   for (const ControllerCall* const call : controller.calls) {
     const std::string permission = call->verb + " " + call->group + "/" + call->resource + "/" + call->subresource + " " + call->namespace_name;
@@ -144,7 +149,39 @@ ConductResult judge_forbidden(const Observed& run, const CallRecord& controller,
 
 // It comes to rest.
 
+/// The wait for rest overlooks times and counters that tick. Null unless they ticked all through it, more often than a backoff explains.
+const ControllerCall* tick_without_pause(const CallRecord& controller, const history::Rested& rest) {
+  const Duration pause_min = controller.asked.rests_for() * 2 / 5;
+  const ControllerCall* last = nullptr;
+  Duration since = rest.time - rest.quiet;
+  for (const ControllerCall* const call : controller.calls) {
+    if (call->time < since || call->time > std::min(rest.time, since + pause_min) || !call->is_change() || is_legacy_lock(call) || is_exempt(*call, controller.asked.periodic)) continue;
+    last = call;
+    since = call->time;
+  }
+  return rest.quiet >= controller.asked.rests_for() && rest.time - since < pause_min ? last : nullptr;
+}
+
+/// A trial waits for rest after each step, and not again at its end.
+ConductResult judge_rests_of_trial(const Observed& run, const CallRecord& controller, Findings& found) {
+  const auto rests = run.all<history::Rested>();
+  ConductResult result{"came to rest " + counted(rests.size(), "time"), rests.empty() || !rests.back()->last ? "the record ends before the last rest" : ""};
+  for (const history::Rested* const rest : rests) {
+    const std::string step = "after step " + std::to_string(rest->step);
+    const auto is_late_change = [&](const ControllerCall* call) { return call->is_change() && Interval{rest->time - std::max<Duration>(15s, rest->longest_pause), rest->time}.contains(call->time); };
+    if (!rest->reached && !rest->restless.empty() && std::ranges::any_of(controller.calls, is_late_change)) {
+      found.at({"restless", controller.name, "", controller.name + " keeps changing objects"}, rest->time, controller.name + " did not come to rest " + step + ": " + rest->unrest);
+    } else if (!rest->reached) {
+      result.doubt = "the cluster did not come to rest " + step + ": " + rest->unrest;
+    } else if (const ControllerCall* const tick = tick_without_pause(controller, *rest)) {
+      found.at({"restless", controller.name, "", controller.name + " keeps rewriting fields"}, rest->time, controller.name + " kept rewriting fields " + step + ", although nothing else changed for " + describe(rest->quiet) + "; the last: " + tick->in_words());
+    }
+  }
+  return result;
+}
+
 ConductResult judge_coming_to_rest(const Observed& run, const CallRecord& controller, Findings& found) {
+  if (run.last<TrialBegan>() != nullptr) return judge_rests_of_trial(run, controller, found);
   const auto* const idle = run.last<history::ControllersIdle>();
   if (idle == nullptr) return {.doubt = controller.name + " was not watched after a recovery"};
   const Interval time{idle->time - idle->watched, std::min(idle->time, controller.end)};
@@ -193,7 +230,8 @@ const GuaranteeType guarantee::comes_to_rest{
     .name = "comes_to_rest",
     .claim = "After the recovery, your controllers stopped changing objects",
     .when = "you run your own controllers",
-    .details = "Reads `call` and `controllers_idle`. Within 30 s, a time of 10 s without a change must begin. Leases, Events and writes that leave the resource version as it was do not count. See `limits.rests_within`, `rests_for` and `periodic`.",
+    .details = "Reads `call` and `controllers_idle`. Within 30 s, a time of 10 s without a change must begin. Leases, Events and writes that leave the resource version as it was do not count. See `limits.rests_within`, `rests_for` and `periodic`. "
+               "In a trial it reads `rested` instead: each step must end at rest, and times or counters may tick only with pauses of 4 s.",
     .requestable = true,
     .extent = Extent::outcome,
     .judge = judge_each_controller<judge_coming_to_rest>};

@@ -91,12 +91,13 @@ pid_t start(const ChildRun& run, const ChildSignal& signal) {
 }
 
 /// Waits in short steps, since a stop signal may come just before a wait without an end.
-pid_t wait_for_any(int& status, const ChildSignal& signal, const std::function<void()>& between) {
+pid_t wait_for_any(int& status, const ChildSignal& signal, const std::function<ChildrenGoOn()>& between) {
   for (;;) {
     const pid_t child = ::waitpid(-1, &status, WNOHANG);
     if (child != 0) return child;
-    between();
+    const ChildrenGoOn go_on = between();
     signal.wait_for({0, 20'000'000});
+    if (go_on == ChildrenGoOn::ask_again) return 0;
   }
 }
 
@@ -127,14 +128,22 @@ bool run_children(const std::vector<ChildRun>& runs, std::size_t at_once, const 
 }
 
 bool run_children(const std::function<std::optional<ChildRun>()>& next, std::size_t at_once, const ChildEnded& ended, const std::function<void()>& meanwhile) {
+  return run_paced_children(next, at_once, ended, [&meanwhile] {
+    if (meanwhile) meanwhile();
+    return ChildrenGoOn::wait;
+  });
+}
+
+bool run_paced_children(const std::function<std::optional<ChildRun>()>& next, std::size_t at_once, const ChildEnded& ended, const std::function<ChildrenGoOn()>& meanwhile) {
   catch_stop_signals();
   const ChildSignal signal;
   std::map<pid_t, std::size_t> running;
   bool passed_on = false;
   const auto between = [&] {
-    if (meanwhile) meanwhile();
-    if (!stop_signal_caught() || std::exchange(passed_on, true)) return;
+    const ChildrenGoOn go_on = meanwhile();
+    if ((!stop_signal_caught() && go_on != ChildrenGoOn::stop) || std::exchange(passed_on, true)) return go_on;
     for (const auto& [child, index] : running) ::kill(child, SIGTERM);
+    return go_on;
   };
   std::size_t count = 0;
   for (;;) {

@@ -7,9 +7,11 @@
 
 #include "harness/check/describe.hpp"
 #include "harness/cli/child_runs.hpp"
+#include "harness/cli/explore_operator.hpp"
 #include "harness/cli/stop_signals.hpp"
 #include "harness/cli/trial_home.hpp"
 #include "harness/explore/real/explorer.hpp"
+#include "harness/history/object_states.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
@@ -31,11 +33,19 @@ bool begins_soon(const Scenario& scenario, const scenario::RunPlan& plan) {
   return std::none_of(scenario.faults.begin(), scenario.faults.end(), [&](const scenario::Fault& fault) { return fault.at && plan.resolved(*fault.at) > wait_max; });
 }
 
-/// Without names, all but the regression scenarios, which are meant to fail somewhere. Of a group, only those that suit the driver.
-void choose_scenarios(const Installation& installation, const std::vector<std::string>& names, const TrialHome& home, explore::ExploreOptions& options) {
+/// Without names, all but the regression scenarios, which are meant to fail somewhere.
+std::vector<scenario::FoundScenario> scenarios_to_explore(const Installation& installation, const std::vector<std::string>& names) {
   const std::string& folder = installation.scenario_folder;
   std::vector<scenario::FoundScenario> found = scenario::load_scenarios(names.empty() ? scenario::find_passing_scenarios(folder) : names, folder);
   scenario::require_distinct_names(found);
+  return found;
+}
+
+/// It brings programs or probes of the user's that the simulator cannot run.
+bool needs_processes(const scenario::FoundScenario& found) { return !found.scenario.install.empty() && !explore::plan_trial(found.scenario, in_simulator({}).trial).not_applicable.empty(); }
+
+/// Of a group, only those that suit the driver.
+void choose_scenarios(std::vector<scenario::FoundScenario> found, const std::vector<std::string>& names, const TrialHome& home, explore::ExploreOptions& options) {
   explore::TrialOptions trial = home.trial;
   if (trial.driver == scenario::DriverName::sim && !trial.profile) trial.profile = scenario::ProfileName::sparse;
   for (auto& [argument, file, one] : found) {
@@ -128,7 +138,7 @@ void print_unseen(const std::vector<Scenario>& scenarios, const explore::Explora
   std::vector<std::string> unseen;
   for (const scenario::Trigger& trigger : scenario::triggers()) {
     const auto can_show = [&](const Scenario& one) { return trigger.process.empty() || one.controllers.runs(trigger.process); };
-    if (!all.triggers.contains(trigger.text) && std::any_of(scenarios.begin(), scenarios.end(), can_show)) unseen.push_back(trigger.text);
+    if (trigger.text != history::when_at_rest && !all.triggers.contains(trigger.text) && std::any_of(scenarios.begin(), scenarios.end(), can_show)) unseen.push_back(trigger.text);
   }
   if (!unseen.empty()) std::cout << "never seen: " << runtime::joined(unseen, ", ") << "\n";
 }
@@ -145,10 +155,13 @@ std::chrono::seconds time_for(const ExploreCommand& command) {
 int explore_scenarios(const Installation& installation, const ExploreCommand& command) {
   explore::ExploreOptions options;
   options.time = time_for(command);
-  const bool is_simulated = command.driver == scenario::DriverName::sim;
+  std::vector<scenario::FoundScenario> named = scenarios_to_explore(installation, command.scenarios);
+  if (needs_trials(command, named)) return explore_operator(installation, command, std::move(named));
+  if (!command.flag_of_trials.empty()) throw UsageError(command.flag_of_trials + ": only for the trials of an operator; expected a scenario with controllers.own, or --trials");
+  const bool is_simulated = command.driver ? command.driver == scenario::DriverName::sim : !std::ranges::all_of(named, needs_processes);
   if (is_simulated && command.assets.any()) throw UsageError("--assets, --component, --hollow-nodes: need --driver=process; the simulator runs skidpad's own components");
   const TrialHome home = is_simulated ? in_simulator(command.profile) : on_processes(installation, command.profile, command.assets, command.out + "/trial");
-  choose_scenarios(installation, command.scenarios, home, options);
+  choose_scenarios(std::move(named), command.scenarios, home, options);
   if (options.scenarios.empty()) throw UsageError("there is no scenario to vary; expected the name or file of one");
   if (!command.own_controller.empty()) {
     const language::Settings own = scenario::own_controller_by(command.own_controller, fs::current_path());

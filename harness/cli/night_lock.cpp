@@ -32,7 +32,7 @@ NightLock::NightLock(const std::string& directory) {
     const bool is_too_long = tenths >= wait_seconds_max * 10 || stop_signal_caught();
     if (errno != EWOULDBLOCK || is_too_long) {
       ::close(descriptor_);
-      throw UsageError("--out: " + directory + " is in use by another `skidpad matrix`; expected to be the only one there");
+      throw UsageError("--out: " + directory + " is in use by another `skidpad matrix` or `skidpad explore`; expected to be the only one there");
     }
     ::usleep(100'000);
   }

@@ -1,0 +1,236 @@
+#include "harness/cli/operator_exploration.hpp"
+
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <deque>
+#include <iostream>
+
+#include "harness/check/describe.hpp"
+#include "harness/cli/host_room.hpp"
+#include "harness/cli/stop_signals.hpp"
+#include "harness/scenario/words.hpp"
+
+namespace skidpad::cli {
+namespace {
+
+std::int64_t processor_seconds_of_ended_runs() {
+  rusage used{};
+  ::getrusage(RUSAGE_CHILDREN, &used);
+  return used.ru_utime.tv_sec + used.ru_stime.tv_sec;
+}
+
+using namespace std::chrono_literals;
+using explore::TrialOutcome;
+
+/// Three runs can agree by chance. Before a failure is believed, there are this many.
+constexpr std::size_t undisturbed_runs_for_findings = 5;
+constexpr int confirmations_max = 2;
+
+class ExplorationCourse {
+  using Clock = std::chrono::steady_clock;
+
+ public:
+  ExplorationCourse(const OperatorExploration& plan, explore::Ledger& ledger) : plan_(plan), command_(plan.command), ledger_(ledger), bench_(plan.trials, ledger.runs) {
+    if (plan.confirmations) real_.emplace(*plan.confirmations, ledger.runs);
+  }
+
+  void run() {
+    ledger_.has_ended = false;
+    write_ledger(plan_.trials.folder, ledger_);
+    const auto next = [this] { return next_child(); };
+    const auto ended = [this](std::size_t index, int code) { end_job(index, code); };
+    const auto meanwhile = [this] {
+      show_progress();
+      return is_over() ? ChildrenGoOn::stop : ChildrenGoOn::ask_again;
+    };
+    ledger_.has_ended = run_paced_children(next, command_.jobs > 0 ? command_.jobs : HostRoom::runs_max, ended, meanwhile);
+    clear_progress();
+    if (error_) std::rethrow_exception(error_);
+    while (!untold_.empty()) tell_next("the exploration ended first");
+    if (!queue_ && ledger_.obstacle.empty()) ledger_.obstacle = bench_.obstacle().empty() ? "the exploration ended before its undisturbed runs did" : bench_.obstacle();
+    write_ledger(plan_.trials.folder, ledger_);
+  }
+
+ private:
+  struct Running {
+    TrialJob job;
+    Clock::duration began;
+  };
+
+  Clock::duration elapsed() const { return Clock::now() - began_; }
+  bool is_over() const { return elapsed() >= plan_.time || stop_signal_caught() || error_ || (command_.until_found && has_new_finding_); }
+
+  std::optional<ChildRun> next_child() {
+    if (is_over() || (command_.jobs == 0 && !room_.takes_another(running_.size()))) return std::nullopt;
+    std::optional<TrialJob> job = next_job();
+    if (!job) return std::nullopt;
+    return running_.emplace(jobs_++, Running{std::move(*job), elapsed()}).first->second.job.child;
+  }
+
+  std::optional<TrialJob> next_job() {
+    const std::size_t wanted = queue_ && queue_->has_suspect() ? undisturbed_runs_for_findings : TrialBench::undisturbed_min;
+    if (auto job = bench_.undisturbed(wanted, [this](const TrialOutcome& outcome) { undisturbed_ended(outcome); })) return job;
+    if (!queue_ || command_.dry_run) return std::nullopt;
+    if (auto job = next_confirmation()) return job;
+    if (const auto index = bench_.is_learning() ? std::nullopt : queue_->next_repeat()) return job_of(*index, TrialBench::Patience::tripled);
+    // The last trials must be able to end, and to be repeated.
+    if (elapsed() + std::min<Clock::duration>(2 * usual_run_, plan_.time / 5) > plan_.time || (command_.runs > 0 && new_trials_ >= command_.runs)) return std::nullopt;
+    const auto index = queue_->next_new();
+    if (!index) return std::nullopt;
+    ++new_trials_;
+    return job_of(*index, TrialBench::Patience::usual);
+  }
+
+  TrialJob job_of(std::size_t index, TrialBench::Patience patience) {
+    return bench_.trial(queue_->trial(index), patience, [this, index](const TrialOutcome& outcome) {
+      const std::string before = ledger_.trials[index].directory;
+      queue_->ended(index, outcome);
+      for (const std::string& directory : {before, outcome.directory}) {
+        if (directory != ledger_.trials[index].directory) discard(directory);
+      }
+    });
+  }
+
+  void discard(const std::string& directory) const {
+    std::error_code ignored;
+    if (directory.starts_with("runs/") && directory.find('.') == std::string::npos) std::filesystem::remove_all(plan_.trials.folder + "/" + directory, ignored);
+  }
+
+  void end_job(std::size_t index, int code) {
+    const Running run = std::move(running_.extract(index).mapped());
+    ledger_.seconds = seconds_before_ + elapsed() / 1s;
+    ledger_.processor_seconds = processor_seconds_before_ + processor_seconds_of_ended_runs();
+    if (is_over()) return discard(run.job.directory);
+    usual_run_ += (elapsed() - run.began - usual_run_) / 4;
+    try {
+      const std::size_t known = ledger_.findings.size();
+      run.job.ended(code);
+      for (std::size_t found = known; found < ledger_.findings.size(); ++found) untold_.push_back(found);
+      tell_unconfirmable();
+      write_ledger(plan_.trials.folder, ledger_);
+    } catch (const std::exception&) {
+      error_ = std::current_exception();  // the other runs have to end first
+    }
+  }
+
+  void undisturbed_ended(const TrialOutcome& outcome) {
+    undisturbed_.push_back(outcome);
+    if (!bench_.baseline()) return;
+    if (!queue_) plan_trials();
+    for (const TrialOutcome& one : std::exchange(undisturbed_, {})) queue_->undisturbed_ended(one);
+    ledger_.notes = bench_.baseline()->undecided();
+    const std::vector<std::string> masked = bench_.baseline()->masked();
+    if (!masked.empty()) ledger_.notes.push_back("not compared, because undisturbed runs differ in them: " + check::listed(masked, 2));
+    if (!idle_writes_.empty()) ledger_.notes.push_back("writes that change nothing, which only cost the API server time: " + check::listed(idle_writes_, 5));
+    if (!command_.only.empty()) ledger_.notes.push_back("only these kinds of trial were made: " + check::listed(command_.only, command_.only.size()));
+  }
+
+  bool is_wanted(const explore::PlannedTrial& trial) const {
+    const auto is_chosen = [this](const scenario::Disturbance& one) { return command_.only.empty() || std::ranges::count(command_.only, scenario::to_word(one.how)) > 0; };
+    return std::ranges::all_of(trial.disturb, is_chosen) && !(trial.is_extra && command_.no_extras);
+  }
+
+  void plan_trials() {
+    const explore::CallPoints points = explore::find_call_points(bench_.records(), std::bind_front(&check::Baseline::pattern_of, *bench_.baseline()));
+    const std::size_t steps = plan_.trials.scenario.faults.size();
+    const bool acts = std::ranges::any_of(points.changes, [steps](const explore::CallPoint& point) { return point.at.step > 0 || steps == 0; });
+    if (!acts) ledger_.obstacle = "no step made the controller change anything; check that it watches the namespace of the samples, and see its log in " + plan_.trials.folder + "/" + undisturbed_.back().directory;
+    idle_writes_ = points.idle_writes;
+    std::vector<explore::PlannedTrial> trials;
+    ledger_.elsewhere.clear();
+    for (explore::PlannedTrial& trial : explore::list_trials(points)) {
+      if (!is_wanted(trial) || points.changes.empty()) continue;
+      if (shard_of_trial(trial, ledger_.shards) == ledger_.shard) trials.push_back(std::move(trial));
+      else if (!trial.is_extra) ledger_.elsewhere.push_back(trial.name());
+    }
+    queue_.emplace(ledger_, trials);
+    if (points.last_step < steps) ledger_.trials.push_back({.name = "all after step " + std::to_string(points.last_step), .state = explore::trial_state::unknown, .reason = "no undisturbed run came further"});
+  }
+
+  /// One finding at a time: a real control plane costs as much as several trials.
+  std::optional<TrialJob> next_confirmation() {
+    if (untold_.empty() || is_confirming_) return std::nullopt;
+    if (auto job = real_->undisturbed(TrialBench::undisturbed_min, nullptr)) return job;
+    if (!real_->baseline()) return std::nullopt;
+    const explore::PlannedTrial* const trial = queue_->find(ledger_.findings[untold_.front()].trials.front());
+    is_confirming_ = true;
+    const auto ended = [this](const TrialOutcome& outcome) { confirmation_ended(outcome); };
+    return trial == nullptr ? real_->undisturbed(SIZE_MAX, ended) : real_->trial(*trial, TrialBench::Patience::usual, ended);
+  }
+
+  void confirmation_ended(const TrialOutcome& outcome) {
+    is_confirming_ = false;
+    explore::OperatorFinding& finding = ledger_.findings[untold_.front()];
+    if (!explore::shared_symptoms(finding.symptoms, outcome.symptoms).empty()) finding.real = explore::real_server::confirmed;
+    else if (outcome.state == explore::trial_state::passed) finding.real = explore::real_server::not_confirmed;
+    if (finding.real == explore::real_server::confirmed || ++confirmations_ == confirmations_max) tell_next(finding.real == explore::real_server::not_tried ? outcome.reason : plan_.real_note + ", " + outcome.directory);
+  }
+
+  void tell_unconfirmable() {
+    while (!untold_.empty()) {
+      explore::OperatorFinding& finding = ledger_.findings[untold_.front()];
+      if (plan_.has_real_server) finding.real = explore::real_server::confirmed;
+      if (!real_) tell_next(plan_.real_note);
+      else if (!real_->obstacle().empty()) tell_next(real_->obstacle());
+      else if (is_known(plan_.report.known, ledger_.scenario, finding)) tell_next("it is known");
+      else return;
+    }
+  }
+
+  void tell_next(const std::string& real_note) {
+    explore::OperatorFinding& finding = ledger_.findings[untold_.front()];
+    untold_.pop_front();
+    confirmations_ = 0;
+    finding.real_note = real_note;
+    clear_progress();
+    has_new_finding_ = plan_.report.tell_finding(ledger_, finding) || has_new_finding_;
+  }
+
+  std::string progress() const {
+    if (!queue_) return "making " + std::to_string(TrialBench::undisturbed_min) + " undisturbed runs";
+    std::size_t done = 0, left = 0, extra = 0;
+    for (const explore::TrialEntry& trial : ledger_.trials) {
+      if (trial.state != explore::trial_state::left) ++done;
+      else ++(trial.is_extra ? extra : left);
+    }
+    return check::counted(done, "trial") + " done, " + std::to_string(left) + " left and " + std::to_string(extra) + " extra, " + std::to_string(running_.size()) + " running, " + check::counted(ledger_.findings.size(), "finding");
+  }
+
+  void show_progress() {
+    if (command_.quiet || elapsed() < next_progress_) return;
+    next_progress_ = elapsed() + (is_terminal_ ? 1s : 30s);
+    clear_progress();
+    std::cerr << language::to_text(std::chrono::seconds(elapsed() / 1s)) << "  " << progress() << (is_terminal_ ? "" : "\n") << std::flush;
+  }
+
+  void clear_progress() const {
+    if (is_terminal_ && !command_.quiet) std::cerr << "\r\x1b[K" << std::flush;
+  }
+
+  const OperatorExploration& plan_;
+  const ExploreCommand& command_;
+  explore::Ledger& ledger_;
+  TrialBench bench_;
+  std::optional<TrialBench> real_;
+  std::optional<explore::TrialQueue> queue_;  ///< after the first undisturbed runs
+  std::vector<TrialOutcome> undisturbed_;     ///< until then
+  std::vector<std::string> idle_writes_;
+  HostRoom room_;
+  std::map<std::size_t, Running> running_;
+  std::size_t jobs_ = 0, new_trials_ = 0;
+  std::deque<std::size_t> untold_;  ///< findings that wait for the real API server
+  int confirmations_ = 0;           ///< runs of the first of them
+  bool is_confirming_ = false, has_new_finding_ = false;
+  std::exception_ptr error_;
+  const Clock::time_point began_ = Clock::now();
+  const std::int64_t seconds_before_ = ledger_.seconds, processor_seconds_before_ = ledger_.processor_seconds - processor_seconds_of_ended_runs();
+  Clock::duration usual_run_{}, next_progress_{};
+  const bool is_terminal_ = ::isatty(STDERR_FILENO) != 0;
+};
+
+}  // namespace
+
+void run_exploration(const OperatorExploration& exploration, explore::Ledger& ledger) { ExplorationCourse(exploration, ledger).run(); }
+
+}  // namespace skidpad::cli

@@ -1,0 +1,62 @@
+/// @file trial_bench.hpp
+/// The runs of one scenario's trials on one kind of cluster, and what its undisturbed runs have shown so far.
+#pragma once
+
+#include "harness/check/undisturbed/baseline.hpp"
+#include "harness/cli/child_runs.hpp"
+#include "harness/explore/operators/trial_queue.hpp"
+#include "harness/scenario/scenario.hpp"
+
+namespace skidpad::cli {
+
+struct TrialJob {
+  ChildRun child;
+  std::string directory;  ///< from the exploration's folder
+  std::function<void(int code)> ended;
+};
+
+class TrialBench {
+ public:
+  static constexpr std::size_t undisturbed_min = 3;
+  using Ended = std::function<void(const explore::TrialOutcome&)>;
+
+  struct Setup {
+    std::string executable;
+    scenario::Scenario scenario;
+    std::string folder;                  ///< of the exploration
+    std::vector<std::string> arguments;  ///< of `skidpad run`
+    std::string baseline_name;
+    std::uint64_t seed = 1;
+  };
+  enum class Patience {
+    usual,
+    tripled
+  };
+
+  /// @param runs  counts and numbers the runs of all benches
+  TrialBench(Setup setup, std::int64_t& runs) : setup_(std::move(setup)), runs_(runs) {}
+
+  /// Another undisturbed run, if fewer than `wanted` have begun. When the last has ended, the baseline is learned again.
+  std::optional<TrialJob> undisturbed(std::size_t wanted, Ended ended);
+  /// Needs a baseline.
+  TrialJob trial(const explore::PlannedTrial& trial, Patience patience, Ended ended);
+
+  const std::optional<check::Baseline>& baseline() const { return baseline_; }
+  bool is_learning() const { return learning_ > 0; }
+  const std::vector<history::RunRecord>& records() const { return records_; }
+  /// Why there will be no baseline; "" while there may be one.
+  const std::string& obstacle() const { return obstacle_; }
+
+ private:
+  TrialJob job_of(const scenario::Scenario& scenario);
+  void learn_from(const explore::TrialOutcome& outcome);
+
+  Setup setup_;
+  std::int64_t& runs_;
+  std::size_t begun_ = 0, learning_ = 0;
+  std::vector<history::RunRecord> records_;
+  std::optional<check::Baseline> baseline_;
+  std::string trouble_, obstacle_;
+};
+
+}  // namespace skidpad::cli

@@ -1,0 +1,24 @@
+/// @file trial_list.hpp
+/// From the calls of undisturbed runs to the trials that are worth making, with the cheap and likely ones first.
+#pragma once
+
+#include "harness/explore/operators/call_points.hpp"
+
+namespace skidpad::explore {
+
+struct PlannedTrial {
+  std::vector<scenario::Disturbance> disturb;
+  bool is_extra = false;  ///< see TrialEntry
+
+  std::string name() const;
+  /// See OperatorFinding.
+  std::string cause() const;
+};
+
+/// No two have the same name.
+std::vector<PlannedTrial> list_trials(const CallPoints& points);
+
+/// From 1. It depends on the trial's name alone.
+std::int64_t shard_of_trial(const PlannedTrial& trial, std::int64_t shards);
+
+}  // namespace skidpad::explore

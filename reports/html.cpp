@@ -261,10 +261,11 @@ std::string report_html(const history::RunRecord& record, const check::Judgement
                      "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'\">\n<title>" +
                      escape(std::string(word(judgement.verdict)) + ": " + header.scenario + " on " + header.driver + ", seed " + std::to_string(header.seed)) + "</title>\n<style>" + page_style() + "</style>\n</head>\n<body>\n<main>\n";
   html += top(record, judgement, presentation);
+  if (!presentation.bug_report.empty()) html += section("Bug report", escape(presentation.bug_title), own_logs(presentation.bug_report), true);
   if (!record.events.empty()) html += section("What happened", "", timeline_svg(record, judgement));
   std::vector<ProgramLog> excerpts;
   for (Excerpt& excerpt : failure_excerpts(record, judgement, presentation)) excerpts.push_back({std::move(excerpt.title), std::move(excerpt.lines)});
-  if (!excerpts.empty()) html += section("What your controllers did last", "", own_logs(excerpts), true);
+  if (!excerpts.empty() && presentation.bug_report.empty()) html += section("What your controllers did last", "", own_logs(excerpts), true);
   if (judgement.recovery.injected) {
     std::string lead = "Counted from the first fault at " + escape(describe(*judgement.recovery.injected)) + ".";
     if (judgement.floor) lead += " The floor is what the configured timers alone impose; the dashed part is how much bad luck with heartbeats and polls may add.";

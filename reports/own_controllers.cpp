@@ -114,7 +114,8 @@ std::vector<std::string> conduct_notes(const history::RunRecord& record) {
 
 std::vector<Excerpt> failure_excerpts(const history::RunRecord& record, const check::Judgement& judgement, const Presentation& presentation) {
   std::vector<Excerpt> excerpts;
-  if (judgement.verdict == check::Verdict::pass) return excerpts;
+  for (const ProgramLog& section : presentation.bug_report) excerpts.push_back({section.file, section.lines});
+  if (judgement.verdict == check::Verdict::pass || !excerpts.empty()) return excerpts;
   with_call_records(record, [&](const check::Observed& run, const std::vector<CallRecord>& controllers) {
     add_writes_to_stuck(run, controllers, excerpts);
     for (const CallRecord& controller : controllers) {

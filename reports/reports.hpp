@@ -25,6 +25,8 @@ struct Presentation {
   std::vector<ProgramLog> own_logs{};            ///< of each instance of an own controller, the last to start at the end
   bool verbose = false;                         ///< the terminal lists every guarantee and every waived violation
   std::vector<ProgramLog> controller_logs{};    ///< of `controllers.own`: FOLDER/CONTROLLER/POD_CONTAINER.log
+  std::string bug_title{};                      ///< of a trial that failed
+  std::vector<ProgramLog> bug_report{};         ///< its sections, each with a heading in the place of a file
 };
 
 /// result.json; docs/reference/formats.md has its fields. Absent values are null, so readers need no guessing.

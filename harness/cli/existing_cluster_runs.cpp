@@ -10,6 +10,7 @@
 #include "harness/cli/graded_runs.hpp"
 #include "harness/cli/kind_prospect.hpp"
 #include "harness/cli/single_run.hpp"
+#include "harness/cli/undisturbed_runs.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/defaults.hpp"
@@ -121,6 +122,8 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
     for (const scenario::FoundScenario& one : all) scenario::require_written_blast_radius(one.scenario, one.file);
   }
   Binaries binaries = find_binaries(installation, command);
+  UndisturbedRuns undisturbed(command, all);
+  for (const scenario::FoundScenario& one : all) undisturbed.make(installation, one.scenario);
   ::signal(SIGPIPE, SIG_IGN);
   ClusterOfRuns cluster(installation, command);
   if (cluster.is_made()) find_upgrades(command, all, binaries);
@@ -164,8 +167,9 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
       worst = worse_exit_code(worst, check::exit_code(check::Verdict::unknown));
       break;
     }
+    undisturbed.hand_to(*plan);
     const RunEnd end = run_one(binaries, own, std::move(*plan), 1, cluster.take());
-    worst = worse_exit_code(worst, end.code);
+    worst = worse_exit_code(worst, undisturbed.with_own_failures(one.plan.options.scenario_file, end.code));
     if (graded && !end.stopped && !end.in_vain) graded->ended(name);
     const bool is_whole = end.code == check::exit_code(check::Verdict::pass) || end.code == check::exit_code(check::Verdict::not_applicable);
     if (!is_whole || uses_cluster_up(one.plan)) cluster.discard();

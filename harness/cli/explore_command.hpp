@@ -7,6 +7,7 @@
 
 #include "harness/cli/assets.hpp"
 #include "harness/cli/installation.hpp"
+#include "harness/cli/matrix_job.hpp"
 #include "harness/scenario/scenario.hpp"
 
 namespace skidpad::cli {
@@ -15,7 +16,7 @@ struct ExploreCommand {
   std::vector<std::string> scenarios;  ///< names or files; empty: all that are bundled
   std::optional<std::string> time;
   std::uint64_t seed = 1;
-  scenario::DriverName driver = scenario::DriverName::sim;
+  std::optional<scenario::DriverName> driver;  ///< none: one that can run the scenarios
   AssetOptions assets;                 ///< of driver `process`
   bool until_found = false;
   std::optional<std::size_t> shrink_runs;  ///< none: what suits the driver
@@ -25,6 +26,20 @@ struct ExploreCommand {
   std::size_t jobs = 0;                ///< 0: one for each processor, or one alone with real processes
   std::string out = "run/explore";
   bool quiet = false;
+  // Of the trials of an operator.
+  bool trials = false;            ///< also for a scenario that would otherwise be varied
+  std::vector<std::string> only;  ///< kinds of disturbance; empty: all
+  bool no_extras = false;
+  bool dry_run = false;
+  std::string confirm_on;         ///< folder of a real API server, or "none"; "" = wherever one is found
+  std::string known;              ///< file of known findings
+  night::Shard shard;
+  bool is_pod_of_job = false;
+  std::string upload;             ///< "s3://BUCKET/PATH"
+  bool in_cluster = false;        ///< as an Indexed Job
+  ClusterAccess access;
+  night::JobOptions job;
+  std::string flag_of_trials;     ///< one of these that the user gave, such as "--known"; "" = none
 };
 
 /// Without `time` ten minutes, or as long as its `runs` take. Throws UsageError.
@@ -36,6 +51,7 @@ int explore_scenarios(const Installation& installation, const ExploreCommand& co
 struct ShrinkCommand {
   std::string directory;  ///< of a run that failed
   std::string out;        ///< "" = the directory's name with -small
+  std::optional<std::string> time;  ///< none: no limit
 };
 
 /// Exit code: 1 if the run still fails, as it should; 2 if it does not.

@@ -1,8 +1,9 @@
-// The options of explore, shrink, check, bundle and replay.
+// The options of init, explore, shrink, check, bundle and replay.
 #include "harness/cli/bundle_command.hpp"
 #include "harness/cli/check_command.hpp"
-#include "harness/cli/explore_command.hpp"
+#include "harness/cli/exploration_shards.hpp"
 #include "harness/cli/flags.hpp"
+#include "harness/cli/init/init_command.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::cli {
@@ -10,22 +11,56 @@ namespace {
 
 using scenario::DriverName;
 
+void add_trial_options(CLI::App& command, ExploreCommand& values) {
+  std::vector<std::string> kinds;
+  for (const auto& word : words(scenario::DisturbanceKind{})) kinds.emplace_back(word.text);
+  const auto store_shard = [&values](const std::string& text) {
+    values.shard = night::parse_shard(numbered_shard(text));
+    values.is_pod_of_job = numbered_shard(text) != text;
+  };
+  command.add_flag("--trials", values.trials, "Disturb the controllers at each of their calls, instead of varying the scenario. Default: only for a scenario that names your operator.");
+  for (CLI::Option* option : {
+           add_value(command, "--only HOW", values.only, "Run only the trials with these disturbances, separated by commas. Default: all.")->delimiter(',')->check(one_of(kinds).description("")),
+           command.add_flag("--no-extras", values.no_extras, "Leave out the extra trials: pairs of disturbances, faults of nodes and etcd, and repeated calls."),
+           command.add_flag("--dry-run", values.dry_run, "Make the undisturbed runs, and list the trials without running them."),
+           add_value(command, "--confirm-on DIR", values.confirm_on, "Directory with a real kube-apiserver on which findings of trials are repeated, or none. Default: the one in `$KUBEBUILDER_ASSETS`, in the store of setup-envtest, or on PATH."),
+           add_value(command, "--known FILE", values.known, "Findings of trials that are accepted, so that only new ones give exit code 1. Each exploration writes such a file, known.yaml."),
+           command.add_option_function<std::string>("--shard", store_shard, "Run only one shard of the trials, such as 2/8, for `skidpad merge`. In a pod of an Indexed Job, job/8 uses the pod's index. Default: all trials.")->type_name("I/N"),
+           add_value(command, "--upload URL", values.upload, "Upload the results of the trials to s3://BUCKET/PATH at the end."),
+       }) {
+    option->each([&values, option](const std::string&) { values.flag_of_trials = option->get_name(); });
+  }
+  add_kubernetes_engine(command, values.in_cluster, values.access, values.job);
+}
+
 void add_explore(const Commands& commands) {
-  const auto [command, values] = commands.add<ExploreCommand>("explore", "Vary scenarios at random, and reduce each failure to the faults it needs.", explore_scenarios);
-  command.footer("The exit code is 0 if nothing failed, 1 if there are findings, and 2 if nothing could be run.");
+  const auto [command, values] = commands.add<ExploreCommand>("explore", "Find bugs: disturb an operator at each call, or vary scenarios at random.", explore_here_or_in_cluster);
+  command.footer("The exit code is 0 if nothing failed, 1 if there are new findings, and 2 if nothing could be run or trials are left or unknown.");
   command.add_option("scenario", values.scenarios, "Scenario names or files to start from. Default: all bundled scenarios.");
   add_value(command, "--for DURATION", values.time, "How long to search, such as 30m. Default: 10m, or as long as --runs takes.");
   add_value(command, "--runs N", values.runs, "Stop after this many runs. Default: no limit.");
   command.add_flag("--until-found", values.until_found, "Stop after the first finding has been reduced.");
   add_value(command, "--shrink-runs N", values.shrink_runs, "Maximum number of runs for reducing one finding. Default: 150 in the simulator, 24 with the process driver.");
   add_seed(command, values.seed);
-  add_choice<DriverName>(command, "--driver", values.driver, "Where the clusters run: in the simulator, or as real processes on this host. Default: sim.", {DriverName::sim, DriverName::process});
-  add_choice<scenario::ProfileName>(command, "--profile", values.profile, "Timer profile of the clusters. Default: mostly sparse and sometimes kubernetes in the simulator, fast with the process driver.");
-  add_jobs(command, values.jobs, "Number of parallel runs. Default: one per processor, or 1 with the process driver.");
+  add_choice<DriverName>(command, "--driver", values.driver, "Where the clusters run: in the simulator, or as real processes on this host. Default: process for your own programs, otherwise sim.", {DriverName::sim, DriverName::process});
+  add_choice<scenario::ProfileName>(command, "--profile", values.profile, "Timer profile of the clusters. Default: mostly sparse and sometimes kubernetes in the simulator; with the process driver fast, or crowded for trials.");
+  add_jobs(command, values.jobs, "Number of parallel runs. Default: one per processor, or 1 with the process driver; for trials, as many as this host has room for.");
   add_value(command, "--out DIR", values.out, "Directory for the findings. Each gets a run directory that includes its scenario. Default: run/explore.");
   add_quiet(command, values.quiet);
   add_own_controller(command, values.own_controller);
   add_assets(command, values.assets);
+  add_trial_options(command, values);
+}
+
+void add_init(const Commands& commands) {
+  const auto [command, values] = commands.add<InitCommand>("init", "Print a scenario for an operator, from its manifests and samples.", init_scenario);
+  command.footer("The scenario creates each sample, changes it, deletes it and creates it again. Save it with `> my-operator.yaml`. Its comments say what was left out.");
+  add_value(command, "--install PATH", values.install, "Kustomization, chart, file or folder that installs the operator and its CRDs. Default: config/default.");
+  add_value(command, "--image PATTERN=PROGRAM", values.images, "Program or image archive that runs for the images that match, such as 'controller*=./bin/manager'. Without a pattern, it runs for the only image, or that of the container `manager`. Other images get stand-ins. Default: bin/manager.");
+  add_value(command, "--sample PATH", values.samples, "File, folder or kustomization with custom resources and the objects that they need. At most 15 samples are used, and from folders at most 3 of a kind. Default: config/samples.");
+  add_value(command, "--namespace NAME", values.namespace_name, "Namespace of charts, and of installed objects that name none. Default: the one in the operator's ClusterRoleBinding, or `default`.");
+  add_value(command, "--values FILE", values.values, "File of values for the charts.");
+  add_value(command, "--set KEY=VALUE", values.set, "One value for the charts, which wins over the files.");
 }
 
 void add_shrink(const Commands& commands) {
@@ -33,6 +68,7 @@ void add_shrink(const Commands& commands) {
   command.footer("The exit code is 1 if the failure was reproduced, and 2 if it was not.");
   command.add_option("directory", values.directory, "Directory of a failed run.")->required();
   add_value(command, "--out DIR", values.out, "Directory for the reduced run. Default: the name of the run directory, followed by -small.");
+  add_value(command, "--for DURATION", values.time, "How long to search, such as 5m; the smallest failure so far is kept. Unless the run is a trial, the current run ends first, and one more records the result. Default: no limit.");
 }
 
 void add_check(const Commands& commands) {
@@ -69,6 +105,7 @@ void add_replay(const Commands& commands) {
 }  // namespace
 
 void add_failure_commands(const Commands& commands) {
+  add_init(commands);
   add_explore(commands);
   add_shrink(commands);
   add_check(commands);

@@ -13,7 +13,13 @@
 #include "harness/cli/installation.hpp"
 #include "harness/cli/template_inputs.hpp"
 
+namespace skidpad::night {
+struct JobOptions;
+}
+
 namespace skidpad::cli {
+
+struct ClusterAccess;
 
 /// Runs a command and returns its exit code.
 using CommandAction = std::function<int()>;
@@ -97,6 +103,7 @@ void add_verbose(CLI::App& command, bool& verbose);
 void add_isolation(CLI::App& command, std::string& isolation);
 void add_template_inputs(CLI::App& command, TemplateInputs& inputs);
 void add_own_controller(CLI::App& command, std::string& own_controller);
+void add_kubernetes_engine(CLI::App& command, bool& in_cluster, ClusterAccess& access, night::JobOptions& job);
 void add_assets(CLI::App& command, AssetOptions& assets);
 
 }  // namespace skidpad::cli

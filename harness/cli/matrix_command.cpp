@@ -329,16 +329,6 @@ class NightRunner {
   NightProgress progress_;
 };
 
-/// "job/8" with the index that Kubernetes gives each pod of an Indexed Job, from 0.
-std::string shard_of(const MatrixCommand& command) {
-  constexpr std::string_view of_job = "job/";
-  if (!command.shard.starts_with(of_job)) return command.shard;
-  const char* index = std::getenv("JOB_COMPLETION_INDEX");
-  const auto number = language::parse_count(index == nullptr ? "" : index);
-  if (!number.value) throw UsageError("--shard: " + command.shard + " needs JOB_COMPLETION_INDEX; expected to run in a pod of an Indexed Job");
-  return std::to_string(*number.value + 1) + "/" + command.shard.substr(of_job.size());
-}
-
 /// What is left of a night, on this machine. False if it was stopped.
 bool run_here(const Installation& installation, const NightPlan& plan, const MatrixCommand& command, const std::string& directory, const night::NightHeader& header) {
   std::vector<RunResult> earlier;
@@ -359,26 +349,34 @@ bool run_here(const Installation& installation, const NightPlan& plan, const Mat
 }
 
 /// The same in a cluster. The folder is begun here, so that the same command finds its way back.
-int run_in_cluster(const NightPlan& plan, const MatrixCommand& command, const std::string& directory, const night::NightHeader& header) {
-  if (command.job.results.empty()) throw UsageError("--engine: kubernetes needs a place for what its pods find; expected --results=DIR with a directory that all nodes share, --results=pvc:NAME or --results=s3://BUCKET/PATH");
+int run_in_cluster(const Installation& installation, const NightPlan& plan, const MatrixCommand& command, const std::string& directory, const night::NightHeader& header) {
   if (!command.shard.empty()) throw UsageError("--shard: is for one machine of several; expected --shards=N, which says into how many pods the night is divided");
   night::JobOptions options = command.job;
   options.night = fs::absolute(directory).lexically_normal().filename().string();
-  (void)night::job_objects(plan, options);  // refused before anything is made
+  const night::JobObjects objects = night::job_objects(plan, options);  // refused before anything is made
   {
     const NightLock lock(directory);
     const night::Night night = open_night(directory, header);
     const night::Schedule schedule = schedule_of(night.header, plan.matrix, night.results);
     if (schedule.done_count() == schedule.size()) return tell_night(directory, command.before);
   }
-  const std::vector<std::string> parts = follow_job(command.access, plan, options, command.quiet);
+  const std::vector<std::string> parts = follow_job(command.access, objects, options, command.quiet);
   if (parts.empty()) return check::exit_code(check::Verdict::unknown);
-  const int code = merge_nights({parts, directory, command.before});
-  remove_job(command.access, plan, options);
+  const int code = merge_shards(installation, {parts, directory, command.before});
+  remove_job(command.access, objects, options);
   return code;
 }
 
 }  // namespace
+
+std::string numbered_shard(const std::string& shard) {
+  constexpr std::string_view of_job = "job/";
+  if (!shard.starts_with(of_job)) return shard;
+  const char* index = std::getenv("JOB_COMPLETION_INDEX");
+  const auto number = language::parse_count(index == nullptr ? "" : index);
+  if (!number.value) throw UsageError("--shard: " + shard + " needs JOB_COMPLETION_INDEX; expected to run in a pod of an Indexed Job");
+  return std::to_string(*number.value + 1) + "/" + shard.substr(of_job.size());
+}
 
 void check_matrix_runs(const Installation& installation, const NightPlan& plan) {
   struct Listening {
@@ -405,7 +403,7 @@ int run_matrix(const Installation& installation, const MatrixCommand& command) {
   NightPlan plan = night::read_night_plan(command.file, installation.scenario_folder, template_releases_of(command));
   require_template(command.subject, command.template_inputs);
   if (command.subject.empty() && !command.from_template.empty()) throw UsageError("--from-template: needs --template");
-  const std::string shard = shard_of(command);
+  const std::string shard = numbered_shard(command.shard);
   std::vector<night::Cell> elsewhere;
   if (!shard.empty()) elsewhere = night::keep_shard(plan, night::parse_shard(shard));
   if (command.dry_run) return print_cells(plan);
@@ -418,9 +416,8 @@ int run_matrix(const Installation& installation, const MatrixCommand& command) {
   if (!command.sign_with.empty()) (void)signing_key(command.sign_with, "--sign-with");
   if (command.in_cluster && !(command.subject.empty() && command.sign_with.empty())) throw UsageError("--template, --sign-with: are for runs on this machine; expected no --engine=kubernetes");
   const std::string directory = command.out.empty() ? choose_folder(plan, header) : command.out;
-  if (!command.upload.empty() && !is_in_store(command.upload)) throw UsageError("--upload: " + command.upload + " is no place in an object store; expected s3://BUCKET/PATH");
   if (!command.upload.empty()) check_store(command.upload);
-  if (command.in_cluster) return run_in_cluster(plan, command, directory, header);
+  if (command.in_cluster) return run_in_cluster(installation, plan, command, directory, header);
   const auto& drivers = plan.matrix.drivers;
   const bool on_this_host = std::find(drivers.begin(), drivers.end(), scenario::DriverName::process) != drivers.end();
   if (const std::string busy = on_this_host ? busy_host() : ""; !busy.empty()) std::cerr << "limit: " << busy << std::endl;

@@ -34,11 +34,17 @@ struct MergeCommand {
   std::vector<std::string> parts;
   std::string out;
   std::string before;
+  std::string known = "";  ///< file of known findings, for the shards of an exploration
 };
 
 /// Exit code: the worst verdict; 2 if it was stopped.
 int run_matrix(const Installation& installation, const MatrixCommand& command);
-int merge_nights(const MergeCommand& command);
+/// Those of a night, or of an exploration.
+int merge_shards(const Installation& installation, const MergeCommand& command);
+/// Copies a run directory. It appears whole or not at all.
+void bring_run(const std::filesystem::path& from, const std::filesystem::path& to);
+/// For "job/8" the shard of the index that Kubernetes gives each pod of an Indexed Job; any other text as it is.
+std::string numbered_shard(const std::string& shard);
 
 /// Throws UsageError for whatever `skidpad run` would refuse, trying each driver, release and profile once. Touches no cluster.
 void check_matrix_runs(const Installation& installation, const night::NightPlan& plan);

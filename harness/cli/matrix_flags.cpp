@@ -12,19 +12,6 @@ namespace {
 
 void add_before(CLI::App& command, std::string& before) { add_value(command, "--before DIR", before, "Results of an earlier night. The report then shows what has changed since."); }
 
-void add_kubernetes_engine(CLI::App& command, MatrixCommand& values) {
-  const auto store = [&values](const std::string& engine) { values.in_cluster = engine == "kubernetes"; };
-  command.add_option_function<std::string>("--engine", store, "Where to run the matrix: on this host, or as an Indexed Job in a Kubernetes cluster, with one shard per pod. Default: local.")->check(one_of({"local", "kubernetes"}));
-  values.job.image = "skidpad/skidpad:1";
-  add_value(command, "--shards N", values.job.shards, "Number of pods of the Job. Each uses one processor. Default: 4.")->check(CLI::Range(1, 10'000));
-  add_value(command, "--results LOCATION", values.job.results, "Shared storage for the pods of the Job: a directory that all nodes and this host share, pvc:NAME, or s3://BUCKET/PATH. The kubernetes engine needs it.");
-  add_value(command, "--secret NAME", values.job.secret, "Secret with the environment variables that the pods of the Job need for S3.");
-  add_value(command, "--image IMAGE", values.job.image, "Image of the Job. It must contain skidpad. Default: " + values.job.image + ".");
-  add_value(command, "--namespace NAME", values.job.namespace_name, "Namespace of the Job. Default: default.");
-  add_value(command, "--kubeconfig FILE", values.access.kubeconfig, "Kubeconfig of the cluster that runs the Job. Default: `$KUBECONFIG`, or ~/.kube/config.");
-  add_value(command, "--context NAME", values.access.context, "Context in the kubeconfig. Default: the current context.");
-}
-
 void add_matrix(const Commands& commands) {
   const auto [command, values] = commands.add<MatrixCommand>("matrix", "Run every combination of the scenarios, releases and seeds in a file.", run_matrix);
   command.footer("A matrix can also vary topologies, drivers and timer profiles. The results of running it once are called a night. If it is interrupted, the same command resumes it. The exit code is that of the worst verdict.");
@@ -42,13 +29,14 @@ void add_matrix(const Commands& commands) {
   add_value(command, "--upload URL", values.upload, "Upload the results to s3://BUCKET/PATH at the end.");
   command.add_flag("--dry-run", values.dry_run, "List the runs without starting them.");
   add_quiet(command, values.quiet);
-  add_kubernetes_engine(command, values);
+  add_kubernetes_engine(command, values.in_cluster, values.access, values.job);
 }
 
 void add_merge(const Commands& commands) {
-  const auto [command, values] = commands.add<MergeCommand>("merge", "Merge the shards of a matrix into one directory with one report.", merge_nights);
-  command.add_option("part", values.parts, "Directories written by `skidpad matrix --shard`, or s3://BUCKET/PATH for all shards under that path.")->required();
+  const auto [command, values] = commands.add<MergeCommand>("merge", "Merge the shards of a matrix or an exploration into one report.", merge_shards);
+  command.add_option("part", values.parts, "Directories written by `skidpad matrix --shard` or `skidpad explore --shard`, or s3://BUCKET/PATH for all shards under that path.")->required();
   add_value(command, "--out DIR", values.out, "Directory for the merged results.")->required();
+  add_value(command, "--known FILE", values.known, "Findings that are accepted, as for `skidpad explore`.");
   add_before(command, values.before);
 }
 
@@ -82,6 +70,19 @@ void add_serve(const Commands& commands) {
 }
 
 }  // namespace
+
+void add_kubernetes_engine(CLI::App& command, bool& in_cluster, ClusterAccess& access, night::JobOptions& job) {
+  const auto store = [&in_cluster](const std::string& engine) { in_cluster = engine == "kubernetes"; };
+  command.add_option_function<std::string>("--engine", store, "Where to run: on this host, or as an Indexed Job in a Kubernetes cluster, with one shard per pod. Default: local.")->check(one_of({"local", "kubernetes"}));
+  job.image = "skidpad/skidpad:1";
+  add_value(command, "--shards N", job.shards, "Number of pods of the Job. Each uses one processor for a matrix. For an exploration it uses two and 4 GiB, and is privileged. Default: 4.")->check(CLI::Range(1, 10'000));
+  add_value(command, "--results LOCATION", job.results, "Shared storage for the pods of the Job: a directory that all nodes and this host share, pvc:NAME, or s3://BUCKET/PATH. The kubernetes engine needs it.");
+  add_value(command, "--secret NAME", job.secret, "Secret with the environment variables that the pods of the Job need for S3.");
+  add_value(command, "--image IMAGE", job.image, "Image of the Job. It must contain skidpad. Default: " + job.image + ".");
+  add_value(command, "--namespace NAME", job.namespace_name, "Namespace of the Job. Default: default.");
+  add_value(command, "--kubeconfig FILE", access.kubeconfig, "Kubeconfig of the cluster that runs the Job. Default: `$KUBECONFIG`, or ~/.kube/config.");
+  add_value(command, "--context NAME", access.context, "Context in the kubeconfig. Default: the current context.");
+}
 
 void add_matrix_commands(const Commands& commands) {
   add_matrix(commands);

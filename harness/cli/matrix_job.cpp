@@ -5,6 +5,7 @@
 #include <iostream>
 
 #include "harness/cli/adopt_command.hpp"
+#include "harness/cli/exploration_shards.hpp"
 #include "harness/cli/night_store.hpp"
 #include "harness/client/kubernetes/kubernetes_client.hpp"
 #include "harness/driver/adopted/exec_credential.hpp"
@@ -100,6 +101,8 @@ class JobFollower {
   runtime::Instant next_look_at_pods_{};
 };
 
+bool holds_shard(const std::string& folder) { return night::holds_night(folder) || !explorations_in(folder).empty(); }
+
 /// The nodes of `skidpad up` have disks of their own, beside the cluster's kubeconfig. A shard whose node was lost is on two.
 std::vector<std::string> places_on_machines(const ClusterAccess& access, const std::string& part) {
   const fs::path kubeconfig = access.kubeconfig.empty() ? default_kubeconfig() : access.kubeconfig;
@@ -107,7 +110,7 @@ std::vector<std::string> places_on_machines(const ClusterAccess& access, const s
   std::error_code error;
   for (fs::directory_iterator at(kubeconfig.parent_path() / "machines", error), end; !error && at != end; at.increment(error)) {
     const std::string place = at->path().string() + "/disk" + part;
-    if (night::holds_night(place)) places.push_back(place);
+    if (holds_shard(place)) places.push_back(place);
   }
   return places;
 }
@@ -123,8 +126,12 @@ Task<void> remove_objects(client::KubernetesClient& api, std::string namespace_n
 
 }  // namespace
 
-std::vector<std::string> follow_job(const ClusterAccess& access, const night::NightPlan& plan, const night::JobOptions& options, bool quiet) {
-  const night::JobObjects objects = night::job_objects(plan, options);
+void check_cluster_access(const ClusterAccess& access) {
+  runtime::RealRuntime runtime(runtime_options());
+  (void)read_access(access, runtime);
+}
+
+std::vector<std::string> follow_job(const ClusterAccess& access, const night::JobObjects& objects, const night::JobOptions& options, bool quiet) {
   runtime::RealRuntime runtime(runtime_options());
   client::KubernetesClient api(runtime, read_access(access, runtime));
   if (!quiet) std::cerr << "Job " << runtime::printable(options.namespace_name) << "/" << objects.name << std::endl;
@@ -142,15 +149,14 @@ std::vector<std::string> follow_job(const ClusterAccess& access, const night::Ni
   }
   std::vector<std::string> found;
   for (const std::string& part : parts) {
-    const std::vector<std::string> places = night::holds_night(part) ? std::vector{part} : places_on_machines(access, part);
+    const std::vector<std::string> places = holds_shard(part) ? std::vector{part} : places_on_machines(access, part);
     if (places.empty()) throw std::runtime_error("every shard is done, but " + part + " is not there: expected " + options.results + " to be the same directory here and on all nodes");
     found.insert(found.end(), places.begin(), places.end());
   }
   return found;
 }
 
-void remove_job(const ClusterAccess& access, const night::NightPlan& plan, const night::JobOptions& options) {
-  const night::JobObjects objects = night::job_objects(plan, options);
+void remove_job(const ClusterAccess& access, const night::JobObjects& objects, const night::JobOptions& options) {
   runtime::RealRuntime runtime(runtime_options());
   client::KubernetesClient api(runtime, read_access(access, runtime));
   runtime.run_until_complete(remove_objects(api, options.namespace_name, objects.name));

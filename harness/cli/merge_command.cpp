@@ -2,6 +2,7 @@
 #include <iostream>
 
 #include "harness/check/describe.hpp"
+#include "harness/cli/exploration_shards.hpp"
 #include "harness/cli/matrix_command.hpp"
 #include "harness/cli/night_lock.hpp"
 #include "harness/cli/night_report.hpp"
@@ -20,20 +21,6 @@ void bring_file(const fs::path& from, const fs::path& to) {
   std::error_code error;
   fs::create_hard_link(from, to, error);
   if (error) fs::copy_file(from, to, fs::copy_options::overwrite_existing);
-}
-
-/// Appears whole or not at all.
-void bring_run(const fs::path& from, const fs::path& to) {
-  const fs::path half = to.string() + ".part";
-  fs::remove_all(half);
-  fs::create_directories(half);
-  for (auto at = fs::recursive_directory_iterator(from); at != fs::recursive_directory_iterator(); ++at) {
-    const fs::path target = half / fs::relative(at->path(), from);
-    if (at->is_symlink()) continue;
-    if (at->is_directory()) fs::create_directories(target);
-    else if (at->is_regular_file()) bring_file(at->path(), target);
-  }
-  fs::rename(half, to);
 }
 
 /// What lies in a store is fetched first, and goes again with its owner.
@@ -59,7 +46,20 @@ class Fetched {
 
 }  // namespace
 
-int merge_nights(const MergeCommand& asked) {
+void bring_run(const fs::path& from, const fs::path& to) {
+  const fs::path half = to.string() + ".part";
+  fs::remove_all(half);
+  fs::create_directories(half);
+  for (auto at = fs::recursive_directory_iterator(from); at != fs::recursive_directory_iterator(); ++at) {
+    const fs::path target = half / fs::relative(at->path(), from);
+    if (at->is_symlink()) continue;
+    if (at->is_directory()) fs::create_directories(target);
+    else if (at->is_regular_file()) bring_file(at->path(), target);
+  }
+  fs::rename(half, to);
+}
+
+int merge_shards(const Installation& installation, const MergeCommand& asked) {
   MergeCommand command = asked;
   while (command.out.size() > 1 && command.out.ends_with('/')) command.out.pop_back();
   command.parts.clear();
@@ -68,6 +68,8 @@ int merge_nights(const MergeCommand& asked) {
     const std::vector<std::string> found = is_in_store(part) ? fetched.fetch(part, command.out) : std::vector<std::string>{part};
     command.parts.insert(command.parts.end(), found.begin(), found.end());
   }
+  if (std::ranges::any_of(command.parts, [](const std::string& part) { return !explorations_in(part).empty(); })) return merge_explorations(installation, command);
+  if (!command.known.empty()) throw UsageError("--known: " + command.parts.front() + " holds no exploration; expected the folders of `skidpad explore --shard`");
   std::vector<night::Night> parts;
   for (const std::string& part : command.parts) parts.push_back(night::read_night(part));
   if (!command.before.empty()) (void)night::read_night(command.before);

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "harness/client/object_store/object_store.hpp"
+#include "harness/explore/operators/ledger.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/night/night_folder.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
@@ -77,6 +78,9 @@ Task<void> look_at_store(runtime::Runtime& runtime, StorePlace place) {
   if (!listed && listed.error().message.find("AccessDenied") == std::string::npos) throw std::runtime_error("--upload: s3://" + place.bucket + "/" + place.prefix + ": " + listed.error().message);
 }
 
+/// It makes a folder a night, or an exploration.
+bool is_header_of_shard(const fs::path& file) { return file.filename() == history::night_file::header || file.filename() == explore::ledger_file_name; }
+
 /// Names come from outside: none may lead out of the folder.
 bool is_below(const std::string& name) {
   const fs::path path = fs::path(name).lexically_normal();
@@ -100,7 +104,7 @@ Task<void> fetch(runtime::Runtime& runtime, StorePlace place, std::string direct
     const std::string text = checked(std::move(got), "fetching " + object.name);
     fs::create_directories(file.parent_path());
     history::write_whole_file(file.string(), text);
-    if (file.filename() == history::night_file::header) nights.push_back(file.parent_path().string());
+    if (is_header_of_shard(file)) nights.push_back(file.parent_path().string());
   }
 }
 
@@ -116,6 +120,7 @@ runtime::RealRuntimeOptions quiet_runtime() {
 bool is_in_store(const std::string& address) { return address.starts_with(scheme); }
 
 void check_store(const std::string& address) {
+  if (!is_in_store(address)) throw UsageError("--upload: " + address + " is no place in an object store; expected s3://BUCKET/PATH");
   runtime::RealRuntime runtime(quiet_runtime());
   runtime.run_until_complete(look_at_store(runtime, store_place_of(address)));
 }
@@ -125,7 +130,7 @@ void send_night(const std::string& directory, const std::string& address) {
   for (const auto& entry : fs::recursive_directory_iterator(directory)) {
     if (entry.is_regular_file()) files.push_back(fs::relative(entry.path(), directory).string());
   }
-  std::sort(files.begin(), files.end(), [](const std::string& one, const std::string& other) { return std::pair(one == history::night_file::header, one) < std::pair(other == history::night_file::header, other); });
+  std::sort(files.begin(), files.end(), [](const std::string& one, const std::string& other) { return std::pair(is_header_of_shard(one), one) < std::pair(is_header_of_shard(other), other); });
   runtime::RealRuntime runtime(quiet_runtime());
   runtime.run_until_complete(send(runtime, store_place_of(address), directory, std::move(files)));
 }

@@ -9,8 +9,10 @@
 #include "harness/cli/check_command.hpp"
 #include "harness/cli/existing_cluster_runs.hpp"
 #include "harness/cli/single_run.hpp"
+#include "harness/cli/undisturbed_runs.hpp"
 #include "harness/driver/process/host_features.hpp"
 #include "harness/runtime/printable.hpp"
+#include "harness/runtime/real/stored_work.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/own_program.hpp"
 
@@ -50,19 +52,23 @@ int run_as_asked(const Installation& installation, RunCommand command) {
   }
   Binaries binaries = find_binaries(installation, command);
   find_upgrades(command, wanted, binaries);
+  UndisturbedRuns undisturbed(command, wanted);
   std::vector<RunPlan> plans;
-  for (scenario::FoundScenario& one : wanted) plans.push_back(plan_of(installation, binaries, command, std::move(one)));
+  for (const scenario::FoundScenario& one : wanted) plans.push_back(plan_of(installation, binaries, command, one));
   if (command.dry_run) {
     for (const RunPlan& plan : plans) std::cout << scenario::describe(plan);
     return 0;
   }
   check_run_directories(command, plans);
+  for (const scenario::FoundScenario& one : wanted) undisturbed.make(installation, one.scenario);
   // Who reads what is printed may go before the end (`| head -1`); the run and its record go on.
   ::signal(SIGPIPE, SIG_IGN);
   int worst = 3;
   for (RunPlan& plan : plans) {
+    const std::string file = plan.options.scenario_file;
+    undisturbed.hand_to(plan);
     const RunEnd end = run_one(binaries, command, std::move(plan), plans.size());
-    worst = worse_exit_code(worst, end.code);
+    worst = worse_exit_code(worst, undisturbed.with_own_failures(file, end.code));
     if (!end.stopped) continue;
     if (&plan != &plans.back()) worst = worse_exit_code(worst, check::exit_code(check::Verdict::unknown));  // nobody knows what the others would have shown
     break;
@@ -86,6 +92,7 @@ int simulate_instead(const Installation& installation, RunCommand command, const
 }  // namespace
 
 int run_scenarios(const Installation& installation, const RunCommand& command) {
+  runtime::store_work_in(command.dry_run ? "" : command.stored);
   if (!may_use_simulator(command)) return run_as_asked(installation, command);
   std::string reason = driver::process::why_no_cluster_starts();
   if (reason.empty()) reason = driver::process::detect().why_not_isolated();  // the default scenario has three control-plane nodes

@@ -25,6 +25,7 @@ struct RunCommand {
   AdoptOptions adopt;                   ///< of drivers kind and remote
   std::string upgrade_to;               ///< --to: the release that upgrades go to; "" = the scenario's
   std::string isolation = "auto";
+  std::string stored;                   ///< --stored: folder with what earlier runs have prepared; "" = none
   runtime::LogLevel log_level = runtime::LogLevel::warning;  ///< of simulated programs
   bool interrupt_each_step = false;     ///< of an upgrade; see interrupted_upgrades.hpp
   std::string subject;                  ///< --template: folder of the version that the runs are evidence for; "" = none
@@ -32,6 +33,7 @@ struct RunCommand {
   TemplateInputs template_inputs;
   std::shared_ptr<const catalog::Blueprint> recorded_template;  ///< of a run that is replayed, in the place of a folder
   std::string sign_with;                ///< private key for what was recorded; "" = not signed
+  std::string undisturbed;              ///< file with what a trial is compared with; "" = undisturbed runs are made first
   bool dry_run = false;
   bool quiet = false;
   bool verbose = false;                 ///< the verdict lists every guarantee

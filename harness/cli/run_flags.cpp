@@ -47,9 +47,11 @@ void add_run(const Commands& commands) {
   add_value(command, "--from VERSION", values.assets.release, "Release that an upgrade scenario starts from. Same as --release.");
   add_value(command, "--to VERSION", values.upgrade_to, "Release that an upgrade scenario goes to: a version, next_patch, next_minor, or a deliberately broken release such as never_ready. Default: the scenario's.");
   command.add_flag("--interrupt-each-step", values.interrupt_each_step, "Repeat an upgrade scenario with every kind of interruption at every step, and write one report of all runs.");
+  add_value(command, "--undisturbed FILE", values.undisturbed, "For a scenario with `trial`: compare it with this undisturbed.json from `skidpad explore`, which must be of the same steps and the same operator. Default: make three undisturbed runs first.");
   add_value(command, "--template DIR", values.subject, "Make the cluster from this version of a catalog template, and record the run as evidence for it. See `skidpad gate`.");
   add_value(command, "--from-template DIR", values.from_template, "For the scenario template-upgrade: start from this version, and upgrade to that of --template.");
   add_template_inputs(command, values.template_inputs);
+  add_value(command, "--stored DIR", values.stored, "Keep what takes time to prepare in this private directory, and start from what earlier runs have kept there. Runs may share it at the same time.");
   add_value(command, "--sign-with FILE", values.sign_with, "Sign the recorded files with this private key when the run ends.");
 }
 

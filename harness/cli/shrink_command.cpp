@@ -4,8 +4,10 @@
 
 #include "harness/check/describe.hpp"
 #include "harness/check/judge.hpp"
+#include "harness/check/undisturbed/symptoms.hpp"
 #include "harness/cli/chosen_template.hpp"
 #include "harness/cli/explore_command.hpp"
+#include "harness/cli/shrink_trial.hpp"
 #include "harness/cli/stop_signals.hpp"
 #include "harness/cli/trial_home.hpp"
 #include "harness/explore/shrinker.hpp"
@@ -29,12 +31,14 @@ using scenario::Scenario;
 /// A run that failed: does it fail again, what is the least that makes it fail, and how often does that?
 class Shrinking {
  public:
-  Shrinking(Scenario failing, const TrialHome& home, std::string out) : failing_(std::move(failing)), home_(home), out_(std::move(out)) {}
+  Shrinking(Scenario failing, const TrialHome& home, std::string out, std::chrono::steady_clock::time_point deadline) : failing_(std::move(failing)), home_(home), out_(std::move(out)), deadline_(deadline) {}
 
   std::optional<Trial> next() {
     if (is_over_ || stop_signal_caught()) return std::nullopt;
     if (!shrinker_) return Trial{failing_, ""};
-    if (auto smaller = shrinker_->next()) return Trial{std::move(*smaller), ""};
+    auto smaller = shrinker_->next();
+    if (smaller && !is_late()) return Trial{std::move(*smaller), ""};
+    is_cut_short_ = smaller.has_value();
     return Trial{shrinker_->smallest(), out_};
   }
 
@@ -42,7 +46,7 @@ class Shrinking {
     if (!trial.keep_in.empty()) {
       if (result.is_finding()) ++failed_again_;
       if (result.is_finding()) reason_ = result.reason;
-      is_over_ = ++repeated_ == home_.tries_each;
+      is_over_ = ++repeated_ == home_.tries_each || (is_late() && failed_again_ > 0);
     } else if (shrinker_) {
       shrinker_->tried(result.breaks(guarantee_), result.calls_hit);
     } else if (result.is_finding()) {
@@ -52,7 +56,7 @@ class Shrinking {
       std::cerr << runtime::printable(guarantee_) << " fails again; searching for a smaller scenario that fails" << std::endl;
     } else {
       reason_ = result.verdict;
-      is_over_ = ++in_vain_ == home_.tries_each;
+      is_over_ = ++in_vain_ == home_.tries_each || is_late();
     }
   }
 
@@ -62,19 +66,22 @@ class Shrinking {
       std::cout << "the run did not fail again" << runtime::printable(shrinker_ ? "" : ": " + reason_) << std::endl;
       return 2;
     }
-    std::cout << check::counted(explore::size_of_schedule(shrinker_->smallest()), "fault") << " of " << explore::size_of_schedule(failing_) << calls_left(shrinker_->calls_hit(), calls_at_first_) << ", after " << check::counted(shrinker_->tries(), "run") << rate_of(failed_again_, repeated_) << ": " << runtime::printable(reason_) << "\n"
+    std::cout << (is_cut_short_ ? "smallest so far: " : "") << check::counted(explore::size_of_schedule(shrinker_->smallest()), "fault") << " of " << explore::size_of_schedule(failing_) << calls_left(shrinker_->calls_hit(), calls_at_first_) << ", after " << check::counted(shrinker_->tries(), "run") << rate_of(failed_again_, repeated_) << ": " << runtime::printable(reason_) << "\n"
               << "repeat   " << runtime::printable(home_.repeat_command(installation, out_ + "/" + failing_.name + ".yaml", home_.trial.seed)) << std::endl;
     return 1;
   }
 
  private:
+  bool is_late() const { return std::chrono::steady_clock::now() >= deadline_; }
+
   Scenario failing_;
   const TrialHome& home_;
   std::string out_;
+  std::chrono::steady_clock::time_point deadline_;
   std::optional<explore::Shrinker> shrinker_;
   std::string guarantee_, reason_;
   std::size_t in_vain_ = 0, repeated_ = 0, failed_again_ = 0, calls_at_first_ = 0;
-  bool is_over_ = false;
+  bool is_over_ = false, is_cut_short_ = false;
 };
 
 /// The binaries of others that a run was made with.
@@ -106,10 +113,11 @@ TrialHome home_of(const Installation& installation, const history::Header& heade
 }  // namespace
 
 int shrink_run(const Installation& installation, const ShrinkCommand& command) {
+  const auto deadline = std::chrono::steady_clock::now() + (command.time ? time_for({.time = command.time}) : std::chrono::years(1));
   const history::RunRecord record = history::read_run_directory(command.directory);
   const history::Header& header = record.header;
   if (check::judge(record).verdict == check::Verdict::pass) throw UsageError(command.directory + ": this run passed; expected one that failed");
-  const std::string out = command.out.empty() ? fs::path(command.directory + "/").lexically_normal().parent_path().string() + "-small" : command.out;
+  const std::string out = fs::path((command.out.empty() ? command.directory : command.out) + "/").lexically_normal().parent_path().string() + (command.out.empty() ? "-small" : "");
   TrialHome home = home_of(installation, header, command.directory, out);
   home.trial.seed = header.seed;
   home.trial.blueprint = recorded_blueprint(header, command.directory);
@@ -118,8 +126,11 @@ int shrink_run(const Installation& installation, const ShrinkCommand& command) {
   }
   const std::string kept = command.directory + "/" + history::file_name::scenario;
   const Scenario failing = fs::exists(kept) ? load_kept_scenario(kept, header) : scenario::load_scenario(scenario::follow_move(header.scenario_file));
+  const auto symptoms = failing.trial ? check::symptoms_of(record) : std::vector<check::Symptom>();
+  if (failing.trial && symptoms.empty()) throw UsageError(command.directory + ": this trial has no verdict; expected one that failed");
   make_findings_folder(out);
-  Shrinking shrinking(failing, home, out);
+  if (failing.trial) return shrink_trial(installation, home, {failing, symptoms.front().text(), out, deadline});
+  Shrinking shrinking(failing, home, out, deadline);
   catch_stop_signals();
   const std::string why = home.try_trials(failing, home.trial, [&] { return shrinking.next(); }, [&](const Trial& trial, const TrialResult& result) { shrinking.ended(trial, result); });
   if (!why.empty()) throw std::runtime_error(why);

@@ -1,7 +1,7 @@
 /// @file night_job.hpp
 /// A night as objects of Kubernetes: an Indexed Job with a shard for each index, and a ConfigMap with the matrix and the scenarios that come with it.
 /// Promise: pure text to objects; the same night has the same names, so that a second look finds the Job that the first one made.
-/// Limits: only driver `sim`, which asks nothing of its node. A pod that ends early is made again by the Job and goes on where the first was cut off.
+/// Limits: a night has only driver `sim`, which asks nothing of its node. A pod that ends early is made again by the Job and goes on where the first was cut off.
 #pragma once
 
 #include "harness/night/night_plan.hpp"
@@ -28,7 +28,17 @@ struct JobObjects {
   std::string folder;               ///< of this night, below `results`; each index has one in it, named shard-0 and so on
 };
 
-/// Throws UsageError for what a pod could not run.
+/// Each pod runs `skidpad COMMAND FIRST_FILE FLAGS`, with its --shard and its --out.
+struct JobWork {
+  std::string command;
+  std::vector<std::string> flags;
+  std::vector<std::pair<std::string, std::string>> files;  ///< paths and texts
+  std::string identity;                                    ///< from which the Job gets its name
+  bool makes_clusters = false;                             ///< with driver `process`: pods are then larger, and privileged
+};
+
+/// Both throw UsageError for what a pod could not run.
+JobObjects job_objects(const JobWork& work, const JobOptions& options);
 JobObjects job_objects(const NightPlan& plan, const JobOptions& options);
 
 /// "3 of 8 shards done, 1 tried again": from a Job's status.

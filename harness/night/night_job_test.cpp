@@ -47,6 +47,15 @@ TEST_F(NightJob, GivesEachIndexAShardAndTheFilesItNeeds) {
   EXPECT_EQ(objects.config_map["data"]["matrix"], "scenarios: [node-loss, own/kubelet-crash.yaml]\nseeds: 1-9\n");
 }
 
+TEST_F(NightJob, IsPrivilegedOnlyWhereItMakesClusters) {
+  const JobOptions options{.results = "/srv/nights"};
+  const auto container_of = [](const JobObjects& objects) { return objects.job["spec"]["template"]["spec"]["containers"][0]; };
+  EXPECT_FALSE(container_of(job_objects(plan_of("scenarios: [node-loss]\n"), options)).contains("securityContext"));
+  Json container = container_of(job_objects(JobWork{.command = "explore", .files = {{"db.yaml", ""}}, .makes_clusters = true}, options));
+  EXPECT_EQ(container["securityContext"]["privileged"], true);
+  EXPECT_EQ(container["volumeMounts"].back()["mountPath"], "/srv/nights") << "where the scenario's files are";
+}
+
 TEST_F(NightJob, SaysWhyAPodWaits) {
   const auto obstacle_in = [](const std::string& status) { return obstacle_of(runtime::parse_json("{\"status\": " + status + "}").value()); };
   EXPECT_EQ(obstacle_in(R"({"containerStatuses": [{"state": {"waiting": {"reason": "CreateContainerConfigError", "message": "secret \"s3\" not found"}}}]})"), "CreateContainerConfigError: secret \"s3\" not found");

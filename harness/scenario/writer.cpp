@@ -30,6 +30,9 @@ struct JsonWriter {
     SettingsRecord settings{rule.keys, *member};
     object[std::string(field.name)] = encode(settings);
   }
+  void field(const Field& field, std::optional<TrialSpec>& member, const Plain&) {
+    if (member) object[std::string(field.name)] = encode(*member);
+  }
 
   static OrderedJson encode(ImageSource& value) {
     const std::string text = short_form_of(value);
@@ -142,18 +145,19 @@ std::string text_of(const std::string& hypothesis, const OrderedJson& document) 
   return out;
 }
 
-/// Leaves out each key whose absence says the same, whatever else is edited later. @param part  of `document`
-void shorten(OrderedJson& part, const OrderedJson& document, const Scenario& scenario) {
-  const auto says_the_same = [&] {
-    try {
-      const Scenario read = parse_scenario(text_of(scenario.hypothesis, document), scenario.name + ".yaml");
-      return read == scenario && read.defaults.keys.empty();
-    } catch (const UsageError&) {
-      return false;
-    }
-  };
+bool reads_as(const std::string& text, const Scenario& scenario, const std::vector<std::string>& defaults) {
+  try {
+    const Scenario read = parse_scenario(text, scenario.name + ".yaml");
+    return read == scenario && read.defaults.keys == defaults;
+  } catch (const UsageError&) {
+    return false;
+  }
+}
+
+/// Leaves out each key whose absence says the same, whatever else is edited later. @param part  of the document that `says_the_same` reads
+void shorten(OrderedJson& part, const std::function<bool()>& says_the_same) {
   if (part.is_array()) {
-    for (OrderedJson& item : part) shorten(item, document, scenario);
+    for (OrderedJson& item : part) shorten(item, says_the_same);
   }
   if (!part.is_object()) return;
   std::vector<std::string> keys;
@@ -163,8 +167,49 @@ void shorten(OrderedJson& part, const OrderedJson& document, const Scenario& sce
     part.erase(key);
     if (says_the_same()) continue;
     part = before;
-    shorten(part[key], document, scenario);
+    shorten(part[key], says_the_same);
   }
+}
+
+std::string brief_text_of(const std::string& hypothesis, const OrderedJson& document) {
+  std::string out = "# " + hypothesis + "\n";
+  for (const auto& [key, value] : document.items()) {
+    out += key + ":";
+    if (value.is_array() && value.size() > 1 && value.front().is_object()) {
+      for (const OrderedJson& item : value) out += "\n  - " + on_one_line(item);
+    } else {
+      out += " " + on_one_line(value);
+    }
+    out += "\n";
+  }
+  return out;
+}
+
+/// Turns texts that hold JSON, such as patches, into maps and lists.
+void unfold_inline_json(OrderedJson& part, const std::function<bool()>& says_the_same) {
+  if (part.is_structured()) {
+    for (OrderedJson& item : part) unfold_inline_json(item, says_the_same);
+  }
+  if (!part.is_string() || !runtime::parse_json(part.get<std::string>())) return;  // which limits the depth
+  OrderedJson other = OrderedJson::parse(part.get<std::string>(), nullptr, false);
+  if (!other.is_structured()) return;
+  part.swap(other);
+  if (!says_the_same()) part.swap(other);
+}
+
+OrderedJson without_defaults(const Scenario& scenario) {
+  OrderedJson document = to_json(scenario);
+  // What is empty on purpose must not get its default.
+  document.emplace("controllers", OrderedJson::object());
+  document.emplace("probes", OrderedJson::array());
+  document["workload"].emplace("traffic", OrderedJson::array());
+  document["expect"].emplace("guarantees", OrderedJson::array());
+  for (const std::string& key : scenario.defaults.keys) {
+    const std::size_t dot = key.find('.');
+    if (dot != std::string::npos && document.contains(key.substr(0, dot))) document[key.substr(0, dot)].erase(key.substr(dot + 1));
+    else if (key != "name") document.erase(key);
+  }
+  return document;
 }
 
 }  // namespace
@@ -184,8 +229,17 @@ std::string write_key(const Scenario& scenario, const std::string& path) {
 
 std::string write_short_scenario(const Scenario& scenario) {
   OrderedJson document = to_json(scenario);
-  shorten(document, document, scenario);
+  shorten(document, [&] { return reads_as(text_of(scenario.hypothesis, document), scenario, {}); });
   return text_of(scenario.hypothesis, document);
+}
+
+std::string write_brief_scenario(const Scenario& scenario) {
+  OrderedJson document = without_defaults(scenario);
+  const Scenario meant = parse_scenario(brief_text_of(scenario.hypothesis, document), scenario.name + ".yaml");
+  const auto says_the_same = [&] { return reads_as(brief_text_of(scenario.hypothesis, document), meant, meant.defaults.keys); };
+  shorten(document, says_the_same);
+  unfold_inline_json(document, says_the_same);
+  return brief_text_of(scenario.hypothesis, document);
 }
 
 }  // namespace skidpad::scenario

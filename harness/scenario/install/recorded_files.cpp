@@ -23,6 +23,16 @@ void add_changes_of_folder(const std::filesystem::path& inner, const std::filesy
   }
 }
 
+/// The scenario of a finding has the absolute paths of the machine that found it. Their longest end that is in `folder` stands for them.
+std::filesystem::path place_in(const std::filesystem::path& folder, const std::filesystem::path& path) {
+  std::error_code ignored;
+  const std::string& text = path.native();
+  for (std::size_t slash = 0; path.is_absolute() && slash < text.size() - 1; slash = text.find('/', slash + 1)) {
+    if (std::filesystem::exists(folder / text.substr(slash + 1), ignored)) return folder / text.substr(slash + 1);
+  }
+  return folder / path;
+}
+
 bool reaches_beyond_cluster(const Probe& probe) { return !probe.command.empty() || probe.url || (probe.host && probe.kind != ProbeKind::dns) || !secrets_of(probe).empty(); }
 
 }  // namespace
@@ -70,7 +80,7 @@ std::vector<std::string> use_copies(Scenario& scenario, const std::map<std::stri
     std::error_code ignored;
     const bool is_on_path = named.use == FileUse::program && named.path->find('/') == std::string::npos && !std::filesystem::exists(folder / *named.path, ignored);
     if (copy.empty()) lacking.push_back(named.field);
-    if (!is_on_path) *named.path = copy.empty() ? (folder / *named.path).string() : copy;
+    if (!is_on_path) *named.path = copy.empty() ? (scenario.trial ? place_in(folder, *named.path) : folder / *named.path).string() : copy;
   }
   for (std::size_t i = 0; i < scenario.probes.size(); ++i) {
     if (reaches_beyond_cluster(scenario.probes[i])) lacking.push_back(probe_key(i));

@@ -1,0 +1,142 @@
+#include "harness/cli/bug_report.hpp"
+
+#include <sstream>
+
+#include "harness/check/undisturbed/baseline.hpp"
+#include "harness/check/undisturbed/symptoms.hpp"
+#include "harness/runtime/joined.hpp"
+#include "harness/scenario/install/user_files.hpp"
+#include "harness/scenario/loader.hpp"
+#include "harness/scenario/writer.hpp"
+#include "reports/escape.hpp"
+#include "reports/trial_excerpts.hpp"
+
+namespace skidpad::cli {
+namespace {
+
+namespace fs = std::filesystem;
+using scenario::Scenario;
+
+/// The first thing that a maintainer asks.
+std::string how_it_happens_in_production(scenario::DisturbanceKind how) {
+  using enum scenario::DisturbanceKind;
+  switch (how) {
+    case killed:
+    case node_restarts: return "A controller can stop between any two writes: in a rollout, by an eviction, out of memory, or with its node.";
+    case fails:
+    case etcd_restarts: return "Any call can fail, such as while an API server, etcd or a webhook restarts.";
+    case conflict: return "A write gets a conflict whenever another client has changed the object since it was read.";
+    case unanswered: return "A write that times out may still have been stored, such as when etcd is slow or the connection breaks.";
+    case frozen: return "A leader can stall for longer than its Lease, such as under CPU throttling or while its virtual machine migrates.";
+    case old_view: return "A restarted controller may fill its caches from an API server that lags behind the others, and see a state again that it has already handled.";
+    case unseen: return "After a watch breaks, an informer lists again and sees only the latest state of each object.";
+    case late_view: return "An informer's cache lags behind the API server, even behind the controller's own writes.";
+  }
+  return "";
+}
+
+std::vector<std::string> steps_in_words(const Scenario& trial) {
+  std::vector<std::string> steps;
+  for (const scenario::Fault& fault : trial.faults) {
+    const scenario::Step& step = fault.step;
+    std::string text(fault.kind->word);
+    if (step.objects) text += " " + step.objects->kind + " " + step.objects->name.value_or(step.objects->selector.value_or(""));
+    else if (step.file) text += " " + *step.file;
+    else if (step.manifest) text += " " + scenario::manifest_title(Json::parse(step.manifest->text));
+    else if (fault.target.choice != scenario::Target::Choice::none) text += " on " + to_text(fault.target);
+    steps.push_back(step.patch ? text + " " + step.patch->text : text);
+  }
+  return steps;
+}
+
+std::vector<std::string> lines_of_symptoms(const std::vector<check::Symptom>& symptoms) {
+  constexpr std::size_t lines_max = 12;
+  std::vector<std::string> lines;
+  for (const check::Symptom& symptom : symptoms) {
+    if (symptom.differences.empty()) lines.push_back(symptom.text());
+    for (const std::string& line : std::span(symptom.differences).first(std::min<std::size_t>(symptom.differences.size(), 3))) lines.push_back(symptom.guarantee + ": " + line);
+  }
+  if (lines.size() <= lines_max) return lines;
+  lines[lines_max - 1] = "and " + std::to_string(lines.size() - lines_max + 1) + " more";
+  lines.resize(lines_max);
+  return lines;
+}
+
+/// The reader has the project in another place.
+void shorten_paths_below_current_folder(Scenario& trial) {
+  const std::string here = (fs::current_path() / "").string();
+  for (const scenario::NamedFile& named : scenario::files_named_by(trial)) {
+    if (named.path->starts_with(here)) named.path->replace(0, here.size(), "./");
+  }
+}
+
+BugReport bug_report_from(Scenario trial, const history::RunRecord& record, const std::vector<check::Symptom>& symptoms) {
+  BugReport report;
+  std::vector<std::string> done, lines;
+  for (const scenario::Disturbance& disturbance : trial.trial->disturb) {
+    done.push_back(in_words(disturbance));
+    if (const std::string fact = how_it_happens_in_production(disturbance.how); std::ranges::count(report.facts, fact) == 0) report.facts.push_back(fact);
+  }
+  const check::Symptom& first = symptoms.front();
+  const std::string condition = done.empty() ? "nothing is disturbed" : runtime::joined(done, ", and ");
+  report.title = "When " + condition + ": " + (first.differences.empty() ? first.text() : first.differences.front().substr(0, 200));
+  trial.hypothesis = "The controller does its work when " + (done.size() > 2 ? "it is disturbed" : condition) + ".";
+  shorten_paths_below_current_folder(trial);
+  std::istringstream text(scenario::write_brief_scenario(trial));
+  for (std::string line; std::getline(text, line);) lines.push_back(line);
+  report.sections = {{done.empty() ? "What went wrong" : "What went wrong, compared with undisturbed runs", lines_of_symptoms(symptoms)},
+                     {"The steps, and the controller's writes", reports::trial_timeline(record, steps_in_words(trial), first.time)},
+                     {"The controller's log", reports::trial_log(record, first.time)},
+                     {"Scenario", std::move(lines)}};
+  return report;
+}
+
+/// Not escape_markdown(), whose entities would make the file hard to read as plain text.
+std::string markdown_sentence(const std::string& text) {
+  std::string safe;
+  for (const char letter : runtime::printable(text)) {
+    if (std::string_view("\\*[]<>#&~@").find(letter) != std::string_view::npos) safe += '\\';
+    safe += letter == '`' ? '"' : letter;
+  }
+  return safe;
+}
+
+}  // namespace
+
+std::string BugReport::markdown() const {
+  std::string text = "# " + markdown_sentence(title) + "\n\n";
+  for (const std::string& fact : facts) text += "- " + markdown_sentence(fact) + "\n";
+  for (const reports::Excerpt& section : sections) {
+    std::string block, fence = "```";
+    for (const std::string& line : section.lines) block += runtime::printable(line) + "\n";
+    while (block.find(fence) != std::string::npos) fence += fence;
+    text += "\n## " + section.title + "\n\n" + fence + "\n" + block + fence + "\n";
+  }
+  return text;
+}
+
+std::string BugReport::for_terminal() const {
+  std::string text = "FOUND  " + runtime::printable(title) + "\n";
+  for (const std::string& fact : facts) text += "  " + runtime::printable(fact) + "\n";
+  for (const reports::Excerpt& section : sections) {
+    text += "\n  " + section.title + "\n";
+    for (const std::string& line : section.lines) text += "    " + runtime::printable(line) + "\n";
+  }
+  return text;
+}
+
+std::optional<BugReport> bug_report_of(const std::string& directory, const history::RunRecord& record, const std::vector<std::string>& repeated) {
+  if (std::ranges::count(record.events, check::TrialBegan::kind, &history::Event::kind) == 0) return std::nullopt;
+  std::vector<check::Symptom> symptoms = check::symptoms_of(record);
+  const auto came_once = [&](const check::Symptom& symptom) { return std::ranges::count(repeated, symptom.text()) == 0; };
+  if (!std::ranges::all_of(symptoms, came_once)) std::erase_if(symptoms, came_once);
+  try {
+    Scenario trial = scenario::parse_scenario(scenario::read_scenario_file(directory + "/" + history::file_name::scenario), record.header.scenario + ".yaml");
+    if (trial.trial && !symptoms.empty()) return bug_report_from(std::move(trial), record, symptoms);
+  } catch (const UsageError&) {  // a run is judged without its scenario, too
+  } catch (const history::BadEvent&) {  // the verdict says so
+  }
+  return std::nullopt;
+}
+
+}  // namespace skidpad::cli

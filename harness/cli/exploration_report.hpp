@@ -1,0 +1,23 @@
+/// @file exploration_report.hpp
+/// What the exploration of an operator tells its user: a bug report for each finding, and a summary.
+#pragma once
+
+#include "harness/cli/installation.hpp"
+#include "harness/explore/operators/known_findings.hpp"
+
+namespace skidpad::cli {
+
+struct ExplorationReport {
+  const Installation& installation;
+  std::string folder;  ///< of the exploration
+  explore::KnownFindings known;
+  std::string known_from = "";  ///< their file, which is never written
+
+  /// Writes finding.md into the finding's directory, and prints it, or one line if it is known. @return whether it is new
+  bool tell_finding(const explore::Ledger& ledger, const explore::OperatorFinding& finding) const;
+  /// Prints the summary, brings each finding.md up to date, and writes known.yaml.
+  /// @return 1 for new findings, otherwise 2 if the exploration is incomplete, otherwise 0
+  int tell_summary(const explore::Ledger& ledger) const;
+};
+
+}  // namespace skidpad::cli

@@ -1,0 +1,149 @@
+#include <gmock/gmock.h>
+
+#include "harness/cli/bug_report.hpp"
+#include "harness/cli/exploration_shards.hpp"
+#include "harness/cli/scratch_folder.hpp"
+#include "harness/explore/operators/known_findings.hpp"
+#include "harness/explore/operators/ledger_summary.hpp"
+#include "harness/explore/operators/smaller_trials.hpp"
+#include "harness/history/controller_calls.hpp"
+#include "harness/history/object_states.hpp"
+#include "harness/scenario/finder.hpp"
+#include "harness/scenario/loader.hpp"
+#include "harness/scenario/writer.hpp"
+#include "reports/trial_excerpts.hpp"
+
+namespace skidpad::cli::exploration_report_test {
+
+using namespace ::testing;
+using explore::Ledger;
+
+class MergedExploration : public Test {
+ protected:
+  int merge(const std::vector<Ledger>& ledgers, const std::string& known = "") {
+    out = folder.path() + "/" + std::to_string(++count);
+    MergeCommand command{.out = out, .known = known};
+    for (const Ledger& ledger : ledgers) {
+      std::filesystem::create_directories(command.parts.emplace_back(folder.path() + "/" + std::to_string(++count)) + "/run");
+      explore::write_ledger(command.parts.back(), ledger);
+    }
+    std::ostringstream text;
+    const std::shared_ptr<std::streambuf> before(std::cout.rdbuf(text.rdbuf()), [](std::streambuf* buffer) { std::cout.rdbuf(buffer); });
+    const int code = merge_shards({}, command);
+    printed = text.str();
+    return code;
+  }
+
+  Ledger one{.scenario = "db", .shard = 1, .shards = 2, .trials = {{.name = "a", .state = "passed"}, {.name = "pair", .is_extra = true}}, .elsewhere = {"b"}, .has_ended = true};
+  Ledger two{.scenario = "db", .shard = 2, .shards = 2, .trials = {{.name = "b", .state = "passed"}}, .elsewhere = {"a"}, .has_ended = true};
+  ScratchFolder folder;
+  std::string out, printed;
+  int count = 0;
+};
+
+TEST_F(MergedExploration, IsGreenOnlyWithEveryShardAndTrial) {
+  EXPECT_EQ(merge({one, two}), 0) << printed;
+  EXPECT_EQ(merge({one, one}), 2);
+  EXPECT_THAT(printed, HasSubstr("no results of shard 2/2"));
+  EXPECT_EQ(merge({explore::read_ledger(out)}), 2);
+  for (const char* state : {"left", "unknown", "misspelled"}) {
+    Ledger open = two;
+    open.trials.front().state = state;
+    EXPECT_EQ(merge({one, open}), 2) << state;
+  }
+  two.has_ended = false;
+  EXPECT_EQ(merge({one, two}), 2);
+  two.has_ended = true;
+  one.elsewhere.emplace_back("c");
+  EXPECT_EQ(merge({one, two}), 2);
+  EXPECT_THAT(printed, HasSubstr("c: shard 1 left it to another"));
+}
+
+TEST_F(MergedExploration, NeedsOneVerdictUnlessItIsAnEmptyShard) {
+  one.trials = {{.name = explore::undisturbed_trial, .state = "passed"}};
+  EXPECT_THAT(gaps_of(one), IsEmpty());
+  one.trials.push_back({.name = "a", .state = "not_reached"});
+  EXPECT_THAT(gaps_of(one), ElementsAre("no trial came to a verdict"));
+}
+
+TEST_F(MergedExploration, RefusesOtherExplorationsAndRunsOutsideTheShard) {
+  two.digest = "other";
+  EXPECT_THROW(merge({one, two}), UsageError);
+  one.trials.front().directory = "../1";
+  EXPECT_THROW(merge({one}), UsageError);
+  EXPECT_FALSE(std::filesystem::exists(out));
+}
+
+TEST_F(MergedExploration, FailsOnlyForNewFindings) {
+  one.findings = {{{"a"}, "interrupted", {"no_orphan: pods x"}, "run"}};
+  two.findings = {{{"b"}, "interrupted", {"no_orphan: pods x"}, "run"}};
+  EXPECT_EQ(merge({one, two}), 1);
+  EXPECT_THAT(explore::read_ledger(out).findings, ElementsAre(::testing::Field(&explore::OperatorFinding::trials, ElementsAre("a", "b"))));
+  const std::string known = out + "/known.yaml";
+  EXPECT_EQ(merge({one, two}, known), 0);
+  EXPECT_FALSE(is_known(explore::read_known_findings(known), "other-scenario", one.findings.front()));
+  two.findings.front().cause = "old_view";
+  EXPECT_EQ(merge({one, two}, known), 1);
+  two.findings.front().cause = "interrupted+old_view";
+  EXPECT_EQ(merge({one, two}, known), 0);
+  two.findings.front().symptoms.emplace_back("no_panic: operator");
+  EXPECT_EQ(merge({one, two}, known), 1);
+  one.findings = two.findings = {};
+  EXPECT_EQ(merge({one, two}, known), 0);
+  EXPECT_THAT(printed, HasSubstr("not seen    the known finding no_orphan: pods x"));
+  EXPECT_THAT(explore::read_known_findings(out + "/known.yaml"), IsEmpty());
+}
+
+constexpr char trial_text[] = R"(# It works.
+name: db
+topology: {etcd: 1, control_plane: 1, workers: 1}
+install: [{file: "./config"}]
+controllers: {own: [{name: operator, deployment: "system/manager"}]}
+faults:
+  - {kind: apply, file: "./db.yaml"}
+  - {when: at_rest, kind: patch, object: {kind: Database, name: db}, patch: {spec: {size: 3}}}
+  - {when: at_rest, kind: delete, file: "./db.yaml"}
+  - {when: at_rest, kind: apply, file: "./db.yaml"}
+trial: {disturb: [{how: old_view, process: operator, step: 3, until: 4}]}
+)";
+
+TEST(BriefScenario, SaysTheSameInAsFewLinesAsAUser) {
+  EXPECT_EQ(write_brief_scenario(scenario::parse_scenario(trial_text, "other.yaml")), trial_text);
+  const std::string bundled = history::read_file(scenario::find_scenario("node-loss", SKIDPAD_SOURCE_DIR "/scenarios"));
+  for (const std::string& text : {bundled, std::string("controllers: {}\nprobes: []\nworkload: {traffic: []}\nfaults: [{kind: partition, target: one_worker, duration: 5s}]\n")}) {
+    const scenario::Scenario read = scenario::parse_scenario(text, "node-loss.yaml");
+    EXPECT_EQ(write_scenario(scenario::parse_scenario(write_brief_scenario(read), "other.yaml")), write_scenario(read));
+  }
+}
+
+TEST(SmallerTrial, KeepsTheStepsOfItsDisturbances) {
+  const scenario::Scenario trial = scenario::parse_scenario(trial_text, "db.yaml");
+  const scenario::Scenario smaller = explore::cut_trial(trial, {.steps = {2}}).value();
+  EXPECT_EQ(smaller.faults, (std::vector{trial.faults[0], trial.faults[2], trial.faults[3]}));
+  EXPECT_EQ(smaller.trial->disturb.front().step, 2U);
+  EXPECT_EQ(smaller.trial->disturb.front().until, 3U);
+  EXPECT_EQ(std::ranges::count_if(explore::cuts_of(trial), [&](const auto& cut) { return cut_trial(trial, cut).has_value(); }), 2) << "step 1, or step 2";
+}
+
+TEST(BugReport, KeepsRecordedTextAsText) {
+  const BugReport report{"<img> [a](b)\n# c", {}, {{"Log", {"```", "\x1b[2J"}}}};
+  EXPECT_EQ(report.markdown(), "# \\<img\\> \\[a\\](b) \\# c\n\n\n## Log\n\n``````\n```\n [2J\n``````\n");
+  EXPECT_THAT(report.for_terminal(), Not(HasSubstr("\x1b")));
+}
+
+TEST(BugReport, ShowsLittleOfALongRunButTheCallAndEachLaterError) {
+  using std::chrono::seconds;
+  history::RunRecord record;
+  const auto add = [&record](int time, auto event) { record.events.push_back({0, seconds(time), std::string(event.kind), "operator", history::EventFields::write(event)}); };
+  history::ControllerOutput output;
+  for (int i = 0; i < 500; ++i) {
+    add(i, history::ControllerCall{.verb = "create", .resource = "pods", .name = std::to_string(i), .status = 201, .injected = i == 100 ? "killed" : ""});
+    output.lines.push_back({i * 1000L, (i % 100 == 50 ? "ERROR " : "line ") + std::to_string(i)});
+  }
+  add(100, history::Disturbed{.how = "killed", .call = "create pods 100"});
+  add(500, output);
+  EXPECT_THAT(reports::trial_timeline(record, {}, seconds(400)), AllOf(SizeIs(Lt(25)), Contains(EndsWith("100   <== killed")), Contains(EndsWith("pods 400"))));
+  EXPECT_THAT(reports::trial_log(record, seconds(400)), AllOf(SizeIs(Lt(20)), Contains(EndsWith("line 100")), Contains(EndsWith("ERROR 150")), Contains(HasSubstr("ERROR")).Times(1)));
+}
+
+}  // namespace skidpad::cli::exploration_report_test

@@ -1,0 +1,18 @@
+/// @file exploration_shards.hpp
+/// The exploration of an operator on several machines: as an Indexed Job, and the merging of its shards.
+#pragma once
+
+#include "harness/cli/explore_command.hpp"
+#include "harness/cli/matrix_command.hpp"
+
+namespace skidpad::cli {
+
+/// The folder itself if it holds an exploration, or else those directly below it that do.
+std::vector<std::string> explorations_in(const std::string& folder);
+
+/// `skidpad explore`, with --engine and --upload.
+int explore_here_or_in_cluster(const Installation& installation, const ExploreCommand& command);
+/// Its parts are folders of this machine. Exit code: as of `skidpad explore`.
+int merge_explorations(const Installation& installation, const MergeCommand& command);
+
+}  // namespace skidpad::cli

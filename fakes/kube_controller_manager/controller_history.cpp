@@ -1,6 +1,9 @@
 #include "fakes/kube_controller_manager/controller_history.hpp"
 
+#include <boost/algorithm/string/replace.hpp>
+
 #include "fakes/kube_controller_manager/pod_control.hpp"
+#include "harness/runtime/json_text.hpp"
 
 namespace skidpad::fakes::kube_controller_manager {
 
@@ -8,6 +11,19 @@ namespace {
 
 /// The revisions of StatefulSets have a label of their own; those of DaemonSets have that of their pods.
 const std::string state_hash_label = "controller.kubernetes.io/hash";
+
+/// Escaped as Go does it. The API server compares the data as text, and would refuse every later patch of data that was written otherwise.
+Task<Result<Json>> write_revision(client::KubernetesClient& client, Json revision) {
+  const ResourceType& type = types::controller_revisions;
+  revision["apiVersion"] = type.api_version();
+  revision["kind"] = type.kind;
+  std::string body = runtime::json_text(revision);
+  for (const auto& [sign, escaped] : {std::pair("<", "\\u003c"), {">", "\\u003e"}, {"&", "\\u0026"}}) boost::replace_all(body, sign, escaped);
+  const bool is_new = client::uid_of(revision).empty();
+  const std::string method = is_new ? "POST" : "PUT", path = type.path(client::namespace_of(revision), is_new ? "" : client::name_of(revision));
+  CO_TRY(const std::string answer, co_await client.raw(method, path, std::move(body)));
+  co_return runtime::parse_json(answer);
+}
 
 }  // namespace
 
@@ -41,7 +57,7 @@ Task<Result<History>> sync_history(client::KubernetesClient& client, ResourceTyp
       // A rollback: the old revision becomes the newest one.
       Json renumbered = *revision;
       renumbered["revision"] = number_max + 1;
-      auto updated = co_await client.update(types::controller_revisions, std::move(renumbered));
+      auto updated = co_await write_revision(client, std::move(renumbered));
       if (!updated) co_return updated.error();
       revision = std::make_shared<const Json>(std::move(updated.value()));
     }
@@ -61,7 +77,7 @@ Task<Result<History>> sync_history(client::KubernetesClient& client, ResourceTyp
     metadata["ownerReferences"].push_back(client::controller_reference(*owner, owner_type));
     revision["data"] = data;
     revision["revision"] = number_max + 1;
-    auto created = co_await client.create(types::controller_revisions, std::move(revision));
+    auto created = co_await write_revision(client, std::move(revision));
     if (!created && created.error().code == ErrorCode::already_exists) {
       // Made by a pass whose write our cache does not show yet.
       created = co_await client.get(types::controller_revisions, client::namespace_of(*owner), client::name_of(*owner) + "-" + hash);

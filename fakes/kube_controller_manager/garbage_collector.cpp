@@ -57,6 +57,10 @@ Task<void> GarbageCollector::run(runtime::TaskGroup& group) {
     definitions_changed_.reset();
     co_await runtime_.sleep_for(std::chrono::seconds(1));  // several definitions usually come together
     co_await follow_kinds(group);
+    // An owner of a new kind may have come and gone before the kind was followed.
+    for (const auto& [owner, dependents] : dependents_) {
+      if (!by_uid_.contains(owner)) enqueue_dependents(owner);
+    }
   }
 }
 
@@ -102,7 +106,10 @@ void GarbageCollector::seen(const ResourceType& type, const ObjectPointer& befor
                                                         find(*before, {"metadata", "finalizers"}) != find(*now, {"metadata", "finalizers"});
   if (owners_changed) {
     if (before != nullptr) {
-      for (const std::string& owner : owner_uids(*before)) dependents_[owner].erase(uid);
+      for (const std::string& owner : owner_uids(*before)) {
+        dependents_[owner].erase(uid);
+        if (const auto known = by_uid_.find(owner); known != by_uid_.end() && waits_for_dependents(*known->second.object)) queue_.add(owner);
+      }
     }
     for (const std::string& owner : owner_uids(*now)) {
       dependents_[owner].insert(uid);
@@ -251,7 +258,8 @@ Task<Result<void>> GarbageCollector::judge(Known item) {
   if (solid) co_return co_await drop_references(item, std::move(dangling));
   client::DeleteOptions options;
   options.uid = client::uid_of(*item.object);
-  if (owner_waits && !dependents_of(options.uid).empty()) {
+  options.resource_version = client::resource_version_of(*item.object);  // it may have been orphaned or adopted since
+  if ((owner_waits && !dependents_of(options.uid).empty()) || client::has_finalizer(*item.object, foreground_finalizer)) {
     options.propagation = client::Propagation::foreground;
   } else if (client::has_finalizer(*item.object, orphan_finalizer)) {
     options.propagation = client::Propagation::orphan;
@@ -259,7 +267,7 @@ Task<Result<void>> GarbageCollector::judge(Known item) {
     options.propagation = client::Propagation::background;
   }
   auto removed = co_await client_.remove(item.type, client::namespace_of(*item.object), client::name_of(*item.object), options);
-  if (!removed && removed.error().code != ErrorCode::not_found && removed.error().code != ErrorCode::conflict) co_return removed.error();
+  if (!removed && removed.error().code != ErrorCode::not_found) co_return removed.error();
   co_return success();
 }
 

@@ -200,15 +200,18 @@ Task<Result<void>> StatefulSetController::create_claims(ObjectPointer set, std::
     Json metadata = Json::object();
     metadata["name"] = client::name_of(claim_template) + "-" + client::name_of(*set) + "-" + std::to_string(ordinal);
     metadata["namespace"] = client::namespace_of(*set);
-    for (const char* key : {"labels", "annotations"}) {
-      if (const Json& given = find(claim_template, {"metadata", key}); given.is_object()) metadata[key] = given;
+    for (const char* key : {"labels", "annotations", "ownerReferences", "finalizers"}) {
+      if (const Json& given = find(claim_template, {"metadata", key}); given.is_structured()) metadata[key] = given;
     }
     for (const auto& [label, value] : list_at(*set, {"spec", "selector", "matchLabels"}).items()) metadata["labels"][label] = value;
     claim["metadata"] = std::move(metadata);
     claim.erase("status");
     const std::string what = "create Claim " + text_at(claim, {"metadata", "name"}) + " Pod " + client::name_of(*set) + "-" + std::to_string(ordinal) +
                              " in StatefulSet " + client::name_of(*set);
-    if (claims_.store().find(client::namespace_of(*set), text_at(claim, {"metadata", "name"})) != nullptr) continue;
+    if (const ObjectPointer there = claims_.store().find(client::key_of(claim))) {
+      if (client::is_deleting(*there)) co_return Error(ErrorCode::conflict, "pvc " + client::name_of(claim) + " is being deleted");
+      continue;
+    }
     auto created = co_await client_.create(types::persistent_volume_claims, std::move(claim));
     if (created) {
       events_.record(*set, types::stateful_sets, EventType::normal, "SuccessfulCreate", what + " success");
@@ -307,7 +310,9 @@ Task<Result<void>> StatefulSetController::reconcile(std::string key) {
   }
   auto claimed = co_await claim(client_, types::stateful_sets, set, types::pods, selector.value(), std::move(candidates));
   if (!claimed) co_return claimed.error();
-  auto history = co_await sync_history(client_, types::stateful_sets, set, revisions_.store().by_index("controller", client::uid_of(*set)));
+  CO_TRY(auto revisions, co_await claim(client_, types::stateful_sets, set, types::controller_revisions, selector.value(), controlled_or_orphaned(revisions_.store(), *set)));
+  if (revisions.empty() && client::is_deleting(*set)) co_return success();
+  auto history = co_await sync_history(client_, types::stateful_sets, set, std::move(revisions));
   if (!history && is_namespace_terminating(history.error())) co_return success();
   if (!history) co_return history.error();
   std::map<std::int64_t, ObjectPointer> pods;
@@ -322,6 +327,10 @@ Task<Result<void>> StatefulSetController::reconcile(std::string key) {
   live.insert(current_revision);
 
   Result<void> result = co_await own_claims(set, pods);
+  for (const auto& [ordinal, pod] : pods) {
+    const bool is_wanted = !client::is_deleting(*set) && ordinal >= ordinal_first(*set) && ordinal < ordinal_first(*set) + replicas_wanted(*set);
+    if (result && is_wanted && text_at(*pod, {"status", "phase"}) == "Pending") result = co_await create_claims(set, ordinal);  // one may have gone since
+  }
   for (const StatefulStep& one : plan_stateful_set(*set, pods, update_revision, now())) {
     if (!result) break;
     result = co_await carry_out(set, one, history.value(), current_revision);

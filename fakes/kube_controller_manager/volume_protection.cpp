@@ -36,9 +36,6 @@ ClaimProtectionController::ClaimProtectionController(Surroundings& surroundings)
       pods_(surroundings.informers.informer(types::pods)) {
   claims_.add_handler(client::on_any_change([this](const ObjectPointer& claim) { enqueue(*claim); }));
   client::InformerHandler pods;
-  pods.updated = [this](const ObjectPointer&, const ObjectPointer& now) {
-    if (client::is_pod_finished(*now)) enqueue_claims_of(*now);
-  };
   pods.deleted = [this](const ObjectPointer& pod) { enqueue_claims_of(*pod); };
   pods_.add_handler(std::move(pods));
 }
@@ -52,8 +49,8 @@ void ClaimProtectionController::enqueue_claims_of(const Json& pod) {
 
 bool ClaimProtectionController::is_used(const Json& claim) const {
   for (const ObjectPointer& pod : pods_.store().in_namespace(client::namespace_of(claim))) {
-    // A pod that was never placed holds nothing, and one that has finished no more.
-    if (text_at(*pod, {"spec", "nodeName"}).empty() || client::is_pod_finished(*pod)) continue;
+    // A pod that was never placed holds nothing. One that has finished does, until it is deleted.
+    if (text_at(*pod, {"spec", "nodeName"}).empty()) continue;
     if (uses(*pod, client::name_of(claim))) return true;
   }
   return false;

@@ -12,7 +12,7 @@ struct ServedResource {
   bool can(std::string_view verb) const;
 };
 
-/// Every resource at its group's preferred version, core group first, without subresources. A group version that cannot be read
+/// Every resource once, at the most preferred version that has it, core group first, without subresources. A group version that cannot be read
 /// is left out and told in `failures` ("apps/v1: ...").
 Task<Result<std::vector<ServedResource>>> discover(KubernetesClient& client, std::vector<std::string>* failures = nullptr);
 

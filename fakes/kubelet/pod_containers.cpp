@@ -299,6 +299,7 @@ ProcessSpec Pod::command_in(const Container& container, const std::vector<std::s
 ProcessSpec Pod::command_beside(const std::string& name, const std::vector<std::string>& command) const {
   for (const auto& container : containers_) {
     if (container->state.name != name) continue;
+    if (image_kind(*container) == ImageKind::stand_in && !services_.images.patterns()->refuses_exec) return stand_in_process(pod_, ContainerKind::init, {});  // which completes at once
     ProcessSpec spec = command_in(*container, command);
     const std::string directory = text_at(container->spec, {"workingDir"});
     if (!directory.empty() && !is_launched(*container)) spec.working_directory = container->mappings.rewrite(directory);

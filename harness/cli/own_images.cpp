@@ -40,7 +40,7 @@ std::string missing_oci_runtime(const scenario::Scenario& scenario) {
 
 void install_own_images(const scenario::Scenario& scenario, driver::process::ProcessDriverOptions& options) {
   if (!scenario::runs_own_images(scenario)) return;
-  client::machines::ImagePatterns& images = options.images = scenario::image_patterns_of(scenario.images);
+  client::machines::ImagePatterns& images = options.images = scenario::image_patterns_of(scenario);
   images.launcher = options.programs.skidpad;
   images.oci_runtime = find_oci_runtime();
   std::set<std::string> shown{fs::path(images.launcher).parent_path()};  // a pod may also have containers of skidpad's own

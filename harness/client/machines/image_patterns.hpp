@@ -42,6 +42,7 @@ struct ImagePatterns {
   std::string launcher;                                ///< the program that has the verb container-init
   std::string oci_runtime;                             ///< crun or runc
   std::vector<std::string> shown_paths;                ///< of the host, which programs see although /tmp and /var/lib are their own
+  bool refuses_exec = false;                           ///< in stand-ins, where it otherwise succeeds
 };
 
 std::string to_text(const ImagePatterns& patterns);

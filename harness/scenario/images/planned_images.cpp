@@ -23,10 +23,12 @@ bool runs_own_images(const Scenario& scenario) {
   return std::ranges::any_of(scenario.images, [](const auto& image) { return !image.second.is_stand_in(); });
 }
 
-client::machines::ImagePatterns image_patterns_of(const Images& images) {
+client::machines::ImagePatterns image_patterns_of(const Scenario& scenario) {
   using client::machines::ImageKind;
   client::machines::ImagePatterns patterns;
-  for (const auto& [pattern, source] : images) {
+  // A probe by `kubectl exec` must not pass on a container that runs nothing.
+  patterns.refuses_exec = std::ranges::any_of(scenario.probes, [](const Probe& probe) { return !probe.command.empty(); });
+  for (const auto& [pattern, source] : scenario.images) {
     client::machines::ImageSubstitute& substitute = patterns.substitutes[pattern];
     if (source.is_stand_in()) continue;
     substitute.kind = source.program ? ImageKind::program : ImageKind::archive;
@@ -44,7 +46,7 @@ void plan_images(RunPlan& plan, DriverName driver) {
     if (driver != DriverName::sim || source.is_stand_in()) continue;
     plan.not_applicable = image_key(pattern) + " is " + (source.program ? "a program" : "an archive") + ", which the simulator cannot run; use --driver process, or stand_in";
   }
-  if (!plan.options.existing && (plan.cluster.for_applications || !plan.scenario.images.empty())) plan.cluster.image_patterns = to_text(image_patterns_of(plan.scenario.images));
+  if (!plan.options.existing && (plan.cluster.for_applications || !plan.scenario.images.empty())) plan.cluster.image_patterns = to_text(image_patterns_of(plan.scenario));
 }
 
 }  // namespace skidpad::scenario

@@ -17,7 +17,7 @@ bool runs_own_images(const Scenario& scenario);
 bool is_stand_in(const Images& images, const std::string& image);
 
 /// An archive still has its own path here, and no configuration: the process driver unpacks it.
-client::machines::ImagePatterns image_patterns_of(const Images& images);
+client::machines::ImagePatterns image_patterns_of(const Scenario& scenario);
 
 /// Completes the plan's cluster and header, and says why it is not applicable.
 void plan_images(RunPlan& plan, DriverName driver);

@@ -1,5 +1,6 @@
 // An `install` of 200 objects on real processes, until all are ready: a definition with 38 custom resources, and 20 applications with a pod each.
 #include <benchmark/benchmark.h>
+#include <sys/times.h>
 
 #include <boost/algorithm/string/replace.hpp>
 
@@ -50,6 +51,25 @@ void install_200_objects(benchmark::State& state) {
   }
 }
 BENCHMARK(install_200_objects)->UseManualTime()->Iterations(3)->Unit(benchmark::kMillisecond);
+
+/// With a definition of a megabyte, as operators have.
+void stored_against_fresh(benchmark::State& state) {
+  const ScenarioRun run("stored", scenario);
+  const std::string fields = numbered("NAME: {type: string, description: " + std::string(200, 'a') + "},\n  ", 4000);
+  std::ofstream(run.record().parent_path() / "objects.yaml") << boost::replace_all_copy(std::string(once), "{type: object}", "{type: object, properties: {" + fields + "}}");
+  const auto ticks_of_run = [&] {
+    tms before{}, after{};
+    ::times(&before);
+    if (run.run("--stored=" + (run.record().parent_path() / "store").string()).is_null()) state.SkipWithError("the run did not pass");
+    ::times(&after);
+    return static_cast<double>(after.tms_cutime + after.tms_cstime - before.tms_cutime - before.tms_cstime);
+  };
+  for (auto _ : state) {
+    const double fresh = ticks_of_run();
+    state.counters["ratio"] = ticks_of_run() / fresh;
+  }
+}
+BENCHMARK(stored_against_fresh)->Iterations(1);
 
 }  // namespace
 }  // namespace skidpad

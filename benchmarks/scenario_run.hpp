@@ -21,9 +21,9 @@ class ScenarioRun {
   /// Where it is recorded, until the next one.
   std::filesystem::path record() const { return folder_ / "run"; }
   /// Its result.json; null if it did not pass.
-  Json run() const {
+  Json run(const std::string& flag = "--seed=1") const {
     std::filesystem::remove_all(record());
-    if (run_skidpad({"run", file_.string(), "--driver=process", "--out=" + record().string()}) != 0) return {};
+    if (run_skidpad({"run", file_.string(), "--driver=process", flag, "--out=" + record().string()}) != 0) return {};
     std::ifstream file(record() / "result.json");
     const Json result = Json::parse(file, nullptr, false);
     return result.is_object() ? result : Json();

@@ -1,7 +1,6 @@
 #include "harness/cli/assets.hpp"
 
 #include <fcntl.h>
-#include <openssl/evp.h>
 #include <poll.h>
 #include <signal.h>
 #include <spawn.h>
@@ -22,6 +21,7 @@
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
+#include "harness/scenario/install/user_files.hpp"
 
 extern char** environ;
 
@@ -208,27 +208,7 @@ ComponentVersion ask_version(const std::string& option, const std::string& compo
   return version.value();
 }
 
-std::string sha256_of_file(const std::string& path) {
-  const int file = ::open(behind_launcher(path).c_str(), O_RDONLY | O_CLOEXEC);
-  if (file < 0) return "";
-  EVP_MD_CTX* context = ::EVP_MD_CTX_new();
-  bool good = ::EVP_DigestInit_ex(context, ::EVP_sha256(), nullptr) == 1;
-  std::vector<char> buffer(1 << 18);
-  ssize_t count = 0;
-  while (good && (count = ::read(file, buffer.data(), buffer.size())) > 0) good = ::EVP_DigestUpdate(context, buffer.data(), static_cast<std::size_t>(count)) == 1;
-  unsigned char digest[EVP_MAX_MD_SIZE];
-  unsigned size = 0;
-  good = good && count == 0 && ::EVP_DigestFinal_ex(context, digest, &size) == 1;
-  ::EVP_MD_CTX_free(context);
-  ::close(file);
-  std::string text;
-  for (unsigned i = 0; good && i < size; ++i) {
-    constexpr char digits[] = "0123456789abcdef";
-    text += digits[digest[i] >> 4];
-    text += digits[digest[i] & 15];
-  }
-  return text;
-}
+std::string sha256_of_file(const std::string& path) { return scenario::digest_of_user_file(behind_launcher(path)); }
 
 std::set<std::string> ask_help_flags(const std::string& path) { return cluster::flags_in_help(run_and_read(path, "--help", version_wait_max).text); }
 

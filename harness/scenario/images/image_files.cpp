@@ -6,6 +6,7 @@
 
 #include "harness/driver/images/image_archive.hpp"
 #include "harness/runtime/real/path_search.hpp"
+#include "harness/runtime/real/stored_work.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/images/planned_images.hpp"
 
@@ -33,7 +34,10 @@ std::string trouble_with_image_source(const std::string& pattern, ImageSource& s
     if (!head.starts_with("\x1f\x8b") && head.compare(257, 5, "ustar") != 0) return trouble_with_image_program(*source.program, head);
     std::swap(source.program, source.archive);
   }
+  const runtime::StoredWork check("sound image " + pattern + runtime::file_stamp(*source.archive));
+  if (check.find() == true) return "";
   const auto image = driver::images::read_image_archive(driver::images::file_bytes(*source.archive), pattern);
+  check.keep(image.has_value());
   return image ? "" : image.error().message + "; expected an OCI archive or what `docker save` writes";
 }
 

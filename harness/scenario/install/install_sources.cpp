@@ -10,6 +10,7 @@
 #include "harness/scenario/install/install_language.hpp"
 #include "harness/scenario/install/install_order.hpp"
 #include "harness/scenario/install/renderers.hpp"
+#include "harness/scenario/install/stored_rendering.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -50,7 +51,7 @@ class InstallSource {
   [[noreturn]] void refuse(const std::string& what) const { throw UsageError(scenario_error(scenario_, field_, what)); }
 
   Rendered render() const {
-    if (entry_.file) return {read_files(*entry_.file)};
+    if (entry_.file) return render_or_recall("files", manifest_files_in(*entry_.file), Rendering::repeatable, [this] { return Rendered{read_files(*entry_.file)}; }).value();
     if (entry_.object || entry_.objects) return {read_written_out(entry_.object ? *entry_.object : *entry_.objects)};
     auto rendered = entry_.helm ? render_chart(*entry_.helm, *entry_.home(), scenario_.topology.release.value_or(runtime::release_default)) : render_kustomization(*entry_.kustomize);
     if (!rendered) refuse(rendered.error().message);

@@ -4,9 +4,12 @@
 #include <sstream>
 
 #include "harness/client/kubernetes/object.hpp"
+#include "harness/runtime/joined.hpp"
 #include "harness/runtime/real/host_command.hpp"
+#include "harness/runtime/real/path_search.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/runtime/yaml.hpp"
+#include "harness/scenario/install/stored_rendering.hpp"
 
 namespace skidpad::scenario {
 namespace rendering {
@@ -63,7 +66,7 @@ class KustomizeSources {
       const Manifest* origin = origin_of(manifest.object);
       manifest = origin == nullptr ? Manifest{std::move(manifest.object)} : Manifest{std::move(manifest.object), origin->file, origin->line, origin->source};
     }
-    return {std::move(manifests), {files_.begin(), files_.end()}, has_remote_};
+    return {std::move(manifests), {files_.begin(), files_.end()}, has_remote_, secret_files_};
   }
 
  private:
@@ -76,6 +79,10 @@ class KustomizeSources {
     if (!parsed) return;
     for (const auto& member : parsed.value().items()) {
       if (member.key() != "secretGenerator") add_texts(member.value(), folder, member.key() == "resources" || member.key() == "bases" || member.key() == "components");
+    }
+    for (const Json& leaf : runtime::find(parsed.value(), {"secretGenerator"}).flatten()) {
+      const std::string text = leaf.is_string() ? leaf.get<std::string>() : "";
+      if (const fs::path path = folder / text.substr(text.find('=') + 1); is_file(path)) secret_files_.push_back(path);
     }
   }
 
@@ -109,6 +116,7 @@ class KustomizeSources {
 
   std::set<fs::path> files_, folders_;
   std::map<std::pair<std::string, std::string>, Manifest> originals_;  ///< by kind and name
+  std::vector<fs::path> secret_files_;
   bool has_remote_ = false;
 };
 
@@ -143,7 +151,7 @@ std::vector<fs::path> files_of_chart(const HelmChart& chart) {
   if (chart.is_remote()) return files;
   if (is_file(chart.chart)) files.emplace_back(chart.chart);
   std::error_code error;
-  for (fs::recursive_directory_iterator at(chart.chart, error), end; !error && at != end; at.increment(error)) {
+  for (fs::recursive_directory_iterator at(chart.chart, fs::directory_options::follow_directory_symlink, error), end; !error && at != end; at.increment(error)) {
     const bool is_run = is_file(at->path() / "run.json");
     if (at->path().filename().string().starts_with('.') || is_run) at.disable_recursion_pending();
     else if (is_file(at->path())) files.push_back(at->path());
@@ -169,6 +177,25 @@ void trace_to_templates(std::vector<Manifest>& manifests, const std::string& out
   }
 }
 
+Result<Rendered> run_kustomize(const fs::path& folder) {
+  auto output = output_of({"kustomize", "build", folder});
+  const auto is_missing = [&output] { return !output && output.error().code == ErrorCode::not_found; };
+  if (is_missing()) output = output_of({"kubectl", "kustomize", folder});
+  if (is_missing()) return Error(ErrorCode::not_found, "needs a program that is not installed; expected kustomize or kubectl on the PATH");
+  if (!output) return output.error();
+  TRY(std::vector<Manifest> manifests, objects_in_output(output.value()));
+  return KustomizeSources(folder).trace(std::move(manifests));
+}
+
+Result<Rendered> run_helm(std::vector<std::string> words, const HelmChart& chart) {
+  TRY(const std::string name, release_name_of(chart));
+  TRY(std::string output, output_of(helm_command(std::move(words), chart, {name, chart.chart})));
+  if (output.starts_with("Pulled: ")) output.erase(0, output.find("\n---"));
+  TRY(std::vector<Manifest> manifests, objects_in_output(output));
+  trace_to_templates(manifests, output, chart.chart);
+  return Rendered{std::move(manifests), files_of_chart(chart), chart.is_remote()};
+}
+
 }  // namespace
 }  // namespace rendering
 
@@ -182,26 +209,18 @@ std::filesystem::path kustomization_in(const std::filesystem::path& folder) {
 runtime::Result<Rendered> render_kustomization(std::filesystem::path folder) {
   if (kustomization_in(folder.parent_path()) == folder) folder = folder.parent_path();
   if (kustomization_in(folder).empty()) return runtime::Error(runtime::ErrorCode::invalid, folder.string() + " has no kustomization.yaml; expected a folder that has, or `file` for plain manifests");
-  auto output = rendering::output_of({"kustomize", "build", folder});
-  const auto is_missing = [&output] { return !output && output.error().code == runtime::ErrorCode::not_found; };
-  if (is_missing()) output = rendering::output_of({"kubectl", "kustomize", folder});
-  if (is_missing()) return runtime::Error(runtime::ErrorCode::not_found, "needs a program that is not installed; expected kustomize or kubectl on the PATH");
-  if (!output) return output.error();
-  TRY(std::vector<Manifest> manifests, rendering::objects_in_output(output.value()));
-  return rendering::KustomizeSources(folder).trace(std::move(manifests));
+  return render_or_recall("kustomize " + folder.string(), {runtime::find_on_path("kustomize"), runtime::find_on_path("kubectl")}, Rendering::repeatable, [&folder] { return rendering::run_kustomize(folder); });
 }
 
 runtime::Result<Rendered> render_chart(const HelmChart& chart, const std::string& namespace_name, const std::string& release) {
-  TRY(const std::string name, rendering::release_name_of(chart));
   std::vector<std::string> words{"helm", "template", "--include-crds", "--namespace=" + namespace_name, "--kube-version=" + release};
   for (const std::string& file : chart.values) words.push_back("--values=" + (file.find(',') == std::string::npos ? file : '"' + file + '"'));
   for (const std::string& version : chart.api_versions) words.push_back("--api-versions=" + version);
   if (chart.set) rendering::add_set_flags("", runtime::parse_json(chart.set->text).value(), words);
-  TRY(std::string output, rendering::output_of(rendering::helm_command(std::move(words), chart, {name, chart.chart})));
-  if (output.starts_with("Pulled: ")) output.erase(0, output.find("\n---"));
-  TRY(std::vector<Manifest> manifests, rendering::objects_in_output(output));
-  rendering::trace_to_templates(manifests, output, chart.chart);
-  return Rendered{std::move(manifests), rendering::files_of_chart(chart), chart.is_remote()};
+  std::vector<std::filesystem::path> files = rendering::files_of_chart(chart);
+  files.insert(files.end(), {runtime::find_on_path("helm"), chart.chart + "/.helmignore"});
+  const std::string key = runtime::joined(rendering::helm_command(words, chart, {chart.release.value_or(""), chart.chart}), "\n");
+  return render_or_recall(key, files, Rendering::may_vary, [&] { return rendering::run_helm(words, chart); });
 }
 
 }  // namespace skidpad::scenario

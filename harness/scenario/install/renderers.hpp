@@ -12,6 +12,7 @@ struct Rendered {
   std::vector<Manifest> manifests;
   std::vector<std::filesystem::path> sources{};  ///< the files that went into it, but for those of a secretGenerator
   bool has_remote_source = false;
+  std::vector<std::filesystem::path> secret_sources{};
 };
 
 /// "" if the folder has none.

@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "harness/runtime/printable.hpp"
+#include "harness/runtime/real/stored_work.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/yaml.hpp"
 #include "harness/scenario/images/image_files.hpp"
@@ -17,6 +18,21 @@
 
 namespace skidpad::scenario {
 namespace {
+
+constexpr std::uintmax_t stored_digest_bytes_min = 100'000;
+
+std::string digest_of_contents(const std::filesystem::path& file) {
+  std::ifstream stream(file, std::ios::binary);
+  const std::unique_ptr<EVP_MD_CTX, void (*)(EVP_MD_CTX*)> context(::EVP_MD_CTX_new(), &::EVP_MD_CTX_free);
+  bool is_good = ::EVP_DigestInit_ex(context.get(), ::EVP_sha256(), nullptr) == 1;
+  std::vector<char> chunk(1 << 16);
+  while (is_good && stream) {
+    stream.read(chunk.data(), std::ssize(chunk));
+    is_good = ::EVP_DigestUpdate(context.get(), chunk.data(), static_cast<std::size_t>(stream.gcount())) == 1;
+  }
+  runtime::Sha256 digest{};
+  return is_good && stream.eof() && ::EVP_DigestFinal_ex(context.get(), digest.data(), nullptr) == 1 ? runtime::to_hex(digest) : "";
+}
 
 std::string trouble_with_named_file(const NamedFile& named) {
   const bool may_be_folder = named.use == FileUse::manifests || named.use == FileUse::source;
@@ -105,16 +121,12 @@ std::string digest_of_user_file(const std::filesystem::path& file) {
   std::error_code error;
   if (!std::filesystem::is_regular_file(file, error)) return "";
   if (std::filesystem::file_size(file, error) == 0) return runtime::to_hex(runtime::sha256(""));  // also those of /proc, which may never end
-  std::ifstream stream(file, std::ios::binary);
-  const std::unique_ptr<EVP_MD_CTX, void (*)(EVP_MD_CTX*)> context(::EVP_MD_CTX_new(), &::EVP_MD_CTX_free);
-  bool is_good = ::EVP_DigestInit_ex(context.get(), ::EVP_sha256(), nullptr) == 1;
-  std::vector<char> chunk(1 << 16);
-  while (is_good && stream) {
-    stream.read(chunk.data(), std::ssize(chunk));
-    is_good = ::EVP_DigestUpdate(context.get(), chunk.data(), static_cast<std::size_t>(stream.gcount())) == 1;
-  }
-  runtime::Sha256 digest{};
-  return is_good && stream.eof() && ::EVP_DigestFinal_ex(context.get(), digest.data(), nullptr) == 1 ? runtime::to_hex(digest) : "";
+  if (std::filesystem::file_size(file, error) < stored_digest_bytes_min) return digest_of_contents(file);
+  const runtime::StoredWork work("digest " + runtime::file_stamp(file));
+  if (const Json stored = work.find(); stored.is_string()) return stored;
+  std::string digest = digest_of_contents(file);
+  if (!digest.empty()) work.keep(digest);
+  return digest;
 }
 
 }  // namespace skidpad::scenario

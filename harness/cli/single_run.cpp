@@ -24,6 +24,7 @@
 #include "harness/scenario/install/recorded_files.hpp"
 #include "harness/scenario/own_program.hpp"
 #include "harness/scenario/probes/secrets.hpp"
+#include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/run_length.hpp"
 #include "harness/scenario/runner.hpp"
 #include "harness/scenario/words.hpp"
@@ -82,6 +83,8 @@ std::unique_ptr<driver::Driver> make_driver(const driver::process::Programs& pro
   driver::process::sweep_abandoned();
   driver::process::ProcessDriverOptions options;
   options.programs = programs;
+  // What an operator creates must fit on one worker, and alike on every host.
+  if (plan.scenario.trial || scenario::has_rests(plan.scenario)) options.programs.components["kubelet"].arguments = {"--capacity=cpu=64,memory=256Gi"};
   if (plan.not_applicable.empty()) install_own_images(plan.scenario, options);
   if (const auto* own = scenario::own_controller_of(plan.scenario)) install_own_controller(*own, options.programs);
   if (options.programs.components.at("etcd").executable.empty()) throw ProcessDriverUnavailable("etcd is missing; fix: " + driver::process::install_advice("etcd"));

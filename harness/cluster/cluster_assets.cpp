@@ -149,6 +149,7 @@ class Renderer {
                  "--container-backoff-max=" + runtime::format_go_duration(spec_.timers.kubelet_backoff_max)};
     if (spec_.for_applications) unit.argv.emplace_back("--provider-id=skidpad://${NAME}");
     if (spec_.for_applications) unit.argv.push_back("--volume-dir=" + spec_.volume_directory);
+    std::ranges::copy(spec_.components.at("kubelet").arguments, std::back_inserter(unit.argv));
     unit.argv.insert(unit.argv.end(), more.begin(), more.end());
     client::machines::set_template_flags(unit, template_flags_for(spec_, "kubelet", on_worker));
     unit.env[runtime::release_variable] = spec_.release;

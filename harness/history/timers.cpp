@@ -168,12 +168,35 @@ static Timers for_kind() {
   return timers;
 }
 
+/// A program may wait seconds for a core. What only happens on demand stays quick, and what costs time while nothing happens is rare.
+static Timers for_crowded_host() {
+  Timers timers = for_kind();
+  timers.profile = "crowded";
+  timers.machine_provision_delay = 100ms;
+  timers.kubelet_relist_period = 200ms;
+  timers.kubelet_backoff_initial = timers.kubelet_restart_delay = 500ms;
+  timers.kubelet_backoff_max = 2s;
+  timers.kubelet_file_check_frequency = 20s;
+  timers.node_status_update_frequency = timers.node_lease_renew_interval = 5s;
+  timers.node_lease_duration = 20s;
+  timers.node_monitor_period = 2s;
+  timers.node_monitor_grace_period = 25s;
+  timers.probe_period = 5s;
+  timers.leader_lease_duration = 20s;
+  timers.leader_renew_deadline = 15s;
+  timers.leader_retry_period = 3s;
+  timers.etcd_heartbeat_interval = 250ms;
+  timers.etcd_election_timeout = 2500ms;
+  return timers;
+}
+
 bool timers_by_name(std::string_view name, Timers& timers) {
   if (name == "kubernetes") timers = kubernetes();
   else if (name == "fast") timers = fast();
   else if (name == "sparse") timers = sparse();
   else if (name == "eased") timers = eased();
   else if (name == "kind") timers = for_kind();
+  else if (name == "crowded") timers = for_crowded_host();
   else return false;
   return true;
 }

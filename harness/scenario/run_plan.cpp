@@ -19,6 +19,7 @@
 #include "harness/scenario/objects/planned_objects.hpp"
 #include "harness/scenario/own/own_rules.hpp"
 #include "harness/scenario/own/planned_conduct.hpp"
+#include "harness/scenario/own/trial_rules.hpp"
 #include "harness/scenario/planned_releases.hpp"
 #include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/run_length.hpp"
@@ -334,7 +335,8 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
     plan.workload_image = plan.options.existing->workload_image;
     plan.workload_cpu_milli = cluster::cpu_for_each(plan.options.existing->rooms, pod_count(plan.scenario.workload));
   }
-  const std::optional<ProfileName> asked = plan.options.profile ? plan.options.profile : plan.scenario.profile;
+  std::optional<ProfileName> asked = plan.options.profile ? plan.options.profile : plan.scenario.profile;
+  if (!asked && plan.scenario.trial && driver == DriverName::process) asked = ProfileName::crowded;
   plan.timers = !asked && plan.options.eased ? history::eased() : timers_of(asked.value_or(default_profile(driver)));
   if (runs_template(plan)) cluster::take_timers(with_next_services(plan), plan.timers);
   if (const auto& wait = plan.scenario.topology.restart_wait_max) {
@@ -386,6 +388,9 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
     const auto binary = plan.options.binaries.find(std::string(fault.kind->needs_our));
     if (binary != plan.options.binaries.end() && binary->second.owner != "skidpad") plan.not_applicable = fault.kind->needs_our_because;
   }
+  for (const auto& [word, settings] : plan.scenario.controllers.settings) {
+    if (plan.scenario.trial && plan.options.existing && plan.scenario.controllers.runs(word)) plan.not_applicable = "a trial of the bundled " + word + " needs driver sim or process";
+  }
   if (!plan.scenario.mishaps.empty() && driver != DriverName::sim) plan.not_applicable = "mishaps happen only on the simulator, which stands between a controller and all that it calls";
   if (const std::size_t nodes = node_count(plan.scenario.topology); driver == DriverName::process && nodes > client::machines::machines_per_network) {
     plan.not_applicable = "the topology has " + std::to_string(nodes) + " nodes, and driver process makes at most " + std::to_string(client::machines::machines_per_network) + "; driver sim makes any number that validates";
@@ -400,6 +405,7 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
 
 std::string missing_capability(const Scenario& scenario, const driver::Driver& driver) {
   using driver::Capability;
+  if (std::string why = missing_for_disturbances(scenario, driver); !why.empty()) return why;
   for (const Fault& fault : scenario.faults) {
     if (!fault.kind->needs) continue;
     if (fault.kind->needs == Capability::withhold_names && runs_own_images(scenario) && driver.existing() == nullptr) return "fault dns_failure does not reach the programs and archives of `images`; aim a fault at the target cluster_dns instead";
@@ -449,6 +455,8 @@ std::string describe(const RunPlan& plan) {
     text += fault.note ? "\n  note      " + *fault.note + "\n" : "\n";
   }
   for (const Mishap& mishap : plan.scenario.mishaps) text += "  mishap    " + runtime::printable(in_words(mishap)) + "\n";
+  const TrialSpec trial = plan.scenario.trial.value_or(TrialSpec());
+  for (const Disturbance& disturbance : trial.disturb) text += "  disturb   " + in_words(disturbance) + "\n";
   text += "  radius    " + std::to_string(plan.scenario.blast_radius.nodes) + (plan.scenario.blast_radius.nodes == 1 ? " node" : " nodes");
   for (const Role role : plan.scenario.blast_radius.roles) text += ", " + std::string(to_word(role));
   text += "\n  deadline  " + to_text(plan.resolved(plan.scenario.deadline)) + " from the first fault\n";

@@ -18,6 +18,7 @@ constexpr std::array profile_words{
     Word<ProfileName>{ProfileName::sparse, "sparse", "like `fast`, with fewer heartbeats: for many runs on the simulator"},
     Word<ProfileName>{ProfileName::eased, "eased", "like `fast`, with longer timeouts: for real binaries, or a busy machine"},
     Word<ProfileName>{ProfileName::kind, "kind", "as short as real nodes can keep on two cores: the default for a new kind cluster"},
+    Word<ProfileName>{ProfileName::crowded, "crowded", "rare heartbeats, long Leases and quick restarts, for many clusters on few cores: the default for a trial on `process`"},
 };
 constexpr std::array hosting_words{
     Word<Hosting>{Hosting::static_pods, "static_pods", "the kubelet runs it from files, as kubeadm does"},

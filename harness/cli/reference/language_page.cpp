@@ -59,9 +59,9 @@ std::string timer_value(std::string_view profile, std::string_view timer) {
 
 void add_timers(Markdown& page) {
   page.heading(2, "Timers");
-  page.table({"Timer", "Meaning", "`kubernetes`", "`fast`", "`sparse`", "`eased`", "`kind`"});
+  page.table({"Timer", "Meaning", "`kubernetes`", "`fast`", "`sparse`", "`eased`", "`kind`", "`crowded`"});
   for (const auto& timer : words(language::Timer{})) {
-    page.row({code(timer.text), timer.about, timer_value("kubernetes", timer.text), timer_value("fast", timer.text), timer_value("sparse", timer.text), timer_value("eased", timer.text), timer_value("kind", timer.text)});
+    page.row({code(timer.text), timer.about, timer_value("kubernetes", timer.text), timer_value("fast", timer.text), timer_value("sparse", timer.text), timer_value("eased", timer.text), timer_value("kind", timer.text), timer_value("crowded", timer.text)});
   }
 }
 

@@ -7,9 +7,13 @@
 
 namespace skidpad::driver::process {
 
+/// As /proc/mounts shows the memory disks of a cluster.
+inline constexpr char memory_disks_source[] = "skidpad-machines";
+
 struct HostMount {
   std::string path;
   std::string type;
+  std::string source{};
 };
 
 enum class MountKind {

@@ -108,6 +108,14 @@ Result<void> MachineProcess::start_units() {
   return success();
 }
 
+void MachineProcess::wind_up(std::chrono::milliseconds time_max) {
+  const auto init = find_process(pid_);
+  if (reaped_ || !init || init->state == 'T') return;
+  ::shutdown(control_.get(), SHUT_WR);
+  pollfd watched{handle_.get(), POLLIN, 0};
+  ::poll(&watched, 1, static_cast<int>(time_max.count()));
+}
+
 bool MachineProcess::alive() const {
   if (reaped_) return false;
   pollfd watched{handle_.get(), POLLIN, 0};

@@ -32,6 +32,8 @@ class MachineProcess {
   Result<std::optional<Ready>> poll_ready();
   /// Lets node-init start the units.
   Result<void> start_units();
+  /// Before kill(): lets node-init kill and reap the others, so that their CPU time counts as that of the caller's children. Not at one instant.
+  void wind_up(std::chrono::milliseconds time_max);
   bool alive() const;
   std::int64_t host_pid() const { return pid_; }
   /// Ends every process and reaps node-init. False if something is still there after the time.

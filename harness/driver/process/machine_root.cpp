@@ -34,7 +34,7 @@ bool is_on_host(const MachineMount& plan) { return ::access(plan.path.c_str(), F
 std::vector<HostMount> host_mounts() {
   std::vector<HostMount> found;
   const std::unique_ptr<FILE, decltype(&::endmntent)> mounts(::setmntent("/proc/self/mounts", "r"), ::endmntent);
-  while (const mntent* mount = mounts ? ::getmntent(mounts.get()) : nullptr) found.push_back({mount->mnt_dir, mount->mnt_type});
+  while (const mntent* mount = mounts ? ::getmntent(mounts.get()) : nullptr) found.push_back({mount->mnt_dir, mount->mnt_type, mount->mnt_fsname});
   return found;
 }
 

@@ -1,9 +1,12 @@
 #include "harness/driver/process/memory_disks.hpp"
 
 #include <fcntl.h>
+#include <linux/filter.h>
 #include <linux/magic.h>
+#include <linux/seccomp.h>
 #include <mntent.h>
 #include <sys/mount.h>
+#include <sys/syscall.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
@@ -11,13 +14,14 @@
 #include <fstream>
 #include <memory>
 
+#include "harness/driver/process/machine_mounts.hpp"
+
 namespace skidpad::driver::process {
 namespace {
 
 namespace fs = std::filesystem;
 
 constexpr std::uint64_t spare_kib_min = 6 << 20;
-constexpr char mount_source[] = "skidpad-machines";  // as /proc/mounts shows it
 
 /// Also onto another file system.
 void move_file(const fs::path& from, const fs::path& to) {
@@ -52,9 +56,21 @@ Result<void> mount_memory_disks(const std::string& state_directory) {
   TRY(make_directories(path));
   // etcd reserves 128 MiB for its log before it starts: in huge pages that takes a tenth of the time. Kernels without them do as before.
   for (const char* options : {"mode=755,huge=within_size", "mode=755"}) {
-    if (::mount(mount_source, path.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, options) == 0) return success();
+    if (::mount(memory_disks_source, path.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, options) == 0) return success();
   }
   return system_error("mount " + path);
+}
+
+void keep_etcd_logs_sparse() {
+  constexpr std::uint32_t segment_bytes = 64'000'000;
+  sock_filter steps[] = {BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)),
+                         BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_fallocate, 0, 3),
+                         BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, args[3])),
+                         BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, segment_bytes, 0, 1),
+                         BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EOPNOTSUPP),
+                         BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)};
+  const sock_fprog filter{std::size(steps), steps};
+  (void)::syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW, &filter);
 }
 
 std::vector<std::string> memory_disks() {
@@ -62,7 +78,7 @@ std::vector<std::string> memory_disks() {
   const std::unique_ptr<FILE, decltype(&::endmntent)> mounts(::setmntent("/proc/self/mounts", "r"), ::endmntent);
   if (!mounts) return found;
   while (const mntent* mount = ::getmntent(mounts.get())) {
-    if (mount->mnt_fsname == std::string_view(mount_source)) found.push_back(fs::path(mount->mnt_dir).parent_path());
+    if (mount->mnt_fsname == std::string_view(memory_disks_source)) found.push_back(fs::path(mount->mnt_dir).parent_path());
   }
   return found;
 }

@@ -20,6 +20,9 @@ bool memory_for_disks();
 /// Whether its file system can keep what a machine writes over the host's files: a container's root and a network file system cannot.
 bool can_hold_changes(const std::string& directory);
 Result<void> mount_memory_disks(const std::string& state_directory);
+/// etcd reserves 128 MB for its log, which here is memory. In the processes that this thread starts from now on, that call is answered as by a file system
+/// without reservations, so that etcd only sets the size. Does nothing on a kernel without seccomp.
+void keep_etcd_logs_sparse();
 /// The state directories whose machines have their disks in memory now, as this process sees the host's mounts.
 std::vector<std::string> memory_disks();
 bool has_memory_disks(const std::string& state_directory);

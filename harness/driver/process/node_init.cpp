@@ -192,13 +192,14 @@ class Init {
   }
 
   int end_machine() {
-    if (boot_.isolation == Isolation::namespaces) ::_exit(0);  // the kernel ends everything else in the pid namespace
     kill_until_gone(
         [this] {
           reap();
           return descendants_and_tagged(::getpid(), boot_.tag());
         },
         Milliseconds(5000));
+    // The kernel would end the rest of a pid namespace by itself, but their CPU time counts only if they are waited for.
+    for (int turn = 0, ended = 0; turn < 500 && (ended = ::waitpid(-1, nullptr, WNOHANG)) >= 0; ++turn) ::usleep(ended == 0 ? 1000 : 0);
     return 0;
   }
 

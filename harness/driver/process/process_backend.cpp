@@ -13,7 +13,7 @@ namespace {
 
 using Kind = JournalEntry::Kind;
 
-constexpr Duration boot_time_max = std::chrono::seconds(20);
+constexpr Duration boot_time_max = std::chrono::seconds(60);
 constexpr Duration boot_poll_interval = std::chrono::milliseconds(1);
 constexpr std::chrono::milliseconds kill_time_max{10000};
 
@@ -67,6 +67,7 @@ Result<void> ProcessBackend::prepare() {
       TRY(disk_links_.open(options_.state_directory));
     }
     TRY(mount_memory_disks(options_.state_directory));
+    keep_etcd_logs_sparse();
   }
   return success();
 }
@@ -204,8 +205,12 @@ Result<void> ProcessBackend::switch_off(const std::string& machine_name) {
 Task<Result<void>> ProcessBackend::power_off(const std::string& machine_name) { co_return switch_off(machine_name); }
 
 Task<Result<void>> ProcessBackend::destroy(const std::string& machine_name) {
-  Result<void> off = switch_off(machine_name);
   if (switch_ != nullptr) switch_->forget(machine_name);
+  if (const auto live = live_.find(machine_name); live != live_.end() && switch_ != nullptr) {
+    if (!live->second.cgroup.directory().empty()) (void)live->second.cgroup.set_frozen(false);
+    live->second.process->wind_up(std::chrono::seconds(2));
+  }
+  Result<void> off = switch_off(machine_name);
   keep_logs(options_.state_directory, machine_name);
   disk_links_.remove(machine_name);
   Result<void> removed = remove_tree(directory(machine_name));

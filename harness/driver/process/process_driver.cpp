@@ -1,5 +1,6 @@
 #include "harness/driver/process/process_driver.hpp"
 
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <filesystem>
@@ -22,7 +23,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr auto supervisor_start_max = 10s;
+constexpr auto supervisor_start_max = 60s;
 /// Three etcd members with two log files of 64 MiB each, their databases, logs.
 constexpr std::uintmax_t disk_free_min_bytes = 512ULL << 20;
 
@@ -50,7 +51,9 @@ Result<std::unique_ptr<ProcessDriver>> ProcessDriver::start(ProcessDriverOptions
   if (!options.images.substitutes.empty()) {
     const std::string unpacked = std::filesystem::weakly_canonical(options.state_directory) / "images";
     TRY(unpack_archives(options.images, unpacked));
-    options.programs.watched_paths.push_back(unpacked);
+    for (const auto& [pattern, image] : options.images.substitutes) {
+      if (image.kind == client::machines::ImageKind::archive) options.programs.watched_paths.push_back(runtime::parent_path(image.path));
+    }
   }
   SupervisorOptions supervisor;
   supervisor.executable = options.programs.skidpad;
@@ -151,10 +154,13 @@ void ProcessDriver::prepare(cluster::ClusterSpec& spec) const {
   spec.provider_token = user_token_;
   spec.volume_directory = volumes_directory(std::filesystem::weakly_canonical(options_.state_directory));
   spec.components = options_.programs.components;
+  const bool is_crowded = spec.timers.profile == "crowded";
+  // A fifth of our API server's time goes into malloc, unless that may keep what was freed.
+  if (is_crowded) spec.components["kube-apiserver"].environment["GLIBC_TUNABLES"] = "glibc.malloc.tcache_count=8192";
   if (const auto etcd = spec.components.find("etcd"); etcd != spec.components.end()) {
     // Three members share this machine with all others: they may hold a few MiB more to tidy up less often, and need not spin on every core.
     etcd->second.environment["GOGC"] = "400";
-    etcd->second.environment["GOMAXPROCS"] = std::to_string(std::max(1U, std::thread::hardware_concurrency() / 2));
+    etcd->second.environment["GOMAXPROCS"] = is_crowded ? "1" : std::to_string(std::max(1U, std::thread::hardware_concurrency() / 2));
   }
   if (!options_.images.substitutes.empty()) spec.image_patterns = to_text(options_.images);
   spec.etcdctl = options_.programs.etcdctl;
@@ -186,6 +192,8 @@ Task<Leftovers> ProcessDriver::tear_down() {
     for (const auto& machine : listed.value()) (void)co_await machines_->remove(machine.spec.name);
   }
   auto swept = sweep(options_.state_directory, LivingSupervisor::stop);
+  // Its CPU time, with that of the machines, becomes this process's. A thread of it may outlast its first for a moment.
+  for (int turn = 0; turn < 500 && ::waitpid(static_cast<pid_t>(state_.pid), nullptr, WNOHANG) == 0; ++turn) ::usleep(1000);
   auto found = process::leftovers(options_.state_directory);
   leftovers.checked = swept && found;
   leftovers.found = {{"processes_and_cgroups", found ? Json(found.value()) : Json::array()}};

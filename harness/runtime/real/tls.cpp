@@ -98,6 +98,8 @@ Result<TlsContext> make_client_context(const TlsClientOptions& options) {
     }
     SSL_CTX_set_verify(context.get(), SSL_VERIFY_PEER, nullptr);
   }
+  // Inside a cluster, the order of Go's programs. Where a host prefers P-384, each probe would cost five times as much.
+  if (options.insecure || !options.ca_pem.empty()) SSL_CTX_set1_groups_list(context.get(), "X25519:P-256:P-384:P-521");
   remember_sessions_of_client(context.get());
   SSL_CTX_set_alpn_protos(context.get(), reinterpret_cast<const unsigned char*>(alpn_http.data()), static_cast<unsigned>(alpn_http.size()));
   return context;

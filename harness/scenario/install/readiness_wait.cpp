@@ -8,6 +8,7 @@ namespace skidpad::scenario {
 namespace {
 
 constexpr Duration install_poll_interval = std::chrono::milliseconds(100);
+constexpr std::size_t install_looks_until_note = 10;
 
 bool has_created_its_pods(const Json& object) {
   const std::string kind = runtime::text_at(object, {"kind"});
@@ -55,6 +56,7 @@ Task<void> ReadinessWait::look_for_hopeless() {
   co_await refresh(pending);
   if (pending.is_done) co_return;
   const history::StuckObject stuck = co_await explain_stuck(*run_.admin, pending.type, pending.object);
+  if (looks_ == install_looks_until_note) run_.observer.note(field_ + " waits for " + stuck.text());
   if (!tells_of_missing_image(stuck.summary) && std::ranges::none_of(stuck.pods, tells_of_missing_image)) {
     pending.lacks_image_since.reset();
     co_return;

@@ -6,6 +6,7 @@
 #include "harness/check/plane_moves.hpp"
 #include "harness/check/remediations.hpp"
 #include "harness/history/object_events.hpp"
+#include "harness/history/object_states.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -156,7 +157,8 @@ class Return {
     std::optional<Duration> first_steady;  ///< after a fault during the cluster's creation
     for (const Seen& event : run_.events) {
       if (const FaultInterval* const fault = run_.fault_at(event)) {
-        if (begins_round(*fault) && since) recovery_.pauses.push_back({std::max(*since, last_back_before(event.time)), event.time});
+        const bool has_waited = begins_round(*fault) || (fault->trigger && fault->trigger->when == history::when_at_rest);
+        if (has_waited && since) recovery_.pauses.push_back({std::max(*since, last_back_before(event.time)), event.time});
         if (const auto steady = std::exchange(first_steady, std::nullopt)) recovery_.pauses.push_back({std::clamp(last_back_before(event.time), *steady, event.time), event.time});
         since.reset();  // while that one waited for its moment, the cluster was looked at, too
       }

@@ -27,12 +27,13 @@ struct Recorded {
 
 using Programs = std::map<std::string, runtime::sim::SimProgram>;
 
-inline Recorded run(scenario::Scenario wanted, std::uint64_t seed, Programs instead = {}) {
+inline Recorded run(scenario::Scenario wanted, std::uint64_t seed, Programs instead = {}, std::shared_ptr<const check::Baseline> undisturbed = nullptr) {
   scenario::RunOptions options;
   options.seed = seed;
   options.scenario_file = wanted.name;
   options.run_command = "skidpad run " + wanted.name;
   scenario::RunPlan plan = scenario::plan_run(std::move(wanted), scenario::DriverName::sim, options);
+  plan.undisturbed = std::move(undisturbed);
   driver::sim::SimDriverOptions sim;
   sim.world.seed = seed;
   sim.provisioning_delay = plan.timers.machine_provision_delay;

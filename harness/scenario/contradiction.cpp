@@ -14,8 +14,10 @@
 #include "harness/scenario/moved_topology.hpp"
 #include "harness/scenario/objects/check_problems.hpp"
 #include "harness/scenario/own/own_rules.hpp"
+#include "harness/scenario/own/trial_rules.hpp"
 #include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/reach.hpp"
+#include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/selectors/selection.hpp"
 #include "harness/scenario/steps/step_types.hpp"
 #include "harness/scenario/stop_conditions.hpp"
@@ -245,6 +247,7 @@ Found check_same_as(const Scenario& it, std::size_t index, const std::string& pa
 
 Found check_trigger(const Scenario& it, const Fault& fault, const std::string& path) {
   if (fault.latest && (!fault.when || fault.when == recovered)) return problem(path + ".latest", "only applies to a trigger that may not fire; expected `when` with a trigger other than `recovered`");
+  if (fault.latest && waits_for_rest(fault)) return problem(path + ".latest", "does not apply to `at_rest`, whose wait ends by itself; expected another trigger");
   if (!fault.when) return std::nullopt;
   if (fault.after) return problem(path + ".after", "contradicts `when`; expected `at` for a delay after that moment");
   if (fault.during) return problem(path + ".when", "contradicts `during`; expected one of the two");
@@ -550,6 +553,7 @@ Found find(const Scenario& scenario, const Longer& longer) {
   if (auto found = find_problem_with_objects(scenario, longer)) return found;
   if (auto found = check_faults(scenario, longer)) return found;
   if (auto found = check_mishaps(scenario)) return found;
+  if (auto found = check_disturbances(scenario)) return found;
   if (auto found = check_blast_radius(scenario)) return found;
   if (auto found = check_stop_conditions(scenario)) return found;
   if (auto found = check_release_contents(scenario)) return found;

@@ -10,6 +10,7 @@
 #include "harness/scenario/own/own_rules.hpp"
 #include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/reach.hpp"
+#include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/selectors/selection.hpp"
 #include "harness/scenario/triggers.hpp"
 #include "harness/scenario/upgrade_interruptions.hpp"
@@ -103,16 +104,24 @@ Controllers default_controllers(const Scenario& it) {
   return controllers;
 }
 
+/// Many trials run at once, so they go without the traffic and the probe that nothing in the scenario asks about.
+bool needs_no_load(const Scenario& it) {
+  const bool limits_probes = it.steady_state.probe_success || std::ranges::any_of(it.expect.probe_limits(), [](const auto& limits) { return !limits.second->empty(); });
+  return is_trial_of_steps(it) && it.expect.guarantees.empty() && !limits_probes && !refers_to_default_workload(it);
+}
+
 Workload default_workload(const Scenario& it) {
   Workload workload;
   if (const std::uint32_t workers = node_count(it.topology, Role::worker); workers > 0 && (!is_about_own_things(it) || refers_to_default_workload(it)))
     workload.deployments.push_back({.name = "web", .replicas = std::max(workers, 2U), .service = "web"});
+  if (needs_no_load(it)) return workload;
   const TrafficKind store = it.controllers.have(cluster::Duty::keeps_etcd) ? TrafficKind::etcd : TrafficKind::api;
   workload.traffic.push_back({.kind = store, .keys = 8, .clients = 4, .watchers = 1, .every = span_from("0.1x node_monitor_grace_period")});
   return workload;
 }
 
 std::vector<Probe> default_probes(const Scenario& it) {
+  if (needs_no_load(it) && it.workload.deployments.empty()) return {};
   const TimeSpan interval = span_from("500ms"), timeout = span_from("1s");
   std::vector<Probe> probes{{.kind = ProbeKind::api_read, .name = "api", .interval = interval, .timeout = timeout}};
   for (const WorkloadDeployment& deployment : it.workload.deployments) {
@@ -164,6 +173,7 @@ TimeSpan default_deadline(const Scenario& it) {
     end = covering(end, begin + fault.duration.value_or(TimeSpan{}));
   }
   TimeSpan deadline = end + recovery;
+  if (it.trial) deadline = deadline + span_from("3m");  // for its disturbances, on a busy host
   const Expect& expect = it.expect;
   for (const auto& limit : {expect.detected_within, expect.decided_within, expect.acted_within, expect.converged_within, expect.redundancy_within, expect.recovered_within})
     deadline = covering(deadline, limit.value_or(TimeSpan{}));
@@ -231,7 +241,7 @@ class DefaultsFiller {
 
   void fill_steady_state() {
     SteadyState& state = it_.steady_state;
-    if (take("steady_state", "hold")) state.hold = span_from("5s");
+    if (take("steady_state", "hold")) state.hold = span_from(it_.trial ? "50ms" : "5s");
     if (take("steady_state", "within")) state.within = writable(state.hold + span_from("5m"), "steady_state.within");
     if (has_condition(state)) return;
     const Amount all;

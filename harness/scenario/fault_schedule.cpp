@@ -12,6 +12,8 @@
 #include "harness/scenario/own/own_rules.hpp"
 #include "harness/scenario/prepare_fault.hpp"
 #include "harness/scenario/reach.hpp"
+#include "harness/scenario/rest/rest_rules.hpp"
+#include "harness/scenario/rest/rest_watch.hpp"
 #include "harness/scenario/selectors/link_traffic.hpp"
 #include "harness/scenario/selectors/preflight.hpp"
 #include "harness/scenario/steps/step_types.hpp"
@@ -48,7 +50,7 @@ std::vector<fault::TargetMachine> nodes_for_later_leaders(const RunContext& run,
 
 }  // namespace
 
-FaultSchedule::FaultSchedule(RunContext& run, SteadyStateWatch& steady_state) : run_(run), steady_state_(steady_state), healers_(run.background) {
+FaultSchedule::FaultSchedule(RunContext& run, SteadyStateWatch& steady_state) : run_(run), steady_state_(steady_state), rest_(RestWatch::add_to(run, steady_state)), healers_(run.background) {
   const auto& faults = run_.plan.scenario.faults;
   if (run_.change_faults || std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.when.has_value(); })) triggers_.emplace(run_.recorder);
   if (run_.own != nullptr) run_.own->follow_links(in_force_.links);
@@ -96,7 +98,18 @@ Task<void> FaultSchedule::make_all() {
   for (std::size_t index = first; index < faults.size(); ++index) {
     const Fault& wanted = faults[index];
     std::optional<history::TriggerSight> trigger;
-    if (wanted.when) {
+    const bool awaits_recovery = run_.plan.scenario.trial && wanted.when == recovered;
+    if (waits_for_rest(wanted) || awaits_recovery) {
+      const Instant since = run_.runtime.now();
+      const Instant recovered_by = awaits_recovery ? begun + run_.plan.resolved(run_.plan.scenario.deadline) : since;
+      (void)co_await await_rest(recovered_by);
+      if (!awaits_recovery || steady_state_.missing().empty()) begun += run_.runtime.now() - since;  // the deadline is for the cluster, and its judge has the record
+    }
+    if (rest_ != nullptr && !rest_->given_up().empty()) co_return leave_out_from(index, rest_->given_up());
+    if (waits_for_rest(wanted) || (awaits_recovery && rest_->is_hidden())) {
+      trigger = history::TriggerSight{std::string(history::when_at_rest), "the wait for rest is over", run_.recorder.event_count()};
+      if (wanted.at) co_await run_.runtime.sleep_for(run_.plan.resolved(*wanted.at));
+    } else if (wanted.when) {
       const Instant deadline = begun + run_.plan.resolved(run_.plan.scenario.deadline);
       const Instant due = wanted.latest ? std::min(deadline, run_.runtime.now() + run_.plan.resolved(*wanted.latest)) : deadline;
       trigger = co_await await_trigger(index, wanted.latest || wanted.when == recovered ? due : std::min(due, given_up_at()));
@@ -110,16 +123,26 @@ Task<void> FaultSchedule::make_all() {
     deadline_ = begun + run_.plan.resolved(run_.plan.scenario.deadline);
     const Instant before = run_.runtime.now();
     const bool step_comes_first = meets_next_step(run_.plan.scenario, index);
+    if (rest_ != nullptr) co_await rest_->begin_step(index + 1);
     if (step_comes_first) {
+      if (rest_ != nullptr) co_await rest_->begin_step(index + 2);
       co_await defer_writes_for(index);
       co_await make(index + 1, std::nullopt);
     }
     if (meets_previous_fault(run_.plan.scenario, index + 1)) co_await defer_writes_for(index + 1);
     co_await make(index, std::move(trigger));
+    if (!faults[index].kind->is_step) noticed_by_ = run_.runtime.now() + steady_state_.felt_within();
     if (step_comes_first) look_for_trigger_of(++index + 1);
     if (faults[index].skips_time()) begun += run_.runtime.now() - before;
     felt_until_ = std::max(felt_until_, run_.runtime.now());  // also of one that could not be made
   }
+}
+
+Task<bool> FaultSchedule::await_rest(Instant recovered_by) {
+  if (rest_ == nullptr) co_return true;
+  std::function<bool()> is_recovering = [this, due = std::min(recovered_by, given_up_at())] { return run_.runtime.now() < due && (!steady_state_.missing().empty() || !end_with_recovery() || is_at_work()); };
+  co_await rest_->await_rest(std::max(noticed_by_, controllers_caught_up_), std::move(is_recovering));
+  co_return rest_->given_up().empty();
 }
 
 Task<void> FaultSchedule::defer_writes_for(std::size_t index) {
@@ -205,7 +228,10 @@ Task<void> FaultSchedule::stay_calm(std::size_t index) {
 void FaultSchedule::leave_out_from(std::size_t index, bool is_given_up) {
   const std::string deadline = is_given_up ? "give_up_after" : to_text(run_.plan.resolved(run_.plan.scenario.deadline));
   const Fault& waiting = run_.plan.scenario.faults[index];
-  std::string reason = (waiting.awaited ? awaited_in_words(*waiting.awaited) : *waiting.when) + " did not come by the deadline of " + deadline;
+  leave_out_from(index, (waiting.awaited ? awaited_in_words(*waiting.awaited) : *waiting.when) + " did not come by the deadline of " + deadline);
+}
+
+void FaultSchedule::leave_out_from(std::size_t index, std::string reason) {
   for (; index < run_.plan.scenario.faults.size(); ++index) {
     run_.recorder.event(run_.now(), history::event_kind::fault_not_made, id_of(index), {{"reason", reason}});
     run_.observer.note("fault " + id_of(index) + " is not made: " + reason);
@@ -421,7 +447,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   run_.recorder.fault_injected(run_.now(), interval);
   if (run_.faults_began && !run_.first_fault) run_.first_fault = run_.runtime.now();
   look_for_trigger_of(index + 1);
-  const std::string why = interval.trigger ? ", at " + interval.trigger->when + " (" + interval.trigger->seen + ")" : "";
+  const std::string why = interval.trigger && !waits_for_rest(wanted) ? ", at " + interval.trigger->when + " (" + interval.trigger->seen + ")" : "";
   run_.observer.note("fault " + id + ": " + (wanted.kind->is_step ? fault_in_words(wanted) : interval.kind) + (interval.targets.empty() ? "" : " on ") + runtime::joined(interval.targets, ", ") + (aim.pods.empty() ? "" : " (" + pods_in_words(aim.pods) + ")") + why);
   tell_limits(index, aim, from);
   const std::shared_ptr<fault::Fault> made = std::move(fault);

@@ -22,6 +22,7 @@ inline Duration time_until_late(Duration failed_for, const history::Timers& time
 
 struct Aim;
 struct ObjectAccess;
+class RestWatch;
 
 class FaultSchedule {
  public:
@@ -36,6 +37,9 @@ class FaultSchedule {
   Task<void> check_on_cluster();
   /// The others, from now on.
   Task<void> make_all();
+  /// After the faults so far, in a trial or a scenario with `when: at_rest`. False if the run gives up there.
+  /// @param recovered_by  until then there is no rest without the steady state
+  Task<bool> await_rest(Instant recovered_by);
   std::size_t made() const { return earlier_.size(); }
   /// The steady state holds: faults that last until then are ended, once all others are. @return  whether no fault with an end still waits for it
   bool end_with_recovery();
@@ -59,6 +63,7 @@ class FaultSchedule {
   void tell_limits(std::size_t index, const Aim& target, const Aim& from);
   Task<void> stay_calm(std::size_t index);
   void leave_out_from(std::size_t index, bool is_given_up);
+  void leave_out_from(std::size_t index, std::string reason);
   void go_without(std::size_t index, const char* joint, const std::string& reason);
   Task<void> make(std::size_t index, std::optional<history::TriggerSight> trigger);
   Task<void> defer_writes_for(std::size_t index);
@@ -83,6 +88,8 @@ class FaultSchedule {
 
   RunContext& run_;
   SteadyStateWatch& steady_state_;
+  RestWatch* rest_;        ///< one of the run's watchers; null if it never waits for rest
+  Instant noticed_by_{};   ///< a node that the faults so far have silenced
   std::optional<TriggerWatch> triggers_;  ///< only where a fault waits for one
   std::unique_ptr<ObjectAccess> objects_;  ///< once the run has its cluster
   fault::InForce in_force_;

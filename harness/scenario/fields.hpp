@@ -125,7 +125,7 @@ void describe(Visitor& visit, Workload& it) {
 template <class Visitor>
 void describe(Visitor& visit, SteadyState& it) {
   const AmountRule all_or_count{.all_allowed = true, .share_allowed = false, .count = {0, 50000}};
-  visit.field(Field{"hold", Need::derived, "how long all conditions must hold without interruption; 5s by default"}, it.hold, SpanRule{});
+  visit.field(Field{"hold", Need::derived, "how long all conditions must hold without interruption; 5s by default, and 50ms in a trial, which waits for rest"}, it.hold, SpanRule{});
   visit.field(Field{"within", Need::derived, "time limit for reaching it before the first fault; `hold` plus 5m by default"}, it.within, SpanRule{});
   visit.field(Field{"nodes_ready", Need::optional, "nodes that are Ready"}, it.nodes_ready, all_or_count);
   visit.field(Field{"pods_ready", Need::optional, "pods of the workload that are Ready"}, it.pods_ready, all_or_count);
@@ -227,6 +227,7 @@ void describe(Visitor& visit, Scenario& it) {
   visit.field(Field{"steady_state", Need::derived, "what holds before and must return; without any condition, all nodes, pods, etcd members, API servers and probes must be healthy"}, it.steady_state, Plain{});
   visit.field(Field{"faults", Need::required, "what is done to the cluster, in order"}, it.faults, ListRule<Plain>{{}, 1, 100, false});
   visit.field(Field{"mishaps", Need::optional, "errors injected into single calls of controllers, in addition to the faults; only on `sim`"}, it.mishaps, ListRule<Plain>{{}, 0, 100, false});
+  visit.field(Field{"trial", Need::optional, "disturbs controllers at single calls, and compares the run with undisturbed ones; `{}` is an undisturbed run. `skidpad explore` writes this key"}, it.trial, Plain{});
   visit.field(Field{"blast_radius", Need::derived, "what the faults may touch; by default what their targets can mean. Required on a cluster that skidpad did not create"}, it.blast_radius, Plain{});
   visit.field(Field{"stop_when", Need::optional, "limits for the damage: when one is reached, the run fails at once and all faults are undone"}, it.stop_when, Plain{});
   visit.field(Field{"probes", Need::optional, "requests that measure downtime throughout the run. Unless both `topology` and a condition in `steady_state` are written, the default is one named `api` and one for each Service"}, it.probes, ListRule<Plain>{{}, 0, probe_count_max, false});

@@ -16,7 +16,9 @@
 #include "harness/scenario/install/installer.hpp"
 #include "harness/scenario/mishap_schedule.hpp"
 #include "harness/scenario/own/controller_logs.hpp"
+#include "harness/scenario/own/trial_disturbances.hpp"
 #include "harness/scenario/own/users_pods.hpp"
+#include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/run_context.hpp"
 #include "harness/scenario/steady_state_watch.hpp"
 #include "harness/scenario/stop_watch.hpp"
@@ -77,6 +79,7 @@ class Runner::Run {
   /// Heals what is still broken; never throws but for a stop.
   Task<void> heal_all() {
     mishaps_.end();
+    if (TrialDisturbances* const disturbances = TrialDisturbances::of(run_)) co_await disturbances->end();
     co_await faults_.heal_all();
     run_.background.request_stop();
     co_await run_.tasks.join();
@@ -178,8 +181,9 @@ class Runner::Run {
     if (scraper_.proxy != nullptr) scraper_.node_ports = co_await cluster::find_metrics_ports(*run_.admin);
     scraper_.prefixes = {"leader_election_", "etcd_server_has_leader", "etcd_server_leader_changes_seen_total", "process_resident_memory_bytes"};
     for (const cluster::Addon* controller : cluster::addons()) scraper_.prefixes.emplace_back(controller->metrics_prefix);
+    scraper_.skips = [](std::string_view name) { return name == "controller_reconcile_duration_seconds_bucket"; };  // a dozen samples for each loop, which nothing reads
     scraper_.targets = [this] { return run_.view->scrape_targets(); };
-    run_.tasks.spawn("scraper", workload::scrape(run_.runtime, run_.recorder, run_.start, scraper_));
+    if (!is_trial_of_steps(run_.plan.scenario)) run_.tasks.spawn("scraper", workload::scrape(run_.runtime, run_.recorder, run_.start, scraper_));
     run_.all(&Watcher::begin_with_workload);
     co_await wait_for_pods();
     co_await run_.all(&Watcher::prepare);
@@ -219,13 +223,17 @@ class Runner::Run {
       const std::string missing = steady_state_.missing();
       give_up_bootstrap("the steady state was not reached before the faults: " + (missing.empty() ? "it did not hold long enough" : missing));
     }
+    (void)co_await faults_.await_rest(run_.runtime.now());
     run_.all(&Watcher::begin_in_steady_state);
   }
 
   Task<void> await_recovery() {
     const std::function<bool()> healed = [this] { return faults_.end_with_recovery(); };
     // Later than the deadline, which counts from the first fault: the record then shows by how much that was missed. Only the judge compares the two.
-    const Instant due = run_.runtime.now() + run_.plan.resolved(run_.plan.scenario.deadline);
+    Instant due = run_.runtime.now() + run_.plan.resolved(run_.plan.scenario.deadline);
+    const Instant recovered_by = is_trial_of_steps(run_.plan.scenario) && has_rests(run_.plan.scenario) ? run_.runtime.now() : due;
+    const bool goes_on = co_await faults_.await_rest(recovered_by);
+    if (!goes_on && run_.plan.scenario.trial) due = run_.runtime.now();
     bool recovered = co_await steady_state_.regain_for_good(due, healed, faults_.given_up_at());
     mishaps_.end();
     if (recovered) co_await await_controllers();

@@ -92,7 +92,7 @@ Task<void> SteadyStateWatch::require_fresh_view(std::vector<Condition>& conditio
 
 Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<bool()> enough, Instant given_up) {
   const Duration hold = run_.plan.resolved(run_.plan.scenario.steady_state.hold);
-  const Duration between = std::max<Duration>(run_.plan.timers.node_monitor_period / 5, 50ms);
+  const Duration between = run_.plan.scenario.trial ? 100ms : std::max<Duration>(run_.plan.timers.node_monitor_period / 5, 50ms);
   std::optional<Instant> since;
   std::optional<bool> told;
   for (;;) {
@@ -120,7 +120,8 @@ Task<bool> SteadyStateWatch::hold(const char* stage, Instant due, std::function<
 Task<bool> SteadyStateWatch::regain(Instant due, std::function<bool()> healed, Instant given_up) {
   noticed_from_ = run_.runtime.now();
   nodes_given_up_ = run_.plan.nodes_given_up;
-  std::function<bool()> enough = [this, healed = std::move(healed)] { return run_.runtime.now() >= noticed_from_ + felt_within() && healed(); };
+  // A trial has let its faults be felt before it came to rest.
+  std::function<bool()> enough = [this, healed = std::move(healed)] { return (run_.plan.scenario.trial || run_.runtime.now() >= noticed_from_ + felt_within()) && healed(); };
   return hold("after", due, std::move(enough), given_up);
 }
 

@@ -21,6 +21,7 @@ class SteadyStateWatch {
   Task<void> look_on();
   /// What does not hold now, for people; "" if everything does.
   std::string missing() const;
+  Duration felt_within() const;
 
  private:
   static bool all_hold(const std::vector<Condition>& conditions);
@@ -32,7 +33,6 @@ class SteadyStateWatch {
   void tell(const char* stage, const std::vector<Condition>& conditions);
   Task<bool> hold(const char* stage, Instant due, std::function<bool()> enough, Instant given_up = Instant::max());
   void watch_for_outage();
-  Duration felt_within() const;
 
   RunContext& run_;
   std::size_t nodes_given_up_ = 0;  ///< none before the faults

@@ -5,6 +5,7 @@
 #include "harness/cluster/addon.hpp"
 #include "harness/cluster/kubernetes_releases.hpp"
 #include "harness/history/control_plane_events.hpp"
+#include "harness/history/object_states.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -36,6 +37,8 @@ bool pod_terminating(const Event& event, const Event* before) {
 }
 
 bool steady_again(const Event& event, const Event*) { return event.kind == history::event_kind::steady_state && event.subject == "after" && runtime::bool_at(event.fields, {"ok"}); }
+
+bool wait_for_rest_ended(const Event& event, const Event*) { return event.kind == history::Rested::kind; }
 
 bool seat_taken(const Event& event, const Event*) { return event.kind == history::SeatTaken::kind; }
 
@@ -89,6 +92,10 @@ const std::vector<Trigger>& triggers() {
         {"pod_terminating", "a pod of the workload, or of a controller, is being deleted", "", pod_terminating},
         {"leader_changed", "another instance of a controller became the leader", "", leader_changed},
         {std::string(recovered), "the cluster has recovered from the faults so far: the steady state holds again", "", steady_again},
+        {std::string(history::when_at_rest),
+         "your controllers run and lead, and no object has changed for 6s, or for 30s while a pod is starting, an object is being deleted or the steady state does not hold. "
+         "Ticking times and counters outside of `spec` are no change. The objects of the step before it, and of the last step, need not become ready. The first step then waits for rest, too",
+         "", wait_for_rest_ended},
         leader_of("kube_scheduler", "kube-scheduler"),
         leader_of("kube_controller_manager", "kube-controller-manager"),
     };

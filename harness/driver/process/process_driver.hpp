@@ -6,7 +6,9 @@
 #include "harness/client/machines/image_patterns.hpp"
 #include "harness/driver/driver.hpp"
 #include "harness/driver/following_runtime.hpp"
+#include "harness/driver/process/busy_threads.hpp"
 #include "harness/driver/process/supervisor.hpp"
+#include "harness/driver/shows_load.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 
 namespace skidpad::driver::process {
@@ -36,7 +38,7 @@ struct ProcessDriverOptions {
   bool die_with_parent = true;
 };
 
-class ProcessDriver final : public Driver {
+class ProcessDriver final : public Driver, public ShowsLoad {
  public:
   /// Starts the supervisor and enters its network. unavailable with the supervisor's own words when it cannot.
   static Result<std::unique_ptr<ProcessDriver>> start(ProcessDriverOptions options);
@@ -56,6 +58,7 @@ class ProcessDriver final : public Driver {
   void run(Task<void> task) override { runtime_->run_until_complete(std::move(task)); }
   Task<Leftovers> tear_down() override;
   const std::optional<ComponentFailure>& component_failure() override;
+  std::vector<std::int64_t> busy_processes() override { return threads_.processes_below(state_.pid); }
   const SupervisorState& supervisor() const { return state_; }
 
  private:
@@ -68,6 +71,7 @@ class ProcessDriver final : public Driver {
   std::unique_ptr<FollowingRuntime> following_;  ///< over it
   std::unique_ptr<MachineProviderClient> machines_;
   std::string user_token_;
+  BusyThreads threads_;
   std::optional<ComponentFailure> component_failure_;
 };
 

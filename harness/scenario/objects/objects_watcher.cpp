@@ -4,6 +4,7 @@
 #include "harness/scenario/objects/readiness.hpp"
 #include "harness/scenario/objects/steady_objects.hpp"
 #include "harness/scenario/objects/stuck.hpp"
+#include "harness/scenario/rest/rest_watch.hpp"
 #include "harness/scenario/run_context.hpp"
 
 namespace skidpad::scenario {
@@ -73,14 +74,14 @@ class ObjectsWatcher final : public Watcher {
   }
 
   Task<void> settle() override {
-    while (std::ranges::any_of(expected_, [this](const Expected& one) { return is_awaited(one); })) co_await run_.runtime.sleep_for(100ms);
+    while (!was_cut_short() && std::ranges::any_of(expected_, [this](const Expected& one) { return is_awaited(one); })) co_await run_.runtime.sleep_for(100ms);
   }
 
   Task<void> audit() override {
     co_await watch_->confirm();
     if (!steady_->culprits().empty()) steady_->record();
     for (Expected& one : expected_) {
-      one.seen.last = true;
+      one.seen.last = !was_cut_short();
       record(one);
     }
     watch_->on_change = nullptr;
@@ -107,6 +108,9 @@ class ObjectsWatcher final : public Watcher {
     history::ExpectedObjects seen;
     Instant since{};
   };
+
+  /// Then the end that the scenario expects something of has not come.
+  bool was_cut_short() const { return RestWatch::of(run_) != nullptr && !RestWatch::of(run_)->given_up().empty(); }
 
   /// An operator may create its definitions when it starts.
   Task<runtime::Result<std::size_t>> add(const ObjectCheck& check) { return watch_->add(check, run_.installed.empty() ? 0s : 10s); }

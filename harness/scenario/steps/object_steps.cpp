@@ -7,6 +7,8 @@
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/objects/readiness.hpp"
 #include "harness/scenario/objects/steady_objects.hpp"
+#include "harness/scenario/rest/rest_rules.hpp"
+#include "harness/scenario/rest/rest_watch.hpp"
 #include "harness/scenario/steps/step_types.hpp"
 
 namespace skidpad::scenario {
@@ -98,11 +100,23 @@ class ObjectSteps::Deletions final : public Watcher {
 
 class ObjectSteps::StepFault final : public fault::LastingFault {
  public:
-  StepFault(ObjectSteps& steps, scenario::Fault wanted) : steps_(steps), wanted_(std::move(wanted)) {}
+  StepFault(ObjectSteps& steps, std::size_t index) : steps_(steps), wanted_(steps.run_.plan.scenario.faults[index]), ends_at_rest_(ends_at_rest(steps.run_.plan.scenario, index)) {}
 
   Task<Result<void>> inject() override {
-    CO_TRY(changes_, co_await steps_.carry_out(wanted_, ApplyMode::real));
-    if (wanted_.settings.flag("steady")) co_await steps_.join_steady_state(changes_, wanted_.is(fault::types::apply_objects));
+    auto made = co_await steps_.carry_out(wanted_, ApplyMode::real);
+    const int status = made ? 0 : made.error().http_status;
+    if (is_attempt() && (status == 400 || status == 403 || status == 422)) {
+      refusal_ = ": the API refuses it: " + answer_in(made.error());
+      co_return runtime::success();
+    }
+    CO_TRY(changes_, std::move(made));
+    if (RestWatch* const rest = RestWatch::of(steps_.run_)) {
+      for (const Change& change : changes_) rest->note_step_on(change.type, change.after.is_null() ? change.before : change.after, change.before.is_null());
+    }
+    // At rest nothing has to be ready. A deletion has to finish, which a trial judges by itself.
+    Changes awaited = changes_;
+    if (ends_at_rest_) std::erase_if(awaited, [this](const Change& change) { return !change.after.is_null() || steps_.run_.plan.scenario.trial; });
+    if (wanted_.settings.flag("steady")) co_await steps_.join_steady_state(awaited, wanted_.is(fault::types::apply_objects));
     co_return runtime::success();
   }
 
@@ -110,7 +124,7 @@ class ObjectSteps::StepFault final : public fault::LastingFault {
     constexpr std::size_t named_max = 10;
     fault::Sighting sighting{.witness = "API", .independent = true};
     std::vector<std::string> seen;
-    const Instant due = steps_.run_.runtime.now() + 2s;
+    const Instant due = steps_.run_.runtime.now() + (ends_at_rest_ ? 0s : 2s);
     for (const Change& change : changes_) {
       const auto now = co_await read_when_observed(change, due);
       if (!now) {
@@ -122,12 +136,15 @@ class ObjectSteps::StepFault final : public fault::LastingFault {
     record_workload_size();
     const std::string more = seen.size() > named_max ? "; and " + std::to_string(seen.size() - named_max) + " more" : "";
     seen.resize(std::min(seen.size(), named_max));
-    sighting.confirmed = !seen.empty();
-    sighting.evidence = seen.empty() ? "the step changed nothing" : runtime::joined(seen, "; ") + more;
+    sighting.confirmed = !seen.empty() || is_attempt();
+    sighting.evidence = seen.empty() ? "the step changed nothing" + refusal_ : runtime::joined(seen, "; ") + more;
     co_return sighting;
   }
 
  private:
+  /// The API's validation may refuse it.
+  bool is_attempt() const { return wanted_.is(fault::types::patch_objects) && wanted_.is_optional.value_or(false) && waits_for_rest(wanted_); }
+
   /// Recovery counts the pods of the workload.
   void record_workload_size() const {
     RunContext& run = steps_.run_;
@@ -160,7 +177,9 @@ class ObjectSteps::StepFault final : public fault::LastingFault {
 
   ObjectSteps& steps_;
   scenario::Fault wanted_;
+  bool ends_at_rest_;
   Changes changes_;
+  std::string refusal_;
 };
 
 ObjectSteps::ObjectSteps(RunContext& run, Aimer& aimer) : run_(run), aimer_(aimer), applier_(run), kinds_(*run.admin) {
@@ -169,7 +188,7 @@ ObjectSteps::ObjectSteps(RunContext& run, Aimer& aimer) : run_(run), aimer_(aime
   run.watchers.push_back(std::move(deletions));
 }
 
-std::unique_ptr<fault::Fault> ObjectSteps::prepare(std::size_t index) { return std::make_unique<StepFault>(*this, run_.plan.scenario.faults[index]); }
+std::unique_ptr<fault::Fault> ObjectSteps::prepare(std::size_t index) { return std::make_unique<StepFault>(*this, index); }
 
 Task<void> ObjectSteps::check(std::size_t index, bool may_appear) {
   const bool follows_step = !checked_.empty();
@@ -197,6 +216,9 @@ Task<Result<ObjectSteps::Changes>> ObjectSteps::carry_out(Fault fault, ApplyMode
     manifests = manifests_of_step(fault.step);
   } catch (const UsageError& error) {  // the file has changed since the scenario was loaded
     co_return Error(ErrorCode::invalid, error.what());
+  }
+  for (Manifest& manifest : manifests) {
+    if (fault.settings.has("namespace")) place_in_namespace(manifest.object, client::Scope::namespaced, fault.settings.text("namespace"));
   }
   const bool applies = fault.is(fault::types::apply_objects);
   const auto is_needed_by_others = [](const Manifest& manifest) { return manifest.object["kind"] == "Namespace" || manifest.object["kind"] == "CustomResourceDefinition"; };

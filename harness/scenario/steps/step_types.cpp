@@ -11,27 +11,33 @@ FaultType step_type(std::string_view word, std::string_view about, std::string_v
   return {.word = word, .about = about, .details = details, .witness = "the objects, read again from the API", .is_step = true, .keys = {Key{"steady", Need::optional, steady, language::FlagRule{}, true}}};
 }
 
+FaultType file_step_type(std::string_view word, std::string_view about, std::string_view details, std::string_view steady) {
+  FaultType type = step_type(word, about, details, steady);
+  type.keys.push_back(Key{"namespace", Need::optional, "for the objects in `file` that name none; it must exist. When absent: `default`, or the run's own namespace on `kind` and `remote`", scenario::object_rules::namespace_name()});
+  return type;
+}
+
 }  // namespace
 
 FaultType apply_objects() {
-  return step_type("apply", "a step: objects are created or updated, as by `kubectl apply`",
-                   "Steps excuse no violation, and one that changes nothing makes the run unknown. On an existing cluster they need their kinds in `blast_radius.objects`, and are undone after the run. "
-                   "An object that was there before the run is patched with the manifest.",
-                   "whether the steady state then requires the objects to be ready");
+  return file_step_type("apply", "a step: objects are created or updated, as by `kubectl apply`",
+                        "Steps excuse no violation, and one that changes nothing makes the run unknown. On an existing cluster they need their kinds in `blast_radius.objects`, and are undone after the run. "
+                        "An object that was there before the run is patched with the manifest.",
+                        "whether the steady state then requires the objects to be ready");
 }
 
 FaultType patch_objects() {
-  FaultType type = step_type("patch", "a step: objects are changed, as by `kubectl patch`", "See `apply`. Secrets that were in an existing cluster before the run are refused.",
+  FaultType type = step_type("patch", "a step: objects are changed, as by `kubectl patch`", "See `apply`. Secrets that were in an existing cluster before the run are refused. With `optional` and `when: at_rest`, the API may reject the patch, and it may change nothing.",
                              "whether the steady state then requires those objects to be ready whose spec has changed, except pods");
   type.keys.push_back(Key{"type", Need::optional, "when absent, `json` for a list, `merge` for custom resources, and otherwise `strategic`", language::ChoiceRule{{"strategic", "merge", "json"}}});
   return type;
 }
 
 FaultType delete_objects() {
-  return step_type("delete", "a step: objects are deleted, as by `kubectl delete`",
-                   "See `apply`. Installed objects leave the steady state. What was in an existing cluster before the run is created again afterwards, unless a controller owns it; "
-                   "its Secrets, Namespaces, Nodes, volumes, claims and CustomResourceDefinitions are refused.",
-                   "whether the steady state then requires their deletion to finish");
+  return file_step_type("delete", "a step: objects are deleted, as by `kubectl delete`",
+                        "See `apply`. Installed objects leave the steady state. What was in an existing cluster before the run is created again afterwards, unless a controller owns it; "
+                        "its Secrets, Namespaces, Nodes, volumes, claims and CustomResourceDefinitions are refused.",
+                        "whether the steady state then requires their deletion to finish");
 }
 
 }  // namespace skidpad::fault::types
@@ -63,6 +69,7 @@ std::optional<Problem> check_step(const Fault& fault, const std::string& path) {
   if (!fault.kind->is_step) return std::nullopt;
   const Step& step = fault.step;
   if (step.file.has_value() == (step.manifest || step.objects)) return Problem{path + ".object", std::string(step.file ? "contradicts `file`" : "is missing") + "; expected either `object` or `file`"};
+  if (!step.file && fault.settings.has("namespace")) return Problem{path + ".namespace", "goes only with `file`; expected it within `object`"};
   if (step.manifest) {
     const Json object = Json::parse(step.manifest->text);
     if (runtime::text_at(object, {"apiVersion"}).empty() || runtime::text_at(object, {"kind"}).empty() || runtime::text_at(object, {"metadata", "name"}).empty()) {

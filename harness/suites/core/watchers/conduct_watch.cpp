@@ -43,7 +43,7 @@ Task<void> ConductWatch::await_rest() {
   const Duration recovered = run_.now();
   Duration due = recovered;
   for (const auto& [name, controller] : controllers_) due = std::max<Duration>(due, recovered + controller.asked.rests_within() + controller.asked.rests_for() + 5min);
-  const auto is_undecided = [this, recovered](const auto& entry) { return !entry.second.calls.empty() && check::rest_of(entry.second, {recovered, run_.now()}) == check::Rest::undecided; };
+  const auto is_undecided = [this, recovered](const auto& entry) { return !run_.plan.scenario.trial && !entry.second.calls.empty() && check::rest_of(entry.second, {recovered, run_.now()}) == check::Rest::undecided; };
   while (run_.now() < due && (std::ranges::any_of(controllers_, is_undecided) || leaders_in_doubt_until() > run_.now())) co_await run_.runtime.sleep_for(500ms);
   const Duration now = run_.now();
   recorder_.event(now, "run", history::ControllersIdle{.watched = std::chrono::ceil<std::chrono::milliseconds>(now - recovered)});

@@ -1,5 +1,6 @@
 // An etcd that runs itself, on this host, with the real etcd and fast timers: how long from the loss of two of three members' disks to
-// three voters again, how long a backup of 100 MB takes until it counts, and what the operator costs while nothing happens.
+// three voters again, how long a backup of 100 MB takes until it counts, what the operator costs while nothing happens, and whether
+// clusters that hang delay the others.
 #include <benchmark/benchmark.h>
 #include <fcntl.h>
 #include <sys/mman.h>
@@ -158,12 +159,16 @@ BENCHMARK(backup_of_100_mb)->UseManualTime()->Iterations(1)->Unit(benchmark::kMi
 // --- 100 clusters at rest ---
 
 constexpr int cluster_count = 100, member_count = 3;
+constexpr int hanging_count = 50;   // the first ones, in the second half of the benchmark
+constexpr auto poll_interval = 8s;  // the operator's default
 constexpr std::uint16_t api_port = 46443;
 
 /// Shared with the process that plays the world around the operator.
 struct World {
   std::atomic<bool> ready = false;
   std::atomic<std::uint64_t> api_calls = 0;
+  std::atomic<std::ptrdiff_t> running = 0;   ///< clusters whose status lists all members as ready
+  std::atomic<double> delay_seconds = 0;     ///< the longest that a cluster which does not hang was overdue
 };
 
 std::string address_of(int cluster, int member) { return "127.1." + std::to_string(cluster + 1) + "." + std::to_string(member + 1); }
@@ -212,19 +217,32 @@ Task<void> describe_cluster(runtime::Runtime& runtime, client::testing::SmallApi
   api.put(controllers::etcd_operator::types::clusters, std::move(object));
 }
 
-/// An API server in memory and 300 models of etcd, on real sockets, in one process beside the operator's. Until killed.
-Task<void> play_world(runtime::Runtime& runtime, std::string folder, World& world) {
-  client::testing::SmallApi api;
-  api.refuse = [&world](const runtime::HttpRequest&) {
-    ++world.api_calls;
-    return 0;
-  };
-  const auto serve = [](runtime::Runtime& runtime, client::testing::SmallApi& api) -> Task<void> { (void)co_await api.serve(runtime, api_port); };
+/// Models of etcd on real sockets, for the clusters from `first` to before `end`. Until killed.
+Task<void> run_clusters(runtime::Runtime& runtime, std::string folder, int first, int end) {
   runtime::TaskGroup group(runtime.stop());
-  group.spawn("api", serve(runtime, api));
-  for (int cluster = 0; cluster < cluster_count; ++cluster) {
+  for (int cluster = first; cluster < end; ++cluster) {
     for (int member = 0; member < member_count; ++member) group.spawn("etcd", run_member(runtime, folder, cluster, member));
   }
+  co_await group.join();
+}
+
+/// An API server in memory and the clusters that never hang, in one process beside the operator's. Until killed.
+Task<void> play_world(runtime::Runtime& runtime, std::string folder, World& world) {
+  client::testing::SmallApi api;
+  const client::ResourceType& clusters = controllers::etcd_operator::types::clusters;
+  std::map<std::string, runtime::Instant, std::less<>> read_at;  // by path: each reconcile begins by reading its cluster
+  for (int cluster = hanging_count; cluster < cluster_count; ++cluster) read_at[clusters.path("default") + "/c" + std::to_string(cluster)] = runtime.now();
+  api.refuse = [&](const runtime::HttpRequest& request) {
+    ++world.api_calls;
+    for (const auto& [path, at] : read_at) world.delay_seconds = std::max(world.delay_seconds.load(), runtime::seconds(runtime.now() - at - poll_interval));
+    if (const auto read = read_at.find(request.path()); read != read_at.end()) read->second = runtime.now();
+    world.running = std::ranges::count_if(api.all(clusters), [](const auto& each) { return runtime::list_at(each.second, {"status", "members", "ready"}).size() == member_count; });
+    return 0;
+  };
+  const auto serve = [](runtime::Runtime& runtime, client::testing::SmallApi& api) -> Task<void> { (void)co_await api.serve(runtime, api_port, "127.0.0.1"); };
+  runtime::TaskGroup group(runtime.stop());
+  group.spawn("api", serve(runtime, api));
+  group.spawn("clusters", run_clusters(runtime, folder, hanging_count, cluster_count));
   runtime::TaskGroup descriptions(runtime.stop());
   for (int cluster = 0; cluster < cluster_count; ++cluster) descriptions.spawn("describe", describe_cluster(runtime, api, cluster));
   co_await descriptions.join();
@@ -264,6 +282,10 @@ void operator_at_rest(benchmark::State& state) {
   std::ofstream(folder + "/kubeconfig") << client::write_kubeconfig(config);
   const std::string program = fs::path(skidpad_path()).parent_path() / "controllers/etcd-operator", kubeconfig = "--kubeconfig=" + folder + "/kubeconfig";
   for (auto _ : state) {
+    const pid_t hanging = start_quietly([&] {
+      runtime::RealRuntime runtime;
+      runtime.run_until_complete(run_clusters(runtime, folder, 0, hanging_count));
+    });
     const pid_t around = start_quietly([&] {
       runtime::RealRuntime runtime;
       runtime.run_until_complete(play_world(runtime, folder, world));
@@ -277,8 +299,13 @@ void operator_at_rest(benchmark::State& state) {
     state.counters["cores"] = (cpu_seconds(process) - cpu_before) / measured_seconds;
     state.counters["calls_per_cluster"] = static_cast<double>(world.api_calls - calls_before) / measured_seconds / cluster_count;
     state.SetIterationTime(measured_seconds);
-    if (!world.ready || cpu_before == 0) state.SkipWithError("the operator or the world around it did not start");
-    for (const pid_t child : {process, around}) {
+    const bool all_ran = world.running == cluster_count;
+    ::kill(hanging, SIGSTOP);
+    world.delay_seconds = 0;
+    ::sleep(measured_seconds);
+    state.counters["delay_seconds"] = world.delay_seconds.load();
+    if (!all_ran || world.running != cluster_count - hanging_count) state.SkipWithError("the operator did not report which clusters run and which hang");
+    for (const pid_t child : {process, around, hanging}) {
       ::kill(child, SIGKILL);
       ::waitpid(child, nullptr, 0);
     }

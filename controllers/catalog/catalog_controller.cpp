@@ -4,6 +4,7 @@
 #include "controllers/catalog/followed_catalogs.hpp"
 #include "controllers/catalog/new_release.hpp"
 #include "controllers/catalog/rollout/rollout_runner.hpp"
+#include "controllers/common/reconcile.hpp"
 #include "harness/client/controller_host.hpp"
 #include "harness/client/kubernetes/informer.hpp"
 #include "harness/runtime/command.hpp"
@@ -91,23 +92,28 @@ class CatalogController {
   }
 
  private:
+  ErrorBackoff error_backoff() const { return {settings_.poll_interval / 2, settings_.poll_interval}; }
+
   /// A source that answers slowly must not hold up an upgrade.
   Task<void> follow_sources() {
-    for (;;) {
+    for (ErrorBackoff backoff = error_backoff();;) {
       sources_dirty_.reset();
-      auto looked = co_await followed_.look();
+      auto looked = co_await run_reconcile(runtime_, host_.metrics(), "sources", followed_.look());
       note("sources", looked);
-      (void)co_await sources_dirty_.wait_for(runtime_, settings_.poll_interval);
+      if (looked) backoff.reset();
+      const Duration wait = looked ? settings_.poll_interval : backoff.next(runtime_.random());
+      (void)co_await sources_dirty_.wait_for(runtime_, wait);
     }
   }
 
   Task<void> follow_cluster() {
-    for (;;) {
+    for (ErrorBackoff backoff = error_backoff();;) {
       dirty_.reset();
-      auto done = co_await pass();
+      auto done = co_await run_reconcile(runtime_, host_.metrics(), "cluster", pass());
       note("cluster", done);
       co_await runtime_.sleep_for(settings_.poll_interval / 10);  // whatever wakes us, the API servers have more to do than to answer us
-      const Duration wait = is_rolling_ && done ? settings_.poll_interval / 4 : settings_.poll_interval;
+      if (done) backoff.reset();
+      const Duration wait = done ? settings_.poll_interval / (is_rolling_ ? 4 : 1) : backoff.next(runtime_.random());
       (void)co_await dirty_.wait_for(runtime_, wait);
     }
   }

@@ -1,6 +1,7 @@
 #include "controllers/control_plane_healer/healer.hpp"
 
 #include "controllers/common/node_event.hpp"
+#include "controllers/common/reconcile.hpp"
 
 namespace skidpad::controllers::control_plane_healer {
 namespace {
@@ -33,21 +34,20 @@ Task<void> Healer::lead() {
   led_since_ = runtime_.now();
   led_from_ = watching_since_ = runtime_.wall_now();
   const Duration poll = settings_.poll_interval;
-  for (Duration backoff = poll / 2;;) {
-    const Result<bool> advanced = co_await reconcile();
+  for (ErrorBackoff backoff(poll / 2, backoff_polls_max * poll);;) {
+    const Result<bool> advanced = co_await run_reconcile(runtime_, host_.metrics(), program_name, reconcile());
     host_.metrics().count(reconciles_metric, {{"controller", program_name}, {"result", advanced ? "success" : "error"}});
     if (advanced) {
-      backoff = poll / 2;
+      backoff.reset();
       co_await runtime_.sleep_for(advanced.value() ? poll / 20 : poll);
       continue;
     }
     runtime_.log().warning("reconcile_failed", {{"error", advanced.error().message}});
-    const bool keeps_failing = backoff > poll;
+    const bool keeps_failing = backoff.failures() >= 2;
     if (keeps_failing && stored_ && state_.open) (void)co_await report("RemediationStalled", "Replacing it by " + open().new_machine + ": " + advanced.error().message, Severity::warning);
     stored_.reset();  // a write may or may not have taken effect
-    co_await runtime_.sleep_for(runtime_.random().between(backoff, backoff + backoff / 2));
+    co_await runtime_.sleep_for(backoff.next(runtime_.random()));
     if (keeps_failing) watching_since_ = now();
-    backoff = std::min(2 * backoff, backoff_polls_max * poll);
   }
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "controllers/common/node_event.hpp"
+#include "controllers/common/reconcile.hpp"
 #include "controllers/control_plane_healer/quorum_member.hpp"
 
 namespace skidpad::controllers::control_plane_healer {
@@ -52,7 +53,7 @@ QuorumKeeper::QuorumKeeper(client::ControllerHost& host, client::machines::Machi
 Task<void> QuorumKeeper::run() {
   if (!settings_.repair) co_return;
   for (std::string last_reason;;) {
-    const auto done = co_await reconcile();
+    const auto done = co_await runtime::with_timeout(runtime_, reconcile_deadline, reconcile());
     const std::string reason = done ? "" : done.error().message;
     if (std::exchange(last_reason, reason) != reason && !done) runtime_.log().warning("quorum_keeper_waits", {{"reason", reason}});
     const runtime::Duration pause = is_repairing_ ? std::min(settings_.poll_interval, repair_poll_interval) : settings_.poll_interval;

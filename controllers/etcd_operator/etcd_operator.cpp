@@ -1,5 +1,6 @@
 #include "controllers/etcd_operator/etcd_operator.hpp"
 
+#include "controllers/common/reconcile.hpp"
 #include "controllers/etcd_operator/backup_controller.hpp"
 #include "controllers/etcd_operator/member_commands.hpp"
 #include "harness/client/controller_host.hpp"
@@ -19,7 +20,8 @@ using runtime::success;
 
 namespace {
 
-constexpr std::size_t worker_count = 16;  // a cluster that hangs holds back one of them, not the others (O7)
+constexpr std::size_t transfers_max = 16;                                            // backups at once, and restores: each holds a snapshot in memory
+constexpr Duration transfer_deadline = std::chrono::hours(24) + reconcile_deadline;  // above the longest timeoutInSecond
 
 struct Settings {
   client::ControllerHostOptions host;
@@ -95,11 +97,10 @@ class Operator {
     for (const auto& [type, queue] : {std::pair(&types::clusters, &clusters_), std::pair(&types::backups, &backups_), std::pair(&types::restores, &restores_)}) {
       for (const auto& [key, object] : informers_.informer(*type).store().objects()) queue->add(key);
     }
-    for (std::size_t i = 0; i < worker_count; ++i) {
-      WorkQueue::Reconcile of_cluster = [this](std::string key) { return cluster(std::move(key)); };
+    group.spawn("clusters", clusters_.work_on_all(std::bind_front(&Operator::cluster, this)));
+    for (std::size_t i = 0; i < transfers_max; ++i) {
       WorkQueue::Reconcile of_backup = [this](std::string key) { return backup(std::move(key)); };
       WorkQueue::Reconcile of_restore = [this](std::string key) { return restore(std::move(key)); };
-      group.spawn("clusters", clusters_.work(std::move(of_cluster)));
       group.spawn("backups", backups_.work(std::move(of_backup)));
       group.spawn("restores", restores_.work(std::move(of_restore)));
     }
@@ -120,6 +121,7 @@ class Operator {
     options.name = name;
     options.backoff_first = settings_.of_operator.poll_interval / 8;
     options.backoff_max = settings_.of_operator.poll_interval;  // no more seldom than when all is well
+    options.has_jitter = true;
     return options;
   }
 
@@ -163,7 +165,7 @@ class Operator {
       co_return success();
     }
     const Instant began = runtime_.now();
-    auto next = co_await controller_of(key).reconcile();
+    auto next = co_await run_reconcile(runtime_, around_.metrics, "cluster", controller_of(key).reconcile());
     client::Metrics::Labels labels;
     labels["controller"] = "cluster";
     labels["result"] = next ? "success" : "error";
@@ -182,7 +184,7 @@ class Operator {
       return found == controllers_.end() ? nullptr : found->second;
     };
     BackupController controller(around_, std::move(find), name.namespace_name, name.name);
-    auto next = co_await controller.reconcile();
+    auto next = co_await run_reconcile(runtime_, around_.metrics, "backup", controller.reconcile(), transfer_deadline);
     if (!next) co_return next.error();
     if (next.value()) backups_.add_after(key, *next.value());
     co_return success();
@@ -191,7 +193,7 @@ class Operator {
   Task<Result<void>> restore(std::string key) {
     const client::NamespacedName name = client::split_key(key);
     RestoreController controller(around_, name.namespace_name, name.name);
-    auto next = co_await controller.reconcile();
+    auto next = co_await run_reconcile(runtime_, around_.metrics, "restore", controller.reconcile(), transfer_deadline);
     if (!next) co_return next.error();
     if (next.value()) restores_.add_after(key, *next.value());
     co_return success();

@@ -1,5 +1,6 @@
 #include "controllers/health_checker/checker.hpp"
 
+#include "controllers/common/reconcile.hpp"
 #include "controllers/health_checker/decision.hpp"
 #include "controllers/health_checker/member_states.hpp"
 
@@ -145,7 +146,7 @@ Task<Result<void>> Checker::take_turn(std::string key) {
     co_return runtime::success();
   }
   const Cause cause = std::exchange(tracked_[key].cause, Cause::timer);
-  const auto done = co_await runtime::with_timeout(runtime_, reconcile_time_max, reconcile(key), "reconciling");
+  const auto done = co_await run_reconcile(runtime_, host_.metrics(), program, reconcile(key), reconcile_time_max);
   const bool has_written = tracked_.contains(key) && std::exchange(tracked_.at(key).has_written, false);
   const bool is_own_doing = cause == Cause::timer || (cause == Cause::check && has_written);
   if (done && !is_own_doing) host_.metrics().count(changes_metric);

@@ -85,9 +85,12 @@ Task<Result<void>> Journal::write_audit(ObjectPointer check, std::vector<AuditLi
     names.insert(name);
     if (now - line.time > audit_age_max || written_[key].contains(name)) continue;
     const auto created = co_await host_.client().create(client::types::events, audit_event(*check, line));
-    if (!created && created.error().code != runtime::ErrorCode::already_exists) co_return created.error();
+    if (!created && created.error().code != runtime::ErrorCode::already_exists) {
+      unanswered_[key] = name;
+      co_return created.error();
+    }
     written_[key].insert(name);
-    if (!created) continue;
+    if (!created && unanswered_[key] != name) continue;  // another leader has counted it
     host_.metrics().count(replacements_metric, {{"step", step_of(line)}});
     host_.client().runtime().log().info("audit", {{"health_check", key}, {"line", line.remark.message}});
   }

@@ -1,5 +1,6 @@
 #include "controllers/node_healer/healer.hpp"
 
+#include "controllers/common/reconcile.hpp"
 #include "harness/client/kubernetes/version_number.hpp"
 
 namespace skidpad::controllers::node_healer {
@@ -10,8 +11,7 @@ using runtime::ErrorCode;
 
 namespace {
 
-constexpr Duration error_wait_max = std::chrono::minutes(5);
-constexpr int error_polls_max = 30;  ///< as long by default; who makes it look more often wants it back sooner, too
+constexpr int error_polls_max = 30;  ///< a shorter poll interval also shortens the longest backoff
 constexpr char role_label[] = "role";
 
 /// A watch must be back well within the grace that follows an outage, or that grace would not protect from stale sights.
@@ -42,7 +42,6 @@ Healer::Healer(client::KubernetesClient& client, client::machines::MachineProvid
       nodes_(client, client::types::nodes, node_informer_options(settings_.policy)) {
   metrics_.describe(metric::unhealthy_nodes, "Workers that are not Ready, or have no Node.");
   metrics_.describe(metric::reconcile, "Looks at the cluster, by result.");
-  metrics_.describe(metric::reconcile_duration, "Time that one look at the cluster took.");
   metrics_.set(metric::unhealthy_nodes, 0);
   client::InformerHandler handler;
   handler.added = [this](const ObjectPointer& node) {
@@ -100,22 +99,20 @@ Task<void> Healer::lead() {
   state_.reset();  // what another leader did meanwhile is in the store
   told_why_.clear();
   held_until_ = runtime_.now();
-  const Duration error_wait_first = std::min<Duration>(std::chrono::seconds(1), settings_.poll_interval);
-  Duration error_wait = error_wait_first;
+  ErrorBackoff backoff(std::min<Duration>(std::chrono::seconds(1), settings_.poll_interval), error_polls_max * settings_.poll_interval);
   co_await nodes_.synced().wait();
   for (;;) {
     dirty_.reset();
     look_again_in_.reset();
     const Instant began = runtime_.now();
     const std::optional<Remediation> open_before = saved_.open;
-    auto done = co_await pass();
+    auto done = co_await run_reconcile(runtime_, metrics_, "node-healer", pass());
     client::Metrics::Labels labels;
     labels["controller"] = "node-healer";
-    metrics_.observe(metric::reconcile_duration, runtime::seconds(runtime_.now() - began), labels);
     labels["result"] = done ? "success" : "error";
     metrics_.count(metric::reconcile, labels);
     if (done) {
-      error_wait = error_wait_first;
+      backoff.reset();
       const Duration wait = std::min(settings_.poll_interval, look_again_in_.value_or(settings_.poll_interval));
       co_await dirty_.wait_for(runtime_, std::max<Duration>(wait, std::chrono::milliseconds(1)));
       continue;
@@ -123,10 +120,9 @@ Task<void> Healer::lead() {
     Json fields = Json::object();
     fields["error"] = done.error().message;
     runtime_.log().warning("reconcile_failed", fields);
-    if (saved_.open && saved_.open != open_before) error_wait = error_wait_first;  // it has got on: this is the trouble of another step
-    const Duration wait = runtime_.random().between(error_wait, error_wait + error_wait / 2);
-    error_wait = std::min({error_wait * 2, error_wait_max, error_polls_max * settings_.poll_interval});
-    co_await runtime_.sleep_for(wait);
+    if (saved_.open && saved_.open != open_before) backoff.reset();  // it has got on: this is the trouble of another step
+    if (runtime_.now() - began >= reconcile_deadline) state_.reset();  // it may have been stopped while it saved
+    co_await runtime_.sleep_for(backoff.next(runtime_.random()));
     failed_until_ = runtime_.now();
   }
 }

@@ -17,7 +17,6 @@ namespace metric {
 inline constexpr char remediations[] = "controller_node_healer_remediations_total";
 inline constexpr char unhealthy_nodes[] = "controller_node_healer_unhealthy_nodes";
 inline constexpr char reconcile[] = "controller_reconcile_total";
-inline constexpr char reconcile_duration[] = "controller_reconcile_duration_seconds";
 }  // namespace metric
 
 struct Entry : NodeEvent {

@@ -1,6 +1,7 @@
 #include "controllers/plane_mover/mover.hpp"
 
 #include "controllers/common/node_event.hpp"
+#include "controllers/common/reconcile.hpp"
 
 namespace skidpad::controllers::plane_mover {
 namespace {
@@ -26,24 +27,23 @@ Task<void> Mover::lead() {
   green_since_.reset();
   waiting_since_ = runtime_.now();
   const Duration poll = settings_.poll_interval;
-  for (Duration backoff = poll / 4;;) {
-    const Result<void> done = co_await reconcile();
+  for (ErrorBackoff backoff(poll / 4, backoff_polls_max * poll);;) {
+    const Result<void> done = co_await run_reconcile(runtime_, host_.metrics(), program_name, reconcile(), reconcile_deadline + poll + 2 * settings_.balancer_delay);
     host_.metrics().count(reconciles_metric, {{"controller", program_name}, {"result", done ? "success" : "error"}});
     host_.metrics().set(moving_metric, status_.is_settled ? 0 : 1);
     if (done) {
-      backoff = poll / 4;
+      backoff.reset();
       const Duration rest = status_.is_settled ? poll : poll / 2;
       co_await runtime_.sleep_for(rest);
       continue;
     }
     runtime_.log().warning("reconcile_failed", {{"error", done.error().message}});
     // Read again: what the failed pass has changed in memory must not be saved.
-    if (backoff > poll && co_await load() && !status_.seats.empty() && co_await accept_spec()) {
+    if (backoff.failures() >= 3 && co_await load() && !status_.seats.empty() && co_await accept_spec()) {
       (void)co_await save(done.error().message);
       (void)co_await report("MoveStalled", done.error().message);
     }
-    co_await runtime_.sleep_for(runtime_.random().between(backoff, backoff + backoff / 2));
-    backoff = std::min(2 * backoff, backoff_polls_max * poll);
+    co_await runtime_.sleep_for(backoff.next(runtime_.random()));
   }
 }
 

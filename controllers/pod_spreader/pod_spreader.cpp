@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "controllers/common/reconcile.hpp"
 #include "harness/client/controller_host.hpp"
 #include "harness/client/kubernetes/informer.hpp"
 #include "harness/runtime/command.hpp"
@@ -100,12 +101,11 @@ class Spreader {
 
   Task<void> lead() {
     co_await informers_.wait_until_synced();
-    for (;;) {
-      std::vector<Move> moves = find_moves(objects(nodes_), objects(pods_));
-      count_unanswered();
-      forget_successes(moves);
-      for (Move& move : moves) co_await consider(std::move(move));
-      co_await runtime_.sleep_for(settings_.poll_interval);
+    for (ErrorBackoff backoff(settings_.poll_interval, 2 * settings_.poll_interval);;) {
+      const auto done = co_await run_reconcile(runtime_, host_.metrics(), "pod-spreader", reconcile());
+      if (done) backoff.reset();
+      const Duration wait = done ? settings_.poll_interval : backoff.next(runtime_.random());
+      co_await runtime_.sleep_for(wait);
     }
   }
 
@@ -146,7 +146,17 @@ class Spreader {
     });
   }
 
-  Task<void> consider(Move move) {
+  Task<runtime::Result<void>> reconcile() {
+    std::vector<Move> moves = find_moves(objects(nodes_), objects(pods_));
+    count_unanswered();
+    forget_successes(moves);
+    runtime::Result<void> outcome = runtime::success();
+    for (Move& move : moves) co_await consider(std::move(move), outcome);
+    co_return outcome;
+  }
+
+  /// @param outcome  gets the error of a failed eviction; a refusal by a budget is none
+  Task<void> consider(Move move, runtime::Result<void>& outcome) {
     const std::size_t difference = move.most - move.least;
     if (const auto last = last_.find(move.owner); last != last_.end()) {
       const Duration since = runtime_.now() - last->second.at;
@@ -161,6 +171,7 @@ class Spreader {
     host_.metrics().count("controller_pod_spreader_moves_total", {{"result", evicted ? "evicted" : forbidden ? "budget"
                                                                                                              : "error"}});
     if (!evicted && !forbidden) unanswered_[client::uid_of(move.pod)] = {move.owner, Last{difference, move.owned, runtime_.now()}};
+    if (!evicted && !forbidden) outcome = evicted.error();
     if (!evicted) co_return;  // asked again at the next look
     last_[move.owner] = Last{difference, move.owned, runtime_.now()};
     host_.events().record(move.pod, client::types::pods, client::EventType::normal, "PodSpread",

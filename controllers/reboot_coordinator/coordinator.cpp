@@ -2,6 +2,7 @@
 
 #include "controllers/common/drain.hpp"
 #include "controllers/common/node_event.hpp"
+#include "controllers/common/reconcile.hpp"
 
 namespace skidpad::controllers::reboot_coordinator {
 namespace {
@@ -42,17 +43,17 @@ Coordinator::Coordinator(client::ControllerHost& host, const client::machines::M
       guard_(client_, settings_.etcd) {
   leaders_provider_.set_write_deadline(host.acts_until());
   host.metrics().describe("controller_reconcile_total", "Reconciles, by result.");
+  host.metrics().describe("controller_reboot_coordinator_steps_total", "Steps of reboots that nodes have entered.");
 }
 
 Task<void> Coordinator::lead() {
-  Duration wait = settings_.poll_interval;
-  for (;;) {
-    const auto done = co_await reconcile();
+  for (ErrorBackoff backoff(settings_.poll_interval, 4 * settings_.poll_interval);;) {
+    const auto done = co_await run_reconcile(runtime_, host_.metrics(), program, reconcile());
     host_.metrics().count("controller_reconcile_total", {{"controller", program}, {"result", done ? "success" : "error"}});
     if (!done) runtime_.log().warning("reconcile_failed", {{"error", done.error().message}});
-    if (done) wait = settings_.poll_interval;
+    if (done) backoff.reset();
+    const Duration wait = done ? settings_.poll_interval : backoff.next(runtime_.random());
     if (!std::exchange(has_advanced_, false)) co_await runtime_.sleep_for(wait);
-    if (!done) wait = std::min(2 * wait, 6 * settings_.poll_interval);
   }
 }
 
@@ -207,6 +208,7 @@ Task<Result<void>> Coordinator::enter(ObjectPointer node, Step step, Json patch)
   // Kubelets write to Nodes too. After a conflict, the next reconcile decides again.
   if (!written && written.error().code != runtime::ErrorCode::conflict) co_return written.error();
   has_advanced_ = written.has_value();
+  if (written && step != Step::none) host_.metrics().count("controller_reboot_coordinator_steps_total", {{"step", std::string(word_of(step))}});
   waits_for_.erase(name_of(*node));
   co_return success();
 }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "controllers/common/reconcile.hpp"
+
 namespace skidpad::controllers::version_operator {
 
 using runtime::Error;
@@ -12,6 +14,7 @@ using runtime::success;
 namespace {
 
 constexpr char tales_total[] = "controller_version_operator_events_total";
+constexpr char upgrade_phase_metric[] = "controller_version_operator_phase";
 constexpr char reconcile_total[] = "controller_reconcile_total";
 
 bool comes_with_releases(const Component& own, const Releases& releases) {
@@ -40,6 +43,18 @@ Duration wait_after(int failures, const Settings& settings) {
   return std::min(wait, settings.policy.progress_deadline / 6);
 }
 
+std::string_view upgrade_phase_of(const Status& status) {
+  const Upgrade upgrade = status.upgrade.value_or(Upgrade());
+  if (!status.upgrade && status.etcd.to.empty()) return "idle";
+  if (upgrade.halted || status.etcd.halted) return "halted";
+  if (upgrade.paused) return "paused";
+  return upgrade.back || status.etcd.back ? "rolling_back" : "upgrading";
+}
+
+void show_upgrade_phase(client::Metrics& metrics, std::string_view current) {
+  for (const char* const phase : {"idle", "upgrading", "paused", "rolling_back", "halted"}) metrics.set(upgrade_phase_metric, phase == current ? 1 : 0, {{"phase", phase}});
+}
+
 /// Nodes themselves know better, as their exchange may be what silenced them.
 void mark_lost(Component& pods, const Nodes& nodes) {
   const auto is_silent_host = [](const client::ObjectPointer& node) { return client::labels_of(*node).contains("node-role.kubernetes.io/control-plane") && !client::is_node_ready(*node); };
@@ -63,6 +78,7 @@ VersionOperator::VersionOperator(runtime::Runtime& runtime, client::ControllerHo
       versions_(client_, types::cluster_versions, waking(settings_.poll_interval, "")),
       pods_(client_, client::types::pods, waking(settings_.poll_interval, "kube-system")) {
   metrics_.describe(tales_total, "What the version operator told of, by reason.");
+  metrics_.describe(upgrade_phase_metric, "1 for the phase of the upgrade, as this instance last saw it while it led.");
   metrics_.describe(reconcile_total, "Looks at the cluster, by result.");
   const auto wake = [this](const client::ObjectPointer&) { dirty_.set(); };
   versions_.add_handler(client::on_any_change(wake));
@@ -82,9 +98,11 @@ Task<void> VersionOperator::watch() {
 Task<void> VersionOperator::lead() {
   for (Stopwatch* watch : {&progress_, &etcd_progress_, &trial_}) watch->forget();
   const Duration pause = settings_.poll_interval / 10;
-  for (;;) {
+  // The backoff stays short, because an upgrade's progress deadline keeps running. A step that fails waits longer: see wait_after().
+  for (ErrorBackoff backoff(pause, 2 * pause);;) {
     dirty_.reset();
-    auto done = co_await pass();
+    auto done = co_await run_reconcile(runtime_, metrics_, "version-operator", pass());
+    if (done) backoff.reset();
     client::Metrics::Labels labels;
     labels["controller"] = "version-operator";
     labels["result"] = done ? "success" : "error";
@@ -95,7 +113,7 @@ Task<void> VersionOperator::lead() {
       runtime_.log().warning("reconcile_failed", fields);
     }
     // Whatever wakes us, the API servers have more to do than to answer us.
-    const Duration jittered = runtime_.random().between(pause, pause + pause / 4);
+    const Duration jittered = done ? runtime_.random().between(pause, pause + pause / 4) : backoff.next(runtime_.random());
     co_await runtime_.sleep_for(jittered);
     if (done && !busy_) co_await dirty_.wait_for(runtime_, settings_.poll_interval);
     // A pause or a proving time may last for hours, and each look is a dozen requests.
@@ -121,6 +139,7 @@ Task<Result<void>> VersionOperator::pass() {
     if (!saved) co_return saved;
   }
   tell(object, decision.tales);
+  show_upgrade_phase(metrics_, upgrade_phase_of(decision.status));
   if (decision.wish) {
     Json wish = Json::object();
     wish["spec"]["desired"] = decision.wish->text();

@@ -35,6 +35,7 @@ bool is_for_the_night(const std::string& file) {
       "managed-etcd-restore-unreadable", "managed-etcd-scale", "managed-etcd-slow-disk", "managed-etcd-stale-disk", "managed-etcd-upgrade-taken-back",
       "control-plane-left-alone", "control-plane-replaced-in-order", "control-plane-retries-run-out", "etcd-leader-without-kubelet", "separated-planes-replaced",
       "whole-story",
+      "trials-catalog", "trials-control-plane-healer", "trials-health-checker", "trials-plane-mover", "trials-pod-spreader", "trials-reboot-coordinator", "trials-version-operator",
       "etcd-scale-policy", "move-after-upgrade", "move-waits-for-green", "moved-planes-survive", "separated-to-standalone", "standalone-to-separated",
       "two-of-five-destroyed", "two-of-three-unhealthy", "whole-control-plane-replaced",
       "template-bad-release", "template-cancelled", "template-flags", "template-killed-at-writes", "template-planes", "template-refused-flag", "template-stale-status",

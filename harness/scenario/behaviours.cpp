@@ -137,10 +137,11 @@ const std::array rows{
     Behaviour{"O2", "Leader election", "A standby takes over promptly from a failed leader. A frozen leader writes nothing after its Lease has expired."},
     Behaviour{"O3", "Stale or lossy watches", "A controller converges despite missed, repeated or reordered watch events, and never acts on data older than its own last write."},
     Behaviour{"O4", "Sustained faults", "Under repeated faults, a controller keeps its service available and causes no loss of data or quorum."},
-    Behaviour{"O5", "Metrics", "A controller exposes metrics for its reconciles, failures and actions, and counts each action exactly once."},
+    Behaviour{"O5", "Metrics", "A controller exposes metrics for its reconciles, failures and actions, and counts each action exactly once.", "tests BundledMetrics and RunReconcile"},
     Behaviour{"O6", "Events", "Every change that a controller makes has an Event or audit record that gives its cause."},
-    Behaviour{"O7", "No livelock", "Every reconcile has a deadline, and errors lead to a capped backoff. One failing cluster does not delay others."},
-    Behaviour{"O8", "Resource bounds", "An idle controller uses little CPU and makes at most one API call per second for each cluster."},
+    Behaviour{"O7", "No livelock", "Every reconcile has a deadline, and errors lead to a capped backoff. One failing cluster does not delay others.",
+              "tests RunReconcile, ErrorBackoff and EtcdOperatorLoop, benchmark etcd_bench"},
+    Behaviour{"O8", "Resource bounds", "An idle controller uses little CPU and makes at most one API call per second for each cluster.", "test EtcdOperatorLoop, benchmark etcd_bench"},
 };
 
 constexpr std::array areas{

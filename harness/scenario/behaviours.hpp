@@ -12,6 +12,7 @@ struct Behaviour {
   std::string_view id;      ///< "N1"
   std::string_view title;   ///< "Node detector"
   std::string_view definition;
+  std::string_view other_evidence = "";  ///< tests and benchmarks that show what no scenario can
 };
 
 /// The behaviours whose identifiers begin with one letter.

@@ -152,6 +152,7 @@ int print_behaviours(std::span<const std::string> files, const LastRuns* last_ru
       const auto last = last_runs->find(scenario.name);
       shown_by.back() += last == last_runs->end() ? " (not run)" : " (" + last->second + ")";
     }
+    if (!behaviour.other_evidence.empty()) shown_by.emplace_back(behaviour.other_evidence);
     rows.push_back({std::string(behaviour.id), std::string(behaviour.title), shown_by.empty() ? "-" : runtime::joined(shown_by, ", ")});
   }
   print_table(rows, out, columns);

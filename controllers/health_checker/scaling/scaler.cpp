@@ -1,6 +1,7 @@
 #include "controllers/health_checker/scaling/scaler.hpp"
 
 #include "controllers/common/health/health_check.hpp"
+#include "controllers/common/reconcile.hpp"
 #include "harness/client/kubernetes/selector.hpp"
 
 namespace skidpad::controllers::scaling {
@@ -76,10 +77,11 @@ Task<void> Scaler::pass() {
     const std::string oldest = in_charge.try_emplace(client::make_key(client::namespace_of(*policy), target_title_of(*policy)), client::name_of(*policy)).first->second;
     Memory& memory = memories_[client::key_of(*policy)];
     if (runtime_.now() < memory.retry_at) continue;
-    const auto done = co_await reconcile(policy, oldest, hosts);
+    const auto done = co_await run_reconcile(runtime_, host_.metrics(), "scaler", reconcile(policy, oldest, hosts));
     memory.failures = done ? 0 : memory.failures + 1;
     if (done) continue;
-    memory.retry_at = runtime_.now() + pass_interval * (1 << std::min(memory.failures - 1, doublings_max));
+    const Duration backoff = pass_interval * (1 << std::min(memory.failures - 1, doublings_max));
+    memory.retry_at = runtime_.now() + runtime_.random().between(backoff - backoff / 4, backoff);
     host_.metrics().count(errors_total);
     runtime_.log().warning("scaling_failed", {{"policy", client::key_of(*policy)}, {"error", done.error().message}});
     if (memory.failures == doublings_max) host_.events().record(*policy, scale_policies, EventType::warning, "ScalingFailed", done.error().message);

@@ -36,7 +36,8 @@ void add_behaviour(Markdown& page, const scenario::Behaviour& behaviour, const S
   page.paragraph(behaviour.definition);
   page.item("Conformance scenarios", runtime::joined(scenarios.in_profile, ", "));
   page.item("Other scenarios", runtime::joined(scenarios.others, ", "));
-  if (scenarios.in_profile.empty() && scenarios.others.empty()) page.paragraph("No scenario tests this behaviour.");
+  page.item("For the bundled controllers", std::string(behaviour.other_evidence));
+  if (scenarios.in_profile.empty() && scenarios.others.empty() && behaviour.other_evidence.empty()) page.paragraph("No scenario tests this behaviour.");
 }
 
 }  // namespace

@@ -38,7 +38,8 @@ void WorkQueue::add_rate_limited(std::string key) {
   Duration delay = options_.backoff_first;
   for (std::size_t i = 0; i < failures && delay < options_.backoff_max; ++i) delay *= 2;
   ++counts_.retries;
-  add_after(std::move(key), std::min(delay, options_.backoff_max));
+  delay = std::min(delay, options_.backoff_max);
+  add_after(std::move(key), options_.has_jitter ? runtime_.random().between(delay - delay / 4, delay) : delay);
 }
 
 void WorkQueue::forget(const std::string& key) { failures_.erase(key); }
@@ -84,6 +85,15 @@ void WorkQueue::done(const std::string& key) {
   ++counts_.done;
   processing_.erase(started);
   if (dirty_.count(key) != 0) enqueue(key);
+}
+
+Task<void> WorkQueue::work_on_all(Reconcile reconcile) {
+  runtime::StopState& stop = co_await runtime::CurrentStop();
+  runtime::TaskGroup workers(stop);
+  for (std::size_t count = 0;;) {
+    for (; count < processing_.size() + waiting_.size(); ++count) workers.spawn(options_.name, work(reconcile));
+    co_await added_.wait();
+  }
 }
 
 Task<void> WorkQueue::work(Reconcile reconcile) {

@@ -16,6 +16,7 @@ struct WorkQueueOptions {
   std::string name;                                                   ///< for metrics
   runtime::Duration backoff_first = std::chrono::milliseconds(5);     ///< client-go's default
   runtime::Duration backoff_max = std::chrono::seconds(1000);
+  bool has_jitter = false;                                            ///< shortens each backoff by up to a quarter
 };
 
 struct WorkQueueCounts {
@@ -50,6 +51,8 @@ class WorkQueue {
   /// One worker: takes keys for ever. A failure is logged and retried with backoff, success forgets the key.
   using Reconcile = std::function<runtime::Task<runtime::Result<void>>(std::string key)>;
   runtime::Task<void> work(Reconcile reconcile);
+  /// As many workers as there are keys to work on, so that keys that hang never delay another.
+  runtime::Task<void> work_on_all(Reconcile reconcile);
 
  private:
   struct Timer final : runtime::TimerNode {

@@ -7,7 +7,7 @@
 
 namespace skidpad::scenario {
 
-/// Of `controllers.own` and `own_controller`, by name.
+/// Of `controllers.own` and `own_controller`, and in a trial of the bundled controllers, by name.
 std::map<std::string, Conduct> conducts_of(const Scenario& scenario);
 
 /// How long the user's node healer waits before it acts; none if no controller is declared as one.

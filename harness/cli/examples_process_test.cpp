@@ -64,7 +64,7 @@ TEST_F(ExamplesWithPrograms, PassForTheApplicationAndTheOperator) {
 
 TEST_F(ExamplesWithPrograms, ShowAWebhookThatBlocksItsOwnPod) { expect_outage("webhook", "process", {"Deployment policy/webhook", "failed calling webhook \"pods.example.com\""}); }
 
-TEST_F(ExamplesWithPrograms, ShowAnOperatorThatActsWithoutItsLease) { expect_outage("lease", "process", {"FAIL only_lease_holder_writes", "create configmaps websites/blog"}); }
+TEST_F(ExamplesWithPrograms, ShowAnOperatorThatActsWithoutItsLease) { expect_outage("lease", "process", {"FAIL only_lease_holder_writes", "without the Lease websites/website-operator", "update websites/status websites/blog"}); }
 
 }  // namespace
 }  // namespace skidpad::cli::testing::examples_test

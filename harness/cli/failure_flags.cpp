@@ -20,7 +20,7 @@ void add_trial_options(CLI::App& command, ExploreCommand& values) {
   };
   command.add_flag("--trials", values.trials, "Disturb the controllers at each of their calls, instead of varying the scenario. Default: only for a scenario that names your operator.");
   for (CLI::Option* option : {
-           add_value(command, "--only HOW", values.only, "Run only the trials with these disturbances, separated by commas. Default: all.")->delimiter(',')->check(one_of(kinds).description("")),
+           add_value(command, "--only HOW", values.only, "Run only the trials with these disturbances, separated by commas. HOW:TEXT selects those whose name contains the text, as in 'killed:delete secrets'. Default: all.")->delimiter(',')->check([is_kind = one_of(kinds)](const std::string& text) { return is_kind(text.substr(0, text.find(':'))); }),
            command.add_flag("--no-extras", values.no_extras, "Leave out the extra trials: pairs of disturbances, faults of nodes and etcd, and repeated calls."),
            command.add_flag("--dry-run", values.dry_run, "Make the undisturbed runs, and list the trials without running them."),
            add_value(command, "--confirm-on DIR", values.confirm_on, "Directory with a real kube-apiserver on which findings of trials are repeated, or none. Default: the one in `$KUBEBUILDER_ASSETS`, in the store of setup-envtest, or on PATH."),

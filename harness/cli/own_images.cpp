@@ -38,6 +38,13 @@ std::string missing_oci_runtime(const scenario::Scenario& scenario) {
   return "";
 }
 
+scenario::Scenario with_folder_of_programs(scenario::Scenario scenario) {
+  for (auto& [pattern, source] : scenario.images) {
+    if (source.program && scenario.loaded.files) source.env.emplace(scenario_folder_variable, scenario.loaded.files->folder);
+  }
+  return scenario;
+}
+
 void install_own_images(const scenario::Scenario& scenario, driver::process::ProcessDriverOptions& options) {
   if (!scenario::runs_own_images(scenario)) return;
   client::machines::ImagePatterns& images = options.images = scenario::image_patterns_of(scenario);
@@ -49,6 +56,11 @@ void install_own_images(const scenario::Scenario& scenario, driver::process::Pro
     substitute.config.environment = environment_of_image_program(substitute.path);
     for (const fs::path& file : {fs::path(substitute.path), fs::weakly_canonical(substitute.path)}) shown.insert(file.parent_path() == "/tmp" || file.parent_path() == "/" ? file : file.parent_path());
     if (scenario.loaded.files) shown.insert(scenario.loaded.files->folder);
+  }
+  for (const auto& [pattern, source] : scenario.images) {
+    std::error_code missing;
+    if (!source.program || !source.env.contains(scenario_folder_variable)) continue;
+    if (const fs::path folder = fs::canonical(source.env.at(scenario_folder_variable), missing); !missing) shown.insert(folder);
   }
   for (const char* own : {"/", "/tmp", "/run", "/var", "/var/lib"}) shown.erase(own);
   images.shown_paths.assign(shown.begin(), shown.end());

@@ -5,6 +5,7 @@
 #include "harness/check/judge.hpp"
 #include "harness/check/undisturbed/symptoms.hpp"
 #include "harness/cli/child_runs.hpp"
+#include "harness/cli/own_images.hpp"
 #include "harness/cli/scratch_folder.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/scenario/install/user_files.hpp"
@@ -46,7 +47,7 @@ std::vector<history::RunRecord> record_undisturbed(const Installation& installat
 std::string write_scenario_into(const std::string& folder, const scenario::Scenario& scenario) {
   const std::string file = folder + "/" + scenario.name + ".yaml";
   std::filesystem::create_directories(folder);
-  history::write_whole_file(file, scenario::write_brief_scenario(scenario));
+  history::write_whole_file(file, scenario::write_brief_scenario(with_folder_of_programs(scenario)));
   return file;
 }
 

@@ -4,6 +4,7 @@
 #include "harness/scenario/objects/readiness.hpp"
 #include "harness/scenario/objects/steady_objects.hpp"
 #include "harness/scenario/objects/stuck.hpp"
+#include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/rest/rest_watch.hpp"
 #include "harness/scenario/run_context.hpp"
 
@@ -74,6 +75,7 @@ class ObjectsWatcher final : public Watcher {
   }
 
   Task<void> settle() override {
+    if (is_trial_of_steps(run_.plan.scenario) && run_.plan.scenario.defaults.has("deadline")) hopeless_from_ = run_.runtime.now() + 1min;
     while (!was_cut_short() && std::ranges::any_of(expected_, [this](const Expected& one) { return is_awaited(one); })) co_await run_.runtime.sleep_for(100ms);
   }
 
@@ -169,6 +171,7 @@ class ObjectsWatcher final : public Watcher {
     const Duration hold = run_.plan.resolved(run_.plan.scenario.steady_state.hold);
     const Duration limit = one.seen.within > Duration::zero() ? one.seen.within : run_.plan.resolved(run_.plan.scenario.deadline);
     const Instant now = run_.runtime.now();
+    if (one.seen.within == Duration::zero() && now > hopeless_from_) return false;
     return !one.seen.always && now <= run_.first_fault.value_or(*run_.faults_began) + limit + hold && (one.seen.holds != true || now < one.since + hold);
   }
 
@@ -178,6 +181,7 @@ class ObjectsWatcher final : public Watcher {
   std::map<std::size_t, std::size_t> expected_by_id_;
   std::map<std::size_t, std::string> selector_paths_;  ///< of the steady state, by their checks
   std::set<std::string> explained_;
+  Instant hopeless_from_ = Instant::max();  ///< a trial is at rest by now, and its default deadline is many minutes away
   bool is_recording_ = false;
 };
 

@@ -42,14 +42,12 @@ void add_unequal_leaves(const Json::json_pointer& at, const Json& before, const 
 
 void Activity::begin_step(Duration now) {
   worked_at_ = progressed_at_ = now;
-  longest_pause_ = {};
   repeats_.clear();
   values_.clear();
 }
 
 void Activity::count(Duration time, const std::string& object, const std::string& what) {
   constexpr int repeats_max = 3;
-  longest_pause_ = std::max(longest_pause_, time - worked_at_);
   worked_at_ = std::max(worked_at_, time);
   if (++repeats_[object + " " + what] <= repeats_max) progressed_at_ = worked_at_;
   last_object_ = object;

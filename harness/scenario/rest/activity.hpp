@@ -32,7 +32,6 @@ class Activity {
   Duration stirred_at() const { return std::max(stirred_at_, worked_at_); }
   /// The last work that the step had not seen several times before.
   Duration progressed_at() const { return progressed_at_; }
-  Duration longest_pause() const { return longest_pause_; }
   const std::string& last_object() const { return last_object_; }
   const std::string& last_change() const { return last_change_; }
   /// JSON pointers.
@@ -54,7 +53,7 @@ class Activity {
   std::map<std::string, std::set<std::string>> times_, counters_;  ///< the fields that tick, by object
   std::map<std::string, std::set<std::string>> values_;            ///< of each field that may be a counter, since the last other work
   std::map<std::string, int> repeats_;
-  Duration stirred_at_{}, worked_at_{}, progressed_at_{}, longest_pause_{};
+  Duration stirred_at_{}, worked_at_{}, progressed_at_{};
   std::string last_object_, last_change_;
 };
 

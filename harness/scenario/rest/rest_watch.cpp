@@ -15,6 +15,25 @@ namespace {
 
 using namespace std::chrono_literals;
 
+bool runs_all_containers(const Json& pod) {
+  const Json& statuses = runtime::list_at(pod, {"status", "containerStatuses"});
+  return std::all_of(statuses.begin(), statuses.end(), [](const Json& status) { return runtime::find(status, {"state"}).contains("running"); });
+}
+
+/// Every trial would wait out the delays of a controller's probes, and on a busy host their timeouts would restart it. They tolerate failures for no less time than before.
+void fit_probes_to_trial(Json& container) {
+  for (const std::string name : {"startupProbe", "readinessProbe", "livenessProbe"}) {
+    if (!runtime::find(container, {name}).is_object()) continue;
+    Json& probe = container[name];
+    const auto number = [&probe](const char* key, std::int64_t usual) { return std::clamp<std::int64_t>(runtime::integer_at(probe, {key}), usual, 10'000); };
+    probe["timeoutSeconds"] = number("timeoutSeconds", 10);
+    if (name == "livenessProbe") continue;
+    probe["failureThreshold"] = number("initialDelaySeconds", 0) + number("periodSeconds", 10) * number("failureThreshold", 3);
+    probe["initialDelaySeconds"] = 0;
+    probe["periodSeconds"] = 1;
+  }
+}
+
 class RestWatcher final : public RestWatch, history::EventListener {
  public:
   RestWatcher(RunContext& run, SteadyStateWatch& steady_state) : RestWatch(run), recorder_(run.recorder), steady_state_(steady_state), trial_(run.plan.scenario.trial), objects_(run), processes_(run, objects_.form()) {
@@ -38,6 +57,11 @@ class RestWatcher final : public RestWatch, history::EventListener {
     objects_.begin_step(0);
     objects_.start();
     co_return;
+  }
+
+  void adjust_manifest(Json& object) override {
+    if (!trial_ || client::annotation(runtime::find(object, {"spec", "template"}), cluster::proxy_annotation).empty()) return;
+    for (Json& container : object["spec"]["template"]["spec"]["containers"]) fit_probes_to_trial(container);
   }
 
   Task<void> audit() override { return processes_.finish(); }
@@ -101,8 +125,11 @@ class RestWatcher final : public RestWatch, history::EventListener {
 
   /// One that has no pods is for the steady state to miss: a step may have scaled it down.
   std::string controller_down() const {
-    const auto down = std::ranges::find_if(controllers_, [this](const std::string& name) { return !run_.own->find(name)->pods().empty() && run_.own->find(name)->lacks_leader(); });
-    return down == controllers_.end() ? "" : *down;
+    for (const std::string& name : controllers_) {
+      const auto pods = run_.own->find(name)->pods();
+      if (!pods.empty() && (run_.own->find(name)->lacks_leader() || !runs_all_containers(*pods.front()))) return name;
+    }
+    return "";
   }
 
   /// For how long nothing must have happened, as things are now.
@@ -147,6 +174,7 @@ class RestWatcher final : public RestWatch, history::EventListener {
       const bool is_down = !controller_down().empty();
       if (is_down || std::max(activity.stirred_at(), new_call_at_) >= before) calm = {};
       if (std::exchange(worked, activity.worked_at()) != activity.worked_at() || is_down) {
+        longest_pause_ = std::max(longest_pause_, quiet.idle() - calm.idle());
         quiet = calm;
         if (stalled.idle() > unrest_max()) co_return false;
       }
@@ -174,18 +202,19 @@ class RestWatcher final : public RestWatch, history::EventListener {
 
   void record_rest(bool is_reached) {
     const Activity& activity = objects_.activity();
-    history::Rested rested{.step = step_, .reached = is_reached, .settled_after = activity.worked_at() - began_, .longest_pause = activity.longest_pause(), .quiet = run_.now() - activity.worked_at(), .gaps = objects_.gaps()};
+    history::Rested rested{.step = step_, .reached = is_reached, .settled_after = activity.worked_at() - began_, .longest_pause = std::exchange(longest_pause_, {}), .quiet = run_.now() - activity.worked_at(), .gaps = objects_.gaps()};
     const std::string step = step_ == 0 ? "before the first step" : "after step " + std::to_string(step_);
     if (!is_reached) explain_unrest(rested);
     std::string outcome = is_reached ? "at rest " + step : "no rest " + step + ": " + rested.unrest;
     const bool differs = is_reached && is_compared() && !is_as_undisturbed();
     if (differs) outcome += ", but not in the state of the undisturbed runs";
     // A loop that undisturbed runs have as well must not hide the later steps.
-    const bool goes_on = is_reached || (trial_ ? !is_compared() && !rested.restless.empty() : is_last_step());
+    const bool goes_on = is_reached || (trial_ ? !is_compared() && !rested.restless.empty() : step_ == 0 || is_last_step());
     if (differs || !goes_on) given_up_ = outcome;
     rested.last = is_last_step() || !given_up_.empty();
     if (trial_) rested.objects = objects_.snapshot();
     recorder_.event(run_.now(), "run", std::move(rested));
+    if (step_ == 0 && !given_up_.empty() && baseline_ == nullptr) run_.abort(outcome);
     run_.observer.note(outcome);
     disturbances_made_ = 0;
   }
@@ -202,6 +231,7 @@ class RestWatcher final : public RestWatch, history::EventListener {
   std::int64_t step_ = 0, rested_step_ = -1;
   Duration began_{}, new_call_at_{}, disturbed_at_{};
   std::int64_t disturbances_made_ = 0;  ///< since the last rest
+  Duration longest_pause_{};            ///< likewise
   std::string given_up_;
 };
 

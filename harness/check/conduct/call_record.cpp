@@ -38,6 +38,7 @@ std::vector<CallRecord> call_records(const Observed& run) {
 }
 
 bool is_exempt(const ControllerCall& call, const std::vector<std::string>& resources) {
+  if (call.resource.empty()) return std::ranges::any_of(resources, [&call](const std::string& path) { return (call.name + "/").starts_with(path + "/"); });
   return std::ranges::any_of(resources, [&call](const std::string& one) { return one == call.resource || one == call.resource + "/" + call.subresource; });
 }
 

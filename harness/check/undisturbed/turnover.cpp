@@ -8,7 +8,9 @@ namespace skidpad::check {
 std::map<std::string, Turns> turnover_of(const Observed& run, const Learned& learned) {
   using history::ObjectLife;
   std::set<std::string> handled;  ///< "RESOURCE NAMESPACE", where controllers under test create or delete
+  bool makes_pods = false;
   for (const auto* const call : run.all<history::ControllerCall>()) {
+    makes_pods = makes_pods || (call->verb == "create" && call->resource == "pods" && call->subresource.empty());
     if (call->is_change() && call->verb != "update" && (call->verb != "patch" || call->status == 201)) handled.insert(call->resource + (call->group.empty() ? "" : "." + call->group) + " " + call->namespace_name);
   }
   std::map<std::string, Turns> turnover;
@@ -18,6 +20,8 @@ std::map<std::string, Turns> turnover_of(const Observed& run, const Learned& lea
     if (life->change == ObjectLife::removed) removed.insert(life->uid);
     if (life->resource.ends_with("jobs.batch")) jobs.insert(life->uid);
     if (is_created && (removed.contains(life->owner_uid) || left_out.contains(life->owner_uid) || jobs.contains(life->owner_uid))) left_out.insert(life->uid);
+    // A DaemonSet replaces its pod for as long as the node exists, so whoever clears a node races with it.
+    if (life->resource == "pods" && life->namespace_name == "kube-system" && !life->owner_uid.empty() && !life->generate_name.empty() && !makes_pods) continue;
     if (left_out.contains(life->uid) || (!is_handled && is_bookkeeping(life->resource, life->namespace_name)) || (!is_created && !deleted.insert(life->uid).second)) continue;
     Turns& turns = turnover[(is_created ? "created " : "deleted ") + learned.object_pattern(life->resource, life->namespace_name, life->name, life->generate_name)];
     turns.lives.push_back(life);

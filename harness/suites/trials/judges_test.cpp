@@ -55,6 +55,17 @@ TEST(TrialJudges, DoNotCountAChildOfAnOwnerThatIsGone) {
   }
 }
 
+TEST(TrialJudges, TellWhatIsTakenBackFromWhatIsDestroyed) {
+  for (const Duration deleted : {19s, 21s}) {
+    TrialStory trial;
+    trial.add(20s, "", life(ObjectLife::created, "services", "new"));
+    trial.add(deleted, "", life(ObjectLife::removed, "services", deleted < 20s ? "old" : "new"));
+    const Guarantee result = check::testing::judged(guarantee::no_extra_create_or_delete, trial.finished(TrialStory().learned()));
+    ASSERT_EQ(result.violations.size(), 2U);
+    for (const Violation& one : result.violations) EXPECT_EQ(one.charge.rule, deleted < 20s ? "object" : "taken_back");
+  }
+}
+
 TEST(TrialJudges, TellPanicsFromErrors) {
   struct Case {
     std::vector<std::string> log;
@@ -83,10 +94,21 @@ TEST(TrialJudges, TellPanicsFromErrors) {
   }
 }
 
+TEST(TrialJudges, AllowADeniedPathThatTheScenarioLists) {
+  for (const std::string path : {"/oapi", "/oa"}) {
+    TrialStory trial;
+    trial.add(2s, "op", history::ConductAsked{.may_be_forbidden = {path}});
+    trial.add(5s, "op", ControllerCall{.pod = "a", .verb = "get", .name = "/oapi/v1", .status = 403, .denied = "no"});
+    EXPECT_EQ(symptoms(trial), path == "/oapi" ? "" : "no_forbidden_call: op is denied get /oapi/v1");
+  }
+}
+
 TEST(TrialJudges, AllowOnlySlowTicksAtRest) {
   for (const Duration every : {3s, 5s}) {
     TrialStory trial;
-    call_samples::repeat_call(trial, {12s, 59s}, every, call_samples::patch("a"));
+    ControllerCall tick = call_samples::patch("a");
+    tick.changed_fields = {"status.checkedAt"};
+    call_samples::repeat_call(trial, {12s, 59s}, every, tick);
     EXPECT_EQ(symptoms(trial), every < 4s ? "comes_to_rest: op keeps rewriting fields" : "");
   }
 }

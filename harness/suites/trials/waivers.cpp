@@ -1,5 +1,6 @@
 // What a trial need not answer for.
 #include "harness/check/undisturbed/learned.hpp"
+#include "harness/suites/core/judges.hpp"
 #include "harness/suites/core/own_conduct.hpp"
 #include "harness/suites/trials/judges.hpp"
 
@@ -27,6 +28,21 @@ Impairments find_replicas_unsettled(const JudgedRun& run) {
 
 const ImpairmentKind replicas_unsettled{"replicas_unsettled", "From the disturbance `old_view` or `node_restarts` to the first rest after it.", find_replicas_unsettled};
 
+Impairments find_crowded_outages(const JudgedRun& run) {
+  const auto* const began = run.last<TrialBegan>();
+  const auto breaks_cluster = [](const FaultInterval& fault) { return !fault.is_mishap() && !fault.targets.empty(); };
+  if (began == nullptr || run.header.driver != "process" || std::ranges::any_of(run.faults, breaks_cluster)) return {};
+  Impairments found;
+  for (const char* const layer : {"etcd", "api"}) {
+    for (const Interval outage : run.outages(layer)) {
+      if (outage.end > began->time) found.push_back({{std::max(outage.begin, began->time), outage.end}, {}, "an overloaded machine", false});
+    }
+  }
+  return found;
+}
+
+const ImpairmentKind crowded_outages{"crowded_outages", "While etcd or the API does not answer, in a trial on the driver `process` whose steps hit no node.", find_crowded_outages};
+
 }  // namespace
 
 std::vector<Waiver> waivers() {
@@ -39,9 +55,14 @@ std::vector<Waiver> waivers() {
        .impairment = &undisturbed_symptoms,
        .scope = Scope::subject},
       {.name = "replicas_follow",
-       .because = "Any controller with a cache applies an older specification while it sees one, and a node that restarts may lose its pods. Kubernetes then replaces pods; what the controller deletes itself still counts.",
-       .covers = {{&no_extra_create_or_delete, "replica"}},
+       .because = "Any controller with a cache applies an older specification while it sees one, and a node that restarts may lose its pods. Kubernetes may then replace pods, and the controller may create an object and delete it again. To delete one and create it again still counts.",
+       .covers = {{&no_extra_create_or_delete, "replica"}, {&no_extra_create_or_delete, "taken_back"}},
        .impairment = &replicas_unsettled},
+      {.name = "host_overloaded",
+       .because = "Many trials share one machine, so health checks can time out. That says nothing about the controller.",
+       .covers = {{&no_outage_without_cause, "etcd"}, {&no_outage_without_cause, "api"}, {&recovery_within_limit, "not_recovered"}, {&redundancy_restored, "not_whole"}, {&steady_state_after, "not_regained"}},
+       .impairment = &crowded_outages,
+       .leaves_doubt = true},
   };
 }
 

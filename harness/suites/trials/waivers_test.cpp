@@ -26,7 +26,13 @@ void old_view_until_rest(Timeline& run) {
   run.add(onset + 20s, "run", history::Rested{.step = 1, .reached = true});
 }
 
+void trial_on_this_machine(Timeline& run) {
+  run.record.header.driver = "process";
+  run.add(onset, "run", check::TrialBegan{});
+}
+
 const Cases cases{
+    {.waiver = "host_overloaded", .impairment = trial_on_this_machine, .offence = etcd_outage, .leaves_doubt = true},
     {.waiver = "undisturbed_too", .impairment = undisturbed_runs_panic, .offence = {&trials::guarantee::no_panic, "panic", write_panic}, .from = std::nullopt, .until = 2h, .where = "known.go", .elsewhere = "new.go"},
     {.waiver = "replicas_follow", .impairment = old_view_until_rest, .offence = {&trials::guarantee::no_extra_create_or_delete, "replica", write_extra_pod}, .until = 20s},
 };

@@ -142,6 +142,9 @@ ConductResult judge_forbidden(const Observed& run, const CallRecord& controller,
   }
   for (const auto& [permission, calls] : denials) accuse("denied", calls);
   if (const std::string api = awaited_api(controller); !api.empty()) {
+    // Each step and each restart of a trial makes it look for an optional API again.
+    const auto is_work_for_step = [installed](const ControllerCall* call) { return call->is_change() && call->time > installed; };
+    if (run.last<TrialBegan>() != nullptr && std::ranges::any_of(controller.calls, is_work_for_step)) return {"RBAC allowed what it needs; it worked without the API " + api};
     return {.doubt = controller.name + " seems to wait for the API " + api + "; install its CustomResourceDefinitions, or list it in limits.may_be_forbidden if it is optional"};
   }
   return {"RBAC allowed what it needs"};
@@ -155,7 +158,7 @@ const ControllerCall* tick_without_pause(const CallRecord& controller, const his
   const ControllerCall* last = nullptr;
   Duration since = rest.time - rest.quiet;
   for (const ControllerCall* const call : controller.calls) {
-    if (call->time < since || call->time > std::min(rest.time, since + pause_min) || !call->is_change() || is_legacy_lock(call) || is_exempt(*call, controller.asked.periodic)) continue;
+    if (call->time < since || call->time > std::min(rest.time, since + pause_min) || !call->is_change() || call->changed_fields.empty() || is_exempt(*call, controller.asked.periodic)) continue;
     last = call;
     since = call->time;
   }
@@ -222,7 +225,7 @@ const GuaranteeType guarantee::no_forbidden_call{
     .when = "you run your own controllers",
     .details =
         "Reads `call`. A 403 does not count if it was injected or came from admission, a quota or a terminating namespace; nor if it came before the faults and the call was allowed later. "
-        "Unknown if it asks for an API that is not served, and either keeps asking or changes nothing. See `limits.may_be_forbidden`, which also takes API groups for that.",
+        "Unknown if it asks for an API that is not served, and either keeps asking or changes nothing. See `limits.may_be_forbidden`, which also takes API groups for that, and paths such as `/oapi`. In a trial, it may keep asking if it acts on the steps.",
     .requestable = true,
     .judge = judge_each_controller<judge_forbidden>};
 

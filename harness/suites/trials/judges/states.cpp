@@ -65,10 +65,21 @@ std::string judge_same_state(TrialStates& trial) {
   return "as in " + counted(std::size_t(trial.baseline->learned().runs), "undisturbed run") + " at " + counted(trial.rests.size(), "rest") + ", with " + counted(masked.size(), "masked field");
 }
 
+/// Whether the last so many of these objects were created and then deleted, both in that step. The other order destroys something that is wanted.
+bool are_taken_back(const std::map<std::string, Turns>& turnover, const std::string& object, std::int64_t step, std::int64_t count) {
+  if (!turnover.contains("created " + object) || !turnover.contains("deleted " + object)) return false;
+  const Turns &created = turnover.at("created " + object), &deleted = turnover.at("deleted " + object);
+  for (auto made = std::size_t(created.until(step)), gone = std::size_t(deleted.until(step)); count > 0; --count) {
+    if (made-- == 0 || gone-- == 0 || created.lives[made]->step != step || created.lives[made]->time >= deleted.lives[gone]->time) return false;
+  }
+  return true;
+}
+
 std::string judge_turnover(TrialStates& trial) {
   const Learned& learned = trial.baseline->learned();
   std::size_t count = 0;
-  for (const auto& entry : turnover_of(trial.run, learned)) {
+  const auto turnover = turnover_of(trial.run, learned);
+  for (const auto& entry : turnover) {
     const std::string& turn = entry.first;
     const Turns& turns = entry.second;
     const auto allowed = [&](const Rested* rest) {
@@ -76,13 +87,14 @@ std::string judge_turnover(TrialStates& trial) {
       const std::int64_t by_timer = learned.periods_ms.contains(turn) ? 1 + (rest->time - turns.lives.front()->time) / 1ms / std::max<std::int64_t>(learned.periods_ms.at(turn), 1) : 0;
       return (known.contains(turn) ? std::clamp<std::int64_t>(known.at(turn), 0, INT32_MAX) : 0) + std::max<std::int64_t>(by_timer, 0);
     };
-    const auto is_too_often = [&](const Rested* rest) { return turns.until(rest->step) > allowed(rest); };
+    const auto excess = [&](const Rested* rest) { return turns.until(rest->step) - allowed(rest); };
     count += turns.lives.size();
     // Work may move from one step to another, so only the sum decides.
-    if (!is_too_often(trial.rests.back())) continue;
-    const Rested* const first = *std::ranges::find_if(trial.rests, is_too_often);
+    if (excess(trial.rests.back()) <= 0) continue;
+    const Rested* const first = *std::ranges::find_if(trial.rests, [&](const Rested* rest) { return excess(rest) >= excess(trial.rests.back()); });
     const std::string verb = turn.substr(0, turn.find(' ')), object = turn.substr(verb.size() + 1);
-    trial.found.at({turns.are_replicas ? "replica" : "object", object, "", object + " " + verb + " extra"}, turns.lives.at(std::size_t(turns.until(first->step) - 1))->time,
+    const char* const rule = are_taken_back(turnover, object, first->step, excess(first)) ? "taken_back" : "object";
+    trial.found.at({turns.are_replicas ? "replica" : rule, object, "", object + " " + verb + " extra"}, turns.lives.at(std::size_t(turns.until(first->step) - 1))->time,
                    object + " was " + verb + " " + counted(std::size_t(turns.until(first->step)), "time") + " up to step " + std::to_string(first->step) + ", undisturbed " + counted(std::size_t(allowed(first)), "time"));
   }
   std::ranges::stable_sort(trial.found.violations, {}, [](const Violation& one) { return std::pair(one.charge.rule == "replica", one.time().end); });
@@ -144,7 +156,7 @@ const GuaranteeType guarantee::no_extra_create_or_delete{
     .when = "the run is a trial",
     .details =
         "Reads `object_life`, so only calls that took effect count. What undisturbed runs do on a timer may continue at that rate. "
-        "An object that is created for an owner that is already gone does not count, because the garbage collector removes it.",
+        "An object that is created for an owner that is already gone does not count, because the garbage collector removes it. Nor do the pods that Kubernetes makes in kube-system.",
     .extent = Extent::outcome,
     .judge = judge_trial<judge_turnover, true>};
 

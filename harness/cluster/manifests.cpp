@@ -235,7 +235,7 @@ Json apiserver_manifest(const ClusterSpec& spec, const ClusterPlan& plan, const 
   add_health_probes(pod, http_probe("HTTPS", node.address, plan.apiserver_port, "/livez", spec));
   Json& container = pod["spec"]["containers"][0];
   Json ready = http_probe("HTTPS", node.address, plan.apiserver_port, "/readyz", spec);
-  ready["periodSeconds"] = 1;
+  if (spec.timers.profile != "crowded") ready["periodSeconds"] = 1;
   ready["failureThreshold"] = 3;
   container["readinessProbe"] = std::move(ready);
   return pod;

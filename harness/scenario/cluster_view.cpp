@@ -15,9 +15,11 @@ using namespace std::chrono_literals;
 
 constexpr std::uint16_t etcd_port = 2379;
 constexpr std::uint16_t etcd_metrics_port = 2381;
-constexpr Duration ask_time_max = 1s;
 
-client::EtcdClientOptions etcd_options(const cluster::ClusterAssets& assets) {
+/// Looks are rare only on a crowded host, where a healthy server may wait seconds for a core.
+Duration ask_time_max(const ViewOptions& view) { return view.poll_interval > 1s ? 5 * view.poll_interval : Duration(1s); }
+
+client::EtcdClientOptions etcd_options(const cluster::ClusterAssets& assets, const ViewOptions& view) {
   client::EtcdClientOptions options;
   for (const cluster::NodePlan* node : assets.plan.etcd_nodes()) options.endpoints.push_back(runtime::Endpoint{node->address, etcd_port});
   if (!assets.etcd_aliases.empty()) options.endpoints.clear();
@@ -28,7 +30,7 @@ client::EtcdClientOptions etcd_options(const cluster::ClusterAssets& assets) {
   tls.certificate_pem = assets.etcd_client_certificate_pem;
   tls.key_pem = assets.etcd_client_key_pem;
   options.tls = std::move(tls);
-  options.connect_timeout = options.request_timeout = ask_time_max;
+  options.connect_timeout = options.request_timeout = ask_time_max(view);
   return options;
 }
 
@@ -91,7 +93,7 @@ ClusterView::ClusterView(runtime::Runtime& runtime, client::KubernetesClient& ad
       deployment_informer_(informers_.informer(client::types::deployments, eagerly_in(options_.workload_namespace))),
       lease_informer_(informers_.informer(client::types::leases, eagerly_in("kube-system"))),
       event_informer_(informers_.informer(client::types::events, eagerly_in(""))),
-      etcd_client_(runtime, etcd_options(assets)) {
+      etcd_client_(runtime, etcd_options(assets, options_)) {
   for (const cluster::NodePlan& node : assets_.plan.nodes) {
     if (node.control_plane || node.etcd) seats_.push_back(node.name);
   }
@@ -260,7 +262,7 @@ Task<void> ClusterView::poll_api_servers() {
   std::map<std::string, std::unique_ptr<client::KubernetesClient>> servers;
   client::ClientOptions options;
   options.user_agent = "skidpad-view";
-  options.connect_timeout = options.request_timeout = ask_time_max;
+  options.connect_timeout = options.request_timeout = ask_time_max(options_);
   const auto client_of = [&](const std::string& url) {
     client::Kubeconfig config = assets_.admin;
     config.servers = {url};

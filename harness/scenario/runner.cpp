@@ -122,6 +122,8 @@ class Runner::Run {
     co_await run_.view->wait_until_synced();
   }
 
+  bool is_crowded() const { return profile_named(run_.plan.timers.profile) == ProfileName::crowded; }
+
   void begin_view() {
     ViewOptions view;
     view.workload_namespace = run_.plan.workload_namespace;
@@ -132,6 +134,7 @@ class Runner::Run {
     }
     view.has_past = run_.driver.existing() != nullptr;
     view.poll_interval = std::clamp<Duration>(run_.plan.timers.node_monitor_period / 2, 100ms, 1s);
+    if (is_crowded()) view.poll_interval = 2s;
     run_.view = std::make_unique<ClusterView>(run_.runtime, *run_.admin, run_.assets, run_.recorder, run_.start, view);
     run_.all(&Watcher::begin_before_creation);
   }
@@ -151,6 +154,7 @@ class Runner::Run {
     if (cluster::planes_can_move(spec)) cluster::add_aliases(spec, run_.assets);
     run_.admin = std::make_unique<client::KubernetesClient>(run_.runtime, run_.assets.admin);
     cluster::MakeOptions options;
+    if (is_crowded()) options.poll_interval = 250ms;
     options.progress = [this](std::string_view step) {
       run_.recorder.event(run_.now(), history::event_kind::note, "cluster/" + std::string(step), {{"text", "done"}});
       run_.observer.note("cluster: " + std::string(step) + " after " + to_text(rounded(run_.now())));

@@ -15,7 +15,7 @@ std::string machines_directory(const std::string& state_directory);
 /// The data of provisioned volumes: beside the machines' disks, under a name that no machine can have.
 std::string volumes_directory(const std::string& state_directory);
 
-/// Whether the host has memory for them: three etcd members take some 400 MB.
+/// Whether the host has memory for them: three etcd members take up to 400 MB.
 bool memory_for_disks();
 /// Whether its file system can keep what a machine writes over the host's files: a container's root and a network file system cannot.
 bool can_hold_changes(const std::string& directory);

@@ -82,7 +82,7 @@ scenario::Scenario scenario_with(const std::string& disturbance, const std::stri
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: copier}, spec: {selector: {matchLabels: {app: copier}}, template: {metadata: {labels: {app: copier}},
  spec: {containers: [{name: manager, image: 'skidpad/workload:1', args: [)" +
                                    lists + "]}]}}}}\n");
-  scratch.write("own.yaml", "trial: {disturb: [{process: copier, how: " + disturbance + R"(}]}
+  scratch.write("own.yaml", "trial: {patience: 5s, disturb: [{process: copier, how: " + disturbance + R"(}]}
 topology: {etcd: 1, control_plane: 1, workers: 1}
 install: [./copier.yaml]
 steady_state: {nodes_ready: all}
@@ -102,33 +102,27 @@ std::string experience_of(const scenario::Scenario& scenario) {
   const check::Judgement judgement = check::judge(record);
   EXPECT_NE(judgement.verdict, check::Verdict::fail) << reasons(judgement);
   for (const history::Event& event : record.events) {
-    if (event.kind == history::event_kind::fault_not_made) return diary + "; " + text_at(event.fields, {"reason"});
+    if (event.kind == history::event_kind::fault_not_made) diary += "; " + text_at(event.fields, {"reason"});
   }
-  const auto is_witnessed = [](const history::FaultInterval& fault) { return fault.id == "disturbance-1" && !fault.witnesses.empty() && fault.witnesses.back().confirmed; };
-  EXPECT_TRUE(std::ranges::any_of(history::fault_intervals(record.events), is_witnessed));
+  for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
+    EXPECT_FALSE(fault.witnesses.empty()) << fault.id;
+    const auto is_copying = [&fault](const history::Event& call) { return text_at(call.fields, {"name"}) == "copy" && call.time > fault.injected - 100ms && call.time < fault.injected + 3s; };
+    EXPECT_FALSE(fault.kind == "mishap_late_view" && std::ranges::any_of(record.events, is_copying));
+  }
   return diary;
 }
 
 TEST(Disturbances, AreWhatTheControllerExperiences) {
-  const std::string write = ", step: 2, call: update configmaps default/c*";
+  const std::string write = ", call: update configmaps default/c*", also = "}, {process: copier, how: ";
   const std::pair<std::string, std::string> cases[] = {
-      {"killed" + write, " start a b start b= c"},
-      {"killed, step: 0, call: list configmaps", " start start a b c"},
-      {"fails, sets: data" + write, " start a b! c"},
-      {"fails, duration: 1500ms" + write, " start a b!! c"},
-      {"conflict" + write, " start a b! c"},
-      {"unanswered, sets: data.value" + write, " start a b!= c"},
-      {"frozen, duration: 4s" + write, " start a b~ c"},
-      {"node_restarts" + write, " start a b start b= c"},
-      {"etcd_restarts" + write, " start a b c"},
-      {"old_view, step: 2, until: 3", " start a b c start a b c"},
-      {"old_view, until: 3, resource: configmaps" + write, " start a b c start b c"},
+      {"killed, step: 0, call: list configmaps" + also + "killed, step: 1" + write + also + "node_restarts, step: 2" + write + also + "etcd_restarts, step: 3" + write, " start start a start a= b start b= c"},
+      {"fails, step: 1, sets: data" + write + also + "conflict, step: 2" + write + also + "unanswered, step: 3, sets: data.value" + write, " start a! b! c!="},
+      {"fails, step: 1, duration: 1500ms" + write + also + "frozen, step: 2, duration: 4s" + write + also + "late_view, step: 3, resource: configmaps", " start a!! b~ c"},
+      {"old_view, step: 2, until: 3" + also + "old_view, step: 2, until: 3, resource: configmaps" + write, " start a b c start a b c start b c"},
       {"unseen, step: 2, until: 3, resource: configmaps", " start a expired c"},
-      {"late_view, step: 2, resource: configmaps", " start a b c"},
-      {"killed, nth: 2" + write, " start a b c; copier made 1 successful call like `update configmaps default/c*` in step 2"},
-      {"fails, sets: data.val" + write, " start a b c; copier made 0 successful calls like `update configmaps default/c*` that set data.val in step 2"},
-      {"unseen, step: 2, resource: pods", " start a b c; no watch of copier had an event of pods to withhold"},
-      {"old_view, step: 2, resource: pods", " start a b start b= c; copier did not list or watch pods after its restart"},
+      {"unseen, step: 1, resource: pods" + also + "old_view, step: 2, resource: pods" + also + "killed, step: 3, nth: 2" + write + also + "fails, step: 3, sets: data.val" + write,
+       " start a b start b= c; no watch of copier had an event of pods to withhold; copier did not list or watch pods after its restart"
+       "; copier made 1 successful call like `update configmaps default/c*` in step 3; copier made 0 successful calls like `update configmaps default/c*` that set data.val in step 3"},
   };
   for (const auto& [disturbance, experience] : cases) {
     SCOPED_TRACE(disturbance);

@@ -168,7 +168,7 @@ std::optional<Refusal> ExpectedRuns::objection_to_faults(const history::Header& 
   if (!makes_its_cluster(header.driver)) return std::nullopt;
   const scenario::Scenario& scenario = scope_.find(header.scenario)->scenario;
   // How often a mishap strikes is up to the run, and whether it did is for the judges.
-  if (!scenario.mishaps.empty()) std::erase_if(made, [](const std::string& kind) { return kind.starts_with("mishap_"); });
+  if (!scenario.mishaps.empty() || scenario.trial) std::erase_if(made, [](const std::string& kind) { return kind.starts_with("mishap_"); });
   std::multiset<std::string> wanted;
   for (const scenario::Fault& fault : scenario.faults) wanted.emplace(scenario::to_word(fault.kind));
   if (wanted == made) return std::nullopt;

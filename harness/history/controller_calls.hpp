@@ -51,7 +51,8 @@ struct ControllerCall : TypedEvent {
 
   Duration sent() const;
   bool succeeded() const { return status >= 200 && status < 300; }
-  bool is_of_lease() const { return resource == "leases" && group == "coordination.k8s.io"; }
+  /// In trials, also of a ConfigMap or Endpoints that older controllers use in its place.
+  bool is_of_lease() const { return (resource == "leases" && group == "coordination.k8s.io") || holder; }
   /// A TokenReview, an access review or a request for a token: a POST that stores nothing.
   bool is_review() const;
   /// It asks to store something. Dry runs, reviews and connections such as `exec` do not.

@@ -19,6 +19,7 @@
 #include "harness/scenario/images/image_source.hpp"
 #include "harness/scenario/objects/object_check.hpp"
 #include "harness/scenario/own/own_deployment.hpp"
+#include "harness/scenario/own/trial.hpp"
 #include "harness/scenario/probes/probe.hpp"
 #include "harness/scenario/redfish/redfish_settings.hpp"
 #include "harness/scenario/steps/step.hpp"
@@ -28,7 +29,7 @@ namespace skidpad::scenario {
 using namespace language;
 
 enum class DriverName { sim, process, kind, remote };
-enum class ProfileName { kubernetes, fast, sparse, eased, kind };
+enum class ProfileName { kubernetes, fast, sparse, eased, kind, crowded };
 using cluster::TopologyType;
 enum class Hosting { static_pods, self_hosted };
 
@@ -281,6 +282,7 @@ struct Scenario {
   SteadyState steady_state;
   std::vector<Fault> faults;
   std::vector<Mishap> mishaps;
+  std::optional<TrialSpec> trial;
   BlastRadius blast_radius;
   StopWhen stop_when;
   std::vector<Probe> probes;

@@ -43,7 +43,7 @@ class TermKeeper {
   void follow(const ControllerCall& call, std::vector<LeaseTerm>& terms) {
     LeaseTerm* const term = open_ ? &terms[*open_] : nullptr;
     if (call.is_write() && call.succeeded() && !call.holder.value_or("").empty()) return hold(call, term, terms);
-    const bool shows_another = call.status == 404 ? call.injected.empty() : call.holder && *call.holder != holder_;
+    const bool shows_another = call.status == 404 ? call.injected.empty() : call.succeeded() && call.holder && *call.holder != holder_;
     if (term == nullptr || !shows_another || call.sent() < term->renewed) return;
     term->time.end = std::min(term->time.end, call.time);
     if (call.is_write() && call.succeeded() && call.pod == term->pod) term->noticed_by = term->time.end + leader_exit_time;

@@ -137,12 +137,16 @@ Task<void> Disturber::release_lease_of(std::string pod) const {
   const auto held = controller().forget_lease_of(pod);
   if (!held) co_return;
   const auto [namespace_name, name] = client::split_key(held->key);
-  const client::KubernetesClient::Change release = [&held](Json& lease) {
-    if (text_at(lease, {"spec", "holderIdentity"}) != held->holder) return false;
-    lease["spec"]["holderIdentity"] = "";
+  const client::KubernetesClient::Change release = [&held](Json& object) {
+    Json old = old_lock_in(object);
+    Json& lock = old.is_object() ? old : object["spec"];
+    if (text_at(lock, {"holderIdentity"}) != held->holder) return false;
+    lock["holderIdentity"] = "";
+    if (old.is_object()) object["metadata"]["annotations"][old_lock_annotation] = old.dump();
     return true;
   };
-  (void)co_await runtime::with_timeout(run_.runtime, 5s, run_.admin->update_with_retry(client::types::leases, std::string(namespace_name), std::string(name), release));
+  const std::array kinds{client::types::leases, client::types::config_maps, client::types::endpoints};
+  for (const client::ResourceType& kind : kinds) (void)co_await runtime::with_timeout(run_.runtime, 5s, run_.admin->update_with_retry(kind, std::string(namespace_name), std::string(name), release));
 }
 
 /// A pod's first calls may come before its kubelet has reported the container.

@@ -5,6 +5,7 @@
 #include "harness/cluster/object_undo.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/install/user_files.hpp"
+#include "harness/scenario/own/controllers_under_trial.hpp"
 #include "harness/scenario/own/own_metrics.hpp"
 #include "harness/scenario/own/own_rules.hpp"
 
@@ -48,8 +49,16 @@ const WatchedController* OwnControllers::find(std::string_view process) const {
   return found == controllers_.end() ? nullptr : &*found;
 }
 
+WatchedController& OwnControllers::at(std::string_view process) {
+  const auto found = std::ranges::find(controllers_, find(process), [](const WatchedController& each) { return &each; });
+  ASSERT(found != controllers_.end());
+  return *found;
+}
+
 WatchedController& OwnControllers::add(OwnDeployment named, WatchedController::Calls calls, const std::string& address) {
-  return controllers_.emplace_back(run_, std::move(named), calls, driver::proxy::CallProxyOptions{.address = address, .link = std::bind_front(&OwnControllers::link_of, this)});
+  driver::proxy::CallProxyOptions options{.address = address, .link = std::bind_front(&OwnControllers::link_of, this)};
+  if (disturbances_) options.intercept = disturbances_->interceptor_of(named.name);
+  return controllers_.emplace_back(run_, std::move(named), calls, std::move(options));
 }
 
 /// A server that is not known by a node's address is a load balancer, which any control-plane node may be behind.
@@ -69,7 +78,7 @@ void OwnControllers::begin_before_creation() {
   for (Json& object : run_.assets.objects) {
     const cluster::Addon* const addon = is_apps_deployment(object) ? cluster::find_addon(client::name_of(object)) : nullptr;
     if (addon == nullptr || !calls_through_proxy(run_.plan, addon->word)) continue;
-    const auto calls = addon->main == nullptr ? WatchedController::Calls::recorded : WatchedController::Calls::unrecorded;
+    const auto calls = addon->main == nullptr || run_.plan.scenario.trial ? WatchedController::Calls::recorded : WatchedController::Calls::unrecorded;
     WatchedController& controller = add({.name = std::string(addon->word), .deployment = client::key_of(object)}, calls, run_.provider.server.address);
     controller.follow(object);
     controller.demand_route();
@@ -96,6 +105,7 @@ Task<std::string> OwnControllers::address_for_pods() const {
 
 void OwnControllers::refuse(const OwnDeployment& named, const std::string& what) const {
   const Controllers& all = run_.plan.scenario.controllers;
+  if (all.find_own(named.name) == nullptr) run_.abort(what);
   run_.refuse("controllers.own[" + std::to_string(all.find_own(named.name) - all.own.data()) + "].deployment", what);
 }
 
@@ -145,7 +155,8 @@ Task<void> OwnControllers::route_existing(WatchedController& controller) {
   controller.follow(deployment);
   run_.observer.note("restarting Deployment " + key + " behind the proxy at " + to_text(controller.access().at));
   const client::KubernetesClient::Change route = [&](Json& now) {
-    cluster::route_through_proxy(now, controller.access(), !account || !refuses_token(account.value()));
+    if (run_.plan.scenario.controllers.runs(controller.named().name)) cluster::route_addon_through_proxy(now, controller.access());
+    else cluster::route_through_proxy(now, controller.access(), !account || !refuses_token(account.value()));
     return true;
   };
   const auto updated = co_await run_.admin->update_with_retry(client::types::deployments, client::namespace_of(deployment), client::name_of(deployment), route);
@@ -171,6 +182,10 @@ Task<void> OwnControllers::await_route(const WatchedController& controller) cons
 }
 
 Task<void> OwnControllers::after_install() {
+  // Where the control plane hosts itself, the bootstrapper has created the bundled controllers.
+  for (const OwnDeployment& named : controllers_under_trial(run_.plan.scenario)) {
+    if (run_.plan.scenario.trial && find(named.name) == nullptr) add(named, WatchedController::Calls::recorded, run_.provider.server.address);
+  }
   for (WatchedController& controller : controllers_) {
     if (!controller.is_followed()) co_await route_existing(controller);
   }
@@ -187,7 +202,7 @@ Task<void> OwnControllers::prepare() {
   for (const OwnDeployment& named : run_.plan.scenario.controllers.own) {
     if (find(named.name)->has_called()) co_await await_leader(named.name);  // the Lease of a former pod has to expire first
   }
-  if (!run_.plan.scenario.controllers.own.empty()) co_await start_scraper();
+  if (!run_.plan.scenario.controllers.own.empty() && !run_.plan.scenario.trial) co_await start_scraper();
 }
 
 void OwnControllers::add_conditions(std::vector<Condition>& conditions) const {
@@ -198,7 +213,7 @@ void OwnControllers::add_conditions(std::vector<Condition>& conditions) const {
 
 void OwnControllers::begin_in_steady_state() {
   for (WatchedController& controller : controllers_) {
-    if (run_.plan.scenario.controllers.find_own(controller.named().name) != nullptr) controller.settle_lease();
+    if (run_.plan.scenario.trial || run_.plan.scenario.controllers.find_own(controller.named().name) != nullptr) controller.settle_lease();
   }
 }
 

@@ -11,7 +11,7 @@ namespace {
 constexpr language::Word<DisturbanceKind> disturbance_words[] = {
     {DisturbanceKind::killed, "killed", "the write takes effect, and the controller is killed before it gets the response. Its Lease is released, so that the trial need not wait for it to expire"},
     {DisturbanceKind::fails, "fails", "the write, get or list has no effect, and gets status 500"},
-    {DisturbanceKind::conflict, "conflict", "skidpad adds a field manager to the object just before the write, which then gets status 409. Only for writes that name a resource version"},
+    {DisturbanceKind::conflict, "conflict", "skidpad adds and removes a field manager of the object just before the write, which then gets status 409. Only for writes that name a resource version"},
     {DisturbanceKind::unanswered, "unanswered", "the write takes effect, but gets status 504"},
     {DisturbanceKind::frozen, "frozen", "the write takes effect, and the controller is frozen until its Lease has expired"},
     {DisturbanceKind::old_view, "old_view",

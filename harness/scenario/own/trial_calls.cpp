@@ -29,12 +29,22 @@ void reach_point(CallPoint& point, const history::ControllerCall& call) {
   point.reached.set();
 }
 
+bool may_be_old_lock(const history::ControllerCall& call) { return call.group.empty() && (call.resource == "configmaps" || call.resource == "endpoints"); }
+
+void note_old_lock(history::ControllerCall& call, const Json& object) {
+  const Json lock = old_lock_in(object);
+  if (!lock.is_object()) return;
+  call.holder = runtime::printable(text_at(lock, {"holderIdentity"}).substr(0, 400));
+  call.lease_seconds = runtime::integer_at(lock, {"leaseDurationSeconds"});
+}
+
 void note_trial_request(const PassingCall& passing) {
   history::ControllerCall& call = passing.call;
   call.cached = !passing.parameter("resourceVersion").empty();
   if (!call.is_write()) return;
   const Json sent = driver::proxy::object_of_body(passing.request.body);
   const auto metadata = [&sent](const char* key) { return runtime::printable(text_at(sent, {"metadata", key}).substr(0, 400)); };
+  if (may_be_old_lock(call)) note_old_lock(call, sent);
   call.conditional = edits_object(call) && !metadata("resourceVersion").empty();
   if (call.verb == "create" && call.name.empty()) call.name = metadata("name");
   if (call.verb == "create" && call.name.empty()) call.generate_name = metadata("generateName");
@@ -42,10 +52,24 @@ void note_trial_request(const PassingCall& passing) {
 
 void note_trial_answer(history::ControllerCall& call, std::string_view request, const Json& before, int status, std::string_view answer) {
   call.status = status;
+  if (may_be_old_lock(call) && call.verb == "get") note_old_lock(call, driver::proxy::object_of_body(answer));
   if (!call.succeeded() || before.is_null()) return;
   call.changed_fields = driver::proxy::fields_changed(before, answer);
   // Somebody else may have written since the object was read.
   if (call.verb == "patch") std::erase_if(call.changed_fields, [request](const std::string& field) { return request.find(field.substr(0, field.find_first_of(".["))) == std::string_view::npos; });
+}
+
+Json patch_of_managers(const Json& object, bool with_ours) {
+  constexpr char name[] = "skidpad-conflict";
+  Json ours = {{"manager", name}, {"operation", "Update"}, {"apiVersion", text_at(object, {"apiVersion"})}, {"fieldsType", "FieldsV1"}};
+  ours["fieldsV1"]["f:metadata"]["f:annotations"]["f:skidpad.dev/conflict"] = Json::object();
+  Json managers = Json::array();
+  for (const Json& manager : runtime::list_at(object, {"metadata", "managedFields"})) {
+    if (text_at(manager, {"manager"}) != name) managers.push_back(manager);
+  }
+  if (with_ours) managers.push_back(std::move(ours));
+  if (managers.empty()) managers.push_back(Json::object());  // an empty list would leave them as they are
+  return {{"metadata", {{"resourceVersion", text_at(object, {"metadata", "resourceVersion"})}, {"managedFields", std::move(managers)}}}};
 }
 
 Task<void> fail_trial_call(const PassingCall& passing) {
@@ -54,6 +78,8 @@ Task<void> fail_trial_call(const PassingCall& passing) {
 }
 
 }  // namespace
+
+Json old_lock_in(const Json& object) { return driver::proxy::object_of_body(client::annotation(object, old_lock_annotation)); }
 
 CallPoint& TrialCalls::add(const Disturbance& wanted) {
   CallPoint& point = points_.emplace_back();
@@ -153,18 +179,15 @@ Task<CallPoint*> TrialCalls::refusing_point(const PassingCall& passing, const Po
   co_return *due;
 }
 
-/// Gives the object another resource version by adding a field manager. Controllers would copy a label or an annotation to other objects.
+/// Gives the object another resource version by adding a field manager, and removing it again. Controllers would copy a label or an annotation to other objects.
 Task<void> TrialCalls::touch(const PassingCall& passing) const {
   std::string path(passing.request.path());
   if (!passing.call.subresource.empty()) path.resize(path.rfind('/'));
-  const Json object = co_await read(path);
-  const std::string version = text_at(object, {"metadata", "resourceVersion"});
-  if (version.empty()) co_return;
-  Json manager = {{"manager", "skidpad-" + version}, {"operation", "Update"}, {"apiVersion", text_at(object, {"apiVersion"})}, {"fieldsType", "FieldsV1"}};
-  manager["fieldsV1"]["f:metadata"]["f:annotations"]["f:skidpad.dev/conflict"] = Json::object();
-  Json patch = {{"metadata", {{"resourceVersion", version}, {"managedFields", runtime::find(object, {"metadata", "managedFields"})}}}};
-  patch["metadata"]["managedFields"].push_back(std::move(manager));
-  (void)co_await runtime::with_timeout(runtime_, side_read_timeout, admin_->raw("PATCH", path, patch.dump(), "application/merge-patch+json"));
+  for (const bool adds : {true, false}) {
+    const Json object = co_await read(path);
+    if (object.is_null()) co_return;
+    (void)co_await runtime::with_timeout(runtime_, side_read_timeout, admin_->raw("PATCH", path, patch_of_managers(object, adds).dump(), "application/merge-patch+json"));
+  }
 }
 
 Task<void> TrialCalls::carry_out(const PassingCall& passing, Points points) {

@@ -9,6 +9,11 @@
 
 namespace skidpad::scenario {
 
+/// Before Leases, client-go kept their fields as JSON in this annotation of a ConfigMap or Endpoints; for some years in both places.
+inline constexpr char old_lock_annotation[] = "control-plane.alpha.kubernetes.io/leader";
+/// Null if it has none.
+Json old_lock_in(const Json& object);
+
 /// Where a disturbance begins.
 struct CallPoint {
   Disturbance wanted;

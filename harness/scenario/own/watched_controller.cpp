@@ -106,6 +106,12 @@ std::optional<Condition> WatchedController::leadership() const {
   return Condition{named_.name + "_leader", leads, leads ? leader_ : "is missing: no pod renews the Lease " + lease_, "a pod that renews the Lease"};
 }
 
+std::optional<WatchedController::HeldLease> WatchedController::forget_lease_of(const std::string& pod) {
+  if (leader_ != pod) return std::nullopt;
+  leader_.clear();
+  return HeldLease{lease_, holder_};
+}
+
 bool WatchedController::lacks_leader() const {
   const std::vector<ObjectPointer> all = pods();
   return all.empty() || (elects_ ? client::name_of(*all.front()) != leader_ || !is_led() : text_at(*all.front(), {"status", "phase"}) != "Running");
@@ -140,6 +146,7 @@ void WatchedController::note_election(const history::ControllerCall& call) {
   leader_ = call.holder->empty() ? "" : call.pod;
   if (leader_.empty()) return;
   lease_ = client::make_key(call.namespace_name, call.name);
+  holder_ = *call.holder;
   lease_duration_ = std::chrono::seconds(call.lease_seconds);
   renewed_at_ = run_.runtime.beat_now();
   renewed_by_ = incarnation_of(find_pod(leader_));

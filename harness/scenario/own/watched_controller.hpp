@@ -43,6 +43,11 @@ class WatchedController final : public fault::ProxiedController {
   void settle_lease();
   /// That a running process holds that Lease: pods are Ready long before one of them leads again. None without such a Lease, or without pods.
   std::optional<Condition> leadership() const;
+  struct HeldLease {
+    std::string key, holder;
+  };
+  /// That pod's process is dead. None if it did not lead.
+  std::optional<HeldLease> forget_lease_of(const std::string& pod);
 
   const client::Kubeconfig& proxy() const override { return proxy_->for_faults(); }
   client::ObjectPointer find_pod(const std::string& name) const override;
@@ -69,6 +74,7 @@ class WatchedController final : public fault::ProxiedController {
   bool elects_ = false;
   std::string leader_;  ///< its pod
   std::string lease_;   ///< NAMESPACE/NAME
+  std::string holder_;  ///< as the Lease names the leader
   bool is_lease_settled_ = false;
   Duration lease_duration_{};
   Instant renewed_at_{};

@@ -37,7 +37,7 @@ Findings judge_witnessed(const JudgedRun& run) {
     const std::string who = fault.id + " (" + fault.kind + (fault.targets.empty() ? "" : " on " + listed(fault.targets)) + ")";
     bool confirmed = false, denied = false;
     for (const history::Witness& witness : fault.witnesses) {
-      if (!witness.independent && !fault.is_mishap()) continue;  // nobody but the simulator sees a single call
+      if (!witness.independent && !fault.is_mishap()) continue;  // nobody but the simulator or the proxy sees a single call
       (witness.confirmed ? confirmed : denied) = true;
       if (!witness.confirmed && of_pods.empty() && !fault.blast_radius.empty() && fault.blast_radius.back().starts_with("Pod/")) of_pods = "; " + witness.evidence;
       found.notes.push_back(who + ": " + witness.name + (witness.confirmed ? " confirms" : " denies") + (witness.evidence.empty() ? "" : ": " + witness.evidence));
@@ -82,7 +82,7 @@ const GuaranteeType guarantee::faults_witnessed{
     .name = "faults_witnessed",
     .claim = "Every fault was confirmed by a witness that is independent of the injection",
     .when = "there are faults",
-    .details = "Reads `fault_witness`. The run is unknown if a fault has no independent witness, a witness contradicts it, or a fault on calls affected none. A mishap is recorded as a fault of kind `mishap_HOW`, and the simulator's report is enough for it.",
+    .details = "Reads `fault_witness`. The run is unknown if a fault has no independent witness, a witness contradicts it, or a fault on calls affected none. A mishap, or a disturbance of a trial, is recorded as a fault of kind `mishap_HOW`, and the report of the simulator or the proxy is enough for it.",
     .extent = Extent::outcome,
     .judge_faults = judge_witnessed};
 

@@ -1,4 +1,5 @@
 // Whether the cluster was in its steady state before the faults and after them, by the runner's looks.
+#include "harness/history/controller_calls.hpp"
 #include "harness/suites/core/judges.hpp"
 
 namespace skidpad::suites::core {
@@ -37,8 +38,11 @@ Findings judge_before(const JudgedRun& run) {
   Findings found;
   const SteadyStateLook* last = nullptr;
   std::string_view phase;
+  std::set<std::string> disturbances;
   for (const Seen& event : run.events) {
     if (const auto* const began = event.as<history::PhaseBegan>()) phase = began->subject;
+    if (const auto* const disturbed = event.as<history::Disturbed>()) disturbances.insert(disturbed->id);
+    if (run.fault_at(event) != nullptr && disturbances.contains(run.fault_at(event)->id)) continue;  // in step 0, it has to be reached in spite of them
     if (run.fault_at(event) != nullptr && phase == "create") return found.nothing_to_judge("the first fault hit the cluster while it was created");
     if (run.fault_at(event) != nullptr) break;
     if (const auto* const look = event.as<SteadyStateLook>(); look != nullptr && look->subject == "before") last = look;

@@ -114,7 +114,7 @@ std::vector<std::string> conduct_notes(const history::RunRecord& record) {
 
 std::vector<Excerpt> failure_excerpts(const history::RunRecord& record, const check::Judgement& judgement, const Presentation& presentation) {
   std::vector<Excerpt> excerpts;
-  for (const ProgramLog& section : presentation.bug_report) excerpts.push_back({section.file, section.lines});
+  for (std::size_t i = 1; i + 1 < presentation.bug_report.size(); ++i) excerpts.push_back({presentation.bug_report[i].file, presentation.bug_report[i].lines});  // between the symptoms and the scenario
   if (judgement.verdict == check::Verdict::pass || !excerpts.empty()) return excerpts;
   with_call_records(record, [&](const check::Observed& run, const std::vector<CallRecord>& controllers) {
     add_writes_to_stuck(run, controllers, excerpts);

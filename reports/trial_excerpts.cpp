@@ -66,7 +66,9 @@ std::string without_middle(const std::string& text, std::size_t bytes_max) { ret
 
 std::string trial_call_line(const history::ControllerCall& call) {
   std::string line = "  " + call.in_words();
-  if (!call.changed_fields.empty()) line += ", sets " + check::listed(call.changed_fields, 3);
+  std::set<std::string> fields;
+  for (const std::string& field : call.changed_fields) fields.insert(field.starts_with("status.conditions[") ? field.substr(0, field.find(']')) + "]" : field);
+  if (!fields.empty()) line += ", sets " + check::listed({fields.begin(), fields.end()}, 3);
   if (!call.succeeded()) line += call.status == 0 ? ": no response" : ": status " + std::to_string(call.status);
   return without_middle(line, 240) + (call.injected.empty() ? "" : "   <== " + call.injected);
 }

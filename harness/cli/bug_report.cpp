@@ -4,6 +4,7 @@
 
 #include "harness/check/undisturbed/baseline.hpp"
 #include "harness/check/undisturbed/symptoms.hpp"
+#include "harness/cli/own_images.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/loader.hpp"
@@ -65,9 +66,19 @@ std::vector<std::string> lines_of_symptoms(const std::vector<check::Symptom>& sy
 /// The reader has the project in another place.
 void shorten_paths_below_current_folder(Scenario& trial) {
   const std::string here = (fs::current_path() / "").string();
+  for (auto& [pattern, source] : trial.images) {
+    std::erase_if(source.env, [&here](const auto& variable) { return variable.first == scenario_folder_variable && (variable.second + "/").starts_with(here); });
+  }
   for (const scenario::NamedFile& named : scenario::files_named_by(trial)) {
     if (named.path->starts_with(here)) named.path->replace(0, here.size(), "./");
   }
+}
+
+std::string headline_of(const check::Symptom& symptom) {
+  constexpr std::size_t bytes_max = 200;
+  std::string text = symptom.differences.empty() ? symptom.text() : symptom.differences.front();
+  if (const std::size_t colon = text.find(": "); text.starts_with("at ") && colon != std::string::npos) text.erase(0, colon + 2);
+  return text.substr(0, std::min(text.find("; "), bytes_max));
 }
 
 BugReport bug_report_from(Scenario trial, const history::RunRecord& record, const std::vector<check::Symptom>& symptoms) {
@@ -79,8 +90,8 @@ BugReport bug_report_from(Scenario trial, const history::RunRecord& record, cons
   }
   const check::Symptom& first = symptoms.front();
   const std::string condition = done.empty() ? "nothing is disturbed" : runtime::joined(done, ", and ");
-  report.title = "When " + condition + ": " + (first.differences.empty() ? first.text() : first.differences.front().substr(0, 200));
-  trial.hypothesis = "The controller does its work when " + (done.size() > 2 ? "it is disturbed" : condition) + ".";
+  report.title = "When " + condition + ": " + headline_of(first);
+  trial.hypothesis = "All goes well when " + (done.size() > 2 ? "the controller is disturbed" : condition) + ".";
   shorten_paths_below_current_folder(trial);
   std::istringstream text(scenario::write_brief_scenario(trial));
   for (std::string line; std::getline(text, line);) lines.push_back(line);

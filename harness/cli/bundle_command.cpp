@@ -10,6 +10,7 @@
 #include "harness/bundle/bundle.hpp"
 #include "harness/bundle/difference.hpp"
 #include "harness/cli/chosen_template.hpp"
+#include "harness/cli/own_images.hpp"
 #include "harness/cluster/own_controller.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/machines/node_command.hpp"
@@ -119,6 +120,9 @@ std::vector<std::string> find_user_files(bundle::Bundle& bundle, const scenario:
   const fs::path folder = (fs::current_path() / command.files).lexically_normal();
   scenario::Scenario here = recorded;
   const std::vector<std::string> lacking = scenario::use_copies(here, bundle.run, fs::absolute(unpacked), folder);
+  for (auto& [pattern, source] : here.images) {
+    if (source.program && here.trial) source.env[scenario_folder_variable] = folder;
+  }
   if (here != recorded) bundle.scenario = scenario::write_scenario(here);
   if (!command.files.empty()) return scenario::changed_user_files(recorded, folder, bundle.header.files);
   const std::string advice = "; expected --files DIR with the folder of " + shortened(bundle.header.scenario_file) + ", if you trust the bundle";

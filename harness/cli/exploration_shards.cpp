@@ -79,7 +79,7 @@ std::vector<std::string> flags_for_pods(const ExploreCommand& command) {
   if (!command.confirm_on.empty()) flags.push_back("--confirm-on=" + command.confirm_on);
   if (command.no_extras) flags.emplace_back("--no-extras");
   if (command.until_found) flags.emplace_back("--until-found");
-  flags.push_back("--jobs=" + std::to_string(command.jobs > 0 ? command.jobs : 8));  // a pod sees all processors of its node
+  flags.push_back("--jobs=" + std::to_string(command.jobs > 0 ? command.jobs : 5));  // a pod sees all processors of its node
   return flags;
 }
 

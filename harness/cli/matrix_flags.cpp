@@ -75,7 +75,7 @@ void add_kubernetes_engine(CLI::App& command, bool& in_cluster, ClusterAccess& a
   const auto store = [&in_cluster](const std::string& engine) { in_cluster = engine == "kubernetes"; };
   command.add_option_function<std::string>("--engine", store, "Where to run: on this host, or as an Indexed Job in a Kubernetes cluster, with one shard per pod. Default: local.")->check(one_of({"local", "kubernetes"}));
   job.image = "skidpad/skidpad:1";
-  add_value(command, "--shards N", job.shards, "Number of pods of the Job. Each uses one processor for a matrix. For an exploration it uses two and 4 GiB, and is privileged. Default: 4.")->check(CLI::Range(1, 10'000));
+  add_value(command, "--shards N", job.shards, "Number of pods of the Job. Each uses one processor. Those of an exploration need 2 GiB, and are privileged. Default: 4.")->check(CLI::Range(1, 10'000));
   add_value(command, "--results LOCATION", job.results, "Shared storage for the pods of the Job: a directory that all nodes and this host share, pvc:NAME, or s3://BUCKET/PATH. The kubernetes engine needs it.");
   add_value(command, "--secret NAME", job.secret, "Secret with the environment variables that the pods of the Job need for S3.");
   add_value(command, "--image IMAGE", job.image, "Image of the Job. It must contain skidpad. Default: " + job.image + ".");

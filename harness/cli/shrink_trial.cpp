@@ -36,7 +36,7 @@ class TrialShrinking {
 
   int report() const {
     if (!best_) {
-      runtime::print_line(std::cout, is_smallest_ ? "the run did not fail again" + (error_.empty() ? "" : ": " + error_) : "stopped before the run had failed again");
+      runtime::print_line(std::cout, is_smallest_ ? "the run did not fail again" + (error_.empty() ? "" : ": " + error_) : "stopped before any trial had failed again; each takes a minute or two, with its undisturbed runs");
       return 2;
     }
     const scenario::Scenario& first = failing_.scenario;

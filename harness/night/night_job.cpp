@@ -88,7 +88,7 @@ JobObjects job_objects(const JobWork& work, const JobOptions& options) {
                     {"volumeMounts", {{{"name", "matrix"}, {"mountPath", matrix_folder}, {"readOnly", true}}, {{"name", "results"}, {"mountPath", results_folder}}}}};
   if (options.results.starts_with(store_prefix)) command.push_back("--upload=" + options.results + "/" + shard);
   if (work.makes_clusters) {
-    container["resources"]["requests"] = {{"cpu", "2"}, {"memory", "4Gi"}};
+    container["resources"]["requests"]["memory"] = "2Gi";
     container["securityContext"] = {{"privileged", true}};
   }
   // An explored scenario names files in the shared directory.

@@ -265,7 +265,7 @@ void track_fields(Json& object, const Json& old, const std::string& manager, con
     if (known || !is_empty(difference.changed)) {
       Manager& self = manager_of(managers, own);
       self.fields = subtract(unite(std::move(self.fields), difference.changed), difference.removed);
-      self.time = time;
+      if (!is_empty(difference.changed)) self.time = time;  // not for a removal, which the server may undo: the update then changes nothing
     }
   }
   merge_oldest(managers);

@@ -40,6 +40,20 @@ TEST(FieldOwners, KubectlTakesOverWhatItAppliedFromItsOwnSide) {
   EXPECT_TRUE(ended);
 }
 
+TEST(FieldOwners, KeepTheirTimeWhenTheyOnlyRemoveAField) {
+  ApiWorld world;
+  const bool ended = world.run([](Runtime& runtime) -> Task<void> {
+    Json larger = config_map("1");
+    larger["data"]["more"] = "2";
+    const auto first = co_await send(runtime, "POST", "?fieldManager=a", "application/json", larger);
+    co_await runtime.sleep_for(std::chrono::seconds(2));
+    const auto second = co_await send(runtime, "PUT", "/a?fieldManager=a", "application/json", config_map("1"));
+    const Json::json_pointer time("/metadata/managedFields/0/time");
+    EXPECT_EQ(Json::parse(second.body).at(time), Json::parse(first.body).at(time));
+  });
+  EXPECT_TRUE(ended);
+}
+
 TEST(FieldOwners, ManyUpdatersBecomeOneAndClearedOnesStayAway) {
   ApiWorld world;
   const bool ended = world.run([](Runtime& runtime) -> Task<void> {

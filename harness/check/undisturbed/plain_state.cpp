@@ -99,6 +99,17 @@ bool is_handed_out(const std::string& field, const std::string& value) {
   return RE2::PartialMatch(field, copies) || (!value.empty() && value.find_first_not_of("0123456789") == std::string::npos && RE2::PartialMatch(field, numbers) && (field.starts_with("services ") || field.find(" spec.") == std::string::npos || field.find("ersion") != std::string::npos || field.find(".metadata.") != std::string::npos));
 }
 
+/// A condition about something that is over: it is False again, or the list is a log with later entries. A run that never had that trouble lacks it.
+/// A log repeats types, or has states in lower case for types.
+bool is_past_condition(const Json& conditions, Json::const_iterator condition) {
+  static const RE2 passing("(?i)error|fail|degraded|stalled|suspend|paus|progress|pending|reconciling|updating|upgrading|scaling|restarting");
+  const auto type_of = [](const Json& one) { return text_at(one, {"type"}); };
+  const std::string type = type_of(*condition), last = type_of(conditions.back());
+  if (!type.empty() && std::ranges::count(condition, conditions.end(), type, type_of) > 1) return true;
+  const bool is_log = std::ranges::count(conditions, last, type_of) > 1 || std::islower(static_cast<unsigned char>(last[0])) != 0;
+  return RE2::PartialMatch(type, passing) && (text_at(*condition, {"status"}) == "False" || (is_log && type != last));
+}
+
 /// Adds the fields of one object to those of its like.
 struct FieldCollector {
   const std::string& resource;
@@ -117,6 +128,7 @@ struct FieldCollector {
     // Only a few empty objects mean something else than none.
     if (value.is_primitive() || depth >= depth_max || (value.empty() && (path.ends_with("Selector") || path.ends_with("emptyDir")))) return add_text(path, runtime::json_text(value), ticks, depth_max);
     for (auto item = value.begin(); item != value.end(); ++item) {
+      if (value.is_array() && path == "status.conditions" && is_past_condition(value, item)) continue;
       add(value.is_array() ? path + "[" + texts.of(key_of_item(*item)) + "]" : path + (path.empty() ? "" : ".") + texts.of(item.key()), *item, ticks, depth + 1);
     }
   }

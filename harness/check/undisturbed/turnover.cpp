@@ -20,8 +20,8 @@ std::map<std::string, Turns> turnover_of(const Observed& run, const Learned& lea
     if (life->change == ObjectLife::removed) removed.insert(life->uid);
     if (life->resource.ends_with("jobs.batch")) jobs.insert(life->uid);
     if (is_created && (removed.contains(life->owner_uid) || left_out.contains(life->owner_uid) || jobs.contains(life->owner_uid))) left_out.insert(life->uid);
-    // A DaemonSet replaces its pod for as long as the node exists, so whoever clears a node races with it.
-    if (life->resource == "pods" && life->namespace_name == "kube-system" && !life->owner_uid.empty() && !life->generate_name.empty() && !makes_pods) continue;
+    // A DaemonSet replaces its pod for as long as the node exists, so whoever clears a node races with it, and with the collector of mirror pods.
+    if (life->resource == "pods" && life->namespace_name == "kube-system" && !life->owner_uid.empty() && !makes_pods) continue;
     if (left_out.contains(life->uid) || (!is_handled && is_bookkeeping(life->resource, life->namespace_name)) || (!is_created && !deleted.insert(life->uid).second)) continue;
     Turns& turns = turnover[(is_created ? "created " : "deleted ") + learned.object_pattern(life->resource, life->namespace_name, life->name, life->generate_name)];
     turns.lives.push_back(life);

@@ -63,7 +63,7 @@ bool had_to_exit(const Observed& run, const CallRecord& controller, const Contro
 /// SIGKILL and SIGTERM come from outside, and so does the end of a container whose node restarts.
 bool is_crash(const ControllerExited& exit) { return exit.reason == "OOMKilled" || (exit.exit_code != 0 && exit.exit_code != 137 && exit.exit_code != 143 && !exit.reason.ends_with("Unknown")); }
 
-/// @param exit  null if it runs to the end
+/// @param exit  null if there is none to judge
 void judge_instance(const Observed& run, const CallRecord& controller, const ControllerExited* exit, OutputLines lines, Findings& found) {
   constexpr std::size_t quote_size_max = 400;
   const bool is_signalled = exit != nullptr && exit->exit_code > 128 && exit->exit_code < 160;
@@ -96,8 +96,10 @@ Findings judge_panics(const Observed& run) {
     for (const auto& [key, instance] : instances) {
       if (std::get<0>(key) != controller.name) continue;
       const auto [exit, output] = instance;
-      judge_instance(run, controller, exit, output != nullptr ? OutputLines(output->lines) : OutputLines(), found);
-      if (output == nullptr || !output->gap.empty()) doubt = "a part of the log of " + controller.name + " is missing" + (output != nullptr ? ": " + output->gap : "");
+      const bool is_whole = output != nullptr && output->gap.empty();
+      // Only its last lines show whether it had a reason to exit.
+      judge_instance(run, controller, is_whole ? exit : nullptr, output != nullptr ? OutputLines(output->lines) : OutputLines(), found);
+      if (!is_whole) doubt = "a part of the log of " + controller.name + " is missing" + (output != nullptr ? ": " + output->gap : "");
       has_log = true;
     }
     if (!has_log) doubt = "the record has no log of " + controller.name;

@@ -145,7 +145,7 @@ const GuaranteeType guarantee::same_end_state{
     .when = "the run is a trial",
     .details =
         "Reads `rested` and `trial_began`. Names, keys and values that vary between undisturbed runs are masked, but must be present, and random values that were equal must stay equal. "
-        "UIDs and addresses are compared by the object that has them. Never compared: times, the order of lists, which node, generations, revisions, node ports, counts of restarts and retries, and the statuses of containers. "
+        "UIDs and addresses are compared by the object that has them. Never compared: times, the order of lists, which node, generations, revisions, node ports, counts of restarts and retries, conditions that are over (such as Degraded=False, or an earlier error in a log of conditions), and the statuses of containers. "
         "Unless a controller writes them, ReplicaSets, ControllerRevisions, endpoints, volumes, the pods of Jobs, the Jobs of CronJobs and kube-system are left out, and an unused claim may be missing.",
     .extent = Extent::outcome,
     .judge = judge_trial<judge_same_state, true>};

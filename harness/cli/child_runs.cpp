@@ -43,7 +43,9 @@ class ChildSignal {
 
 /// Only what is allowed between fork() and exec(). False if this process is not to live.
 bool detach(const char* output, pid_t parent) {
-  ::setpgid(0, 0);  // Ctrl-C reaches the parent alone: two signals would end a run at once, and leave its cluster
+  // Ctrl-C reaches the parent alone: two signals would end a run at once, and leave its cluster.
+  // Linux shares processors among sessions, so runs in one session would starve beside their machines.
+  ::setsid();
   ::prctl(PR_SET_PDEATHSIG, SIGTERM);
   if (::getppid() != parent) ::_exit(130);  // it was gone before we could ask to be told
   const int nothing = ::open("/dev/null", O_RDONLY | O_CLOEXEC), file = ::open(output, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);

@@ -127,7 +127,11 @@ class ExplorationCourse {
   }
 
   bool is_wanted(const explore::PlannedTrial& trial) const {
-    const auto is_chosen = [this](const scenario::Disturbance& one) { return command_.only.empty() || std::ranges::count(command_.only, scenario::to_word(one.how)) > 0; };
+    const auto is_chosen = [this](const scenario::Disturbance& one) {
+      const std::string how(scenario::to_word(one.how));
+      const auto selects = [&](const std::string& only) { return only == how || (only.starts_with(how + ":") && scenario::in_words(one).find(only.substr(how.size() + 1)) != std::string::npos); };
+      return command_.only.empty() || std::ranges::any_of(command_.only, selects);
+    };
     return std::ranges::all_of(trial.disturb, is_chosen) && !(trial.is_extra && command_.no_extras);
   }
 

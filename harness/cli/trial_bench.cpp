@@ -41,6 +41,15 @@ TrialOutcome outcome_of_trial(const std::string& folder, const std::string& dire
   return outcome;
 }
 
+/// Leaves one step after the last disturbed one, unless the scenario expects something of its end.
+void drop_later_steps(scenario::Scenario& scenario, const check::Baseline& baseline) {
+  std::int64_t last = 0;
+  for (const scenario::Disturbance& one : scenario.trial->disturb) last = std::max<std::int64_t>(last, one.until.value_or(one.step) + 1);
+  while (last < std::ssize(scenario.faults) && !(baseline.knows(last) && scenario.faults[static_cast<std::size_t>(last)].when == history::when_at_rest)) ++last;
+  const bool breaks_cluster = std::ranges::any_of(scenario.faults, [](const scenario::Fault& fault) { return fault.step == scenario::Step(); });
+  if (last < std::ssize(scenario.faults) && !breaks_cluster && scenario.expect.objects.empty() && scenario.steady_state.objects.empty()) scenario.faults.erase(scenario.faults.begin() + last, scenario.faults.end());
+}
+
 }  // namespace
 
 TrialJob TrialBench::job_of(const scenario::Scenario& scenario) {
@@ -87,6 +96,7 @@ void TrialBench::learn_from(const TrialOutcome& outcome) {
 TrialJob TrialBench::trial(const explore::PlannedTrial& trial, Patience patience, Ended ended) {
   scenario::Scenario scenario = setup_.scenario;
   scenario.trial->disturb = trial.disturb;
+  if (!trial.needs_all_steps) drop_later_steps(scenario, *baseline_);
   if (patience == Patience::tripled && !scenario.trial->patience) scenario.trial->patience = runtime::Duration(std::chrono::seconds(90));
   TrialJob job = job_of(scenario);
   job.child.arguments.insert(job.child.arguments.end(), {"--seed=" + std::to_string(setup_.seed), "--undisturbed=" + setup_.folder + "/" + setup_.baseline_name});

@@ -51,8 +51,11 @@ class TrialLister {
   std::vector<PlannedTrial> in_order() const {
     std::vector<PlannedTrial> trials;
     std::set<std::string> names;
+    std::set<std::pair<std::string, std::uint32_t>> kills;
     for (const auto& [place, trial] : ranked_) {
-      if (names.insert(trial.name()).second) trials.push_back(trial);
+      if (!names.insert(trial.name()).second) continue;
+      const scenario::Disturbance& first = trial.disturb.front();
+      trials.emplace_back(trial).needs_all_steps = first.how == How::killed && kills.emplace(first.process, first.step).second;
     }
     return trials;
   }

@@ -60,7 +60,7 @@ TEST(TrialList, KillsOnceAfterEachDifferentWriteAndAfterDeletesFirst) {
 
 TEST(TrialList, ShowsTheViewOfADeleteAgainWhenTheObjectIsBack) {
   const std::vector<scenario::Disturbance> wanted{{.how = How::old_view, .process = "operator", .step = 2, .call = "delete services shop/db", .resource = "databases", .until = 3}};
-  EXPECT_THAT(trials_of({created_twice()}), Contains(testing::FieldsAre(wanted, false)));
+  EXPECT_THAT(trials_of({created_twice()}), Contains(testing::FieldsAre(wanted, false, false)));
 }
 
 TEST(TrialList, NamesAWriteByAFieldThatEveryRunChanges) {

@@ -36,7 +36,8 @@ Findings judge_trial(const Observed& run) {
     else doubt = std::move(why);
   }
   if (doubt.empty() && (trial.rests.empty() || !trial.rests.back()->last)) doubt = "the record has no end state";
-  if (doubt.empty() && trial.baseline != nullptr && trial.rests.back()->step < trial.baseline->learned().steps.back().step) doubt = "the trial ended after step " + std::to_string(trial.rests.back()->step);
+  const auto& steps = run.header.expectations.faults;  // its scenario may have fewer than that of the undisturbed runs
+  if (doubt.empty() && trial.baseline != nullptr && trial.rests.back()->step < (steps ? std::ssize(*steps) : trial.baseline->learned().steps.back().step)) doubt = "the trial ended after step " + std::to_string(trial.rests.back()->step);
   const std::string held = trial.rests.empty() ? "" : judge_states(trial);
   return doubt.empty() ? trial.found.held_if(run.has_ended, held) : trial.found.cannot_tell(doubt);
 }

@@ -21,6 +21,12 @@ function(skidpad_add_test target kind)
     endforeach()
     return()
   endif()
+  if(target STREQUAL "skidpad_explore_process_test")
+    # Trials are made for a busy host, so they run beside the other process tests, and yield to them.
+    add_test(NAME ${test} COMMAND nice -n 5 $<TARGET_FILE:${target}>)
+    set_tests_properties(${test} PROPERTIES LABELS ${kind} TIMEOUT 1800 COST 950)
+    return()
+  endif()
   # Simulated time does not care how long it takes; real processes have deadlines. So these go first, and both fill the cores together.
   if(kind STREQUAL "sim")
     add_test(NAME ${test} COMMAND nice -n 19 $<TARGET_FILE:${target}>)

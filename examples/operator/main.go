@@ -57,7 +57,7 @@ func run(ctx context.Context, ignoreLease bool) error {
 		For(&Website{}).
 		Owns(&corev1.ConfigMap{}).
 		Owns(&appsv1.Deployment{}, builder.WithPredicates(events)).
-		Complete(reconcile.AsReconciler(manager.GetClient(), reconciler{manager.GetClient(), identity}))
+		Complete(reconcile.AsReconciler(manager.GetClient(), reconciler{manager.GetClient(), manager.GetCache(), identity}))
 	if err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 // reconciler keeps a ConfigMap and a Deployment for each Website, and a route for each public one.
 type reconciler struct {
 	client.Client
+	cache    client.Reader
 	identity string
 }
 
@@ -73,6 +74,9 @@ func describeServers(site *Website, servers *appsv1.Deployment) {
 
 // report writes the status only if it has changed, so that the operator comes to rest.
 func (r reconciler) report(ctx context.Context, site *Website, servers *appsv1.Deployment) error {
+	if planted[edgeTriggered] && r.cache.Get(ctx, client.ObjectKeyFromObject(servers), &appsv1.Deployment{}) != nil {
+		return nil // The watch has not shown the Deployment yet, so it waits for the first change.
+	}
 	before := site.clone()
 	ready := metav1.Condition{Type: "Ready", Status: metav1.ConditionFalse, Reason: "Starting", ObservedGeneration: site.Generation}
 	ready.Message = fmt.Sprintf("%d of %d servers are ready", servers.Status.ReadyReplicas, site.Spec.Replicas)

@@ -48,6 +48,7 @@ class Draft {
     line("controllers:\n  own:");
     for (std::size_t i = 0; i < project_.operators.size(); ++i) line("    - {name: operator" + (i == 0 ? "" : "-" + std::to_string(i + 1)) + ", deployment: " + flow(client::key_of(project_.operators[i])) + "}");
     write_steps();
+    line("trial: {}  # An undisturbed run. `skidpad explore` adds the disturbances.");
     return std::move(text_);
   }
 
@@ -128,6 +129,7 @@ class Draft {
     const std::size_t changes_each = std::clamp<std::size_t>(6 / project_.samples.size(), 1, 4);
     comment("", "Only what these steps make the operator do is tested, and each step adds trials.");
     comment("", "The patches are guesses, so a webhook may refuse them. Replace them with what your users do.");
+    if (project_.samples.size() > 3) comment("", "Each trial goes through all " + std::to_string(project_.samples.size()) + " samples. A scenario for each, from `--sample FILE`, is explored much sooner.");
     line("faults:");
     write_creations();
     for (const Sample& sample : project_.samples) {

@@ -38,6 +38,9 @@ TrialOutcome outcome_of_trial(const std::string& folder, const std::string& dire
     outcome.reason = runtime::text_at(missed->fields, {"reason"});
   }
   for (const check::Symptom& symptom : check::symptoms_of(record)) outcome.symptoms.push_back(symptom.text());
+  if (outcome.state == trial_state::not_reached && !outcome.symptoms.empty() && std::ranges::count(record.events, history::Disturbed::kind, &history::Event::kind) == 0) {
+    return {.state = trial_state::unknown, .reason = "it failed before it was disturbed: " + outcome.symptoms.front(), .directory = directory};
+  }
   return outcome;
 }
 

@@ -28,6 +28,7 @@ TEST(Baseline, MasksWhatVariesAndNoMore) {
   constexpr Case cases[] = {
       {"a time that agrees by chance", {"'at':'2027-01-01T00:00:05Z'"}, "'at':'2027-03-01T10:00:05.5+01:00'", "'at':'0001-01-01T00:00:00Z'"},
       {"Unix time", {"'at':1798761605"}, "'at':1798761999", "'at':2147483648"},
+      {"a UID that begins like a hash", {"'v':'pvc-01234567-bcc3-46b0-822f-90a9bc2c43c6'"}, "'v':'pvc-967d87c6-bcc3-46b0-822f-90a9bc2c43c6'", "'v':'pvc-967d87c6'"},
       {"a node", {"'on':'worker-1'"}, "'on':'worker-2'", "'on':'control-plane-1'"},
       {"a resource version", {"'secretResourceVersion':'812'"}, "'secretResourceVersion':'907'", ""},
       {"a generation", {"'observedGeneration':2"}, "'observedGeneration':2", "'observedGeneration':1"},

@@ -32,13 +32,14 @@ class PlainTexts {
 
   std::string of(std::string_view text) const {
     static const RE2 chosen(
-        R"(([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})|\b(\d{1,3}(?:\.\d{1,3}){3})\b|)"
+        R"(-?([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})|\b(\d{1,3}(?:\.\d{1,3}){3})\b|)"
         R"(\b(2\d{3})(?:[-/]\d\d[-/]\d\d(?:[T _-]\d\d(?:[-:.]\d\d){1,2})?|[01]\d[0-3]\d[Tt_-]?\d{4,6})(?:\.\d+)?(?:Z| ?[-+]\d\d:?\d\d)?(?: UTC)?(?: m=[-+\d.]+)?|)"
         R"(\b(\d{10})(?:\d{3}){0,3}(?:\.\d+)?\b|((?:\w{3},? +(?:\d\d \w{3} \d{4}|\w{3} +\d+) )\d\d:\d\d:\d\d)|)"
         R"(\b(?:worker|control-plane)-\d+\b|kube-api-access-\w{5}\b|-[4-9bcdf]{6,10}\b)");
     std::string plain;
     std::size_t from = 0;
     for (re2::StringPiece found[6]; chosen.Match(text, from, text.size(), RE2::UNANCHORED, found, 6);) {
+      if (!found[1].empty()) found[0] = found[1];  // with the hyphen, its first digits cannot be taken for a hash
       const auto begin = std::size_t(found[0].data() - text.data());
       plain += without_generated(text.substr(from, begin - from)) + stand_in(found);
       from = begin + found[0].size();
@@ -122,6 +123,7 @@ struct FieldCollector {
   void add(const std::string& path, const Json& value, bool ticks, int depth) {
     constexpr int depth_max = 64;
     if (value.is_null() || tells_the_way(resource + " " + path)) return;
+    if (value == "" && path.starts_with("status.conditions[")) return;  // a message that was cleared is as good as none
     ticks = ticks || ticking.contains(&value);
     if (value.is_string()) return add_text(path, value.get_ref<const std::string&>(), ticks, depth);
     if (path.ends_with(".observedGeneration") && value.is_number()) return put(path, value == generation ? "<current>" : "<not current>", false);

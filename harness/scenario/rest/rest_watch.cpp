@@ -22,13 +22,15 @@ bool runs_all_containers(const Json& pod) {
 
 /// Every trial would wait out the delays of a controller's probes, and on a busy host their timeouts would restart it. They tolerate failures for no less time than before.
 void fit_probes_to_trial(Json& container) {
+  constexpr std::int64_t slow_start_seconds = 300;
+  if (!container.contains("startupProbe") && container.contains("livenessProbe")) container["startupProbe"] = Json(container["livenessProbe"]);
   for (const std::string name : {"startupProbe", "readinessProbe", "livenessProbe"}) {
     if (!runtime::find(container, {name}).is_object()) continue;
     Json& probe = container[name];
     const auto number = [&probe](const char* key, std::int64_t usual) { return std::clamp<std::int64_t>(runtime::integer_at(probe, {key}), usual, 10'000); };
     probe["timeoutSeconds"] = number("timeoutSeconds", 10);
     if (name == "livenessProbe") continue;
-    probe["failureThreshold"] = number("initialDelaySeconds", 0) + number("periodSeconds", 10) * number("failureThreshold", 3);
+    probe["failureThreshold"] = number("initialDelaySeconds", 0) + number("periodSeconds", 10) * number("failureThreshold", 3) + (name == "startupProbe" ? slow_start_seconds : 0);
     probe["initialDelaySeconds"] = 0;
     probe["periodSeconds"] = 1;
   }
@@ -47,6 +49,7 @@ class RestWatcher final : public RestWatch, history::EventListener {
     if (!trial_) return;
     recorder_.event(run_.now(), "run", check::TrialBegan{.disturbed = !trial_->disturb.empty(), .baseline = baseline_ != nullptr ? check::encode(*baseline_) : ""});
     run_.view->pod_informer().add_handler(client::on_any_change([this](const client::ObjectPointer& pod) {
+      if (client::annotation(*pod, cluster::proxy_annotation).empty()) return;  // from before the trial, and about to be replaced
       for (const std::string& name : controllers_) {
         if (run_.own->find(name)->find_pod(client::name_of(*pod)) == pod) processes_.see(name, *pod);
       }
@@ -145,7 +148,13 @@ class RestWatcher final : public RestWatch, history::EventListener {
     return disturbed_at_ > began_ ? 4 * Activity::moment + std::min(pause, unaided) : Activity::moment;
   }
 
-  bool is_unsure() const { return !objects_.gaps().empty() || !steady_state_.missing().empty() || (!controllers_.empty() && kinds_of_calls_.empty()); }
+  /// A node that a bundled controller has repaired is Ready before the system's pods on it are, and those are not compared.
+  bool awaits_system_pods() const {
+    if (!trial_ || run_.plan.scenario.controllers.settings.empty()) return false;
+    return std::ranges::any_of(run_.view->pod_informer().store().in_namespace("kube-system"), [](const auto& pod) { return client::is_pod_active(*pod) && !client::is_pod_ready(*pod); });
+  }
+
+  bool is_unsure() const { return awaits_system_pods() || !objects_.gaps().empty() || !steady_state_.missing().empty() || (!controllers_.empty() && kinds_of_calls_.empty()); }
 
   /// For how long the same changes may repeat, or a controller may be down.
   Duration unrest_max() const {

@@ -66,6 +66,15 @@ TEST_F(MergedExploration, NeedsOneVerdictUnlessItIsAnEmptyShard) {
   EXPECT_THAT(gaps_of(one), ElementsAre("no trial came to a verdict"));
 }
 
+TEST_F(MergedExploration, NeedsAVerdictOfHalfOfItsTrials) {
+  two.trials.front().state = "not_reached";
+  one.trials.back().state = "passed";
+  EXPECT_EQ(merge({one, two}), 0) << printed;
+  two.trials.push_back({.name = "c", .state = "failed_once"});
+  EXPECT_EQ(merge({one, two}), 2);
+  EXPECT_THAT(printed, HasSubstr("2 of 3 trials did not reach"));
+}
+
 TEST_F(MergedExploration, RefusesOtherExplorationsAndRunsOutsideTheShard) {
   two.digest = "other";
   EXPECT_THROW(merge({one, two}), UsageError);

@@ -88,6 +88,7 @@ int explore_one_operator(const ExplorationReport& report, ExploreCommand command
   }
   const auto is_open = [](const explore::TrialEntry& trial) { return trial.state == explore::trial_state::left || trial.state == explore::trial_state::unknown; };
   if (!std::exchange(ledger.obstacle, "").empty() || !ledger.has_ended || std::ranges::any_of(ledger.trials, is_open)) run_exploration(exploration, ledger);
+  else ledger.notes.push_back("nothing was run, because this exploration was already over; remove " + report.folder + " to explore again");
   return command.dry_run ? print_planned_trials(ledger) : report.tell_summary(ledger);
 }
 

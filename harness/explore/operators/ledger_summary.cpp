@@ -55,17 +55,19 @@ void require_same_exploration(const LedgerPart& part, const LedgerPart& first) {
 }  // namespace
 
 std::vector<std::string> gaps_of(const Ledger& ledger) {
-  std::size_t planned = 0, judged = 0, left = 0, unknown = 0;
+  std::size_t planned = 0, judged = 0, left = 0, unknown = 0, unproven = 0;
   for (const TrialEntry& trial : ledger.trials) {
     const bool is_judged = trial.state == trial_state::passed || trial.state == trial_state::found;
     if (trial.name != undisturbed_trial) planned += !trial.is_extra, judged += is_judged;
-    if (is_judged || trial.is_extra || trial.state == trial_state::failed_once || trial.state == trial_state::not_reached) continue;
-    ++(trial.state == trial_state::left ? left : unknown);
+    if (is_judged || trial.is_extra) continue;
+    if (trial.state == trial_state::failed_once || trial.state == trial_state::not_reached) unproven += trial.name != undisturbed_trial;
+    else ++(trial.state == trial_state::left ? left : unknown);
   }
   std::vector<std::string> gaps;
   const bool is_empty_shard = planned == 0 && !ledger.elsewhere.empty();
   if (!ledger.obstacle.empty()) gaps.push_back(ledger.obstacle);
   else if (judged == 0 && !is_empty_shard) gaps.emplace_back("no trial came to a verdict");
+  else if (2 * unproven > planned) gaps.push_back(std::to_string(unproven) + " of " + check::counted(planned, "trial") + " did not reach their disturbance, or failed once");
   if (!ledger.has_ended) gaps.emplace_back("it was stopped");
   if (left > 0) gaps.push_back(check::counted(left, "trial") + " left to run");
   if (unknown > 0) gaps.push_back(check::counted(unknown, "trial") + " without a verdict");

@@ -141,4 +141,13 @@ TEST_F(QueueOfTrials, ResumesWithWhatHasNoVerdict) {
   EXPECT_EQ(TrialQueue(ledger, plan).next_new(), 1U);
 }
 
+TEST_F(QueueOfTrials, ResumingDoesNotMakeATrialThatHasFailedAnExtraOne) {
+  run_new(failing({"a"}));
+  repeat(failing({"b"}));
+  repeat(failing({"c"}));
+  EXPECT_EQ(TrialQueue(ledger, plan).next_new(), 0U);
+  EXPECT_FALSE(ledger.trials[0].is_extra);
+  EXPECT_TRUE(ledger.trials[1].is_extra);
+}
+
 }  // namespace skidpad::explore::trial_planning_test

@@ -27,7 +27,8 @@ TrialQueue::TrialQueue(Ledger& ledger, const std::vector<PlannedTrial>& planned)
   for (const TrialEntry& entry : std::exchange(ledger.trials, {})) earlier[entry.name] = entry;
   for (const PlannedTrial& trial : planned) {
     const auto known = earlier.extract(trial.name());
-    ledger.trials.push_back(known && known.mapped().state != trial_state::unknown ? known.mapped() : TrialEntry{.name = trial.name(), .is_extra = trial.is_extra});
+    ledger.trials.push_back(known && known.mapped().state != trial_state::unknown ? known.mapped() : TrialEntry{.name = trial.name()});
+    ledger.trials.back().is_extra = trial.is_extra && (!known || known.mapped().is_extra);  // one that has failed stays needed
     courses_.push_back({.planned = trial});
   }
   for (const auto& [name, entry] : earlier) {

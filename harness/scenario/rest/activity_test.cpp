@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include "harness/runtime/base64.hpp"
 #include "harness/scenario/rest/idle_clock.hpp"
 #include "harness/scenario/rest/recorded_form.hpp"
 
@@ -71,6 +72,24 @@ TEST(RecordedForm, HidesTheValuesOfASecretEverywhereAndStillTellsThemApart) {
   EXPECT_EQ(RecordedForm().of_object("secrets", secret), recorded);
   secret["data"]["short"] = "cGlv";
   EXPECT_NE(form.of_object("secrets", secret), recorded);
+}
+
+TEST(RecordedForm, LeavesAWordThatOnlySaysWhatASecretIsFor) {
+  const auto is_shown = [](const std::string& key, const std::string& value, const char* metadata = "{}") {
+    RecordedForm form;
+    const Json secret{{"metadata", Json::parse(metadata)}, {"data", {{key, runtime::base64_encode(value)}}}};
+    form.add_secret(secret);
+    EXPECT_NE(form.of_object("secrets", secret)["data"], secret["data"]);
+    return form.of_text(value) == value;
+  };
+  const char* const labelled = R"({"labels": {"app": "rabbitmq"}})";
+  EXPECT_TRUE(is_shown("provider", "rabbitmq"));
+  EXPECT_TRUE(is_shown("user", "rabbitmq", labelled));
+  EXPECT_TRUE(is_shown("user", "rabbitmq", R"({"ownerReferences": [{"apiVersion": "rabbitmq.com/v1"}]})"));
+  EXPECT_FALSE(is_shown("DB_PASSWORD", "rabbitmq", labelled));
+  EXPECT_FALSE(is_shown("root", "classified", labelled));
+  EXPECT_FALSE(is_shown("root", "classified", R"({"annotations": {"copy": "classified"}})"));
+  EXPECT_FALSE(is_shown("host", "root:classified@db"));
 }
 
 }  // namespace skidpad::scenario::activity_test

@@ -1,5 +1,7 @@
 #include "harness/scenario/rest/recorded_form.hpp"
 
+#include <re2/re2.h>
+
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/json_text.hpp"
@@ -21,15 +23,23 @@ Json conditions_of_node(const Json& node) {
   return {{"conditions", std::move(conditions)}};
 }
 
+/// Secrets also say what their credentials are for, as in `provider: rabbitmq`. Such a word is all over the names and logs.
+bool is_public_word(const Json& secret, const std::string& key, const std::string& value) {
+  static const RE2 word("[a-z]+([.-][a-z]+)*"), credential("(?i)pass|pw|secret|token|key|cookie|auth|cred"), description("(?i)(.*[._-])?(type|provider|engine|host|hostname|namespace|dbname)");
+  if (!RE2::FullMatch(value, word) || RE2::PartialMatch(key, credential)) return false;
+  const auto is_recorded_in = [&](const char* field) { return runtime::json_text(runtime::find(secret, {"metadata", field})).find(value) != std::string::npos; };
+  return RE2::FullMatch(key, description) || is_recorded_in("labels") || is_recorded_in("ownerReferences");
+}
+
 }  // namespace
 
 void RecordedForm::add_secret(const Json& secret) {
   constexpr std::size_t bytes_min = 8;
-  for (const Json& value : runtime::list_at(secret, {"data"})) {
+  for (const auto& [key, value] : runtime::list_at(secret, {"data"}).items()) {
     const std::string encoded = runtime::text_at(value, {});
     std::string plain = runtime::base64_decoded(encoded, runtime::Base64::lenient).value_or("");
     if (plain.ends_with('\n')) plain.pop_back();
-    if (plain.size() < bytes_min || client::key_of(secret).find(plain) != std::string::npos) continue;
+    if (plain.size() < bytes_min || client::key_of(secret).find(plain) != std::string::npos || is_public_word(secret, key, plain)) continue;
     values_.emplace(encoded.size(), encoded);
     values_.emplace(plain.size(), plain);
   }

@@ -200,6 +200,8 @@ bool ObjectLog::is_gone(const Json& owner, const std::string& namespace_name) co
   return std::ranges::any_of(sources_, [&](const auto& entry) {
     const client::Informer* const informer = entry.second.informer.get();
     if (informer == nullptr || !informer->has_synced() || informer->type().kind != text_at(owner, {"kind"}) || informer->type().group != api_group_of(owner)) return false;
+    const auto is_owner = [&owner](const auto& stored) { return client::uid_of(*stored.second) == text_at(owner, {"uid"}); };
+    if (namespace_name.empty() && informer->type().namespaced()) return std::ranges::none_of(informer->store().objects(), is_owner);  // in whichever namespace
     const ObjectPointer found = informer->store().find(informer->type().namespaced() ? namespace_name : "", text_at(owner, {"name"}));
     return !uids_.contains(text_at(owner, {"uid"})) && (!found || client::uid_of(*found) != text_at(owner, {"uid"}));
   });

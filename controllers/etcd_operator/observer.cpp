@@ -326,8 +326,12 @@ void Observer::see_members(Observation& seen, const Membership& membership) {
     recall_from_list(seen, *membership.list, around_.nodes);
     // A member that was decided on and never came to etcd's list is forgotten: the operator died in between.
     if (!status.recovery) {
-      std::erase_if(status.members, [&](const MemberRecord& record) { return sight.created && entry_of(record) == nullptr && !seen.pods.contains(record.name); });
+      const auto is_forgotten = [&](const MemberRecord& record) { return sight.created && entry_of(record) == nullptr && !seen.pods.contains(record.name); };
+      // It never had a pod, so its name is still unused.
+      if (!status.members.empty() && status.members.back().name == text_at(status.rest, {"adding"}) && is_forgotten(status.members.back())) --status.next_member;
+      std::erase_if(status.members, is_forgotten);
     }
+    status.rest.erase("adding");
     for (const MemberId id : membership.corrupt) {
       const std::vector<client::Member>& members = membership.list->members;
       if (std::none_of(members.begin(), members.end(), [&](const client::Member& member) { return member.id == id; })) sight.stale_alarm = id;

@@ -106,6 +106,7 @@ Task<Result<void>> UpkeepSteps::start_pod(std::string member) {
 Task<Result<void>> UpkeepSteps::add_member(HostSight host) {
   const std::int64_t number = memory_.status.next_member;
   const MemberRecord record = memory_.add_member(host, false);
+  memory_.status.rest["adding"] = record.name;  // until etcd is known to list it
   CO_TRY(co_await memory_.save());
   Result<client::MemberAdded> added = Error(ErrorCode::unavailable, "no member is in touch with a quorum");
   // Each voter judges by its own connections, and one may have been told to judge less strictly.
@@ -115,6 +116,7 @@ Task<Result<void>> UpkeepSteps::add_member(HostSight host) {
     added = co_await tools_.contacts.client(voter.at).member_add(urls, true);
     if (added || !refused_for_now(added.error())) break;
   }
+  if (added || refused_for_now(added.error())) memory_.status.rest.erase("adding");
   if (!added && refused_for_now(added.error())) {
     // Neither etcd nor the API heard of the name: it can be used.
     memory_.drop_member(record.name);

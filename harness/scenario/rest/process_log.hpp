@@ -1,6 +1,7 @@
 /// @file process_log.hpp
 /// Records for a trial when the containers of its controllers end, and what they have printed.
 /// Promise: each instance of a container gets one `controller_output`, with a gap if its log could not be read in time or is too long.
+/// Limits: if a pod is removed, or lost with its node, the lines since the last read are missing without a gap. Where a fault can do that, reads are 2 s apart.
 #pragma once
 
 #include "harness/history/object_states.hpp"
@@ -28,6 +29,8 @@ class ProcessLog {
 
   void note_exit(Instance& instance, const Json& terminated);
   Task<void> read(Instance& instance);
+  Task<void> keep_reading(Instance& instance);
+  bool has_pod(const Instance& instance) const;
 
   RunContext& run_;
   const RecordedForm& form_;

@@ -60,7 +60,7 @@ bool calls_through_proxy(const RunPlan& plan, std::string_view process) {
   const Scenario& scenario = plan.scenario;
   if (scenario.controllers.find_own(process) != nullptr) return true;
   if (plan.options.existing || !scenario.controllers.runs(process)) return false;
-  if (process == cluster::own_controller_word) return true;
+  if (scenario.trial || process == cluster::own_controller_word) return true;
   const auto server = plan.options.binaries.find("kube-apiserver");
   const auto is_hit = [process](const Fault& fault) { return fault.process == process && is_between_calls(fault); };
   return server != plan.options.binaries.end() && server->second.owner != "skidpad" && scenario.topology.hosting == Hosting::static_pods && std::ranges::any_of(scenario.faults, is_hit);

@@ -29,7 +29,7 @@ std::string how_it_happens_in_production(scenario::DisturbanceKind how) {
     case conflict: return "A write gets a conflict whenever another client has changed the object since it was read.";
     case unanswered: return "A write that times out may still have been stored, such as when etcd is slow or the connection breaks.";
     case frozen: return "A leader can stall for longer than its Lease, such as under CPU throttling or while its virtual machine migrates.";
-    case old_view: return "A restarted controller may fill its caches from an API server that lags behind the others, and see a state again that it has already handled.";
+    case old_view: return "A restarted controller may fill its caches from an API server that lags behind the others, and see a state again that it has already handled. A client that prefers streaming lists is exposed to this only where the server lacks them.";
     case unseen: return "After a watch breaks, an informer lists again and sees only the latest state of each object.";
     case late_view: return "An informer's cache lags behind the API server, even behind the controller's own writes.";
   }

@@ -34,7 +34,8 @@ TrialOutcome outcome_of_trial(const std::string& folder, const std::string& dire
   if (!outcome.reason.empty() || judgement.verdict != check::Verdict::fail) outcome.state = trial_state::unknown;
   const auto is_missed = [](const history::Event& event) { return event.kind == history::event_kind::fault_not_made && event.subject.starts_with("disturbance-"); };
   if (const auto missed = std::ranges::find_if(record.events, is_missed); missed != record.events.end() && has_completed(record)) {
-    outcome.state = trial_state::not_reached;
+    const auto is_its_point = [&missed](const history::Event& event) { return event.kind == history::Disturbed::kind && runtime::text_at(event.fields, {"id"}) == missed->subject; };
+    outcome.state = std::ranges::any_of(record.events, is_its_point) ? trial_state::unknown : trial_state::not_reached;
     outcome.reason = runtime::text_at(missed->fields, {"reason"});
   }
   for (const check::Symptom& symptom : check::symptoms_of(record)) outcome.symptoms.push_back(symptom.text());

@@ -140,8 +140,8 @@ const std::array rows{
     Behaviour{"O5", "Metrics", "A controller exposes metrics for its reconciles, failures and actions, and counts each action exactly once.", "tests BundledMetrics and RunReconcile"},
     Behaviour{"O6", "Events", "Every change that a controller makes has an Event or audit record that gives its cause."},
     Behaviour{"O7", "No livelock", "Every reconcile has a deadline, and errors lead to a capped backoff. One failing cluster does not delay others.",
-              "tests RunReconcile, ErrorBackoff and EtcdOperatorLoop, benchmark etcd_bench"},
-    Behaviour{"O8", "Resource bounds", "An idle controller uses little CPU and makes at most one API call per second for each cluster.", "test EtcdOperatorLoop, benchmark etcd_bench"},
+              "tests RunReconcile and ErrorBackoff, benchmark etcd_bench"},
+    Behaviour{"O8", "Resource bounds", "An idle controller uses little CPU and makes at most one API call per second for each cluster.", "benchmark etcd_bench"},
 };
 
 constexpr std::array areas{

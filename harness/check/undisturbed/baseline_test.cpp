@@ -21,6 +21,12 @@ std::string compared(const Baseline& baseline, const Snapshot& state) {
   return text;
 }
 
+TEST(Baseline, KnowsASymptomOnlyFromTwoRuns) {
+  const history::RunRecord calm = TrialStory().finished(), panicking = TrialStory{.log = {"panic: at racy.go:1"}}.finished();
+  EXPECT_EQ(encode(learn_baseline(std::vector{calm, calm, panicking})).find("racy.go"), std::string::npos);
+  EXPECT_NE(encode(learn_baseline(std::vector{calm, panicking, panicking})).find("racy.go"), std::string::npos);
+}
+
 TEST(Baseline, MasksWhatVariesAndNoMore) {
   struct Case {
     const char *about, *runs[3], *same, *different;  ///< members of a status; a run without any is like the first

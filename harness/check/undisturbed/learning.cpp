@@ -209,9 +209,11 @@ Baseline learn_baseline(std::span<const history::RunRecord> undisturbed) try {
   }
   for (const std::int64_t step : steps) learn_step(step, runs, learned);
   learn_periods(runs, learned);
+  // Trials are excused only for what is reported anyway, and that takes two runs.
+  std::map<std::string, int> runs_with;
   for (const history::RunRecord& record : undisturbed) {
     for (const Symptom& one : symptoms_of(record)) {
-      if (std::ranges::count(learned.symptoms, one.symptom) == 0) learned.symptoms.push_back(one.symptom);
+      if (++runs_with[one.text()] == 2) learned.symptoms.push_back(one.symptom);
     }
   }
   return Baseline(std::make_shared<const Learned>(std::move(learned)));

@@ -122,6 +122,14 @@ TEST_F(QueueOfTrials, OnlyTrialsWithTheSameCauseShareAFinding) {
   EXPECT_THAT(ledger.findings[0].trials, ElementsAre(plan[0].name(), plan[1].name()));
 }
 
+TEST_F(QueueOfTrials, AnExtraDeleteInAnotherStepIsAnotherFinding) {
+  std::vector<PlannedTrial> views{plan[2], plan[2]};
+  views[1].disturb[0].step = 2;
+  TrialQueue of_views(ledger, views);
+  for (const std::size_t trial : {0, 0, 1, 1}) of_views.ended(trial, failing({"no_extra_create_or_delete: db"}));
+  EXPECT_EQ(ledger.findings.size(), 2U);
+}
+
 TEST_F(QueueOfTrials, WhatUndisturbedRunsShowIsToldOnceAndHidesNothingElse) {
   queue.undisturbed_ended(failing({"a"}));
   queue.undisturbed_ended(failing({"a"}));

@@ -6,12 +6,10 @@ namespace {
 /// Of a trial that has failed, and of one that has no verdict.
 constexpr std::int64_t suspect_runs_max = 3, undecided_runs_max = 2;
 
-/// Two bugs can have one symptom, so the trials must also have their cause, and a step or a call, in common.
-bool are_alike_trials(const PlannedTrial& one, const PlannedTrial& other) {
-  return one.cause() == other.cause() && std::ranges::any_of(one.disturb, [&other](const scenario::Disturbance& mine) {
-           const scenario::Disturbance& theirs = other.disturb.front();
-           return mine.step == theirs.step || (mine.call && mine.call == theirs.call) || mine.how == scenario::DisturbanceKind::frozen;
-         });
+/// Whether one bug explains that both have these symptoms. An object that is deleted once more says little, so then they must also share a step.
+bool are_alike_trials(const PlannedTrial& one, const PlannedTrial& other, const std::vector<std::string>& symptoms) {
+  const bool is_telling = std::ranges::any_of(symptoms, [](const std::string& symptom) { return !symptom.starts_with("no_extra_create_or_delete"); });
+  return one.cause() == other.cause() && (is_telling || one.disturb.front().step == other.disturb.front().step);
 }
 
 }  // namespace
@@ -63,7 +61,7 @@ std::optional<std::size_t> TrialQueue::next_repeat() {
   for (std::size_t index = 0; index < courses_.size(); ++index) {
     Course& course = courses_[index];
     if (!is_open(index) || course.symptoms.empty() || joins_finding(index)) continue;
-    const auto may_explain = [&course](const Course& other) { return other.is_running && shared_symptoms(course.symptoms, other.symptoms) == course.symptoms && are_alike_trials(course.planned, other.planned); };
+    const auto may_explain = [&course](const Course& other) { return other.is_running && shared_symptoms(course.symptoms, other.symptoms) == course.symptoms && are_alike_trials(course.planned, other.planned, course.symptoms); };
     if (std::ranges::any_of(courses_, may_explain)) continue;
     course.is_running = true;
     return index;
@@ -75,7 +73,7 @@ bool TrialQueue::joins_finding(std::size_t index) {
   const Course& course = courses_[index];
   for (OperatorFinding& finding : ledger_.findings) {
     const PlannedTrial* const first = finding.trials.empty() ? nullptr : find(finding.trials.front());
-    if (first == nullptr || !are_alike_trials(course.planned, *first) || shared_symptoms(course.symptoms, finding.symptoms) != course.symptoms) continue;
+    if (first == nullptr || !are_alike_trials(course.planned, *first, course.symptoms) || shared_symptoms(course.symptoms, finding.symptoms) != course.symptoms) continue;
     finding.trials.push_back(ledger_.trials[index].name);
     ledger_.trials[index].state = trial_state::found;
     return true;

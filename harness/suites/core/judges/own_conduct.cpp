@@ -233,8 +233,9 @@ const GuaranteeType guarantee::comes_to_rest{
     .name = "comes_to_rest",
     .claim = "After the recovery, your controllers stopped changing objects",
     .when = "you run your own controllers",
-    .details = "Reads `call` and `controllers_idle`. Within 30 s, a time of 10 s without a change must begin. Leases, Events and writes that leave the resource version as it was do not count. See `limits.rests_within`, `rests_for` and `periodic`. "
-               "In a trial it reads `rested` instead: each step must end at rest, and times or counters may tick only with pauses of 4 s.",
+    .details =
+        "Reads `call` and `controllers_idle`. Within 30 s, a time of 10 s without a change must begin. Leases, Events and writes that leave the resource version as it was do not count. See `limits.rests_within`, `rests_for` and `periodic`. "
+        "In a trial it reads `rested` instead: each step must end at rest, and times or counters may tick only with pauses of 4 s.",
     .requestable = true,
     .extent = Extent::outcome,
     .judge = judge_each_controller<judge_coming_to_rest>};

@@ -103,7 +103,7 @@ void merge_of_10000(benchmark::State& state) {
   const Workplace place;
   const std::vector<std::string> parts = {part_of(place, 0, 5000).directory, part_of(place, 5000, 5000).directory};
   int night = 0;
-  for (auto _ : state) (void)cli::merge_nights({parts, place.path("night-" + std::to_string(++night)), ""});
+  for (auto _ : state) (void)cli::merge_shards(cli::find_installation(), {parts, place.path("night-" + std::to_string(++night)), ""});
 }
 BENCHMARK(merge_of_10000)->Iterations(3)->UseRealTime()->Unit(benchmark::kMillisecond);
 

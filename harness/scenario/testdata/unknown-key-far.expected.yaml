@@ -1,1 +1,1 @@
-error: unknown-key-far.input.yaml:28:1: colour: is not a key here; expected one of name, behaviours, drivers, profile, topology, releases, images, install, controllers, redfish, workload, steady_state, faults, mishaps, blast_radius, stop_when, probes, expect, deadline, give_up_after
+error: unknown-key-far.input.yaml:28:1: colour: is not a key here; expected one of name, behaviours, drivers, profile, topology, releases, images, install, controllers, redfish, workload, steady_state, faults, mishaps, trial, blast_radius, stop_when, probes, expect, deadline, give_up_after

@@ -100,6 +100,7 @@ Json member_pod(const Json& cluster, const ClusterSpec& spec, const PodSettings&
                                       "--initial-cluster-state=" + pod.state,
                                       "--initial-cluster-token=" + pod.token,
                                       "--listen-metrics-urls=" + url(pod.member.address, spec.metrics_port),
+                                      "--pre-vote=true",  // off in 3.4, where a restarted member can then unseat the leader again and again
                                       initial_corrupt_check(spec.version)};
   command.insert(command.end(), spec.etcd_arguments.begin(), spec.etcd_arguments.end());
   if (pod.force_new_cluster) command.push_back("--force-new-cluster");

@@ -256,7 +256,7 @@ TEST_F(NodeBackendTest, PausesAllButWhatKeepsTheNodeWithinReach) {
     }
     return std::string("none");
   };
-  machines_->on(1, "kill -STOP $(pidof tail)");  // by somebody else
+  machines_->on(1, "timeout 10 sh -c 'until pidof tail; do sleep 0.05; done'; kill -STOP $(pidof tail)");  // by somebody else
   EXPECT_EQ(state_of("sleep"), "running");
   ASSERT_TRUE(done(nodes.set_paused("node-1", true)));
   EXPECT_EQ(state_of("sleep"), "stopped");

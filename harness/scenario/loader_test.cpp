@@ -67,7 +67,8 @@ TEST(TreeScenarios, AreCompleteAndNamedAsTheirFiles) {
   for (const auto& file : files) {
     const Scenario scenario = load_scenario(file);
     EXPECT_EQ(scenario.name, file.stem());
-    EXPECT_TRUE(scenario.defaults.keys.empty()) << file;
+    // A trial has other defaults than a plain run, and these scenarios serve as both.
+    EXPECT_TRUE(scenario.defaults.keys.empty() || scenario.name.starts_with("trials-")) << file;
   }
 }
 

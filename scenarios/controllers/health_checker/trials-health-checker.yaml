@@ -5,14 +5,14 @@ name: trials-health-checker
 behaviours: [O5]
 drivers: [sim, process]
 topology: {etcd: 1, control_plane: 1, workers: 1}
-controllers:
-  health_checker: {}
 install:
   - object:
       apiVersion: skidpad.dev/v1
       kind: HealthCheck
       metadata: {name: web}
       spec: {selector: {matchLabels: {app: web}}, port: 8080}
+controllers:
+  health_checker: {}
 workload:
   deployments: [{name: web, image: echo, replicas: 2, stateful: true}]
 faults:

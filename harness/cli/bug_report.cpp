@@ -29,7 +29,7 @@ std::string how_it_happens_in_production(scenario::DisturbanceKind how) {
     case conflict: return "A write gets a conflict whenever another client has changed the object since it was read.";
     case unanswered: return "A write that times out may still have been stored, such as when etcd is slow or the connection breaks.";
     case frozen: return "A leader can stall for longer than its Lease, such as under CPU throttling or while its virtual machine migrates.";
-    case old_view: return "A restarted controller may fill its caches from an API server that lags behind the others, and see a state again that it has already handled. A client that prefers streaming lists is exposed to this only where the server lacks them.";
+    case old_view: return "A restarted controller may fill its caches from an API server that lags behind the others, and see a state again that it has already handled. A UID precondition keeps a delete from hitting a newer object. A client that prefers streaming lists is exposed to this only where the server lacks them.";
     case unseen: return "After a watch breaks, an informer lists again and sees only the latest state of each object.";
     case late_view: return "An informer's cache lags behind the API server, even behind the controller's own writes.";
   }
@@ -76,9 +76,10 @@ void shorten_paths_below_current_folder(Scenario& trial) {
 
 std::string headline_of(const check::Symptom& symptom) {
   constexpr std::size_t bytes_max = 200;
-  std::string text = symptom.differences.empty() ? symptom.text() : symptom.differences.front();
+  std::string text = symptom.differences.empty() || symptom.guarantee == "no_forbidden_call" ? symptom.text() : symptom.differences.front();
   if (const std::size_t colon = text.find(": "); text.starts_with("at ") && colon != std::string::npos) text.erase(0, colon + 2);
-  return text.substr(0, std::min(text.find("; "), bytes_max));
+  text.erase(std::min(text.find("; "), text.size()));
+  return text.size() <= bytes_max ? text : text.substr(0, text.rfind(' ', bytes_max)).substr(0, bytes_max) + " ...";
 }
 
 BugReport bug_report_from(Scenario trial, const history::RunRecord& record, const std::vector<check::Symptom>& symptoms) {
@@ -89,6 +90,7 @@ BugReport bug_report_from(Scenario trial, const history::RunRecord& record, cons
     if (const std::string fact = how_it_happens_in_production(disturbance.how); std::ranges::count(report.facts, fact) == 0) report.facts.push_back(fact);
   }
   const check::Symptom& first = symptoms.front();
+  if (first.guarantee == "no_forbidden_call") report.facts.emplace_back("If the controller only probes with such a call, list it under limits.may_be_forbidden of that controller.");
   const std::string condition = done.empty() ? "nothing is disturbed" : runtime::joined(done, ", and ");
   report.title = "When " + condition + ": " + headline_of(first);
   trial.hypothesis = "All goes well when " + (done.size() > 2 ? "the controller is disturbed" : condition) + ".";

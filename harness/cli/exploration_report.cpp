@@ -79,7 +79,7 @@ void print_open_trials(const Ledger& ledger, const std::string& folder) {
 explore::KnownFindings still_known(explore::KnownFindings known, const Ledger& ledger, bool is_complete) {
   std::erase_if(known, [&](const explore::KnownFinding& one) {
     const auto is_listed = [&](const OperatorFinding& finding) { return one.is_about(ledger.scenario, finding); };
-    if (one.scenario != ledger.scenario || ledger.shards > 1 || std::ranges::any_of(ledger.findings, is_listed)) return false;
+    if (one.scenario != ledger.scenario || ledger.shards > 1 || one.cause.ends_with(explore::unrepeated_suffix) || std::ranges::any_of(ledger.findings, is_listed) || std::ranges::any_of(unrepeated_failures(ledger), is_listed)) return false;
     print_summary_row("not seen", "the known finding " + check::listed(one.symptoms, 1) + " (" + one.cause + ")" + (is_complete ? "; remove it from the file if it is fixed" : ""));
     return is_complete;
   });
@@ -97,7 +97,7 @@ bool ExplorationReport::tell_finding(const Ledger& ledger, const OperatorFinding
 }
 
 int ExplorationReport::tell_summary(const Ledger& ledger) const {
-  const std::vector<std::string> gaps = gaps_of(ledger);
+  const std::vector<std::string> gaps = gaps_of(ledger, known);
   std::string known_file = folder + "/" + explore::known_file_name;
   if (std::error_code ignored; std::filesystem::equivalent(known_file, known_from, ignored)) known_file = folder + "/now-" + explore::known_file_name;
   print_trial_counts(ledger);
@@ -111,6 +111,9 @@ int ExplorationReport::tell_summary(const Ledger& ledger) const {
     if (is_new) accepted.push_back({ledger.scenario, finding.cause, finding.symptoms, check::listed(finding.trials, 1)});
     print_summary_row(is_new ? "FINDING" : "known", write_bug_report(*this, ledger, finding).title);
     print_summary_row("", folder + "/" + finding.directory + "/" + bug_report_file_name + " (" + check::counted(finding.trials.size(), "trial") + "; " + reports::spaced(finding.real) + " on a real API server)");
+  }
+  for (const OperatorFinding& failure : unrepeated_failures(ledger)) {
+    if (!failure.symptoms.empty() && !is_known(accepted, ledger.scenario, failure)) accepted.push_back({ledger.scenario, failure.cause, failure.symptoms, failure.trials.front()});
   }
   history::write_whole_file(known_file, explore::write_known_findings(accepted));
   if (!gaps.empty()) print_summary_row("INCOMPLETE", runtime::joined(gaps, "; "));

@@ -66,13 +66,32 @@ TEST_F(MergedExploration, NeedsOneVerdictUnlessItIsAnEmptyShard) {
   EXPECT_THAT(gaps_of(one), ElementsAre("no trial came to a verdict"));
 }
 
-TEST_F(MergedExploration, NeedsAVerdictOfHalfOfItsTrials) {
+TEST_F(MergedExploration, IsIncompleteIfAFifthOfItsTrialsMissTheirCall) {
   two.trials.front().state = "not_reached";
-  one.trials.back().state = "passed";
-  EXPECT_EQ(merge({one, two}), 0) << printed;
-  two.trials.push_back({.name = "c", .state = "failed_once"});
+  for (const char* name : {"c", "d", "e"}) two.trials.push_back({.name = name, .state = "passed"});
   EXPECT_EQ(merge({one, two}), 2);
-  EXPECT_THAT(printed, HasSubstr("2 of 3 trials did not reach"));
+  EXPECT_THAT(printed, HasSubstr("1 of 5 trials did not reach"));
+  two.trials.push_back({.name = "f", .state = "passed"});
+  EXPECT_EQ(merge({one, two}), 0) << printed;
+}
+
+TEST_F(MergedExploration, DoesNotPassWithAFailureThatDidNotRepeatUnlessItIsKnown) {
+  two.trials.push_back({.name = "c", .state = "failed_once", .cause = "unseen", .symptoms = {"no_orphan: pods x"}});
+  EXPECT_EQ(merge({one, two}), 2);
+  EXPECT_THAT(printed, HasSubstr("1 failure did not repeat"));
+  const std::string known = out + "/known.yaml";
+  EXPECT_EQ(merge({one, two}, known), 0) << printed;
+  two.trials.back().symptoms = {"no_orphan: pods y"};
+  EXPECT_EQ(merge({one, two}, known), 2);
+  two.findings = {{{"b"}, "unseen", {"no_orphan: pods x"}, "run"}};
+  EXPECT_EQ(merge({one, two}, known), 1) << "now it repeats";
+}
+
+TEST_F(MergedExploration, KeepsExtraDeletesOfDifferentStepsApart) {
+  one.findings = two.findings = {{.trials = {"a"}, .cause = "old_view", .symptoms = {"no_extra_create_or_delete: db"}, .directory = "run", .step = 2}};
+  two.findings.front().step = 3;
+  EXPECT_EQ(merge({one, two}), 1);
+  EXPECT_EQ(explore::read_ledger(out).findings.size(), 2U);
 }
 
 TEST_F(MergedExploration, RefusesOtherExplorationsAndRunsOutsideTheShard) {

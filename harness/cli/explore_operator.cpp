@@ -85,9 +85,11 @@ int explore_one_operator(const ExplorationReport& report, ExploreCommand command
     exploration.real_note = server->second.version;
   } else if (real.assets.any()) {
     exploration.confirmations = setup(on_processes(report.installation, command.profile, real.assets, "").arguments, std::string("real-") + explore::baseline_file_name);
+    exploration.confirmations->confirms = true;
   }
-  const auto is_open = [](const explore::TrialEntry& trial) { return trial.state == explore::trial_state::left || trial.state == explore::trial_state::unknown; };
-  if (!std::exchange(ledger.obstacle, "").empty() || !ledger.has_ended || std::ranges::any_of(ledger.trials, is_open)) run_exploration(exploration, ledger);
+  const auto is_open = [](const explore::TrialEntry& trial) { return trial.state == explore::trial_state::left || trial.lacks_verdict(); };
+  const bool may_confirm = std::ranges::any_of(ledger.findings, [&](const explore::OperatorFinding& finding) { return exploration.could_confirm(ledger, finding); });
+  if (!std::exchange(ledger.obstacle, "").empty() || !ledger.has_ended || may_confirm || std::ranges::any_of(ledger.trials, is_open)) run_exploration(exploration, ledger);
   else ledger.notes.push_back("nothing was run, because this exploration was already over; remove " + report.folder + " to explore again");
   return command.dry_run ? print_planned_trials(ledger) : report.tell_summary(ledger);
 }
@@ -105,6 +107,7 @@ bool needs_trials(const ExploreCommand& command, std::span<const scenario::Found
 
 int explore_operator(const Installation& installation, const ExploreCommand& command, std::vector<scenario::FoundScenario> scenarios) {
   if (command.scenarios.empty()) throw UsageError("--trials: no scenario is named; expected the name or file of one");
+  if (command.shrink_runs.value_or(0) > 0) runtime::print_line(std::cerr, "note: --shrink-runs has no effect on trials; use `skidpad shrink` on a finding");
   const auto due = std::chrono::steady_clock::now() + time_for(command);
   const explore::KnownFindings known = explore::read_known_findings(command.known);
   for (auto& [argument, file, one] : scenarios) {

@@ -104,6 +104,10 @@ TEST(NightInACluster, FindsItsResultsOnTheDisksOfTheNodes) {
   const Outcome night = run_skidpad(scratch, {"matrix", matrix, "--engine=kubernetes", "--shards=2", "--results=/srv/nights", "--out=" + scratch.path("night")}, options, 120s);
   EXPECT_EQ(night.code, 0) << night.out << night.error;
   EXPECT_NE(night.out.find("2 runs: 2 pass"), std::string::npos) << night.out;
+  const std::string spreader = SKIDPAD_SOURCE_DIR "/scenarios/controllers/pod_spreader/trials-pod-spreader.yaml";
+  const Outcome explored = run_skidpad(scratch, {"explore", spreader, "--trials", "--driver=sim", "--only=killed", "--no-extras", "--jobs=2", "--engine=kubernetes", "--shards=2", "--results=" + scratch.path("shared"), "--out=" + scratch.path("trials")}, options, 120s);
+  EXPECT_EQ(explored.code, 0) << explored.out << explored.error;
+  EXPECT_NE(explored.out.find(" passed;"), std::string::npos) << explored.out;
   EXPECT_EQ(run_skidpad(scratch, {"down", "--name=nights"}).code, 0);
 }
 

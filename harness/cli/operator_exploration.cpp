@@ -3,12 +3,13 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include <deque>
 #include <iostream>
 
 #include "harness/check/describe.hpp"
+#include "harness/cli/confirmations.hpp"
 #include "harness/cli/host_room.hpp"
 #include "harness/cli/stop_signals.hpp"
+#include "harness/scenario/own/controllers_under_trial.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::cli {
@@ -25,15 +26,14 @@ using explore::TrialOutcome;
 
 /// Three runs can agree by chance. Before a failure is believed, there are this many.
 constexpr std::size_t undisturbed_runs_for_findings = 5;
-constexpr int confirmations_max = 2;
+/// A real control plane costs as much as several trials, and would starve among as many as usual.
+constexpr std::size_t places_of_confirmation = 3;
 
 class ExplorationCourse {
   using Clock = std::chrono::steady_clock;
 
  public:
-  ExplorationCourse(const OperatorExploration& plan, explore::Ledger& ledger) : plan_(plan), command_(plan.command), ledger_(ledger), bench_(plan.trials, ledger.runs) {
-    if (plan.confirmations) real_.emplace(*plan.confirmations, ledger.runs);
-  }
+  ExplorationCourse(const OperatorExploration& plan, explore::Ledger& ledger) : plan_(plan), command_(plan.command), ledger_(ledger), bench_(plan.trials, ledger.runs) {}
 
   void run() {
     ledger_.has_ended = false;
@@ -47,7 +47,7 @@ class ExplorationCourse {
     ledger_.has_ended = run_paced_children(next, command_.jobs > 0 ? command_.jobs : HostRoom::runs_max, ended, meanwhile);
     clear_progress();
     if (error_) std::rethrow_exception(error_);
-    while (!untold_.empty()) tell_next("the exploration ended first");
+    confirmations_.give_up("the exploration ended first; the same command continues it");
     if (!queue_ && ledger_.obstacle.empty()) ledger_.obstacle = bench_.obstacle().empty() ? "the exploration ended before its undisturbed runs did" : bench_.obstacle();
     write_ledger(plan_.trials.folder, ledger_);
   }
@@ -62,28 +62,35 @@ class ExplorationCourse {
   bool is_over() const { return elapsed() >= plan_.time || stop_signal_caught() || error_ || (command_.until_found && has_new_finding_); }
 
   std::optional<ChildRun> next_child() {
-    if (is_over() || (command_.jobs == 0 && !room_.takes_another(running_.size()))) return std::nullopt;
+    std::size_t places = 0;
+    for (const auto& [index, run] : running_) places += run.job.is_confirmation ? places_of_confirmation : 1;
+    if (is_over() || !(command_.jobs == 0 ? room_.takes_another(places) : places < command_.jobs)) return std::nullopt;
     std::optional<TrialJob> job = next_job();
     if (!job) return std::nullopt;
     return running_.emplace(jobs_++, Running{std::move(*job), elapsed()}).first->second.job.child;
   }
 
+  /// Nothing else can run at first, so where there is room, all begin at once.
+  std::size_t undisturbed_wanted() const {
+    const bool has_room = command_.jobs == 0 || command_.jobs >= undisturbed_runs_for_findings;
+    return has_room || (queue_ && queue_->has_suspect()) ? undisturbed_runs_for_findings : TrialBench::undisturbed_min;
+  }
+
   std::optional<TrialJob> next_job() {
-    const std::size_t wanted = queue_ && queue_->has_suspect() ? undisturbed_runs_for_findings : TrialBench::undisturbed_min;
-    if (auto job = bench_.undisturbed(wanted, [this](const TrialOutcome& outcome) { undisturbed_ended(outcome); })) return job;
+    if (auto job = bench_.undisturbed(undisturbed_wanted(), [this](const TrialOutcome& outcome) { undisturbed_ended(outcome); })) return job;
     if (!queue_ || command_.dry_run) return std::nullopt;
-    if (auto job = next_confirmation()) return job;
-    if (const auto index = bench_.is_learning() ? std::nullopt : queue_->next_repeat()) return job_of(*index, TrialBench::Patience::tripled);
+    if (auto job = confirmations_.next_job()) return job;
+    if (const auto index = bench_.is_learning() ? std::nullopt : queue_->next_repeat()) return job_of(*index);
     // The last trials must be able to end, and to be repeated.
     if (elapsed() + std::min<Clock::duration>(2 * usual_run_, plan_.time / 5) > plan_.time || (command_.runs > 0 && new_trials_ >= command_.runs)) return std::nullopt;
     const auto index = queue_->next_new();
     if (!index) return std::nullopt;
     ++new_trials_;
-    return job_of(*index, TrialBench::Patience::usual);
+    return job_of(*index);
   }
 
-  TrialJob job_of(std::size_t index, TrialBench::Patience patience) {
-    return bench_.trial(queue_->trial(index), patience, [this, index](const TrialOutcome& outcome) {
+  TrialJob job_of(std::size_t index) {
+    return bench_.trial(queue_->trial(index), [this, index](const TrialOutcome& outcome) {
       const std::string before = ledger_.trials[index].directory;
       queue_->ended(index, outcome);
       for (const std::string& directory : {before, outcome.directory}) {
@@ -102,12 +109,10 @@ class ExplorationCourse {
     ledger_.seconds = seconds_before_ + elapsed() / 1s;
     ledger_.processor_seconds = processor_seconds_before_ + processor_seconds_of_ended_runs();
     if (is_over()) return discard(run.job.directory);
-    usual_run_ += (elapsed() - run.began - usual_run_) / 4;
+    if (!run.job.is_confirmation) usual_run_ += (elapsed() - run.began - usual_run_) / 4;
     try {
-      const std::size_t known = ledger_.findings.size();
       run.job.ended(code);
-      for (std::size_t found = known; found < ledger_.findings.size(); ++found) untold_.push_back(found);
-      tell_unconfirmable();
+      take_up_findings();
       write_ledger(plan_.trials.folder, ledger_);
     } catch (const std::exception&) {
       error_ = std::current_exception();  // the other runs have to end first
@@ -123,11 +128,14 @@ class ExplorationCourse {
     const std::vector<std::string> masked = bench_.baseline()->masked();
     if (!masked.empty()) ledger_.notes.push_back("not compared, because undisturbed runs differ in them: " + check::listed(masked, 2));
     if (!idle_writes_.empty()) ledger_.notes.push_back("writes that change nothing, which only cost the API server time: " + check::listed(idle_writes_, 5));
+    if (!idle_steps_.empty()) ledger_.notes.push_back("steps that test little, because the controller changed no more than a status: " + check::listed(idle_steps_, 10));
     if (!command_.only.empty()) ledger_.notes.push_back("only these kinds of trial were made: " + check::listed(command_.only, command_.only.size()));
   }
 
   bool is_wanted(const explore::PlannedTrial& trial) const {
     const auto is_chosen = [this](const scenario::Disturbance& one) {
+      // Not one that another controller brings along.
+      if (std::ranges::count(scenario::controllers_under_trial(plan_.trials.scenario), one.process, &scenario::OwnDeployment::name) == 0) return false;
       const std::string how(scenario::to_word(one.how));
       const auto selects = [&](const std::string& only) { return only == how || (only.starts_with(how + ":") && scenario::in_words(one).find(only.substr(how.size() + 1)) != std::string::npos); };
       return command_.only.empty() || std::ranges::any_of(command_.only, selects);
@@ -141,6 +149,9 @@ class ExplorationCourse {
     const bool acts = std::ranges::any_of(points.changes, [steps](const explore::CallPoint& point) { return point.at.step > 0 || steps == 0; });
     if (!acts) ledger_.obstacle = "no step made the controller change anything; check that it watches the namespace of the samples, and see its log in " + plan_.trials.folder + "/" + undisturbed_.back().directory;
     idle_writes_ = points.idle_writes;
+    for (std::uint32_t step = 1; step <= points.last_step; ++step) {
+      if (points.is_ignored(step)) idle_steps_.push_back(std::to_string(step));
+    }
     std::vector<explore::PlannedTrial> trials;
     ledger_.elsewhere.clear();
     for (explore::PlannedTrial& trial : explore::list_trials(points)) {
@@ -152,47 +163,22 @@ class ExplorationCourse {
     if (points.last_step < steps) ledger_.trials.push_back({.name = "all after step " + std::to_string(points.last_step), .state = explore::trial_state::unknown, .reason = "no undisturbed run came further"});
   }
 
-  /// One finding at a time: a real control plane costs as much as several trials.
-  std::optional<TrialJob> next_confirmation() {
-    if (untold_.empty() || is_confirming_) return std::nullopt;
-    if (auto job = real_->undisturbed(TrialBench::undisturbed_min, nullptr)) return job;
-    if (!real_->baseline()) return std::nullopt;
-    const explore::PlannedTrial* const trial = queue_->find(ledger_.findings[untold_.front()].trials.front());
-    is_confirming_ = true;
-    const auto ended = [this](const TrialOutcome& outcome) { confirmation_ended(outcome); };
-    return trial == nullptr ? real_->undisturbed(SIZE_MAX, ended) : real_->trial(*trial, TrialBench::Patience::usual, ended);
-  }
-
-  void confirmation_ended(const TrialOutcome& outcome) {
-    is_confirming_ = false;
-    explore::OperatorFinding& finding = ledger_.findings[untold_.front()];
-    if (!explore::shared_symptoms(finding.symptoms, outcome.symptoms).empty()) finding.real = explore::real_server::confirmed;
-    else if (outcome.state == explore::trial_state::passed) finding.real = explore::real_server::not_confirmed;
-    if (finding.real == explore::real_server::confirmed || ++confirmations_ == confirmations_max) tell_next(finding.real == explore::real_server::not_tried ? outcome.reason : plan_.real_note + ", " + outcome.directory);
-  }
-
-  void tell_unconfirmable() {
-    while (!untold_.empty()) {
-      explore::OperatorFinding& finding = ledger_.findings[untold_.front()];
-      if (plan_.has_real_server) finding.real = explore::real_server::confirmed;
-      if (!real_) tell_next(plan_.real_note);
-      else if (!real_->obstacle().empty()) tell_next(real_->obstacle());
-      else if (is_known(plan_.report.known, ledger_.scenario, finding)) tell_next("it is known");
-      else return;
+  /// Also those that an earlier sitting could not try on a real API server.
+  void take_up_findings() {
+    for (; queue_ && findings_taken_up_ < ledger_.findings.size(); ++findings_taken_up_) {
+      const explore::OperatorFinding& finding = ledger_.findings[findings_taken_up_];
+      const bool is_open = findings_taken_up_ >= findings_before_ || plan_.could_confirm(ledger_, finding);
+      if (is_open) confirmations_.add(findings_taken_up_, finding.trials.empty() ? nullptr : queue_->find(finding.trials.front()));
     }
   }
 
-  void tell_next(const std::string& real_note) {
-    explore::OperatorFinding& finding = ledger_.findings[untold_.front()];
-    untold_.pop_front();
-    confirmations_ = 0;
-    finding.real_note = real_note;
+  void tell(const explore::OperatorFinding& finding) {
     clear_progress();
     has_new_finding_ = plan_.report.tell_finding(ledger_, finding) || has_new_finding_;
   }
 
   std::string progress() const {
-    if (!queue_) return "making " + std::to_string(TrialBench::undisturbed_min) + " undisturbed runs";
+    if (!queue_) return "making " + std::to_string(undisturbed_wanted()) + " undisturbed runs";
     std::size_t done = 0, left = 0, extra = 0;
     for (const explore::TrialEntry& trial : ledger_.trials) {
       if (trial.state != explore::trial_state::left) ++done;
@@ -216,16 +202,16 @@ class ExplorationCourse {
   const ExploreCommand& command_;
   explore::Ledger& ledger_;
   TrialBench bench_;
-  std::optional<TrialBench> real_;
+  Confirmations confirmations_{plan_, ledger_, [this](const explore::OperatorFinding& finding) { tell(finding); }};
   std::optional<explore::TrialQueue> queue_;  ///< after the first undisturbed runs
   std::vector<TrialOutcome> undisturbed_;     ///< until then
-  std::vector<std::string> idle_writes_;
+  std::vector<std::string> idle_writes_, idle_steps_;
   HostRoom room_;
   std::map<std::size_t, Running> running_;
   std::size_t jobs_ = 0, new_trials_ = 0;
-  std::deque<std::size_t> untold_;  ///< findings that wait for the real API server
-  int confirmations_ = 0;           ///< runs of the first of them
-  bool is_confirming_ = false, has_new_finding_ = false;
+  const std::size_t findings_before_ = ledger_.findings.size();
+  std::size_t findings_taken_up_ = 0;
+  bool has_new_finding_ = false;
   std::exception_ptr error_;
   const Clock::time_point began_ = Clock::now();
   const std::int64_t seconds_before_ = ledger_.seconds, processor_seconds_before_ = ledger_.processor_seconds - processor_seconds_of_ended_runs();

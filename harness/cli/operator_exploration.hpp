@@ -17,6 +17,10 @@ struct OperatorExploration {
   std::optional<TrialBench::Setup> confirmations;  ///< none: the trials already have a real API server, or there is none
   bool has_real_server = false;
   std::string real_note;  ///< see OperatorFinding
+
+  bool could_confirm(const explore::Ledger& ledger, const explore::OperatorFinding& finding) const {
+    return confirmations && finding.real == explore::real_server::not_tried && !is_known(report.known, ledger.scenario, finding);
+  }
 };
 
 /// Goes on from what the ledger holds, and prints progress and findings.

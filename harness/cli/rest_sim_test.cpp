@@ -78,7 +78,7 @@ TEST(AtRest, AnUndisturbedRunOutwaitsARequeueAndRecordsWhatComesAndGoes) {
 TEST(AtRest, ATrialGoesOnAsSoonAsTheStateIsTheUndisturbedOneAndEndsIfItNeverIs) {
   const std::vector undisturbed{record_of({}, deletion, "trial: {}"), record_of({}, deletion, "trial: {}", nullptr, 2)};
   const auto baseline = std::make_shared<const check::Baseline>(check::learn_baseline(undisturbed));
-  const auto late = record_of({.delay_seconds = 25}, deletion, "trial: {}", baseline);
+  const auto late = record_of({.delay_seconds = 60}, deletion, "trial: {}", baseline);
   expect_verdict(late, check::Verdict::pass);
   EXPECT_LT(all_in<Rested>(late).at(1).quiet, 2s);
 
@@ -86,7 +86,7 @@ TEST(AtRest, ATrialGoesOnAsSoonAsTheStateIsTheUndisturbedOneAndEndsIfItNeverIs) 
   expect_verdict(never, check::Verdict::fail);
   const Rested last = all_in<Rested>(never).back();
   EXPECT_TRUE(last.step == 1 && last.reached && last.last);
-  EXPECT_GE(last.quiet, 30s);
+  EXPECT_GE(last.quiet, 70s);
 }
 
 TEST(AtRest, NeverComesWhileAFieldFlips) {
@@ -124,6 +124,15 @@ TEST(AtRest, WaitsForTheEndOfAFaultAndRecordsEachInstanceOfTheController) {
   const auto outputs = all_in<history::ControllerOutput>(record);
   ASSERT_EQ(outputs.size(), 2U);
   EXPECT_EQ(outputs[0].gap + outputs[1].gap, "");
+}
+
+TEST(AtRest, TheLogOfARemovedPodIsWholeOnlyIfItWasReadToItsEnd) {
+  const auto no_panic_after = [](const std::string& steps) { return named(check::judge(record_of({}, steps, "trial: {}")), "no_panic"); };
+  const std::string restart = "{when: at_rest, kind: patch, object: {kind: Deployment, name: manager}, patch: {spec: {template: {metadata: {labels: {round: two}}}}}}";
+  EXPECT_EQ(no_panic_after(restart).verdict, check::Verdict::pass);
+  const check::Guarantee cut_off = no_panic_after("{when: at_rest, kind: partition, target: worker_0, duration: 10m}, {at: 20s, kind: destroy_machine, target: worker_0}");
+  EXPECT_EQ(cut_off.verdict, check::Verdict::unknown);
+  EXPECT_THAT(cut_off.reason, HasSubstr("a part of the log of operator is missing"));
 }
 
 }  // namespace skidpad::cli::rest_sim_test

@@ -2,7 +2,6 @@
 
 #include <unistd.h>
 
-#include <csignal>
 #include <iostream>
 
 #include "harness/check/describe.hpp"
@@ -28,10 +27,9 @@ class TrialShrinking {
   }
 
   void run() {
-    const auto watch_time = [this] {
-      if (std::chrono::steady_clock::now() >= failing_.deadline && !stop_signal_caught()) std::raise(SIGTERM);  // which is passed on to the runs
-    };
-    is_smallest_ = run_children([this] { return next(); }, processor_count() + 1, [this](std::size_t index, int) { ended(index); }, watch_time);
+    const auto watch_time = [this] { return is_stopped() ? ChildrenGoOn::stop : ChildrenGoOn::wait; };
+    run_paced_children([this] { return is_stopped() ? std::nullopt : next(); }, processor_count() + 1, [this](std::size_t index, int) { ended(index); }, watch_time);
+    is_smallest_ = !is_stopped();
   }
 
   int report() const {
@@ -52,6 +50,7 @@ class TrialShrinking {
   }
 
  private:
+  bool is_stopped() const { return std::chrono::steady_clock::now() >= failing_.deadline || stop_signal_caught(); }
   std::string place_of(std::size_t index) const { return failing_.out + "-try-" + std::to_string(::getpid()) + "-" + std::to_string(index); }
 
   std::optional<ChildRun> next() {
@@ -70,7 +69,7 @@ class TrialShrinking {
   }
 
   bool shows_symptom(const std::string& place) const {
-    if (stop_signal_caught() || !fs::exists(place + "/" + history::file_name::result)) return false;
+    if (is_stopped() || !fs::exists(place + "/" + history::file_name::result)) return false;
     if (history::read_file(place + "/output.txt").find(undisturbed_failure_line(failing_.symptom)) != std::string::npos) return false;
     return std::ranges::count(check::symptoms_of(history::read_run_directory(place)), failing_.symptom, &check::Symptom::text) > 0;
   }

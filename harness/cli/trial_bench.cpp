@@ -38,7 +38,7 @@ TrialOutcome outcome_of_trial(const std::string& folder, const std::string& dire
     outcome.state = std::ranges::any_of(record.events, is_its_point) ? trial_state::unknown : trial_state::not_reached;
     outcome.reason = runtime::text_at(missed->fields, {"reason"});
   }
-  for (const check::Symptom& symptom : check::symptoms_of(record)) outcome.symptoms.push_back(symptom.text());
+  for (const check::Symptom& symptom : check::symptoms_of(record, judgement)) outcome.symptoms.push_back(symptom.text());
   if (outcome.state == trial_state::not_reached && !outcome.symptoms.empty() && std::ranges::count(record.events, history::Disturbed::kind, &history::Event::kind) == 0) {
     return {.state = trial_state::unknown, .reason = "it failed before it was disturbed: " + outcome.symptoms.front(), .directory = directory};
   }
@@ -50,14 +50,14 @@ void drop_later_steps(scenario::Scenario& scenario, const check::Baseline& basel
   std::int64_t last = 0;
   for (const scenario::Disturbance& one : scenario.trial->disturb) last = std::max<std::int64_t>(last, one.until.value_or(one.step) + 1);
   while (last < std::ssize(scenario.faults) && !(baseline.knows(last) && scenario.faults[static_cast<std::size_t>(last)].when == history::when_at_rest)) ++last;
-  const bool breaks_cluster = std::ranges::any_of(scenario.faults, [](const scenario::Fault& fault) { return fault.step == scenario::Step(); });
+  const bool breaks_cluster = std::ranges::any_of(scenario.faults, [](const scenario::Fault& fault) { return !fault.kind->is_step; });
   if (last < std::ssize(scenario.faults) && !breaks_cluster && scenario.expect.objects.empty() && scenario.steady_state.objects.empty()) scenario.faults.erase(scenario.faults.begin() + last, scenario.faults.end());
 }
 
 }  // namespace
 
 TrialJob TrialBench::job_of(const scenario::Scenario& scenario) {
-  TrialJob job;
+  TrialJob job{.is_confirmation = setup_.confirms};
   do job.directory = "runs/" + std::to_string(++runs_);
   while (std::filesystem::exists(setup_.folder + "/" + job.directory));
   const std::string path = setup_.folder + "/" + job.directory;
@@ -75,9 +75,9 @@ std::optional<TrialJob> TrialBench::undisturbed(std::size_t wanted, Ended ended)
     --learning_;
     const TrialOutcome outcome = outcome_of_trial(setup_.folder, directory, code);
     constexpr int bad_input = 64;
-    if (code == bad_input && ended && !baseline_) throw UsageError(last_error(setup_.folder + "/" + directory + trial_output_name));
+    if (code == bad_input && !setup_.confirms && !baseline_) throw UsageError(last_error(setup_.folder + "/" + directory + trial_output_name));
     learn_from(outcome);
-    if (ended) ended(outcome);
+    ended(outcome);
   };
   return job;
 }
@@ -94,14 +94,13 @@ void TrialBench::learn_from(const TrialOutcome& outcome) {
     obstacle_ = "the undisturbed runs did not finish: " + (trouble_.empty() ? error.what() : trouble_);
     return;
   }
-  history::write_whole_file(setup_.folder + "/" + setup_.baseline_name, check::encode(*baseline_));
+  write_baseline_file(setup_.folder + "/" + setup_.baseline_name, *baseline_);
 }
 
-TrialJob TrialBench::trial(const explore::PlannedTrial& trial, Patience patience, Ended ended) {
+TrialJob TrialBench::trial(const explore::PlannedTrial& trial, Ended ended) {
   scenario::Scenario scenario = setup_.scenario;
   scenario.trial->disturb = trial.disturb;
   if (!trial.needs_all_steps) drop_later_steps(scenario, *baseline_);
-  if (patience == Patience::tripled && !scenario.trial->patience) scenario.trial->patience = runtime::Duration(std::chrono::seconds(90));
   TrialJob job = job_of(scenario);
   job.child.arguments.insert(job.child.arguments.end(), {"--seed=" + std::to_string(setup_.seed), "--undisturbed=" + setup_.folder + "/" + setup_.baseline_name});
   job.ended = [this, directory = job.directory, ended = std::move(ended)](int code) { ended(outcome_of_trial(setup_.folder, directory, code)); };

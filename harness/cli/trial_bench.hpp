@@ -13,6 +13,7 @@ struct TrialJob {
   ChildRun child;
   std::string directory;  ///< from the exploration's folder
   std::function<void(int code)> ended;
+  bool is_confirmation = false;
 };
 
 class TrialBench {
@@ -27,10 +28,7 @@ class TrialBench {
     std::vector<std::string> arguments;  ///< of `skidpad run`
     std::string baseline_name;
     std::uint64_t seed = 1;
-  };
-  enum class Patience {
-    usual,
-    tripled
+    bool confirms = false;  ///< the findings of another bench
   };
 
   /// @param runs  counts and numbers the runs of all benches
@@ -39,7 +37,7 @@ class TrialBench {
   /// Another undisturbed run, if fewer than `wanted` have begun. When the last has ended, the baseline is learned again.
   std::optional<TrialJob> undisturbed(std::size_t wanted, Ended ended);
   /// Needs a baseline.
-  TrialJob trial(const explore::PlannedTrial& trial, Patience patience, Ended ended);
+  TrialJob trial(const explore::PlannedTrial& trial, Ended ended);
 
   const std::optional<check::Baseline>& baseline() const { return baseline_; }
   bool is_learning() const { return learning_ > 0; }

@@ -38,7 +38,7 @@ struct ControllerCall : TypedEvent {
   // Only in trials.
   std::string generate_name;                ///< of a create that leaves the name to the server
   std::vector<std::string> changed_fields;  ///< by an update or a patch, such as "spec.replicas" or "status.conditions[Ready].status"
-  bool conditional = false;                 ///< the write names a resource version, so it can meet a conflict
+  bool conditional = false;                 ///< the write names a resource version, or a delete has a precondition
   bool cached = false;                      ///< the read names a resource version, as those of informers do
 
   void fields(EventFields& f) {
@@ -72,7 +72,8 @@ struct Disturbed : TypedEvent {
   std::string how;
   std::int64_t step = 0;
   std::string call, pod;  ///< "" if it began with the step
-  void fields(EventFields& f) { f.required("id", id), f.required("how", how), f.field("step", step), f.sparse("call", call), f.sparse("pod", pod); }
+  std::string resource;   ///< if the view of only that one lags
+  void fields(EventFields& f) { f.required("id", id), f.required("how", how), f.field("step", step), f.sparse("call", call), f.sparse("pod", pod), f.sparse("resource", resource); }
 };
 
 /// The record of calls is closed. Without this event it was cut short.

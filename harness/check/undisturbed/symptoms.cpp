@@ -2,7 +2,6 @@
 
 #include <re2/re2.h>
 
-#include "harness/check/judge.hpp"
 #include "harness/check/undisturbed/name_patterns.hpp"
 #include "harness/runtime/printable.hpp"
 
@@ -19,9 +18,11 @@ std::string symptom_of_charge(const Charge& charge) {
 
 }  // namespace
 
-std::vector<Symptom> symptoms_of(const history::RunRecord& record) {
+std::vector<Symptom> symptoms_of(const history::RunRecord& record) { return symptoms_of(record, judge(record)); }
+
+std::vector<Symptom> symptoms_of(const history::RunRecord& record, const Judgement& judgement) {
   std::vector<Symptom> symptoms;
-  for (const Guarantee& guarantee : judge(record).guarantees) {
+  for (const Guarantee& guarantee : judgement.guarantees) {
     std::map<std::string, std::size_t> indexes;
     for (const Violation& violation : guarantee.violations) {
       const auto [known, is_new] = indexes.try_emplace(symptom_of_charge(violation.charge), symptoms.size());

@@ -2,7 +2,7 @@
 /// What went wrong in a run, in words that are the same whenever it goes wrong in that way.
 #pragma once
 
-#include "harness/history/record.hpp"
+#include "harness/check/judge.hpp"
 
 namespace skidpad::check {
 
@@ -17,5 +17,6 @@ struct Symptom {
 
 /// Judges the record. Each failed guarantee has at least one symptom. The most telling come first, and none comes twice.
 std::vector<Symptom> symptoms_of(const history::RunRecord& record);
+std::vector<Symptom> symptoms_of(const history::RunRecord& record, const Judgement& judgement);
 
 }  // namespace skidpad::check

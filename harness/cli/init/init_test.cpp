@@ -26,10 +26,11 @@ TEST(SampleChanges, FollowTheSampleAndItsSchema) {
       {"{size: 3}", "{size: {type: integer, x-kubernetes-validations: [{rule: self == oldSelf}]}}", "[label]"},
       {"{size: 3}", "{size: {type: integer, description: It is immutable.}}", "[label]"},
       {"{memory: 1Gi}", "{storage: {type: string, default: 10Gi}}", "[{storage: 20Gi}]"},
-      {"{paused: false, proxy: {enabled: false, size: 1}}", "{}", "[{proxy: {enabled: true}}, {proxy: {enabled: false}}]"},
+      {"{paused: false, proxy: {enabled: false, size: 1}}", "{}", "[{proxy: {enabled: true}}, {proxy: {enabled: false}}, {paused: true}, {paused: false}]"},
       {"{users: [a, b]}", "{}", "[{users: [a]}, {users: [a, b]}]"},
       {"{users: [a]}", "{users: {type: array, minItems: 1}}", "[label]"},
-      {"{data: {a: '1'}}", "{data: {type: object, additionalProperties: {type: string}}}", "[{data: {a: null}}, {data: {a: '1'}}]"},
+      {"{data: {a: '1'}}", "{data: {type: object, additionalProperties: {type: string}}}", "[{data: {a: null}}, {data: {a: '1'}}, {data: {added: dGVzdA==}}, {data: {added: null}}]"},
+      {"{containers: [{image: 'db:1'}]}", "{containers: {type: array, description: Cannot be updated., items: {type: object, properties: {image: {type: string}}}}}", "[[{op: add, path: /spec/containers/0/image, value: 'db:2'}]]"},
       {"{pools: [{disk: 1G}]}", "{}", "[[{op: add, path: /spec/pools/0/disk, value: 2G}]]"},
       {"{greeting: Hi, upgrades: disabled, image: 'db:1.9-slim'}", "{}", "[{greeting: Hi-2}, {image: 'db:1.10-slim'}]"},
       {"{tier: a}", "{tier: {type: string, enum: [a, b]}}", "[{tier: b}, {tier: a}]"},
@@ -43,6 +44,11 @@ TEST(SampleChanges, FollowTheSampleAndItsSchema) {
     }
     EXPECT_EQ(patches.dump(), yaml(it.patches).dump()) << it.spec << " " << it.properties;
   }
+}
+
+TEST(SampleChanges, UseTheDefaultsOfASampleWithoutASpec) {
+  const Json schema = yaml("{type: object, properties: {spec: {type: object, properties: {storage: {type: string, default: 1Gi}}}}}");
+  EXPECT_EQ(init::guess_changes(yaml("{apiVersion: a.io/v1, kind: A, metadata: {name: a}}"), schema, 4).at(0).patches.at(0), yaml("{spec: {storage: 2Gi}}"));
 }
 
 class Init : public ::testing::Test {

@@ -17,13 +17,15 @@ enum class Guess {
   storage,
   feature,
   entry,
+  addition,
   text,
   number,
   choice,
   version,
+  pause,
   scale
 };
-constexpr Guess by_promise[] = {Guess::scale, Guess::storage, Guess::feature, Guess::entry, Guess::text, Guess::version, Guess::feature, Guess::choice, Guess::number};
+constexpr Guess by_promise[] = {Guess::scale, Guess::storage, Guess::feature, Guess::entry, Guess::text, Guess::version, Guess::pause, Guess::addition, Guess::feature, Guess::choice, Guess::number};
 
 struct Place {
   Json::json_pointer pointer{};
@@ -63,7 +65,7 @@ class Candidates {
 
   void add(Guess guess, const Place& place, std::string about, std::vector<Json> values, int penalty = 0) {
     const auto is_unfit = [](const Json& value) { return value.dump().size() > value_bytes_max || scenario::may_hold_secret(value); };
-    const bool may_be_secret = sounds_like(text_at(sample_, {"kind"}), "secret") && (guess == Guess::text || guess == Guess::entry) && !sounds_like(place.key, "namespaces?$");
+    const bool may_be_secret = sounds_like(text_at(sample_, {"kind"}), "secret") && sample_.contains(place.pointer) && (guess == Guess::text || guess == Guess::entry) && !sounds_like(place.key, "namespaces?$");
     if (may_be_secret || std::ranges::any_of(values, is_unfit)) return;
     found_.push_back({guess, 2 * place.depth + (sample_.contains(place.pointer) ? 0 : 5) + penalty, place, std::move(about), std::move(values)});
   }
@@ -89,7 +91,8 @@ class Candidates {
   }
 
   void walk(const Place& place, const Json& value, const Json& schema) {
-    const bool is_fixed = !value.is_object() && sounds_like(text_at(schema, {"description"}), R"(immutable|can(not|'t)\sbe\s(changed|updated|modified)|deprecated)");
+    // What is said of a pod's containers does not hold for those of a template.
+    const bool is_fixed = !value.is_object() && place.key != "containers" && sounds_like(text_at(schema, {"description"}), R"(immutable|can(not|'t)\sbe\s(changed|updated|modified)|deprecated)");
     if (place.depth > depth_max || is_fixed) return;
     const std::string absent = value.is_null() ? text_at(schema, {"type"}) : "";
     if (value.is_number_integer() || absent == "integer") add_number(place, value);
@@ -117,6 +120,7 @@ class Candidates {
   }
 
   void add_feature(const Place& place, const Json& value) {
+    if (value != true && sounds_like(place.path, R"(^spec\.(paused?|suspend(ed)?)$)")) return add(Guess::pause, place, "Switch " + place.path + " on and off.", {true, false});
     if (place.depth > settings_depth_max || sounds_like(place.path, "pause|suspend|dry.?run|debug|unsafe|insecure|skip|force|unmanaged|protect|hostNetwork")) return;
     const bool is_on = value == true;
     const bool is_named_so = sounds_like(place.key, "enable|expose|^create");
@@ -151,6 +155,7 @@ class Candidates {
     const auto last = std::prev(value.end());
     if (value.is_array()) add(Guess::entry, place, about, {Json(value.begin(), last), value}, penalty);
     else if (schema.contains("additionalProperties") && !place.is_in_list && !is_off_limits(last.key())) add(Guess::entry, below(place, last.key()), about, {Json(), *last}, penalty);
+    if (place.key == "data" && value.is_object() && last->is_string() && !place.is_in_list) add(Guess::addition, below(place, "added"), "Add an entry to " + place.path + ", and drop it again.", {"dGVzdA==", Json()});
   }
 
   const Json& sample_;
@@ -182,7 +187,9 @@ bool collide(const Candidate& earlier, const Candidate& later) { return (earlier
 
 std::vector<Candidate> choose(const Json& sample, const Json& schema, std::size_t count_max) {
   constexpr int attempts_max = 30;
-  const auto defaulted = driver::admit_custom_resource(sample, Json(), schema);
+  Json with_spec = sample;  // or it would get no defaults
+  if (!sample.contains("spec") && !find(schema, {"properties", "spec"}).is_null()) with_spec["spec"] = Json::object();
+  const auto defaulted = driver::admit_custom_resource(with_spec, Json(), schema);
   if (!defaulted) return {};
   const std::vector<Candidate> candidates = Candidates(sample, defaulted.value(), schema).ranked();
   std::vector<Candidate> chosen;

@@ -8,6 +8,7 @@
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/install/granted_writes.hpp"
 #include "harness/scenario/install/install_order.hpp"
+#include "harness/scenario/install/install_sources.hpp"
 #include "harness/scenario/install/renderers.hpp"
 #include "harness/scenario/install/webhook_certificates.hpp"
 
@@ -144,6 +145,7 @@ class SampleChooser {
     if (!flaw.empty()) return left_out_.push_back(scenario::manifest_error(manifest, flaw));
     ++of_its_kind;
     project_.samples.push_back({object, file_with(object, manifest.file)});
+    if (project_.samples.back().file.empty() && scenario::may_hold_secret(object)) project_.notes.push_back("The copy of " + scenario::manifest_title(object) + " in this scenario may hold a secret. Check it before you share the file.");
   }
 
   /// Without custom resources, the operator is taken to act on the built-in objects. A Secret is never written out.

@@ -394,7 +394,13 @@ Task<Result<Watch>> KubernetesClient::watch(ResourceType type, WatchOptions opti
     query.add("timeoutSeconds", std::to_string(std::chrono::duration_cast<std::chrono::seconds>(options.timeout).count()));
   }
   std::string doing = "watch " + type.plural;
-  const std::string target = query.take();
+  auto stream = co_await open_stream(query.take(), std::move(doing));
+  if (!stream) co_return stream.error();
+  Watch watch(std::move(stream.value()));
+  co_return std::move(watch);
+}
+
+Task<Result<runtime::HttpStream>> KubernetesClient::open_stream(std::string target, std::string doing) {
   Credentials sent;
   if (config_.credential_source) {
     CO_TRY(co_await take_credentials());
@@ -415,8 +421,7 @@ Task<Result<Watch>> KubernetesClient::watch(ResourceType type, WatchOptions opti
     }
     co_return error_from_status(stream.value().status(), body, doing);
   }
-  Watch watch(std::move(stream.value()));
-  co_return std::move(watch);
+  co_return std::move(stream);
 }
 
 namespace {

@@ -129,6 +129,8 @@ class KubernetesClient {
                                  std::string subresource, Json body = nullptr);
   /// Any request; answers above 399 become errors.
   Task<Result<std::string>> raw(std::string method, std::string target, std::string body = "", std::string content_type = "application/json");
+  /// A GET whose answer is read as it comes, without a time limit. `doing` says in errors what was tried.
+  Task<Result<runtime::HttpStream>> open_stream(std::string target, std::string doing);
 
   /// get, change, update again on conflict, up to five times with short waits (behaviour O7). `change` returns false to leave it.
   using Change = std::function<bool(Json& object)>;

@@ -56,7 +56,7 @@ class PointSurvey {
 
   void note(ControllerCall call) {
     const std::string resource = scenario::resource_text(call), object = object_key(resource, call.namespace_name, call.name);
-    if (call.verb == "watch" && call.succeeded()) found.watched[call.subject].insert(resource);
+    if (call.verb == "watch" && call.succeeded()) found.watched[call.subject].emplace(resource, found.last_step);
     if (call.is_of_lease() && call.is_write() && call.about_node.empty()) found.electing.insert(call.subject);
     if (!can_be_disturbed(call)) return;
     if (call.verb == "update" && call.changed == false) idle_writes.insert("update " + call.resource + (call.subresource.empty() ? "" : "/" + call.subresource));
@@ -77,6 +77,22 @@ class PointSurvey {
     for (const std::size_t index : std::exchange(deleted_[object], {})) calls[index].made_again = found.last_step;
   }
 
+  void note_specifications(const history::Rested& rested) {
+    auto& now = specifications_[rested.step];
+    for (const history::ObjectState& state : rested.objects) {
+      Json object = state.object();
+      if (!runtime::find(object, {"metadata"}).is_object()) continue;
+      for (const char* key : {"status", "kind", "apiVersion"}) object.erase(key);
+      for (const char* key : {"generation", "resourceVersion", "managedFields"}) object["metadata"].erase(key);
+      const Json leaves = object.flatten();
+      for (const auto& [path, value] : leaves.items()) {
+        // A switch that is turned off again was often absent before.
+        if (!value.is_null() && value != false) now[state.resource].insert(state.namespace_name + "/" + state.name + path + "=" + value.dump());
+      }
+    }
+    for (auto& [resource, change] : found.changed[found.last_step]) change.undoes_last_step = !change.creates && !change.removes && now[resource] == specifications_[rested.step - 2][resource];
+  }
+
   void note(const history::Rested& rested) {
     has_ended_ = rested.last;
     for (const history::ObjectState& state : rested.objects) {
@@ -86,11 +102,13 @@ class PointSurvey {
       // What `install` has created counts once it changes.
       if (!before.empty() && state.resource != "nodes" && runtime::list_at(state.object(), {"metadata", "ownerReferences"}).empty()) unowned_[object] = state.resource;
     }
+    note_specifications(rested);
   }
 
   const NamePattern& pattern_of_;
   bool has_ended_ = false;
   std::map<std::string, std::string> texts_, unowned_;
+  std::map<std::int64_t, std::map<std::string, std::set<std::string>>> specifications_;  ///< by step and resource
   std::set<std::string> created_by_calls_;
   std::map<std::string, std::vector<std::size_t>> deleted_;  ///< indexes of `calls`
 };
@@ -98,6 +116,13 @@ class PointSurvey {
 bool is_bookkeeping_field(std::string_view field) { return field.ends_with("Time") || field.ends_with("eneration") || field.ends_with("message") || field.starts_with("metadata.annotations"); }
 
 }  // namespace
+
+bool CallPoints::is_ignored(std::uint32_t step) const {
+  const auto creates = [](const CallPoint& point) { return point.at.step > 0 && point.call.status == 201; };
+  const auto acts = [step](const CallPoint& point) { return point.at.step == step && point.call.subresource != "status"; };
+  const auto comes_or_goes = [](const auto& entry) { return entry.second.creates || entry.second.removes; };
+  return std::ranges::any_of(changes, creates) && std::ranges::none_of(changes, acts) && (!changed.contains(step) || std::ranges::none_of(changed.at(step), comes_or_goes));
+}
 
 CallPoints find_call_points(std::span<const history::RunRecord> undisturbed, const NamePattern& pattern_of) {
   std::vector<PointSurvey> runs;

@@ -22,17 +22,21 @@ struct CallPoint {
 /// What happened to the objects of one resource in one step.
 struct StepChange {
   bool creates = false, removes = false;
+  bool undoes_last_step = false;  ///< apart from their statuses, the same objects are again as they were two steps before
 };
 
 struct CallPoints {
   std::vector<CallPoint> changes;  ///< writes that changed something, in the order of one run
   std::vector<CallPoint> others;   ///< writes that changed nothing, and reads that no cache answered
-  std::map<std::string, std::set<std::string>> watched;                ///< resources, by controller
+  std::map<std::string, std::map<std::string, std::uint32_t>> watched;  ///< by controller and resource: the step in which it began
   std::map<std::uint32_t, std::map<std::string, StepChange>> changed;  ///< by step and resource
   std::set<std::string> inputs;                                        ///< resources whose objects the scenario creates
   std::set<std::string> electing;                                      ///< controllers that hold a Lease
   std::vector<std::string> idle_writes;  ///< "update databases/status": updates that changed nothing, in every run
   std::uint32_t last_step = 0;                                         ///< that was made
+
+  /// In that step nothing came or went, and controllers that otherwise create objects changed no more than a status.
+  bool is_ignored(std::uint32_t step) const;
 };
 
 /// Puts `*` for the generated parts of [NAMESPACE/]NAME.

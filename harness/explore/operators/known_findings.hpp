@@ -8,6 +8,8 @@
 namespace skidpad::explore {
 
 inline constexpr char known_file_name[] = "known.yaml";
+/// Ends the cause of a failure that did not repeat. Such an entry accepts no finding.
+inline constexpr char unrepeated_suffix[] = "+once";
 
 struct KnownFinding {
   std::string scenario, cause;

@@ -1,5 +1,6 @@
 #include "harness/explore/operators/ledger.hpp"
 
+#include "harness/check/undisturbed/learned.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -10,6 +11,21 @@ constexpr char ledger_format[] = "skidpad-exploration";
 constexpr std::size_t ledger_depth_max = 16;
 
 }  // namespace
+
+bool OperatorFinding::explains(const OperatorFinding& other) const {
+  // An object that is deleted once more says little, so then they must also share a step.
+  const bool is_telling = std::ranges::any_of(other.symptoms, [](const std::string& symptom) { return !symptom.starts_with("no_extra_create_or_delete"); });
+  return cause == other.cause && (is_telling || step == other.step) && std::ranges::all_of(other.symptoms, [this](const std::string& symptom) { return std::ranges::count(symptoms, check::without_numbers(symptom), check::without_numbers) > 0; });
+}
+
+void OperatorFinding::absorb(const OperatorFinding& other) {
+  add_new_texts(other.trials, trials);
+  add_new_texts(other.symptoms, symptoms);
+}
+
+void add_new_texts(const std::vector<std::string>& texts, std::vector<std::string>& all) {
+  std::ranges::copy_if(texts, std::back_inserter(all), [&all](const std::string& text) { return std::ranges::count(all, text) == 0; });
+}
 
 Ledger read_ledger(const std::string& folder) {
   const std::string file = folder + "/" + ledger_file_name, expected = "; expected a file that `skidpad explore` of this release has written";

@@ -16,7 +16,7 @@ namespace trial_state {
 inline constexpr char left[] = "left";  ///< not run, or failed and not yet repeated
 inline constexpr char passed[] = "passed";
 inline constexpr char found[] = "found";
-inline constexpr char failed_once[] = "failed_once";  ///< and not when it was repeated, or there was no time for that
+inline constexpr char failed_once[] = "failed_once";  ///< and not when it was repeated
 inline constexpr char not_reached[] = "not_reached";  ///< the operator did not make that call again
 inline constexpr char unknown[] = "unknown";
 }  // namespace trial_state
@@ -27,7 +27,15 @@ struct TrialEntry {
   std::string state = trial_state::left;
   std::string reason;     ///< unless it passed
   std::string directory;  ///< of a run that was kept, from the exploration's folder
-  void fields(history::EventFields& f) { f.required("name", name), f.sparse("extra", is_extra), f.required("state", state), f.sparse("reason", reason), f.sparse("directory", directory); }
+  std::string cause;                  ///< if it failed once; see OperatorFinding
+  std::vector<std::string> symptoms;  ///< likewise
+
+  /// Although it has run. It gets new tries when the exploration is resumed.
+  bool lacks_verdict() const { return state == trial_state::unknown || state == trial_state::not_reached; }
+  void fields(history::EventFields& f) {
+    f.required("name", name), f.sparse("extra", is_extra), f.required("state", state), f.sparse("reason", reason), f.sparse("directory", directory);
+    f.sparse("cause", cause), f.sparse("symptoms", symptoms);
+  }
 };
 
 /// What a real API server made of a finding.
@@ -46,9 +54,15 @@ struct OperatorFinding {
   std::string real = real_server::not_tried;
   std::string real_note;  ///< the server's release, or why it was not tried
   std::int64_t found_after_seconds = 0;
+  std::int64_t step = 0;  ///< in which the first trial's disturbance ends
+
+  /// Whether one bug may well be behind both, and this one shows all of it. Numbers in names, such as those of replicas, may differ.
+  bool explains(const OperatorFinding& other) const;
+  /// Adds the trials and symptoms of one that it explains.
+  void absorb(const OperatorFinding& other);
   void fields(history::EventFields& f) {
     f.required("trials", trials), f.required("cause", cause), f.required("symptoms", symptoms), f.required("directory", directory), f.field("failed", failed), f.field("runs", runs);
-    f.field("real", real), f.sparse("real_note", real_note), f.field("found_after_seconds", found_after_seconds);
+    f.field("real", real), f.sparse("real_note", real_note), f.field("found_after_seconds", found_after_seconds), f.sparse("step", step);
   }
 };
 
@@ -70,6 +84,9 @@ struct Ledger {
     f.field("runs", runs), f.field("seconds", seconds), f.field("processor_seconds", processor_seconds), f.required("ended", has_ended);
   }
 };
+
+/// Appends those that `all` lacks.
+void add_new_texts(const std::vector<std::string>& texts, std::vector<std::string>& all);
 
 /// Throws UsageError.
 Ledger read_ledger(const std::string& folder);

@@ -15,7 +15,7 @@ inline runtime::FormatTable ledger_format_table() {
           {"scenario, digest, arguments", "what was explored, and with which options of `skidpad run`"},
           {"shard, shards, elsewhere", "which shard it is, and the trials that it leaves to others"},
           {"trials.*", "each with its `name` and `state`: left, passed, found, failed_once, not_reached or unknown"},
-          {"findings.*", "each with its `trials`, `cause`, `symptoms` and `directory`; `real` says whether a real API server confirmed it"},
+          {"findings.*", "each with its `trials`, `cause`, `step`, `symptoms` and `directory`; `real` says whether a real API server confirmed it"},
           {"notes, obstacle, ended", "what limits the result, why trials could not run, and whether it ended without a signal"},
           {"runs, seconds, processor_seconds", "what it has cost"},
       }};
@@ -26,7 +26,7 @@ inline runtime::FormatTable known_findings_format() {
       .title = "known.yaml",
       .about = "A list of at most 256 KiB for `--known`. A finding is known if all its symptoms are listed for its scenario and cause.",
       .rows = {
-          {"scenario, cause", "the scenario's name, and the kind of disturbance. A cause also covers the pairs that include it"},
+          {"scenario, cause", "the scenario's name, and the kind of disturbance. A cause also covers the pairs that include it. With `+once`, it covers only failures that did not repeat"},
           {"symptoms", "compared as text"},
           {"note", "optional, such as a link to the issue"},
       }};

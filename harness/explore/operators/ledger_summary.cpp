@@ -15,14 +15,10 @@ std::ptrdiff_t weight_of_trial(const TrialEntry& trial) {
   return std::ranges::find(order, trial.state) - order.begin();
 }
 
-void add_new_texts(const std::vector<std::string>& texts, std::vector<std::string>& all) {
-  std::ranges::copy_if(texts, std::back_inserter(all), [&all](const std::string& text) { return std::ranges::count(all, text) == 0; });
-}
-
 void merge_finding(const OperatorFinding& finding, std::vector<OperatorFinding>& all) {
-  const auto same = std::ranges::find_if(all, [&](const OperatorFinding& other) { return other.cause == finding.cause && std::ranges::is_permutation(other.symptoms, finding.symptoms); });
+  const auto same = std::ranges::find_if(all, [&](const OperatorFinding& other) { return other.explains(finding); });
   if (same == all.end()) all.push_back(finding);
-  else add_new_texts(finding.trials, same->trials);
+  else same->absorb(finding);
 }
 
 std::vector<TrialEntry> merge_trials(const std::vector<LedgerPart>& parts, bool has_all_shards) {
@@ -54,20 +50,30 @@ void require_same_exploration(const LedgerPart& part, const LedgerPart& first) {
 
 }  // namespace
 
-std::vector<std::string> gaps_of(const Ledger& ledger) {
-  std::size_t planned = 0, judged = 0, left = 0, unknown = 0, unproven = 0;
+std::vector<OperatorFinding> unrepeated_failures(const Ledger& ledger) {
+  std::vector<OperatorFinding> failures;
+  for (const TrialEntry& trial : ledger.trials) {
+    if (trial.state == trial_state::failed_once) failures.push_back({.trials = {trial.name}, .cause = trial.cause + unrepeated_suffix, .symptoms = trial.symptoms});
+  }
+  return failures;
+}
+
+std::vector<std::string> gaps_of(const Ledger& ledger, const KnownFindings& known) {
+  std::size_t planned = 0, judged = 0, left = 0, unknown = 0, missed = 0;
   for (const TrialEntry& trial : ledger.trials) {
     const bool is_judged = trial.state == trial_state::passed || trial.state == trial_state::found;
     if (trial.name != undisturbed_trial) planned += !trial.is_extra, judged += is_judged;
-    if (is_judged || trial.is_extra) continue;
-    if (trial.state == trial_state::failed_once || trial.state == trial_state::not_reached) unproven += trial.name != undisturbed_trial;
+    if (is_judged || trial.is_extra || trial.state == trial_state::failed_once) continue;
+    if (trial.state == trial_state::not_reached) ++missed;
     else ++(trial.state == trial_state::left ? left : unknown);
   }
   std::vector<std::string> gaps;
   const bool is_empty_shard = planned == 0 && !ledger.elsewhere.empty();
   if (!ledger.obstacle.empty()) gaps.push_back(ledger.obstacle);
   else if (judged == 0 && !is_empty_shard) gaps.emplace_back("no trial came to a verdict");
-  else if (2 * unproven > planned) gaps.push_back(std::to_string(unproven) + " of " + check::counted(planned, "trial") + " did not reach their disturbance, or failed once");
+  else if (missed > 0 && 5 * missed >= planned) gaps.push_back(std::to_string(missed) + " of " + check::counted(planned, "trial") + " did not reach their disturbance");
+  const auto unrepeated = std::ranges::count_if(unrepeated_failures(ledger), [&](const OperatorFinding& failure) { return !is_known(known, ledger.scenario, failure); });
+  if (unrepeated > 0) gaps.push_back(check::counted(std::size_t(unrepeated), "failure") + " did not repeat");
   if (!ledger.has_ended) gaps.emplace_back("it was stopped");
   if (left > 0) gaps.push_back(check::counted(left, "trial") + " left to run");
   if (unknown > 0) gaps.push_back(check::counted(unknown, "trial") + " without a verdict");

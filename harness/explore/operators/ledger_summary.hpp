@@ -3,12 +3,15 @@
 /// Promise: a missing shard, or a trial that one shard planned and none ran, makes it incomplete.
 #pragma once
 
-#include "harness/explore/operators/ledger.hpp"
+#include "harness/explore/operators/known_findings.hpp"
 
 namespace skidpad::explore {
 
+/// Of the trials that failed once. A rare bug looks like that, so only a list of known findings accepts them.
+std::vector<OperatorFinding> unrepeated_failures(const Ledger& ledger);
+
 /// Why "nothing was found" would say too little; empty if the exploration is complete.
-std::vector<std::string> gaps_of(const Ledger& ledger);
+std::vector<std::string> gaps_of(const Ledger& ledger, const KnownFindings& known = {});
 
 struct LedgerPart {
   std::string folder;  ///< for errors

@@ -41,7 +41,7 @@ class TrialLister {
     for (const auto& [process, watched] : points.watched) {
       for (const auto& [step, resources] : points.changed) {
         for (const auto& [resource, change] : resources) {
-          if (step > 0 && watched.contains(resource)) add_for_change({.process = process, .step = step}, resource, change);
+          if (step > 0 && watched.contains(resource) && watched.at(resource) <= step) add_for_change({.process = process, .step = step}, resource, change);
         }
       }
     }
@@ -91,7 +91,7 @@ class TrialLister {
     add(ranked(point.call.generate_name.empty() ? Rank::last : Rank::first), {disturbed_by(How::unanswered, at)});
     if (point.is_reliable) add_views_at(point, is_different);
     if (!is_different) return;
-    if (point.call.conditional) add(Rank::extra, {disturbed_by(How::conflict, at)});
+    if (point.call.conditional && !deletes) add(Rank::extra, {disturbed_by(How::conflict, at)});
     const bool opens_step = is_new({"step", at.process, std::to_string(at.step)});
     if (points_.electing.contains(at.process)) add(opens_step ? Rank::last : Rank::costly, {disturbed_by(How::frozen, at)});
     if (opens_step || deletes) {
@@ -128,7 +128,8 @@ class TrialLister {
     const bool changes_again = changes_in(at.step + 1, resource);
     if (points_.inputs.contains(resource)) {
       add(change.creates || change.removes ? Rank::usual : Rank::first, {disturbed_by(How::old_view, at, resource)});
-      if (changes_again) add(Rank::likely, {disturbed_by(How::unseen, lasting_until(at.step + 1, at), resource)});
+      // No controller can act on a change that was undone before it looked. One that it refuses as an update, it may accept together with an earlier one.
+      if (changes_again && !points_.changed.at(at.step + 1).at(resource).undoes_last_step && !points_.is_ignored(at.step + 1)) add(Rank::likely, {disturbed_by(How::unseen, lasting_until(at.step + 1, at), resource)});
       if (change.removes) add(Rank::likely, {disturbed_by(How::unseen, at, resource)});
       return;
     }

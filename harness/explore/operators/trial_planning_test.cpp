@@ -73,6 +73,27 @@ TEST(TrialList, DoesNotNeedAWriteThatOnlySomeRunsMake) {
   EXPECT_THAT(needed(trials, How::killed), ElementsAre(Not(HasSubstr("secrets"))));
 }
 
+TEST(TrialList, HidesTwoStepsOnlyIfTheSecondDoesNotUndoTheFirst) {
+  Story story;
+  story.call("watch", "databases");
+  for (const int size : {1, 2, 1, 3}) {
+    const Json object = {{"metadata", {{"generation", story.steps}}}, {"spec", {{"size", size}}}, {"status", {{"seen", story.steps}}}};
+    story.step().add(history::Rested{.step = story.steps, .objects = {{.resource = "databases", .name = "db", .text = object.dump()}}});
+  }
+  EXPECT_THAT(needed(trials_of({story.record}), How::unseen), ElementsAre(HasSubstr("from step 1"), HasSubstr("from step 3")));
+}
+
+TEST(TrialList, HidesNeitherAnUpdateThatIsIgnoredNorWhatIsNotWatchedYet) {
+  for (const bool acts : {false, true}) {
+    Story story;
+    story.call("watch", "databases").step().life("created", "databases").call("create", "services").life("created", "services");
+    story.step().call("watch", "services");
+    if (acts) story.call("update", "services", {"spec.ports"});
+    story.add(history::Rested{.step = 2, .objects = {{.resource = "databases", .name = "db", .text = R"({"metadata": {}, "spec": 2})"}}});
+    EXPECT_EQ(needed(trials_of({story.record}), How::unseen).size(), acts ? 1U : 0U);
+  }
+}
+
 TEST(TrialList, DoesNotGrowWithALoop) {
   const auto looping = [](int times) {
     Story story;
@@ -122,6 +143,14 @@ TEST_F(QueueOfTrials, OnlyTrialsWithTheSameCauseShareAFinding) {
   EXPECT_THAT(ledger.findings[0].trials, ElementsAre(plan[0].name(), plan[1].name()));
 }
 
+TEST_F(QueueOfTrials, TheSameSymptomOfAnotherReplicaJoinsAFinding) {
+  run_new(failing({"pods db-1 missing"}));
+  repeat(failing({"pods db-1 missing"}));
+  run_new(failing({"pods db-2 missing"}));
+  EXPECT_THAT(ledger.findings.at(0).symptoms, ElementsAre("pods db-1 missing", "pods db-2 missing"));
+  EXPECT_EQ(ledger.trials[1].state, trial_state::found);
+}
+
 TEST_F(QueueOfTrials, AnExtraDeleteInAnotherStepIsAnotherFinding) {
   std::vector<PlannedTrial> views{plan[2], plan[2]};
   views[1].disturb[0].step = 2;
@@ -136,14 +165,24 @@ TEST_F(QueueOfTrials, WhatUndisturbedRunsShowIsToldOnceAndHidesNothingElse) {
   run_new(failing({"a"}));
   run_new(failing({"a", "b"}));
   repeat(failing({"a", "b"}));
-  EXPECT_EQ(ledger.trials[0].state, trial_state::passed);
+  run_new({});
+  run_new(failing({"a"}));
+  EXPECT_EQ(ledger.trials[0].state, trial_state::unknown);
   EXPECT_EQ(ledger.findings.at(0).cause, undisturbed_trial);
   EXPECT_THAT(ledger.findings.at(1).symptoms, ElementsAre("b"));
+}
+
+TEST_F(QueueOfTrials, KeepsWhatOnlyOneUndisturbedRunShowsBesideAFinding) {
+  queue.undisturbed_ended(failing({"a", "b"}));
+  queue.undisturbed_ended(failing({"a"}));
+  EXPECT_EQ(ledger.trials.back().state, trial_state::failed_once);
+  EXPECT_THAT(ledger.trials.back().symptoms, ElementsAre("b"));
 }
 
 TEST_F(QueueOfTrials, ResumesWithWhatHasNoVerdict) {
   run_new({});
   run_new({.state = trial_state::unknown});
+  run_new({});
   run_new({.state = trial_state::unknown});
   EXPECT_EQ(ledger.trials[1].state, trial_state::unknown);
   EXPECT_EQ(TrialQueue(ledger, plan).next_new(), 1U);

@@ -6,12 +6,6 @@ namespace {
 /// Of a trial that has failed, and of one that has no verdict.
 constexpr std::int64_t suspect_runs_max = 3, undecided_runs_max = 2;
 
-/// Whether one bug explains that both have these symptoms. An object that is deleted once more says little, so then they must also share a step.
-bool are_alike_trials(const PlannedTrial& one, const PlannedTrial& other, const std::vector<std::string>& symptoms) {
-  const bool is_telling = std::ranges::any_of(symptoms, [](const std::string& symptom) { return !symptom.starts_with("no_extra_create_or_delete"); });
-  return one.cause() == other.cause() && (is_telling || one.disturb.front().step == other.disturb.front().step);
-}
-
 }  // namespace
 
 std::vector<std::string> shared_symptoms(std::vector<std::string> some, const std::vector<std::string>& others) {
@@ -25,12 +19,13 @@ TrialQueue::TrialQueue(Ledger& ledger, const std::vector<PlannedTrial>& planned)
   for (const TrialEntry& entry : std::exchange(ledger.trials, {})) earlier[entry.name] = entry;
   for (const PlannedTrial& trial : planned) {
     const auto known = earlier.extract(trial.name());
-    ledger.trials.push_back(known && known.mapped().state != trial_state::unknown ? known.mapped() : TrialEntry{.name = trial.name()});
+    ledger.trials.push_back(known && !known.mapped().lacks_verdict() ? known.mapped() : TrialEntry{.name = trial.name()});
     ledger.trials.back().is_extra = trial.is_extra && (!known || known.mapped().is_extra);  // one that has failed stays needed
     courses_.push_back({.planned = trial});
   }
   for (const auto& [name, entry] : earlier) {
-    if (entry.state != trial_state::unknown && (entry.state != trial_state::left || !entry.directory.empty())) ledger.trials.push_back(entry);
+    if (name == undisturbed_trial) undisturbed_.symptoms = entry.symptoms;
+    if (!entry.lacks_verdict() && (entry.state != trial_state::left || !entry.directory.empty())) ledger.trials.push_back(entry);
   }
 }
 
@@ -49,19 +44,21 @@ bool TrialQueue::has_suspect() const {
 }
 
 std::optional<std::size_t> TrialQueue::next_new() {
+  // A second try comes after the first ones of all other needed trials.
+  const auto turn = [this](std::size_t index) { return std::pair(ledger_.trials[index].is_extra, courses_[index].runs); };
+  std::optional<std::size_t> next;
   for (std::size_t index = 0; index < courses_.size(); ++index) {
-    if (!is_open(index) || !courses_[index].symptoms.empty()) continue;
-    courses_[index].is_running = true;
-    return index;
+    if (is_open(index) && courses_[index].symptoms.empty() && (!next || turn(index) < turn(*next))) next = index;
   }
-  return std::nullopt;
+  if (next) courses_[*next].is_running = true;
+  return next;
 }
 
 std::optional<std::size_t> TrialQueue::next_repeat() {
   for (std::size_t index = 0; index < courses_.size(); ++index) {
     Course& course = courses_[index];
     if (!is_open(index) || course.symptoms.empty() || joins_finding(index)) continue;
-    const auto may_explain = [&course](const Course& other) { return other.is_running && shared_symptoms(course.symptoms, other.symptoms) == course.symptoms && are_alike_trials(course.planned, other.planned, course.symptoms); };
+    const auto may_explain = [&course](const Course& other) { return other.is_running && other.as_finding().explains(course.as_finding()); };
     if (std::ranges::any_of(courses_, may_explain)) continue;
     course.is_running = true;
     return index;
@@ -70,11 +67,9 @@ std::optional<std::size_t> TrialQueue::next_repeat() {
 }
 
 bool TrialQueue::joins_finding(std::size_t index) {
-  const Course& course = courses_[index];
   for (OperatorFinding& finding : ledger_.findings) {
-    const PlannedTrial* const first = finding.trials.empty() ? nullptr : find(finding.trials.front());
-    if (first == nullptr || !are_alike_trials(course.planned, *first, course.symptoms) || shared_symptoms(course.symptoms, finding.symptoms) != course.symptoms) continue;
-    finding.trials.push_back(ledger_.trials[index].name);
+    if (!finding.explains(courses_[index].as_finding())) continue;
+    finding.absorb(courses_[index].as_finding());
     ledger_.trials[index].state = trial_state::found;
     return true;
   }
@@ -92,6 +87,8 @@ void TrialQueue::ended(std::size_t index, TrialOutcome outcome) {
   TrialEntry& entry = ledger_.trials[index];
   course.is_running = false;
   ++course.runs;
+  // The run's judges have already left out what a waiver excuses.
+  if (!outcome.symptoms.empty()) outcome.state = trial_state::unknown, outcome.reason = "it fails as undisturbed runs do: " + outcome.symptoms.front();
   drop_undisturbed(outcome.symptoms);
   drop_undisturbed(course.symptoms);
   if (course.symptoms.empty() && outcome.symptoms.empty()) {
@@ -108,9 +105,13 @@ void TrialQueue::ended(std::size_t index, TrialOutcome outcome) {
   if (joins_finding(index)) return;
   if (!again.empty()) {
     entry.state = trial_state::found;
-    ledger_.findings.push_back({.trials = {entry.name}, .cause = course.planned.cause(), .symptoms = again, .directory = outcome.directory, .failed = 2, .runs = course.runs, .found_after_seconds = ledger_.seconds});
+    OperatorFinding& finding = ledger_.findings.emplace_back(course.as_finding());
+    finding.directory = outcome.directory;
+    finding.found_after_seconds = ledger_.seconds;
   } else if (course.runs >= suspect_runs_max) {
-    entry.state = outcome.state == trial_state::passed && outcome.symptoms.empty() ? trial_state::failed_once : trial_state::unknown;
+    entry.state = outcome.state == trial_state::passed ? trial_state::failed_once : trial_state::unknown;
+    entry.cause = course.planned.cause();
+    entry.symptoms = course.symptoms;
   }
 }
 
@@ -121,9 +122,14 @@ void TrialQueue::undisturbed_ended(const TrialOutcome& outcome) {
   if (symptoms.empty()) return;
   const std::vector<std::string> again = shared_symptoms(symptoms, undisturbed_.symptoms);
   undisturbed_.symptoms.insert(undisturbed_.symptoms.end(), symptoms.begin(), symptoms.end());
-  std::erase_if(ledger_.trials, [](const TrialEntry& entry) { return entry.name == undisturbed_trial; });
-  ledger_.trials.push_back({.name = undisturbed_trial, .state = again.empty() ? trial_state::failed_once : trial_state::found, .reason = symptoms.front(), .directory = outcome.directory});
   if (!again.empty()) ledger_.findings.push_back({.trials = {undisturbed_trial}, .cause = undisturbed_trial, .symptoms = again, .directory = outcome.directory, .failed = 2, .runs = undisturbed_.runs, .found_after_seconds = ledger_.seconds});
+  drop_undisturbed(undisturbed_.symptoms);
+  const auto known = std::ranges::find(ledger_.trials, undisturbed_trial, &TrialEntry::name);
+  TrialEntry& entry = known != ledger_.trials.end() ? *known : ledger_.trials.emplace_back(TrialEntry{.name = undisturbed_trial, .cause = undisturbed_trial});
+  entry.symptoms = undisturbed_.symptoms;
+  entry.state = entry.symptoms.empty() ? trial_state::found : trial_state::failed_once;
+  entry.reason = entry.symptoms.empty() ? again.front() : entry.symptoms.back();
+  if (again != symptoms) entry.directory = outcome.directory;
 }
 
 }  // namespace skidpad::explore

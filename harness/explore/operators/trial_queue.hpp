@@ -28,7 +28,7 @@ class TrialQueue {
   /// Whether a failure is yet to be repeated.
   bool has_suspect() const;
   void ended(std::size_t index, TrialOutcome outcome);
-  /// Symptoms that two undisturbed runs share are a finding, and no longer count against trials.
+  /// Symptoms that two undisturbed runs share are a finding. A trial that has only those gets no verdict.
   void undisturbed_ended(const TrialOutcome& outcome);
 
   const PlannedTrial& trial(std::size_t index) const { return courses_.at(index).planned; }
@@ -41,6 +41,8 @@ class TrialQueue {
     std::int64_t runs = 0;
     std::vector<std::string> symptoms;  ///< of all its runs
     bool is_running = false;
+
+    OperatorFinding as_finding() const { return {.trials = {planned.name()}, .cause = planned.cause(), .symptoms = symptoms, .failed = 2, .runs = runs, .step = planned.disturb.front().until.value_or(planned.disturb.front().step)}; }
   };
 
   bool is_open(std::size_t index) const;

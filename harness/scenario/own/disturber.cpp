@@ -76,6 +76,7 @@ void Disturber::record_begin(history::Effects effects, std::string process, std:
   disturbed.step = wanted_.step;
   disturbed.call = wanted_.call ? call_text(point_.call) : "";
   disturbed.pod = point_.call.pod;
+  disturbed.resource = wanted_.resource.value_or("");
   history::FaultInterval interval;
   interval.id = id_;
   interval.kind = std::string(history::FaultInterval::mishap_prefix) + disturbed.how;
@@ -153,8 +154,12 @@ Task<void> Disturber::release_lease_of(std::string pod) const {
 Task<Result<std::vector<ObjectPointer>>> Disturber::caller() const {
   const std::function<bool()> is_known = [this] { return controller().find_pod(point_.call.pod) != nullptr; };
   co_await wait_until(is_known, 10s);
-  if (!is_known()) co_return not_disturbed("the pod that made the call is not known");
-  co_return std::vector<ObjectPointer>(1, controller().find_pod(point_.call.pod));
+  if (is_known()) co_return std::vector<ObjectPointer>(1, controller().find_pod(point_.call.pod));
+  if (point_.call.pod.empty()) co_return not_disturbed("the pod that made the call is not known");
+  // While the cluster is being created, pods are not watched yet.
+  std::string place(client::split_key(controller().named().deployment).namespace_name);
+  CO_TRY(const ObjectPointer pod, co_await run_.admin->get_shared(client::types::pods, std::move(place), point_.call.pod));
+  co_return std::vector<ObjectPointer>(1, pod);
 }
 
 Task<void> Disturber::spoil_call() {

@@ -24,7 +24,7 @@ constexpr language::Word<DisturbanceKind> disturbance_words[] = {
 
 constexpr language::Field trial_fields[] = {
     {"disturb", language::Need::optional, "what is done to controllers; nothing when absent. If one of them never happens, the run is unknown"},
-    {"patience", language::Need::optional, "how long a quiet cluster may differ from the undisturbed runs before the trial ends, and how long the same changes may repeat; 30s when absent. An undisturbed run takes 0.4 times as long without a change for rest, so raise it for a controller that pauses for more than 12s. Time in which a process of a local cluster computes or waits for a core does not count"},
+    {"patience", language::Need::optional, "how long a quiet cluster may differ from the undisturbed runs before the trial ends, and how long the same changes may repeat; 70s and 30s when absent. An undisturbed run is at rest after 0.4 times as long without a change, or 12s, so set it for a controller that pauses for longer. Time in which a process of a local cluster computes or waits for a core does not count"},
     {"how", language::Need::required, "what happens"},
     {"process", language::Need::required, "the name of the controller"},
     {"step", language::Need::required, "the entry of `faults` during which it happens, counted from 1. A step lasts until the next begins, and step 0 is the time before the first"},

@@ -46,6 +46,7 @@ void note_trial_request(const PassingCall& passing) {
   const auto metadata = [&sent](const char* key) { return runtime::printable(text_at(sent, {"metadata", key}).substr(0, 400)); };
   if (may_be_old_lock(call)) note_old_lock(call, sent);
   call.conditional = edits_object(call) && !metadata("resourceVersion").empty();
+  if (call.verb == "delete") call.conditional = !text_at(sent, {"preconditions", "uid"}).empty() || !text_at(sent, {"preconditions", "resourceVersion"}).empty();
   if (call.verb == "create" && call.name.empty()) call.name = metadata("name");
   if (call.verb == "create" && call.name.empty()) call.generate_name = metadata("generateName");
 }
@@ -159,7 +160,7 @@ Task<void> TrialCalls::serve(const PassingCall& passing) {
 /// Tries the call without effect. Null if no point wants it refused.
 Task<CallPoint*> TrialCalls::refusing_point(const PassingCall& passing, const Points& points, const Json& before) const {
   history::ControllerCall tried = passing.call;
-  const auto is_due = [&tried](const CallPoint* point) { return is_next_call(*point) && (point->wanted.how == DisturbanceKind::fails || (point->wanted.how == DisturbanceKind::conflict && tried.conditional)); };
+  const auto is_due = [&tried](const CallPoint* point) { return is_next_call(*point) && (point->wanted.how == DisturbanceKind::fails || (point->wanted.how == DisturbanceKind::conflict && edits_object(tried) && tried.conditional)); };
   if (std::ranges::none_of(points, is_due)) co_return nullptr;
   tried.status = 200;
   if (tried.verb == "delete") {  // options in its body would override `dryRun`

@@ -1,7 +1,8 @@
 /// @file process_log.hpp
 /// Records for a trial when the containers of its controllers end, and what they have printed.
 /// Promise: each instance of a container gets one `controller_output`, with a gap if its log could not be read in time or is too long.
-/// Limits: if a pod is removed, or lost with its node, the lines since the last read are missing without a gap. Where a fault can do that, reads are 2 s apart.
+/// Limits: a log that was being streamed when a fault stopped its machine counts as whole, although lines that were on their way are lost.
+/// So does one whose stream an API server ends properly while the pod is being deleted.
 #pragma once
 
 #include "harness/history/object_states.hpp"
@@ -16,20 +17,25 @@ class ProcessLog {
 
   /// At each change of a controller's pod.
   void see(const std::string& controller, const Json& pod);
+  void note_fault(const history::FaultInterval& fault);
   /// Reads the logs that are still open, and records all.
   Task<void> finish();
 
  private:
   struct Instance {
     history::ControllerOutput output;
-    std::string namespace_name;
-    bool has_ended = false;
+    std::string namespace_name, node;
+    std::string streamed{};  ///< in case the log cannot be read afterwards
+    bool has_ended = false, is_followed = false, is_deleting = false, is_streaming = false;
+    bool has_stream_ended = false, has_machine_stopped = false;  ///< properly, with its pod; and during a stream
     std::int64_t age = 0;  ///< a kubelet serves 0, the newest, and 1, the previous one
   };
 
   void note_exit(Instance& instance, const Json& terminated);
   Task<void> read(Instance& instance);
-  Task<void> keep_reading(Instance& instance);
+  Task<runtime::Result<void>> stream(Instance& instance);
+  Task<void> follow(Instance& instance);
+  void take_lines(const std::string& log, history::ControllerOutput& output) const;
   bool has_pod(const Instance& instance) const;
 
   RunContext& run_;

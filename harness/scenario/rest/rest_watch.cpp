@@ -39,7 +39,7 @@ void fit_probes_to_trial(Json& container) {
 class RestWatcher final : public RestWatch, history::EventListener {
  public:
   RestWatcher(RunContext& run, SteadyStateWatch& steady_state) : RestWatch(run), recorder_(run.recorder), steady_state_(steady_state), trial_(run.plan.scenario.trial), objects_(run), processes_(run, objects_.form()) {
-    if (trial_ && trial_->patience) patience_ = run.plan.resolved(*trial_->patience);
+    if (trial_ && trial_->patience) patience_ = patience_with_difference_ = run.plan.resolved(*trial_->patience);
     if (trial_) baseline_ = run.plan.undisturbed.get();
     recorder_.add_listener(*this);
   }
@@ -107,7 +107,9 @@ class RestWatcher final : public RestWatch, history::EventListener {
       controllers_.insert(event.subject);
       objects_.note_controller(history::typed<history::CallsBegan>(event));
     }
-    if (event.kind == history::event_kind::fault_injected && event.subject.starts_with("disturbance-")) {
+    if (event.kind != history::event_kind::fault_injected) return;
+    processes_.note_fault(history::fault_intervals({event}).at(0));
+    if (event.subject.starts_with("disturbance-")) {
       ++disturbances_made_;
       disturbed_at_ = event.time;
     }
@@ -141,7 +143,8 @@ class RestWatcher final : public RestWatch, history::EventListener {
     if (is_hidden()) return Activity::moment;
     if (!is_compared()) return objects_.expects_more() || is_unsure() ? patience_ : unaided;
     const Duration pause = baseline_->longest_pause(step_);
-    if (is_unsure() || !is_as_undisturbed()) return patience_ + 2 * pause;
+    if (!is_as_undisturbed()) return patience_with_difference_ + 2 * pause;
+    if (is_unsure()) return patience_ + 2 * pause;
     const bool awaits_call = std::ranges::count_if(trial_->disturb, [this](const Disturbance& one) { return one.call && !is_of_view(one.how) && one.step == step_; }) > disturbances_made_;
     if (awaits_call) return unaided + pause;
     // The state may be right only because the harm is still to come.
@@ -233,6 +236,7 @@ class RestWatcher final : public RestWatch, history::EventListener {
   const std::optional<TrialSpec> trial_;
   const check::Baseline* baseline_ = nullptr;
   Duration patience_ = 30s;
+  Duration patience_with_difference_ = 70s;  ///< many operators retry after a minute
   ObjectLog objects_;
   ProcessLog processes_;
   std::set<std::string> controllers_, kinds_of_calls_;

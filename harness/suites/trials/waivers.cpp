@@ -28,6 +28,16 @@ Impairments find_replicas_unsettled(const JudgedRun& run) {
 
 const ImpairmentKind replicas_unsettled{"replicas_unsettled", "From the disturbance `old_view` or `node_restarts` to the first rest after it.", find_replicas_unsettled};
 
+Impairments find_views_behind(const JudgedRun& run) {
+  Impairments found;
+  for (const FaultInterval& fault : run.faults) {
+    if (fault.kind == "mishap_old_view" || fault.kind == "mishap_unseen" || fault.kind == "mishap_late_view") found.push_back({{fault.injected, fault.over()}, {fault.process}, fault.id, false});
+  }
+  return found;
+}
+
+const ImpairmentKind views_behind{"views_behind", "During the disturbance `old_view`, `unseen` or `late_view`, for its controller.", find_views_behind};
+
 Impairments find_crowded_outages(const JudgedRun& run) {
   const auto* const began = run.last<TrialBegan>();
   const auto breaks_cluster = [](const FaultInterval& fault) { return !fault.is_mishap() && !fault.targets.empty(); };
@@ -55,9 +65,19 @@ std::vector<Waiver> waivers() {
        .impairment = &undisturbed_symptoms,
        .scope = Scope::subject},
       {.name = "replicas_follow",
-       .because = "Any controller with a cache applies an older specification while it sees one, and a node that restarts may lose its pods. Kubernetes may then replace pods, and the controller may create an object and delete it again. To delete one and create it again still counts.",
+       .because = "Any controller with a cache applies an older specification while it sees one, and a node that restarts may lose its pods. Kubernetes may then replace pods, and the controller may create an object and delete it again.",
        .covers = {{&no_extra_create_or_delete, "replica"}, {&no_extra_create_or_delete, "taken_back"}},
        .impairment = &replicas_unsettled},
+      {.name = "older_spec_followed",
+       .because = "A controller that sees an older specification of the same owner removes what was added since. That still counts for a delete without a precondition, and for claims and Secrets.",
+       .covers = {{&no_extra_create_or_delete, "older_spec"}},
+       .impairment = &replicas_unsettled},
+      {.name = "conflicts_while_behind",
+       .because = "An update from a cache that is behind always conflicts, and client libraries retry that several times within each backoff. More than three times the limit still counts.",
+       .covers = {{&no_hot_loop, "conflicts"}},
+       .impairment = &views_behind,
+       .scope = Scope::subject,
+       .after = {.fixed = 1s}},
       {.name = "host_overloaded",
        .because = "Many trials share one machine, so health checks can time out. That says nothing about the controller.",
        .covers = {{&no_outage_without_cause, "etcd"}, {&no_outage_without_cause, "api"}, {&recovery_within_limit, "not_recovered"}, {&redundancy_restored, "not_whole"}, {&steady_state_after, "not_regained"}},

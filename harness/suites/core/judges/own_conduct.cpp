@@ -106,7 +106,20 @@ std::size_t repeats_allowed(const CallRecord& controller, const ControllerCall& 
   return std::size_t(controller.asked.writes_per_second_max() * (hot_loop_window / 1s) * (is_cheap ? 3 : 1));
 }
 
-ConductResult judge_hot_loop(const Observed&, const CallRecord& controller, Findings& found) {
+/// A client that retries conflicts within each of its backoffs makes somewhat more calls than are allowed.
+/// @return when the first and the last conflict too many were sent; nothing if that does not explain the calls
+std::set<Duration> retried_conflicts(const CallList& calls, std::size_t allowed) {
+  CallList others;
+  std::vector<Duration> excess;
+  for (std::size_t index = 0; index < calls.size(); ++index) {
+    if (calls[index]->status != 409) others.push_back(calls[index]);
+    else if (index >= allowed && calls[index]->sent() - calls[index - allowed]->sent() < hot_loop_window) excess.push_back(calls[index]->sent());
+  }
+  if (excess.empty() || hottest_window(calls).weight > 3 * allowed || (!others.empty() && hottest_window(others).weight > allowed)) return {};
+  return {excess.front(), excess.back()};
+}
+
+ConductResult judge_hot_loop(const Observed& run, const CallRecord& controller, Findings& found) {
   std::map<std::string, CallList> repeats;
   for (const ControllerCall* const call : controller.calls) {
     if (!call->is_review()) repeats[call->pod + " " + call->group + " " + call->in_words() + " " + call->selector + " " + std::to_string(repeats_allowed(controller, *call))].push_back(call);
@@ -116,8 +129,11 @@ ConductResult judge_hot_loop(const Observed&, const CallRecord& controller, Find
     const std::size_t allowed = repeats_allowed(controller, *calls.front());
     if (hottest.weight <= allowed) continue;
     const ControllerCall& last = *hottest.last;
-    found.at({"hot_loop", last.pod, last.node, controller.name + " repeats " + kind_of_call(last)}, last.sent(),
-             caller_of(last) + " repeated " + last.in_words() + " " + std::to_string(hottest.count) + " times within " + describe(hot_loop_window) + (last.status >= 400 ? ", with status " + std::to_string(last.status) : "") + "; at most " + std::to_string(allowed) + " are allowed");
+    const std::string symptom = controller.name + " repeats " + kind_of_call(last);
+    const std::string evidence = caller_of(last) + " repeated " + last.in_words() + " " + std::to_string(hottest.count) + " times within " + describe(hot_loop_window) + (last.status >= 400 ? ", with status " + std::to_string(last.status) : "") + "; at most " + std::to_string(allowed) + " are allowed";
+    const auto conflicts = run.last<TrialBegan>() != nullptr ? retried_conflicts(calls, allowed) : std::set<Duration>();
+    if (conflicts.empty()) found.at({"hot_loop", last.pod, last.node, symptom}, last.sent(), evidence);
+    for (const Duration time : conflicts) found.at({"conflicts", controller.name, last.node, symptom}, time, evidence);
   }
   return {counted(controller.calls.size(), "call") + ", none repeated too often"};
 }

@@ -1,5 +1,5 @@
 // The objects of a trial: their state at each rest, and how often they came and went.
-#include "harness/check/undisturbed/turnover.hpp"
+#include "harness/check/undisturbed/older_spec.hpp"
 #include "harness/suites/trials/judges.hpp"
 
 namespace skidpad::suites::trials {
@@ -94,7 +94,8 @@ std::string judge_turnover(TrialStates& trial) {
     if (excess(trial.rests.back()) <= 0) continue;
     const Rested* const first = *std::ranges::find_if(trial.rests, [&](const Rested* rest) { return excess(rest) >= excess(trial.rests.back()); });
     const std::string verb = turn.substr(0, turn.find(' ')), object = turn.substr(verb.size() + 1);
-    const char* const rule = are_taken_back(turnover, object, first->step, excess(first)) ? "taken_back" : "object";
+    const char* rule = are_taken_back(turnover, object, first->step, excess(first)) ? "taken_back" : "object";
+    if (turnover.contains("deleted " + object) && deletions_for_old_view(trial.run, learned, object, turnover.at("deleted " + object)) >= excess(first)) rule = "older_spec";
     trial.found.at({turns.are_replicas ? "replica" : rule, object, "", object + " " + verb + " extra"}, turns.lives.at(std::size_t(turns.until(first->step) - 1))->time,
                    object + " was " + verb + " " + counted(std::size_t(turns.until(first->step)), "time") + " up to step " + std::to_string(first->step) + ", undisturbed " + counted(std::size_t(allowed(first)), "time"));
   }

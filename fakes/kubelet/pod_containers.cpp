@@ -212,7 +212,7 @@ Task<Result<Environment>> Pod::container_environment(Container& container, Image
 
 Task<Result<ProcessSpec>> Pod::make_process(Container& container, Image image) {
   CO_TRY(Environment environment, co_await container_environment(container, image));
-  if (image.kind == ImageKind::stand_in) co_return stand_in_process(pod_, container.state.kind, environment);
+  if (image_kind(container) == ImageKind::stand_in) co_return stand_in_process(pod_, container.state.kind, environment);
   if (is_launched(container)) co_return make_launch(container, image, std::move(environment));
   container.mappings = mount_mappings(container.spec, volume_paths_, environment);
   const std::string own_directory = container_directory(container);
@@ -246,8 +246,7 @@ Task<Result<ProcessSpec>> Pod::make_process(Container& container, Image image) {
 
 ImageKind Pod::image_kind(const Container& container) const {
   if (!services_.images.patterns() || services_.hollow) return ImageKind::bundled;
-  const auto image = services_.images.find(container.state.image);
-  return image ? image->kind : ImageKind::bundled;
+  return kind_in_pod(services_.images, pod_, container.state.kind, container.state.image);
 }
 
 bool Pod::is_launched(const Container& container) const {

@@ -117,6 +117,14 @@ void show_program(const ContainerSite& site, const std::string& program, Contain
 
 }  // namespace
 
+ImageKind kind_in_pod(ImageStore& images, const Json& pod, ContainerKind kind, const std::string& image) {
+  const auto kind_of = [&images](const std::string& name) { return images.find(name).value_or(Image()).kind; };
+  const auto stands_in = [&](const Json& container) { return kind_of(runtime::text_at(container, {"image"})) == ImageKind::stand_in; };
+  const ImageKind own = kind_of(image);
+  const bool is_skipped = own == ImageKind::program && kind == ContainerKind::init && images.patterns()->skips_preparation && std::ranges::all_of(runtime::list_at(pod, {"spec", "containers"}), stands_in);
+  return is_skipped ? ImageKind::stand_in : own;
+}
+
 runtime::ProcessSpec stand_in_process(const Json& pod, ContainerKind kind, const Environment& environment) {
   bool is_task = !text_at(pod, {"metadata", "annotations", "helm.sh/hook"}).empty();
   for (const Json& owner : list_at(pod, {"metadata", "ownerReferences"})) is_task = is_task || text_at(owner, {"kind"}) == "Job";

@@ -13,6 +13,9 @@ namespace skidpad::fakes::kubelet {
 /// An idle process that faults can kill. It completes at once where others wait for that: as an init container, in a Job, and in a hook of Helm.
 runtime::ProcessSpec stand_in_process(const Json& pod, ContainerKind kind, const Environment& environment);
 
+/// What runs for a container of that pod. The store must have patterns.
+client::machines::ImageKind kind_in_pod(ImageStore& images, const Json& pod, ContainerKind kind, const std::string& image);
+
 struct ContainerSite {
   const Json& pod;
   const Json& container;

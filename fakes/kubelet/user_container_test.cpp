@@ -56,6 +56,16 @@ TEST(ImagePatterns, TheLongestWinsAndNoneCapturesBundledImages) {
   ImageStore store(disk, log, "/images");
   const std::pair<const char*, const char*> cases[] = {{"nginx", "*"}, {"docker.io/library/postgres:17@sha256:00", "postgres"}, {"postgres:16.1", "postgres:16*"}, {"redis", "redis:latest"}, {"me/app:1", "docker.io/me/*"}, {"k8s.io/etcd:1", "ours"}, {"k8s.io/etcd:2", ""}};
   for (const auto& [image, expected] : cases) EXPECT_EQ(store.find(image).value_or(Image()).executable, expected) << image;
+
+  patterns.substitutes["*"] = {};
+  for (const bool skips : {false, true}) {
+    patterns.skips_preparation = skips;
+    ASSERT_TRUE(disk.write("/images/patterns.json", to_text(patterns)));
+    ImageStore images(disk, log, "/images");
+    const auto init_before = [&images](const std::string& main) { return kind_in_pod(images, Json::parse(R"({"spec": {"containers": [{"image": ")" + main + R"("}]}})"), ContainerKind::init, "me/app"); };
+    EXPECT_EQ(init_before("nginx"), skips ? ImageKind::stand_in : ImageKind::program);
+    EXPECT_EQ(init_before("me/app"), ImageKind::program);
+  }
 }
 
 }  // namespace

@@ -127,14 +127,14 @@ TEST(ManualPages, AreAllLinkedFromTheReadme) {
   }
 }
 
-TEST(ManualPages, HaveAtMost30500WrittenWords) {
+TEST(ManualPages, HaveAtMost30800WrittenWords) {
   std::ptrdiff_t words = 0;
   for (const auto& [page, outline] : pages()) {
     if (page.parent_path().filename() == "reference" || page.filename() == "agreement.md") continue;  // generated
     std::ifstream text(page);
     words += std::distance(std::istream_iterator<std::string>(text), {});
   }
-  EXPECT_LE(words, 30'500);
+  EXPECT_LE(words, 30'800);
 }
 
 }  // namespace

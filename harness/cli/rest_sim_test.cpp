@@ -129,7 +129,8 @@ TEST(AtRest, WaitsForTheEndOfAFaultAndRecordsEachInstanceOfTheController) {
 TEST(AtRest, TheLogOfARemovedPodIsWholeOnlyIfItWasReadToItsEnd) {
   const auto no_panic_after = [](const std::string& steps) { return named(check::judge(record_of({}, steps, "trial: {}")), "no_panic"); };
   const std::string restart = "{when: at_rest, kind: patch, object: {kind: Deployment, name: manager}, patch: {spec: {template: {metadata: {labels: {round: two}}}}}}";
-  EXPECT_EQ(no_panic_after(restart).verdict, check::Verdict::pass);
+  const check::Guarantee rolled = no_panic_after(restart);
+  EXPECT_EQ(rolled.verdict, check::Verdict::pass) << rolled.reason;
   const check::Guarantee cut_off = no_panic_after("{when: at_rest, kind: partition, target: worker_0, duration: 10m}, {at: 20s, kind: destroy_machine, target: worker_0}");
   EXPECT_EQ(cut_off.verdict, check::Verdict::unknown);
   EXPECT_THAT(cut_off.reason, HasSubstr("a part of the log of operator is missing"));

@@ -35,6 +35,8 @@ TEST(Baseline, MasksWhatVariesAndNoMore) {
       {"a time that agrees by chance", {"'at':'2027-01-01T00:00:05Z'"}, "'at':'2027-03-01T10:00:05.5+01:00'", "'at':'0001-01-01T00:00:00Z'"},
       {"Unix time", {"'at':1798761605"}, "'at':1798761999", "'at':2147483648"},
       {"a UID that begins like a hash", {"'v':'pvc-01234567-bcc3-46b0-822f-90a9bc2c43c6'"}, "'v':'pvc-967d87c6-bcc3-46b0-822f-90a9bc2c43c6'", "'v':'pvc-967d87c6'"},
+      {"a value that was in a Secret", {"'v':'digest:a1fec5'"}, "'v':'MWYyZDFlMmU2N2Rm'", "'v':'MWYyZDFlMmU2N2Rn'"},
+      {"the spelling of a quantity", {"'cpu':'2','memory':'1024Mi'"}, "'cpu':'2000m','memory':'1Gi'", "'cpu':'2001m','memory':'1Gi'"},
       {"a node", {"'on':'worker-1'"}, "'on':'worker-2'", "'on':'control-plane-1'"},
       {"a resource version", {"'secretResourceVersion':'812'"}, "'secretResourceVersion':'907'", ""},
       {"a generation", {"'observedGeneration':2"}, "'observedGeneration':2", "'observedGeneration':1"},
@@ -77,6 +79,12 @@ TEST(Baseline, CountsObjectsWithGeneratedNamesAndFollowsReferencesToThem) {
   EXPECT_EQ(compared(baseline, trial), "");
   trial.push_back(object("pods", "db-rrrrr"));
   EXPECT_EQ(compared(baseline, trial), "pods shop/db-* is present 2 times, undisturbed present");
+}
+
+TEST(Baseline, TellsOfPodsThatKeepCrashing) {
+  const auto notes = [](const std::string& restarts) { return TrialStory{{object("pods", "db", R"({"status": {"initContainerStatuses": [{"restartCount": )" + restarts + "}]}}")}}.learned().undecided(); };
+  EXPECT_TRUE(notes("1").empty());
+  EXPECT_TRUE(notes("3").at(0).ends_with("shop/db"));
 }
 
 TEST(Baseline, SeesAReferenceToAPredecessor) {

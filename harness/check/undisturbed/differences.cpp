@@ -2,6 +2,7 @@
 #include "harness/check/describe.hpp"
 #include "harness/check/undisturbed/baseline.hpp"
 #include "harness/check/undisturbed/plain_state.hpp"
+#include "harness/check/undisturbed/short_digest.hpp"
 #include "harness/runtime/printable.hpp"
 
 namespace skidpad::check {
@@ -44,6 +45,8 @@ std::optional<Difference> field_difference(const LearnedField& field, const Sort
   if (field.most == 0 || !lacking.empty()) {
     // To be more up to date than undisturbed runs does no harm.
     if (with_items_sorted(lacking) == with_items_sorted(further) || (further == SortedValues{"<current>"} && lacking.size() == 1)) return std::nullopt;
+    // A value is hidden only once the run has seen a Secret with it.
+    if (lacking.size() == 1 && further.size() == 1 && (lacking[0] == short_digest_of(further[0]) || further[0] == short_digest_of(lacking[0]))) return std::nullopt;
     if (further.empty() && !values.empty()) return Difference{.expected = "with it", .is = "without " + values_in_words(lacking)};
     if (lacking.empty() && !field.values.empty()) return Difference{.expected = "without it", .is = "with an extra " + values_in_words(further)};
     return Difference{.expected = values_in_words(lacking, further), .is = values_in_words(further, lacking)};

@@ -188,6 +188,20 @@ void learn_periods(const std::list<UndisturbedRun>& runs, Learned& learned) {
   }
 }
 
+void note_crashing_pods(const UndisturbedRun& run, Learned& learned) {
+  const auto keeps_crashing = [](const Json& container) { return runtime::integer_at(container, {"restartCount"}) >= 3 && !runtime::bool_at(container, {"ready"}); };
+  std::set<std::string> pods;
+  for (const auto& [step, rest] : run.rests) {
+    for (const history::ObjectState& state : rest->objects) {
+      const Json pod = state.resource == "pods" ? state.object() : Json();
+      for (const char* const key : {"initContainerStatuses", "containerStatuses"}) {
+        if (std::ranges::any_of(runtime::list_at(pod, {"status", key}), keeps_crashing)) pods.insert(state.namespace_name + "/" + state.name);
+      }
+    }
+  }
+  if (!pods.empty()) learned.undecided.push_back("pods keep crashing even undisturbed, so what waits for them is not tested: " + listed({pods.begin(), pods.end()}));
+}
+
 }  // namespace
 
 Baseline learn_baseline(std::span<const history::RunRecord> undisturbed) try {
@@ -209,6 +223,7 @@ Baseline learn_baseline(std::span<const history::RunRecord> undisturbed) try {
   }
   for (const std::int64_t step : steps) learn_step(step, runs, learned);
   learn_periods(runs, learned);
+  note_crashing_pods(runs.front(), learned);
   // Trials are excused only for what is reported anyway, and that takes two runs.
   std::map<std::string, int> runs_with;
   for (const history::RunRecord& record : undisturbed) {

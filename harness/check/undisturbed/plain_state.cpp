@@ -100,6 +100,16 @@ bool is_handed_out(const std::string& field, const std::string& value) {
   return RE2::PartialMatch(field, copies) || (!value.empty() && value.find_first_not_of("0123456789") == std::string::npos && RE2::PartialMatch(field, numbers) && (field.starts_with("services ") || field.find(" spec.") == std::string::npos || field.find("ersion") != std::string::npos || field.find(".metadata.") != std::string::npos));
 }
 
+/// A client that writes a custom resource back turns "2000m" into "2", and "1024Mi" into "1Gi". Other texts stay.
+std::string canonical_quantity(const std::string& text) {
+  static const RE2 quantity(R"((\d{1,15})(m|Mi))");
+  std::int64_t number = 0;
+  std::string unit;
+  if (!RE2::FullMatch(text, quantity, &number, &unit)) return text;
+  const std::int64_t factor = unit == "m" ? 1000 : 1024;
+  return number % factor == 0 ? std::to_string(number / factor) + (unit == "m" ? "" : "Gi") : text;
+}
+
 /// A condition about something that is over: it is False again, or the list is a log with later entries. A run that never had that trouble lacks it.
 /// A log repeats types, or has states in lower case for types.
 bool is_past_condition(const Json& conditions, Json::const_iterator condition) {
@@ -145,6 +155,7 @@ struct FieldCollector {
   void add_text(const std::string& path, const std::string& text, bool ticks, int depth) {
     constexpr int nested_depth_max = 32;
     if (is_handed_out(resource + " " + path, text)) return put(path, "<any>", false);
+    if ((path.ends_with(".cpu") || path.ends_with(".memory") || path.ends_with(".storage")) && canonical_quantity(text) != text) return put(path, canonical_quantity(text), ticks);
     if (Json nested; depth < nested_depth_max && (text.starts_with('{') || text.starts_with('[')) && runtime::read_json_text(text, nested) && !nested.empty()) return add(path, nested, ticks, depth + 1);
     if (text.empty() || text.find("-----BEGIN ") != std::string::npos) return put(path, text, ticks);
     for (const auto line : std::views::split(text, '\n')) {

@@ -43,6 +43,7 @@ struct ImagePatterns {
   std::string oci_runtime;                             ///< crun or runc
   std::vector<std::string> shown_paths;                ///< of the host, which programs see although /tmp and /var/lib are their own
   bool refuses_exec = false;                           ///< in stand-ins, where it otherwise succeeds
+  bool skips_preparation = false;                      ///< no program runs as an init container of a pod of stand-ins
 };
 
 std::string to_text(const ImagePatterns& patterns);

@@ -9,10 +9,6 @@ namespace {
 
 constexpr std::size_t log_lines_max = 50'000, log_line_bytes_max = 4000, streamed_log_bytes_max = 64 << 20;
 
-bool may_lose_nodes(const Scenario& scenario) {
-  return std::ranges::any_of(scenario.faults, [](const Fault& fault) { return !fault.kind->is_step; });
-}
-
 std::string target_of_log(const std::string& namespace_name, const history::ControllerOutput& of) {
   return client::types::pods.path(namespace_name, of.pod, "log") + "?timestamps=true&tailLines=" + std::to_string(log_lines_max) + "&container=" + runtime::percent_encode(of.container);
 }
@@ -34,8 +30,7 @@ void ProcessLog::see(const std::string& controller, const Json& pod) {
       const std::int64_t former_age = std::exchange(instance.age, restarts - number + (waits ? 1 : 0));
       if (instance.age > 1) continue;
       instance.is_deleting = client::is_deleting(pod);
-      const bool may_vanish = instance.is_deleting || may_lose_nodes(run_.plan.scenario);
-      if (may_vanish && !std::exchange(instance.is_followed, true)) run_.tasks.spawn("log of " + unread.pod, follow(instance));
+      if (!std::exchange(instance.is_followed, true)) run_.tasks.spawn("log of " + unread.pod, follow(instance));
       note_exit(instance, instance.age == 1 ? previous : runtime::find(status, {"state", "terminated"}));
       if (instance.age != former_age || (instance.has_ended && instance.is_deleting)) run_.tasks.spawn("log of " + unread.pod, read(instance));
     }

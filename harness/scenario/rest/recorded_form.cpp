@@ -2,15 +2,15 @@
 
 #include <re2/re2.h>
 
+#include "harness/check/undisturbed/short_digest.hpp"
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/json_text.hpp"
-#include "harness/runtime/sha256.hpp"
 
 namespace skidpad::scenario {
 namespace {
 
-std::string short_digest_of(std::string_view bytes) { return "digest:" + runtime::to_hex(runtime::hmac_sha256("skidpad trial", bytes)).substr(0, 6); }
+using check::short_digest_of;
 
 void replace_by_digest(Json& value) {
   if (value != "") value = short_digest_of(runtime::json_text(value));

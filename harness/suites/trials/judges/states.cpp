@@ -66,10 +66,12 @@ std::string judge_same_state(TrialStates& trial) {
   return "as in " + counted(std::size_t(trial.baseline->learned().runs), "undisturbed run") + " at " + counted(trial.rests.size(), "rest") + ", with " + counted(masked.size(), "masked field");
 }
 
-/// Whether the last so many of these objects were created and then deleted, both in that step. The other order destroys something that is wanted.
-bool are_taken_back(const std::map<std::string, Turns>& turnover, const std::string& object, std::int64_t step, std::int64_t count) {
+/// Whether the last so many of these objects were created in excess and then deleted, both in that step. The other order destroys something that is wanted.
+bool are_taken_back(const Learned& learned, const std::map<std::string, Turns>& turnover, const std::string& object, std::int64_t step, std::int64_t count) {
   if (!turnover.contains("created " + object) || !turnover.contains("deleted " + object)) return false;
   const Turns &created = turnover.at("created " + object), &deleted = turnover.at("deleted " + object);
+  const auto& usual = learned.step(step)->turnover;
+  if (usual.contains("created " + object) && created.until(step) - count < usual.at("created " + object)) return false;
   for (auto made = std::size_t(created.until(step)), gone = std::size_t(deleted.until(step)); count > 0; --count) {
     if (made-- == 0 || gone-- == 0 || created.lives[made]->step != step || created.lives[made]->time >= deleted.lives[gone]->time) return false;
   }
@@ -94,7 +96,7 @@ std::string judge_turnover(TrialStates& trial) {
     if (excess(trial.rests.back()) <= 0) continue;
     const Rested* const first = *std::ranges::find_if(trial.rests, [&](const Rested* rest) { return excess(rest) >= excess(trial.rests.back()); });
     const std::string verb = turn.substr(0, turn.find(' ')), object = turn.substr(verb.size() + 1);
-    const char* rule = are_taken_back(turnover, object, first->step, excess(first)) ? "taken_back" : "object";
+    const char* rule = are_taken_back(learned, turnover, object, first->step, excess(first)) ? "taken_back" : "object";
     if (turnover.contains("deleted " + object) && deletions_for_old_view(trial.run, learned, object, turnover.at("deleted " + object)) >= excess(first)) rule = "older_spec";
     trial.found.at({turns.are_replicas ? "replica" : rule, object, "", object + " " + verb + " extra"}, turns.lives.at(std::size_t(turns.until(first->step) - 1))->time,
                    object + " was " + verb + " " + counted(std::size_t(turns.until(first->step)), "time") + " up to step " + std::to_string(first->step) + ", undisturbed " + counted(std::size_t(allowed(first)), "time"));

@@ -99,7 +99,7 @@ up() {
   start_engine
   for release in "${releases[@]}"; do step 'pod_images.bash coredns.sh debian etcd-*' make_pod_images "$release"; done
   step 'pod_images.bash debian' make_debian_etcd_image
-  step 'pod_images.bash debian' make_balancer_image "$balancer_image"
+  step 'pod_images.bash envoy.sh debian' make_balancer_image "$balancer_image"
   step 'node_image.bash pod_images-*' make_node_base
   for release in "${releases[@]}"; do step 'node node.Dockerfile node_base' make_node_image "$release"; done
   update_skidpad_image

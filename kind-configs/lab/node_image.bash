@@ -5,7 +5,7 @@
 fill_image_store() {
   mkdir -p "$1/var/lib/containerd"
   # shellcheck disable=SC2016
-  docker images --format '{{.Repository}}:{{.Tag}}' | grep -E '^(registry.k8s.io|quay.io)/' | xargs docker save |
+  docker images --format '{{.Repository}}:{{.Tag}}' | grep '^registry.k8s.io/' | xargs docker save |
     unshare --mount --net --pid --fork --kill-child sh -ec '
       mount --bind "$1" "$1"
       mount --bind "$2/var/lib/containerd" "$1/var/lib/containerd"

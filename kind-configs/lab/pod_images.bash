@@ -63,13 +63,18 @@ make_pod_images() {
         cp "$recipes/coredns.sh" "$image/coredns"
         instructions=('ENTRYPOINT ["/coredns"]')
         ;;
-      etcd) add_programs "$lab/etcd/$(etcd_version "$1")"/* ;;
+      etcd)
+        add_programs "$lab/etcd/$(etcd_version "$1")"/*
+        [[ $name != *:3.5.21-* && $name != *:3.6.[0-4]-* ]] || rm "$image/usr/local/bin/etcdutl" # these images of kubeadm lack it
+        ;;
       kube-proxy) add_iptables ;&
       *) add_programs "build/kubernetes/$1/bin/$program" ;;
     esac
     finish_image "$name" "${instructions[@]}"
-    [[ $program != etcd ]] || docker tag "$name" "quay.io/coreos/etcd:$(etcd_version "$1")"
   done
+  begin_image
+  add_programs "$lab/etcd/$(etcd_version "$1")"/*
+  finish_image "quay.io/coreos/etcd:$(etcd_version "$1")"
 }
 
 # The etcd operator's default version is Debian's.
@@ -79,14 +84,12 @@ make_debian_etcd_image() {
   finish_image "quay.io/coreos/etcd:v$(/usr/bin/etcd --version | sed -n 's/^etcd Version: //p')"
 }
 
-# make_balancer_image NAME: kind writes the configuration later, and then sends SIGHUP. Its 100000 connections need more open files than some hosts allow.
+# make_balancer_image NAME
 make_balancer_image() {
-  local config=/usr/local/etc/haproxy/haproxy.cfg
   begin_image
-  add_from "$debian" /usr/sbin/haproxy /usr/bin/cp
-  mkdir -p "$image${config%/*}"
-  printf 'frontend waiting\n  bind 127.0.0.1:6444\n  timeout client 1s\n' >"$image$config"
-  finish_image "$1" "ENTRYPOINT [\"haproxy\", \"-W\", \"-db\", \"-n\", \"2000\", \"-f\", \"$config\"]"
+  add_from "$debian" /usr/sbin/haproxy /usr/bin/{bash,cp}
+  cp "$recipes/envoy.sh" "$image/usr/local/bin/envoy"
+  finish_image "$1"
 }
 
 # Laid out as by the Dockerfile, but without Debian and git, because every new node loads it.

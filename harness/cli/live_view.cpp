@@ -38,8 +38,8 @@ void LiveView::clear() {
 void LiveView::draw() {
   std::string line = elapsed() + "  " + phase_;
   for (const auto& [name, value] : status_.items()) line += "  " + name + " " + value.get<std::string>();
-  if (faulted_known_) {
-    line += "  " + in_seconds(clock_.now() - faulted_) + " since the fault";
+  if (first_fault_) {
+    line += "  " + in_seconds(clock_.now() - *first_fault_) + " since the fault";
     if (floor_ > runtime::Duration::zero()) line += " (floor " + in_seconds(floor_) + ")";
   }
   line = runtime::printable(line);
@@ -59,9 +59,7 @@ void LiveView::draw() {
 }
 
 void LiveView::phase(std::string_view name) {
-  if (name == "recovery" || (name == "faults" && !faulted_known_)) faulted_ = clock_.now();
-  faulted_known_ = faulted_known_ || name == "recovery";
-  if (name == "cleanup") faulted_known_ = false;
+  if (name == "cleanup") first_fault_.reset();
   phase_ = name;
   std::replace(phase_.begin(), phase_.end(), '_', ' ');
   draw();

@@ -16,6 +16,7 @@ class LiveView final : public scenario::RunObserver {
   ~LiveView() override;
   void phase(std::string_view name) override;
   void status(const Json& status) override;
+  void first_fault_begins() override { first_fault_ = clock_.now(); }
   void note(const std::string& text) override;
 
  private:
@@ -27,8 +28,7 @@ class LiveView final : public scenario::RunObserver {
   runtime::Duration floor_;
   runtime::Instant start_;
   std::string phase_;
-  runtime::Instant faulted_{};
-  bool faulted_known_ = false;
+  std::optional<runtime::Instant> first_fault_;
   Json status_;
   std::string last_plain_;
   std::size_t width_ = 0;

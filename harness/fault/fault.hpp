@@ -57,6 +57,8 @@ struct Scene {
 class Fault {
  public:
   virtual ~Fault() = default;
+  /// Does the slow part of inject() that the cluster cannot feel, so that the fault takes effect when it is recorded. inject() works without it.
+  virtual Task<void> prepare() { co_return; }
   virtual Task<Result<void>> inject() = 0;
   /// While inject() takes its time: what holds it up; "" if it cannot say.
   virtual std::string waits_for() const { return ""; }

@@ -21,6 +21,13 @@ class LinkFault final : public Fault {
     }
   }
 
+  /// Only nodes that are reached by commands need time for it. inject() meets the same errors.
+  Task<void> prepare() override {
+    if (scene_.driver.existing() == nullptr) co_return;
+    auto as_wanted = scene_.in_force.links;
+    (void)co_await scene_.driver.machines().prepare_links(as_wanted.change(options_.id, links_, options_.rule));
+  }
+
   Task<Result<void>> inject() override {
     auto before = co_await affected();
     if (!before) co_return before.error();

@@ -2,6 +2,7 @@
 
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/shared_states.hpp"
+#include "harness/runtime/side_by_side.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -19,31 +20,16 @@ class MachineFault final : public Fault {
   Task<Result<void>> inject() override {
     if (loss_ == MachineLoss::reinstall) {
       // All are down before the first comes back, so that what only they held together is lost together.
-      for (const TargetMachine& target : targets_) {
-        to_be_reinstalled_.insert(target.name);
-        auto off = co_await scene_.driver.machines().set_power(target.name, false);
-        if (!off) co_return wrap(off.error(), "losing machine " + target.name);
-      }
+      CO_TRY(co_await on_all_targets(&MachineFault::switch_off_to_reinstall));
       while_down_ = co_await look();
     }
-    for (const TargetMachine& target : targets_) {
-      auto lost = co_await lose(target.name);
-      if (!lost) co_return wrap(lost.error(), "losing machine " + target.name);
-    }
-    co_return runtime::success();
+    co_return co_await on_all_targets(&MachineFault::lose);
   }
 
   bool can_heal() const override { return loss_ == MachineLoss::power_off; }
   Task<Result<void>> heal() override {
-    Result<void> healed = runtime::success();
-    if (!can_heal()) co_return healed;
-    for (const TargetMachine& target : targets_) {
-      if (back_.address == client::machines::AddressAtBoot::changed && !ended_.contains(target.name)) scene_.in_force.machines_to_move.insert(target.name);
-      auto on = co_await states_.end(state_of(target.name), switch_on(target));
-      if (on) ended_.insert(target.name);
-      else if (healed) healed = on.error();
-    }
-    co_return healed;
+    if (!can_heal()) co_return runtime::success();
+    co_return co_await on_all_targets(&MachineFault::restore_power);
   }
 
   /// Machines keep their addresses then. What is destroyed or wiped stays so.
@@ -72,6 +58,26 @@ class MachineFault final : public Fault {
 
  private:
   static std::string state_of(const std::string& machine) { return machine + " is off"; }
+
+  Task<Result<void>> on_all_targets(Task<Result<void>> (MachineFault::*step)(TargetMachine)) {
+    std::vector<Task<Result<void>>> steps;
+    for (const TargetMachine& target : targets_) steps.push_back((this->*step)(target));
+    return runtime::side_by_side(std::move(steps));
+  }
+
+  Task<Result<void>> switch_off_to_reinstall(TargetMachine target) {
+    to_be_reinstalled_.insert(target.name);
+    auto off = co_await scene_.driver.machines().set_power(target.name, false);
+    if (!off) co_return wrap(off.error(), "losing machine " + target.name);
+    co_return runtime::success();
+  }
+
+  Task<Result<void>> restore_power(TargetMachine target) {
+    if (back_.address == client::machines::AddressAtBoot::changed && !ended_.contains(target.name)) scene_.in_force.machines_to_move.insert(target.name);
+    CO_TRY(co_await states_.end(state_of(target.name), switch_on(target)));
+    ended_.insert(target.name);
+    co_return runtime::success();
+  }
 
   Task<Result<void>> switch_off(std::string machine) {
     if (states_.is_wanted_by_others(state_of(machine))) {
@@ -104,23 +110,34 @@ class MachineFault final : public Fault {
     Sighting sighting;
     sighting.witness = "network";
     sighting.independent = true;  // the provider switched it off; whether anybody answers is seen on the wire
-    for (const TargetMachine& target : targets_) {
-      runtime::ConnectOptions options;
-      options.to = runtime::Endpoint{target.address, kubelet_port};
-      options.timeout = answer_time_max;
-      auto connection = co_await scene_.driver.runtime().network().connect(std::move(options));
-      const std::string who = target.name + " (" + target.address + ":10250)";
-      if (connection) {
-        sighting.evidence = who + " still answers";
-        co_return sighting;
-      }
-      sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + who + ": " + connection.error().message;
+    const auto silent = co_await on_all_targets(&MachineFault::find_silent);
+    sighting.confirmed = silent.has_value();
+    if (!silent) {
+      sighting.evidence = silent.error().message;
+      co_return sighting;
     }
-    sighting.confirmed = true;
+    for (const TargetMachine& target : targets_) sighting.evidence += (sighting.evidence.empty() ? "" : "; ") + silences_[target.name];
     co_return sighting;
   }
 
-  Task<Result<void>> lose(std::string name) {
+  Task<Result<void>> find_silent(TargetMachine target) {
+    runtime::ConnectOptions options;
+    options.to = runtime::Endpoint{target.address, kubelet_port};
+    options.timeout = answer_time_max;
+    auto connection = co_await scene_.driver.runtime().network().connect(std::move(options));
+    const std::string who = target.name + " (" + target.address + ":10250)";
+    if (connection) co_return runtime::Error(runtime::ErrorCode::conflict, who + " still answers");
+    silences_[target.name] = who + ": " + connection.error().message;
+    co_return runtime::success();
+  }
+
+  Task<Result<void>> lose(TargetMachine target) {
+    auto lost = co_await lose_machine(target.name);
+    if (!lost) co_return wrap(lost.error(), "losing machine " + target.name);
+    co_return runtime::success();
+  }
+
+  Task<Result<void>> lose_machine(std::string name) {
     driver::MachineProviderClient& machines = scene_.driver.machines();
     switch (loss_) {
       case MachineLoss::power_off: {
@@ -151,6 +168,7 @@ class MachineFault final : public Fault {
   std::string moved_;
   std::size_t replaced_ = 0;
   std::set<std::string> ended_, to_be_reinstalled_;
+  std::map<std::string, std::string> silences_;  ///< by machine, the witness's evidence
   std::optional<Sighting> while_down_;
 };
 

@@ -6,7 +6,8 @@ namespace {
 
 constexpr const char* holder_functions = R"SH(engine=$1 container=$2 address=$3 label=skidpad.keeps-address
 field() { "$engine" container inspect --format "$2" "$1"; }
-networks() { field "$1" "{{range \$name, \$_ := .NetworkSettings.Networks}}$2{{println}}{{end}}"; }
+# Docker 29 prints an address that is missing as `invalid IP`.
+networks() { field "$1" "{{range \$name, \$_ := .NetworkSettings.Networks}}$2{{println}}{{end}}" | sed 's/\(--ip6=\)\{0,1\}invalid IP//g'; }
 has_address() { networks "$1" '{{.IPAddress}}' | grep -qxF "$address"; }
 is_podman() { "$engine" -v | grep -q ^podman; }
 is_pinned() { networks "$container" '{{with .IPAMConfig}}{{.IPv4Address}}{{end}}' 2>/dev/null | grep -qxF "$address"; }
@@ -35,10 +36,10 @@ if is_podman; then
   "$engine" container cleanup "$container" || exit
 elif ! "$engine" network connect "$@" "$network" "$container" 2>/dev/null; then
   # While the container is connected, Docker only checks the addresses. It refuses them on a network whose subnet it chose itself.
-  is_pinned || hold
+  if is_pinned; then echo pinned; else hold; fi
   exit
 fi
-"$engine" network disconnect "$network" "$container" && "$engine" network connect "$@" "$network" "$container")SH";
+"$engine" network disconnect "$network" "$container" && "$engine" network connect "$@" "$network" "$container" && echo pinned)SH";
 
 constexpr const char* container_on_script = R"SH(start() {
   # The power-off may have been killed while the container was disconnected.
@@ -87,5 +88,7 @@ std::string script_of(ContainerStep step) {
 std::vector<std::string> container_command(ContainerStep step, const ContainerAccess& access, const std::string& address) {
   return {"/bin/sh", "-c", holder_functions + script_of(step), "skidpad", access.engine, access.container, address};
 }
+
+bool says_address_is_pinned(std::string_view printed) { return printed == "pinned\n" || printed.ends_with("\npinned\n"); }
 
 }  // namespace skidpad::machines

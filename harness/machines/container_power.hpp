@@ -19,4 +19,7 @@ enum class ContainerStep {
 /// To be run on this machine. Containers of one network must be powered on one at a time.
 std::vector<std::string> container_command(ContainerStep step, const ContainerAccess& access, const std::string& address);
 
+/// From what the step power_off printed. Such a container can start while others do.
+bool says_address_is_pinned(std::string_view printed);
+
 }  // namespace skidpad::machines

@@ -27,7 +27,7 @@ case $words in
     case $4 in
       *Running*) [ -n "$own" ] && echo true || echo false ;;
       *IPAMConfig*) sed -n 's/.*--ip=\([^ ]*\).*/\1/p' "$last" ;;
-      *--ip6*) echo "10.77.0.$own kind --ip=10.77.0.$own --ip6=fd77::$own" ;;
+      *--ip6*) echo "10.77.0.$own kind --ip=10.77.0.$own --ip6=$(cat no-ipv6 2>/dev/null || echo "fd77::$own")" ;;
       *IPAddress*) echo "10.77.0.$own" ;;
       *NetworkMode*) echo kind image lab ;;
       *keeps-address*) sed -n 's/.*keeps-address=\([^ ]*\).*/\1/p' "$last" ;;
@@ -85,6 +85,14 @@ TEST_F(ContainerPower, PinsBothAddressesAndStartsNoHolder) {
     for (int repeat = 0; repeat < 2; ++repeat) EXPECT_TRUE(step(ContainerStep::power_on));
     EXPECT_EQ(addresses(), "11:node-1\n12:node-2");
   }
+}
+
+TEST_F(ContainerPower, PinsANodeWhoseMissingAddressDocker29PrintsAsInvalid) {
+  use_engine("docker");
+  in_engine("touch subnet; echo 'invalid IP' >no-ipv6");
+  const auto command = container_command(ContainerStep::power_off, std::get<ContainerAccess>(inventory_[0].access), "10.77.0.11");
+  EXPECT_TRUE(says_address_is_pinned(testing::shell(shell_line(command)) + "\n"));
+  EXPECT_EQ(in_engine("cat node-1"), "network connect --ip=10.77.0.11 kind node-1");
 }
 
 TEST_F(ContainerPower, ReconnectsANodeWhosePowerOffWasKilled) {

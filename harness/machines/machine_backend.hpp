@@ -77,6 +77,8 @@ class MachineBackend {
 
   /// All or none, at one moment.
   virtual Task<Result<void>> change_links(std::vector<LinkChange> changes) = 0;
+  /// Changes no link. Where change_links() takes time, this does the part of it that can be done before.
+  virtual Task<Result<void>> prepare_links(std::vector<LinkChange> /*changes*/) { co_return runtime::success(); }
   virtual Task<Result<void>> heal_all_links() = 0;
   /// Links that carried a frame or have a rule, in name order.
   virtual Task<Result<std::vector<LinkStatus>>> links() = 0;

@@ -754,7 +754,7 @@ Task<HttpResponse> MachineProvider::respond_links(const HttpRequest& request) {
     const auto done = co_await backend_.heal_all_links();
     co_return done_response(done);
   }
-  if (request.method != "PUT") co_return method_not_allowed(request);
+  if (request.method != "PUT" && request.method != "POST") co_return method_not_allowed(request);
   auto body = runtime::parse_json(request.body);
   if (!body) co_return error_response(Error(ErrorCode::invalid, "body: " + body.error().message));
   JsonReader reader(body.value(), "");
@@ -773,7 +773,8 @@ Task<HttpResponse> MachineProvider::respond_links(const HttpRequest& request) {
       changes.push_back(std::move(change));
     }
   }
-  const auto done = co_await backend_.change_links(changes);
+  auto changing = request.method == "POST" ? backend_.prepare_links(changes) : backend_.change_links(changes);
+  const auto done = co_await changing;
   co_return done_response(done);
 }
 

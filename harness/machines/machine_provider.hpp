@@ -31,6 +31,7 @@
 ///   POST   /v1/machines/NAME/etcd            {"step":"lose|reset|join|settle|keep", "initial_cluster", "survivor"} -> {"member":"NAME=PEER_URL"}
 ///   GET    /v1/links                         -> {"links":[{from,to,cut,...,"counters":{...}}]}
 ///   PUT    /v1/links                         {"links":[{from,to,both?,cut,loss,...}]}: all at one moment
+///   POST   /v1/links                         the same body: changes nothing, and gets ready for that PUT
 ///   DELETE /v1/links                         heals every link
 /// GET /healthz needs no token. Errors: {"error":{"code":"invalid","message":"units[0].argv: expected ..."}}.
 ///

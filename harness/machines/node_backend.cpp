@@ -2,6 +2,7 @@
 
 #include <sstream>
 
+#include "harness/machines/container_power.hpp"
 #include "harness/machines/node_command.hpp"
 #include "harness/machines/node_member.hpp"
 #include "harness/machines/node_network.hpp"
@@ -188,6 +189,7 @@ class AdoptedNodes final : public NodeBackend {
   // --- links ---
 
   Task<Result<void>> change_links(std::vector<LinkChange> changes) override { return carry_out("links", network_.change(std::move(changes))); }
+  Task<Result<void>> prepare_links(std::vector<LinkChange> changes) override { return carry_out("prepare links", network_.prepare(std::move(changes))); }
   Task<Result<void>> heal_all_links() override { return change_links(network_.healing()); }
   Task<Result<std::vector<LinkStatus>>> links() override { return network_.links(); }
 
@@ -490,6 +492,7 @@ Task<Result<void>> AdoptedNodes::switch_off(std::string name) {
   if (!applied) co_return applied.error();
   if (options_.dry_run) co_return success();
   node->off = true;
+  node->keeps_address = says_address_is_pinned(applied.value());
   node->guardian->stops();
   network_.forget(name);
   co_await node->access->disconnect();
@@ -501,10 +504,10 @@ Task<Result<void>> AdoptedNodes::switch_off(std::string name) {
   co_return success();
 }
 
-/// Containers one after the other: each gets the lowest address that is free, which is its own while no other's is.
+/// Containers without a fixed address one after the other: each gets the lowest address that is free, which is its own while no other's is.
 Task<Result<std::string>> AdoptedNodes::start_again(NodeState& node) {
   std::optional<runtime::Mutex::Held> alone;
-  if (std::holds_alternative<ContainerAccess>(node.inventory.access)) alone.emplace(co_await starting_.lock());
+  if (std::holds_alternative<ContainerAccess>(node.inventory.access) && !node.keeps_address) alone.emplace(co_await starting_.lock());
   co_return co_await power_->undo("power-" + journal_name(node.inventory.name), power_time);
 }
 

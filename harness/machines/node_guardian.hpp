@@ -40,6 +40,8 @@ class NodeGuardian {
   ~NodeGuardian();
   NodeGuardian(const NodeGuardian&) = delete;
 
+  /// Starts the guardian, unless it runs. apply() does so too.
+  Task<Result<void>> arm();
   /// What the action printed. An action that failed is an io error with its words, and its name's fault is undone, an earlier one included.
   Task<Result<std::string>> apply(NodeFault fault, Duration timeout = std::chrono::seconds(30));
   /// What the undo printed; "" if there is no such fault. conflict if something else ended it before: the guardian, or a reboot.
@@ -58,7 +60,6 @@ class NodeGuardian {
   Task<Result<void>> has_started();
 
  private:
-  Task<Result<void>> arm();
   Task<void> beat();
   void show(const std::string& text) const;
   std::string journal_path(const std::string& name) const { return journal_ + "/" + name; }

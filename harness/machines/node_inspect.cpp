@@ -19,21 +19,28 @@ while read -r device path type rest; do
   echo "mounts $type $path"
 done </proc/self/mounts
 if [ -d /run/systemd/system ] && command -v systemctl >/dev/null; then
-  units=$(systemctl list-units --plain --no-legend --type=service,socket,timer --state=active,failed 2>/dev/null)
-  # Services that nothing depends on, and that D-Bus, a socket or a timer starts, come and go.
-  on_demand=$({ systemctl show --property=Id,BusName,TriggeredBy,WantedBy,RequiredBy -- $(echo "$units" | cut -d' ' -f1); echo; } 2>/dev/null | while read -r line; do
+  units=$(systemctl list-units --plain --no-legend --type=service,socket,timer --all 2>/dev/null)
+  # Services that nothing depends on, and that D-Bus, a socket or a timer starts, come and go. A one-shot unit whose condition held only at the
+  # first boot, such as ldconfig, is as done after a later one.
+  notes=$({ systemctl show --property=Id,BusName,TriggeredBy,WantedBy,RequiredBy,Type,RemainAfterExit,ConditionResult,ConditionTimestampMonotonic \
+    -- $(echo "$units" | cut -d' ' -f1); echo; } 2>/dev/null | while read -r line; do
     case $line in
       Id=*) unit=${line#Id=} ;;
       BusName=?* | TriggeredBy=?*) triggered=yes ;;
       WantedBy=?* | RequiredBy=?*) needed=yes ;;
-      '') [ -z "$triggered" ] || [ -n "$needed" ] || printf ' %s ' "$unit"; triggered= needed= ;;
+      Type=oneshot | RemainAfterExit=yes | ConditionResult=no | ConditionTimestampMonotonic=[1-9]*) signs=+$signs ;;
+      '')
+        [ -z "$triggered" ] || [ -n "$needed" ] || printf ' %s ' "$unit"
+        [ "$signs" != ++++ ] || printf ' skipped:%s ' "$unit"
+        triggered= needed= signs= ;;
     esac
   done)
   echo "$units" | while read -r unit load active rest; do
+    case $active$notes in inactive*" skipped:$unit "*) active=active ;; active* | failed*) ;; *) continue ;; esac
     case $unit in
       '' | run-* | session-* | user@* | user-runtime* | *scope | sshd@[0-9]* | ssh@[0-9]*) continue ;;
       kubelet.* | containerd.* | crio.* | docker.* | *ntp* | chrony* | systemd-timesyncd.*) ;;  # faults stop these
-      *) case $active$on_demand in active*" $unit "*) continue ;; esac ;;
+      *) case $active$notes in active*" $unit "*) continue ;; esac ;;
     esac
     echo "units $active $unit"
   done

@@ -2,6 +2,7 @@
 #include "harness/machines/node_command.hpp"
 
 #include "harness/machines/node_shaping.hpp"
+#include "harness/runtime/side_by_side.hpp"
 
 namespace skidpad::machines {
 
@@ -65,22 +66,66 @@ Result<void> NodeNetwork::check(const LinkChange& change) const {
   return success();
 }
 
+Task<Result<void>> NodeNetwork::prepare(std::vector<LinkChange> changes) {
+  const runtime::Mutex::Held held = co_await changing_.lock();
+  CO_TRY(const Change wanted, outcome_of(changes));
+  co_return co_await get_ready(wanted);
+}
+
+Result<NodeNetwork::Change> NodeNetwork::outcome_of(const std::vector<LinkChange>& changes) const {
+  Change wanted{.after = rules_};
+  for (const LinkChange& change : changes) {
+    TRY(check(change));
+    const auto old = rules_.find(change.link);
+    const LinkRule was = old == rules_.end() ? LinkRule() : old->second;
+    if (was == change.rule) continue;
+    if ((drops(was) || drops(change.rule)) && !nodes_.at(change.link.to)->off) wanted.parts.insert(Part{change.link.to, false});
+    if ((delays(was) || delays(change.rule)) && !nodes_.at(change.link.from)->off) wanted.parts.insert(Part{change.link.from, true});
+    wanted.after[change.link] = change.rule;
+    if (change.rule.healthy()) wanted.after.erase(change.link);
+  }
+  return wanted;
+}
+
+NodeNetwork::Rules NodeNetwork::share_of(const Part& part, Rules rules) {
+  std::erase_if(rules, [&part](const auto& rule) {
+    return part.sends ? rule.first.from != part.node || !delays(rule.second) : rule.first.to != part.node || !drops(rule.second);
+  });
+  return rules;
+}
+
+/// Afterwards one command on each node makes the change, so all nodes make it at nearly the same moment.
+Task<Result<void>> NodeNetwork::get_ready(Change wanted) {
+  ready_for_.reset();
+  incoming_.clear();
+  co_await refresh_addresses(wanted.after);
+  std::vector<Task<Result<void>>> steps;
+  for (const Part& part : wanted.parts) steps.push_back(get_part_ready(part, share_of(part, wanted.after)));
+  CO_TRY(co_await runtime::side_by_side(std::move(steps)));
+  ready_for_ = std::move(wanted.after);
+  co_return success();
+}
+
+Task<Result<void>> NodeNetwork::get_part_ready(Part part, Rules rules) {
+  if (rules.empty() || options_.dry_run) co_return success();
+  NodeState& node = *nodes_.at(part.node);
+  CO_TRY(co_await node.guardian->arm());
+  if (part.sends) co_return success();
+  CO_TRY(std::vector<IncomingLink> links, co_await incoming_links(node, std::move(rules)));
+  incoming_[part.node] = std::move(links);
+  co_return success();
+}
+
 Task<Result<void>> NodeNetwork::change(std::vector<LinkChange> changes) {
   const runtime::Mutex::Held held = co_await changing_.lock();
-  for (const LinkChange& change : changes) CO_TRY(check(change));
-  const Rules before = rules_;
-  Rules after = rules_;
-  std::set<Part> parts;
-  for (const LinkChange& change : changes) {
-    const auto old = before.find(change.link);
-    const LinkRule was = old == before.end() ? LinkRule() : old->second;
-    if (was == change.rule) continue;
-    if ((drops(was) || drops(change.rule)) && !nodes_.at(change.link.to)->off) parts.insert(Part{change.link.to, false});
-    if ((delays(was) || delays(change.rule)) && !nodes_.at(change.link.from)->off) parts.insert(Part{change.link.from, true});
-    after[change.link] = change.rule;
-    if (change.rule.healthy()) after.erase(change.link);
+  CO_TRY(Change wanted, outcome_of(changes));
+  if (ready_for_ != wanted.after) {
+    CO_TRY(co_await get_ready(wanted));
   }
-  co_await refresh_addresses(after);
+  ready_for_.reset();
+  const Rules before = rules_;
+  Rules after = std::move(wanted.after);
+  const std::set<Part> parts = std::move(wanted.parts);
   std::map<Part, Result<void>> done;
   const auto do_part = [](NodeNetwork& network, Part part, Rules rules, std::map<Part, Result<void>>& results) -> Task<void> {
     auto changed = co_await network.bring_about(part, std::move(rules));
@@ -90,22 +135,27 @@ Task<Result<void>> NodeNetwork::change(std::vector<LinkChange> changes) {
   runtime::TaskGroup changing(stop);
   for (const Part& part : parts) changing.spawn("links of " + part.node, do_part(*this, part, after, done));
   co_await changing.join();
+  incoming_.clear();
   const auto failed = std::find_if(done.begin(), done.end(), [](const auto& result) { return !result.second; });
-  if (failed == done.end()) {
+  Result<void> changed = failed == done.end() ? success() : failed->second;
+  if (changed) {  // only now, because the probes' commands would hold up the change on other nodes
+    std::vector<Task<Result<void>>> checks;
+    for (const Part& part : parts) checks.push_back(check_cuts(*nodes_.at(part.node), part.sends ? Rules() : share_of(part, after)));
+    changed = co_await runtime::side_by_side(std::move(checks));
+  }
+  if (changed) {
     rules_ = std::move(after);
     co_return success();
   }
   // The others get back what they had, and so does this one if it can: a change that fails takes a node's earlier rules with it.
   for (const Part& part : parts) (void)co_await bring_about(part, before);
-  co_return failed->second;
+  co_return changed;
 }
 
 Task<Result<void>> NodeNetwork::bring_about(Part part, Rules rules) {
   NodeState& node = *nodes_.at(part.node);
   const runtime::Mutex::Held held = co_await node.changing.lock();
-  std::erase_if(rules, [&part](const auto& rule) {
-    return part.sends ? rule.first.from != part.node || !delays(rule.second) : rule.first.to != part.node || !drops(rule.second);
-  });
+  rules = share_of(part, std::move(rules));
   if (part.sends) co_return co_await send(node, std::move(rules));
   co_return co_await receive(node, std::move(rules));
 }
@@ -170,13 +220,7 @@ std::set<std::string> NodeNetwork::balancer_of(const NodeState& node, const Rule
   return addresses;
 }
 
-Task<Result<void>> NodeNetwork::receive(NodeState& node, Rules rules) {
-  const Part part{node.inventory.name, false};
-  if (rules.empty()) {
-    CO_TRY(const std::string printed, co_await node.guardian->undo(links_name));
-    count(part, printed, counted_);
-    co_return success();
-  }
+Task<Result<std::vector<IncomingLink>>> NodeNetwork::incoming_links(NodeState& node, Rules rules) {
   std::vector<std::string> senders;
   std::vector<IncomingLink> links;
   std::set<std::string> balancer = balancer_of(node, rules);
@@ -197,10 +241,24 @@ Task<Result<void>> NodeNetwork::receive(NodeState& node, Rules rules) {
       if (const auto behind = routes.find(address); behind != routes.end()) link.addresses.insert(link.addresses.end(), behind->second.begin() + 1, behind->second.end());
     }
   }
-  NodeFault fault = links_fault(node.facts.link_tool, options_.run_id, links, node.facts.ssh_connection);
+  co_return links;
+}
+
+Task<Result<void>> NodeNetwork::receive(NodeState& node, Rules rules) {
+  const Part part{node.inventory.name, false};
+  if (rules.empty()) {
+    CO_TRY(const std::string printed, co_await node.guardian->undo(links_name));
+    count(part, printed, counted_);
+    co_return success();
+  }
+  if (!incoming_.contains(part.node)) {
+    CO_TRY(std::vector<IncomingLink> links, co_await incoming_links(node, rules));
+    incoming_[part.node] = std::move(links);
+  }
+  NodeFault fault = links_fault(node.facts.link_tool, options_.run_id, incoming_.extract(part.node).mapped(), node.facts.ssh_connection);
   CO_TRY(const std::string printed, co_await node.guardian->apply(std::move(fault)));
   count(part, printed, counted_);
-  co_return co_await check_cuts(node, std::move(rules));
+  co_return success();
 }
 
 Task<Result<void>> NodeNetwork::send(NodeState& node, Rules rules) {
@@ -240,6 +298,15 @@ std::vector<LinkChange> NodeNetwork::healing() const {
   return changes;
 }
 
+Task<Result<void>> NodeNetwork::add_counters(Part part, std::map<LinkName, LinkCounters>& counted) {
+  NodeState& node = *nodes_.at(part.node);
+  if (node.off || options_.dry_run) co_return success();
+  const std::string script = part.sends ? list_shaping_script : list_links_script(node.facts.link_tool, options_.run_id);
+  CO_TRY(const std::string printed, co_await ask(node, script));
+  count(part, printed, counted);
+  co_return success();
+}
+
 Task<Result<std::vector<LinkStatus>>> NodeNetwork::links() {
   std::map<LinkName, LinkCounters> counted = counted_;
   std::set<Part> parts;
@@ -248,13 +315,9 @@ Task<Result<std::vector<LinkStatus>>> NodeNetwork::links() {
     if (drops(rule)) parts.insert(Part{link.to, false});
     if (delays(rule)) parts.insert(Part{link.from, true});
   }
-  for (const Part& part : parts) {
-    NodeState& node = *nodes_.at(part.node);
-    if (node.off || options_.dry_run) continue;
-    const std::string script = part.sends ? list_shaping_script : list_links_script(node.facts.link_tool, options_.run_id);
-    CO_TRY(const std::string printed, co_await ask(node, script));
-    count(part, printed, counted);
-  }
+  std::vector<Task<Result<void>>> questions;
+  for (const Part& part : parts) questions.push_back(add_counters(part, counted));
+  CO_TRY(co_await runtime::side_by_side(std::move(questions)));
   std::map<LinkName, LinkStatus> all;
   for (const auto& [link, counters] : counted) all[link].counters = counters;
   for (const auto& [link, rule] : rules) all[link].rule = rule;
@@ -276,6 +339,7 @@ Task<void> NodeNetwork::remove(std::string node) {
 void NodeNetwork::forget(const std::string& node) {
   std::erase_if(rules_, [&node](const auto& rule) { return (rule.first.to == node && drops(rule.second)) || (rule.first.from == node && delays(rule.second)); });
   delayed_.erase(node);
+  ready_for_.reset();
 }
 
 }  // namespace skidpad::machines

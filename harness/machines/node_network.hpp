@@ -3,6 +3,7 @@
 /// Promise: changes take effect on all nodes at about the same time, or on none; counters only grow. A cut that lets a probe through is an error.
 #pragma once
 
+#include "harness/machines/node_links.hpp"
 #include "harness/machines/node_state.hpp"
 
 namespace skidpad::machines {
@@ -15,6 +16,8 @@ class NodeNetwork {
   /// By what the nodes have: one that lacks something is an error before anything is done.
   Task<Result<void>> change(std::vector<LinkChange> changes);
   /// What heals every link.
+  /// Changes no link: asks the nodes what that change needs to know, and starts their guardians.
+  Task<Result<void>> prepare(std::vector<LinkChange> changes);
   std::vector<LinkChange> healing() const;
   Task<Result<std::vector<LinkStatus>>> links();
   /// The node is switched off, and its rules are gone.
@@ -30,7 +33,17 @@ class NodeNetwork {
     bool sends = false;
     friend auto operator<=>(const Part&, const Part&) = default;
   };
+  struct Change {
+    Rules after;
+    std::set<Part> parts = {};  ///< that differ from now
+  };
   Result<void> check(const LinkChange& change) const;
+  Result<Change> outcome_of(const std::vector<LinkChange>& changes) const;
+  static Rules share_of(const Part& part, Rules rules);
+  Task<Result<void>> get_ready(Change wanted);
+  Task<Result<void>> get_part_ready(Part part, Rules rules);
+  Task<Result<std::vector<IncomingLink>>> incoming_links(NodeState& node, Rules rules);
+  Task<Result<void>> add_counters(Part part, std::map<LinkName, LinkCounters>& counted);
   Task<Result<void>> bring_about(Part part, Rules rules);
   Task<void> refresh_addresses(Rules rules);
   std::vector<std::string> addresses_of(const NodeState& node, const LinkRule& rule) const;
@@ -45,6 +58,8 @@ class NodeNetwork {
   runtime::Mutex changing_;
   Rules rules_;                                             ///< healthy ones are not in it
   std::map<std::string, std::vector<LinkName>> delayed_;    ///< by sender, in the order of its queues
+  std::optional<Rules> ready_for_;                          ///< what get_ready() last did its work for
+  std::map<std::string, std::vector<IncomingLink>> incoming_;  ///< by receiver, for that change
   std::map<LinkName, LinkCounters> counted_;                ///< by rules that are gone
 };
 

@@ -14,6 +14,7 @@ struct NodeState {
   Neighbours neighbours;
   runtime::Mutex changing;  ///< one change after another
   bool off = false;
+  bool keeps_address = false;  ///< of a container that is off: its engine has fixed its address
   bool gone = false;  ///< its machine was deleted; it is off, too
   std::string power_trouble;  ///< why its management controller is of no use; "" if it is, or if there is none
 };

@@ -39,6 +39,18 @@ mkdir /run/utsns && touch /run/utsns/5772 && mount --bind /proc/self/ns/uts /run
                                                                      "units: + active forgotten.service", "units: + failed fwupd.service"));
 }
 
+TEST_F(NodeSystems, HaveOneShotUnitsThatRunOnlyAtTheFirstBoot) {
+  const auto one_shot = [](const std::string& unit, const std::string& state, const std::string& condition) {
+    return unit + ".service " + state + " Type=oneshot RemainAfterExit=yes ConditionTimestampMonotonic=7 ConditionResult=" + condition + "\n";
+  };
+  set_units(one_shot("ldconfig", "active", "yes") + one_shot("nftables", "active", "yes") + one_shot("broken", "active", "yes") + "kubelet.service active");
+  const NodeSnapshot before = inspect();
+  set_units(one_shot("ldconfig", "inactive", "no") + one_shot("nftables", "inactive", "yes") + one_shot("broken", "failed", "yes") +
+            "kubelet.service inactive Type=simple ConditionTimestampMonotonic=7 ConditionResult=no");
+  EXPECT_THAT(differences(before, inspect()),
+              ::testing::ElementsAre("units: - active broken.service", "units: - active kubelet.service", "units: - active nftables.service", "units: + failed broken.service"));
+}
+
 TEST_F(NodeSystems, StopOnlyTheRuntimeThatTheKubeletUses) {
   set_units("crio.service active\ncontainerd.service active\ndocker.service active");
   EXPECT_EQ(runtime_after("mkdir -p /run/k3s/containerd /var/lib/kubelet"), "");

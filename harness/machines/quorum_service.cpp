@@ -26,7 +26,7 @@ Result<EtcdSnapshot> snapshot_in(const runtime::HttpRequest& request) {
   const auto version = runtime::parse_version(query["version"]);
   if (!version) return invalid_field("version", "etcd's, such as 3.5.21");
   if (const auto verified = client::check_snapshot(request.body); !verified) return Error(ErrorCode::invalid, "body: " + verified.error().message);
-  return EtcdSnapshot{request.body, revision, version.value().minor < 5 ? "etcdctl" : "etcdutl"};
+  return EtcdSnapshot{request.body, revision, version.value()};
 }
 
 }  // namespace

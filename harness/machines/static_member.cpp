@@ -54,16 +54,24 @@ Json isolated_container(const Json& pod, const std::string& name) {
 }
 
 /// Makes `directory` from `directory`.db. A new token gives a new cluster ID, so no member of the lost cluster can join.
-Json restoring_container(const Json& pod, const std::string& repair_name, const std::string& tool, const std::string& directory) {
+Json restoring_container(const Json& pod, const std::string& repair_name, const RestoreTool& tool, const std::string& directory) {
   const std::string name = etcd_flag(pod, "name"), peer_url = etcd_flag(pod, "initial-advertise-peer-urls");
   Json container = isolated_container(pod, "restore-" + repair_name);
   container.erase("args");
-  container["command"] = {tool, "snapshot", "restore", directory + ".db", "--data-dir=" + directory, "--name=" + name,
+  container["image"] = tool.image;
+  container["command"] = {tool.program, "snapshot", "restore", directory + ".db", "--data-dir=" + directory, "--name=" + name,
                           "--initial-cluster=" + name + "=" + peer_url, "--initial-advertise-peer-urls=" + peer_url, "--initial-cluster-token=" + repair_name};
   return container;
 }
 
 }  // namespace
+
+RestoreTool restore_tool_for_image(const std::string& image, const runtime::Version& etcd_version) {
+  if (etcd_version.minor < 6) return {image, "etcdctl"};
+  const std::string version = "3.6." + std::to_string(etcd_version.patch);
+  const bool lacks_tool = etcd_version.minor == 6 && etcd_version.patch <= 4 && image.find("etcd:" + version + "-") != std::string::npos;
+  return {lacks_tool ? "quay.io/coreos/etcd:v" + version : image, "etcdutl"};
+}
 
 StaticMember::StaticMember(MachineBackend& backend, std::string machine, const std::string& attempt)
     : backend_(backend), machine_(std::move(machine)), root_(backend.root(machine_)), repair_name_(repair_prefix + attempt) {}
@@ -101,7 +109,7 @@ Task<Result<void>> StaticMember::start_alone(const EtcdSnapshot* snapshot) {
     set_etcd_flag(etcd, "force-new-cluster", "true");
   } else {
     const std::string image = runtime::text_at(etcd, {"image"});
-    CO_TRY(const std::string tool, co_await path_in_image(image, snapshot->tool));
+    CO_TRY(const RestoreTool tool, co_await restore_tool(image, snapshot->etcd_version));
     CO_TRY(co_await store(work_path(pod, ".db"), snapshot->bytes));
     set_etcd_flag(etcd, "data-dir", work_path(pod, ""));
     Json restore = restoring_container(pod, repair_name_, tool, work_path(pod, ""));
@@ -171,14 +179,15 @@ Task<Result<Json>> StaticMember::own_pod() {
 }
 
 /// On skidpad's own machines an image is a program, and its tools lie beside it.
-Task<Result<std::string>> StaticMember::path_in_image(std::string image, std::string tool) {
+Task<Result<RestoreTool>> StaticMember::restore_tool(std::string image, runtime::Version etcd_version) {
   const auto table = co_await backend_.read_file(machine_, root_ + image_table_path);
-  if (!table && table.error().code == ErrorCode::not_found) co_return tool;
+  if (!table && table.error().code == ErrorCode::not_found) co_return restore_tool_for_image(image, etcd_version);
   if (!table) co_return table.error();
   CO_TRY(const Json images, runtime::parse_json(table.value()));
   const std::string etcd = runtime::text_at(images, {image, "executable"});
-  if (etcd.empty() || tool == "etcdctl") co_return tool;  // etcd 3.4 can use the host's
-  co_return runtime::parent_path(etcd) + "/" + tool;
+  RestoreTool tool{image, "etcdctl"};  // etcd 3.4 can use the host's
+  if (etcd_version.minor >= 5) tool.program = etcd.empty() ? "etcdutl" : runtime::parent_path(etcd) + "/etcdutl";
+  co_return tool;
 }
 
 /// Other etcd clusters may have members on the machine.

@@ -6,15 +6,24 @@
 #pragma once
 
 #include "harness/machines/machine_backend.hpp"
+#include "harness/runtime/version.hpp"
 
 namespace skidpad::machines {
 
 struct EtcdSnapshot {
   std::string bytes;
   std::int64_t revision = 0;
-  std::string tool;  ///< restores it: etcdctl or etcdutl
+  runtime::Version etcd_version;
   runtime::Instant stored{};
 };
+
+struct RestoreTool {
+  std::string image;
+  std::string program;
+};
+
+/// For a member that runs this container image. kubeadm's images lack etcdutl until 3.6.4, and from 3.6 on etcdctl cannot restore.
+RestoreTool restore_tool_for_image(const std::string& image, const runtime::Version& etcd_version);
 
 class StaticMember {
  public:
@@ -44,7 +53,7 @@ class StaticMember {
   /// A path of this attempt in the data directory.
   std::string work_path(const Json& pod, const std::string& suffix) const;
   Task<Result<Json>> own_pod();
-  Task<Result<std::string>> path_in_image(std::string image, std::string tool);
+  Task<Result<RestoreTool>> restore_tool(std::string image, runtime::Version etcd_version);
   Task<Result<bool>> is_running();
   Task<Result<bool>> holds_log(std::string data_directory);
   Task<Result<void>> store(std::string path, std::string content);

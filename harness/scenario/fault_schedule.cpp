@@ -443,9 +443,13 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   const auto control_plane = run_.assets.plan.control_plane_nodes();
   const bool hits_control_plane = std::any_of(control_plane.begin(), control_plane.end(), [&](const cluster::NodePlan* node) { return std::count(interval.targets.begin(), interval.targets.end(), node->name) > 0; });
   if (hits_control_plane) interval.lingers = fault->lingers(run_.driver.existing() == nullptr ? std::optional(run_.now() + lasts) : std::nullopt);
+  co_await fault->prepare();
   // Written down before it is made: what was about to be done is known even if this process dies in the middle.
   run_.recorder.fault_injected(run_.now(), interval);
-  if (run_.faults_began && !run_.first_fault) run_.first_fault = run_.runtime.now();
+  if (run_.faults_began && !run_.first_fault) {
+    run_.first_fault = run_.runtime.now();
+    run_.observer.first_fault_begins();
+  }
   look_for_trigger_of(index + 1);
   const std::string why = interval.trigger && !waits_for_rest(wanted) ? ", at " + interval.trigger->when + " (" + interval.trigger->seen + ")" : "";
   run_.observer.note("fault " + id + ": " + (wanted.kind->is_step ? fault_in_words(wanted) : interval.kind) + (interval.targets.empty() ? "" : " on ") + runtime::joined(interval.targets, ", ") + (aim.pods.empty() ? "" : " (" + pods_in_words(aim.pods) + ")") + why);

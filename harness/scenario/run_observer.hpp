@@ -14,6 +14,7 @@ class RunObserver {
   virtual ~RunObserver() = default;
   virtual void phase(std::string_view name) = 0;
   virtual void status(const Json& status) = 0;   ///< {"nodes":"7/8","pods":"9/10","etcd":"3/3","api":"3/3"}; at every look
+  virtual void first_fault_begins() {}
   virtual void note(const std::string& text) = 0;
 };
 

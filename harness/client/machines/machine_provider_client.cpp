@@ -263,11 +263,14 @@ Task<Result<void>> MachineProviderClient::set_trouble(ProviderTrouble trouble) {
   co_return runtime::success();
 }
 
-Task<Result<void>> MachineProviderClient::change_links(std::vector<LinkChange> changes) {
+Task<Result<void>> MachineProviderClient::change_links(std::vector<LinkChange> changes) { return send_links("PUT", std::move(changes)); }
+Task<Result<void>> MachineProviderClient::prepare_links(std::vector<LinkChange> changes) { return send_links("POST", std::move(changes)); }
+
+Task<Result<void>> MachineProviderClient::send_links(std::string method, std::vector<LinkChange> changes) {
   Json list = Json::array();
   for (const LinkChange& change : changes) list.push_back(to_json(change));
   const Json body{{"links", std::move(list)}};
-  auto answer = co_await send("PUT", "/v1/links", body.dump());
+  auto answer = co_await send(std::move(method), "/v1/links", body.dump());
   if (!answer) co_return answer.error();
   co_return runtime::success();
 }

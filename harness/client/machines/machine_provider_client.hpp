@@ -74,10 +74,13 @@ class MachineProviderClient {
   Task<Result<void>> set_trouble(ProviderTrouble trouble);
   /// All at one moment.
   Task<Result<void>> change_links(std::vector<LinkChange> changes);
+  /// Changes no link, but makes the same change_links() take effect sooner.
+  Task<Result<void>> prepare_links(std::vector<LinkChange> changes);
   Task<Result<void>> heal_all_links();
   Task<Result<std::vector<LinkStatus>>> links();
 
  private:
+  Task<Result<void>> send_links(std::string method, std::vector<LinkChange> changes);
   friend class ConfigurationClient;
   friend class QuorumClient;
   Task<Result<std::string>> send(std::string method, std::string target, std::string body);

@@ -13,10 +13,9 @@ namespace skidpad::cli {
 
 ChosenTemplate::ChosenTemplate(const std::string& directory, catalog::Answers answers) : answers_(std::move(answers)) {
   const gate::Template files = gate::read_template(directory);
-  const auto describes = [](const auto& file) { return file.first.starts_with("rancher-compose.y") || file.first.starts_with("compose.y") || file.first == "template-version.yml"; };
   runtime::RealDisk disk;
   const std::filesystem::path folder = std::filesystem::canonical(directory);
-  if (std::ranges::any_of(files.files, describes)) version_ = catalog::read_version_files(disk, folder, {.folder = directory.substr(0, directory.find_last_not_of('/') + 1)});
+  if (files.has_description()) version_ = catalog::read_version_files(disk, folder, {.folder = directory.substr(0, directory.find_last_not_of('/') + 1)});
   version_.digest = files.digest;
   release_ = make({}).release;
 }

@@ -96,7 +96,14 @@ int gate(const Installation& installation, const GateCommand& command) {
   std::vector<gate::Finding> mistakes;
   for (const std::string& mistake : candidate.mistakes) mistakes.push_back({gate::Finding::Kind::refused, "template_mistake", mistake, ""});
   if (!mistakes.empty()) return stop_without_runs(command, subject, mistakes);
-  const gate::PolicyScope scope = scope_of(installation, policy, candidate, read_trials(policy, candidate, command.catalog));
+  std::vector<std::string> earlier_results = command.results;
+  std::erase_if(earlier_results, [](const std::string& folder) {
+    std::error_code ignored;
+    return !fs::is_directory(folder, ignored);
+  });
+  const gate::PolicyScope scope = scope_of(installation, policy, candidate, read_trials(policy, candidate, command.catalog), earlier_results);
+  if (candidate.is_plain_folder) runtime::print_line(std::cerr, "note: " + subject.directory + " has no rancher-compose.yml, so it is a plain folder: the verdict names its files, and no cluster is made from them");
+  if (!scope.note_on_profile().empty()) runtime::print_line(std::cerr, "note: " + policy.file + ": " + scope.note_on_profile());
   mistakes = findings_without_runs(*scope.trials(), scope.wanted_survivals());
   if (!mistakes.empty()) return stop_without_runs(command, subject, mistakes);
   if (!scope.idle_keys().empty()) throw UsageError(scope.idle_keys().front());

@@ -6,6 +6,7 @@
 #include "harness/catalog/catalog.hpp"
 #include "harness/catalog/trial.hpp"
 #include "harness/cli/fault_list.hpp"
+#include "harness/gate/earlier_scenarios.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/real/real_disk.hpp"
 #include "harness/runtime/usage_error.hpp"
@@ -33,6 +34,12 @@ std::vector<catalog::TemplateVersion> versions_for_upgrades(const Candidate& can
 
 Candidate read_candidate(const std::string& directory) {
   Candidate candidate{gate::read_template(directory)};
+  if (!candidate.files.has_description()) {
+    candidate.is_plain_folder = true;
+    candidate.read.folder = directory;
+    candidate.read.digest = candidate.files.digest;
+    return candidate;
+  }
   runtime::RealDisk disk;
   const catalog::TemplateVersion read = catalog::read_version_to_publish(disk, std::filesystem::canonical(directory), directory.substr(0, directory.find_last_not_of('/') + 1));
   std::vector<std::string>& mistakes = candidate.mistakes;
@@ -83,7 +90,7 @@ std::vector<std::string> template_arguments(const gate::TemplateTrials& trials, 
   return arguments;
 }
 
-gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate, std::optional<gate::TemplateTrials> trials, const gate::Statement* verified) {
+gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate, std::optional<gate::TemplateTrials> trials, const std::vector<std::string>& results, const gate::Statement* verified) {
   // A template whose version is no release of Kubernetes may name one in the image of its API server.
   const std::string release = trials && !trials->sets.front().blueprint.release.empty() ? trials->sets.front().blueprint.release : candidate.release;
   if (release.empty() && std::find(policy.releases.begin(), policy.releases.end(), gate::own_release) != policy.releases.end())
@@ -94,6 +101,7 @@ gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy
   };
   gate::ScopeOptions options{.scenario_folder = installation.scenario_folder, .template_release = release, .why_never = why_never};
   if (trials) options.trials = std::make_shared<gate::TemplateTrials>(std::move(*trials));
+  options.earlier = verified != nullptr ? gate::scenarios_of_verdict(*verified, results, installation.scenario_folder) : gate::pinned_scenarios(policy, results);
   if (verified != nullptr) {
     options.takes_any_release = !verified->basis;
     for (const gate::ShownRun& run : verified->runs) options.signed_scenarios.insert(run.name.substr(0, run.name.find(',')));

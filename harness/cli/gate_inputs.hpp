@@ -20,6 +20,7 @@ struct Candidate {
   std::string release;                ///< of Kubernetes; "" if it names none
   std::vector<std::string> mistakes;  ///< that `skidpad catalog check` would find once it is published
   catalog::TemplateVersion read;
+  bool is_plain_folder = false;       ///< no file of it describes a template: a verdict can be about it, but no catalog can hold it
 };
 
 /// Throws UsageError.
@@ -36,7 +37,8 @@ std::vector<gate::Finding> findings_without_runs(const gate::TemplateTrials& tri
 std::vector<std::string> template_arguments(const gate::TemplateTrials& trials, const gate::Cell& cell);
 
 /// Throws UsageError, but not for idle keys.
+/// @param results   folders whose runs may have copies of bundled scenarios as they once were
 /// @param verified  the statement that is being verified, if any: the policy means what it did when that was signed
-gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate, std::optional<gate::TemplateTrials> trials = {}, const gate::Statement* verified = nullptr);
+gate::PolicyScope scope_of(const Installation& installation, gate::Policy policy, const Candidate& candidate, std::optional<gate::TemplateTrials> trials = {}, const std::vector<std::string>& results = {}, const gate::Statement* verified = nullptr);
 
 }  // namespace skidpad::cli

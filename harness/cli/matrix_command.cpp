@@ -401,6 +401,7 @@ void check_matrix_runs(const Installation& installation, const NightPlan& plan) 
 
 int run_matrix(const Installation& installation, const MatrixCommand& command) {
   NightPlan plan = night::read_night_plan(command.file, installation.scenario_folder, template_releases_of(command));
+  if (!plan.note_on_profile.empty()) runtime::print_line(std::cerr, "note: " + plan.file + ": " + plan.note_on_profile);
   require_template(command.subject, command.template_inputs);
   if (command.subject.empty() && !command.from_template.empty()) throw UsageError("--from-template: needs --template");
   const std::string shard = numbered_shard(command.shard);

@@ -25,8 +25,7 @@ TEST(OwnController, ReplacesALostWorkerAlthoughItIsKilled) {
   scratch.write("mine.yaml", scenario_of("./healer.sh, unhealthy_after: 1s",
                                          "{kind: kill_process, process: own_controller, target: own_controller_leader}, {after: 1s, kind: destroy_machine, target: one_worker}",
                                          "expect: {nodes_replaced: 1}\ndeadline: 1m\n"));
-  scratch.write("release/rancher-compose.yml", ".catalog:\n  name: Kubernetes\n  version: v1.32.13-1\n");
-  scratch.write("release/docker-compose.yml", "version: '2'\n");
+  scratch.write("release/notes.txt", "a release of the controller\n");
   const Outcome run = run_skidpad(scratch, {"run", scratch.path("mine.yaml"), "--driver=process", "--quiet", "--template=" + scratch.path("release"), "--out=" + scratch.path("run")}, {}, 150s);
   EXPECT_EQ(run.code, 0) << run.out << run.error;
   const Outcome log = Command(scratch, {"sh", "-c", "cat " + scratch.path("run/logs/*/disk/var/lib/kubelet/log/pods/kube-system_own-controller-*/own-controller/*.log")}).wait(10s);

@@ -83,6 +83,7 @@ std::string validate_matrix(const Installation& installation, const std::string&
     runtime::print_line(std::cerr, "warning: " + file + ": its runs cannot be checked on this host: " + unavailable.reason());
   }
   if (plan.matrix.inventory) validate_inventory_of(plan);
+  if (!plan.note_on_profile.empty()) runtime::print_line(std::cerr, "note: " + file + ": " + plan.note_on_profile);
   return check::counted(plan.cells.size(), "run");
 }
 
@@ -92,6 +93,7 @@ std::string validate_policy(const Installation& installation, const std::string&
   if (std::ranges::count(policy.releases, gate::own_release) > 0) any_template.release = runtime::release_default;
   const gate::PolicyScope scope = scope_of(installation, policy, any_template);
   if (!scope.idle_keys().empty()) throw UsageError(scope.idle_keys().front());
+  if (!scope.note_on_profile().empty()) runtime::print_line(std::cerr, "note: " + file + ": " + scope.note_on_profile());
   const auto upgrades = static_cast<std::size_t>(std::ranges::count_if(scope.cells(), [](const gate::Cell& cell) { return !cell.from.empty(); }));
   return check::counted(scope.cells().size() - upgrades, "run") + (upgrades == 0 ? "" : ", and " + std::to_string(upgrades) + " for each version to upgrade from");
 }

@@ -9,6 +9,7 @@
 #include "harness/cli/signing.hpp"
 #include "harness/gate/envelope.hpp"
 #include "harness/gate/files.hpp"
+#include "harness/runtime/joined.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -93,6 +94,21 @@ gate::Coverage coverage_of_its_runs(const gate::Statement& statement, const gate
   return gate::coverage_of(expected, passed);
 }
 
+void note_earlier_scenarios(const scenario::NamedScenarios& scenarios) {
+  const auto note = [](const std::string& what, std::vector<std::string> names) {
+    constexpr std::size_t shown_max = 10;
+    const std::string more = names.size() > shown_max ? ", and " + std::to_string(names.size() - shown_max) + " more" : "";
+    names.resize(std::min(names.size(), shown_max));
+    if (!names.empty()) runtime::print_line(std::cout, "note     " + what + ": " + runtime::joined(names, ", ") + more);
+  };
+  std::vector<std::string> changed;
+  for (const scenario::NamedScenario& one : scenarios.all()) {
+    if (one.is_earlier) changed.push_back(one.scenario.name);
+  }
+  note("verified with the runs' own copies of scenarios that differ from the installed ones", std::move(changed));
+  note("the verdict says nothing about scenarios that were added later", {scenarios.skipped_as_newer().begin(), scenarios.skipped_as_newer().end()});
+}
+
 /// A verdict about the release alone stays true whatever is wrong with the services.
 void note_flaws(const Candidate& candidate) {
   catalog::Problems problems;
@@ -115,7 +131,7 @@ std::optional<Verified> verify_statement(const Installation& installation, const
     if (!trials) return std::nullopt;
   }
   // One that does not say what it rests on was given when runs of any release counted, and idle keys were let pass. It is held to that, and both are told.
-  const gate::PolicyScope scope = scope_of(installation, policy, candidate, std::move(trials), &*statement);
+  const gate::PolicyScope scope = scope_of(installation, policy, candidate, std::move(trials), command.results, &*statement);
   if (scope.trials() != nullptr) {
     const std::vector<gate::Finding> flaws = findings_without_runs(*scope.trials(), scope.wanted_survivals());
     if (!flaws.empty()) return tell_refused(flaws.front().name, flaws.front().what);
@@ -148,6 +164,7 @@ std::optional<Verified> verify_statement(const Installation& installation, const
   }
   print_basis(*basis, scope, std::cout);
   print_coverage(coverage, std::cout);
+  note_earlier_scenarios(scope.scenarios());
   if (!statement->coverage) note_flaws(candidate);
   for (const std::string& from : untested_origins) runtime::print_line(std::cout, "note     the catalog also has " + from + ", from which no upgrade was tested, so `skidpad publish` refuses the verdict");
   const auto is_other_release = [&](const auto& each) { return !each.first.is_upgrade && each.first.release != scope.template_release(); };

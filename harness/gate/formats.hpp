@@ -3,6 +3,7 @@
 #pragma once
 
 #include "harness/runtime/format_table.hpp"
+#include "harness/scenario/named_scenarios.hpp"
 
 namespace skidpad::gate {
 
@@ -15,6 +16,7 @@ inline runtime::FormatTable policy_format() {
       .column = "Key",
       .rows = {
           {"scenarios", "required: names, groups such as `conformance`, or files relative to the policy. `{name: ..., sha256: ...}` pins the contents of a file"},
+          {scenario::controller_tests_key, scenario::controller_tests_about},
           {"drivers", "required: `sim`, `process`, `kind` or `remote`. Each scenario must pass on each driver, release and seed"},
           {"topologies", "each must be the topology of some run on each driver"},
           {"releases", "Kubernetes releases; `template` stands for the template's own, which is the default"},

@@ -70,6 +70,7 @@ struct Policy {
   std::string file;
   std::string sha256;                       ///< of the file's bytes
   std::vector<WantedScenario> scenarios;
+  std::optional<bool> controller_tests;     ///< whether `conformance` includes them
   std::vector<std::string> drivers;
   std::vector<std::string> topologies;      ///< each to be shown by one of the scenarios; empty: whatever they have
   std::vector<std::string> releases;        ///< of Kubernetes, or own_release; empty: the template's own

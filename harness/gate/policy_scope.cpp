@@ -4,7 +4,6 @@
 
 #include "harness/suites/core/judges.hpp"
 #include "harness/check/guarantee_type.hpp"
-#include "harness/gate/files.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/run_plan.hpp"
@@ -49,7 +48,7 @@ bool makes_its_cluster(const std::string& driver) { return driver == "sim" || dr
 
 bool wants_upgrades(const Policy& policy) { return policy.upgrades || std::ranges::count(policy.scenarios, upgrade_scenario, &WantedScenario::name) > 0; }
 
-PolicyScope::PolicyScope(Policy policy, ScopeOptions options) : policy_(std::move(policy)), options_(std::move(options)), scenarios_(policy_.file, options_.scenario_folder) {
+PolicyScope::PolicyScope(Policy policy, ScopeOptions options) : policy_(std::move(policy)), options_(std::move(options)), scenarios_(policy_.file, options_.scenario_folder, options_.earlier) {
   read_scenarios();
   choose_releases();
   make_cells();
@@ -62,6 +61,7 @@ void PolicyScope::read_scenarios() {
   for (const WantedScenario& wanted : policy_.scenarios) {
     if (const std::string wrong = scenarios_.add(wanted.name); !wrong.empty()) throw UsageError(mistake_at(policy_, wanted.place, wrong));
   }
+  note_on_profile_ = scenarios_.choose_controller_tests(policy_.controller_tests);
   const auto require = [this](const std::string& name, const Place& place) {
     if (const NamedScenario* there = find(name); there != nullptr && there->is_named) return;
     if (const std::string wrong = scenarios_.add(name); !wrong.empty()) throw UsageError(mistake_at(policy_, place, wrong));
@@ -76,13 +76,13 @@ void PolicyScope::read_scenarios() {
   std::erase(guarantees, "template_runs");
   for (const std::string& guarantee : guarantees) scenarios_.keep_in_profile_if_needed([&](const NamedScenario& one) { return is_judged_by(one, guarantee); });
   for (const std::string& name : options_.signed_scenarios) scenarios_.keep_in_profile(name);
-  for (const NamedScenario& one : scenarios_.all()) digests_[one.scenario.name] = runtime::to_hex(runtime::sha256(read_bytes(one.file)));
+  for (const NamedScenario& one : scenarios_.all()) digests_[one.scenario.name] = one.sha256;
   for (const WantedScenario& wanted : policy_.scenarios) {
     if (wanted.sha256.empty()) continue;
     const std::vector<std::string> names = scenarios_.meant_by(wanted.name);
     if (names.size() != 1 || scenarios_.is_suite(wanted.name)) throw UsageError(mistake_at(policy_, wanted.place, wanted.name + " is a suite; expected a sha256 for a single scenario"));
     if (digest_of(names.front()) != wanted.sha256)
-      throw UsageError(mistake_at(policy_, wanted.place, find(names.front())->file + " has the SHA-256 " + digest_of(names.front()) + "; expected " + wanted.sha256 + ", which the policy asks for"));
+      throw UsageError(mistake_at(policy_, wanted.place, find(names.front())->file + " has the SHA-256 " + digest_of(names.front()) + "; expected " + wanted.sha256 + ", which the policy asks for, or a run in --results that has a copy of that file"));
   }
 }
 

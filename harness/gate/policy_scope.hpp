@@ -50,6 +50,7 @@ struct ScopeOptions {
   /// Why a driver can make a kind of fault on no machine; "" if it may.
   std::function<std::string(const std::string& driver, std::string_view fault)> why_never;
   std::set<std::string> signed_scenarios = {};  ///< that a statement rests on, where one is verified
+  scenario::EarlierScenarios earlier = {};
   std::shared_ptr<const TemplateTrials> trials = {};  ///< null: no more than the release is known, or asked for
 };
 
@@ -70,6 +71,10 @@ class PolicyScope {
   const std::vector<LeftOut>& left_out() const { return left_out_; }
   /// Each as a whole error, with its place.
   const std::vector<std::string>& idle_keys() const { return idle_keys_; }
+
+  const scenario::NamedScenarios& scenarios() const { return scenarios_; }
+  /// For the user, if the policy leaves open what `conformance` means; otherwise "".
+  const std::string& note_on_profile() const { return note_on_profile_; }
 
   /// Null if the policy has no scenario of that name.
   const scenario::NamedScenario* find(const std::string& name) const;
@@ -112,6 +117,7 @@ class PolicyScope {
   std::map<std::string, Duration> limits_;
   std::multimap<std::string, std::size_t> exceptions_;       ///< by scenario, indices of the policy's
   std::vector<std::string> idle_keys_;
+  std::string note_on_profile_;
 };
 
 }  // namespace skidpad::gate

@@ -2,7 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include "harness/gate/earlier_scenarios.hpp"
+#include "harness/gate/files.hpp"
 #include "harness/runtime/usage_error.hpp"
+#include "harness/scenario/finder.hpp"
 #include "harness/scenario/scenario_folder_testing.hpp"
 
 namespace skidpad::gate {
@@ -135,6 +138,50 @@ TEST_F(GatePolicyScope, HoldsAStatementToTheProfileThatItWasSignedFor) {
   EXPECT_EQ(scope.recovery_max_of("moved"), 1min);
   EXPECT_NE(scope.find("second"), nullptr) << "a statement cannot make the profile smaller";
   EXPECT_EQ(scope.find("old"), nullptr);
+}
+
+TEST_F(GatePolicyScope, SaysThatTheProfileIsSmallerUntilSomebodyChooses) {
+  const std::string policy = "drivers: [sim]\nrecovery_max: {conformance: 1m}\n";
+  EXPECT_THAT(scope_of(policy + "scenarios: [conformance]").note_on_profile(), ::testing::HasSubstr("is 5 scenarios, and no longer includes the 2 tests"));
+  for (const char* chosen : {"[conformance, controllers]", "[conformance, my_healer]", "[first]", "[conformance]\ncontroller_tests: false"}) {
+    EXPECT_EQ(scope_of(policy + "scenarios: " + chosen).note_on_profile(), "") << chosen;
+  }
+  EXPECT_EQ(scope_of(policy + "scenarios: [conformance]\ncontroller_tests: false").find("moved"), nullptr);
+  const PolicyScope as_before = scope_of(policy + "scenarios: [conformance]\ncontroller_tests: true");
+  EXPECT_EQ(as_before.note_on_profile(), "");
+  EXPECT_EQ(as_before.recovery_max_of("moved"), 1min);
+}
+
+TEST_F(GatePolicyScope, TakesBundledScenariosAsAnEarlierReleaseHadThemButNotTheUsersOwn) {
+  ScopeOptions options{.scenario_folder = folder_.path("bundled"), .why_never = [](const auto&, auto) { return ""; }, .signed_scenarios = {"first", "removed"}};
+  for (const std::string name : {"first", "removed", "mine"}) {
+    folder_.add("earlier", name, "profile: fast\n");
+    options.earlier.copies[name] = {folder_.path("earlier/" + name + ".yaml"), read_bytes(folder_.path("earlier/" + name + ".yaml"))};
+  }
+  options.earlier.added_since = {"second"};
+  for (const char* list : {"[conformance, ./mine.yaml]", "[first, removed, ./mine.yaml]"}) {
+    const PolicyScope scope(parse_policy(std::string("drivers: [sim]\nscenarios: ") + list, folder_.path("own/policy.yaml")), options);
+    for (const char* name : {"first", "removed"}) EXPECT_TRUE(scope.find(name) != nullptr && scope.find(name)->scenario.profile) << name << " of " << list;
+    EXPECT_FALSE(scope.find("mine")->scenario.profile);
+    EXPECT_EQ(scope.find("second"), nullptr);
+  }
+}
+
+TEST_F(GatePolicyScope, ExcusesAVerdictOnlyFromScenariosThatAreNewerThanAllItNames) {
+  folder_.write("bundled/additions.txt", "# the oldest first\nsecond pinned\nfrozen\n");
+  const auto added_since = [this](const std::string& run, const std::vector<std::string>& left_out) {
+    return scenarios_of_verdict({.runs = {{run + ", sim, seed 1"}}, .left_out = left_out}, {}, folder_.path("bundled")).added_since;
+  };
+  EXPECT_THAT(added_since("first", {}), ::testing::ElementsAre("frozen", "pinned", "second"));
+  EXPECT_THAT(added_since("second", {}), ::testing::ElementsAre("frozen"));
+  EXPECT_THAT(added_since("first", {"frozen, sim"}), ::testing::IsEmpty());
+}
+
+/// A scenario that joins a group without a line in that file would refuse every earlier verdict about the group.
+TEST(BundledScenarios, AreListedAsAdditionsUnlessTheFirstReleaseHadThem) {
+  const std::set<std::string> added = scenarios_of_verdict({}, {}, SKIDPAD_SOURCE_DIR "/scenarios").added_since;
+  const auto is_original = [&added](const std::string& file) { return !added.contains(std::filesystem::path(file).stem()); };
+  EXPECT_EQ(std::ranges::count_if(scenario::find_scenarios(SKIDPAD_SOURCE_DIR "/scenarios"), is_original), 493) << "append new scenarios to scenarios/additions.txt";
 }
 
 TEST_F(GatePolicyScope, TakesTheLowestLimitWhereSuitesOverlap) {

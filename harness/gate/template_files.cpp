@@ -43,6 +43,11 @@ std::string directory_digest(const std::map<std::string, runtime::Sha256>& files
   return runtime::to_hex(runtime::sha256(lines));
 }
 
+bool Template::has_description() const {
+  const auto describes = [](const auto& file) { return file.first.starts_with("rancher-compose.y") || file.first.starts_with("compose.y") || file.first == "template-version.yml"; };
+  return std::any_of(files.begin(), files.end(), describes);
+}
+
 Template read_template(const std::string& directory, std::string_view flag) {
   const auto refuse = [&](const std::string& what) { throw UsageError(std::string(flag) + ": " + directory + ": " + what); };
   std::error_code error;

@@ -27,6 +27,9 @@ struct Template {
   std::string version;                        ///< "v1.12.10-rancher1-1"; may be empty
   std::map<std::string, std::string> files;   ///< where each file's bytes are, by its name in the template
   std::string digest;
+
+  /// Whether it is a catalog's template, and not a plain folder such as a controller's release.
+  bool has_description() const;
 };
 
 /// @param flag  the option that named the folder, for errors

@@ -7,6 +7,7 @@
 #include "harness/scenario/document_reader.hpp"
 #include "harness/scenario/key_reference.hpp"
 #include "harness/scenario/loader.hpp"
+#include "harness/scenario/named_scenarios.hpp"
 
 namespace skidpad::night {
 namespace {
@@ -61,6 +62,7 @@ void describe(Visitor& visit, Matrix& it) {
   visit.field(Field{"releases", Need::optional, "Kubernetes releases; the scenario's own when absent"}, it.releases, ListRule<TextRule>{cluster::release_rule(), 1, many, true});
   visit.field(Field{"topologies", Need::optional, "replace the scenarios' topologies; an entry may be just a type. A scenario that does not fit one is not applicable"}, it.topologies, ListRule<Plain>{{}, 1, 50, true});
   visit.field(Field{"scenarios", Need::required, "names, groups such as `conformance`, or files relative to the matrix file"}, it.scenarios, ListRule<TextRule>{free_text("a name that `skidpad list` shows, a group such as conformance, or a file"), 1, many, true});
+  visit.field(Field{scenario::controller_tests_key, Need::optional, scenario::controller_tests_about}, it.controller_tests, Plain{});
   visit.field(Field{"drivers", Need::optional, "`sim` when absent. Simulated runs use all cores; the others run one at a time"}, it.drivers, ListRule<Plain>{{}, 1, 4, true});
   visit.field(Field{"profiles", Need::optional, "timer profiles; the scenario's or the driver's when absent"}, it.profiles, ListRule<Plain>{{}, 1, 2, true});
   visit.field(Field{"seeds", Need::optional, "a range such as `1-20`, or a list such as `[1, 7, 30-39]`; 1 when absent"}, it.seeds, ListRule<CountRule>{{0, seed_max}, 1, seeds_max, false});
@@ -273,6 +275,7 @@ Json to_json(const Matrix& matrix) {
     put(item, "reason", exclusion.reason);
     object["exclude"].push_back(std::move(item));
   }
+  if (matrix.controller_tests == true) object[scenario::controller_tests_key] = true;  // false changes no run
   put(object, "assets", matrix.assets);
   put(object, "inventory", matrix.inventory);
   if (!matrix.allow_clusters.empty()) object["allow_clusters"] = matrix.allow_clusters;

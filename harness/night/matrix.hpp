@@ -48,6 +48,7 @@ struct Matrix {
   std::vector<std::string> releases;               ///< empty: the scenario's own, or the default
   std::vector<MatrixTopology> topologies;          ///< empty: the scenario's own
   std::vector<std::string> scenarios;              ///< as `skidpad run` takes them; paths from the matrix file's folder
+  std::optional<bool> controller_tests;            ///< whether `conformance` includes them
   std::vector<scenario::DriverName> drivers;       ///< empty: sim
   std::vector<scenario::ProfileName> profiles;     ///< empty: the scenario's own, or the driver's
   std::vector<std::uint32_t> seeds;                ///< empty: 1

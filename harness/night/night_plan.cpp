@@ -179,11 +179,12 @@ void load_files_of(WantedScenario& wanted) {
   wanted.sha256 = runtime::to_hex(runtime::sha256(wanted.sha256 + Json(wanted.scenario.loaded.files->digests).dump()));
 }
 
-scenario::NamedScenarios read_scenarios(const NightPlan& plan, const scenario::Value& document, const fs::path& scenario_folder) {
+scenario::NamedScenarios read_scenarios(NightPlan& plan, const scenario::Value& document, const fs::path& scenario_folder) {
   scenario::NamedScenarios scenarios(plan.file, scenario_folder);
   for (std::size_t i = 0; i < plan.matrix.scenarios.size(); ++i) {
     if (const std::string wrong = scenarios.add(plan.matrix.scenarios[i]); !wrong.empty()) refuse_at(document, plan.file, "scenarios[" + std::to_string(i) + "]", wrong);
   }
+  plan.note_on_profile = scenarios.choose_controller_tests(plan.matrix.controller_tests);
   for (const Exclusion& exclusion : plan.matrix.exclude) {
     for (const std::string& word : exclusion.scenarios) scenarios.keep_in_profile(word);
   }

@@ -41,6 +41,7 @@ struct NightPlan {
   std::vector<WantedCell> cells;   ///< one seed after the other, so that the whole matrix is seen early
   std::size_t excluded = 0;
   TemplateReleases template_releases;
+  std::string note_on_profile;     ///< for the user, if the matrix leaves open what `conformance` means
 
   const Variant& variant_of(const WantedCell& cell) const { return variants[cell.scenario][cell.topology]; }
 };

@@ -19,7 +19,7 @@ std::filesystem::path real_place_of(const std::filesystem::path& file) {
 
 }  // namespace
 
-NamedScenarios::NamedScenarios(const std::filesystem::path& naming_file, std::filesystem::path bundled_folder) : folder_(naming_file.parent_path()), bundled_folder_(std::move(bundled_folder)), controller_tests_(find_group(controllers_group, bundled_folder_)) {}
+NamedScenarios::NamedScenarios(const std::filesystem::path& naming_file, std::filesystem::path bundled_folder, EarlierScenarios earlier) : folder_(naming_file.parent_path()), bundled_folder_(std::move(bundled_folder)), controller_tests_(find_group(controllers_group, bundled_folder_)), earlier_(std::move(earlier)) {}
 
 std::string NamedScenarios::file_of_path(const std::string& path) const {
   const std::filesystem::path given = folder_ / path, shorter = given.lexically_normal();
@@ -35,7 +35,8 @@ std::string NamedScenarios::controller_test(const std::string& word) const {
 }
 
 void NamedScenarios::keep_in_profile(const std::string& word) {
-  const std::string file = controller_test(word);
+  std::string file = controller_test(word);
+  if (file.empty() && has_profile_) file = place_of_removed(word);
   if (!has_profile_ || file.empty() || !meant_by(word).empty()) return;
   if (add_file({.argument = std::filesystem::path(file).stem(), .file = file}).empty()) kept_in_profile_.insert(real_place_of(file));
 }
@@ -47,14 +48,40 @@ void NamedScenarios::keep_in_profile_if_needed(const std::function<bool(const Na
   }
 }
 
+std::string NamedScenarios::choose_controller_tests(std::optional<bool> are_wanted) {
+  if (!has_profile_ || are_wanted == false) return "";
+  if (!are_wanted) {
+    if (has_controller_group_ || controller_tests_.empty()) return "";
+    return std::string(profile_group) + " is " + std::to_string(find_group(profile_group, bundled_folder_).size()) + " scenarios, and no longer includes the " + std::to_string(controller_tests_.size()) +
+           " tests of the bundled controllers; set " + controller_tests_key + " to true to include them, or to false to silence this note";
+  }
+  for (const std::string& file : controller_tests_) {
+    if (add_file({.argument = std::filesystem::path(file).stem(), .file = file}).empty()) kept_in_profile_.insert(real_place_of(file));
+  }
+  return "";
+}
+
+bool NamedScenarios::is_bundled(const std::string& file) const {
+  std::error_code ignored;
+  return !bundled_folder_.empty() && std::filesystem::weakly_canonical(file, ignored).string().starts_with((real_place_of(bundled_folder_) / "").string());
+}
+
+std::string NamedScenarios::place_of_removed(const std::string& word) const {
+  if (is_path(word) || !earlier_.copies.contains(word) || !real_place_of(folder_ / word).empty()) return "";
+  const auto has_its_name = [&word](const std::string& file) { return std::filesystem::path(file).stem() == word; };
+  return std::ranges::any_of(find_scenarios(bundled_folder_), has_its_name) ? "" : (bundled_folder_ / profile_group / (word + ".yaml")).string();
+}
+
 std::string NamedScenarios::add(const std::string& word) {
   has_profile_ = has_profile_ || word == profile_group;
   const std::vector<std::string> suite = find_group(word, bundled_folder_);
+  has_controller_group_ = has_controller_group_ || std::ranges::find_first_of(suite, controller_tests_) != suite.end();
   for (const std::string& file : suite) {
     if (std::string wrong = add_file({.argument = std::filesystem::path(file).stem(), .file = file}); !wrong.empty()) return wrong;
   }
   if (!suite.empty()) return "";
-  NamedScenario named{.argument = is_path(word) ? file_of_path(word) : word, .is_named = true};
+  NamedScenario named{.argument = is_path(word) ? file_of_path(word) : word, .file = place_of_removed(word), .is_named = true};
+  if (!named.file.empty()) return add_file(std::move(named));
   try {
     named.file = find_scenario(named.argument, bundled_folder_, folder_);
   } catch (const UsageError& unknown) {
@@ -68,7 +95,19 @@ std::string NamedScenarios::add(const std::string& word) {
 }
 
 std::string NamedScenarios::add_file(NamedScenario added) {
-  const std::string text = read_scenario_file(added.file);
+  const std::string stem = std::filesystem::path(added.file).stem();
+  if (!added.is_named && earlier_.added_since.contains(stem)) {
+    skipped_as_newer_.insert(stem);
+    return "";
+  }
+  const auto copy = earlier_.copies.find(stem);
+  const bool has_copy = copy != earlier_.copies.end() && is_bundled(added.file);
+  std::string text = has_copy && real_place_of(added.file).empty() ? "" : read_scenario_file(added.file);
+  if (has_copy && copy->second.text != text) {
+    text = copy->second.text;
+    added.argument = copy->second.file;
+    added.is_earlier = true;
+  }
   added.sha256 = runtime::to_hex(runtime::sha256(text));
   added.scenario = parse_scenario(text, added.file);
   const auto same = std::find_if(all_.begin(), all_.end(), [&](const NamedScenario& other) { return other.scenario.name == added.scenario.name; });

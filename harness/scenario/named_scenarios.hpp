@@ -6,6 +6,8 @@
 
 #include <filesystem>
 #include <functional>
+#include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -20,13 +22,28 @@ struct NamedScenario {
   std::string sha256;      ///< of the file's text
   Scenario scenario;
   bool is_named = false;   ///< by a word of its own, and not only as one of a suite
+  bool is_earlier = false;  ///< a run's copy stands for the bundled file, which has changed or is gone
 };
+
+/// How the bundled scenarios of an earlier release differ.
+struct EarlierScenarios {
+  struct Copy {
+    std::string file;
+    std::string text;
+  };
+  std::map<std::string, Copy> copies;  ///< by name
+  std::set<std::string> added_since;   ///< no suite holds these
+};
+
+/// The key of policies and matrices that says whether `conformance` also means the controllers' tests, as it once did.
+inline constexpr char controller_tests_key[] = "controller_tests";
+inline constexpr char controller_tests_about[] = "`true`: `conformance` includes the group `controllers`, as in earlier releases. `false`: it does not. When absent it does not, and a note says so";
 
 class NamedScenarios {
  public:
   /// @param naming_file     the policy or the matrix
   /// @param bundled_folder  holds the suites
-  NamedScenarios(const std::filesystem::path& naming_file, std::filesystem::path bundled_folder);
+  NamedScenarios(const std::filesystem::path& naming_file, std::filesystem::path bundled_folder, EarlierScenarios earlier = {});
 
   /// Adds what a word of the list stands for. A suite may hold a scenario that is also named.
   /// @return  what is wrong with the word, without a place; "" if nothing is. A mistake within a scenario's file throws its ScenarioError.
@@ -35,6 +52,11 @@ class NamedScenarios {
   void keep_in_profile(const std::string& word);
   /// If the list has `conformance` and no scenario that fits, adds the controllers' tests that do.
   void keep_in_profile_if_needed(const std::function<bool(const NamedScenario&)>& fits);
+  /// After the list, with the value of controller_tests_key.
+  /// @return  a note for the user if the list has `conformance` and nobody has chosen; otherwise ""
+  std::string choose_controller_tests(std::optional<bool> are_wanted);
+  /// Members of the list's suites that are left out as added since.
+  const std::set<std::string>& skipped_as_newer() const { return skipped_as_newer_; }
   /// In the order of the list.
   const std::vector<NamedScenario>& all() const { return all_; }
 
@@ -49,12 +71,18 @@ class NamedScenarios {
   /// The file of the controller's test that a name or path means; "" for none.
   std::string controller_test(const std::string& word) const;
   std::string add_file(NamedScenario added);
+  bool is_bundled(const std::string& file) const;
+  /// Where the file would be of a scenario that only the earlier release has; "" for any other word.
+  std::string place_of_removed(const std::string& word) const;
 
   std::filesystem::path folder_;
   std::filesystem::path bundled_folder_;
   std::vector<NamedScenario> all_;
   std::vector<std::string> controller_tests_;
+  EarlierScenarios earlier_;
+  std::set<std::string> skipped_as_newer_;
   bool has_profile_ = false;
+  bool has_controller_group_ = false;  ///< the list has all of the controllers' tests, or those of one
   std::set<std::filesystem::path> kept_in_profile_;
 };
 

@@ -2,7 +2,6 @@
 #include "harness/check/metrics.hpp"
 #include "harness/cli/command_testing.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
-#include "harness/runtime/run_count_testing.hpp"
 
 namespace skidpad::cli::bundled_controllers_sim_test {
 
@@ -14,29 +13,32 @@ std::vector<std::string> deployed_controllers() {
   return words;
 }
 
-class BundledController : public ::testing::TestWithParam<std::string> {};
-
-TEST_P(BundledController, PassesItsTrials) {
-  std::vector<std::string> arguments = {"explore", conformance("trials-" + fault::program_of(GetParam())), "--trials", "--driver=sim", "--no-extras", "--for=10m"};
-  const bool is_day = runtime::run_count(true, false);
-  if (SKIDPAD_SANITIZED || (is_day && GetParam() != "pod_spreader")) GTEST_SKIP() << "run by ./dev test --all, in the ordinary build";
+void expect_trials_to_pass(const std::string& controller, const std::vector<std::string>& flags) {
+  if (SKIDPAD_SANITIZED) GTEST_SKIP() << "run by the ordinary build";
   const testing::Scratch scratch;
+  std::vector<std::string> arguments = {"explore", conformance("trials-" + fault::program_of(controller)), "--trials", "--driver=sim", "--no-extras", "--for=10m"};
   arguments.push_back("--out=" + scratch.path("trials"));
-  if (is_day) arguments.emplace_back("--only=killed,fails,unanswered");
+  arguments.insert(arguments.end(), flags.begin(), flags.end());
   const testing::Outcome explored = testing::run_skidpad(scratch, arguments, {}, std::chrono::minutes(12));
   EXPECT_EQ(explored.code, 0) << explored.out << explored.error;
 }
 
-INSTANTIATE_TEST_SUITE_P(Each, BundledController, ::testing::ValuesIn(deployed_controllers()), [](const auto& each) { return each.param; });
+TEST(PodSpreader, PassesTheTrialsOfItsWrites) { expect_trials_to_pass("pod_spreader", {"--only=killed,fails,unanswered"}); }
+
+class BundledController : public ::testing::TestWithParam<std::string> {};
+
+TEST_P(BundledController, PassesItsTrials) { expect_trials_to_pass(GetParam(), {}); }
+
+INSTANTIATE_TEST_SUITE_P(Long, BundledController, ::testing::ValuesIn(deployed_controllers()), [](const auto& each) { return each.param; });
 
 struct CountedAction {
   std::string controller, event_reason, metric;
   check::Labels labels;
-  bool is_for_the_night = true;
+  bool takes_long = true;
 };
 
 /// Goal: behaviour O5. Method: a counter must rise once for each Event of its action.
-TEST(BundledMetrics, CountEachActionOnceAndTimeEachReconcile) {
+void expect_actions_counted(bool long_ones) {
   if (SKIDPAD_SANITIZED) GTEST_SKIP() << "run by the ordinary build";
   const CountedAction actions[] = {
       {"health-checker", "Reconciled", "controller_health_replacements_total", {{"step", "reconciled"}}, false},
@@ -50,7 +52,7 @@ TEST(BundledMetrics, CountEachActionOnceAndTimeEachReconcile) {
       {"reboot-coordinator", "RebootDrained", "controller_reboot_coordinator_steps_total", {{"step", "draining"}}},
   };
   for (const CountedAction& action : actions) {
-    if (action.is_for_the_night && runtime::run_count(true, false)) continue;
+    if (action.takes_long != long_ones) continue;
     SCOPED_TRACE(action.controller);
     const history::RunRecord record = history::decode_run(run(scenario::load_scenario(conformance("trials-" + action.controller)), 1).texts, action.controller);
     const auto events = std::ranges::count(record.events, action.event_reason, [](const history::Event& event) {
@@ -68,5 +70,8 @@ TEST(BundledMetrics, CountEachActionOnceAndTimeEachReconcile) {
     EXPECT_EQ(phases, std::vector<std::string>({"idle", "upgrading", "idle"}));
   }
 }
+
+TEST(BundledMetrics, CountEachActionOnceAndTimeEachReconcile) { expect_actions_counted(false); }
+TEST(LongBundledMetrics, CountEachActionOnceAndTimeEachReconcile) { expect_actions_counted(true); }
 
 }  // namespace skidpad::cli::bundled_controllers_sim_test

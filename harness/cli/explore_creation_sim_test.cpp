@@ -29,8 +29,7 @@ TEST(ExploredCreation, ThatBreaksAGuaranteeIsAFinding) {
   EXPECT_EQ(std::count(result.failed.begin(), result.failed.end(), "bootstrapped"), 1);
 }
 
-TEST(ExploredCreation, ThatNeverEndsLeavesItsScenarioUndecided) {
-  if (runtime::run_count(0, 1) == 0) GTEST_SKIP() << "run by ./dev test --all";
+TEST(LongExploredCreation, ThatNeverEndsLeavesItsScenarioUndecided) {
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("managed-etcd-disk-lost"))};
   options.trial.profile = scenario::ProfileName::kubernetes;

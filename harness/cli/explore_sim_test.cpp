@@ -716,8 +716,7 @@ TEST(Explorer, LeavesAScenarioWhoseRunsCostTooMuch) {
   std::filesystem::remove_all(options.folder);
 }
 
-TEST(Explorer, FindsWhatShowsAtTheSecondLossAndMakesItSmall) {
-  if (runtime::run_count(1, 2) == 1) GTEST_SKIP() << "takes minutes: run by ./dev test --all";
+TEST(LongExplorer, FindsWhatShowsAtTheSecondLossAndMakesItSmall) {
   explore::ExploreOptions options;
   options.scenarios = {scenario::load_scenario(conformance("node-loss"))};
   options.trial.profile = scenario::ProfileName::fast;

@@ -24,8 +24,8 @@ namespace {
 constexpr bool sanitized = SKIDPAD_SANITIZED;
 const std::uint64_t seed_count = sanitized ? 2 : runtime::run_count(12, 200);
 
-/// For `./dev test --all`: hours and days of a cluster's life, and what takes long to show what others show, too.
-bool is_for_the_night(const std::string& file) {
+/// For `./dev test long`: hours and days of a cluster's life, and what takes long to show what others show, too.
+bool takes_long(const std::string& file) {
   static const std::set<std::string> names = {
       "apiserver-outage", "apiserver-pod-loss", "authorities-renewed", "certificates-renewed", "certificates-unreadable-at-boot", "checkpointers-misled", "checkpoints-outlast-outage",
       "control-plane-node-retired", "control-plane-set-up-anew-late", "eviction-changes-hands", "first-control-plane-machine-wiped",
@@ -65,12 +65,12 @@ bool is_for_the_night(const std::string& file) {
   return names.contains(std::filesystem::path(file).stem().string());
 }
 
-TEST(Night, LeavesNoBehaviourToItselfAlone) {
+TEST(ShortScenarios, CoverEveryBehaviour) {
   std::set<std::string> by_day, at_all;
   for (const std::string& file : scenario::find_passing_scenarios(SKIDPAD_SOURCE_DIR "/scenarios")) {
     const scenario::Scenario scenario = scenario::load_scenario(file);
     at_all.insert(scenario.behaviours.begin(), scenario.behaviours.end());
-    if (!is_for_the_night(file)) by_day.insert(scenario.behaviours.begin(), scenario.behaviours.end());
+    if (!takes_long(file)) by_day.insert(scenario.behaviours.begin(), scenario.behaviours.end());
   }
   EXPECT_EQ(by_day, at_all);
 }
@@ -109,7 +109,6 @@ class BundledScenario : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(BundledScenario, PassesOnTheSimulator) {
   if (sanitized && !GetParam().ends_with("/node-loss.yaml")) GTEST_SKIP() << "run by the ordinary build";
-  if (is_for_the_night(GetParam()) && runtime::run_count(true, false)) GTEST_SKIP() << "run by ./dev test --all";
   scenario::Scenario scenario = scenario::load_scenario(GetParam());
   const auto& drivers = scenario.drivers;
   if (!drivers.empty() && std::find(drivers.begin(), drivers.end(), scenario::DriverName::sim) == drivers.end()) GTEST_SKIP() << "for clusters that are there";
@@ -124,7 +123,14 @@ std::string test_name(const ::testing::TestParamInfo<std::string>& info) {
   return name;
 }
 
-INSTANTIATE_TEST_SUITE_P(Conformance, BundledScenario, ::testing::ValuesIn(scenario::find_passing_scenarios(SKIDPAD_SOURCE_DIR "/scenarios")), test_name);
+std::vector<std::string> passing_scenarios(bool are_long) {
+  std::vector<std::string> files = scenario::find_passing_scenarios(SKIDPAD_SOURCE_DIR "/scenarios");
+  std::erase_if(files, [are_long](const std::string& file) { return takes_long(file) != are_long; });
+  return files;
+}
+
+INSTANTIATE_TEST_SUITE_P(Conformance, BundledScenario, ::testing::ValuesIn(passing_scenarios(false)), test_name);
+INSTANTIATE_TEST_SUITE_P(Long, BundledScenario, ::testing::ValuesIn(passing_scenarios(true)), test_name);
 
 /// Small enough for hundreds of runs: one node that is all planes, two workers, one of which is away for a while.
 std::string small() { return SKIDPAD_SOURCE_DIR "/harness/cli/testdata/small.yaml"; }
@@ -357,8 +363,8 @@ TEST(PlantedBug, AHealerThatForgetsWhatItBeganIsFoundWhenLeadersDieInTurn) {
   EXPECT_EQ(end.verdict, check::Verdict::fail) << end.reason;
 }
 
-TEST(SameEnd, HoldsForAHealerWhoseLeadersDieInTurn) {
-  if (sanitized || runtime::run_count(true, false)) GTEST_SKIP() << "run by ./dev test --all";
+TEST(LongSameEnd, HoldsForAHealerWhoseLeadersDieInTurn) {
+  if (sanitized) GTEST_SKIP() << "run by the ordinary build";
   const check::Guarantee end = end_after_deaths(run(scenario::load_scenario(conformance("healers-die-in-turn")), 1), {});
   EXPECT_EQ(end.verdict, check::Verdict::pass) << end.reason;
 }

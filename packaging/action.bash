@@ -60,7 +60,10 @@ echo "$folder/bin" >>"$GITHUB_PATH"
 as_root=()
 if [[ ${INPUT_DRIVER:-process} == process ]] && ((EUID != 0)) && ! unshare -Urn true 2>/dev/null && sudo -n true 2>/dev/null; then
   echo "This runner restricts user namespaces, so skidpad runs with sudo."
-  as_root=(sudo -E env "PATH=$PATH" SKIDPAD_STATE=/var/tmp/skidpad)
+  # sudo-rs ignores -E, and arguments are visible to every user. So the variables go through a private file.
+  (umask 077 && export -p >"$folder/environment")
+  # shellcheck disable=SC2016
+  as_root=(sudo bash -c 'source "$0" && rm "$0" && SKIDPAD_STATE=/var/tmp/skidpad exec "$@"' "$folder/environment")
 fi
 code=0
 "${as_root[@]}" "$folder/bin/skidpad" "${arguments[@]}" "--out=$INPUT_OUT" | tee "$folder/output" || code=$?

@@ -136,10 +136,15 @@ std::unique_ptr<driver::adopted::AdoptedDriver> adopt_cluster(const Installation
   return std::move(adopted.value());
 }
 
-namespace {
+std::string owner_of_supervised(const std::string& state_directory) {
+  runtime::RealDisk real;
+  runtime::Disk& disk = real;
+  const auto owner = disk.read(state_directory + "/" + driver::adopted::run_owner_file);
+  return owner && driver::adopted::state_of_run("here/" + owner.value(), "here") == RunNamespace::Run::goes_on ? owner.value() : "";
+}
 
 /// In a thread of its own: who enters the cluster's network cannot leave it, and the API is reached from outside.
-int restore_machines(const std::string& state_directory) {
+int restore_supervised_machines(const std::string& state_directory) {
   int code = 0;
   std::string error;
   // While this is the only thread. A failure is reported by join().
@@ -160,6 +165,8 @@ int restore_machines(const std::string& state_directory) {
   if (!error.empty()) throw std::runtime_error(error);
   return code;
 }
+
+namespace {
 
 /// It may have got its power back just now.
 Task<void> wait_for_api(client::KubernetesClient& api) {
@@ -184,12 +191,11 @@ int clean(const Installation& installation, const AdoptOptions& cluster) {
   int code = 0;
   // The nodes first: the API may be away for what was done to them.
   if (!inventory.supervised.empty()) {
-    const auto owner = runtime.disk().read(inventory.supervised + "/" + driver::adopted::run_owner_file);
-    if (owner && driver::adopted::state_of_run("here/" + owner.value(), "here") == RunNamespace::Run::goes_on) {
-      std::cout << "a run is still in progress (process " << owner.value() << "), nothing was done" << std::endl;
+    if (const std::string owner = owner_of_supervised(inventory.supervised); !owner.empty()) {
+      std::cout << "a run is still in progress (process " << owner << "), nothing was done" << std::endl;
       return 1;
     }
-    code = restore_machines(inventory.supervised);
+    code = restore_supervised_machines(inventory.supervised);
   } else {
     std::vector<machines::CleanedRun> runs;
     const auto clean_by = [&](const std::string& directory) {

@@ -40,6 +40,10 @@ std::string undo_directory(const Installation& installation, const std::string& 
 
 /// As kubectl finds it: a file, or a list of them.
 std::string default_kubeconfig();
+/// The process whose run is in progress on a cluster of `skidpad up`; "" for none.
+std::string owner_of_supervised(const std::string& state_directory);
+/// Ends the faults on the machines of such a cluster, and prints what it did. @return  an exit code
+int restore_supervised_machines(const std::string& state_directory);
 /// Takes back what killed runs left on the nodes and in the API.
 int clean(const Installation& installation, const AdoptOptions& cluster);
 

@@ -89,6 +89,34 @@ TEST(Adoption, SaysWhatDoesNotApplyBeforeKindMakesACluster) {
   EXPECT_NE(read_text(calls).find("kind create cluster"), std::string::npos) << read_text(calls);
 }
 
+TEST(Adoption, ChecksTheEngineBeforeKindCreatesAnythingAndKeepsTheLogsOfAFailure) {
+  const Scratch scratch;
+  const std::string calls = scratch.write("calls", "");
+  CommandOptions tools;
+  tools.environment["PATH"] = scratch.path("bin") + ":/usr/bin:/bin";
+  fs::create_directory(scratch.path("bin"));
+  const auto put_docker = [&](const std::string& cases) { fs::permissions(scratch.write("bin/docker", "#!/bin/sh\ncase $1 in -v) echo Docker version;; " + cases + " esac\n"), fs::perms::owner_all); };
+  fs::permissions(scratch.write("bin/kind", "#!/bin/sh\necho \"$@\" >>" + calls + "\ncase $1 in create) exit 1;; export) mkdir -p $3 && echo why >$3/kubelet.log;; esac\n"), fs::perms::owner_all);
+  const auto run = [&] { return run_skidpad(scratch, {"run", "node-loss", "--driver=kind", "--out=" + scratch.path("run")}, tools); };
+
+  put_docker("ps) echo permission denied on the socket; exit 1;;");
+  const Outcome denied = run();
+  EXPECT_EQ(denied.code, 64);
+  EXPECT_THAT(denied.error, ::testing::HasSubstr("does not answer: permission denied on the socket; fix: "));
+  EXPECT_THAT(run_skidpad(scratch, {"doctor"}, tools).out, ::testing::HasSubstr("driver kind: unavailable"));
+
+  put_docker("info) echo '[name=seccomp name=rootless] Ubuntu';;");
+  const Outcome rootless = run();
+  EXPECT_EQ(rootless.code, 3);
+  EXPECT_THAT(rootless.out, ::testing::HasSubstr("docker is rootless, so this host cannot reach the nodes' addresses"));
+  EXPECT_EQ(read_text(calls), "");
+
+  put_docker("");
+  EXPECT_THAT(run().error, ::testing::HasSubstr("the nodes' logs are in " + scratch.path("state/kind-logs")));
+  EXPECT_EQ(read_text(scratch.path("state/kind-logs/kubelet.log")), "why\n");
+  EXPECT_THAT(read_text(calls), ::testing::ContainsRegex("create cluster.* --retain.*\nexport logs.*\ndelete cluster"));
+}
+
 TEST(Adoption, PutsAnImageOfPodmanOnTheNodesAsAnArchive) {
   const Scratch scratch;
   const std::string calls = scratch.write("calls", "");
@@ -96,11 +124,11 @@ TEST(Adoption, PutsAnImageOfPodmanOnTheNodesAsAnArchive) {
   tools.environment["PATH"] = scratch.path("bin") + ":/usr/bin:/bin";
   fs::create_directory(scratch.path("bin"));
   fs::permissions(scratch.write("bin/docker", "#!/bin/sh\necho podman version 4.3.1\n"), fs::perms::owner_all);  // as the package podman-docker has it
-  fs::permissions(scratch.write("bin/podman", "#!/bin/sh\necho podman \"$1\" \"$5\" >>" + calls + "\n[ $1 != image ] || echo localhost/skidpad:0.1.0\n[ $1 != save ] || touch \"$3\"\n"), fs::perms::owner_all);
+  fs::permissions(scratch.write("bin/podman", "#!/bin/sh\n[ $1 != ps ] || { case $* in *role=worker*) echo node; esac; exit; }\necho podman \"$1\" \"$5\" >>" + calls + "\n[ $1 != image ] || echo localhost/skidpad:0.1.0\n[ $1 != save ] || touch \"$3\"\n"), fs::perms::owner_all);
   fs::permissions(scratch.write("bin/kind", "#!/bin/sh\n[ $1 != get ] || echo mine\necho kind \"$1 $2\" >>" + calls + "\n"), fs::perms::owner_all);
   const Outcome run = run_skidpad(scratch, {"run", "--driver=kind", "--cluster=mine", "--workload-image=skidpad:0.1.0", "--out=" + scratch.path("run")}, tools);
   EXPECT_EQ(run.code, 2) << "there is no kubeconfig: " << run.error;
-  EXPECT_EQ(read_text(calls), "kind get clusters\npodman image skidpad:0.1.0\npodman save \nkind load image-archive\nkind load image-archive\nkind export kubeconfig\n");
+  EXPECT_THAT(read_text(calls), ::testing::MatchesRegex("kind get clusters\npodman image skidpad:0.1.0\npodman save \n(podman exec [^\n]*snapshotter[^\n]*\npodman exec --namespace=k8s.io\n){2}kind export kubeconfig\n"));
 }
 
 TEST(Adoption, RemovesTheClusterThatKindIsJustMakingWhenItIsStoppedOrKilled) {

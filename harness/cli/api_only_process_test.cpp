@@ -95,7 +95,9 @@ TEST(ApiOnly, DrainsAWorkerAndGivesTheUpgradeCommandOneContext) {
   while (upgrade.running() && read_text(scratch.path("path")).empty()) std::this_thread::sleep_for(20ms);
   if (upgrade.running()) upgrade.signal(SIGKILL);
   EXPECT_EQ(upgrade.wait().code, 128 + SIGKILL) << upgrade.error();
-  EXPECT_TRUE(ends_saying(run_skidpad(scratch, {"clean", "--context=" + context}, shell), 0, ": removed"));
+  const std::vector<std::string> wait_for_guard = {"/bin/sh", "-c", "while kubectl --kubeconfig=" + mine + " get namespaces | grep -q skidpad-; do sleep 0.1; done"};
+  EXPECT_EQ(Command(scratch, wait_for_guard).wait().code, 0);
+  EXPECT_TRUE(ends_saying(run_skidpad(scratch, {"clean", "--context=" + context}, shell), 0, "no namespace of a run"));
   EXPECT_EQ(read_text(scratch.path("contexts")), context + "\n");
   EXPECT_FALSE(fs::exists(read_text(scratch.path("path"))));
 

@@ -8,6 +8,8 @@
 #include "harness/runtime/joined.hpp"
 #include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/loader.hpp"
+#include "harness/scenario/secrets/scenario_secrets.hpp"
+#include "harness/scenario/secrets/secret_mask.hpp"
 #include "harness/scenario/writer.hpp"
 #include "reports/escape.hpp"
 #include "reports/trial_excerpts.hpp"
@@ -84,6 +86,8 @@ std::string headline_of(const check::Symptom& symptom) {
 
 BugReport bug_report_from(Scenario trial, const history::RunRecord& record, const std::vector<check::Symptom>& symptoms) {
   BugReport report;
+  scenario::SecretMask secrets;  // the record has none, but the scenario's text may
+  for (const std::string& secret : scenario::inline_secrets_of(trial)) secrets.add(secret);
   std::vector<std::string> done, lines;
   for (const scenario::Disturbance& disturbance : trial.trial->disturb) {
     done.push_back(in_words(disturbance));
@@ -101,6 +105,10 @@ BugReport bug_report_from(Scenario trial, const history::RunRecord& record, cons
                      {"The steps, and the controller's writes", reports::trial_timeline(record, steps_in_words(trial), first.time)},
                      {"The controller's log", reports::trial_log(record, first.time)},
                      {"Scenario", std::move(lines)}};
+  report.title = secrets.hide(std::move(report.title));
+  for (reports::Excerpt& section : report.sections) {
+    for (std::string& line : section.lines) line = secrets.hide(std::move(line));
+  }
   return report;
 }
 

@@ -9,6 +9,7 @@
 
 #include "harness/bundle/bundle.hpp"
 #include "harness/bundle/difference.hpp"
+#include "harness/cli/bundle_secrets.hpp"
 #include "harness/cli/chosen_template.hpp"
 #include "harness/cli/own_images.hpp"
 #include "harness/cluster/own_controller.hpp"
@@ -147,13 +148,15 @@ bool tell_records(const bundle::Bundle& bundle, const std::string& directory) {
 }  // namespace
 
 int bundle_run(const Installation& installation, const std::string& directory, std::string out) {
-  const bundle::Bundle bundle = bundle::make_bundle(directory, this_place(installation));
+  bundle::Bundle bundle = bundle::make_bundle(directory, this_place(installation));
+  const std::vector<std::string> notes = hide_secrets_in_bundle(bundle);
   if (out.empty()) {
     out = bundle::name_of(bundle.header) + ".tar.gz";
     if (fs::exists(out)) throw UsageError(out + ": already exists; expected --out FILE with another name, or with this one to replace it");
   }
   const std::string bytes = bundle::encode(bundle);
   history::write_whole_file(out, bytes);
+  for (const std::string& note : notes) runtime::print_line(std::cerr, "note: " + note);
   if (bundle.scenario_is_later) std::cerr << "note: the run kept no copy of its scenario; packed is " << runtime::printable(bundle.header.scenario_file) << " as it is now" << std::endl;
   if (bundle.skidpad_is_later) std::cerr << "note: this skidpad was built after the run; what it repeats may differ" << std::endl;
   std::cout << runtime::printable(out) << ": " << bundle.run.size() << " files of the run, " << (bytes.size() + 1023) / 1024 << " KiB\nrepeat it: skidpad replay " << runtime::printable(machines::shell_quoted(out)) << std::endl;

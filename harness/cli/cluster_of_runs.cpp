@@ -3,6 +3,7 @@
 #include <iostream>
 
 #include "harness/cli/kind_tools.hpp"
+#include "harness/cluster/managed_etcd.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 
@@ -13,6 +14,7 @@ ClusterOfRuns::ClusterOfRuns(const Installation& installation, const RunCommand&
   if (command.profile && !is_made()) throw UsageError("--profile: the cluster has timers of its own, which are read from it; expected no --profile");
   if (!is_kinds_ && !command.assets.release.empty()) throw UsageError("--release: the cluster has its own; expected no --release");
   if (is_kinds_ && !command.dry_run) find_kind();
+  if (!is_made() && !command.dry_run) guard_.emplace(installation);
 }
 
 driver::adopted::AdoptedDriver& ClusterOfRuns::driver(const KindShape& shape) {
@@ -42,15 +44,21 @@ void ClusterOfRuns::make_for_upgrade(const KindShape& shape, const scenario::Run
   for (const StagedRelease& release : releases_to_stage(plan)) kind_->stage(release);
 }
 
-void ClusterOfRuns::load_archives(const scenario::Scenario& scenario) const {
+void ClusterOfRuns::load_images(const scenario::Scenario& scenario) const {
   for (const auto& [pattern, source] : scenario.images) {
     if (kind_ && source.archive) kind_->load_archive(*source.archive);
   }
+  if (kind_ && scenario.controllers.have(cluster::Duty::keeps_etcd)) kind_->preload_image(cluster::managed_etcd_images + cluster::managed_etcd_version(cluster::ClusterSpec()));
 }
 
 std::unique_ptr<driver::Driver> ClusterOfRuns::take() {
   is_used_ = true;
+  if (guard_) guard_->run_begins(to_adopt().inventory, driver_->existing()->run_namespace);
   return std::move(driver_);
+}
+
+void ClusterOfRuns::run_ended() {
+  if (guard_) guard_->run_ended();
 }
 
 void ClusterOfRuns::discard() {

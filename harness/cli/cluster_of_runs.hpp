@@ -4,6 +4,7 @@
 #pragma once
 
 #include "harness/cli/adopt_command.hpp"
+#include "harness/cli/cluster_guard.hpp"
 #include "harness/cli/kind_cluster.hpp"
 #include "harness/cli/run_command.hpp"
 
@@ -21,10 +22,11 @@ class ClusterOfRuns {
   driver::adopted::AdoptedDriver& driver(const KindShape& shape = {});
   /// Makes a new cluster with the releases of an upgrade on its nodes. Call it before driver().
   void make_for_upgrade(const KindShape& shape, const scenario::RunPlan& plan);
-  /// Loads the archives of `images` into a cluster of kind's. Call it after driver().
-  void load_archives(const scenario::Scenario& scenario) const;
-  /// Gives it away: a run ends its driver.
+  /// Loads the archives of `images`, and the images that bundled controllers will ask for, into a cluster of kind's. Call it after driver().
+  void load_images(const scenario::Scenario& scenario) const;
+  /// Gives it away: a run ends its driver. Until run_ended(), a guard cleans up after it if this program is killed.
   std::unique_ptr<driver::Driver> take();
+  void run_ended();
   /// Of one that is made: the next run gets a new one.
   void discard();
 
@@ -36,6 +38,7 @@ class ClusterOfRuns {
   const Installation& installation_;
   const RunCommand& command_;
   bool is_kinds_;
+  std::optional<ClusterGuard> guard_;  ///< of one that outlives this program
   KindShape shape_;  ///< of the one that kind made
   std::optional<KindCluster> kind_;
   std::unique_ptr<driver::adopted::AdoptedDriver> driver_;  ///< before its cluster goes

@@ -9,6 +9,7 @@
 
 #include "harness/cli/assets_command.hpp"
 #include "harness/cli/catalog_copy.hpp"
+#include "harness/cli/cluster_guard.hpp"
 #include "harness/cli/completion.hpp"
 #include "harness/cli/doctor.hpp"
 #include "harness/cli/flags.hpp"
@@ -16,6 +17,7 @@
 #include "harness/cli/list_command.hpp"
 #include "harness/cli/manual_page.hpp"
 #include "harness/cli/reference/reference.hpp"
+#include "harness/cli/run_secrets.hpp"
 #include "harness/driver/process/container/container_init.hpp"
 #include "harness/driver/process/node_init.hpp"
 #include "harness/driver/process/supervisor.hpp"
@@ -160,6 +162,8 @@ int command_line_main(int argument_count, char** arguments) {
   }
   try {
     if (argument_count == 3 && std::string_view(arguments[1]) == follow_verb) return CatalogCopy(arguments[2]).keep_up_to_date();
+    if (argument_count == 3 && arguments[1] == secrets_guard_verb) return guard_secrets(arguments[2]);
+    if (argument_count == 2 && arguments[1] == cluster_guard_verb) return guard_cluster();
     return parse_and_run(argument_count, arguments);
   } catch (const UsageError& error) {
     std::cerr << "error: " << runtime::printable(error.what()) << std::endl;

@@ -8,6 +8,7 @@
 #include <thread>
 
 #include "harness/cli/assets.hpp"
+#include "harness/cli/kind_needs.hpp"
 #include "harness/driver/process/host_features.hpp"
 #include "harness/driver/process/package_advice.hpp"
 #include "harness/runtime/printable.hpp"
@@ -73,8 +74,12 @@ int doctor(const Installation& installation, const std::string& assets) {
   report.line("time", busy.empty(), busy.empty() ? "this host has cores to spare" : busy, "run it alone", Need::useful);
   const std::string obstacle = driver::process::why_no_cluster_starts();
   if (!obstacle.empty()) report.line("host", false, obstacle, "use --driver sim", Need::required);
+  constexpr std::size_t usual_kind_nodes = 6;
+  const std::vector<KindNeed> for_kind = kind_needs(usual_kind_nodes);
+  for (const KindNeed& need : for_kind) report.line(need.name, need.is_met, need.detail, need.fix, Need::useful);
+  const bool has_kind = std::ranges::all_of(for_kind, [](const KindNeed& need) { return need.is_met || !need.stops_creation; });
   const char* isolation = features.why_not_isolated().empty() ? "full isolation" : "loopback addresses only";
-  std::printf("driver sim: ok; driver process: %s\n", obstacle.empty() ? isolation : "unavailable");
+  std::printf("driver sim: ok; driver process: %s; driver kind: %s\n", obstacle.empty() ? isolation : "unavailable", has_kind ? "ok" : "unavailable");
   for (const std::string& limit : features.limits(features.best_isolation())) std::printf("limit: %s\n", limit.c_str());
   const int unusable = assets.empty() ? 0 : tell_assets(assets);
   return std::max(report.code(), unusable);

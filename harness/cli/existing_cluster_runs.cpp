@@ -8,7 +8,9 @@
 #include "harness/cli/check_command.hpp"
 #include "harness/cli/cluster_of_runs.hpp"
 #include "harness/cli/graded_runs.hpp"
+#include "harness/cli/kind_needs.hpp"
 #include "harness/cli/kind_prospect.hpp"
+#include "harness/cli/kind_tools.hpp"
 #include "harness/cli/single_run.hpp"
 #include "harness/cli/undisturbed_runs.hpp"
 #include "harness/runtime/printable.hpp"
@@ -60,7 +62,7 @@ std::vector<Foreseen> applying(GradedRuns& graded, std::vector<Foreseen> all) {
 }
 
 /// On the nodes of kind-configs/, which many scenarios can share; on the scenario's own if it does not fit those.
-Foreseen foresee_on_new_kind(const Installation& installation, const Binaries& binaries, const RunCommand& command, const scenario::FoundScenario& one) {
+Foreseen foresee_on_new_kind(const Installation& installation, const Binaries& binaries, const RunCommand& command, const scenario::FoundScenario& one, const std::string& out_of_reach) {
   constexpr std::size_t own_nodes_max = 12;
   const auto on = [&](const KindShape& shape) {
     const cluster::ExistingCluster to_be = kind_cluster_to_be(installation, KindOptions{"", shape, command.adopt.workload_image});
@@ -80,15 +82,23 @@ Foreseen foresee_on_new_kind(const Installation& installation, const Binaries& b
     shape.zones = topology.zones;
     foreseen = on(shape);
   }
+  if (!out_of_reach.empty() && foreseen.plan.not_applicable.empty()) {
+    cluster::ExistingCluster to_be = kind_cluster_to_be(installation, KindOptions{"", shape, command.adopt.workload_image});
+    to_be.makes_machines = false;
+    to_be.spec.provider_token.clear();
+    to_be.lacks_etcd = out_of_reach;
+    if (!plan_of(installation, binaries, command, one, &to_be).not_applicable.empty()) foreseen.plan.not_applicable = out_of_reach + "; fix: " + std::string(reach_advice);
+  }
   if (upgrades) foreseen.shape.release = foreseen.plan.release;
   return foreseen;
 }
 
 std::vector<Foreseen> look_ahead(const Installation& installation, const Binaries& binaries, const RunCommand& command, ClusterOfRuns& cluster, const std::vector<scenario::FoundScenario>& all) {
   std::vector<Foreseen> foreseen;
+  const std::string out_of_reach = cluster.is_made() ? why_nodes_are_out_of_reach() : "";
   for (const scenario::FoundScenario& one : all) {
     if (cluster.is_made()) {
-      foreseen.push_back(foresee_on_new_kind(installation, binaries, command, one));
+      foreseen.push_back(foresee_on_new_kind(installation, binaries, command, one, out_of_reach));
       continue;
     }
     const driver::Driver& driver = cluster.driver();
@@ -160,7 +170,7 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
       if (cluster.is_made() && upgrades_its_cluster(one.plan)) cluster.make_for_upgrade(one.shape, one.plan);
       const driver::Driver& driver = cluster.driver(one.shape);
       plan = plan_of(installation, binaries, command, std::move(one.wanted), driver.existing());
-      if (plan->not_applicable.empty()) cluster.load_archives(plan->scenario);
+      if (plan->not_applicable.empty()) cluster.load_images(plan->scenario);
     } catch (const std::runtime_error& refused) {  // the runs so far still get their report
       if (worst == 3) throw;
       std::cerr << "error: " << runtime::printable(refused.what()) << "; " << name << " and what comes after it is not run; the same command resumes here" << std::endl;
@@ -169,6 +179,7 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
     }
     undisturbed.hand_to(*plan);
     const RunEnd end = run_one(binaries, own, std::move(*plan), 1, cluster.take());
+    cluster.run_ended();
     worst = worse_exit_code(worst, undisturbed.with_own_failures(one.plan.options.scenario_file, end.code));
     if (graded && !end.stopped && !end.in_vain) graded->ended(name);
     const bool is_whole = end.code == check::exit_code(check::Verdict::pass) || end.code == check::exit_code(check::Verdict::not_applicable);

@@ -36,12 +36,17 @@ TEST(InterruptedRun, LeavesTheNodesOfAnExistingClusterAsTheyWere) {
     auto run = std::make_unique<Command>(of_run, std::vector<std::string>{skidpad, "run", scratch.write("endless-drain.yaml", endless_drain), "--driver=remote", inventory, "--allow-cluster=mine", "--out=" + scratch.path("run-" + std::to_string(++runs))}, of_its_cluster);
     EXPECT_TRUE(run->wait_for_message("drain_node on")) << run->error();
     while (run->running() && node().find("} true ") == std::string::npos) std::this_thread::sleep_for(20ms);
-    if (!meanwhile.empty()) EXPECT_EQ(Command(of_kubectl, meanwhile).wait(30s).code, 0);
+    if (!meanwhile.empty()) EXPECT_EQ(Command(of_kubectl, meanwhile, {.environment = {{"RUN", std::to_string(run->pid())}}}).wait(30s).code, 0);
     run->signal(signal);
     return run;
   };
-  // Its parent has not asked for its end yet.
-  const auto killed = interrupt(SIGKILL);
+  interrupt(SIGKILL)->wait();
+  const std::vector<std::string> wait_for_guard = {"/bin/sh", "-c", "while kubectl " + kubeconfig + " get namespaces | grep -q skidpad-; do sleep 0.1; done"};
+  EXPECT_EQ(Command(of_kubectl, wait_for_guard).wait(120s).code, 0);
+  EXPECT_EQ(node(), before);
+
+  // As when the machine goes down, the guard dies too. The run's parent has not asked for its end yet.
+  const auto killed = interrupt(SIGKILL, {"/bin/sh", "-c", "kill -KILL $(grep -lsx \"PPid:.$RUN\" /proc/[0-9]*/status | cut -d/ -f3)"});
   siginfo_t end{};
   ::waitid(P_PID, static_cast<id_t>(killed->pid()), &end, WEXITED | WNOWAIT);
   EXPECT_NE(node(), before);

@@ -9,6 +9,7 @@
 #include <set>
 #include <sstream>
 
+#include "harness/cli/kind_needs.hpp"
 #include "harness/cli/kind_tools.hpp"
 #include "harness/cluster/addon.hpp"
 #include "harness/driver/adopted/discovery.hpp"
@@ -62,6 +63,7 @@ std::string own_image() { return "skidpad:" + std::string(version) + "-run"; }
 
 KindCluster::KindCluster(const Installation& installation, KindOptions options)
     : installation_(installation), options_(std::move(options)), program_(find_kind()), engine_(find_engine()), directory_(folder_of_cluster(installation, own_cluster_name())) {
+  if (options_.name.empty()) require_kind_needs(runtime::list_at(kind_config(installation_, options_.shape, 0), {"nodes"}).size());
   const std::vector<std::string> there = lines_of(must_run({program_, "get", "clusters"}, "listing kind's clusters"));
   if (!options_.name.empty() && std::find(there.begin(), there.end(), options_.name) == there.end()) {
     throw UsageError("--cluster: kind has no cluster " + options_.name + "; expected one that `kind get clusters` lists, or no --cluster for a new one");
@@ -111,10 +113,39 @@ void KindCluster::make() {
   history::write_whole_file(directory_ + "/config.json", config.dump());
   std::cerr << "kind creates the cluster " << options_.name << " (nodes: " << runtime::list_at(config, {"nodes"}).size() << "), which takes a minute or more" << std::endl;
   must_run(guarded(script("cluster.sh", options_.name, "network")), "creating the cluster's network");
-  std::vector<std::string> command{program_, "create", "cluster", "--name", options_.name, "--config", directory_ + "/config.json", "--kubeconfig", directory_ + "/kubeconfig", "--wait", "5m"};
+  std::vector<std::string> command{program_, "create", "cluster", "--name", options_.name, "--config", directory_ + "/config.json", "--kubeconfig", directory_ + "/kubeconfig", "--wait", "5m", "--retain"};
   if (!image.empty()) command.insert(command.end(), {"--image", image});
-  must_run(guarded(command), "making the cluster");
+  try {
+    must_run(guarded(command), "making the cluster");
+  } catch (const std::runtime_error& failure) {
+    throw std::runtime_error(failure.what() + keep_logs());
+  }
   must_run(script("machine.sh", options_.name, "remember"), "saving what new nodes need");
+}
+
+std::string KindCluster::keep_logs() const {
+  const fs::path folder = fs::absolute(installation_.state_directory) / "kind-logs";
+  std::error_code ignored;
+  fs::remove_all(folder, ignored);
+  (void)run_tool(guarded({program_, "export", "logs", folder, "--name", options_.name}));  // it also fails if only one node has no logs
+  return fs::is_directory(folder, ignored) && !fs::is_empty(folder, ignored) ? "; the nodes' logs are in " + folder.string() : "";
+}
+
+/// Not by `kind load`, which asks for all platforms that an archive's index names. Docker's containerd store saves only one of them.
+void KindCluster::put_on_nodes(const std::string& archive, const std::string& doing) const {
+  std::vector<std::string> command = guarded(script("machine.sh", options_.name, "load"));
+  command.push_back(archive);
+  must_run(command, doing);
+}
+
+void KindCluster::preload_image(const std::string& image) const {
+  const std::string archive = directory_ + "/images/" + runtime::to_hex(runtime::sha256(image)) + ".tar";
+  if (fs::exists(archive)) return;
+  if (run_tool({engine_, "image", "inspect", image}).code != 0 && run_tool({engine_, "pull", "--quiet", image}).code != 0) {
+    return runtime::print_line(std::cerr, "limit: " + image + " cannot be pulled here; where a node has to pull it, that counts as recovery time");
+  }
+  must_run({engine_, "save", "--output", archive, image}, "saving " + image);
+  put_on_nodes(archive, "putting " + image + " on the nodes");
 }
 
 /// The archives stay, for nodes that join later.
@@ -130,7 +161,7 @@ void KindCluster::load_images() {
     if (addon->main != nullptr) pack.push_back("controllers/" + std::string(addon->program));
   }
   must_run(guarded(pack), "packing skidpad as an image");
-  for (const auto& archive : fs::directory_iterator(directory_ + "/images")) must_run({program_, "load", "image-archive", archive.path(), "--name", options_.name}, "putting images on the nodes");
+  for (const auto& archive : fs::directory_iterator(directory_ + "/images")) put_on_nodes(archive.path(), "putting images on the nodes");
 }
 
 void KindCluster::load_archive(const std::string& archive) const {
@@ -143,7 +174,7 @@ void KindCluster::load_archive(const std::string& archive) const {
     throw UsageError(archive + " " + damage.what);
   }
   if (!copy.flush()) throw std::runtime_error("cannot write " + plain);
-  must_run({program_, "load", "image-archive", plain, "--name", options_.name}, "putting " + archive + " on the nodes");
+  put_on_nodes(plain, "putting " + archive + " on the nodes");
 }
 
 void KindCluster::stage(const StagedRelease& release) const {

@@ -35,6 +35,8 @@ class KindCluster {
   void stage(const StagedRelease& release) const;
   /// Puts a user's image on every node, and on those that join later.
   void load_archive(const std::string& archive) const;
+  /// The same for an image of a registry, so that no node pulls it during a recovery. If the engine cannot get it, that is only reported.
+  void preload_image(const std::string& image) const;
 
  private:
   /// Of kind-configs/provider/.
@@ -43,6 +45,9 @@ class KindCluster {
   std::vector<std::string> guarded(std::vector<std::string> command) const;
   void remove_abandoned(const std::vector<std::string>& clusters) const;
   void make();
+  /// Of a creation that has failed. @return  the end of its error: where they are
+  std::string keep_logs() const;
+  void put_on_nodes(const std::string& archive, const std::string& doing) const;
   void load_images();
   void take_inventory();
   void remove(const std::string& state);

@@ -8,6 +8,10 @@
 
 namespace skidpad::cli {
 
+inline constexpr std::string_view engine_advice = "apt-get install docker.io";
+inline constexpr std::string_view kind_advice = "apt-get install golang-go && GOBIN=/usr/local/bin go install sigs.k8s.io/kind@latest";
+inline constexpr std::string_view reach_advice = "use an engine that runs as root on this host";
+
 struct CommandEnd {
   int code = 0;
   std::string output;

@@ -5,6 +5,8 @@
 #include "harness/runtime/http/http_server.hpp"
 #include "harness/runtime/real/real_runtime.hpp"
 #include "harness/scenario/probes/secrets.hpp"
+#include "harness/scenario/secrets/scenario_secrets.hpp"
+#include "harness/scenario/secrets/secret_mask.hpp"
 
 namespace skidpad::cli::probes_process_test {
 
@@ -75,7 +77,11 @@ TEST(UsersProbes, SecretsThatPodsHaveLoggedAreOverwritten) {
   probe.password.emplace().file = scratch.write("password", "sesame\n");
   fs::create_directories(scratch.path("logs/worker-1"));
   const std::string log = scratch.write("logs/worker-1/0.log", "start\nsesame, sesame\nBasic bWU6c2VzYW1l");
-  scenario::hide_secrets_in_run({probe}, scratch.path());
+  scenario::Scenario probing;
+  probing.probes = {probe};
+  scenario::SecretMask mask;
+  for (const std::string& secret : scenario::secrets_of_scenario(probing, "")) mask.add(secret);
+  mask.hide_in_run(scratch.path());
   EXPECT_EQ(read_text(log), "start\n******, ******\nBasic ************");
 }
 

@@ -13,6 +13,7 @@
 #include "harness/cli/live_view.hpp"
 #include "harness/cli/own_images.hpp"
 #include "harness/cli/own_program.hpp"
+#include "harness/cli/run_secrets.hpp"
 #include "harness/cli/stop_signals.hpp"
 #include "harness/driver/process/package_advice.hpp"
 #include "harness/driver/process/sweep.hpp"
@@ -22,11 +23,12 @@
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/images/planned_images.hpp"
 #include "harness/scenario/install/recorded_files.hpp"
+#include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/own_program.hpp"
-#include "harness/scenario/probes/secrets.hpp"
 #include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/run_length.hpp"
 #include "harness/scenario/runner.hpp"
+#include "harness/scenario/secrets/scenario_secrets.hpp"
 #include "harness/scenario/words.hpp"
 
 namespace skidpad::cli {
@@ -117,6 +119,15 @@ bool has_left_marks(const history::RunRecord& record) {
   throw UsageError(refusal);
 }
 
+constexpr const char* volumes_move = "volumes of the class standard follow their pod to any node here; on kind, each is bound to one node, and its pod stays Pending while that node is lost";
+
+bool claims_volumes(const scenario::Scenario& scenario) {
+  const auto claims = [](const scenario::Manifest& manifest) {
+    return runtime::text_at(manifest.object, {"kind"}) == "PersistentVolumeClaim" || !runtime::list_at(manifest.object, {"spec", "volumeClaimTemplates"}).empty();
+  };
+  return scenario.loaded.files && std::ranges::any_of(scenario.loaded.files->install, [&claims](const auto& entry) { return std::ranges::any_of(entry, claims); });
+}
+
 struct QuietView final : scenario::RunObserver {
   void phase(std::string_view) override {}
   void status(const Json&) override {}
@@ -182,11 +193,15 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
   tell_foreign(binaries.assets);
   if (command.driver == DriverName::process && !busy_host().empty()) std::cerr << "limit: " << busy_host() << std::endl;
   for (const std::string& limit : driver->limits()) std::cerr << "limit: " << runtime::printable(limit) << std::endl;
+  if (!plan.options.existing && claims_volumes(plan.scenario)) std::cerr << "limit: " << volumes_move << std::endl;
   for (const std::string& what : plan.left_out) std::cerr << "left out: " << runtime::printable(what) << std::endl;
   const std::string advice = command.driver == DriverName::process ? simulator_advice(plan, *driver) : "";
   bool began = false;
   std::string refusal;
-  const std::vector<scenario::Probe> probes = plan.scenario.probes;
+  RunSecrets secrets(binaries.programs.skidpad, directory);
+  for (const std::string& secret : scenario::secrets_of_scenario(plan.scenario, "")) secrets.add(secret);
+  // Simulated pods print nothing, and one more watch would change the record of a seed.
+  if (command.driver != DriverName::sim) plan.options.hide_secret = [&secrets](const std::string& secret) { secrets.add(secret); };
   {
     history::RunDirectory run_directory(directory, plan.header);
     history::write_whole_file(directory + "/" + history::file_name::scenario, plan.options.scenario_text);
@@ -201,7 +216,7 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
     refusal = runner.refusal();
   }
   catch_stop_signals();  // the driver listens no longer
-  scenario::hide_secrets_in_run(probes, directory);
+  secrets.hide();
   if (!refusal.empty()) refuse_run(refusal, directory, was_empty, new_directory);
   const auto wall = std::chrono::duration_cast<runtime::Duration>(std::chrono::steady_clock::now() - begun);
   const int code = judge_and_report(directory, wall, command.verbose);

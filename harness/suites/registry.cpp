@@ -5,6 +5,7 @@
 #include "harness/scenario/own/own_controllers.hpp"
 #include "harness/scenario/probes/probe_watcher.hpp"
 #include "harness/scenario/redfish/redfish_watcher.hpp"
+#include "harness/scenario/secrets/secret_watcher.hpp"
 #include "harness/scenario/watcher.hpp"
 #include "harness/suites/core/suite.hpp"
 #include "harness/suites/suite.hpp"
@@ -83,6 +84,7 @@ std::vector<std::unique_ptr<scenario::Watcher>> scenario::watchers_for(RunContex
   if (OwnControllers::is_needed(run.plan)) watchers.push_back(std::make_unique<OwnControllers>(run));
   if (run.plan.scenario.redfish) watchers.push_back(make_redfish_watcher(run));
   watchers.push_back(make_probe_watcher(run));
+  watchers.push_back(make_secret_watcher(run));
   return watchers;
 }
 

@@ -2,6 +2,7 @@
 # Creates and deletes the nodes of a kind cluster, as the commands under `machines` in an inventory do for any other cluster.
 #     machine.sh ENGINE CLUSTER FOLDER remember                        once, while the cluster is whole
 #     machine.sh ENGINE CLUSTER FOLDER create|join|delete NAME ROLE    ROLE: worker or control-plane
+#     machine.sh ENGINE CLUSTER FOLDER load ARCHIVE                    puts an image archive on every node
 # FOLDER holds what a new node needs when no old one is left. The archives in FOLDER/images are loaded onto every new node.
 set -eu
 umask 077
@@ -81,12 +82,26 @@ persist() {
   done
 }
 
+# import_archive NODE ARCHIVE
+import_archive() {
+  snapshotter=$("$engine" exec "$1" sed -n "s/^ *snapshotter = [\"']\(.*\)[\"']/\1/p" /etc/containerd/config.toml | head -n 1)
+  "$engine" exec -i "$1" ctr --namespace=k8s.io images import --digests ${snapshotter:+"--snapshotter=$snapshotter"} - <"$2"
+}
+
+# load ARCHIVE
+load() {
+  importing='' code=0
+  for node in $(containers --filter label=io.x-k8s.kind.role=control-plane) $(containers --filter label=io.x-k8s.kind.role=worker); do
+    import_archive "$node" "$1" &
+    importing="$importing $!"
+  done
+  for process in $importing; do wait "$process" || code=1; done
+  return "$code"
+}
+
 join_cluster() {
   persist 120 "$engine" exec "$name" test -S /run/containerd/containerd.sock
-  snapshotter=$("$engine" exec "$name" sed -n 's/^ *snapshotter = "\(.*\)"/\1/p' /etc/containerd/config.toml | head -n 1)
-  for archive in "$folder"/images/*.tar; do
-    [ ! -e "$archive" ] || "$engine" exec -i "$name" ctr --namespace=k8s.io images import ${snapshotter:+"--snapshotter=$snapshotter"} - <"$archive"
-  done
+  for archive in "$folder"/images/*.tar; do [ ! -e "$archive" ] || import_archive "$name" "$archive"; done
   [ "$role" = worker ] || "$engine" exec -i "$name" sh -c 'mkdir -p /etc/kubernetes && tar -C /etc/kubernetes -xf -' <"$folder/authorities.tar"
   join_configuration | "$engine" exec -i "$name" sh -c 'cat >/kind/kubeadm.conf'
   # kubeadm refuses while a Node of that name is still Ready, and gives up when the API is away for a moment.
@@ -106,5 +121,6 @@ case $verb in
   create) create ;;
   join) join_cluster ;;
   delete) delete ;;
-  *) echo "$verb: expected remember, create, join or delete" >&2 && exit 64 ;;
+  load) load "$5" ;;
+  *) echo "$verb: expected remember, create, join, delete or load" >&2 && exit 64 ;;
 esac

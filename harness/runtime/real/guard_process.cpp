@@ -33,9 +33,17 @@ GuardProcess::GuardProcess(std::vector<std::string> command) {
   if (error != 0) throw std::system_error(error, std::generic_category(), "starting " + command.front());
 }
 
+void GuardProcess::tell(const std::string& line) const {
+  const std::string whole = line + "\n";
+  for (std::string_view rest = whole; !rest.empty();) {
+    const ssize_t sent = ::send(input_.number(), rest.data(), rest.size(), MSG_NOSIGNAL);
+    if (sent < 0 && errno != EINTR) return;
+    if (sent > 0) rest.remove_prefix(static_cast<std::size_t>(sent));
+  }
+}
+
 bool GuardProcess::finish(const std::string& last_line) {
-  const std::string line = last_line + "\n";
-  (void)::send(input_.number(), line.data(), line.size(), MSG_NOSIGNAL);
+  tell(last_line);
   input_ = FileDescriptor();
   int status = 0;
   while (::waitpid(process_, &status, 0) < 0) {

@@ -3,14 +3,11 @@
 #include <filesystem>
 #include <fstream>
 
-#include "harness/history/run_directory.hpp"
 #include "harness/runtime/base64.hpp"
-#include "harness/runtime/http/http.hpp"
-#include "harness/runtime/json.hpp"
 #include "harness/runtime/plain_text.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/own_environment.hpp"
-#include "harness/runtime/sha256.hpp"
+#include "harness/scenario/secrets/secret_mask.hpp"
 
 namespace skidpad::scenario {
 
@@ -21,25 +18,6 @@ using runtime::Result;
 namespace {
 
 constexpr std::size_t secret_bytes_max = 64 << 10, secret_piece_bytes = 8, redacted_bytes_max = 400;
-
-std::set<std::string> forms_of_secret(const std::string& secret) {
-  const std::string in_json = Json(secret).dump(-1, ' ', true, Json::error_handler_t::replace);
-  std::set<std::string> forms{secret, runtime::percent_encode(secret), runtime::to_hex(secret), runtime::base64_encode(secret), in_json.substr(1, in_json.size() - 2)};
-  if (secret.starts_with("Bearer ") || secret.starts_with("Basic ")) forms.insert(secret.substr(secret.find(' ') + 1));
-  return forms;
-}
-
-void overwrite_secrets_in(const std::filesystem::path& path, const std::set<std::string>& forms, std::size_t bytes_min) {
-  std::ifstream lines(path, std::ios::binary);
-  std::ofstream in_place(path, std::ios::binary | std::ios::in);
-  std::size_t offset = 0;
-  for (std::string line; std::getline(lines, line); offset += line.size() + 1) {
-    for (const std::string& form : forms) {
-      if (form.size() < bytes_min) continue;
-      for (std::size_t at = line.find(form); at != std::string::npos; at = line.find(form, at + form.size())) in_place.seekp(static_cast<std::streamoff>(offset + at)) << std::string(form.size(), '*');
-    }
-  }
-}
 
 }  // namespace
 
@@ -97,25 +75,6 @@ std::string Redactor::redact(std::string_view text) const {
     was_hidden = at < hidden_until;
   }
   return runtime::printable(shown) + (at < text.size() ? "..." : "");
-}
-
-void hide_secrets_in_run(const std::vector<Probe>& probes, const std::string& directory) {
-  std::set<std::string> forms;
-  for (const Probe& probe : probes) {
-    for (const auto& [key, source] : secrets_of(probe)) {
-      const auto secret = read_secret(*source);
-      if (secret) forms.merge(forms_of_secret(secret.value()));
-      if (secret && key == "password") forms.insert(runtime::base64_encode(*probe.username + ":" + secret.value()));
-    }
-  }
-  if (forms.empty()) return;
-  overwrite_secrets_in(directory + "/" + history::file_name::trace, forms, 12);
-  for (const char* logs : {"/logs", "/controller-logs"}) {
-    std::error_code error;
-    for (std::filesystem::recursive_directory_iterator entry(directory + logs, error), end; !error && entry != end; entry.increment(error)) {
-      if (is_regular_file(entry->symlink_status(error))) overwrite_secrets_in(entry->path(), forms, 1);
-    }
-  }
 }
 
 }  // namespace skidpad::scenario

@@ -41,8 +41,4 @@ class Redactor {
   std::unordered_set<std::string> pieces_;
 };
 
-/// Pods may log what a probe sent them, or end with it as their message. Overwrites such echoes in a finished run's logs and trace.
-/// Limits: only whole secrets, as they are now; in the trace only those of 12 bytes or more, as shorter ones may be its own words.
-void hide_secrets_in_run(const std::vector<Probe>& probes, const std::string& directory);
-
 }  // namespace skidpad::scenario

@@ -142,6 +142,7 @@ void ObjectLog::see(const std::string& resource, const ObjectPointer& object, bo
   const std::string name = logged_name(resource, *object);
   if (!objects_.contains(name) && !matters(resource, *object)) return;
   if (resource == "secrets") form_.add_secret(*object);
+  else if (run_.plan.scenario.trial) form_.add_credentials(*object);
   const ObjectPointer before = std::exchange(objects_[name], {resource, object}).object;
   const Written how = written_.contains(name) ? written_.at(name) : Written();
   uids_.insert(client::uid_of(*object));

@@ -1,11 +1,10 @@
 #include "harness/scenario/rest/recorded_form.hpp"
 
-#include <re2/re2.h>
-
 #include "harness/check/undisturbed/short_digest.hpp"
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/json_text.hpp"
+#include "harness/scenario/secrets/secret_values.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -23,25 +22,24 @@ Json conditions_of_node(const Json& node) {
   return {{"conditions", std::move(conditions)}};
 }
 
-/// Secrets also say what their credentials are for, as in `provider: rabbitmq`. Such a word is all over the names and logs.
-bool is_public_word(const Json& secret, const std::string& key, const std::string& value) {
-  static const RE2 word("[a-z]+([.-][a-z]+)*"), credential("(?i)pass|pw|secret|token|key|cookie|auth|cred"), description("(?i)(.*[._-])?(type|provider|engine|host|hostname|namespace|dbname)");
-  if (!RE2::FullMatch(value, word) || RE2::PartialMatch(key, credential)) return false;
-  const auto is_recorded_in = [&](const char* field) { return runtime::json_text(runtime::find(secret, {"metadata", field})).find(value) != std::string::npos; };
-  return RE2::FullMatch(key, description) || is_recorded_in("labels") || is_recorded_in("ownerReferences");
-}
+constexpr std::size_t found_bytes_min = 8;
 
 }  // namespace
 
 void RecordedForm::add_secret(const Json& secret) {
-  constexpr std::size_t bytes_min = 8;
   for (const auto& [key, value] : runtime::list_at(secret, {"data"}).items()) {
     const std::string encoded = runtime::text_at(value, {});
     std::string plain = runtime::base64_decoded(encoded, runtime::Base64::lenient).value_or("");
     if (plain.ends_with('\n')) plain.pop_back();
-    if (plain.size() < bytes_min || client::key_of(secret).find(plain) != std::string::npos || is_public_word(secret, key, plain)) continue;
+    if (plain.size() < found_bytes_min || client::key_of(secret).find(plain) != std::string::npos || is_public_word(secret, key, plain)) continue;
     values_.emplace(encoded.size(), encoded);
     values_.emplace(plain.size(), plain);
+  }
+}
+
+void RecordedForm::add_credentials(const Json& object) {
+  for (const std::string& value : secret_values_in(object)) {
+    if (value.size() >= found_bytes_min && client::key_of(object).find(value) == std::string::npos) values_.emplace(value.size(), value);
   }
 }
 
@@ -59,7 +57,12 @@ std::string RecordedForm::of_text(std::string text) const {
 void RecordedForm::hide_in(Json& value) const {
   if (value.is_string()) value = of_text(value.get<std::string>());
   if (!value.is_structured()) return;
-  for (Json& inner : value) hide_in(inner);
+  const std::string variable = runtime::text_at(value, {"name"});
+  for (auto& member : value.items()) {
+    const std::string text = runtime::text_at(member.value(), {});
+    if (is_credential(member.key() == "value" ? variable : member.key(), text)) member.value() = short_digest_of(text);
+    else hide_in(member.value());
+  }
 }
 
 Json RecordedForm::of_object(const std::string& resource, Json object) const {

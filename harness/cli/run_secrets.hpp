@@ -1,0 +1,34 @@
+/// @file run_secrets.hpp
+/// Hides the secrets of one run in its directory.
+/// Promise: that also happens if this program is killed. A guard process then does it, which holds the secrets only in its memory.
+/// Limits: pods write their logs themselves, so the secrets are readable there until the run ends.
+#pragma once
+
+#include <optional>
+
+#include "harness/runtime/real/guard_process.hpp"
+#include "harness/scenario/secrets/secret_mask.hpp"
+
+namespace skidpad::cli {
+
+/// `skidpad guard-secrets DIRECTORY`, which is not for users.
+inline constexpr std::string_view secrets_guard_verb = "guard-secrets";
+int guard_secrets(const std::string& directory);
+
+class RunSecrets {
+ public:
+  /// @param skidpad  this program; "": there is no guard
+  RunSecrets(std::string skidpad, std::string directory) : skidpad_(std::move(skidpad)), directory_(std::move(directory)) {}
+
+  void add(const std::string& secret);
+  /// Once the cluster is gone. If this is never called, the guard takes over.
+  void hide();
+
+ private:
+  std::string skidpad_;
+  std::string directory_;
+  scenario::SecretMask mask_;
+  std::optional<runtime::GuardProcess> guard_;  ///< from the first secret on
+};
+
+}  // namespace skidpad::cli

@@ -1,0 +1,102 @@
+#include "harness/scenario/secrets/secret_values.hpp"
+
+#include <re2/re2.h>
+
+#include <sstream>
+
+#include "harness/client/kubernetes/object.hpp"
+#include "harness/runtime/base64.hpp"
+#include "harness/runtime/json_text.hpp"
+
+namespace skidpad::scenario {
+namespace {
+
+constexpr std::size_t credential_bytes_min = 4, data_value_bytes_min = 8, secret_line_bytes_min = 16;
+
+bool key_suggests_credential(const std::string& key) {
+  static const RE2 credential("(?i)pass|pw|secret|token|key|cookie|auth|cred");
+  return RE2::PartialMatch(key, credential);
+}
+
+/// The password of a URL, and settings such as `--password=VALUE` or `password: VALUE`.
+void add_credentials_of_text(const std::string& text, std::set<std::string>& found) {
+  static const RE2 in_url(R"(://[^/:@\s]*:([^/@\s]{4,})@)");
+  static const RE2 setting(R"re(([\w.-]+)["']?[ \t]*[=:][ \t]*["']?([^\s"',;&{]+))re");
+  if (text.find_first_of("=:") == std::string::npos) return;
+  std::string name, value;
+  for (re2::StringPiece rest(text); RE2::FindAndConsume(&rest, in_url, &value);) {
+    if (!value.starts_with('$')) found.insert(value);
+  }
+  for (re2::StringPiece rest(text); RE2::FindAndConsume(&rest, setting, &name, &value);) {
+    if (is_credential(name, value)) found.insert(value);
+  }
+}
+
+void add_credentials(const Json& value, std::set<std::string>& found) {
+  if (value.is_string()) add_credentials_of_text(value.get<std::string>(), found);
+  if (!value.is_structured()) return;
+  const std::string variable = runtime::text_at(value, {"value"});
+  if (is_credential(runtime::text_at(value, {"name"}), variable)) found.insert(variable);
+  for (const auto& member : value.items()) {
+    if (member.key() == "managedFields" || member.key() == "openAPIV3Schema") continue;
+    if (member.value().is_string() && is_credential(member.key(), member.value().get<std::string>())) found.insert(member.value().get<std::string>());
+    add_credentials(member.value(), found);
+  }
+}
+
+void add_data_value(const Json& secret, const std::string& key, const std::string& value, std::set<std::string>& found) {
+  add_credentials_of_text(value, found);
+  const bool has_lines = value.find('\n') < value.find_last_not_of("\r\n");
+  std::size_t bytes_min = key_suggests_credential(key) ? credential_bytes_min : data_value_bytes_min;
+  if (has_lines) bytes_min = secret_line_bytes_min;
+  bool is_certificate = false;
+  std::istringstream lines(value);
+  for (std::string line; std::getline(lines, line);) {
+    line.erase(line.find_last_not_of(" \t\r") + 1);
+    line.erase(0, line.find_first_not_of(" \t"));
+    if (line.starts_with("-----")) is_certificate = line.starts_with("-----BEGIN CERTIFICATE");
+    if (line.starts_with("-----") || is_certificate || line.size() < bytes_min) continue;
+    const bool is_its_name = !key_suggests_credential(key) && client::key_of(secret).find(line) != std::string::npos;
+    if (!is_its_name && !is_public_word(secret, key, line)) found.insert(line);
+  }
+}
+
+}  // namespace
+
+bool is_credential(const std::string& name, const std::string& value) {
+  static const RE2 certain(R"((?i).*(password|passwd|passphrase|(^|[._-])(pass|pwd)|(api|secret_?access)[._-]?key))");
+  static const RE2 possible(R"((?i).*(secret|token|credentials|[._-]key|(secret|access|private|license)key))");
+  static const RE2 reference(R"([a-z]+([._-]+[a-z]+[0-9]?|-[0-9]{1,2})*|[A-Z_]+|(/|\./).*)");
+  static const RE2 placeholder(R"((?i)true|false|null|none|\$[({]?\w+[)}]?|digest:.*)");
+  if (value.size() < credential_bytes_min) return false;
+  const bool is_named = RE2::FullMatch(name, certain) || (RE2::FullMatch(name, possible) && !RE2::FullMatch(value, reference));
+  return is_named && !RE2::FullMatch(value, placeholder);
+}
+
+std::set<std::string> credentials_in(const Json& value) {
+  std::set<std::string> found;
+  add_credentials(value, found);
+  return found;
+}
+
+bool is_public_word(const Json& secret, const std::string& key, const std::string& value) {
+  static const RE2 word("[a-z]+([.-][a-z]+)*"), description("(?i)(.*[._-])?(type|provider|engine|host|hostname|namespace|dbname)");
+  if (!RE2::FullMatch(value, word) || key_suggests_credential(key)) return false;
+  const auto is_recorded_in = [&](const char* field) {
+    return runtime::json_text(runtime::find(secret, {"metadata", field})).find(value) != std::string::npos;
+  };
+  return RE2::FullMatch(key, description) || is_recorded_in("labels") || is_recorded_in("ownerReferences");
+}
+
+std::set<std::string> secret_values_in(const Json& object) {
+  if (!runtime::text_at(object, {"kind"}).ends_with("Secret")) return credentials_in(object);
+  std::set<std::string> found = credentials_in(runtime::find(object, {"spec"}));
+  for (const auto& [key, value] : runtime::list_at(object, {"data"}).items()) {
+    const std::string encoded = runtime::text_at(value, {});
+    add_data_value(object, key, runtime::base64_decoded(encoded, runtime::Base64::lenient).value_or(encoded), found);
+  }
+  for (const auto& [key, value] : runtime::list_at(object, {"stringData"}).items()) add_data_value(object, key, runtime::text_at(value, {}), found);
+  return found;
+}
+
+}  // namespace skidpad::scenario

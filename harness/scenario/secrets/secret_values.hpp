@@ -1,0 +1,26 @@
+/// @file secret_values.hpp
+/// Finds the secret values in an object: the data of a Secret, and credentials in the fields of any other object. Pure.
+/// Limits: a credential is known by the name of its field or variable, or by its place in a URL. Values of under 4 bytes are never taken.
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "harness/runtime/json.hpp"
+
+namespace skidpad::scenario {
+
+/// Whether a field or a variable of that name holds a credential, and not the name of a Secret.
+bool is_credential(const std::string& name, const std::string& value);
+
+/// Of fields, variables, flags and URLs, at any depth.
+std::set<std::string> credentials_in(const Json& value);
+
+/// Secrets also say what their credentials are for, as in `provider: rabbitmq`. Such a word is all over the names and logs.
+bool is_public_word(const Json& secret, const std::string& key, const std::string& value);
+
+/// Those credentials, and the values of a Secret or of a kind whose name ends in Secret. A value of several lines gives its long lines. Left out are
+/// certificates, public words, and values of under 8 bytes whose key does not name a credential, such as a port.
+std::set<std::string> secret_values_in(const Json& object);
+
+}  // namespace skidpad::scenario

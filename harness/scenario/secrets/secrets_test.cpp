@@ -1,0 +1,61 @@
+#include "harness/runtime/base64.hpp"
+#include "harness/runtime/random.hpp"
+#include "harness/scenario/secrets/secret_mask.hpp"
+#include "harness/scenario/secrets/secret_values.hpp"
+
+namespace skidpad::scenario::secrets_test {
+
+TEST(SecretValues, AreCredentialsAndNotWhatSurroundsThem) {
+  const std::vector<std::pair<std::string, std::set<std::string>>> cases = {
+      {R"({"kind": "Secret", "data": {"password": "aHVudGVyMgo=", "port": "NTQzMg=="}})", {"hunter2"}},
+      {R"({"kind": "Secret", "stringData": {"license": "AB12-CD34", "user": "admin", "provider": "rabbitmq"}})", {"AB12-CD34"}},
+      {R"({"kind": "Secret", "stringData": {"app.ini": "[db]\npassword = s3cret\n"}})", {"s3cret", "password = s3cret"}},
+      {R"({"kind": "Secret", "stringData": {"tls.pem": "-----BEGIN CERTIFICATE-----\nAAAAAAAAAAAAAAAAAAAA\n-----END CERTIFICATE-----\n-----BEGIN PRIVATE KEY-----\nBBBBBBBBBBBBBBBBBBBB\n-----END PRIVATE KEY-----\n"}})",
+       {"BBBBBBBBBBBBBBBBBBBB"}},
+      {R"({"kind": "ClusterSecret", "data": {"token": "YWJjZDEyMzQ="}})", {"abcd1234"}},
+      {R"({"kind": "Cache", "spec": {"rootPassword": "tiger", "apiToken": "Zx81kQ", "existingSecret": "cache-auth", "topologyKey": "zone"}})", {"tiger", "Zx81kQ"}},
+      {R"({"kind": "Pod", "spec": {"env": [{"name": "DB_PASSWORD", "value": "open sesame"}, {"name": "MODE", "value": "primary"}]}})", {"open sesame"}},
+      {R"x({"kind": "Pod", "spec": {"args": ["--db=mysql://root:r00tpw@db", "--api-key=k-9f8e7d", "--password=$(PASSWORD)", "--token=/var/run/token"]}})x", {"r00tpw", "k-9f8e7d"}},
+  };
+  for (const auto& [object, wanted] : cases) EXPECT_EQ(secret_values_in(Json::parse(object)), wanted) << object;
+}
+
+TEST(SecretMask, HidesEveryFormAndOverlappingSecrets) {
+  SecretMask mask;
+  for (const char* secret : {"pass word/1", "word/1 and more"}) mask.add(secret);
+  EXPECT_EQ(mask.hide("a pass word/1 and more b"), "a ******************** b");
+  EXPECT_EQ(mask.hide("?p=pass%20word%2F1&"), "?p=***************&");
+  for (const char* user : {"a:", "ab:", "abc:"}) EXPECT_THAT(mask.hide(runtime::base64_encode(user + std::string("pass word/1"))), ::testing::HasSubstr("************"));
+  EXPECT_EQ(mask.hide("pass word"), "pass word");
+}
+
+TEST(SecretMask, LeavesTheNamesAndWordsThatJudgesRead) {
+  SecretMask mask;
+  for (const char* secret : {"ready", "shop-database", "0123456789ab"}) mask.add(secret);
+  const std::string line = R"({"subject":"Pod/shop-database-0","ready":"ready","message":"ready","holder":"0123456789ab","text":"not ready"})";
+  EXPECT_EQ(mask.hide_in_event(line, "Pod/shop-database-0"),
+            R"({"subject":"Pod/shop-database-0","ready":"ready","message":"*****","holder":"************","text":"not *****"})");
+}
+
+/// Goal: no secret can spoil a line of the trace. Method: secrets and messages from the letters that JSON's escapes are made of.
+TEST(SecretMask, KeepsEveryEventValidJson) {
+  runtime::Random random(1);
+  const auto draw = [&random](std::size_t size) {
+    constexpr std::string_view letters = "\"\\\n\x01nu0:,1";
+    std::string text;
+    while (text.size() < size) text += letters[random.below(letters.size())];
+    return text;
+  };
+  for (int round = 0; round < 2000; ++round) {
+    const std::string secret = draw(1 + random.below(4));
+    SecretMask mask;
+    mask.add(secret);
+    const std::string line = mask.hide_in_event(Json{{"message", draw(5) + secret + draw(5)}, {"time", 1}}.dump(), "");
+    const auto event = runtime::parse_json(line);
+    ASSERT_TRUE(event) << line;
+    EXPECT_EQ(runtime::text_at(event.value(), {"message"}).find(secret), std::string::npos) << line;
+    EXPECT_EQ(runtime::integer_at(event.value(), {"time"}), 1);
+  }
+}
+
+}  // namespace skidpad::scenario::secrets_test

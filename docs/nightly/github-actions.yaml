@@ -95,25 +95,26 @@ jobs:
 
   real:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 240
     container:
       image: debian:12
-      options: --privileged --cgroupns=host --init  # for the lab's Docker engine
+      options: --privileged --cgroupns=host --init --volume /var/lib/docker  # for a Docker engine whose nodes skidpad can reach
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git docker.io
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git docker.io procps
       - uses: actions/checkout@v7
       - uses: actions/setup-go@v7
         with: {go-version: stable, cache: false}
-      - uses: mamba-org/setup-micromamba@v3
-        with: {init-shell: none}
-      - run: ./dev test real --images lab
+      - run: GOBIN=/usr/local/bin go install sigs.k8s.io/kind@v0.32.0
+      - run: sysctl fs.inotify.max_user_instances=512 fs.inotify.max_user_watches=524288
+      - run: setsid --fork dockerd >/var/log/dockerd.log 2>&1 && timeout 60 sh -c 'until docker ps; do sleep 1; done'
+      - run: ./dev test real --images kind
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:
           name: real
           path: |
             run/real
-            build/lab/logs
+            ~/.local/state/skidpad/kind-logs
             docs/internals/agreement.md
 
   explore:

@@ -36,7 +36,7 @@ faults:
   - when: version_operator:component_started:kube_apiserver
     kind: power_off
     target: control_plane_0
-    duration: "3x node_monitor_grace_period"
+    duration: "2x node_monitor_grace_period"  # with this, its kubelet happens to connect to the new server first
   - when: recovered
     kind: upgrade_cluster
     target: all_nodes

@@ -86,8 +86,9 @@ Foreseen foresee_on_new_kind(const Installation& installation, const Binaries& b
     cluster::ExistingCluster to_be = kind_cluster_to_be(installation, KindOptions{"", shape, command.adopt.workload_image});
     to_be.makes_machines = false;
     to_be.spec.provider_token.clear();
+    const bool needs_provider = plan_of(installation, binaries, command, one, &to_be).left_out != foreseen.plan.left_out;
     to_be.lacks_etcd = out_of_reach;
-    if (!plan_of(installation, binaries, command, one, &to_be).not_applicable.empty()) foreseen.plan.not_applicable = out_of_reach + "; fix: " + std::string(reach_advice);
+    if (needs_provider || !plan_of(installation, binaries, command, one, &to_be).not_applicable.empty()) foreseen.plan.not_applicable = out_of_reach + "; fix: " + std::string(reach_advice);
   }
   if (upgrades) foreseen.shape.release = foreseen.plan.release;
   return foreseen;

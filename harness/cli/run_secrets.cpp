@@ -1,10 +1,8 @@
 #include "harness/cli/run_secrets.hpp"
 
 #include <iostream>
-#include <thread>
 
-#include "harness/driver/process/process_table.hpp"
-#include "harness/driver/process/supervisor.hpp"
+#include "harness/driver/process/sweep.hpp"
 #include "harness/runtime/base64.hpp"
 
 namespace skidpad::cli {
@@ -12,16 +10,6 @@ namespace {
 
 /// No base64 text is like it.
 constexpr std::string_view secrets_are_hidden = "-";
-
-/// The machines end with their supervisor, which first moves their logs.
-void wait_for_end_of_cluster(const std::string& state_directory) {
-  const auto supervisor = driver::process::read_supervisor_state(state_directory);
-  for (int tries = 0; supervisor && tries < 1200; ++tries) {
-    const auto process = driver::process::find_process(supervisor.value().pid);
-    if (!process || process->state == 'Z') return;
-    std::this_thread::sleep_for(std::chrono::milliseconds(50));
-  }
-}
 
 }  // namespace
 
@@ -31,7 +19,8 @@ int guard_secrets(const std::string& directory) {
     if (line == secrets_are_hidden) return 0;
     mask.add(runtime::base64_decoded(line, runtime::Base64::lenient).value_or(""));
   }
-  wait_for_end_of_cluster(directory + "/cluster");
+  // Pods may still write, and their logs may be on disks in memory.
+  if (std::filesystem::exists(directory + "/cluster/supervisor.log")) (void)driver::process::sweep(directory + "/cluster", driver::process::LivingSupervisor::stop);
   mask.hide_in_run(directory);
   return 0;
 }

@@ -22,7 +22,11 @@ driver::adopted::AdoptedDriver& ClusterOfRuns::driver(const KindShape& shape) {
   shape_ = shape;
   if (is_made() && is_used_) adopt_again();
   if (is_kinds_ && !kind_) kind_.emplace(installation_, KindOptions{command_.adopt.kind_cluster, shape, command_.adopt.workload_image, command_.dry_run});
-  if (!driver_) driver_ = adopt_cluster(installation_, to_adopt());
+  if (!driver_) {
+    const ClusterToAdopt wanted = to_adopt();
+    inventory_ = wanted.inventory;
+    driver_ = adopt_cluster(installation_, wanted);
+  }
   return *driver_;
 }
 
@@ -53,7 +57,7 @@ void ClusterOfRuns::load_images(const scenario::Scenario& scenario) const {
 
 std::unique_ptr<driver::Driver> ClusterOfRuns::take() {
   is_used_ = true;
-  if (guard_) guard_->run_begins(to_adopt().inventory, driver_->existing()->run_namespace);
+  if (guard_) guard_->run_begins(inventory_, driver_->existing()->run_namespace);
   return std::move(driver_);
 }
 

@@ -39,6 +39,7 @@ class ClusterOfRuns {
   const RunCommand& command_;
   bool is_kinds_;
   std::optional<ClusterGuard> guard_;  ///< of one that outlives this program
+  machines::Inventory inventory_;      ///< that the driver was adopted by, for the guard
   KindShape shape_;  ///< of the one that kind made
   std::optional<KindCluster> kind_;
   std::unique_ptr<driver::adopted::AdoptedDriver> driver_;  ///< before its cluster goes

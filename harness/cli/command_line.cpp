@@ -162,7 +162,7 @@ int command_line_main(int argument_count, char** arguments) {
   }
   try {
     if (argument_count == 3 && std::string_view(arguments[1]) == follow_verb) return CatalogCopy(arguments[2]).keep_up_to_date();
-    if (argument_count == 3 && arguments[1] == secrets_guard_verb) return guard_secrets(arguments[2]);
+    if (argument_count == 4 && arguments[1] == secrets_guard_verb) return guard_secrets(arguments[2], arguments[3]);
     if (argument_count == 2 && arguments[1] == cluster_guard_verb) return guard_cluster();
     return parse_and_run(argument_count, arguments);
   } catch (const UsageError& error) {

@@ -13,21 +13,21 @@ constexpr std::string_view secrets_are_hidden = "-";
 
 }  // namespace
 
-int guard_secrets(const std::string& directory) {
+int guard_secrets(const std::string& directory, const std::string& driver_name) {
   scenario::SecretMask mask;
   for (std::string line; std::getline(std::cin, line);) {
     if (line == secrets_are_hidden) return 0;
     mask.add(runtime::base64_decoded(line, runtime::Base64::lenient).value_or(""));
   }
   // Pods may still write, and their logs may be on disks in memory.
-  if (std::filesystem::exists(directory + "/cluster/supervisor.log")) (void)driver::process::sweep(directory + "/cluster", driver::process::LivingSupervisor::stop);
+  if (driver_name == "process") (void)driver::process::sweep(directory + "/cluster", driver::process::LivingSupervisor::stop);
   mask.hide_in_run(directory);
   return 0;
 }
 
 void RunSecrets::add(const std::string& secret) {
   if (!mask_.add(secret) || skidpad_.empty()) return;
-  if (!guard_) guard_.emplace(std::vector<std::string>{skidpad_, std::string(secrets_guard_verb), std::filesystem::absolute(directory_)});
+  if (!guard_) guard_.emplace(std::vector<std::string>{skidpad_, std::string(secrets_guard_verb), std::filesystem::absolute(directory_), driver_name_});
   guard_->tell(runtime::base64_encode(secret));
 }
 

@@ -11,14 +11,15 @@
 
 namespace skidpad::cli {
 
-/// `skidpad guard-secrets DIRECTORY`, which is not for users.
+/// `skidpad guard-secrets DIRECTORY DRIVER`, which is not for users.
 inline constexpr std::string_view secrets_guard_verb = "guard-secrets";
-int guard_secrets(const std::string& directory);
+int guard_secrets(const std::string& directory, const std::string& driver_name);
 
 class RunSecrets {
  public:
   /// @param skidpad  this program; "": there is no guard
-  RunSecrets(std::string skidpad, std::string directory) : skidpad_(std::move(skidpad)), directory_(std::move(directory)) {}
+  RunSecrets(std::string skidpad, std::string directory, std::string driver_name)
+      : skidpad_(std::move(skidpad)), directory_(std::move(directory)), driver_name_(std::move(driver_name)) {}
 
   void add(const std::string& secret);
   /// Once the cluster is gone. If this is never called, the guard takes over.
@@ -27,6 +28,7 @@ class RunSecrets {
  private:
   std::string skidpad_;
   std::string directory_;
+  std::string driver_name_;
   scenario::SecretMask mask_;
   std::optional<runtime::GuardProcess> guard_;  ///< from the first secret on
 };

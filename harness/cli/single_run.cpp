@@ -198,7 +198,7 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
   const std::string advice = command.driver == DriverName::process ? simulator_advice(plan, *driver) : "";
   bool began = false;
   std::string refusal;
-  RunSecrets secrets(binaries.programs.skidpad, directory);
+  RunSecrets secrets(binaries.programs.skidpad, directory, plan.header.driver);
   for (const std::string& secret : scenario::secrets_of_scenario(plan.scenario, "")) secrets.add(secret);
   // Simulated pods print nothing, and one more watch would change the record of a seed.
   if (command.driver != DriverName::sim) plan.options.hide_secret = [&secrets](const std::string& secret) { secrets.add(secret); };

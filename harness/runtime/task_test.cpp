@@ -1,6 +1,7 @@
 // Tasks, groups, events, channels, deadlines and timers on a clock that the test moves by hand.
 #include <gtest/gtest.h>
 
+#include "harness/runtime/side_by_side.hpp"
 #include "harness/runtime/sync.hpp"
 #include "harness/runtime/task_group.hpp"
 
@@ -99,6 +100,36 @@ TEST_F(TaskTest, ValuesAndExceptionsReachWhoAwaits) {
   group.spawn("all", Run::all(this, &seen, give(7), fail_after(1s)));
   clock.advance(5s);
   EXPECT_EQ(seen, "7planned");
+}
+
+TEST_F(TaskTest, StepsSideBySideTakeAsLongAsTheLongestAndAreCancelledAsAWhole) {
+  struct Run {
+    static Task<Result<void>> step(Clock* clock, Duration takes, std::string error) {
+      co_await clock->sleep_for(takes);
+      if (!error.empty()) co_return Error(ErrorCode::io, error);
+      co_return success();
+    }
+    static Task<void> all(Clock* clock, std::string* seen) {
+      std::vector<Task<Result<void>>> steps;
+      steps.push_back(step(clock, 3s, ""));
+      steps.push_back(step(clock, 2s, "second"));
+      steps.push_back(step(clock, 1s, "third"));
+      const Result<void> done = co_await side_by_side(std::move(steps));
+      *seen += done ? "done" : done.error().message;
+    }
+  };
+  std::string seen;
+  TaskGroup group(stop);
+  group.spawn("whole", Run::all(&clock, &seen));
+  clock.advance(2s);
+  EXPECT_EQ(seen, "");
+  clock.advance(1s);
+  EXPECT_EQ(seen, "second");
+  group.spawn("stopped", Run::all(&clock, &seen));
+  group.request_stop();
+  clock.advance(5s);
+  EXPECT_EQ(seen, "second");
+  EXPECT_EQ(group.running_count(), 0U);
 }
 
 TEST_F(TaskTest, EqualDeadlinesFireInTheOrderTheyWereMade) {

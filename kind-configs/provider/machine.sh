@@ -91,7 +91,9 @@ import_archive() {
 # load ARCHIVE
 load() {
   importing='' code=0
-  for node in $(containers --filter label=io.x-k8s.kind.role=control-plane) $(containers --filter label=io.x-k8s.kind.role=worker); do
+  control_plane=$(containers --filter label=io.x-k8s.kind.role=control-plane)
+  workers=$(containers --filter label=io.x-k8s.kind.role=worker)
+  for node in $control_plane $workers; do
     import_archive "$node" "$1" &
     importing="$importing $!"
   done

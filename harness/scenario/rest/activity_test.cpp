@@ -76,12 +76,12 @@ TEST(RecordedForm, HidesTheValuesOfASecretEverywhereAndStillTellsThemApart) {
 
 TEST(RecordedForm, HidesTheCredentialsOfACustomResourceThatNoSecretHolds) {
   Json database = Json::parse(R"({"kind": "Database", "metadata": {"name": "db"},
-    "spec": {"admin": {"password": "tiger"}, "url": "pg://me:correct-horse@db", "tlsSecret": "db-tls", "size": 3}})");
+    "spec": {"admin": {"password": "tiger"}, "url": "pg://me:correct-horse@db", "tlsSecret": "db-tls-5f7c9b6d4", "size": 3}})");
   RecordedForm form;
   form.add_credentials(database);
   const Json recorded = form.of_object("databases.example.com", database);
   EXPECT_THAT(recorded.dump(), ::testing::Not(::testing::ContainsRegex("tiger|horse")));
-  EXPECT_EQ(recorded["spec"]["tlsSecret"], "db-tls");
+  EXPECT_EQ(recorded["spec"]["tlsSecret"], "db-tls-5f7c9b6d4");
   EXPECT_THAT(form.of_text("login with correct-horse failed"), ::testing::StartsWith("login with digest:"));
   database["spec"]["admin"]["password"] = "otter";
   EXPECT_NE(form.of_object("databases.example.com", database), recorded);

@@ -38,7 +38,10 @@ void RecordedForm::add_secret(const Json& secret) {
 }
 
 void RecordedForm::add_credentials(const Json& object) {
-  for (const std::string& value : secret_values_in(object)) {
+  constexpr std::size_t values_max = 1000;  // each is searched for in every text, and a controller may renew a token at each write
+  if (values_.size() >= values_max) return;
+  // The digest of a generated name would differ in every run, and then no wrong name could be told from the right one.
+  for (const std::string& value : secret_values_in(object, NameLike::kept)) {
     if (value.size() >= found_bytes_min && client::key_of(object).find(value) == std::string::npos) values_.emplace(value.size(), value);
   }
 }
@@ -60,7 +63,7 @@ void RecordedForm::hide_in(Json& value) const {
   const std::string variable = runtime::text_at(value, {"name"});
   for (auto& member : value.items()) {
     const std::string text = runtime::text_at(member.value(), {});
-    if (is_credential(member.key() == "value" ? variable : member.key(), text)) member.value() = short_digest_of(text);
+    if (is_credential(member.key() == "value" ? variable : member.key(), text, NameLike::kept)) member.value() = short_digest_of(text);
     else hide_in(member.value());
   }
 }

@@ -110,8 +110,9 @@ std::string SecretMask::hide(std::string text) const {
   return text;
 }
 
-std::string SecretMask::hide_in_event(std::string line, std::string_view names) const {
+std::string SecretMask::hide_in_event(std::string line, const std::set<std::string>& names) const {
   if (matches_in(line).empty()) return line;
+  const bool holds_objects = line.find(R"("kind":"rested")") != std::string::npos;  // as JSON in strings, which must stay JSON
   std::string key;
   for (std::size_t quote = line.find('"'); quote != std::string::npos;) {
     const JsonString place = json_string_at(line, quote);
@@ -121,12 +122,12 @@ std::string SecretMask::hide_in_event(std::string line, std::string_view names) 
       key = text;
       continue;
     }
-    const bool is_message = key == "message" || text.find(' ') != std::string::npos;
+    const bool is_message = !holds_objects && (key == "message" || text.find(' ') != std::string::npos);
     for (const Match& match : matches_in(text)) {
       const std::size_t begin = place.begin + match.begin;
       if (place.inside_escapes.contains(begin) || place.inside_escapes.contains(begin + match.size)) continue;
       if (!is_message && match.size < unmistakable_bytes_min) continue;
-      if (names.find(text.substr(match.begin, match.size)) == std::string_view::npos) line.replace(begin, match.size, match.size, '*');
+      if (!names.contains(text.substr(match.begin, match.size))) line.replace(begin, match.size, match.size, '*');
     }
   }
   return line;
@@ -134,20 +135,25 @@ std::string SecretMask::hide_in_event(std::string line, std::string_view names) 
 
 void SecretMask::hide_in_run(const std::filesystem::path& directory) const {
   if (empty()) return;
-  std::optional<std::string> names;
+  std::optional<std::set<std::string>> names;
   change_lines_in_place(directory / history::file_name::trace, [&](const std::string& line) {
     if (matches_in(line).empty()) return line;
-    if (!names) names = names_in_run(directory);
+    if (!names) {
+      const std::string all = names_in_run(directory);
+      names.emplace();
+      for (const Match& match : matches_in(all)) names->insert(all.substr(match.begin, match.size));
+    }
     return hide_in_event(line, *names);
   });
   std::error_code error, gone;
+  const auto began = std::filesystem::last_write_time(directory / history::file_name::header, gone);
   constexpr auto options = std::filesystem::directory_options::skip_permission_denied;
   for (std::filesystem::recursive_directory_iterator entry(directory, options, error), end; !error && entry != end; entry.increment(error)) {
     const std::filesystem::path path = entry->path().lexically_relative(directory);
     // The folder may have been there before the run, with files of the user's.
     const bool is_ours = *path.begin() == "logs" || *path.begin() == "controller-logs" || *path.begin() == "cluster" || path == "sim.log" || path == "upgrade.log";
     if (!is_ours) entry.disable_recursion_pending();
-    if (!is_ours || !is_log_of_run(path) || !is_regular_file(entry->symlink_status(gone))) continue;
+    if (!is_ours || !is_log_of_run(path) || !is_regular_file(entry->symlink_status(gone)) || entry->last_write_time(gone) < began) continue;
     change_lines_in_place(entry->path(), [this](const std::string& line) { return hide(line); });
   }
 }

@@ -27,9 +27,9 @@ class SecretMask {
 
   std::string hide(std::string text) const;
   /// The same for a line of trace.jsonl. Outside of messages, a secret of under 12 bytes stays, because it may be a word of the format.
-  /// So does one that is part of `names`.
-  std::string hide_in_event(std::string line, std::string_view names) const;
-  /// In the logs and the trace, which nobody may write to meanwhile.
+  /// So does one of `names`.
+  std::string hide_in_event(std::string line, const std::set<std::string>& names) const;
+  /// In the trace, and in the logs that were written since the run began. Nobody may write to them meanwhile.
   void hide_in_run(const std::filesystem::path& directory) const;
 
  private:

@@ -18,8 +18,13 @@ bool key_suggests_credential(const std::string& key) {
   return RE2::PartialMatch(key, credential);
 }
 
+bool is_placeholder(const std::string& value) {
+  static const RE2 placeholder(R"((?i)true|false|null|none|enabled|disabled|\$[({]?\w+[)}]?|digest:.*)");
+  return RE2::FullMatch(value, placeholder);
+}
+
 /// The password of a URL, and settings such as `--password=VALUE` or `password: VALUE`.
-void add_credentials_of_text(const std::string& text, std::set<std::string>& found) {
+void add_credentials_of_text(const std::string& text, NameLike name_like, std::set<std::string>& found) {
   static const RE2 in_url(R"(://[^/:@\s]*:([^/@\s]{4,})@)");
   static const RE2 setting(R"re(([\w.-]+)["']?[ \t]*[=:][ \t]*["']?([^\s"',;&{]+))re");
   if (text.find_first_of("=:") == std::string::npos) return;
@@ -28,24 +33,24 @@ void add_credentials_of_text(const std::string& text, std::set<std::string>& fou
     if (!value.starts_with('$')) found.insert(value);
   }
   for (re2::StringPiece rest(text); RE2::FindAndConsume(&rest, setting, &name, &value);) {
-    if (is_credential(name, value)) found.insert(value);
+    if (is_credential(name, value, name_like)) found.insert(value);
   }
 }
 
-void add_credentials(const Json& value, std::set<std::string>& found) {
-  if (value.is_string()) add_credentials_of_text(value.get<std::string>(), found);
+void add_credentials(const Json& value, NameLike name_like, std::set<std::string>& found) {
+  if (value.is_string()) add_credentials_of_text(value.get<std::string>(), name_like, found);
   if (!value.is_structured()) return;
   const std::string variable = runtime::text_at(value, {"value"});
-  if (is_credential(runtime::text_at(value, {"name"}), variable)) found.insert(variable);
+  if (is_credential(runtime::text_at(value, {"name"}), variable, name_like)) found.insert(variable);
   for (const auto& member : value.items()) {
     if (member.key() == "managedFields" || member.key() == "openAPIV3Schema") continue;
-    if (member.value().is_string() && is_credential(member.key(), member.value().get<std::string>())) found.insert(member.value().get<std::string>());
-    add_credentials(member.value(), found);
+    if (member.value().is_string() && is_credential(member.key(), member.value().get<std::string>(), name_like)) found.insert(member.value().get<std::string>());
+    add_credentials(member.value(), name_like, found);
   }
 }
 
 void add_data_value(const Json& secret, const std::string& key, const std::string& value, std::set<std::string>& found) {
-  add_credentials_of_text(value, found);
+  add_credentials_of_text(value, NameLike::hidden, found);
   const bool has_lines = value.find('\n') < value.find_last_not_of("\r\n");
   std::size_t bytes_min = key_suggests_credential(key) ? credential_bytes_min : data_value_bytes_min;
   if (has_lines) bytes_min = secret_line_bytes_min;
@@ -55,7 +60,7 @@ void add_data_value(const Json& secret, const std::string& key, const std::strin
     line.erase(line.find_last_not_of(" \t\r") + 1);
     line.erase(0, line.find_first_not_of(" \t"));
     if (line.starts_with("-----")) is_certificate = line.starts_with("-----BEGIN CERTIFICATE");
-    if (line.starts_with("-----") || is_certificate || line.size() < bytes_min) continue;
+    if (line.starts_with("-----") || is_certificate || line.size() < bytes_min || is_placeholder(line)) continue;
     const bool is_its_name = !key_suggests_credential(key) && client::key_of(secret).find(line) != std::string::npos;
     if (!is_its_name && !is_public_word(secret, key, line)) found.insert(line);
   }
@@ -63,20 +68,15 @@ void add_data_value(const Json& secret, const std::string& key, const std::strin
 
 }  // namespace
 
-bool is_credential(const std::string& name, const std::string& value) {
+bool is_credential(const std::string& name, const std::string& value, NameLike name_like) {
   static const RE2 certain(R"((?i).*(password|passwd|passphrase|(^|[._-])(pass|pwd)|(api|secret_?access)[._-]?key))");
   static const RE2 possible(R"((?i).*(secret|token|credentials|[._-]key|(secret|access|private|license)key))");
   static const RE2 reference(R"([a-z]+([._-]+[a-z]+[0-9]?|-[0-9]{1,2})*|[A-Z_]+|(/|\./).*)");
-  static const RE2 placeholder(R"((?i)true|false|null|none|\$[({]?\w+[)}]?|digest:.*)");
+  static const RE2 object_name("[a-z0-9]+([./-][a-z0-9]+)+");
   if (value.size() < credential_bytes_min) return false;
-  const bool is_named = RE2::FullMatch(name, certain) || (RE2::FullMatch(name, possible) && !RE2::FullMatch(value, reference));
-  return is_named && !RE2::FullMatch(value, placeholder);
-}
-
-std::set<std::string> credentials_in(const Json& value) {
-  std::set<std::string> found;
-  add_credentials(value, found);
-  return found;
+  if (RE2::FullMatch(name, certain)) return !is_placeholder(value);
+  if (!RE2::FullMatch(name, possible) || RE2::FullMatch(value, reference) || is_placeholder(value)) return false;
+  return name_like == NameLike::hidden || !RE2::FullMatch(value, object_name);
 }
 
 bool is_public_word(const Json& secret, const std::string& key, const std::string& value) {
@@ -88,9 +88,11 @@ bool is_public_word(const Json& secret, const std::string& key, const std::strin
   return RE2::FullMatch(key, description) || is_recorded_in("labels") || is_recorded_in("ownerReferences");
 }
 
-std::set<std::string> secret_values_in(const Json& object) {
-  if (!runtime::text_at(object, {"kind"}).ends_with("Secret")) return credentials_in(object);
-  std::set<std::string> found = credentials_in(runtime::find(object, {"spec"}));
+std::set<std::string> secret_values_in(const Json& object, NameLike name_like) {
+  std::set<std::string> found;
+  const bool is_secret = runtime::text_at(object, {"kind"}).ends_with("Secret");
+  add_credentials(is_secret ? runtime::find(object, {"spec"}) : object, name_like, found);
+  if (!is_secret) return found;
   for (const auto& [key, value] : runtime::list_at(object, {"data"}).items()) {
     const std::string encoded = runtime::text_at(value, {});
     add_data_value(object, key, runtime::base64_decoded(encoded, runtime::Base64::lenient).value_or(encoded), found);

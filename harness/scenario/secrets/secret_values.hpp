@@ -10,17 +10,20 @@
 
 namespace skidpad::scenario {
 
-/// Whether a field or a variable of that name holds a credential, and not the name of a Secret.
-bool is_credential(const std::string& name, const std::string& value);
+/// What to make of a value such as db-tls-5f7c9 in a field such as `tlsSecret`: it may be a credential, or the name or UID of an object.
+enum class NameLike {
+  hidden,
+  kept
+};
 
-/// Of fields, variables, flags and URLs, at any depth.
-std::set<std::string> credentials_in(const Json& value);
+/// Whether a field or a variable of that name holds a credential, and not the name of a Secret.
+bool is_credential(const std::string& name, const std::string& value, NameLike name_like = NameLike::hidden);
 
 /// Secrets also say what their credentials are for, as in `provider: rabbitmq`. Such a word is all over the names and logs.
 bool is_public_word(const Json& secret, const std::string& key, const std::string& value);
 
-/// Those credentials, and the values of a Secret or of a kind whose name ends in Secret. A value of several lines gives its long lines. Left out are
+/// The credentials in fields, variables, flags and URLs, and the values of a Secret or of a kind whose name ends in Secret. A value of several lines gives its long lines. Left out are
 /// certificates, public words, and values of under 8 bytes whose key does not name a credential, such as a port.
-std::set<std::string> secret_values_in(const Json& object);
+std::set<std::string> secret_values_in(const Json& object, NameLike name_like = NameLike::hidden);
 
 }  // namespace skidpad::scenario

@@ -8,7 +8,7 @@ namespace skidpad::scenario::secrets_test {
 TEST(SecretValues, AreCredentialsAndNotWhatSurroundsThem) {
   const std::vector<std::pair<std::string, std::set<std::string>>> cases = {
       {R"({"kind": "Secret", "data": {"password": "aHVudGVyMgo=", "port": "NTQzMg=="}})", {"hunter2"}},
-      {R"({"kind": "Secret", "stringData": {"license": "AB12-CD34", "user": "admin", "provider": "rabbitmq"}})", {"AB12-CD34"}},
+      {R"({"kind": "Secret", "stringData": {"license": "AB12-CD34", "user": "admin", "AUTH_ENABLED": "true", "provider": "rabbitmq"}})", {"AB12-CD34"}},
       {R"({"kind": "Secret", "stringData": {"app.ini": "[db]\npassword = s3cret\n"}})", {"s3cret", "password = s3cret"}},
       {R"({"kind": "Secret", "stringData": {"tls.pem": "-----BEGIN CERTIFICATE-----\nAAAAAAAAAAAAAAAAAAAA\n-----END CERTIFICATE-----\n-----BEGIN PRIVATE KEY-----\nBBBBBBBBBBBBBBBBBBBB\n-----END PRIVATE KEY-----\n"}})",
        {"BBBBBBBBBBBBBBBBBBBB"}},
@@ -33,8 +33,15 @@ TEST(SecretMask, LeavesTheNamesAndWordsThatJudgesRead) {
   SecretMask mask;
   for (const char* secret : {"ready", "shop-database", "0123456789ab"}) mask.add(secret);
   const std::string line = R"({"subject":"Pod/shop-database-0","ready":"ready","message":"ready","holder":"0123456789ab","text":"not ready"})";
-  EXPECT_EQ(mask.hide_in_event(line, "Pod/shop-database-0"),
+  EXPECT_EQ(mask.hide_in_event(line, {"shop-database"}),
             R"({"subject":"Pod/shop-database-0","ready":"ready","message":"*****","holder":"************","text":"not *****"})");
+}
+
+TEST(SecretMask, LeavesTheObjectsOfATrialAsJson) {
+  SecretMask mask;
+  mask.add("8080");
+  const std::string line = Json{{"kind", "rested"}, {"text", R"({"port":8080,"note":"a b"})"}}.dump();
+  EXPECT_EQ(mask.hide_in_event(line, {}), line);
 }
 
 /// Goal: no secret can spoil a line of the trace. Method: secrets and messages from the letters that JSON's escapes are made of.
@@ -50,7 +57,7 @@ TEST(SecretMask, KeepsEveryEventValidJson) {
     const std::string secret = draw(1 + random.below(4));
     SecretMask mask;
     mask.add(secret);
-    const std::string line = mask.hide_in_event(Json{{"message", draw(5) + secret + draw(5)}, {"time", 1}}.dump(), "");
+    const std::string line = mask.hide_in_event(Json{{"message", draw(5) + secret + draw(5)}, {"time", 1}}.dump(), {});
     const auto event = runtime::parse_json(line);
     ASSERT_TRUE(event) << line;
     EXPECT_EQ(runtime::text_at(event.value(), {"message"}).find(secret), std::string::npos) << line;

@@ -20,7 +20,11 @@ int guard_secrets(const std::string& directory, const std::string& driver_name) 
     mask.add(runtime::base64_decoded(line, runtime::Base64::lenient).value_or(""));
   }
   // Pods may still write, and their logs may be on disks in memory.
-  if (driver_name == "process") (void)driver::process::sweep(directory + "/cluster", driver::process::LivingSupervisor::stop);
+  if (driver_name == "process") {
+    std::error_code ignored;
+    (void)driver::process::sweep(directory + "/cluster", driver::process::LivingSupervisor::stop);
+    std::filesystem::rename(directory + "/cluster/logs", directory + "/logs", ignored);
+  }
   mask.hide_in_run(directory);
   return 0;
 }

@@ -153,7 +153,10 @@ void read_into(const PolicyValue& document, Policy& policy) {
   std::vector<std::string> names;
   for (const PolicyValue& one : scenarios.items()) names.push_back(policy.scenarios.emplace_back(scenario_in(one)).name);
   refuse_twice(scenarios, names);
-  if (const auto included = document.find(scenario::controller_tests_key)) policy.controller_tests = included->truth();
+  if (const auto included = document.find(scenario::controller_tests_key)) {
+    policy.controller_tests = included->truth();
+    policy.controller_tests_place = included->place();
+  }
   const PolicyValue drivers = document.at("drivers", "where they must pass: sim, process, kind or remote");
   for (const PolicyValue& one : drivers.items()) policy.drivers.push_back(one.word(words_for(scenario::DriverName{})));
   refuse_twice(drivers, policy.drivers);

@@ -87,7 +87,7 @@ struct Policy {
   bool upgrades = false;                    ///< from each version that upgrade_from allows, and back
   std::vector<std::string> survives_loss_of;  ///< kube-apiserver, etcd
   std::vector<Place> topology_places, guarantee_places;
-  Place profile_place, upgrades_place, survival_place;
+  Place controller_tests_place, profile_place, upgrades_place, survival_place;
 };
 
 /// "FILE:LINE:COLUMN: field: what"

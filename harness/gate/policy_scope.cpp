@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/scenario/finder.hpp"
 #include "harness/suites/core/judges.hpp"
 #include "harness/check/guarantee_type.hpp"
 #include "harness/runtime/joined.hpp"
@@ -62,6 +63,8 @@ void PolicyScope::read_scenarios() {
     if (const std::string wrong = scenarios_.add(wanted.name); !wrong.empty()) throw UsageError(mistake_at(policy_, wanted.place, wrong));
   }
   note_on_profile_ = scenarios_.choose_controller_tests(policy_.controller_tests);
+  if (policy_.controller_tests == true && std::ranges::count(policy_.scenarios, scenario::profile_group, &WantedScenario::name) == 0)
+    note_idle(policy_.controller_tests_place, "is about the group conformance, which `scenarios` does not name; expected the group controllers there");
   const auto require = [this](const std::string& name, const Place& place) {
     if (const NamedScenario* there = find(name); there != nullptr && there->is_named) return;
     if (const std::string wrong = scenarios_.add(name); !wrong.empty()) throw UsageError(mistake_at(policy_, place, wrong));

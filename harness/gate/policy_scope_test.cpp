@@ -147,6 +147,7 @@ TEST_F(GatePolicyScope, SaysThatTheProfileIsSmallerUntilSomebodyChooses) {
     EXPECT_EQ(scope_of(policy + "scenarios: " + chosen).note_on_profile(), "") << chosen;
   }
   EXPECT_EQ(scope_of(policy + "scenarios: [conformance]\ncontroller_tests: false").find("moved"), nullptr);
+  EXPECT_THAT(error_of("drivers: [sim]\nscenarios: [first]\ncontroller_tests: true"), ::testing::HasSubstr("controller_tests: is about the group conformance"));
   const PolicyScope as_before = scope_of(policy + "scenarios: [conformance]\ncontroller_tests: true");
   EXPECT_EQ(as_before.note_on_profile(), "");
   EXPECT_EQ(as_before.recovery_max_of("moved"), 1min);

@@ -11,6 +11,7 @@
 #include "harness/scenario/install/install_order.hpp"
 #include "harness/scenario/install/renderers.hpp"
 #include "harness/scenario/install/stored_rendering.hpp"
+#include "harness/scenario/secrets/secret_values.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -122,11 +123,16 @@ void read_install_sources(const Scenario& scenario, UserFiles& files) {
 }
 
 bool may_hold_secret(const Json& value) {
+  if (value.is_string()) return !secret_values_in(value, NameLike::kept).empty();
   if (!value.is_structured()) return false;
   if (runtime::text_at(value, {"kind"}) == "Secret" && (value.contains("data") || value.contains("stringData"))) return true;
+  const bool is_command = value.is_array() && std::all_of(value.begin(), value.end(), std::mem_fn(&Json::is_string));
+  if (is_command) return !secret_values_in(value, NameLike::kept).empty();
   if (value.contains("value") && sounds_secret(runtime::text_at(value, {"name"}))) return true;
   for (const auto& member : value.items()) {
-    if (member.value().is_string() ? sounds_secret(member.key()) : may_hold_secret(member.value())) return true;
+    if (member.value().is_string() && sounds_secret(member.key())) return true;
+    const bool is_prose = member.key() == "description" && member.value().is_string();
+    if (!is_prose && may_hold_secret(member.value())) return true;
   }
   return false;
 }

@@ -42,6 +42,11 @@ void add_credentials(const Json& value, NameLike name_like, std::set<std::string
   if (!value.is_structured()) return;
   const std::string variable = runtime::text_at(value, {"value"});
   if (is_credential(runtime::text_at(value, {"name"}), variable, name_like)) found.insert(variable);
+  for (std::size_t i = 1; value.is_array() && i < value.size(); ++i) {
+    const std::string flag = runtime::text_at(value[i - 1], {}), argument = runtime::text_at(value[i], {});
+    const bool takes_argument = flag.starts_with('-') && flag.find('=') == std::string::npos && !argument.starts_with('-');
+    if (takes_argument && is_credential(flag, argument, name_like)) found.insert(argument);
+  }
   for (const auto& member : value.items()) {
     if (member.key() == "managedFields" || member.key() == "openAPIV3Schema") continue;
     if (member.value().is_string() && is_credential(member.key(), member.value().get<std::string>(), name_like)) found.insert(member.value().get<std::string>());
@@ -52,14 +57,16 @@ void add_credentials(const Json& value, NameLike name_like, std::set<std::string
 void add_data_value(const Json& secret, const std::string& key, const std::string& value, std::set<std::string>& found) {
   add_credentials_of_text(value, NameLike::hidden, found);
   const bool has_lines = value.find('\n') < value.find_last_not_of("\r\n");
-  std::size_t bytes_min = key_suggests_credential(key) ? credential_bytes_min : data_value_bytes_min;
-  if (has_lines) bytes_min = secret_line_bytes_min;
+  const std::size_t value_bytes_min = key_suggests_credential(key) ? credential_bytes_min : data_value_bytes_min;
   bool is_certificate = false;
   std::istringstream lines(value);
   for (std::string line; std::getline(lines, line);) {
     line.erase(line.find_last_not_of(" \t\r") + 1);
     line.erase(0, line.find_first_not_of(" \t"));
     if (line.starts_with("-----")) is_certificate = line.starts_with("-----BEGIN CERTIFICATE");
+    const bool is_one_word = line.find_first_of(" \t:=[{<") == std::string::npos;  // and no line of a configuration file
+    std::size_t bytes_min = is_one_word ? data_value_bytes_min : secret_line_bytes_min;
+    if (!has_lines) bytes_min = value_bytes_min;
     if (line.starts_with("-----") || is_certificate || line.size() < bytes_min || is_placeholder(line)) continue;
     const bool is_its_name = !key_suggests_credential(key) && client::key_of(secret).find(line) != std::string::npos;
     if (!is_its_name && !is_public_word(secret, key, line)) found.insert(line);

@@ -1,5 +1,6 @@
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/random.hpp"
+#include "harness/scenario/install/install_sources.hpp"
 #include "harness/scenario/secrets/secret_mask.hpp"
 #include "harness/scenario/secrets/secret_values.hpp"
 
@@ -12,12 +13,19 @@ TEST(SecretValues, AreCredentialsAndNotWhatSurroundsThem) {
       {R"({"kind": "Secret", "stringData": {"app.ini": "[db]\npassword = s3cret\n"}})", {"s3cret", "password = s3cret"}},
       {R"({"kind": "Secret", "stringData": {"tls.pem": "-----BEGIN CERTIFICATE-----\nAAAAAAAAAAAAAAAAAAAA\n-----END CERTIFICATE-----\n-----BEGIN PRIVATE KEY-----\nBBBBBBBBBBBBBBBBBBBB\n-----END PRIVATE KEY-----\n"}})",
        {"BBBBBBBBBBBBBBBBBBBB"}},
+      {R"({"kind": "Secret", "stringData": {"codes": "ab12cd34e\nfg56hi78j\n"}})", {"ab12cd34e", "fg56hi78j"}},
+      {R"({"kind": "Pod", "spec": {"args": ["--db-password", "r00tpw", "--ask-password", "--verbose", "--mode", "primary"]}})", {"r00tpw"}},
       {R"({"kind": "ClusterSecret", "data": {"token": "YWJjZDEyMzQ="}})", {"abcd1234"}},
       {R"({"kind": "Cache", "spec": {"rootPassword": "tiger", "apiToken": "Zx81kQ", "existingSecret": "cache-auth", "topologyKey": "zone"}})", {"tiger", "Zx81kQ"}},
       {R"({"kind": "Pod", "spec": {"env": [{"name": "DB_PASSWORD", "value": "open sesame"}, {"name": "MODE", "value": "primary"}]}})", {"open sesame"}},
       {R"x({"kind": "Pod", "spec": {"args": ["--db=mysql://root:r00tpw@db", "--api-key=k-9f8e7d", "--password=$(PASSWORD)", "--token=/var/run/token"]}})x", {"r00tpw", "k-9f8e7d"}},
   };
   for (const auto& [object, wanted] : cases) EXPECT_EQ(secret_values_in(Json::parse(object)), wanted) << object;
+}
+
+TEST(SecretValues, InAConfigurationFileKeepARunFromCopyingIt) {
+  EXPECT_TRUE(may_hold_secret(Json::parse(R"([{"kind": "ConfigMap", "data": {"config.yaml": "port: 80\npassword: s3cret\n"}}])")));
+  EXPECT_FALSE(may_hold_secret(Json::parse(R"([{"kind": "ConfigMap", "data": {"config.yaml": "port: 80\ntlsSecret: web-tls-5f7c9\n"}}])")));
 }
 
 TEST(SecretMask, HidesEveryFormAndOverlappingSecrets) {

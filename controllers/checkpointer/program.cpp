@@ -7,6 +7,27 @@
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::controllers::checkpointer {
+namespace {
+
+bool has_expired(const client::Kubeconfig& config, runtime::Runtime& runtime) { return has_run_out({{"client.crt", config.certificate_pem}}, runtime.pki(), runtime.wall_now()); }
+
+/// After a long power cut, the DaemonSet's pod starts with the expired certificate of its Secret, beside a copy whose own was renewed at boot. Only that
+/// copy can renew the Secrets, so it must get the lock back when it is restarted. Ends with a new certificate, or when the copy stays away.
+runtime::Task<void> give_way_while_expired(runtime::Runtime& runtime, const Settings& settings) {
+  constexpr std::chrono::minutes restarted_within(6);  // a kubelet's longest backoff is five
+  for (runtime::Instant last_seen = runtime.now(); runtime.now() - last_seen < restarted_within;) {
+    const auto config = client::load_kubeconfig(runtime.disk(), settings.kubeconfig);
+    if (config && !has_expired(config.value(), runtime)) co_return;
+    runtime::ConnectOptions holder;
+    holder.to = runtime::Endpoint{settings.node_address, static_cast<std::uint16_t>(settings.metrics_port)};
+    holder.timeout = settings.runtime_request_timeout;
+    const bool is_held = (co_await runtime.network().connect(std::move(holder))).has_value();
+    if (is_held) last_seen = runtime.now();
+    co_await runtime.sleep_for(settings.poll_interval);
+  }
+}
+
+}  // namespace
 
 using runtime::Runtime;
 using runtime::Task;
@@ -39,6 +60,10 @@ Task<int> checkpointer_main(Runtime& runtime, std::vector<std::string> arguments
     auto listening = server.listen();
     if (listening) break;
     if (!told) runtime.log().info("another_checkpointer_works_here", {{"error", listening.error().message}});
+    if (!told && has_expired(kubeconfig.value(), runtime)) {
+      co_await give_way_while_expired(runtime, settings);
+      if (auto renewed = client::load_kubeconfig(runtime.disk(), settings.kubeconfig)) kubeconfig = std::move(renewed);
+    }
     co_await runtime.sleep_for(std::min<Duration>(settings.poll_interval, std::chrono::seconds(1)));
   }
 

@@ -28,6 +28,7 @@ const std::uint64_t seed_count = sanitized ? 2 : runtime::run_count(12, 200);
 bool takes_long(const std::string& file) {
   static const std::set<std::string> names = {
       "apiserver-outage", "apiserver-pod-loss", "authorities-renewed", "certificates-renewed", "certificates-unreadable-at-boot", "checkpointers-misled", "checkpoints-outlast-outage",
+      "checkpointer-killed-before-it-renews",
       "control-plane-node-retired", "control-plane-set-up-anew-late", "eviction-changes-hands", "first-control-plane-machine-wiped",
       "healer-crash-halfway", "healers-die-in-turn", "machines-late", "machines-locked", "machines-return-elsewhere-self-hosted", "managed-etcd-alarm",
       "managed-etcd-all-destroyed", "managed-etcd-backup-missed", "managed-etcd-backup-store-loses", "managed-etcd-clock-jump", "managed-etcd-dead-host",

@@ -1,7 +1,7 @@
 # After a power cut that outlasts all certificates, the checkpointer's copy is killed just as it renews the API server's Secret. The pod beside it has only an
 # expired certificate, and leaves the work to the restarted copy.
 #
-# yaml-language-server: $schema=../../schema.json
+# yaml-language-server: $schema=../schema.json
 name: checkpointer-killed-before-it-renews
 behaviours: [B10, C14]
 drivers: [sim]

@@ -8,12 +8,13 @@ readonly out=run/real page=docs/internals/agreement.md skidpad=build/bin/skidpad
 
 help() {
   cat <<TEXT
-./dev test real [--all] [--images kind|lab] [STEP...]
+./dev test real [--all] [--resume] [--images kind|lab] [STEP...]
   STEP      sim, process, kind  run the scenarios with that driver, into $out/DRIVER; process takes real binaries
             kill                check that SIGKILL of skidpad leaves nothing in the engine
             table               write $page from what is in $out
             Default: all of them, but process only with --all.
   --all     all of conformance, instead of kind-configs/lab/scenarios.txt
+  --resume  keep the runs in $out, and make only those that are missing
   --images  kind's own on the host's Docker, or the lab's. Default: \$SKIDPAD_IMAGES, or kind's if kind is installed and its registry answers.
 TEXT
 }
@@ -31,14 +32,28 @@ prepare_images() {
 
 with_engine() { if [[ $images == lab ]]; then kind-configs/lab/lab.bash exec "$@"; else "$@"; fi; }
 
-step_sim() { "$skidpad" run "${scenarios[@]}" --driver sim --profile kind --quiet --out "$out/sim"; }
+# run_locally DRIVER OPTION...: each scenario that has no result yet. On kind, skidpad resumes by itself.
+run_locally() {
+  local scenario code status=0
+  local -a names=("${scenarios[@]}")
+  [[ -z $all ]] || mapfile -t names < <("$skidpad" list conformance | awk 'NR > 1 { print $1 }')
+  for scenario in "${names[@]}"; do
+    code=0
+    grep -qsxE '  "verdict": "(pass|fail|not_applicable)",' "$out/$1/$scenario/result.json" ||
+      "$skidpad" run "$scenario" --driver "$1" --profile kind "${@:2}" --out "$out/$1/$scenario" || code=$?
+    [[ $code == [03] ]] && ! grep -qsx '  "verdict": "fail",' "$out/$1/$scenario/result.json" || status=1
+  done
+  return "$status"
+}
+
+step_sim() { run_locally sim --quiet; }
 
 step_process() {
   local release
   for release in "${releases[@]}"; do
     install_kubernetes "$release" || { say "process is skipped: Kubernetes $release comes from conda-forge, by micromamba"; return 1; }
   done
-  "$skidpad" run "${scenarios[@]}" --driver process --profile kind --assets build/kubernetes --from "${releases[0]}" --out "$out/process"
+  run_locally process --assets build/kubernetes --from "${releases[0]}"
 }
 
 step_kind() {
@@ -76,11 +91,12 @@ TEXT
   return "$status"
 }
 
-all='' images=${SKIDPAD_IMAGES:-} steps=() failed=()
+all='' resume='' images=${SKIDPAD_IMAGES:-} steps=() failed=()
 while (($#)); do
   case $1 in
     -h | --help) help; exit ;;
     --all) all=yes ;;
+    --resume) resume=yes ;;
     --images=*) images=${1#*=} ;;
     --images)
       (($# > 1)) || refuse "--images: no value; expected kind or lab"
@@ -88,7 +104,7 @@ while (($#)); do
       shift
       ;;
     sim | process | kind | kill | table) steps+=("$1") ;;
-    *) refuse "$1: unknown; expected --all, --images, sim, process, kind, kill or table" ;;
+    *) refuse "$1: unknown; expected --all, --resume, --images, sim, process, kind, kill or table" ;;
   esac
   shift
 done
@@ -101,11 +117,11 @@ scenarios=(conformance)
 [[ ! ${steps[*]:-kind} =~ kind|kill ]] || prepare_images
 if ((${#steps[@]} == 0)); then
   steps=(sim ${all:+process} kind kill table)
-  rm -rf "$out"
+  [[ -n $resume ]] || rm -rf "$out"
 fi
 for step in "${steps[@]}"; do
   say "step $step"
-  rm -rf "${out:?}/$step"
+  [[ -n $resume ]] || rm -rf "${out:?}/$step"
   "step_$step" || failed+=("$step")
 done
 ((${#failed[@]} == 0)) || { say "failed: ${failed[*]}; the runs are in $out"; exit 1; }

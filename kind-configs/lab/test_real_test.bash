@@ -57,6 +57,16 @@ COMPARED=1 exits_with 1 test_real.bash table
 COMPARED=64 exits_with 1 test_real.bash table
 grep -qx 'table 1' docs/internals/agreement.md
 
+# A resumed step repeats only what was interrupted, and an earlier failure still counts.
+mock build/bin/skidpad 'mkdir -p "${!#}"; echo "  \"verdict\": \"${!2}\"," >"${!#}/result.json"; [[ ${!2} == pass ]]'
+one=pass two=unknown exits_with 1 test_real.bash sim
+two=pass exits_with 0 test_real.bash --resume sim
+saw 'skidpad run two'
+never_saw 'skidpad run one'
+one=fail two=pass exits_with 1 test_real.bash sim
+one=pass exits_with 1 test_real.bash --resume sim
+never_saw 'skidpad run'
+
 # The check of SIGKILL needs its moment, and notices what stays.
 mock build/bin/sleep
 mock build/bin/docker 'case $* in

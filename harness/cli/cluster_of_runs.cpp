@@ -49,10 +49,12 @@ void ClusterOfRuns::make_for_upgrade(const KindShape& shape, const scenario::Run
 }
 
 void ClusterOfRuns::load_images(const scenario::Scenario& scenario) const {
+  if (!kind_) return;
+  kind_->forget_images_of_scenario();
   for (const auto& [pattern, source] : scenario.images) {
-    if (kind_ && source.archive) kind_->load_archive(*source.archive);
+    if (source.archive) kind_->load_archive(*source.archive);
   }
-  if (kind_ && scenario.controllers.have(cluster::Duty::keeps_etcd)) kind_->preload_image(cluster::managed_etcd_images + cluster::managed_etcd_version(cluster::ClusterSpec()));
+  if (scenario.controllers.have(cluster::Duty::keeps_etcd)) kind_->preload_image(cluster::managed_etcd_images + cluster::managed_etcd_version(cluster::ClusterSpec()));
 }
 
 std::unique_ptr<driver::Driver> ClusterOfRuns::take() {

@@ -57,6 +57,8 @@ int least_minor(const std::string& kind, const std::string& image) {
   return own && own.value().minor >= 26 ? 32 : 0;  // kind 0.26 came with Kubernetes 1.32
 }
 
+constexpr const char* scenario_archive_prefix = "scenario-";
+
 }  // namespace
 
 std::string own_image() { return "skidpad:" + std::string(version) + "-run"; }
@@ -138,9 +140,18 @@ void KindCluster::put_on_nodes(const std::string& archive, const std::string& do
   must_run(command, doing);
 }
 
+std::string KindCluster::archive_of_scenario(const std::string& image) const {
+  return directory_ + "/images/" + scenario_archive_prefix + runtime::to_hex(runtime::sha256(image)) + ".tar";
+}
+
+void KindCluster::forget_images_of_scenario() const {
+  for (const auto& archive : fs::directory_iterator(directory_ + "/images")) {
+    if (archive.path().filename().string().starts_with(scenario_archive_prefix)) fs::remove(archive);
+  }
+}
+
 void KindCluster::preload_image(const std::string& image) const {
-  const std::string archive = directory_ + "/images/" + runtime::to_hex(runtime::sha256(image)) + ".tar";
-  if (fs::exists(archive)) return;
+  const std::string archive = archive_of_scenario(image);
   if (run_tool({engine_, "image", "inspect", image}).code != 0 && run_tool({engine_, "pull", "--quiet", image}).code != 0) {
     return runtime::print_line(std::cerr, "limit: " + image + " cannot be pulled here; where a node has to pull it, that counts as recovery time");
   }
@@ -165,7 +176,7 @@ void KindCluster::load_images() {
 }
 
 void KindCluster::load_archive(const std::string& archive) const {
-  const std::string plain = directory_ + "/images/" + runtime::to_hex(runtime::sha256(archive)) + ".tar";  // not every containerd reads gzip
+  const std::string plain = archive_of_scenario(archive);  // not every containerd reads gzip
   std::ofstream copy(plain, std::ios::binary);
   try {
     const auto source = driver::images::without_gzip(driver::images::file_bytes(archive));

@@ -37,6 +37,8 @@ class KindCluster {
   void load_archive(const std::string& archive) const;
   /// The same for an image of a registry, so that no node pulls it during a recovery. If the engine cannot get it, that is only reported.
   void preload_image(const std::string& image) const;
+  /// Nodes that join from now on get none of those images. To load them takes seconds, which the next scenario would count as recovery time.
+  void forget_images_of_scenario() const;
 
  private:
   /// Of kind-configs/provider/.
@@ -47,6 +49,7 @@ class KindCluster {
   void make();
   /// Of a creation that has failed. @return  the end of its error: where they are
   std::string keep_logs() const;
+  std::string archive_of_scenario(const std::string& image) const;
   void put_on_nodes(const std::string& archive, const std::string& doing) const;
   void load_images();
   void take_inventory();

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include <cstdlib>
+#include <utility>
 
 namespace skidpad::driver::process {
 
@@ -153,6 +154,8 @@ Result<void> send_signal(const HostProcess& process, int signal) {
 }
 
 bool kill_until_gone(const std::function<std::vector<HostProcess>()>& list, std::chrono::milliseconds time_max) {
+  // One empty list is no proof: a process can fork and end while the list is made, and its child is then only in the next.
+  bool was_empty = false;
   for (std::chrono::milliseconds waited{};; waited += std::chrono::milliseconds(2)) {
     bool left = false;
     for (const HostProcess& process : list()) {
@@ -160,7 +163,8 @@ bool kill_until_gone(const std::function<std::vector<HostProcess>()>& list, std:
       left = true;
       (void)send_signal(process, SIGKILL);
     }
-    if (!left) return true;
+    if (std::exchange(was_empty, !left) && !left) return true;
+    if (!left) continue;
     if (waited >= time_max) return false;
     const timespec pause{0, 2'000'000};
     ::nanosleep(&pause, nullptr);

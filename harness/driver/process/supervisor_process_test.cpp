@@ -429,6 +429,18 @@ TEST_F(SupervisorTest, InLoopbackSweepEndsWhatEvenNodeInitCouldNot) {
   for (const HostProcess& process : processes) EXPECT_FALSE(is_alive(process.host_pid, process.start_time)) << process.host_pid;
 }
 
+TEST(KillUntilGone, EndsAProcessThatOneListMisses) {
+  const pid_t child = ::fork();
+  while (child == 0) ::pause();
+  const HostProcess process = find_process(child).value();
+  int lists = 0;
+  const auto list = [&] { return ++lists > 1 && is_alive(child, process.start_time) ? std::vector{process} : std::vector<HostProcess>(); };
+  EXPECT_TRUE(kill_until_gone(list, 5s));
+  EXPECT_FALSE(is_alive(child, process.start_time));
+  ::kill(child, SIGKILL);
+  ::waitpid(child, nullptr, 0);
+}
+
 // Repeats a test above as an ordinary user: from a copy, since the build may be out of that user's reach.
 TEST(WithoutRoot, LinksAreCutAndMachinesPaused) {
   if (!is_root()) GTEST_SKIP() << "needs root to become another user";

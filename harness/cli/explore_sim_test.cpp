@@ -422,6 +422,15 @@ TEST(WarmCluster, GivesTheRecordOfARunFromTheStart) {
   }
 }
 
+TEST(WarmCluster, OutlivesTheTemplatesOfItsFirstPlan) {
+  const Scenario scenario = scenario::load_scenario(conformance("template-refused-flag"));
+  std::vector<TrialResult> results;
+  const auto next = [&] { return results.empty() ? std::optional(explore::Trial{scenario, ""}) : std::nullopt; };
+  EXPECT_EQ(explore::try_on_warm_cluster(scenario, {}, next, [&](const explore::Trial&, TrialResult result) { results.push_back(std::move(result)); }), "");
+  ASSERT_EQ(results.size(), 1);
+  EXPECT_EQ(results[0].verdict, "pass") << results[0].reason;
+}
+
 TEST(WarmCluster, GoesOnFromARecoveredClusterAsIfItHadComeThereAlone) {
   Scenario scenario = scenario::load_scenario(conformance("node-loss"));
   scenario.profile = scenario::ProfileName::sparse;

@@ -153,8 +153,9 @@ class RolloutWatcher final : public scenario::Watcher {
     co_return runtime::success();
   }
 
-  const Blueprint& from_;
-  const Blueprint& to_;
+  // Copies, because an exploration replaces the plan of a running cluster.
+  const Blueprint from_;
+  const Blueprint to_;
   RolloutPlanned plan_;
   scenario::ChangeLog log_;
   OwnWords own_words_;

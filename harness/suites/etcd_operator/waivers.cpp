@@ -117,6 +117,22 @@ Impairments find_restore_requested(const JudgedRun& run) {
 }
 const ImpairmentKind restore_requested{"restore_requested", "An administrator has asked for a restore of this cluster, while that EtcdRestore is under way.", find_restore_requested};
 
+/// The last look may be older than a removal. That counts only if the operator had reported it by then, and the next look confirms it.
+std::vector<Member> voters_at(const JudgedRun& run, const EtcdMembers& last_look, Duration time) {
+  const auto looks = run.all<EtcdMembers>();
+  const auto next = std::ranges::find_if(looks, [time](const EtcdMembers* look) { return look->serves && look->time > time; });
+  const auto events = run.all<history::KubernetesEvent>();
+  std::vector<Member> voters = last_look.members;
+  std::erase_if(voters, [&](const Member& member) {
+    const auto reports_removal = [&](const history::KubernetesEvent* event) {
+      return event->reason == "MemberRemoved" && event->time >= last_look.time && event->time <= time && event->message.starts_with("Member " + member.label() + " ");
+    };
+    if (!member.voter) return true;
+    return next != looks.end() && std::ranges::count((*next)->members, member.id, &Member::id) == 0 && std::ranges::any_of(events, reports_removal);
+  });
+  return voters;
+}
+
 Impairments find_majority_hit(const JudgedRun& run) {
   Impairments found;
   for (const Impairment& hit : run.impairments(member_hit_kind)) {
@@ -127,8 +143,9 @@ Impairments find_majority_hit(const JudgedRun& run) {
     const auto is_hit = [&](const Member& member) {
       return std::ranges::any_of(run.faults, [&](const FaultInterval& fault) { return (hits_member(fault) || fault.effects.has(member_accused)) && fault.is_on(member.node) && Interval{fault.injected, fault.over() + run.look}.contains(hit.time.begin); });
     };
-    const auto away = std::ranges::count_if(before->members, [&](const Member& member) { return member.voter && (!member.healthy || is_hit(member)); });
-    if (before->voter_count() <= 2 || away >= (before->voter_count() + 1) / 2) found.push_back({hit.time, {}, hit.cause});
+    const std::vector<Member> voters = voters_at(run, *before, hit.time.begin);
+    const auto away = std::ranges::count_if(voters, [&](const Member& member) { return !member.healthy || is_hit(member); });
+    if (voters.size() <= 2 || away >= (std::ssize(voters) + 1) / 2) found.push_back({hit.time, {}, hit.cause});
   }
   return found;
 }

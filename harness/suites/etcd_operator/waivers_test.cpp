@@ -1,5 +1,7 @@
 // When and where each waiver of the etcd operator excuses a violation.
 #include "harness/suites/etcd_operator/judges.hpp"
+
+#include <gtest/gtest.h>
 #include "harness/suites/testing/waiver_case.hpp"
 
 namespace skidpad::suites::waiver_cases::of_etcd_operator {
@@ -180,6 +182,27 @@ const Cases cases{
     {.waiver = "reconcile_overtaken", .impairment = fault_once("change_etcd", workers), .offence = overstated, .until = 3s},
     {.waiver = "rests_after_failures", .impairment = three_defragmentations_failed, .offence = never_defragmented, .until = 1h},
 };
+
+/// The operator removes the third voter, a fault freezes the first, and no look lies between the two.
+check::Verdict verdict_on_shrinking_cluster(Duration reported, bool is_removed) {
+  Timeline run;
+  EtcdMembers after = three_voters();
+  if (is_removed) after.members.pop_back();
+  run.add(0s, "data", three_voters());
+  run.add(reported, "EtcdCluster/data", history::KubernetesEvent{.reason = "MemberRemoved", .message = "Member data-on-worker-3 removed"});
+  run.inject(onset, onset + 1min, "stop_process", {"worker-1"}, "etcd");
+  run.add(onset + 1s, "data", EtcdMembers{.serves = false});
+  run.add(onset + 1min, "data", after);
+  const check::Judgement judgement = check::judge(run.finished());
+  const auto found = std::ranges::find(judgement.guarantees, etcd_keeps_serving.name, &check::Guarantee::name);
+  return found == judgement.guarantees.end() ? check::Verdict::unknown : found->verdict;
+}
+
+TEST(MajorityTaken, CountsNoVoterThatWasRemovedBeforeTheFault) {
+  EXPECT_EQ(verdict_on_shrinking_cluster(onset - 1ms, true), check::Verdict::pass);
+  EXPECT_EQ(verdict_on_shrinking_cluster(onset + 1ms, true), check::Verdict::fail) << "the operator took the quorum";
+  EXPECT_EQ(verdict_on_shrinking_cluster(onset - 1ms, false), check::Verdict::fail) << "its report was wrong";
+}
 
 }  // namespace
 }  // namespace skidpad::suites::waiver_cases::of_etcd_operator

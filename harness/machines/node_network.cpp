@@ -126,18 +126,10 @@ Task<Result<void>> NodeNetwork::change(std::vector<LinkChange> changes) {
   const Rules before = rules_;
   Rules after = std::move(wanted.after);
   const std::set<Part> parts = std::move(wanted.parts);
-  std::map<Part, Result<void>> done;
-  const auto do_part = [](NodeNetwork& network, Part part, Rules rules, std::map<Part, Result<void>>& results) -> Task<void> {
-    auto changed = co_await network.bring_about(part, std::move(rules));
-    results.emplace(part, std::move(changed));
-  };
-  runtime::StopState& stop = co_await runtime::CurrentStop();
-  runtime::TaskGroup changing(stop);
-  for (const Part& part : parts) changing.spawn("links of " + part.node, do_part(*this, part, after, done));
-  co_await changing.join();
+  std::vector<Task<Result<void>>> steps;
+  for (const Part& part : parts) steps.push_back(bring_about(part, after));
+  Result<void> changed = co_await runtime::side_by_side(std::move(steps));
   incoming_.clear();
-  const auto failed = std::find_if(done.begin(), done.end(), [](const auto& result) { return !result.second; });
-  Result<void> changed = failed == done.end() ? success() : failed->second;
   if (changed) {  // only now, because the probes' commands would hold up the change on other nodes
     std::vector<Task<Result<void>>> checks;
     for (const Part& part : parts) checks.push_back(check_cuts(*nodes_.at(part.node), part.sends ? Rules() : share_of(part, after)));

@@ -15,9 +15,9 @@ class NodeNetwork {
 
   /// By what the nodes have: one that lacks something is an error before anything is done.
   Task<Result<void>> change(std::vector<LinkChange> changes);
-  /// What heals every link.
   /// Changes no link: asks the nodes what that change needs to know, and starts their guardians.
   Task<Result<void>> prepare(std::vector<LinkChange> changes);
+  /// What heals every link.
   std::vector<LinkChange> healing() const;
   Task<Result<std::vector<LinkStatus>>> links();
   /// The node is switched off, and its rules are gone.

@@ -18,8 +18,8 @@ std::string in_seconds(runtime::Duration duration) {
 
 }  // namespace
 
-LiveView::LiveView(runtime::Clock& clock, bool terminal, runtime::Duration floor)
-    : clock_(clock), terminal_(terminal), floor_(floor), start_(clock.now()) {}
+LiveView::LiveView(runtime::Clock& clock, bool terminal, runtime::Duration floor, const scenario::SecretMask& secrets)
+    : clock_(clock), terminal_(terminal), floor_(floor), secrets_(secrets), start_(clock.now()) {}
 
 LiveView::~LiveView() { clear(); }
 
@@ -72,7 +72,7 @@ void LiveView::status(const Json& status) {
 
 void LiveView::note(const std::string& text) {
   clear();
-  std::fprintf(stderr, "%s  %s\n", elapsed().c_str(), runtime::printable(text).c_str());
+  std::fprintf(stderr, "%s  %s\n", elapsed().c_str(), runtime::printable(secrets_.hide(text)).c_str());
   if (terminal_) draw();
 }
 

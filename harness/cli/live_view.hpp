@@ -6,13 +6,15 @@
 
 #include "harness/runtime/clock.hpp"
 #include "harness/scenario/runner.hpp"
+#include "harness/scenario/secrets/secret_mask.hpp"
 
 namespace skidpad::cli {
 
 class LiveView final : public scenario::RunObserver {
  public:
   /// @param floor  what the timers allow at best, zero if none; shown beside the time since the fault.
-  LiveView(runtime::Clock& clock, bool terminal, runtime::Duration floor);
+  /// @param secrets  must outlive it
+  LiveView(runtime::Clock& clock, bool terminal, runtime::Duration floor, const scenario::SecretMask& secrets);
   ~LiveView() override;
   void phase(std::string_view name) override;
   void status(const Json& status) override;
@@ -26,6 +28,7 @@ class LiveView final : public scenario::RunObserver {
   runtime::Clock& clock_;
   bool terminal_;
   runtime::Duration floor_;
+  const scenario::SecretMask& secrets_;
   runtime::Instant start_;
   std::string phase_;
   std::optional<runtime::Instant> first_fault_;

@@ -22,6 +22,7 @@ class RunSecrets {
       : skidpad_(std::move(skidpad)), directory_(std::move(directory)), driver_name_(std::move(driver_name)) {}
 
   void add(const std::string& secret);
+  const scenario::SecretMask& mask() const { return mask_; }
   /// Once the cluster is gone. If this is never called, the guard takes over.
   void hide();
 

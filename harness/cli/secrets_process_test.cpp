@@ -89,4 +89,22 @@ TEST_F(LeakedSecrets, AreHiddenAfterTheRunIsKilled) {
   EXPECT_EQ(leaks_in("run"), hidden_leaks);
 }
 
+TEST(SecretsOfAFailedCheck, AreHiddenInItsProgressAndItsRecord) {
+  const Scratch scratch;
+  const std::string object = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: login, namespace: default}\n";
+  scratch.write("login.yaml", object + "data: {password: installed-Pw-1}\n");
+  scratch.write("assert.yaml", object + "data: {password: expected-Pw-2}\n");
+  const std::string scenario = scratch.write("check.yaml", R"(topology: {type: standalone}
+install: [./login.yaml]
+faults: [{kind: kill_process, target: any_node, process: kube_proxy}]
+expect: {objects: [{assert: ./assert.yaml}]}
+deadline: 30s
+)");
+  const Outcome run = run_skidpad(scratch, {"run", scenario, "--driver=sim", "--out=" + scratch.path("run")});
+  EXPECT_EQ(run.code, 1) << run.error;
+  EXPECT_THAT(run.error, ::testing::HasSubstr(R"(.data.password is "**************", expected "*************")"));
+  EXPECT_THAT(run.out + run.error, ::testing::Not(::testing::HasSubstr("-Pw-")));
+  EXPECT_EQ(Command(scratch, {"/bin/grep", "-rle", "-Pw-", scratch.path("run")}).wait().out, "");
+}
+
 }  // namespace skidpad::cli::secrets_process_test

@@ -208,7 +208,7 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
     scenario::keep_copies(plan.scenario, directory);
     if (command.driver != DriverName::sim) plan.options.keep_log = [directory](const std::string& file, const std::string& text) { write_controller_log(directory, file, text); };
     QuietView quiet;
-    LiveView live(driver->runtime(), ::isatty(STDERR_FILENO), plan.timer_value(scenario::Timer::floor));
+    LiveView live(driver->runtime(), ::isatty(STDERR_FILENO), plan.timer_value(scenario::Timer::floor), secrets.mask());
     scenario::RunObserver& observer = command.quiet ? static_cast<scenario::RunObserver&>(quiet) : live;
     scenario::Runner runner(*driver, std::move(plan), run_directory.recorder(), observer);
     driver->run(runner.run());

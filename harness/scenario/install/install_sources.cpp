@@ -131,6 +131,7 @@ bool may_hold_secret(const Json& value) {
   if (value.contains("value") && sounds_secret(runtime::text_at(value, {"name"}))) return true;
   for (const auto& member : value.items()) {
     if (member.value().is_string() && sounds_secret(member.key())) return true;
+    if (!member.value().is_string() && !credentials_in_field(member.key(), member.value()).empty()) return true;
     const bool is_prose = member.key() == "description" && member.value().is_string();
     if (!is_prose && may_hold_secret(member.value())) return true;
   }

@@ -49,11 +49,9 @@ void Redactor::add_form(const std::string& form) {
 void Redactor::add(const std::string& secret) {
   if (secret.empty() || !known_.insert(secret).second) return;
   for (const std::string& form : forms_of_secret(secret)) add_form(form);
-  // Inside a longer text, its base64 depends on where it begins.
-  for (std::size_t skipped = 0; skipped < 3 && skipped + 3 <= secret.size(); ++skipped) {
-    const std::string whole_groups = secret.substr(skipped, (secret.size() - skipped) / 3 * 3);
-    add_form(runtime::base64_encode(whole_groups));
-    add_form(runtime::base64_url_encode(whole_groups));
+  for (const std::string& part : base64_parts_of(secret)) {
+    add_form(runtime::base64_encode(part));
+    add_form(runtime::base64_url_encode(part));
   }
 }
 

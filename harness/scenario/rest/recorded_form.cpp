@@ -64,6 +64,7 @@ void RecordedForm::hide_in(Json& value) const {
   for (auto& member : value.items()) {
     const std::string text = runtime::text_at(member.value(), {});
     if (is_credential(member.key() == "value" ? variable : member.key(), text, NameLike::kept)) member.value() = short_digest_of(text);
+    else if (!credentials_in_field(member.key(), member.value(), NameLike::kept).empty()) replace_by_digest(member.value());
     else hide_in(member.value());
   }
 }

@@ -2,7 +2,9 @@
 
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/usage_error.hpp"
+#include "harness/runtime/yaml.hpp"
 #include "harness/scenario/install/user_files.hpp"
+#include "harness/scenario/objects/check_problems.hpp"
 #include "harness/scenario/probes/secrets.hpp"
 #include "harness/scenario/secrets/secret_values.hpp"
 
@@ -27,6 +29,21 @@ void add_secrets_of_file(const std::filesystem::path& file, std::set<std::string
     for (const Manifest& manifest : read_manifests(file)) secrets.merge(secret_values_in(manifest.object));
   } catch (const UsageError&) {  // then no run applies it either
     return;
+  }
+}
+
+/// A failed check quotes what its file expects.
+void add_secrets_of_assert_files(Scenario scenario, const std::filesystem::path& folder, std::set<std::string>& secrets) {
+  std::vector<NamedFile> files;
+  add_assert_files(scenario, files);
+  for (const NamedFile& named : files) {
+    try {
+      const auto documents = runtime::parse_yaml_documents(read_manifest_bytes(folder / *named.path));
+      if (!documents) continue;
+      for (const Json& document : documents.value()) secrets.merge(secret_values_in(document));
+    } catch (const UsageError&) {  // then no run checks it either
+      continue;
+    }
   }
 }
 
@@ -59,6 +76,7 @@ std::set<std::string> inline_secrets_of(const Scenario& scenario) {
 std::set<std::string> secrets_of_scenario(const Scenario& scenario, const std::filesystem::path& folder) {
   std::set<std::string> secrets = inline_secrets_of(scenario);
   for (const Probe& probe : scenario.probes) add_secrets_of_probe(probe, folder, secrets);
+  add_secrets_of_assert_files(scenario, folder, secrets);
   for (const Fault& fault : scenario.faults) {
     if (fault.step.file) add_secrets_of_file(folder / *fault.step.file, secrets);
   }

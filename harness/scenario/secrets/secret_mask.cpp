@@ -1,8 +1,10 @@
 #include "harness/scenario/secrets/secret_mask.hpp"
 
+#include <boost/algorithm/string/replace.hpp>
 #include <fstream>
 #include <functional>
 
+#include "harness/check/undisturbed/short_digest.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/http/http.hpp"
@@ -55,10 +57,21 @@ JsonString json_string_at(std::string_view text, std::size_t quote) {
   return found;
 }
 
+/// As long as the secret. Trials compare their objects, and stars alone would make all secrets of one length equal.
+std::string digest_in_place_of(std::string_view secret) {
+  std::string digest = check::short_digest_of(secret);
+  if (digest.size() > secret.size()) std::erase(digest, ':');
+  ASSERT(digest.size() <= secret.size());
+  digest.resize(secret.size(), '*');
+  return digest;
+}
+
 }  // namespace
 
 std::set<std::string> forms_of_secret(const std::string& secret) {
   std::set<std::string> forms{secret, runtime::percent_encode(secret), runtime::to_hex(secret), runtime::base64_encode(secret)};
+  forms.insert(boost::replace_all_copy(runtime::percent_encode(secret), "%2F", "/"));  // in a path
+  forms.insert(boost::replace_all_copy(runtime::percent_encode(secret), "%20", "+"));  // in a query
   for (const bool is_ascii : {false, true}) {
     const std::string in_json = Json(secret).dump(-1, ' ', is_ascii, Json::error_handler_t::replace);
     forms.insert(in_json.substr(1, in_json.size() - 2));
@@ -67,15 +80,22 @@ std::set<std::string> forms_of_secret(const std::string& secret) {
   return forms;
 }
 
+std::vector<std::string> base64_parts_of(const std::string& secret) {
+  std::vector<std::string> parts;
+  for (std::size_t skipped = 0; skipped < 3 && skipped + 3 <= secret.size(); ++skipped) {
+    parts.push_back(secret.substr(skipped, (secret.size() - skipped) / 3 * 3));
+  }
+  return parts;
+}
+
 bool is_log_of_run(const std::filesystem::path& path) { return path.extension() == ".log" || *path.begin() == "logs" || *path.begin() == "controller-logs"; }
 
 bool SecretMask::add(const std::string& secret) {
   if (secret.empty() || !secrets_.insert(secret).second) return false;
   std::set<std::string> forms = forms_of_secret(secret);
   forms.insert(runtime::base64_encode(secret + "\n"));  // as `echo | base64` writes it
-  // Inside a longer text, its base64 depends on where it begins.
-  for (std::size_t skipped = 0; skipped < 3 && skipped + 6 <= secret.size(); ++skipped) {
-    forms.insert(runtime::base64_encode(secret.substr(skipped, (secret.size() - skipped) / 3 * 3)));
+  for (const std::string& part : base64_parts_of(secret)) {
+    if (part.size() >= 6) forms.insert(runtime::base64_encode(part));
   }
   forms.erase("");
   for (const std::string& form : forms) {
@@ -123,11 +143,16 @@ std::string SecretMask::hide_in_event(std::string line, const std::set<std::stri
       continue;
     }
     const bool is_message = !holds_objects && (key == "message" || text.find(' ') != std::string::npos);
+    std::vector<Match> hidden;  // those that overlap are one
     for (const Match& match : matches_in(text)) {
       const std::size_t begin = place.begin + match.begin;
       if (place.inside_escapes.contains(begin) || place.inside_escapes.contains(begin + match.size)) continue;
-      if (!is_message && match.size < unmistakable_bytes_min) continue;
-      if (!names.contains(text.substr(match.begin, match.size))) line.replace(begin, match.size, match.size, '*');
+      if ((!is_message && match.size < unmistakable_bytes_min) || names.contains(text.substr(match.begin, match.size))) continue;
+      if (hidden.empty() || hidden.back().begin + hidden.back().size <= begin) hidden.push_back({begin, 0});
+      hidden.back().size = std::max(hidden.back().size, begin + match.size - hidden.back().begin);
+    }
+    for (const auto& [begin, size] : hidden) {
+      line.replace(begin, size, holds_objects ? digest_in_place_of(std::string_view(line).substr(begin, size)) : std::string(size, '*'));
     }
   }
   return line;

@@ -16,6 +16,9 @@ namespace skidpad::scenario {
 /// The ways in which a program may print it.
 std::set<std::string> forms_of_secret(const std::string& secret);
 
+/// Inside a longer text, a secret's base64 depends on where it begins. The encoding of one of these parts is always there.
+std::vector<std::string> base64_parts_of(const std::string& secret);
+
 /// Whether programs of the cluster have written the file. @param path  from the run directory
 bool is_log_of_run(const std::filesystem::path& path);
 
@@ -27,7 +30,7 @@ class SecretMask {
 
   std::string hide(std::string text) const;
   /// The same for a line of trace.jsonl. Outside of messages, a secret of under 12 bytes stays, because it may be a word of the format.
-  /// So does one of `names`.
+  /// So does one of `names`. In the objects of a trial, a digest comes before the stars, so that different secrets stay different.
   std::string hide_in_event(std::string line, const std::set<std::string>& names) const;
   /// In the trace, and in the logs that were written since the run began. Nobody may write to them meanwhile.
   void hide_in_run(const std::filesystem::path& directory) const;

@@ -18,6 +18,11 @@ bool key_suggests_credential(const std::string& key) {
   return RE2::PartialMatch(key, credential);
 }
 
+bool names_password(const std::string& name) {
+  static const RE2 certain(R"((?i).*(password|passwd|passphrase|(^|[._-])(pass|pwd)|(api|secret_?access)[._-]?key))");
+  return RE2::FullMatch(name, certain);
+}
+
 bool is_placeholder(const std::string& value) {
   static const RE2 placeholder(R"((?i)true|false|null|none|enabled|disabled|\$[({]?\w+[)}]?|digest:.*)");
   return RE2::FullMatch(value, placeholder);
@@ -49,7 +54,7 @@ void add_credentials(const Json& value, NameLike name_like, std::set<std::string
   }
   for (const auto& member : value.items()) {
     if (member.key() == "managedFields" || member.key() == "openAPIV3Schema") continue;
-    if (member.value().is_string() && is_credential(member.key(), member.value().get<std::string>(), name_like)) found.insert(member.value().get<std::string>());
+    found.merge(credentials_in_field(member.key(), member.value(), name_like));
     add_credentials(member.value(), name_like, found);
   }
 }
@@ -76,14 +81,26 @@ void add_data_value(const Json& secret, const std::string& key, const std::strin
 }  // namespace
 
 bool is_credential(const std::string& name, const std::string& value, NameLike name_like) {
-  static const RE2 certain(R"((?i).*(password|passwd|passphrase|(^|[._-])(pass|pwd)|(api|secret_?access)[._-]?key))");
   static const RE2 possible(R"((?i).*(secret|token|credentials|[._-]key|(secret|access|private|license)key))");
   static const RE2 reference(R"([a-z]+([._-]+[a-z]+[0-9]?|-[0-9]{1,2})*|[A-Z_]+|(/|\./).*)");
   static const RE2 object_name("[a-z0-9]+([./-][a-z0-9]+)+");
   if (value.size() < credential_bytes_min) return false;
-  if (RE2::FullMatch(name, certain)) return !is_placeholder(value);
+  if (names_password(name)) return !is_placeholder(value);
   if (!RE2::FullMatch(name, possible) || RE2::FullMatch(value, reference) || is_placeholder(value)) return false;
   return name_like == NameLike::hidden || !RE2::FullMatch(value, object_name);
+}
+
+std::set<std::string> credentials_in_field(const std::string& name, const Json& value, NameLike name_like) {
+  std::set<std::string> found;
+  if (value.is_string() && is_credential(name, value.get<std::string>(), name_like)) found.insert(value.get<std::string>());
+  const std::string singular = value.is_array() && name.ends_with('s') ? name.substr(0, name.size() - 1) : name;
+  if (value.is_string() || !names_password(singular)) return found;
+  for (const Json& one : value.is_array() ? value : Json::array({value})) {
+    const Json& plain = one.is_object() ? runtime::find(one, {"value"}) : one;
+    const std::string text = plain.is_number_integer() ? plain.dump() : runtime::text_at(plain, {});
+    if (is_credential(singular, text)) found.insert(text);
+  }
+  return found;
 }
 
 bool is_public_word(const Json& secret, const std::string& key, const std::string& value) {

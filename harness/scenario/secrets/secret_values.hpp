@@ -19,6 +19,9 @@ enum class NameLike {
 /// Whether a field or a variable of that name holds a credential, and not the name of a Secret.
 bool is_credential(const std::string& name, const std::string& value, NameLike name_like = NameLike::hidden);
 
+/// The same for a field of any type. A password may also be a number, `{value: ...}`, or a list of these.
+std::set<std::string> credentials_in_field(const std::string& name, const Json& value, NameLike name_like = NameLike::hidden);
+
 /// Secrets also say what their credentials are for, as in `provider: rabbitmq`. Such a word is all over the names and logs.
 bool is_public_word(const Json& secret, const std::string& key, const std::string& value);
 

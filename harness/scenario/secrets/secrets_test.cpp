@@ -15,6 +15,8 @@ TEST(SecretValues, AreCredentialsAndNotWhatSurroundsThem) {
        {"BBBBBBBBBBBBBBBBBBBB"}},
       {R"({"kind": "Secret", "stringData": {"codes": "ab12cd34e\nfg56hi78j\n"}})", {"ab12cd34e", "fg56hi78j"}},
       {R"({"kind": "Pod", "spec": {"args": ["--db-password", "r00tpw", "--ask-password", "--verbose", "--mode", "primary"]}})", {"r00tpw"}},
+      {R"({"kind": "Db", "spec": {"password": {"value": "nested"}, "adminPassword": 918273, "passwords": ["first"]}})", {"nested", "918273", "first"}},
+      {R"({"kind": "Db", "spec": {"password": {"secretKeyRef": {"name": "db-auth"}}, "maxToken": 4096, "secrets": ["db-auth"]}})", {}},
       {R"({"kind": "ClusterSecret", "data": {"token": "YWJjZDEyMzQ="}})", {"abcd1234"}},
       {R"({"kind": "Cache", "spec": {"rootPassword": "tiger", "apiToken": "Zx81kQ", "existingSecret": "cache-auth", "topologyKey": "zone"}})", {"tiger", "Zx81kQ"}},
       {R"({"kind": "Pod", "spec": {"env": [{"name": "DB_PASSWORD", "value": "open sesame"}, {"name": "MODE", "value": "primary"}]}})", {"open sesame"}},
@@ -25,6 +27,7 @@ TEST(SecretValues, AreCredentialsAndNotWhatSurroundsThem) {
 
 TEST(SecretValues, InAConfigurationFileKeepARunFromCopyingIt) {
   EXPECT_TRUE(may_hold_secret(Json::parse(R"([{"kind": "ConfigMap", "data": {"config.yaml": "port: 80\npassword: s3cret\n"}}])")));
+  EXPECT_TRUE(may_hold_secret(Json::parse(R"([{"kind": "Db", "spec": {"password": {"value": "nested"}}}])")));
   EXPECT_FALSE(may_hold_secret(Json::parse(R"([{"kind": "ConfigMap", "data": {"config.yaml": "port: 80\ntlsSecret: web-tls-5f7c9\n"}}])")));
 }
 
@@ -33,6 +36,7 @@ TEST(SecretMask, HidesEveryFormAndOverlappingSecrets) {
   for (const char* secret : {"pass word/1", "word/1 and more"}) mask.add(secret);
   EXPECT_EQ(mask.hide("a pass word/1 and more b"), "a ******************** b");
   EXPECT_EQ(mask.hide("?p=pass%20word%2F1&"), "?p=***************&");
+  EXPECT_EQ(mask.hide("/pass%20word/1?p=pass+word%2F1"), "/*************?p=*************");
   for (const char* user : {"a:", "ab:", "abc:"}) EXPECT_THAT(mask.hide(runtime::base64_encode(user + std::string("pass word/1"))), ::testing::HasSubstr("************"));
   EXPECT_EQ(mask.hide("pass word"), "pass word");
 }
@@ -50,6 +54,23 @@ TEST(SecretMask, LeavesTheObjectsOfATrialAsJson) {
   mask.add("8080");
   const std::string line = Json{{"kind", "rested"}, {"text", R"({"port":8080,"note":"a b"})"}}.dump();
   EXPECT_EQ(mask.hide_in_event(line, {}), line);
+}
+
+TEST(SecretMask, KeepsDifferentSecretsInTheObjectsOfATrialDifferent) {
+  const auto line_with = [](const std::string& password) { return Json{{"kind", "rested"}, {"text", Json{{"url", password}}.dump()}}.dump(); };
+  for (const std::string start : {"hunter2-abc", "hunter2-abcd", "hunter2-and-a-long-tail-"}) {
+    SecretMask mask;
+    for (const std::string& secret : {start + "1", start + "2", start.substr(1) + "1-overlap"}) mask.add(secret);
+    std::set<std::string> hidden;
+    for (const std::string& password : {start + "1", start + "2", start + "1-overlap", start + "1"}) {
+      const std::string line = mask.hide_in_event(line_with(password), {});
+      EXPECT_EQ(line.size(), line_with(password).size());
+      EXPECT_EQ(line.find("unter2"), std::string::npos) << line;
+      EXPECT_EQ(line.find("overlap"), std::string::npos) << line;
+      hidden.insert(line);
+    }
+    EXPECT_EQ(hidden.size(), 3U) << start;
+  }
 }
 
 /// Goal: no secret can spoil a line of the trace. Method: secrets and messages from the letters that JSON's escapes are made of.

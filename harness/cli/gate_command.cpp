@@ -102,7 +102,7 @@ int gate(const Installation& installation, const GateCommand& command) {
     return !fs::is_directory(folder, ignored);
   });
   const gate::PolicyScope scope = scope_of(installation, policy, candidate, read_trials(policy, candidate, command.catalog), earlier_results);
-  if (candidate.is_plain_folder) runtime::print_line(std::cerr, "note: " + subject.directory + " has no rancher-compose.yml, so it is a plain folder: the verdict names its files, and no cluster is made from them");
+  if (candidate.is_plain_folder()) runtime::print_line(std::cerr, "note: " + subject.directory + " has no rancher-compose.yml, so it is a plain folder: the verdict names its files, and no cluster is made from them");
   if (!scope.note_on_profile().empty()) runtime::print_line(std::cerr, "note: " + policy.file + ": " + scope.note_on_profile());
   mistakes = findings_without_runs(*scope.trials(), scope.wanted_survivals());
   if (!mistakes.empty()) return stop_without_runs(command, subject, mistakes);
@@ -125,6 +125,7 @@ int gate(const Installation& installation, const GateCommand& command) {
     if (!make_runs(installation, missing_runs(installation, command, policy, expected, decision.missing), command.jobs)) return 130;
     std::tie(decision, judged_at) = decide();
   }
+  if (const std::string note = expected.note_on_absent_files(); !note.empty()) runtime::print_line(std::cerr, "note: " + note);
   gate::Decision& answer = decision;
   const gate::Coverage coverage = gate::coverage_of(expected, answer.passed);
   tell_decision(installation, command, subject, expected, answer, coverage);

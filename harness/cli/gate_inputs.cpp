@@ -34,8 +34,7 @@ std::vector<catalog::TemplateVersion> versions_for_upgrades(const Candidate& can
 
 Candidate read_candidate(const std::string& directory) {
   Candidate candidate{gate::read_template(directory)};
-  if (!candidate.files.has_description()) {
-    candidate.is_plain_folder = true;
+  if (candidate.is_plain_folder()) {
     candidate.read.folder = directory;
     candidate.read.digest = candidate.files.digest;
     return candidate;

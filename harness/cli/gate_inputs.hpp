@@ -20,7 +20,9 @@ struct Candidate {
   std::string release;                ///< of Kubernetes; "" if it names none
   std::vector<std::string> mistakes;  ///< that `skidpad catalog check` would find once it is published
   catalog::TemplateVersion read;
-  bool is_plain_folder = false;       ///< no file of it describes a template: a verdict can be about it, but no catalog can hold it
+
+  /// A verdict can be about it, but no catalog can hold it.
+  bool is_plain_folder() const { return !files.has_description(); }
 };
 
 /// Throws UsageError.

@@ -41,6 +41,17 @@ TEST_F(GateAsUsersCallIt, VerdictsOfTheFirstFormStillVerify) {
   expect_outcome(publish("other"), 1, "refused  other_release");
 }
 
+TEST_F(GateAsUsersCallIt, NamesTheFilesOfARunThatItCannotCompare) {
+  scratch_.write("settings.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n");
+  scratch_.write("own.yaml", "topology: {type: standalone}\ninstall: [./settings.yaml]\nfaults: [{kind: kill_process, target: any_node, process: kube_proxy}]\n");
+  scratch_.write("policy.yaml", "scenarios: [./own.yaml]\ndrivers: [sim]\n");
+  const std::string gate = "mkdir -p release; echo 1 >release/version; skidpad gate --template release --policy policy.yaml --results made 2>&1";
+  const Outcome whole = shell(gate + " --run");
+  expect_outcome(whole, 0, "PASS");
+  EXPECT_EQ(whole.out.find("not compared"), std::string::npos) << whole.out;
+  expect_outcome(shell("rm settings.yaml; " + gate), 0, "so they were not compared: settings.yaml");
+}
+
 /// The archive holds verdicts of a skidpad that took only the release from a template. The health check of `wrong` can never succeed.
 TEST_F(GateAsUsersCallIt, VerdictsAboutTheReleaseAloneStillVerifyButTheirRunsGiveNoNewOne) {
   ASSERT_EQ(shell("tar -xf \"$SOURCE/harness/cli/testdata/release-verdicts.tar.xz\"").code, 0);

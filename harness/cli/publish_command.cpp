@@ -69,7 +69,7 @@ int publish_again(const gate::CatalogFolder& folder, const PublishedVersion& the
 int publish(const Installation& installation, const CatalogCommand& command) {
   const Candidate candidate = read_candidate(command.evidence.subject);
   const gate::Template& subject = candidate.files;
-  if (candidate.is_plain_folder) return refuse_publication("template_mistake", subject.directory + ": has no rancher-compose.yml, so no catalog can hold it");
+  if (candidate.is_plain_folder()) return refuse_publication("template_mistake", subject.directory + ": has no rancher-compose.yml, so no catalog can hold it");
   if (!candidate.mistakes.empty()) return refuse_publication("template_mistake", candidate.mistakes.front());
   const gate::CatalogFolder folder(command.catalog, command.name, subject.title);
   const std::string envelope = gate::read_bytes(command.evidence.statement);

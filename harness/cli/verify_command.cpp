@@ -149,6 +149,7 @@ std::optional<Verified> verify_statement(const Installation& installation, const
     return tell_refused("basis_differs", "its driver, release, binaries or signatures differ from those of its runs and its template");
   const gate::Coverage coverage = coverage_of_its_runs(*statement, expected, decision.passed);
   if (statement->coverage && !gate::is_supported_by(*statement->coverage, coverage)) return tell_refused("coverage_differs", "it claims other answers or upgrades, or less that is untested, than its runs show");
+  if (const std::string note = expected.note_on_absent_files(); !note.empty()) runtime::print_line(std::cout, "note     " + note);
   if (command.repeat_count > 0) {
     const Repetition repetition = repeat_runs(installation, expected, decision.passed, command.repeat_count);
     if (repetition.refusal) return tell_refused(repetition.refusal->name, repetition.refusal->what);

@@ -133,11 +133,24 @@ history::Header ExpectedRuns::planned(const scenario::NamedScenario& known, cons
   return scenario::plan_run(known.scenario, driver_named(header.driver), std::move(options)).header;
 }
 
+std::string ExpectedRuns::note_on_absent_files() const {
+  if (absent_files_.empty()) return "";
+  return "the runs used files that are not here, so they were not compared: " + check::listed({absent_files_.begin(), absent_files_.end()}, 5);
+}
+
 std::optional<Refusal> ExpectedRuns::objection_to(const history::Header& header, const std::string& kind) {
   const scenario::NamedScenario& known = *scope_.find(header.scenario);
   if (header.made_for && header.made_for->scenario_sha256 != scope_.digest_of(header.scenario)) return Refusal{"other_scenario", "ran another file named " + header.scenario + " than " + known.file};
   const auto [changes, is_new] = changed_files_.try_emplace({header.scenario, header.files});
-  if (is_new) changes->second = scenario::changed_user_files(known.scenario, std::filesystem::absolute(known.file).lexically_normal().parent_path(), header.files);
+  if (is_new) {
+    const std::filesystem::path folder = std::filesystem::absolute(known.file).lexically_normal().parent_path();
+    changes->second = scenario::changed_user_files(known.scenario, folder, header.files);
+    for (const auto& [name, digest] : header.files) {
+      std::error_code ignored;
+      const bool is_rendering = name.starts_with("install[");  // of a chart or kustomization with remote sources
+      if (!is_rendering && !std::filesystem::is_regular_file(folder / name, ignored)) absent_files_.insert(name);
+    }
+  }
   if (!changes->second.empty()) return Refusal{"other_scenario", "ran with another " + changes->second.front() + " than " + known.file + " has now"};
   if (!makes_its_cluster(header.driver)) return std::nullopt;
   if (header.driver == "process") {

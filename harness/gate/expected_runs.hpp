@@ -32,6 +32,8 @@ class ExpectedRuns {
   /// What is wrong with a run of that cell, by its header: other_scenario, stand_in, other_build, template_not_run, other_timers, weaker_expectations, other_topology.
   /// @param kind  as RunHeader has it: equal ones are compared once
   std::optional<Refusal> objection_to(const history::Header& header, const std::string& kind);
+  /// For the user, after objection_to(); "" if every file of the scenarios could be compared.
+  std::string note_on_absent_files() const;
   /// missing_faults, if these kinds are not those of its scenario. On a cluster that was there, the cluster decides.
   std::optional<Refusal> objection_to_faults(const history::Header& header, std::multiset<std::string> made) const;
   /// As `skidpad run` takes it: the name of a bundled scenario, or a path.
@@ -46,6 +48,7 @@ class ExpectedRuns {
   std::set<Cell> wanted_;
   std::map<std::string, std::optional<Refusal>> objections_;  ///< by kind
   std::map<std::pair<std::string, std::map<std::string, std::string>>, std::vector<std::string>> changed_files_;  ///< by scenario and digests
+  std::set<std::string> absent_files_;
 };
 
 }  // namespace skidpad::gate

@@ -62,9 +62,9 @@ void PolicyScope::read_scenarios() {
   for (const WantedScenario& wanted : policy_.scenarios) {
     if (const std::string wrong = scenarios_.add(wanted.name); !wrong.empty()) throw UsageError(mistake_at(policy_, wanted.place, wrong));
   }
-  note_on_profile_ = scenarios_.choose_controller_tests(policy_.controller_tests);
-  if (policy_.controller_tests == true && std::ranges::count(policy_.scenarios, scenario::profile_group, &WantedScenario::name) == 0)
-    note_idle(policy_.controller_tests_place, "is about the group conformance, which `scenarios` does not name; expected the group controllers there");
+  if (!policy_.controller_tests) note_on_profile_ = scenarios_.note_on_profile();
+  if (const std::string wrong = policy_.controller_tests == true ? scenarios_.add_controller_tests() : ""; !wrong.empty())
+    throw UsageError(mistake_at(policy_, policy_.controller_tests_place, wrong));
   const auto require = [this](const std::string& name, const Place& place) {
     if (const NamedScenario* there = find(name); there != nullptr && there->is_named) return;
     if (const std::string wrong = scenarios_.add(name); !wrong.empty()) throw UsageError(mistake_at(policy_, place, wrong));
@@ -79,7 +79,6 @@ void PolicyScope::read_scenarios() {
   std::erase(guarantees, "template_runs");
   for (const std::string& guarantee : guarantees) scenarios_.keep_in_profile_if_needed([&](const NamedScenario& one) { return is_judged_by(one, guarantee); });
   for (const std::string& name : options_.signed_scenarios) scenarios_.keep_in_profile(name);
-  for (const NamedScenario& one : scenarios_.all()) digests_[one.scenario.name] = one.sha256;
   for (const WantedScenario& wanted : policy_.scenarios) {
     if (wanted.sha256.empty()) continue;
     const std::vector<std::string> names = scenarios_.meant_by(wanted.name);
@@ -279,6 +278,12 @@ const NamedScenario* PolicyScope::find(const std::string& name) const {
   const auto& all = scenarios_.all();
   const auto found = std::find_if(all.begin(), all.end(), [&](const NamedScenario& one) { return one.scenario.name == name; });
   return found == all.end() ? nullptr : &*found;
+}
+
+const std::string& PolicyScope::digest_of(const std::string& scenario) const {
+  const NamedScenario* const found = find(scenario);
+  ASSERT(found != nullptr);
+  return found->sha256;
 }
 
 std::optional<Duration> PolicyScope::recovery_max_of(const std::string& scenario) const {

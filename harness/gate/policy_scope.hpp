@@ -79,7 +79,7 @@ class PolicyScope {
   /// Null if the policy has no scenario of that name.
   const scenario::NamedScenario* find(const std::string& name) const;
   /// Of the file's bytes, as runs record it.
-  const std::string& digest_of(const std::string& scenario) const { return digests_.at(scenario); }
+  const std::string& digest_of(const std::string& scenario) const;
   std::optional<Duration> recovery_max_of(const std::string& scenario) const;
   /// Whether they have ended or not.
   std::vector<const Exception*> exceptions_for(const std::string& scenario) const;
@@ -109,7 +109,6 @@ class PolicyScope {
   Policy policy_;
   ScopeOptions options_;
   scenario::NamedScenarios scenarios_;
-  std::map<std::string, std::string> digests_;
   std::vector<std::string> releases_;
   std::vector<Cell> cells_;
   std::map<std::string, std::set<std::string>> drivers_of_;  ///< by scenario, of those with runs

@@ -153,6 +153,11 @@ TEST_F(GatePolicyScope, SaysThatTheProfileIsSmallerUntilSomebodyChooses) {
   EXPECT_EQ(as_before.recovery_max_of("moved"), 1min);
 }
 
+TEST_F(GatePolicyScope, RefusesAScenarioThatWouldHideAControllersTest) {
+  folder_.add("own", "moved", "profile: fast\n");
+  EXPECT_THAT(error_of("drivers: [sim]\nscenarios: [conformance, moved.yaml]\ncontroller_tests: true"), ::testing::HasSubstr("is another \"moved\""));
+}
+
 TEST_F(GatePolicyScope, TakesBundledScenariosAsAnEarlierReleaseHadThemButNotTheUsersOwn) {
   ScopeOptions options{.scenario_folder = folder_.path("bundled"), .why_never = [](const auto&, auto) { return ""; }, .signed_scenarios = {"first", "removed"}};
   for (const std::string name : {"first", "removed", "mine"}) {

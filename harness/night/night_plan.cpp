@@ -184,7 +184,9 @@ scenario::NamedScenarios read_scenarios(NightPlan& plan, const scenario::Value& 
   for (std::size_t i = 0; i < plan.matrix.scenarios.size(); ++i) {
     if (const std::string wrong = scenarios.add(plan.matrix.scenarios[i]); !wrong.empty()) refuse_at(document, plan.file, "scenarios[" + std::to_string(i) + "]", wrong);
   }
-  plan.note_on_profile = scenarios.choose_controller_tests(plan.matrix.controller_tests);
+  if (!plan.matrix.controller_tests) plan.note_on_profile = scenarios.note_on_profile();
+  if (const std::string wrong = plan.matrix.controller_tests == true ? scenarios.add_controller_tests() : ""; !wrong.empty())
+    refuse_at(document, plan.file, scenario::controller_tests_key, wrong);
   for (const Exclusion& exclusion : plan.matrix.exclude) {
     for (const std::string& word : exclusion.scenarios) scenarios.keep_in_profile(word);
   }

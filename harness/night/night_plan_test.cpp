@@ -30,6 +30,11 @@ TEST(NightPlan, StillKnowsScenariosThatLeftTheProfile) {
   EXPECT_EQ(runs_of_matrix("scenarios: conformance\nexclude: [{scenarios: moved}]\n"), runs_of_matrix("scenarios: conformance\n"));
 }
 
+TEST(NightPlan, TakesTheControllersTestsOnlyWithTheProfile) {
+  EXPECT_NE(runs_of_matrix("scenarios: conformance\ncontroller_tests: true\n").find("moved@"), std::string::npos);
+  EXPECT_NE(runs_of_matrix("scenarios: first\ncontroller_tests: true\n").find("is about the group conformance"), std::string::npos);
+}
+
 TEST(NightPlan, FitsADefaultBlastRadiusToEachTopologyButNotToARemoteCluster) {
   const scenario::ScenarioFolder folder;
   folder.write("own/Power Cut", "faults: [{kind: power_off, target: all_nodes, duration: 10s}]");

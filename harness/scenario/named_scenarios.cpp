@@ -48,17 +48,20 @@ void NamedScenarios::keep_in_profile_if_needed(const std::function<bool(const Na
   }
 }
 
-std::string NamedScenarios::choose_controller_tests(std::optional<bool> are_wanted) {
-  if (!has_profile_ || are_wanted == false) return "";
-  if (!are_wanted) {
-    if (has_controller_group_ || controller_tests_.empty()) return "";
-    return std::string(profile_group) + " is " + std::to_string(find_group(profile_group, bundled_folder_).size()) + " scenarios, and no longer includes the " + std::to_string(controller_tests_.size()) +
-           " tests of the bundled controllers; set " + controller_tests_key + " to true to include them, or to false to silence this note";
-  }
+std::string NamedScenarios::add_controller_tests() {
+  if (!has_profile_) return "is about the group conformance, which `scenarios` does not name; expected the group controllers there";
   for (const std::string& file : controller_tests_) {
-    if (add_file({.argument = std::filesystem::path(file).stem(), .file = file}).empty()) kept_in_profile_.insert(real_place_of(file));
+    const std::string wrong = add_file({.argument = std::filesystem::path(file).stem(), .file = file});
+    if (!wrong.empty()) return "adds " + file + ", which " + wrong;
+    kept_in_profile_.insert(real_place_of(file));
   }
   return "";
+}
+
+std::string NamedScenarios::note_on_profile() const {
+  if (!has_profile_ || has_controller_group_ || controller_tests_.empty()) return "";
+  return std::string(profile_group) + " is " + std::to_string(find_group(profile_group, bundled_folder_).size()) + " scenarios, and no longer includes the " + std::to_string(controller_tests_.size()) +
+         " tests of the bundled controllers; set " + controller_tests_key + " to true to include them, or to false to silence this note";
 }
 
 bool NamedScenarios::is_bundled(const std::string& file) const {

@@ -52,9 +52,10 @@ class NamedScenarios {
   void keep_in_profile(const std::string& word);
   /// If the list has `conformance` and no scenario that fits, adds the controllers' tests that do.
   void keep_in_profile_if_needed(const std::function<bool(const NamedScenario&)>& fits);
-  /// After the list, with the value of controller_tests_key.
-  /// @return  a note for the user if the list has `conformance` and nobody has chosen; otherwise ""
-  std::string choose_controller_tests(std::optional<bool> are_wanted);
+  /// After the list, if controller_tests_key is true. @return  what is wrong with that key, as for add()
+  std::string add_controller_tests();
+  /// For a user whose file lacks controller_tests_key; "" if that leaves nothing open.
+  std::string note_on_profile() const;
   /// Members of the list's suites that are left out as added since.
   const std::set<std::string>& skipped_as_newer() const { return skipped_as_newer_; }
   /// In the order of the list.

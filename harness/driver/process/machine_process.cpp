@@ -126,7 +126,8 @@ bool MachineProcess::kill(std::chrono::milliseconds time_max) {
   if (reaped_) return true;
   bool gone = true;
   if (launch_.isolation == Isolation::loopback) {
-    // node-init last: while it lives, every orphan of the machine is still below it.
+    // node-init last: while it lives, every orphan of the machine is still below it. But it must not start the killed units again.
+    (void)::syscall(SYS_pidfd_send_signal, handle_.get(), SIGSTOP, nullptr, 0);
     gone = kill_until_gone(
         [this] {
           auto left = descendants_and_tagged(pid_, launch_.tag);

@@ -110,7 +110,7 @@ class SupervisorTest : public testing::Test {
       unit.name = helper[0];
       unit.argv = {own_executable(), "helper"};
       unit.argv.insert(unit.argv.end(), helper.begin(), helper.end());
-      unit.restart_seconds = 0.05;
+      unit.restart_seconds = restart_seconds_;
       spec.units.push_back(unit);
     }
     auto created = run(client_->create(spec));
@@ -126,6 +126,7 @@ class SupervisorTest : public testing::Test {
   std::vector<std::string> left() const { return leftovers(state_directory()).value(); }
   std::string disk(const std::string& machine) const { return state_directory() + "/machines/" + machine + "/disk"; }
 
+  double restart_seconds_ = 0.05;
   TemporaryDirectory directory_;
   FileDescriptor home_;
   SupervisorState state_;
@@ -399,6 +400,16 @@ TEST_F(SupervisorTest, LoopbackMachinesWorkAndSayWhatTheyCannotDo) {
   EXPECT_EQ(run(client_->set_paused("a", true)).error().code, ErrorCode::unsupported);
   EXPECT_EQ(run(client_->set_power("a", false)).value().state, MachineState::off);
   for (const auto& process : processes) EXPECT_FALSE(is_alive(process.pid, process.start_time)) << process.pid;
+}
+
+TEST_F(SupervisorTest, InLoopbackNoUnitStartsAgainDuringAPowerOff) {
+  START_OR_RETURN("loopback");
+  restart_seconds_ = 0;
+  boot("a", {{"daemon"}});
+  const auto processes = [&] { return descendants_and_tagged(-1, state_.run + "/").size(); };
+  ASSERT_TRUE(eventually([&] { return processes() == 3; }));
+  EXPECT_TRUE(run(client_->set_power("a", false)));
+  EXPECT_EQ(processes(), 0U);
 }
 
 TEST_F(SupervisorTest, InLoopbackNodeInitEndsItsTreeWhenTheSupervisorIsKilled) {

@@ -91,18 +91,30 @@ TEST_F(LeakedSecrets, AreHiddenAfterTheRunIsKilled) {
 
 TEST(SecretsOfAFailedCheck, AreHiddenInItsProgressAndItsRecord) {
   const Scratch scratch;
-  const std::string object = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: login, namespace: default}\n";
-  scratch.write("login.yaml", object + "data: {password: installed-Pw-1}\n");
-  scratch.write("assert.yaml", object + "data: {password: expected-Pw-2}\n");
+  const std::string object = "apiVersion: example.com/v1\nkind: Login\nmetadata: {name: db}\n";
+  const std::string installed = object + "spec: {password: installed-Pw-1}\n";
+  scratch.write("login.yaml", R"(apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: logins.example.com}
+spec:
+  group: example.com
+  scope: Cluster
+  names: {plural: logins, kind: Login}
+  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+---
+)" + installed);
+  scratch.write("refused.yaml", installed + "status: {conditions: [{type: Ready, status: 'False', message: refused installed-Pw-1}]}\n");
+  scratch.write("assert.yaml", object + "spec: {password: expected-Pw-2}\n");
   const std::string scenario = scratch.write("check.yaml", R"(topology: {type: standalone}
 install: [./login.yaml]
-faults: [{kind: kill_process, target: any_node, process: kube_proxy}]
+faults: [{kind: apply, file: ./refused.yaml}]
 expect: {objects: [{assert: ./assert.yaml}]}
 deadline: 30s
 )");
   const Outcome run = run_skidpad(scratch, {"run", scenario, "--driver=sim", "--out=" + scratch.path("run")});
   EXPECT_EQ(run.code, 1) << run.error;
-  EXPECT_THAT(run.error, ::testing::HasSubstr(R"(.data.password is "**************", expected "*************")"));
+  EXPECT_THAT(run.error, ::testing::HasSubstr("refused **************"));
+  EXPECT_THAT(run.out, ::testing::HasSubstr("\"*************\""));
   EXPECT_THAT(run.out + run.error, ::testing::Not(::testing::HasSubstr("-Pw-")));
   EXPECT_EQ(Command(scratch, {"/bin/grep", "-rle", "-Pw-", scratch.path("run")}).wait().out, "");
 }

@@ -43,6 +43,7 @@ run_locally() {
       "$skidpad" run "$scenario" --driver "$1" --profile kind "${@:2}" --out "$out/$1/$scenario" || code=$?
     [[ $code == [03] ]] && ! grep -qsx '  "verdict": "fail",' "$out/$1/$scenario/result.json" || status=1
   done
+  grep -qsx '  "verdict": "pass",' "$out/$1"/*/result.json || { say "no scenario passed on $1"; status=1; }
   return "$status"
 }
 

@@ -67,6 +67,11 @@ one=fail two=pass exits_with 1 test_real.bash sim
 one=pass exits_with 1 test_real.bash --resume sim
 never_saw 'skidpad run'
 
+# A step in which nothing applied has not passed.
+mock build/bin/skidpad 'exit 3'
+exits_with 1 test_real.bash sim
+saw 'no scenario passed on sim'
+
 # The check of SIGKILL needs its moment, and notices what stays.
 mock build/bin/sleep
 mock build/bin/docker 'case $* in

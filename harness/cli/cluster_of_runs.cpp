@@ -55,6 +55,7 @@ void ClusterOfRuns::load_images(const scenario::Scenario& scenario) const {
     if (source.archive) kind_->load_archive(*source.archive);
   }
   if (scenario.controllers.have(cluster::Duty::keeps_etcd)) kind_->preload_image(cluster::managed_etcd_images + cluster::managed_etcd_version(cluster::ClusterSpec()));
+  if (!scenario.controllers.have(cluster::Duty::upgrades_cluster)) kind_->prepare_new_nodes();
 }
 
 std::unique_ptr<driver::Driver> ClusterOfRuns::take() {

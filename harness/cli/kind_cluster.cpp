@@ -135,7 +135,7 @@ std::string KindCluster::keep_logs() const {
 
 /// Not by `kind load`, which asks for all platforms that an archive's index names. Docker's containerd store saves only one of them.
 void KindCluster::put_on_nodes(const std::string& archive, const std::string& doing) const {
-  std::vector<std::string> command = guarded(script("machine.sh", options_.name, "load"));
+  std::vector<std::string> command = guarded(script("node_images.sh", options_.name, "load"));
   command.push_back(archive);
   must_run(command, doing);
 }
@@ -157,6 +157,15 @@ void KindCluster::preload_image(const std::string& image) const {
   }
   must_run({engine_, "save", "--output", archive, image}, "saving " + image);
   put_on_nodes(archive, "putting " + image + " on the nodes");
+}
+
+void KindCluster::prepare_new_nodes() const {
+  if (inventory_.machines.create.empty()) return;
+  try {
+    must_run(guarded(script("node_images.sh", options_.name, "prepare")), "unpacking images for new nodes");
+  } catch (const std::runtime_error& failure) {
+    runtime::print_line(std::cerr, std::string("limit: ") + failure.what() + "; each new node imports them, which counts as recovery time");
+  }
 }
 
 /// The archives stay, for nodes that join later.

@@ -37,8 +37,10 @@ class KindCluster {
   void load_archive(const std::string& archive) const;
   /// The same for an image of a registry, so that no node pulls it during a recovery. If the engine cannot get it, that is only reported.
   void preload_image(const std::string& image) const;
-  /// Nodes that join from now on get none of those images. To load them takes seconds, which the next scenario would count as recovery time.
+  /// Nodes that join from now on get none of those images. The next scenario would count their copying as recovery time.
   void forget_images_of_scenario() const;
+  /// Unpacks the images for nodes that join later. Call it after each change of the images. A failure is only reported.
+  void prepare_new_nodes() const;
 
  private:
   /// Of kind-configs/provider/.

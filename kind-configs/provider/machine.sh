@@ -2,8 +2,7 @@
 # Creates and deletes the nodes of a kind cluster, as the commands under `machines` in an inventory do for any other cluster.
 #     machine.sh ENGINE CLUSTER FOLDER remember                        once, while the cluster is whole
 #     machine.sh ENGINE CLUSTER FOLDER create|join|delete NAME ROLE    ROLE: worker or control-plane
-#     machine.sh ENGINE CLUSTER FOLDER load ARCHIVE                    puts an image archive on every node
-# FOLDER holds what a new node needs when no old one is left. The archives in FOLDER/images are loaded onto every new node.
+# FOLDER holds what a new node needs when no old one is left.
 set -eu
 umask 077
 engine=$1 cluster=$2 folder=$3 verb=$4 name=${5:-} role=${6:-}
@@ -82,28 +81,8 @@ persist() {
   done
 }
 
-# import_archive NODE ARCHIVE
-import_archive() {
-  snapshotter=$("$engine" exec "$1" sed -n "s/^ *snapshotter = [\"']\(.*\)[\"']/\1/p" /etc/containerd/config.toml | head -n 1)
-  "$engine" exec -i "$1" ctr --namespace=k8s.io images import --digests ${snapshotter:+"--snapshotter=$snapshotter"} - <"$2"
-}
-
-# load ARCHIVE
-load() {
-  importing='' code=0
-  control_plane=$(containers --filter label=io.x-k8s.kind.role=control-plane)
-  workers=$(containers --filter label=io.x-k8s.kind.role=worker)
-  for node in $control_plane $workers; do
-    import_archive "$node" "$1" &
-    importing="$importing $!"
-  done
-  for process in $importing; do wait "$process" || code=1; done
-  return "$code"
-}
-
 join_cluster() {
-  persist 120 "$engine" exec "$name" test -S /run/containerd/containerd.sock
-  for archive in "$folder"/images/*.tar; do [ ! -e "$archive" ] || import_archive "$name" "$archive"; done
+  /bin/sh "${0%/*}/node_images.sh" "$engine" "$cluster" "$folder" provide "$name"
   [ "$role" = worker ] || "$engine" exec -i "$name" sh -c 'mkdir -p /etc/kubernetes && tar -C /etc/kubernetes -xf -' <"$folder/authorities.tar"
   join_configuration | "$engine" exec -i "$name" sh -c 'cat >/kind/kubeadm.conf'
   # kubeadm refuses while a Node of that name is still Ready, and gives up when the API is away for a moment.
@@ -123,6 +102,5 @@ case $verb in
   create) create ;;
   join) join_cluster ;;
   delete) delete ;;
-  load) load "$5" ;;
-  *) echo "$verb: expected remember, create, join, delete or load" >&2 && exit 64 ;;
+  *) echo "$verb: expected remember, create, join or delete" >&2 && exit 64 ;;
 esac

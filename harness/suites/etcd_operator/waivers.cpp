@@ -120,12 +120,13 @@ const ImpairmentKind restore_requested{"restore_requested", "An administrator ha
 /// The last look may be older than a removal. That counts only if the operator had reported it by then, and the next look confirms it.
 std::vector<Member> voters_at(const JudgedRun& run, const EtcdMembers& last_look, Duration time) {
   const auto looks = run.all<EtcdMembers>();
-  const auto next = std::ranges::find_if(looks, [time](const EtcdMembers* look) { return look->serves && look->time > time; });
+  const auto next = std::ranges::find_if(looks, [&](const EtcdMembers* look) { return look->subject == last_look.subject && look->serves && look->time > time; });
   const auto events = run.all<history::KubernetesEvent>();
   std::vector<Member> voters = last_look.members;
   std::erase_if(voters, [&](const Member& member) {
     const auto reports_removal = [&](const history::KubernetesEvent* event) {
-      return event->reason == "MemberRemoved" && event->time >= last_look.time && event->time <= time && event->message.starts_with("Member " + member.label() + " ");
+      if (event->reason != "MemberRemoved" || event->subject != "EtcdCluster/" + last_look.subject) return false;
+      return event->time >= last_look.time && event->time <= time && event->message.starts_with("Member " + member.label() + " ");
     };
     if (!member.voter) return true;
     return next != looks.end() && std::ranges::count((*next)->members, member.id, &Member::id) == 0 && std::ranges::any_of(events, reports_removal);

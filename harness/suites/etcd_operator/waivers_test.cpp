@@ -184,12 +184,12 @@ const Cases cases{
 };
 
 /// The operator removes the third voter, a fault freezes the first, and no look lies between the two.
-check::Verdict verdict_on_shrinking_cluster(Duration reported, bool is_removed) {
+check::Verdict verdict_on_shrinking_cluster(Duration reported, bool is_removed, const std::string& about = "EtcdCluster/data") {
   Timeline run;
   EtcdMembers after = three_voters();
   if (is_removed) after.members.pop_back();
   run.add(0s, "data", three_voters());
-  run.add(reported, "EtcdCluster/data", history::KubernetesEvent{.reason = "MemberRemoved", .message = "Member data-on-worker-3 removed"});
+  run.add(reported, about, history::KubernetesEvent{.reason = "MemberRemoved", .message = "Member data-on-worker-3 removed"});
   run.inject(onset, onset + 1min, "stop_process", {"worker-1"}, "etcd");
   run.add(onset + 1s, "data", EtcdMembers{.serves = false});
   run.add(onset + 1min, "data", after);
@@ -202,6 +202,7 @@ TEST(MajorityTaken, CountsNoVoterThatWasRemovedBeforeTheFault) {
   EXPECT_EQ(verdict_on_shrinking_cluster(onset - 1ms, true), check::Verdict::pass);
   EXPECT_EQ(verdict_on_shrinking_cluster(onset + 1ms, true), check::Verdict::fail) << "the operator took the quorum";
   EXPECT_EQ(verdict_on_shrinking_cluster(onset - 1ms, false), check::Verdict::fail) << "its report was wrong";
+  EXPECT_EQ(verdict_on_shrinking_cluster(onset - 1ms, true, "EtcdCluster/other"), check::Verdict::fail) << "it was about another cluster";
 }
 
 }  // namespace

@@ -38,7 +38,7 @@ while sleep 0.05; do
   if [ "$now" != "$pod" ]; then
     kill -9 "$pid" && wait "$pid"
     pod=$now pid= restarts=0
-    logs=/var/lib/kubelet/log/pods/etcd/$(echo "$pod" | sed -n 's/.*"name": "\(quorum[^"]*\).*/\1/p')
+    logs=/var/lib/kubelet/log/pods/etcd/$(echo "$pod" | sed -n 's/.*"name": "\(quorum[^"]*\).*/\1/p' | tail -n 1)
     mkdir -p "$logs"
     $(command_of etcdctl)
   fi
@@ -115,6 +115,8 @@ TEST_F(QuorumServiceTest, RepairsFromTheSurvivorAndThenFromASnapshot) {
   ASSERT_NO_FATAL_FAILURE(advance_to(RepairStage::isolated, false));
   EXPECT_EQ(etcdctl(read, repair_client_port), "new");
   EXPECT_EQ(nodes_->on(1, "ls /etc/kubernetes/manifests"), "etcd.yaml");
+  const Json isolated = Json::parse(nodes_->on(1, "cat /etc/kubernetes/manifests/etcd.yaml"));
+  EXPECT_EQ(runtime::text_at(isolated, {"metadata", "name"}), "quorum-repair-2-1") << "a kubelet delays a pod that has its predecessor's name";
   ASSERT_EQ(post("finish", R"({"attempt":1,"restored_revision":3,"raised_to":4})"), "ok");
   ASSERT_NO_FATAL_FAILURE(advance_to(RepairStage::none, false));
   EXPECT_EQ(etcdctl(read), "new");

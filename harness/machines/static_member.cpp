@@ -116,6 +116,8 @@ Task<Result<void>> StaticMember::start_alone(const EtcdSnapshot* snapshot) {
     pod["spec"]["initContainers"] = Json::array({std::move(restore)});
   }
   pod["spec"]["containers"][0] = std::move(etcd);
+  // A kubelet delays a static pod by 10 to 15 seconds if it is still cleaning up after one of the same name.
+  pod["metadata"]["name"] = repair_name_;
   // The kubelet must not see half a file.
   const std::string staged = set_aside("etcd") + ".new";
   CO_TRY(co_await store(staged, pod.dump(2)));
@@ -137,11 +139,15 @@ Task<Result<bool>> StaticMember::has_failed() {
 }
 
 Task<Result<bool>> StaticMember::resume() {
+  const auto waiting = co_await backend_.read_file(machine_, set_aside("etcd"));
+  if (!waiting && waiting.error().code == ErrorCode::not_found) co_return true;
+  if (!waiting) co_return waiting.error();
+  // The two pods have different names, so the kubelet would run them side by side.
+  CO_TRY(const bool has_ended, co_await stop());
+  if (!has_ended) co_return false;
   CO_TRY(const Json pod, co_await own_pod());
   CO_TRY(const bool is_restored, co_await holds_log(work_path(pod, "")));
   if (is_restored) {
-    CO_TRY(const bool has_ended, co_await stop());
-    if (!has_ended) co_return false;
     const std::string data = etcd_flag(pod, "data-dir") + "/member";
     CO_TRY(co_await move_if_there(data, work_path(pod, "/replaced")));
     CO_TRY(co_await backend_.move_path(machine_, work_path(pod, "/member"), data));

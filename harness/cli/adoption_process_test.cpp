@@ -89,6 +89,19 @@ TEST(Adoption, SaysWhatDoesNotApplyBeforeKindMakesACluster) {
   EXPECT_NE(read_text(calls).find("kind create cluster"), std::string::npos) << read_text(calls);
 }
 
+TEST(Adoption, KeepsTheSpareWorkersOfAnEtcdClusterOnKind) {
+  const Scratch scratch;
+  const auto plan_with = [&scratch](const std::string& workers) {
+    const std::string file = scratch.write("spare.yaml", "topology: {etcd: 1, control_plane: 1, workers: " + workers + "}\n" +
+                                                             "controllers: {etcd_operator: {size: 3}}\n"
+                                                             "faults: [{kind: reinstall_machine, target: managed_etcd_follower}]\n");
+    const Outcome planned = run_skidpad(scratch, {"run", file, "--driver=kind", "--dry-run"});
+    return planned.out + planned.error;
+  };
+  EXPECT_THAT(plan_with("4"), ::testing::HasSubstr("1 control plane, 4 workers"));
+  EXPECT_THAT(plan_with("3"), ::testing::HasSubstr("3 control plane, 3 workers")) << "the nodes that scenarios share";
+}
+
 TEST(Adoption, ChecksTheEngineBeforeKindCreatesAnythingAndKeepsTheLogsOfAFailure) {
   const Scratch scratch;
   const std::string calls = scratch.write("calls", "");

@@ -61,6 +61,12 @@ std::vector<Foreseen> applying(GradedRuns& graded, std::vector<Foreseen> all) {
   return kept;
 }
 
+/// Whether the scenario has a worker to which a lost etcd member can move, and the plan has none. The member would have to wait for its old node.
+bool loses_spare_worker(const scenario::Scenario& written, const RunPlan& plan) {
+  const auto etcd = written.controllers.kept_etcd();
+  return etcd && written.topology.workers > etcd->size && plan.scenario.topology.workers <= etcd->size;
+}
+
 /// On the nodes of kind-configs/, which many scenarios can share; on the scenario's own if it does not fit those.
 Foreseen foresee_on_new_kind(const Installation& installation, const Binaries& binaries, const RunCommand& command, const scenario::FoundScenario& one, const std::string& out_of_reach) {
   constexpr std::size_t own_nodes_max = 12;
@@ -74,9 +80,10 @@ Foreseen foresee_on_new_kind(const Installation& installation, const Binaries& b
   const bool upgrades = one.scenario.controllers.have(cluster::Duty::upgrades_cluster);  // shares its cluster with no other
   if (upgrades && !profile) shape.profile = upgrade_profile;
   Foreseen foreseen = on(shape);
+  const bool needs_own_nodes = upgrades || !foreseen.plan.not_applicable.empty() || loses_spare_worker(one.scenario, foreseen.plan);
   if (std::string never = never_on_kind(one.scenario); !never.empty()) {
     foreseen.plan.not_applicable = std::move(never);  // wins over reasons that the user could fix
-  } else if ((upgrades || !foreseen.plan.not_applicable.empty()) && topology.type != cluster::TopologyType::standalone && topology.control_plane + topology.workers <= own_nodes_max) {
+  } else if (needs_own_nodes && topology.type != cluster::TopologyType::standalone && topology.control_plane + topology.workers <= own_nodes_max) {
     shape.control_planes = topology.control_plane;
     shape.workers = topology.workers;
     shape.zones = topology.zones;

@@ -63,5 +63,41 @@ TEST(InterruptedRun, LeavesTheNodesOfAnExistingClusterAsTheyWere) {
   run_skidpad(scratch, {"down"});
 }
 
+constexpr char operator_behind_proxy[] = R"(topology: {type: standalone}
+install: [./settings.yaml]
+controllers: {own: [{name: operator, deployment: shop/operator}]}
+steady_state: {hold: 100ms}
+faults: [{kind: avoid_node, target: any_node}, {at: 2m, kind: change_pool, target: any_node, pool: second}]
+blast_radius: {nodes: 1, roles: [worker, control_plane, etcd], objects: [Node]}
+)";
+
+TEST(InterruptedRun, GivesAnOperatorItsApiBackAndRemovesWhatItInstalled) {
+  if (::geteuid() != 0) GTEST_SKIP() << "needs root";
+  const Scratch scratch, of_run;
+  ASSERT_EQ(run_skidpad(scratch, {"up", "--topology=standalone", "--workers=0", "--no-healer"}, {}, 120s).code, 0);
+  const std::string kubeconfig = "--kubeconfig=" + scratch.path("state/default/kubeconfig");
+  const std::string inventory = "--inventory=" + scratch.write("mine.yaml", run_skidpad(scratch, {"discover", kubeconfig, "--name=mine"}).out);
+  const auto shell = [&](const std::string& script) {
+    const Outcome done = Command(scratch, {"/bin/sh", "-ec", "k() { kubectl " + kubeconfig + " -n shop \"$@\"; }; " + script}).wait(120s);
+    EXPECT_EQ(done.code, 0) << script << ": " << done.error;
+    return done.out;
+  };
+  const std::string state = "k rollout status deployment/operator >&2; k get deployment/operator -o jsonpath={.spec.template}; "
+                            "k get configmap/settings --ignore-not-found -o name";
+  const std::string before = shell("(k create namespace shop; k create deployment operator --image=skidpad/workload:1) >&2; " + state);
+
+  scratch.write("settings.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, namespace: shop}}");
+  const std::string file = scratch.write("proxied.yaml", operator_behind_proxy);
+  Command run(of_run, {skidpad, "run", file, "--driver=remote", inventory, "--allow-cluster=mine", "--out=" + scratch.path("run")},
+              {.environment = {{"SKIDPAD_STATE", scratch.path("state")}}});
+  EXPECT_TRUE(run.wait_for_message("avoid_node on")) << run.error();
+  EXPECT_THAT(shell(state), ::testing::ContainsRegex("KUBERNETES_SERVICE_HOST.*configmap/settings"));
+  run.signal(SIGKILL);
+  EXPECT_EQ(run.wait().code, 128 + SIGKILL);
+
+  EXPECT_EQ(shell("while k get namespaces | grep -q skidpad-; do sleep 0.1; done; " + state), before);
+  run_skidpad(scratch, {"down"});
+}
+
 }  // namespace
 }  // namespace skidpad::cli::testing

@@ -82,8 +82,9 @@ TEST(InterruptedRun, GivesAnOperatorItsApiBackAndRemovesWhatItInstalled) {
     EXPECT_EQ(done.code, 0) << script << ": " << done.error;
     return done.out;
   };
-  const std::string state = "k rollout status deployment/operator >&2; k get deployment/operator -o jsonpath={.spec.template}; "
-                            "k get configmap/settings --ignore-not-found -o name";
+  const std::string state =
+      "k rollout status deployment/operator >&2; k get deployment/operator -o jsonpath={.spec.template}; "
+      "k get configmap/settings --ignore-not-found -o name";
   const std::string before = shell("(k create namespace shop; k create deployment operator --image=skidpad/workload:1) >&2; " + state);
 
   scratch.write("settings.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, namespace: shop}}");

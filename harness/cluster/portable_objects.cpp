@@ -51,13 +51,21 @@ void rewrite_volumes(Json& pod, bool has_files) {
 }
 
 /// Distributions give the control plane's label different values, and a managed cluster has no such nodes.
-void place_pod(Json& pod, const std::string& app, bool must_be_on_control_plane) {
+void place_pods(Json& workload, const Addon& addon, std::int64_t control_plane_count) {
+  Json& pod = workload["spec"]["template"]["spec"];
+  const std::string app = text_at(workload, {"metadata", "name"});
   const auto preferred = [](const char* key, Json term) { return Json{{"preferredDuringSchedulingIgnoredDuringExecution", Json::array({{{"weight", 100}, {key, std::move(term)}}})}}; };
   const Json on_control_plane = {{"matchExpressions", Json::array({{{"key", "node-role.kubernetes.io/control-plane"}, {"operator", "Exists"}}})}};
   const Json apart = {{"topologyKey", "kubernetes.io/hostname"}, {"labelSelector", {{"matchLabels", {{"app", app}}}}}};
   pod.erase("nodeSelector");
-  if (must_be_on_control_plane) pod["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"] = Json::array({on_control_plane});
-  else pod["affinity"] = {{"nodeAffinity", preferred("preference", on_control_plane)}, {"podAntiAffinity", preferred("podAffinityTerm", apart)}};
+  if (addon.needs != AddonNeed::api && control_plane_count > 0) {
+    pod["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]["nodeSelectorTerms"] = Json::array({on_control_plane});
+    return;
+  }
+  pod["affinity"] = {{"nodeAffinity", preferred("preference", on_control_plane)}};
+  // With too few control-plane nodes, anti-affinity would send a replica to a worker, where it dies with what it should repair.
+  const bool share_a_node = control_plane_count > 0 && control_plane_count < runtime::integer_at(workload, {"spec", "replicas"}, 1);
+  if (!share_a_node) pod["affinity"]["podAntiAffinity"] = preferred("podAffinityTerm", apart);
 }
 
 void restrict_pod(Json& pod) {
@@ -100,7 +108,7 @@ std::vector<Json> portable_objects(const Addon& addon, const AddonSite& site, co
     rewrite_command(pod["containers"][0], addon, image);
     const std::string name = text_at(object, {"metadata", "name"});
     rewrite_volumes(pod, with_files.contains(name));
-    if (text_at(object, {"kind"}) != "DaemonSet") place_pod(pod, name, addon.needs != AddonNeed::api && !site.plan.control_plane_nodes().empty());
+    if (text_at(object, {"kind"}) != "DaemonSet") place_pods(object, addon, std::ssize(site.plan.control_plane_nodes()));
     restrict_pod(pod);
   }
   return objects;

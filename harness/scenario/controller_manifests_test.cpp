@@ -12,10 +12,10 @@ namespace {
 
 using runtime::text_at;
 
-cluster::ExistingCluster stock_cluster() {
+cluster::ExistingCluster stock_cluster(std::size_t control_plane_count = 3) {
   cluster::ExistingCluster existing;
   existing.spec.topology = cluster::TopologyType::overlapping_planes;
-  existing.spec.etcd_count = existing.spec.control_plane_count = 3;
+  existing.spec.etcd_count = existing.spec.control_plane_count = control_plane_count;
   existing.spec.timers = history::kubernetes();
   existing.spec.provider_token = "token";
   existing.assets.plan = cluster::plan_cluster(existing.spec);
@@ -98,6 +98,18 @@ TEST(ControllerManifests, MeetPodSecurityRestricted) {
     }
   }
   EXPECT_GE(pods, 6);
+}
+
+TEST(ControllerManifests, PushNoReplicaOffASingleControlPlaneNode) {
+  const auto affinity_with = [](std::size_t control_plane_count) {
+    for (const Json& object : installed_with(*cluster::find_addon("etcd-operator"), stock_cluster(control_plane_count))) {
+      if (text_at(object, {"kind"}) == "Deployment") return runtime::find(object, {"spec", "template", "spec", "affinity"});
+    }
+    return Json();
+  };
+  EXPECT_TRUE(affinity_with(1).contains("nodeAffinity"));
+  EXPECT_FALSE(affinity_with(1).contains("podAntiAffinity"));
+  EXPECT_TRUE(affinity_with(3).contains("podAntiAffinity"));
 }
 
 TEST(ControllerManifests, GetOneServiceForTheirMetrics) {

@@ -30,6 +30,8 @@ std::string chain_of(const std::string& run_id) {
   return run_id.size() <= 20 ? "SKIDPAD-" + run_id : "SKIDPAD-" + runtime::to_hex(runtime::sha256(run_id)).substr(0, 20);
 }
 
+std::string outgoing_chain_of(const std::string& run_id) { return chain_of(run_id + "-out"); }
+
 struct Connection {
   std::string client;
   std::string port;
@@ -98,16 +100,44 @@ std::string iptables_rules(const std::string& program, const std::string& chain,
   return text + "-A " + chain + " -p udp --dport " + probe_port + " -m comment --comment \"" + leak_comment + "\"\nCOMMIT\n";
 }
 
-std::string set_chain_script(const std::string& program, const std::string& chain, const std::vector<IncomingLink>& links, const std::string& ssh_connection) {
-  const std::string tables = program + " -w 10 -t mangle ";
-  return program + "-restore -w 10 --noflush <<'RULES' || exit 1\n" + iptables_rules(program, chain, links, ssh_connection) + "RULES\n" +
-         tables + "-C PREROUTING -j " + chain + " 2>/dev/null || " + tables + "-I PREROUTING 1 -j " + chain + " || exit 1\n";
+std::string nft_outgoing_rules(const std::string& table, const OutgoingCut& cut, const std::string& ssh_connection) {
+  if (cut.addresses.empty()) return "";
+  const auto way = way_in(ssh_connection);
+  std::string text = "table inet " + table + " {\n  chain outgoing {\n    type filter hook postrouting priority -300; policy accept;\n";
+  text += "    oif lo accept\n    icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept\n";
+  for (const std::string& address : cut.addresses) {
+    const std::string to = (is_ipv6(address) ? "    ip6 daddr " : "    ip daddr ") + address + " ";
+    if (way && way->client == address) text += to + "tcp sport " + way->port + " accept\n";
+    text += to + "counter comment \"all " + outgoing_mark + cut.to + "\"\n";
+    text += to + "counter drop comment \"cut " + outgoing_mark + cut.to + "\"\n";
+  }
+  return text + "  }\n}\n";
 }
 
-std::string remove_chain_script(const std::string& program, const std::string& chain) {
+/// "" if the cut has no address of that program's family.
+std::string iptables_outgoing_rules(const std::string& program, const std::string& chain, const OutgoingCut& cut, const std::string& ssh_connection) {
+  const auto way = way_in(ssh_connection);
+  std::string text;
+  for (const std::string& address : cut.addresses) {
+    if (is_ipv6(address) != (program == "ip6tables")) continue;
+    const std::string to = "-A " + chain + " ! -o lo -d " + address;
+    if (is_ipv6(address)) text += to + " -p icmpv6 -j RETURN\n";
+    if (way && way->client == address) text += to + " -p tcp --sport " + way->port + " -j RETURN\n";
+    text += to + " -m comment --comment \"all " + outgoing_mark + cut.to + "\"\n";
+    text += to + " -m comment --comment \"cut " + outgoing_mark + cut.to + "\" -j DROP\n";
+  }
+  return text.empty() ? "" : "*mangle\n:" + chain + " - [0:0]\n" + text + "COMMIT\n";
+}
+
+/// Without rules, it removes the chain.
+std::string set_chain_script(const std::string& program, const std::string& hook, const std::string& chain, const std::string& rules) {
   const std::string tables = program + " -w 10 -t mangle ";
-  return "if " + tables + "-S " + chain + " >/dev/null 2>&1; then\n  while " + tables + "-D PREROUTING -j " + chain + " 2>/dev/null; do :; done\n  " +
-         tables + "-F " + chain + " && " + tables + "-X " + chain + " || exit 1\nfi\n";
+  if (rules.empty()) {
+    return "if " + tables + "-S " + chain + " >/dev/null 2>&1; then\n  while " + tables + "-D " + hook + " -j " + chain + " 2>/dev/null; do :; done\n  " +
+           tables + "-F " + chain + " && " + tables + "-X " + chain + " || exit 1\nfi\n";
+  }
+  return program + "-restore -w 10 --noflush <<'RULES' || exit 1\n" + rules + "RULES\n" +
+         tables + "-C " + hook + " -j " + chain + " 2>/dev/null || " + tables + "-I " + hook + " 1 -j " + chain + " || exit 1\n";
 }
 
 }  // namespace
@@ -116,27 +146,36 @@ std::string remove_nft_table_script(const std::string& table) { return "printf '
 
 std::string list_links_script(LinkTool tool, const std::string& run_id) {
   if (tool == LinkTool::nft) return "nft list table inet " + table_of(run_id) + " 2>/dev/null";
-  const std::string list = " -w 10 -t mangle -L " + chain_of(run_id) + " -v -x -n 2>/dev/null";
-  return "ip6tables" + list + "\niptables" + list;
+  const auto list = [](const std::string& chain) {
+    const std::string arguments = " -w 10 -t mangle -L " + chain + " -v -x -n 2>/dev/null";
+    return "ip6tables" + arguments + "\niptables" + arguments;
+  };
+  return list(outgoing_chain_of(run_id)) + "\n" + list(chain_of(run_id));  // the last one is always there, and gives the exit code
 }
 
-NodeFault links_fault(LinkTool tool, const std::string& run_id, const std::vector<IncomingLink>& links, const std::string& ssh_connection) {
+NodeFault links_fault(LinkTool tool, const std::string& run_id, const std::vector<IncomingLink>& links, const std::string& ssh_connection,
+                      const OutgoingCut& outgoing) {
   ASSERT(tool != LinkTool::none);
   NodeFault fault;
   fault.name = links_name;
-  fault.title = "links from";
+  fault.title = links.empty() ? "link to the API's load balancer" : "links from";
   for (const IncomingLink& link : links) fault.title += (&link == &links.front() ? " " : ", ") + link.from;
   const std::string list = list_links_script(tool, run_id);
   if (tool == LinkTool::nft) {
     fault.undo = list + "\n" + remove_nft_table_script(table_of(run_id));
-    fault.action = list + "\nnft -f - <<'RULES'\n" + nft_rules(table_of(run_id), links, ssh_connection) + "RULES";
+    fault.action = list + "\nnft -f - <<'RULES'\n" + nft_rules(table_of(run_id), links, ssh_connection) +
+                   nft_outgoing_rules(table_of(run_id), outgoing, ssh_connection) + "RULES";
     return fault;
   }
-  const std::string chain = chain_of(run_id);
+  const std::string chain = chain_of(run_id), outgoing_chain = outgoing_chain_of(run_id);
   const bool has_ipv6 = std::any_of(links.begin(), links.end(), [](const IncomingLink& link) { return std::any_of(link.addresses.begin(), link.addresses.end(), is_ipv6); });
-  fault.undo = list + "\n" + remove_chain_script("iptables", chain) + remove_chain_script("ip6tables", chain);
-  fault.action = list + "\n" + set_chain_script("iptables", chain, links, ssh_connection) +
-                 (has_ipv6 ? set_chain_script("ip6tables", chain, links, ssh_connection) : remove_chain_script("ip6tables", chain));
+  fault.undo = fault.action = list + "\n";
+  for (const std::string program : {"iptables", "ip6tables"}) {
+    const bool is_needed = program == "iptables" || has_ipv6;
+    fault.undo += set_chain_script(program, "PREROUTING", chain, "") + set_chain_script(program, "POSTROUTING", outgoing_chain, "");
+    fault.action += set_chain_script(program, "PREROUTING", chain, is_needed ? iptables_rules(program, chain, links, ssh_connection) : "");
+    fault.action += set_chain_script(program, "POSTROUTING", outgoing_chain, iptables_outgoing_rules(program, outgoing_chain, outgoing, ssh_connection));
+  }
   return fault;
 }
 

@@ -22,6 +22,8 @@ bool is_control_plane(const NodeState& node) {
   return std::find(roles.begin(), roles.end(), "control_plane") != roles.end();
 }
 
+bool serves_api(const NodeState& node) { return is_control_plane(node) && !node.off && !node.gone; }
+
 Error lacks(const std::string& node, NodeAbility ability, const std::string& reason) {
   return Error(ErrorCode::unsupported, "node " + node + ": " + std::string(name(ability)) + ": " + reason);
 }
@@ -84,6 +86,14 @@ Result<NodeNetwork::Change> NodeNetwork::outcome_of(const std::vector<LinkChange
     wanted.after[change.link] = change.rule;
     if (change.rule.healthy()) wanted.after.erase(change.link);
   }
+  for (const auto& [name, node] : nodes_) {
+    if (node->off || node->gone) continue;
+    const auto in_force = outgoing_.find(name);
+    if (cut_to_balancer(*node, wanted.after) == (in_force == outgoing_.end() ? OutgoingCut() : in_force->second)) continue;
+    const std::string reason = lacking(node->facts, node->neighbours, NodeAbility::cut_links);
+    if (!reason.empty()) return lacks(name, NodeAbility::cut_links, reason);
+    wanted.parts.insert(Part{name, false});
+  }
   return wanted;
 }
 
@@ -100,15 +110,17 @@ Task<Result<void>> NodeNetwork::get_ready(Change wanted) {
   incoming_.clear();
   co_await refresh_addresses(wanted.after);
   std::vector<Task<Result<void>>> steps;
-  for (const Part& part : wanted.parts) steps.push_back(get_part_ready(part, share_of(part, wanted.after)));
+  for (const Part& part : wanted.parts) steps.push_back(get_part_ready(part, wanted.after));
   CO_TRY(co_await runtime::side_by_side(std::move(steps)));
   ready_for_ = std::move(wanted.after);
   co_return success();
 }
 
 Task<Result<void>> NodeNetwork::get_part_ready(Part part, Rules rules) {
-  if (rules.empty() || options_.dry_run) co_return success();
   NodeState& node = *nodes_.at(part.node);
+  const bool cuts_outgoing = !cut_to_balancer(node, rules).addresses.empty();
+  rules = share_of(part, std::move(rules));
+  if ((rules.empty() && !cuts_outgoing) || options_.dry_run) co_return success();
   CO_TRY(co_await node.guardian->arm());
   if (part.sends) co_return success();
   CO_TRY(std::vector<IncomingLink> links, co_await incoming_links(node, std::move(rules)));
@@ -147,9 +159,10 @@ Task<Result<void>> NodeNetwork::change(std::vector<LinkChange> changes) {
 Task<Result<void>> NodeNetwork::bring_about(Part part, Rules rules) {
   NodeState& node = *nodes_.at(part.node);
   const runtime::Mutex::Held held = co_await node.changing.lock();
+  OutgoingCut outgoing = cut_to_balancer(node, rules);
   rules = share_of(part, std::move(rules));
   if (part.sends) co_return co_await send(node, std::move(rules));
-  co_return co_await receive(node, std::move(rules));
+  co_return co_await drop(node, std::move(rules), std::move(outgoing));
 }
 
 /// A node gets addresses while it runs, such as when its pod network starts. One that does not answer keeps those that it had.
@@ -202,14 +215,34 @@ Task<Result<void>> NodeNetwork::check_cuts(NodeState& node, Rules rules) {
   co_return lacks(node.inventory.name, NodeAbility::cut_links, "packets from " + senders + " still arrive, from an address that is translated or shared");
 }
 
-/// The API's load balancer, where that is no node: whom no control-plane node reaches properly must not hear from them through it either.
-std::set<std::string> NodeNetwork::balancer_of(const NodeState& node, const Rules& rules) const {
+/// Of the API's load balancer, where that is no node.
+std::set<std::string> NodeNetwork::balancer_addresses(const NodeState& node) const {
   std::set<std::string> addresses = node.facts.api_addresses;
   for (const auto& [name, other] : nodes_) {
     for (const std::string& own : addresses_of(*other, LinkRule{.cut = true})) addresses.erase(own);
-    if (is_control_plane(*other) && !rules.contains({name, node.inventory.name})) return {};
   }
   return addresses;
+}
+
+/// Whom no control-plane node reaches properly must not hear from them through the load balancer either.
+std::set<std::string> NodeNetwork::balancer_of(const NodeState& node, const Rules& rules) const {
+  for (const auto& [name, other] : nodes_) {
+    if (serves_api(*other) && !rules.contains({name, node.inventory.name})) return {};
+  }
+  return balancer_addresses(node);
+}
+
+/// The other direction. Without it, requests on open connections, such as a heartbeat, would still reach the API.
+OutgoingCut NodeNetwork::cut_to_balancer(const NodeState& node, const Rules& rules) const {
+  OutgoingCut cut;
+  for (const auto& [name, other] : nodes_) {
+    if (!serves_api(*other)) continue;
+    const auto rule = rules.find({node.inventory.name, name});
+    if (rule == rules.end() || !rule->second.cut) return {};
+    cut.to = name;
+  }
+  if (!cut.to.empty()) cut.addresses = balancer_addresses(node);
+  return cut.addresses.empty() ? OutgoingCut() : cut;
 }
 
 Task<Result<std::vector<IncomingLink>>> NodeNetwork::incoming_links(NodeState& node, Rules rules) {
@@ -236,10 +269,11 @@ Task<Result<std::vector<IncomingLink>>> NodeNetwork::incoming_links(NodeState& n
   co_return links;
 }
 
-Task<Result<void>> NodeNetwork::receive(NodeState& node, Rules rules) {
+Task<Result<void>> NodeNetwork::drop(NodeState& node, Rules rules, OutgoingCut outgoing) {
   const Part part{node.inventory.name, false};
-  if (rules.empty()) {
+  if (rules.empty() && outgoing.addresses.empty()) {
     CO_TRY(const std::string printed, co_await node.guardian->undo(links_name));
+    outgoing_.erase(part.node);
     count(part, printed, counted_);
     co_return success();
   }
@@ -247,8 +281,10 @@ Task<Result<void>> NodeNetwork::receive(NodeState& node, Rules rules) {
     CO_TRY(std::vector<IncomingLink> links, co_await incoming_links(node, rules));
     incoming_[part.node] = std::move(links);
   }
-  NodeFault fault = links_fault(node.facts.link_tool, options_.run_id, incoming_.extract(part.node).mapped(), node.facts.ssh_connection);
+  NodeFault fault = links_fault(node.facts.link_tool, options_.run_id, incoming_.extract(part.node).mapped(), node.facts.ssh_connection, outgoing);
   CO_TRY(const std::string printed, co_await node.guardian->apply(std::move(fault)));
+  if (outgoing.addresses.empty()) outgoing_.erase(part.node);
+  else outgoing_[part.node] = std::move(outgoing);
   count(part, printed, counted_);
   co_return success();
 }
@@ -276,7 +312,9 @@ Task<Result<void>> NodeNetwork::send(NodeState& node, Rules rules) {
 
 void NodeNetwork::count(const Part& part, std::string_view printed, std::map<LinkName, LinkCounters>& counted) const {
   if (!part.sends) {
-    for (const auto& [from, counters] : parse_link_counters(printed)) add(counted[{from, part.node}], counters);
+    for (const auto& [other, counters] : parse_link_counters(printed)) {
+      add(counted[other.starts_with(outgoing_mark) ? LinkName{part.node, other.substr(1)} : LinkName{other, part.node}], counters);
+    }
     return;
   }
   const auto order = delayed_.find(part.node);
@@ -307,6 +345,7 @@ Task<Result<std::vector<LinkStatus>>> NodeNetwork::links() {
     if (drops(rule)) parts.insert(Part{link.to, false});
     if (delays(rule)) parts.insert(Part{link.from, true});
   }
+  for (const auto& [node, cut] : outgoing_) parts.insert(Part{node, false});
   std::vector<Task<Result<void>>> questions;
   for (const Part& part : parts) questions.push_back(add_counters(part, counted));
   CO_TRY(co_await runtime::side_by_side(std::move(questions)));
@@ -331,6 +370,7 @@ Task<void> NodeNetwork::remove(std::string node) {
 void NodeNetwork::forget(const std::string& node) {
   std::erase_if(rules_, [&node](const auto& rule) { return (rule.first.to == node && drops(rule.second)) || (rule.first.from == node && delays(rule.second)); });
   delayed_.erase(node);
+  outgoing_.erase(node);
   ready_for_.reset();
 }
 

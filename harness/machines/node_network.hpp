@@ -49,7 +49,9 @@ class NodeNetwork {
   std::vector<std::string> addresses_of(const NodeState& node, const LinkRule& rule) const;
   Task<Result<void>> check_cuts(NodeState& node, Rules rules);
   std::set<std::string> balancer_of(const NodeState& node, const Rules& rules) const;
-  Task<Result<void>> receive(NodeState& node, Rules rules);
+  std::set<std::string> balancer_addresses(const NodeState& node) const;
+  OutgoingCut cut_to_balancer(const NodeState& node, const Rules& rules) const;
+  Task<Result<void>> drop(NodeState& node, Rules rules, OutgoingCut outgoing);
   Task<Result<void>> send(NodeState& node, Rules rules);
   void count(const Part& part, std::string_view printed, std::map<LinkName, LinkCounters>& counted) const;
 
@@ -58,6 +60,7 @@ class NodeNetwork {
   runtime::Mutex changing_;
   Rules rules_;                                             ///< healthy ones are not in it
   std::map<std::string, std::vector<LinkName>> delayed_;    ///< by sender, in the order of its queues
+  std::map<std::string, OutgoingCut> outgoing_;             ///< by sender; only those in force
   std::optional<Rules> ready_for_;                          ///< what get_ready() last did its work for
   std::map<std::string, std::vector<IncomingLink>> incoming_;  ///< by receiver, for that change
   std::map<LinkName, LinkCounters> counted_;                ///< by rules that are gone

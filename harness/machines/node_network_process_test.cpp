@@ -70,6 +70,37 @@ END)SH");
   EXPECT_FALSE(arrives(3, 1, "10.77.0.11"));
 }
 
+// The third machine is the load balancer, behind which the control plane sees no worker's address.
+TEST_P(NodePartitionByTool, CutsWhatAWorkerSendsToTheLoadBalancer) {
+  machines_->on(1, R"SH(mkdir -p /var/lib/rancher/rke2/agent/etc &&
+echo '  "ServerURL": "https://10.77.0.13:9345",' >/var/lib/rancher/rke2/agent/etc/rke2-agent-load-balancer.json)SH");
+  if (GetParam() == "iptables") machines_->on(1, "mount --bind /dev/null /usr/sbin/nft");
+  inventory_.pop_back();
+  inventory_[1].roles = {"control_plane"};
+  start();
+  const auto reaches_balancer = [this] {
+    const std::string count = "grep ^Udp: /proc/net/snmp", before = machines_->on(3, count);
+    machines_->on(1, "bash -c 'echo >/dev/udp/10.77.0.13/7000'");
+    return machines_->on(3, count) != before;
+  };
+  ASSERT_EQ(cut_second_from_first(), "");
+  EXPECT_TRUE(reaches_balancer()) << "only the other direction is cut";
+  ASSERT_EQ(error_of(backend_->heal_all_links()), "");
+
+  const LinkName outwards{"node-1", "node-2"};
+  ASSERT_EQ(error_of(backend_->change_links({LinkChange{outwards, {.cut = true}}})), "");
+  EXPECT_FALSE(reaches_balancer());
+  const std::vector<LinkStatus> links = done(backend_->links()).value();
+  const auto counted = std::ranges::find(links, outwards, &LinkStatus::link);
+  ASSERT_NE(counted, links.end());
+  EXPECT_GE(counted->counters.dropped_by_cut, 1U);
+  EXPECT_TRUE(arrives(3, 1, "10.77.0.11"));
+
+  ASSERT_EQ(error_of(backend_->heal_all_links()), "");
+  EXPECT_TRUE(reaches_balancer());
+  EXPECT_EQ(machines_->on(1, "{ nft list ruleset; iptables -t mangle -S; } 2>&1 | grep -i skidpad"), "");
+}
+
 TEST_F(NodePartition, IsRefusedWhereEbpfMayBypassTheFirewall) {
   machines_->on(1, "ip link add cilium_host type veth peer name cilium_net");
   machines_->on(2, "ip link add cilium_host type veth peer name cilium_vxlan");

@@ -71,6 +71,7 @@ faults: [{kind: avoid_node, target: any_node}, {at: 2m, kind: change_pool, targe
 blast_radius: {nodes: 1, roles: [worker, control_plane, etcd], objects: [Node]}
 )";
 
+// The pod spreader plays the operator, because no fault begins until a call has reached the proxy.
 TEST(InterruptedRun, GivesAnOperatorItsApiBackAndRemovesWhatItInstalled) {
   if (::geteuid() != 0) GTEST_SKIP() << "needs root";
   const Scratch scratch, of_run;
@@ -85,7 +86,7 @@ TEST(InterruptedRun, GivesAnOperatorItsApiBackAndRemovesWhatItInstalled) {
   const std::string state =
       "k rollout status deployment/operator >&2; k get deployment/operator -o jsonpath={.spec.template}; "
       "k get configmap/settings --ignore-not-found -o name";
-  const std::string before = shell("(k create namespace shop; k create deployment operator --image=skidpad/workload:1) >&2; " + state);
+  const std::string before = shell("(k create namespace shop; k create deployment operator --image=skidpad/pod-spreader:1) >&2; " + state);
 
   scratch.write("settings.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, namespace: shop}}");
   const std::string file = scratch.write("proxied.yaml", operator_behind_proxy);

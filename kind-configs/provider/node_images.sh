@@ -12,8 +12,14 @@ store=$folder/store.tar store_contents=$folder/store-contents
 nodes() { "$engine" ps --all --filter "label=io.x-k8s.kind.cluster=$cluster" --filter "label=io.x-k8s.kind.role=$1" --format '{{.Names}}'; }
 temporary_node() { /bin/sh "${0%/*}/machine.sh" "$engine" "$cluster" "$folder" "$1" "$cluster-images" worker; }
 
-# await_containerd NODE
-await_containerd() { "$engine" exec "$1" timeout 120 sh -c 'until [ -S /run/containerd/containerd.sock ]; do sleep 0.1; done'; }
+# await_containerd NODE: polls from outside, because the engine may refuse a command while the node boots.
+await_containerd() {
+  for _ in $(seq 120); do
+    ! "$engine" exec "$1" test -S /run/containerd/containerd.sock || return 0
+    sleep 1
+  done
+  return 1
+}
 
 # import_archive NODE ARCHIVE
 import_archive() {

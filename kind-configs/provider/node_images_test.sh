@@ -18,6 +18,7 @@ case $1 in
   rm) rm -r "nodes/$4" ;;
   run) mkdir -p "nodes/$3/store" && echo "$3" >"nodes/$3/store/own" && sleep 0.05 && touch "nodes/$3/machine-id" ;;
   exec)
+    ! rm booting 2>/dev/null || exit 1
     [[ $2 != -i ]] || shift
     node=$PWD/nodes/$2
     shift 2
@@ -51,6 +52,10 @@ new_node
 expect "a new node has the images" "a b own" ls nodes/new/store
 expect "it imports nothing" "" cat imports
 expect "what the node image holds is not copied" new cat nodes/new/store/own
+
+touch booting
+new_node
+expect "a node that refuses a command while it boots is asked again" "a b own" ls nodes/new/store
 
 images prepare
 expect "the same archives are unpacked once" "" cat imports

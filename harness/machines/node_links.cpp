@@ -47,6 +47,35 @@ std::optional<Connection> way_in(const std::string& ssh_connection) {
   return connection;
 }
 
+/// Counts the packets that `match` selects under the name `label`, and drops those that the rule asks for.
+std::string nft_drops(const std::string& match, const std::string& label, const LinkRule& rule) {
+  const auto dropping = [&](const std::string& condition, const std::string& kind) { return match + condition + "counter drop comment \"" + kind + " " + label + "\"\n"; };
+  std::string text = match + "counter comment \"all " + label + "\"\n";
+  if (rule.cut) return text + dropping("", "cut");
+  if (rule.loss.numerator > 0) text += dropping("numgen random mod " + std::to_string(rule.loss.denominator) + " < " + std::to_string(rule.loss.numerator) + " ", "lost");
+  if (const std::uint64_t rate = rule.bytes_per_second_max; rate > 0) {
+    text += dropping("limit rate over " + std::to_string(rate) + " bytes/second burst " + std::to_string(std::max(rate / 10, burst_bytes_min)) + " bytes ", "over");
+  }
+  return text;
+}
+
+/// As nft_drops().
+std::string iptables_drops(const std::string& match, const std::string& label, const LinkRule& rule) {
+  const auto counting = [&](const std::string& kind) { return match + " -m comment --comment \"" + kind + " " + label + "\""; };
+  std::string text = counting("all") + "\n";
+  if (rule.cut) return text + counting("cut") + " -j DROP\n";
+  if (rule.loss.numerator > 0) {
+    const double share = static_cast<double>(rule.loss.numerator) / static_cast<double>(rule.loss.denominator);
+    text += counting("lost") + " -m statistic --mode random --probability " + std::to_string(share) + " -j DROP\n";
+  }
+  if (rule.bytes_per_second_max > 0) {
+    const std::string kilobytes = std::to_string(std::max<std::uint64_t>(rule.bytes_per_second_max / 1024, 1)) + "kb";  // iptables takes no smaller burst than a second's
+    const std::string name = runtime::to_hex(runtime::sha256(match)).substr(0, 12);
+    text += counting("over") + " -m hashlimit --hashlimit-name " + name + " --hashlimit-above " + kilobytes + "/s --hashlimit-burst " + kilobytes + " -j DROP\n";
+  }
+  return text;
+}
+
 std::string nft_rules(const std::string& table, const std::vector<IncomingLink>& links, const std::string& ssh_connection) {
   std::string text = "table inet " + table + " {}\ndelete table inet " + table + "\ntable inet " + table + " {\n  chain incoming {\n    type filter hook prerouting priority -300; policy accept;\n";
   // Without neighbour discovery, a link that is cut one way would fail both ways.
@@ -57,15 +86,7 @@ std::string nft_rules(const std::string& table, const std::vector<IncomingLink>&
     for (const std::string& address : link.addresses) {
       const std::string from = nft_source(address);
       if (link.rule.cut) text += from + "udp dport " + probe_port + " drop\n";
-      text += from + "counter comment \"all " + link.from + "\"\n";
-      if (link.rule.cut) {
-        text += from + "counter drop comment \"cut " + link.from + "\"\n";
-      } else if (link.rule.loss.numerator > 0) {
-        text += from + "numgen random mod " + std::to_string(link.rule.loss.denominator) + " < " + std::to_string(link.rule.loss.numerator) + " counter drop comment \"lost " + link.from + "\"\n";
-      }
-      if (const std::uint64_t rate = link.rule.bytes_per_second_max; rate > 0 && !link.rule.cut) {
-        text += from + "limit rate over " + std::to_string(rate) + " bytes/second burst " + std::to_string(std::max(rate / 10, burst_bytes_min)) + " bytes counter drop comment \"over " + link.from + "\"\n";
-      }
+      text += nft_drops(from, link.from, link.rule);
       if (!link.rule.cut) text += from + "accept\n";  // else an address inside one of the networks would lose packets twice
     }
   }
@@ -82,49 +103,36 @@ std::string iptables_rules(const std::string& program, const std::string& chain,
       if (is_ipv6(address) != six) continue;
       const std::string source = "-A " + chain + " -s " + address;
       if (link.rule.cut) text += source + " -p udp --dport " + probe_port + " -j DROP\n";
-      const std::string from = source + " -m comment --comment ";
-      text += from + "\"all " + link.from + "\"\n";
-      if (link.rule.cut) {
-        text += from + "\"cut " + link.from + "\" -j DROP\n";
-      } else if (link.rule.loss.numerator > 0) {
-        const double share = static_cast<double>(link.rule.loss.numerator) / static_cast<double>(link.rule.loss.denominator);
-        text += from + "\"lost " + link.from + "\" -m statistic --mode random --probability " + std::to_string(share) + " -j DROP\n";
-      }
-      if (const std::uint64_t rate = std::max<std::uint64_t>(link.rule.bytes_per_second_max / 1024, 1); link.rule.bytes_per_second_max > 0 && !link.rule.cut) {
-        const std::string kilobytes = std::to_string(rate) + "kb";  // iptables takes no smaller burst than a second's
-        text += from + "\"over " + link.from + "\" -m hashlimit --hashlimit-name " + runtime::to_hex(runtime::sha256(chain + address)).substr(0, 12) + " --hashlimit-above " + kilobytes + "/s --hashlimit-burst " + kilobytes + " -j DROP\n";
-      }
+      text += iptables_drops(source, link.from, link.rule);
       if (!link.rule.cut) text += source + " -j RETURN\n";
     }
   }
   return text + "-A " + chain + " -p udp --dport " + probe_port + " -m comment --comment \"" + leak_comment + "\"\nCOMMIT\n";
 }
 
-std::string nft_outgoing_rules(const std::string& table, const OutgoingCut& cut, const std::string& ssh_connection) {
-  if (cut.addresses.empty()) return "";
+std::string nft_outgoing_rules(const std::string& table, const BalancerLink& link, const std::string& ssh_connection) {
+  if (link.addresses.empty()) return "";
   const auto way = way_in(ssh_connection);
   std::string text = "table inet " + table + " {\n  chain outgoing {\n    type filter hook postrouting priority -300; policy accept;\n";
   text += "    oif lo accept\n    icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept\n";
-  for (const std::string& address : cut.addresses) {
+  for (const std::string& address : link.addresses) {
     const std::string to = (is_ipv6(address) ? "    ip6 daddr " : "    ip daddr ") + address + " ";
     if (way && way->client == address) text += to + "tcp sport " + way->port + " accept\n";
-    text += to + "counter comment \"all " + outgoing_mark + cut.to + "\"\n";
-    text += to + "counter drop comment \"cut " + outgoing_mark + cut.to + "\"\n";
+    text += nft_drops(to, outgoing_mark + link.to, link.rule);
   }
   return text + "  }\n}\n";
 }
 
-/// "" if the cut has no address of that program's family.
-std::string iptables_outgoing_rules(const std::string& program, const std::string& chain, const OutgoingCut& cut, const std::string& ssh_connection) {
+/// "" if the link has no address of that program's family.
+std::string iptables_outgoing_rules(const std::string& program, const std::string& chain, const BalancerLink& link, const std::string& ssh_connection) {
   const auto way = way_in(ssh_connection);
   std::string text;
-  for (const std::string& address : cut.addresses) {
+  for (const std::string& address : link.addresses) {
     if (is_ipv6(address) != (program == "ip6tables")) continue;
     const std::string to = "-A " + chain + " ! -o lo -d " + address;
     if (is_ipv6(address)) text += to + " -p icmpv6 -j RETURN\n";
     if (way && way->client == address) text += to + " -p tcp --sport " + way->port + " -j RETURN\n";
-    text += to + " -m comment --comment \"all " + outgoing_mark + cut.to + "\"\n";
-    text += to + " -m comment --comment \"cut " + outgoing_mark + cut.to + "\" -j DROP\n";
+    text += iptables_drops(to, outgoing_mark + link.to, link.rule);
   }
   return text.empty() ? "" : "*mangle\n:" + chain + " - [0:0]\n" + text + "COMMIT\n";
 }
@@ -154,7 +162,7 @@ std::string list_links_script(LinkTool tool, const std::string& run_id) {
 }
 
 NodeFault links_fault(LinkTool tool, const std::string& run_id, const std::vector<IncomingLink>& links, const std::string& ssh_connection,
-                      const OutgoingCut& outgoing) {
+                      const BalancerLink& outgoing) {
   ASSERT(tool != LinkTool::none);
   NodeFault fault;
   fault.name = links_name;

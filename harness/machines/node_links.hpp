@@ -21,13 +21,14 @@ struct IncomingLink {
 };
 
 /// What a node drops when it sends. A load balancer hides the sender's address, so the control plane cannot drop that.
-struct OutgoingCut {
+struct BalancerLink {
   std::string to;                   ///< the node for whose link the packets are counted
   std::set<std::string> addresses;  ///< of the load balancer
-  friend bool operator==(const OutgoingCut&, const OutgoingCut&) = default;
+  LinkRule rule;                    ///< only cut, loss and bandwidth count
+  friend bool operator==(const BalancerLink&, const BalancerLink&) = default;
 };
 
-/// Among the counters, OutgoingCut::to has this in front.
+/// Among the counters, BalancerLink::to has this in front.
 inline constexpr char outgoing_mark = '>';
 
 inline constexpr const char* links_name = "2-links";
@@ -35,7 +36,7 @@ inline constexpr const char* links_name = "2-links";
 /// All rules of one receiving node, in place of those it had.
 /// @param ssh_connection  "CLIENT PORT SERVER PORT" as sshd says it; "" if the node is not reached over its network
 NodeFault links_fault(LinkTool tool, const std::string& run_id, const std::vector<IncomingLink>& links, const std::string& ssh_connection,
-                      const OutgoingCut& outgoing = {});
+                      const BalancerLink& outgoing = {});
 /// Succeeds if there is none afterwards; whether there was one does not matter.
 std::string remove_nft_table_script(const std::string& table);
 /// Prints the rules with their counters.

@@ -89,7 +89,7 @@ Result<NodeNetwork::Change> NodeNetwork::outcome_of(const std::vector<LinkChange
   for (const auto& [name, node] : nodes_) {
     if (node->off || node->gone) continue;
     const auto in_force = outgoing_.find(name);
-    if (cut_to_balancer(*node, wanted.after) == (in_force == outgoing_.end() ? OutgoingCut() : in_force->second)) continue;
+    if (link_to_balancer(*node, wanted.after) == (in_force == outgoing_.end() ? BalancerLink() : in_force->second)) continue;
     const std::string reason = lacking(node->facts, node->neighbours, NodeAbility::cut_links);
     if (!reason.empty()) return lacks(name, NodeAbility::cut_links, reason);
     wanted.parts.insert(Part{name, false});
@@ -97,11 +97,12 @@ Result<NodeNetwork::Change> NodeNetwork::outcome_of(const std::vector<LinkChange
   return wanted;
 }
 
-NodeNetwork::Rules NodeNetwork::share_of(const Part& part, Rules rules) {
-  std::erase_if(rules, [&part](const auto& rule) {
-    return part.sends ? rule.first.from != part.node || !delays(rule.second) : rule.first.to != part.node || !drops(rule.second);
-  });
-  return rules;
+NodeNetwork::Rules NodeNetwork::share_of(const Part& part, const Rules& rules) {
+  Rules share;
+  for (const auto& [link, rule] : rules) {
+    if (part.sends ? link.from == part.node && delays(rule) : link.to == part.node && drops(rule)) share.emplace(link, rule);
+  }
+  return share;
 }
 
 /// Afterwards one command on each node makes the change, so all nodes make it at nearly the same moment.
@@ -110,7 +111,11 @@ Task<Result<void>> NodeNetwork::get_ready(Change wanted) {
   incoming_.clear();
   co_await refresh_addresses(wanted.after);
   std::vector<Task<Result<void>>> steps;
-  for (const Part& part : wanted.parts) steps.push_back(get_part_ready(part, wanted.after));
+  for (const Part& part : wanted.parts) {
+    Rules share = share_of(part, wanted.after);
+    const bool only_heals = share.empty() && link_to_balancer(*nodes_.at(part.node), wanted.after).addresses.empty();
+    if (!only_heals && !options_.dry_run) steps.push_back(get_part_ready(part, std::move(share)));
+  }
   CO_TRY(co_await runtime::side_by_side(std::move(steps)));
   ready_for_ = std::move(wanted.after);
   co_return success();
@@ -118,9 +123,6 @@ Task<Result<void>> NodeNetwork::get_ready(Change wanted) {
 
 Task<Result<void>> NodeNetwork::get_part_ready(Part part, Rules rules) {
   NodeState& node = *nodes_.at(part.node);
-  const bool cuts_outgoing = !cut_to_balancer(node, rules).addresses.empty();
-  rules = share_of(part, std::move(rules));
-  if ((rules.empty() && !cuts_outgoing) || options_.dry_run) co_return success();
   CO_TRY(co_await node.guardian->arm());
   if (part.sends) co_return success();
   CO_TRY(std::vector<IncomingLink> links, co_await incoming_links(node, std::move(rules)));
@@ -159,8 +161,8 @@ Task<Result<void>> NodeNetwork::change(std::vector<LinkChange> changes) {
 Task<Result<void>> NodeNetwork::bring_about(Part part, Rules rules) {
   NodeState& node = *nodes_.at(part.node);
   const runtime::Mutex::Held held = co_await node.changing.lock();
-  OutgoingCut outgoing = cut_to_balancer(node, rules);
-  rules = share_of(part, std::move(rules));
+  BalancerLink outgoing = link_to_balancer(node, rules);
+  rules = share_of(part, rules);
   if (part.sends) co_return co_await send(node, std::move(rules));
   co_return co_await drop(node, std::move(rules), std::move(outgoing));
 }
@@ -233,16 +235,22 @@ std::set<std::string> NodeNetwork::balancer_of(const NodeState& node, const Rule
 }
 
 /// The other direction. Without it, requests on open connections, such as a heartbeat, would still reach the API.
-OutgoingCut NodeNetwork::cut_to_balancer(const NodeState& node, const Rules& rules) const {
-  OutgoingCut cut;
+BalancerLink NodeNetwork::link_to_balancer(const NodeState& node, const Rules& rules) const {
+  BalancerLink link;
   for (const auto& [name, other] : nodes_) {
     if (!serves_api(*other)) continue;
     const auto rule = rules.find({node.inventory.name, name});
-    if (rule == rules.end() || !rule->second.cut) return {};
-    cut.to = name;
+    if (rule == rules.end() || !drops(rule->second)) return {};
+    if (link.to.empty() || link.rule.cut) link = {.to = name, .addresses = {}, .rule = rule->second};  // cut only if all are
   }
-  if (!cut.to.empty()) cut.addresses = balancer_addresses(node);
-  return cut.addresses.empty() ? OutgoingCut() : cut;
+  if (link.to.empty()) return {};
+  link.addresses = balancer_addresses(node);
+  if (!link.rule.cut) {  // the node that holds a virtual IP sees the sender, so packets would be lost twice
+    for (const auto& [name, other] : nodes_) {
+      for (const NodeAddress& held : other->facts.sources) link.addresses.erase(held.address);
+    }
+  }
+  return link.addresses.empty() ? BalancerLink() : link;
 }
 
 Task<Result<std::vector<IncomingLink>>> NodeNetwork::incoming_links(NodeState& node, Rules rules) {
@@ -269,7 +277,7 @@ Task<Result<std::vector<IncomingLink>>> NodeNetwork::incoming_links(NodeState& n
   co_return links;
 }
 
-Task<Result<void>> NodeNetwork::drop(NodeState& node, Rules rules, OutgoingCut outgoing) {
+Task<Result<void>> NodeNetwork::drop(NodeState& node, Rules rules, BalancerLink outgoing) {
   const Part part{node.inventory.name, false};
   if (rules.empty() && outgoing.addresses.empty()) {
     CO_TRY(const std::string printed, co_await node.guardian->undo(links_name));

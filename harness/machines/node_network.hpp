@@ -39,7 +39,7 @@ class NodeNetwork {
   };
   Result<void> check(const LinkChange& change) const;
   Result<Change> outcome_of(const std::vector<LinkChange>& changes) const;
-  static Rules share_of(const Part& part, Rules rules);
+  static Rules share_of(const Part& part, const Rules& rules);
   Task<Result<void>> get_ready(Change wanted);
   Task<Result<void>> get_part_ready(Part part, Rules rules);
   Task<Result<std::vector<IncomingLink>>> incoming_links(NodeState& node, Rules rules);
@@ -50,8 +50,8 @@ class NodeNetwork {
   Task<Result<void>> check_cuts(NodeState& node, Rules rules);
   std::set<std::string> balancer_of(const NodeState& node, const Rules& rules) const;
   std::set<std::string> balancer_addresses(const NodeState& node) const;
-  OutgoingCut cut_to_balancer(const NodeState& node, const Rules& rules) const;
-  Task<Result<void>> drop(NodeState& node, Rules rules, OutgoingCut outgoing);
+  BalancerLink link_to_balancer(const NodeState& node, const Rules& rules) const;
+  Task<Result<void>> drop(NodeState& node, Rules rules, BalancerLink outgoing);
   Task<Result<void>> send(NodeState& node, Rules rules);
   void count(const Part& part, std::string_view printed, std::map<LinkName, LinkCounters>& counted) const;
 
@@ -60,7 +60,7 @@ class NodeNetwork {
   runtime::Mutex changing_;
   Rules rules_;                                             ///< healthy ones are not in it
   std::map<std::string, std::vector<LinkName>> delayed_;    ///< by sender, in the order of its queues
-  std::map<std::string, OutgoingCut> outgoing_;             ///< by sender; only those in force
+  std::map<std::string, BalancerLink> outgoing_;             ///< by sender; only those in force
   std::optional<Rules> ready_for_;                          ///< what get_ready() last did its work for
   std::map<std::string, std::vector<IncomingLink>> incoming_;  ///< by receiver, for that change
   std::map<LinkName, LinkCounters> counted_;                ///< by rules that are gone

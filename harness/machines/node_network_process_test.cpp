@@ -71,7 +71,7 @@ END)SH");
 }
 
 // The third machine is the load balancer, behind which the control plane sees no worker's address.
-TEST_P(NodePartitionByTool, CutsWhatAWorkerSendsToTheLoadBalancer) {
+TEST_P(NodePartitionByTool, DropsWhatAWorkerSendsToTheLoadBalancer) {
   machines_->on(1, R"SH(mkdir -p /var/lib/rancher/rke2/agent/etc &&
 echo '  "ServerURL": "https://10.77.0.13:9345",' >/var/lib/rancher/rke2/agent/etc/rke2-agent-load-balancer.json)SH");
   if (GetParam() == "iptables") machines_->on(1, "mount --bind /dev/null /usr/sbin/nft");
@@ -95,6 +95,13 @@ echo '  "ServerURL": "https://10.77.0.13:9345",' >/var/lib/rancher/rke2/agent/et
   ASSERT_NE(counted, links.end());
   EXPECT_GE(counted->counters.dropped_by_cut, 1U);
   EXPECT_TRUE(arrives(3, 1, "10.77.0.11"));
+
+  ASSERT_EQ(error_of(backend_->change_links({LinkChange{outwards, {.loss = {1, 2}}}})), "");
+  machines_->on(1, "bash -c 'for _ in {1..100}; do echo >/dev/udp/10.77.0.13/7000; done 2>/dev/null; true'");
+  const std::vector<LinkStatus> lossy = done(backend_->links()).value();
+  const LinkCounters counters = std::ranges::find(lossy, outwards, &LinkStatus::link)->counters;
+  EXPECT_GT(counters.lost, 10U);
+  EXPECT_GT(counters.forwarded, 10U);
 
   ASSERT_EQ(error_of(backend_->heal_all_links()), "");
   EXPECT_TRUE(reaches_balancer());

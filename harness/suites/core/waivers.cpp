@@ -111,15 +111,27 @@ const ImpairmentKind api_stopped{
     "A fault stops or cuts off a control plane node, etcd or an API server; or no API server is ready.",
     [](const JudgedRun& run) { return during(run, [&run](const FaultInterval& fault) { return hits_api(run, fault) && !is_mild(fault); }) + run.impairments(impairment::api_outage); }};
 
+bool has_real_kubelets(const JudgedRun& run) {
+  const auto kubelet = run.header.binaries.find("kubelet");
+  return kubelet != run.header.binaries.end() && kubelet->second.owner == "cluster";
+}
+
 const ImpairmentKind existing_api_away{
     "existing_api_away",
     "No API server of an existing cluster is ready. It lasts until all are, but at most 30 s longer, because a kubelet may know only one.",
     [](const JudgedRun& run) {
-      const auto kubelet = run.header.binaries.find("kubelet");
-      if (kubelet == run.header.binaries.end() || kubelet->second.owner != "cluster") return Impairments();
+      if (!has_real_kubelets(run)) return Impairments();
       Impairments outages = run.impairments(impairment::api_outage);
       for (Impairment& outage : outages) outage.time.end = std::min<Duration>(whole_again(run, "api", outage.time.end), outage.time.end + 30s);
       return outages;
+    }};
+
+const ImpairmentKind local_api_server_killed{
+    "local_api_server_killed",
+    "A fault keeps the API server on a node of an existing cluster down for 30 s or more, while the kubelet runs. Lasts until the server can be back.",
+    [](const JudgedRun& run) {
+      if (!has_real_kubelets(run)) return Impairments();
+      return member_hits(run, "api", [](const FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.effects.has(process_ended) && fault.over() - fault.injected >= 30s; });
     }};
 
 const ImpairmentKind workload_hit{
@@ -307,6 +319,12 @@ std::vector<Waiver> waivers() {
        .covers = {{&no_outage_without_cause, "node"}},
        .impairment = &existing_api_away,
        .after = {.fixed = 60s, .graces = 1}},
+      {.name = "local_kubelet_lists_again",
+       .because = "A kubelet that uses its own node's API server waits up to 60 s twice: before it retries the watch of its Node, and before it lists, when the new server rejects that watch as too old.",
+       .covers = {{&no_outage_without_cause, "node"}},
+       .impairment = &local_api_server_killed,
+       .scope = Scope::subject,
+       .after = {.fixed = 120s}},
       {.name = "kubelets_heard_late",
        .because = "Heartbeats that go through a slow API server may be late.",
        .covers = {{&blast_radius_kept, "not_ready"}, {&no_outage_without_cause, "node"}},

@@ -1,4 +1,6 @@
 // When and where each waiver of the core excuses a violation.
+#include <gtest/gtest.h>
+
 #include "harness/check/testing/calls.hpp"
 #include "harness/suites/core/own_conduct.hpp"
 #include "harness/suites/testing/waiver_case.hpp"
@@ -109,6 +111,7 @@ const Cases cases{
     {.waiver = "api_failover", .impairment = fault_for(5min, "power_off", one), .offence = api_unanswered, .from = -3s, .until = 2min},
     {.waiver = "kubelets_unheard", .impairment = fault_for(1min, "power_off", one), .offence = node_outage, .until = 1min + 75s, .lasts = 90s},
     {.waiver = "real_kubelets_back_off", .impairment = api_away_from_real_kubelets, .offence = node_outage, .from = std::nullopt, .until = 1min + 110s, .lasts = 90s},
+    {.waiver = "local_kubelet_lists_again", .impairment = api_away_from_real_kubelets, .offence = node_outage, .from = std::nullopt, .until = 1min + 120s, .lasts = 90s, .where = "control-plane-1", .elsewhere = "worker-1"},
     {.waiver = "kubelets_heard_late", .impairment = fault_for(1min, "slow_disk", one), .offence = node_outage, .until = 1min + 50s, .longest = 80s},
     {.waiver = "node_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_outage, .until = 1min + 125s, .elsewhere = "worker-2"},
     {.waiver = "service_hit", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = service_outage, .from = -3s, .until = 1min + 110s},
@@ -122,6 +125,21 @@ const Cases cases{
     {.waiver = "roles_not_loaded", .impairment = fault_for(1min, "power_off", one), .offence = {&no_forbidden_call, "denied_for_a_time", write_passing_denial}, .until = 2min},
     {.waiver = "nobody_to_report", .impairment = fault_for(1min, "stop_process", one, "node_healer"), .offence = unreported_error, .until = 1min + 15s},
 };
+
+TEST(LocalKubeletListsAgain, NeedsARealKubeletAndAServerThatWasKilledForLong) {
+  const auto verdict = [](const std::string& owner, const std::string& fault, Duration length) {
+    Timeline run;
+    run.record.header.binaries["kubelet"].owner = owner;
+    run.inject(onset, onset + length, fault, one, "kube_apiserver");
+    write_absence(run, {onset + 20s, onset + length + 110s}, one.front());
+    const history::RunRecord record = run.finished();
+    return check::judge(no_outage_without_cause, check::JudgedRun(record), check::waivers()).verdict;
+  };
+  EXPECT_EQ(verdict("cluster", "kill_process", 30s), check::Verdict::pass);
+  EXPECT_EQ(verdict("cluster", "kill_process", 29s), check::Verdict::fail);
+  EXPECT_EQ(verdict("cluster", "stop_process", 30s), check::Verdict::fail);
+  EXPECT_EQ(verdict("skidpad", "kill_process", 30s), check::Verdict::fail);
+}
 
 }  // namespace
 }  // namespace skidpad::suites::waiver_cases::of_core

@@ -32,7 +32,7 @@ function(skidpad_add_test target kind)
     return()
   endif()
   if(target STREQUAL "skidpad_cli_process_test")
-    # With --all, the manual's commands take as long as the rest. A second try names its cases in GTEST_FILTER.
+    # The manual's commands have their own timeout, because --all adds slow ones. A second try names its cases in GTEST_FILTER.
     set(manual "Docs/*:WayOfARelease.*")
     add_test(NAME ${test} COMMAND sh -c [[exec "$0" --gtest_filter="${GTEST_FILTER:-*}-$1"]] $<TARGET_FILE:${target}> ${manual})
     add_test(NAME manual_process_test COMMAND ${target} --gtest_filter=${manual})

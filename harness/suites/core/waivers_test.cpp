@@ -21,6 +21,11 @@ void api_away_from_real_kubelets(Timeline& run) {
   write_outage(run, {onset, onset + 1min}, "api");
 }
 
+void one_api_server_killed(Timeline& run) {
+  run.record.header.binaries["kubelet"].owner = "cluster";
+  run.inject(onset, onset + 1min, "kill_process", {"control-plane-1"}, "kube_apiserver");
+}
+
 void member_never_back(Timeline& run) {
   run.inject(onset, onset + 1min, "power_off", {"control-plane-1"});
   run.add(onset + 30s, "etcd", history::Level{.healthy = 2, .wanted = 3});
@@ -112,6 +117,7 @@ const Cases cases{
     {.waiver = "kubelets_unheard", .impairment = fault_for(1min, "power_off", one), .offence = node_outage, .until = 1min + 75s, .lasts = 90s},
     {.waiver = "real_kubelets_back_off", .impairment = api_away_from_real_kubelets, .offence = node_outage, .from = std::nullopt, .until = 1min + 110s, .lasts = 90s},
     {.waiver = "local_kubelet_lists_again", .impairment = api_away_from_real_kubelets, .offence = node_outage, .from = std::nullopt, .until = 1min + 120s, .lasts = 90s, .where = "control-plane-1", .elsewhere = "worker-1"},
+    {.waiver = "local_kubelet_lists_again", .impairment = one_api_server_killed, .offence = node_outage, .from = std::nullopt, .until = 1min + 120s, .lasts = 90s, .where = "control-plane-1", .elsewhere = "control-plane-2"},
     {.waiver = "kubelets_heard_late", .impairment = fault_for(1min, "slow_disk", one), .offence = node_outage, .until = 1min + 50s, .longest = 80s},
     {.waiver = "node_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_outage, .until = 1min + 125s, .elsewhere = "worker-2"},
     {.waiver = "service_hit", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = service_outage, .from = -3s, .until = 1min + 110s},

@@ -9,7 +9,7 @@ function(skidpad_precompile target header)
   target_include_directories(${target} PUBLIC ${CMAKE_SOURCE_DIR})
   target_precompile_headers(${target} PRIVATE "\"${header}\"")
   target_compile_options(${target} PRIVATE ${ARGN})
-  if(is_clang AND NOT SKIDPAD_SANITIZE)
+  if(is_clang)
     target_compile_options(${target} PRIVATE -fpch-codegen -Wno-unused-command-line-argument)
     # Constructors and destructors would be aliases, which are never inlined.
     set_source_files_properties(${source} PROPERTIES COMPILE_FLAGS "-Xclang -building-pch-with-obj -Xclang -mno-constructor-aliases")
@@ -17,7 +17,7 @@ function(skidpad_precompile target header)
 endfunction()
 
 # JSON, strings and containers are a large part of a simulated run, so these functions are always fully optimised.
-if(is_clang AND NOT SKIDPAD_SANITIZE)
+if(is_clang)
   skidpad_precompile(skidpad_pch cmake/pch.hpp -O2 "SHELL:-mllvm -inline-threshold=100")
 else()
   skidpad_precompile(skidpad_pch cmake/pch.hpp ${hot_options})

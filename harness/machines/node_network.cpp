@@ -28,6 +28,14 @@ Error lacks(const std::string& node, NodeAbility ability, const std::string& rea
   return Error(ErrorCode::unsupported, "node " + node + ": " + std::string(name(ability)) + ": " + reason);
 }
 
+Result<void> check_can_drop(const NodeState& node, const LinkRule& rule) {
+  for (const auto& [ability, is_needed] : {std::pair(NodeAbility::cut_links, drops(rule)), std::pair(NodeAbility::limit_links, rule.bytes_per_second_max > 0)}) {
+    const std::string reason = lacking(node.facts, node.neighbours, ability);
+    if (is_needed && !reason.empty()) return lacks(node.inventory.name, ability, reason);
+  }
+  return success();
+}
+
 void add(LinkCounters& sum, const LinkCounters& counted) {
   sum.frames += counted.frames;
   sum.forwarded += counted.forwarded;
@@ -62,8 +70,7 @@ Result<void> NodeNetwork::check(const LinkChange& change) const {
   const NodeState& sender = *nodes_.at(from);
   const NodeState& receiver = *nodes_.at(to);
   if (rule.duplicate.numerator > 0 || rule.reorder.numerator > 0) return lacks(from, NodeAbility::shape_links, "packets that are repeated or reordered are not counted by any node");
-  if (const std::string reason = lacking(receiver.facts, receiver.neighbours, NodeAbility::cut_links); drops(rule) && !reason.empty()) return lacks(to, NodeAbility::cut_links, reason);
-  if (const std::string reason = lacking(receiver.facts, receiver.neighbours, NodeAbility::limit_links); rule.bytes_per_second_max > 0 && !reason.empty()) return lacks(to, NodeAbility::limit_links, reason);
+  TRY(check_can_drop(receiver, rule));
   if (const std::string reason = lacking(sender.facts, sender.neighbours, NodeAbility::shape_links); delays(rule) && !reason.empty()) return lacks(from, NodeAbility::shape_links, reason);
   return success();
 }
@@ -89,9 +96,9 @@ Result<NodeNetwork::Change> NodeNetwork::outcome_of(const std::vector<LinkChange
   for (const auto& [name, node] : nodes_) {
     if (node->off || node->gone) continue;
     const auto in_force = outgoing_.find(name);
-    if (link_to_balancer(*node, wanted.after) == (in_force == outgoing_.end() ? BalancerLink() : in_force->second)) continue;
-    const std::string reason = lacking(node->facts, node->neighbours, NodeAbility::cut_links);
-    if (!reason.empty()) return lacks(name, NodeAbility::cut_links, reason);
+    const BalancerLink link = link_to_balancer(*node, wanted.after);
+    if (link == (in_force == outgoing_.end() ? BalancerLink() : in_force->second)) continue;
+    TRY(check_can_drop(*node, link.rule));
     wanted.parts.insert(Part{name, false});
   }
   return wanted;
@@ -244,6 +251,7 @@ BalancerLink NodeNetwork::link_to_balancer(const NodeState& node, const Rules& r
     if (link.to.empty() || link.rule.cut) link = {.to = name, .addresses = {}, .rule = rule->second};  // cut only if all are
   }
   if (link.to.empty()) return {};
+  link.rule.delay = link.rule.jitter = {};  // no reason to rewrite the firewall's rules
   link.addresses = balancer_addresses(node);
   if (!link.rule.cut) {  // the node that holds a virtual IP sees the sender, so packets would be lost twice
     for (const auto& [name, other] : nodes_) {

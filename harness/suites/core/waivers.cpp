@@ -128,7 +128,7 @@ const ImpairmentKind existing_api_away{
 
 const ImpairmentKind local_api_server_killed{
     "local_api_server_killed",
-    "A fault keeps the API server on a node of an existing cluster down for 30 s or more, while the kubelet runs. Lasts until the server can be back.",
+    "A fault keeps the API server on a node of an existing cluster down for 30 s or more. Lasts until all API servers are back, at most for the kubelet's longest backoff.",
     [](const JudgedRun& run) {
       if (!has_real_kubelets(run)) return Impairments();
       return member_hits(run, "api", [](const FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.effects.has(process_ended) && fault.over() - fault.injected >= 30s; });

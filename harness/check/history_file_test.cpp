@@ -150,5 +150,12 @@ TEST(HistoryFile, ReadsAlikeInEveryForm) {
   }
 }
 
+TEST(HistoryFile, RefusesAWriteWithoutItsValue) {
+  for (const std::string name : {"put", "append", "cas"}) {
+    const std::string said = error_of(R"({"call":1,"return":2,"client":"c","key":"k","outcome":"ok","op":")" + name + "\"}\n");
+    EXPECT_TRUE(said.starts_with("h:1: value: missing")) << said;
+  }
+}
+
 }  // namespace
 }  // namespace skidpad::check

@@ -432,6 +432,8 @@ Decoded<Operation> decode_history(std::string_view text, std::string_view file) 
     fields.finish();
     if (operation.returned && *operation.returned < operation.call) fields.refuse("return", "is before the call");
     if (operation.outcome == Outcome::ok && !operation.returned) fields.refuse("return", "missing, though the outcome is ok");
+    const bool writes_value = operation.operation == "put" || operation.operation == "append" || operation.operation == "cas";
+    if (writes_value && !operation.value && operation.outcome != Outcome::failed) fields.refuse("value", "missing, though the operation writes one");
     return operation;
   };
   return decode_lines<Operation>(text, file, decode, [](const Operation&, const Operation*, const std::string&) {});

@@ -48,6 +48,7 @@ bool is_plain_text(std::string_view text) {
   constexpr std::string_view indicators = "-?:,[]{}#&*!|>'\"%@`= ~";
   if (text.empty() || text.back() == ' ' || text.back() == ':' || indicators.find(text.front()) != std::string_view::npos) return false;
   if (text.find(": ") != text.npos || text.find(" #") != text.npos || has_controls(text)) return false;
+  if (text.starts_with("\uFEFF")) return false;  // at the start of a file it is the byte order mark
   return !truth_of(text) && text != "<<" && text != "null" && text != "Null" && text != "NULL";
 }
 

@@ -23,6 +23,17 @@ bool sounds_secret(const std::string& name) {
   return std::ranges::any_of(endings, [&](std::string_view ending) { return boost::iends_with(name, ending); });
 }
 
+/// Whatever the value is, so also one that is too short or too plain to be hidden in logs.
+bool has_secret_name(const Json& value) {
+  if (!value.is_structured()) return false;
+  if (runtime::text_at(value, {"kind"}).ends_with("Secret") && (value.contains("data") || value.contains("stringData"))) return true;
+  if (value.contains("value") && sounds_secret(runtime::text_at(value, {"name"}))) return true;
+  for (const auto& member : value.items()) {
+    if (member.value().is_string() ? sounds_secret(member.key()) : has_secret_name(member.value())) return true;
+  }
+  return false;
+}
+
 class InstallSource {
  public:
   InstallSource(const Scenario& scenario, std::size_t index, UserFiles& files)
@@ -122,20 +133,6 @@ void read_install_sources(const Scenario& scenario, UserFiles& files) {
   for (std::size_t i = 0; i < scenario.install.size(); ++i) files.install.push_back(InstallSource(scenario, i, files).read());
 }
 
-bool may_hold_secret(const Json& value) {
-  if (value.is_string()) return !secret_values_in(value, NameLike::kept).empty();
-  if (!value.is_structured()) return false;
-  if (runtime::text_at(value, {"kind"}) == "Secret" && (value.contains("data") || value.contains("stringData"))) return true;
-  const bool is_command = value.is_array() && std::all_of(value.begin(), value.end(), std::mem_fn(&Json::is_string));
-  if (is_command) return !secret_values_in(value, NameLike::kept).empty();
-  if (value.contains("value") && sounds_secret(runtime::text_at(value, {"name"}))) return true;
-  for (const auto& member : value.items()) {
-    if (member.value().is_string() && sounds_secret(member.key())) return true;
-    if (!member.value().is_string() && !credentials_in_field(member.key(), member.value()).empty()) return true;
-    const bool is_prose = member.key() == "description" && member.value().is_string();
-    if (!is_prose && may_hold_secret(member.value())) return true;
-  }
-  return false;
-}
+bool may_hold_secret(const Json& value) { return has_secret_name(value) || !secret_values_in(value, NameLike::kept).empty(); }
 
 }  // namespace skidpad::scenario

@@ -14,6 +14,8 @@
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/objects/check_problems.hpp"
 #include "harness/scenario/probes/probe_files.hpp"
+#include "harness/scenario/secrets/secret_mask.hpp"
+#include "harness/scenario/secrets/secret_values.hpp"
 #include "harness/scenario/steps/step_types.hpp"
 
 namespace skidpad::scenario {
@@ -71,6 +73,18 @@ void copy_named_file(const NamedFile& named, UserFiles& files) {
   if (documents && std::ranges::none_of(documents.value(), may_hold_secret)) files.copies[named.field + "/" + file.filename().string()] = std::move(bytes);
 }
 
+/// A secret of one entry may stand in another, under a name that does not tell.
+void drop_copies_with_secrets(const Scenario& scenario, UserFiles& files) {
+  SecretMask mask;
+  for (std::size_t i = 0; i < files.install.size(); ++i) {
+    if (scenario.install[i].object || scenario.install[i].objects) continue;  // the run keeps the scenario's text anyway
+    for (const Manifest& manifest : files.install[i]) {
+      for (const std::string& secret : secret_values_in(manifest.object, NameLike::kept)) mask.add(secret);
+    }
+  }
+  std::erase_if(files.copies, [&mask](const auto& copy) { return mask.hide(copy.second) != copy.second; });
+}
+
 }  // namespace
 
 std::vector<NamedFile> files_named_by(Scenario& scenario) {
@@ -103,6 +117,7 @@ void load_user_files(Scenario& scenario, const std::filesystem::path& file, Valu
     digest_named_file(named, *files);
     copy_named_file(named, *files);
   }
+  drop_copies_with_secrets(scenario, *files);
   for (const Fault& fault : scenario.faults) {
     if (const std::string& chaos = fault.translated_from.file; !chaos.empty()) files->digests[digest_name(std::filesystem::absolute(chaos), files->folder)] = digest_of_user_file(chaos);
   }

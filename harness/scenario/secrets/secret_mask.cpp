@@ -15,6 +15,7 @@ namespace skidpad::scenario {
 namespace {
 
 constexpr std::size_t form_prefix_bytes = 8, unmistakable_bytes_min = 12;
+constexpr std::string_view ellipsis = "...";
 
 std::size_t pair_index(unsigned char first, unsigned char second) { return (std::size_t{first} << 8) | second; }
 
@@ -110,6 +111,13 @@ bool SecretMask::add(const std::string& secret) {
   return true;
 }
 
+std::size_t SecretMask::shortened_size(std::string_view text) const {
+  const std::size_t size = text.find(ellipsis, form_prefix_bytes);
+  if (size == std::string_view::npos) return 0;
+  const auto form = forms_.lower_bound(text.substr(0, size));
+  return form != forms_.end() && form->starts_with(text.substr(0, size)) ? size : 0;
+}
+
 std::vector<SecretMask::Match> SecretMask::matches_in(std::string_view text) const {
   std::vector<Match> matches;
   for (std::size_t at = 0; at < text.size(); ++at) {
@@ -120,6 +128,7 @@ std::vector<SecretMask::Match> SecretMask::matches_in(std::string_view text) con
       for (const std::size_t size : sizes->second) {
         if (at + size <= text.size() && forms_.contains(text.substr(at, size))) matches.push_back({at, size});
       }
+      if (const std::size_t size = shortened_size(text.substr(at, *sizes->second.rbegin() + ellipsis.size()))) matches.push_back({at, size});
     }
   }
   return matches;

@@ -1,7 +1,7 @@
 /// @file secret_mask.hpp
 /// Overwrites known secrets with stars, in texts and in the files of a run directory.
 /// Promise: no length changes, and the trace stays one that the judges read alike. The cost is linear in the text.
-/// Limits: only whole secrets are found: as they are, in base64 or hexadecimal, or escaped for a URL or for JSON.
+/// Limits: only whole secrets are found, and their beginnings before "...": as they are, in base64 or hexadecimal, or escaped for a URL or for JSON.
 #pragma once
 
 #include <filesystem>
@@ -40,6 +40,8 @@ class SecretMask {
     std::size_t begin = 0;
     std::size_t size = 0;
   };
+  /// Of the beginning of a secret with which the text starts, if "..." follows it. Otherwise 0.
+  std::size_t shortened_size(std::string_view text) const;
   /// They may overlap.
   std::vector<Match> matches_in(std::string_view text) const;
 

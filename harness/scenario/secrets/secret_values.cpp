@@ -20,7 +20,8 @@ bool key_suggests_credential(const std::string& key) {
 
 bool names_password(const std::string& name) {
   static const RE2 certain(R"((?i).*(password|passwd|passphrase|(^|[._-])(pass|pwd)|(api|secret_?access)[._-]?key))");
-  return RE2::FullMatch(name, certain);
+  static const RE2 without_value("--(no|skip|ask)-.*");
+  return RE2::FullMatch(name, certain) && !RE2::FullMatch(name, without_value);
 }
 
 bool is_placeholder(const std::string& value) {
@@ -28,17 +29,24 @@ bool is_placeholder(const std::string& value) {
   return RE2::FullMatch(value, placeholder);
 }
 
-/// The password of a URL, and settings such as `--password=VALUE` or `password: VALUE`.
+/// The password of a URL, and settings such as `--password=VALUE`, `--password VALUE` or `password: VALUE`.
 void add_credentials_of_text(const std::string& text, NameLike name_like, std::set<std::string>& found) {
   static const RE2 in_url(R"(://[^/:@\s]*:([^/@\s]{4,})@)");
   static const RE2 setting(R"re(([\w.-]+)["']?[ \t]*[=:][ \t]*["']?([^\s"',;&{]+))re");
-  if (text.find_first_of("=:") == std::string::npos) return;
+  static const RE2 in_data_source(R"([\w.-]+:([^@\s]{4,})@(?:tcp|unix)\()");
+  static const RE2 in_header(R"((?:^|(?i:authorization): *)(?:Bearer|Basic) ([\w.~+/-]+[0-9A-Z][\w.~+/-]{6,}=*)(?:$|["'\n]))");
+  static const RE2 flag(R"re((?:^|\s)(--?[\w.-]+)[ \t]+["']?([^\s"',;&{|<>\\-][^\s"',;&]*))re");
+  if (text.find_first_of("=: ") == std::string::npos) return;
   std::string name, value;
-  for (re2::StringPiece rest(text); RE2::FindAndConsume(&rest, in_url, &value);) {
-    if (!value.starts_with('$')) found.insert(value);
+  for (const RE2* const pattern : {&in_url, &in_data_source, &in_header}) {
+    for (re2::StringPiece rest(text); RE2::FindAndConsume(&rest, *pattern, &value);) {
+      if (!value.starts_with('$') && !value.starts_with("//")) found.insert(value);
+    }
   }
-  for (re2::StringPiece rest(text); RE2::FindAndConsume(&rest, setting, &name, &value);) {
-    if (is_credential(name, value, name_like)) found.insert(value);
+  for (const RE2* const pattern : {&setting, &flag}) {
+    for (re2::StringPiece rest(text); RE2::FindAndConsume(&rest, *pattern, &name, &value);) {
+      if (is_credential(name, value, name_like)) found.insert(value);
+    }
   }
 }
 
@@ -47,6 +55,7 @@ void add_credentials(const Json& value, NameLike name_like, std::set<std::string
   if (!value.is_structured()) return;
   const std::string variable = runtime::text_at(value, {"value"});
   if (is_credential(runtime::text_at(value, {"name"}), variable, name_like)) found.insert(variable);
+  if (const std::string key = runtime::text_at(value, {"key"}); names_password(key) && is_credential(key, variable)) found.insert(variable);
   for (std::size_t i = 1; value.is_array() && i < value.size(); ++i) {
     const std::string flag = runtime::text_at(value[i - 1], {}), argument = runtime::text_at(value[i], {});
     const bool takes_argument = flag.starts_with('-') && flag.find('=') == std::string::npos && !argument.starts_with('-');
@@ -116,6 +125,9 @@ std::set<std::string> secret_values_in(const Json& object, NameLike name_like) {
   std::set<std::string> found;
   const bool is_secret = runtime::text_at(object, {"kind"}).ends_with("Secret");
   add_credentials(is_secret ? runtime::find(object, {"spec"}) : object, name_like, found);
+  for (const std::string& credential : std::set(found)) {  // such as a private key, which is printed line by line
+    if (credential.find('\n') != std::string::npos) add_data_value(object, "secret", credential, found);
+  }
   if (!is_secret) return found;
   for (const auto& [key, value] : runtime::list_at(object, {"data"}).items()) {
     const std::string encoded = runtime::text_at(value, {});

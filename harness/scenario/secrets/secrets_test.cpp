@@ -21,8 +21,16 @@ TEST(SecretValues, AreCredentialsAndNotWhatSurroundsThem) {
       {R"({"kind": "Cache", "spec": {"rootPassword": "tiger", "apiToken": "Zx81kQ", "existingSecret": "cache-auth", "topologyKey": "zone"}})", {"tiger", "Zx81kQ"}},
       {R"({"kind": "Pod", "spec": {"env": [{"name": "DB_PASSWORD", "value": "open sesame"}, {"name": "MODE", "value": "primary"}]}})", {"open sesame"}},
       {R"x({"kind": "Pod", "spec": {"args": ["--db=mysql://root:r00tpw@db", "--api-key=k-9f8e7d", "--password=$(PASSWORD)", "--token=/var/run/token"]}})x", {"r00tpw", "k-9f8e7d"}},
+      {R"({"kind": "Pod", "spec": {"args": ["-c", "run -v --password r00tpw --no-password shop --db-pass ${PASS}"]}})", {"r00tpw"}},
+      {R"({"kind": "Db", "spec": {"params": [{"key": "password", "value": "tiger"}], "dsn": "u:r00tpw@tcp(db:3306)/x"}})", {"tiger", "r00tpw"}},
+      {R"({"kind": "Db", "spec": {"headers": {"Authorization": "Bearer ab12cd34ef"}, "title": "Basic Authentication"}})", {"ab12cd34ef"}},
+      {R"({"kind": "Db", "spec": {"passphrase": "open sesame"}})", {"open sesame"}},
+      {R"({"kind": "Db", "spec": {"privateKey": "ab12cd34e\nfg56hi78j"}})", {"ab12cd34e\nfg56hi78j", "ab12cd34e", "fg56hi78j"}},
   };
-  for (const auto& [object, wanted] : cases) EXPECT_EQ(secret_values_in(Json::parse(object)), wanted) << object;
+  for (const auto& [object, wanted] : cases) {
+    EXPECT_EQ(secret_values_in(Json::parse(object)), wanted) << object;
+    EXPECT_EQ(may_hold_secret(Json::array({Json::parse(object)})), !wanted.empty()) << object;
+  }
 }
 
 TEST(SecretValues, InAConfigurationFileKeepARunFromCopyingIt) {
@@ -39,6 +47,14 @@ TEST(SecretMask, HidesEveryFormAndOverlappingSecrets) {
   EXPECT_EQ(mask.hide("/pass%20word/1?p=pass+word%2F1"), "/*************?p=*************");
   for (const char* user : {"a:", "ab:", "abc:"}) EXPECT_THAT(mask.hide(runtime::base64_encode(user + std::string("pass word/1"))), ::testing::HasSubstr("************"));
   EXPECT_EQ(mask.hide("pass word"), "pass word");
+}
+
+TEST(SecretMask, HidesASecretThatAMessageHasShortened) {
+  SecretMask mask;
+  mask.add("0123456789.abcdef");
+  EXPECT_EQ(mask.hide("is 0123456789.ab..., expected"), "is *************..., expected");
+  EXPECT_EQ(mask.hide("is 0123456789...."), "is **********....");
+  EXPECT_EQ(mask.hide("is 0123456789x..."), "is 0123456789x...");
 }
 
 TEST(SecretMask, LeavesTheNamesAndWordsThatJudgesRead) {

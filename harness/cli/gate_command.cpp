@@ -9,6 +9,7 @@
 #include "harness/cli/missing_runs.hpp"
 #include "harness/cli/signing.hpp"
 #include "harness/gate/envelope.hpp"
+#include "harness/gate/files.hpp"
 #include "harness/history/run_directory.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
@@ -87,11 +88,20 @@ void tell_decision(const Installation& installation, const GateCommand& command,
   print_commands(commands, std::cout);
 }
 
+void check_verdict_keeps_digest(const GateCommand& command) {
+  std::error_code ignored;
+  const fs::path verdict = fs::weakly_canonical(fs::absolute(command.statement, ignored), ignored);
+  const fs::path folder = fs::canonical(command.subject);
+  if (command.key.empty() || !gate::is_below(verdict, folder) || verdict == folder / gate::statement_file) return;
+  throw UsageError("--out: " + runtime::printable(command.statement) + " would change the template that it signs; expected " + gate::statement_file + ", or a file outside " + runtime::printable(command.subject));
+}
+
 }  // namespace
 
 int gate(const Installation& installation, const GateCommand& command) {
   const Candidate candidate = read_candidate(command.subject);
   const gate::Template& subject = candidate.files;
+  check_verdict_keeps_digest(command);
   const gate::Policy policy = gate::read_policy(command.policy);
   std::vector<gate::Finding> mistakes;
   for (const std::string& mistake : candidate.mistakes) mistakes.push_back({gate::Finding::Kind::refused, "template_mistake", mistake, ""});

@@ -276,6 +276,29 @@ TEST(Gate, SaysWhatTheVerdictRestsOn) {
   expect_said(runs + "not signed; not the template's release, v1.33.12\n", "none");
 }
 
+TEST(Gate, WritesNoVerdictThatChangesItsTemplate) {
+  const GateLab lab(honest());
+  GateCommand command = lab.command("ci.key");
+  command.statement = lab.path("results/../template/signed.json");
+  EXPECT_THROW(cli::gate({.command = "skidpad", .scenario_folder = SKIDPAD_SOURCE_DIR "/scenarios"}, command), UsageError);
+  EXPECT_EQ(lab.verify().code, 0);
+}
+
+TEST(Gate, TakesAScenarioWithAChaosMeshFileAndNoticesWhenThatChanges) {
+  const GateLab lab(honest());
+  lab.write("chaos.yaml", "{apiVersion: chaos-mesh.org/v1alpha1, kind: PodChaos, spec: {action: pod-kill, mode: one, selector: {labelSelectors: {app: web}}}}\n");
+  lab.write("small-crash.yaml", R"(topology: {type: standalone, etcd: 1, control_plane: 1, workers: 0}
+workload: {deployments: [{name: web, image: echo, replicas: 2}]}
+faults: [{chaos_mesh: ./chaos.yaml}]
+)");
+  for (const std::uint64_t seed : GateLab::seeds) lab.run({.seed = seed});
+  for (const Said& said : {lab.gate(), lab.verify()}) EXPECT_EQ(said.code, 0) << said.text;
+  lab.replace("chaos.yaml", "mode: one", "mode: all");
+  const Said said = lab.verify();
+  EXPECT_EQ(said.code, 1);
+  EXPECT_NE(said.text.find("ran with another chaos.yaml"), std::string::npos) << said.text;
+}
+
 TEST(Gate, SweepsAwayWhatAKilledPublicationLeft) {
   const GateLab lab(honest());
   const std::string left = "catalog/infra-templates/k8s/.publishing-999999999";

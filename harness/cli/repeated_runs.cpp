@@ -38,6 +38,10 @@ Repetition repeat_runs(const Installation& installation, const gate::ExpectedRun
     ++repetition.count;
     const gate::Evidence& run = runs[index];
     if (gate::story_digest(gate::recorded_digests(place(index))) == run.story || repetition.refusal) return;
+    if (!std::filesystem::exists(place(index))) {
+      repetition.refusal = gate::Refusal{"not_repeatable", described(run.header) + " cannot be made again; `skidpad validate " + expected.argument_of(run.header.scenario) + "` may say why"};
+      return;
+    }
     const std::string by = run.header.skidpad_version == version ? "" : ", by skidpad " + run.header.skidpad_version + "; this is " + version;
     repetition.refusal = gate::Refusal{"not_repeatable", described(run.header) + " records something else when it is made again than " + run.directory + " has" + by};
   });

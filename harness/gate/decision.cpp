@@ -19,7 +19,10 @@ constexpr char other_template[] = "other_template", left_out[] = "left_out";
 
 std::string short_digest(const std::string& digest) { return digest.substr(0, 12); }
 
-std::string age_in_days(Duration age) { return std::to_string(std::chrono::duration_cast<std::chrono::hours>(age).count() / 24) + " days"; }
+std::string age_text(Duration age) {
+  const auto days = std::chrono::duration_cast<std::chrono::days>(age).count();
+  return days < 2 ? check::describe(age) : std::to_string(days) + " days";
+}
 
 /// A run whose header says nothing against it.
 struct Counting {
@@ -91,7 +94,7 @@ class Judging {
     if (made_at > question_.now + clocks_differ_by) return Refusal{"future_date", "is dated " + purpose.made_at + ", which is in the future"};
     if (made_at > question_.judged_at + clocks_differ_by) return Refusal{"future_date", "is dated " + purpose.made_at + ", after the verdict that counts it"};
     if (policy_.run_age_max && question_.judged_at - made_at > *policy_.run_age_max)
-      return Refusal{"too_old", "is " + age_in_days(question_.judged_at - made_at) + " old, made on " + purpose.made_at + "; the policy takes none older than " + age_in_days(*policy_.run_age_max)};
+      return Refusal{"too_old", "is " + age_text(question_.judged_at - made_at) + " old, made on " + purpose.made_at + "; the policy takes none older than " + age_text(*policy_.run_age_max)};
     try {
       return question_.expected.objection_to(header, run.kind);
     } catch (const std::exception& error) {

@@ -84,7 +84,7 @@ void PolicyScope::read_scenarios() {
     const std::vector<std::string> names = scenarios_.meant_by(wanted.name);
     if (names.size() != 1 || scenarios_.is_suite(wanted.name)) throw UsageError(mistake_at(policy_, wanted.place, wanted.name + " is a suite; expected a sha256 for a single scenario"));
     if (digest_of(names.front()) != wanted.sha256)
-      throw UsageError(mistake_at(policy_, wanted.place, find(names.front())->file + " has the SHA-256 " + digest_of(names.front()) + "; expected " + wanted.sha256 + ", which the policy asks for, or a run in --results that has a copy of that file"));
+      throw UsageError(mistake_at(policy_, wanted.place, find(names.front())->file + " has the SHA-256 " + digest_of(names.front()) + "; expected " + wanted.sha256 + ", which the policy asks for, or, for a bundled scenario, a run in --results that has a copy of that file"));
   }
 }
 

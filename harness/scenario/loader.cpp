@@ -60,6 +60,11 @@ Scenario parse_scenario(std::string_view text, std::string_view file, Value* doc
   return parse(text, file, document != nullptr ? *document : own, OtherFiles::unread);
 }
 
+Scenario parse_scenario_with_faults(std::string_view text, const std::filesystem::path& file) {
+  Value document;
+  return parse(text, file.string(), document, OtherFiles::read);
+}
+
 std::string read_scenario_file(const std::filesystem::path& file, std::string_view kind) {
   const std::string want = "; expected a readable " + std::string(kind) + " file";
   std::error_code error;

@@ -31,6 +31,9 @@ Scenario load_scenario(const std::filesystem::path& file);
 /// @param document  set to the tree with each key and value spelled as the language has it, which is what scenarios/schema.json accepts.
 Scenario parse_scenario(std::string_view text, std::string_view file, Value* document = nullptr);
 
+/// As parse_scenario(), but reads the Chaos Mesh files that the text names, from the folder of `file`.
+Scenario parse_scenario_with_faults(std::string_view text, const std::filesystem::path& file);
+
 /// The file's text, with the errors of load_scenario (missing, directory, too large, unreadable).
 /// @param kind  of file that is expected, for these errors
 std::string read_scenario_file(const std::filesystem::path& file, std::string_view kind = "scenario");

@@ -112,7 +112,7 @@ std::string NamedScenarios::add_file(NamedScenario added) {
     added.is_earlier = true;
   }
   added.sha256 = runtime::to_hex(runtime::sha256(text));
-  added.scenario = parse_scenario(text, added.file);
+  added.scenario = parse_scenario_with_faults(text, added.file);
   const auto same = std::find_if(all_.begin(), all_.end(), [&](const NamedScenario& other) { return other.scenario.name == added.scenario.name; });
   if (same == all_.end()) {
     all_.push_back(std::move(added));

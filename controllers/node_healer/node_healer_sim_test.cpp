@@ -498,7 +498,7 @@ TEST_F(HealerTest, DyingAtAnyWriteChangesNothingInTheEnd) {
 
 // O1, the other way: deaths at random times, many of them.
 TEST_F(HealerTest, DyingAtRandomTimesChangesNothingInTheEnd) {
-  const std::uint64_t seeds = SKIDPAD_SANITIZED ? runtime::run_count(2, 10) : runtime::run_count(15, 100);
+  const std::uint64_t seeds = runtime::run_count(SKIDPAD_SANITIZED ? 2 : 15, 100, 10);
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     build(seed, 5);
     start_healers();

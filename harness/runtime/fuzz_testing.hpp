@@ -91,7 +91,7 @@ inline std::string edited(const Samples& samples, runtime::Random& random) {
 
 inline void try_edits(Property property, const Samples& samples) {
   runtime::Random random(20'261'221);
-  const int rounds = SKIDPAD_SANITIZED ? runtime::run_count(300, 3'000) : runtime::run_count(1'500, 20'000);
+  const int rounds = runtime::run_count(SKIDPAD_SANITIZED ? 300 : 1'500, 20'000, 3'000);
   int taken = 0;
   for (int round = -static_cast<int>(samples.size()); round < rounds; ++round) {
     const std::string input = round < 0 ? samples[static_cast<std::size_t>(-round - 1)] : edited(samples, random);

@@ -34,7 +34,7 @@ void change(Object& object, std::uint64_t how, const std::string& key, const std
 }
 
 TEST(JsonMembers, BehaveLikeThoseOfTheLibraryInSmallAndLargeObjects) {
-  for (std::uint64_t seed = 1; seed <= run_count(12U, 200U); ++seed) {
+  for (std::uint64_t seed = 1; seed <= run_count(12U, 200U, 200U); ++seed) {
     Random random(seed);
     const std::uint64_t keys = 6 << (seed % 6);
     const std::string text = draw_text(random, keys);

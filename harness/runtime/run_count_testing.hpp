@@ -6,10 +6,17 @@
 
 namespace skidpad::runtime {
 
-/// @param all  with `./dev test --all`, which sets SKIDPAD_ALL_RUNS.
+/// @param all        with `./dev test --all`, which sets SKIDPAD_ALL_RUNS.
+/// @param sanitized  the same with sanitizers, where a run takes eight times as long.
+template <class Count>
+Count run_count(Count few, Count all, Count sanitized) {
+  if (std::getenv("SKIDPAD_ALL_RUNS") == nullptr) return few;
+  return SKIDPAD_SANITIZED ? sanitized : all;
+}
+
 template <class Count>
 Count run_count(Count few, Count all) {
-  return std::getenv("SKIDPAD_ALL_RUNS") != nullptr ? all : few;
+  return run_count(few, all, few);
 }
 
 }  // namespace skidpad::runtime

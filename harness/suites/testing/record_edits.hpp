@@ -132,7 +132,7 @@ inline std::string try_edit(const Edit& edit, const Original& base, runtime::Ran
 }
 
 inline void test_edit(const Edit& edit) {
-  const bool is_thorough = runtime::run_count(false, SKIDPAD_SANITIZED == 0);
+  const bool is_thorough = runtime::run_count(false, true);
   const std::uint64_t seeds = !is_thorough ? 1 : edit.base != nullptr ? 12
                                                                       : 4;
   const std::string test = ::testing::UnitTest::GetInstance()->current_test_info()->name();

@@ -2,6 +2,9 @@
 # `./dev fuzz`. Only the sources that its line "// Instrumented: ..." names are compiled a second time, with AddressSanitizer and counted edges, once
 # for all fuzzers. The rest is linked as it is; the linker takes the first of two definitions.
 
+# Both copies of a source construct its global variables, so only one may destroy them.
+set(instrumented_options -O1 -fsanitize=fuzzer-no-link,address -fno-c++-static-destructors)
+
 # skidpad_instrumented(RESULT PATH LIBRARY): the objects of a source, or of all sources below a folder.
 function(skidpad_instrumented result path library)
   string(MAKE_C_IDENTIFIER "instrumented_${path}" target)
@@ -16,12 +19,12 @@ function(skidpad_instrumented result path library)
       add_library(skidpad_fuzz_pch OBJECT EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/cmake/pch.cpp)
       target_link_libraries(skidpad_fuzz_pch PRIVATE skidpad_pch)
       target_precompile_headers(skidpad_fuzz_pch PRIVATE ${CMAKE_SOURCE_DIR}/cmake/pch.hpp)
-      target_compile_options(skidpad_fuzz_pch PRIVATE -O1 -fsanitize=fuzzer-no-link,address)
+      target_compile_options(skidpad_fuzz_pch PRIVATE ${instrumented_options})
     endif()
     add_library(${target} OBJECT EXCLUDE_FROM_ALL)
     list(TRANSFORM sources PREPEND ${CMAKE_SOURCE_DIR}/ REGEX "^[^/]")
     skidpad_units(${target} 50 ${sources})
-    target_compile_options(${target} PRIVATE -O1 -fsanitize=fuzzer-no-link,address)
+    target_compile_options(${target} PRIVATE ${instrumented_options})
     target_precompile_headers(${target} REUSE_FROM skidpad_fuzz_pch)
     target_link_libraries(${target} PRIVATE skidpad_${library})
   endif()

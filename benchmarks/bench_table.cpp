@@ -135,12 +135,15 @@ int main(int argument_count, char** arguments) {
   const bool real_ones = ::getenv("SKIDPAD_ASSETS") != nullptr;
   const auto folder = std::filesystem::canonical("/proc/self/exe").parent_path();
   std::map<std::string, Json> measured;
+  for (const Row& row : rows) {  // all of them first, so that their output does not break up the table
+    if (!only.empty() && only != row.program) continue;
+    if (!measured.count(row.program)) measured[row.program] = run_program(folder / row.program);
+  }
   std::printf("%-38s %10s %-12s %8s  %s\n", "WHAT", "MEASURED", "UNIT", "AIM", "RATIO (above 1: better than the aim)");
   int code = 0;
   for (const Row& row : rows) {
     if (!only.empty() && only != row.program) continue;
     if (!real_ones && std::string_view(row.benchmark).substr(0, 5) == "real_") continue;
-    if (!measured.count(row.program)) measured[row.program] = run_program(folder / row.program);
     const Json& of_program = measured[row.program];
     const Json benchmark = of_program.value(row.benchmark, Json::object());
     if (benchmark.value("error_occurred", false) || !benchmark.contains(row.counter)) {

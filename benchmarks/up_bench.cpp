@@ -60,29 +60,27 @@ Task<bool> run_pods(runtime::Runtime& runtime, std::string kubeconfig_path) {
   co_return false;
 }
 
-/// Mean resident memory in MiB of the processes that run this program.
+/// Mean resident memory in MiB of the processes that run this program; 0 if there are none.
 double resident_mib(const std::string& program) {
   double total = 0;
   int count = 0;
   for (const auto& entry : fs::directory_iterator("/proc")) {
-    std::error_code error;
     std::string called_as;
     std::getline(std::ifstream(entry.path() / "cmdline"), called_as, '\0');
-    if (!fs::equivalent(entry.path() / "exe", program, error) || fs::path(called_as).filename() != fs::path(program).filename()) continue;
+    if (called_as != program) continue;
     total += resident_mib_of(entry.path());
     ++count;
   }
   return count == 0 ? 0 : total / count;
 }
 
-/// CPU seconds, user and system, that the cluster's processes have taken so far: all whose program lies below `folder`, and etcd.
-double cpu_seconds(const std::string& folder) {
+/// CPU seconds, user and system, that the cluster's processes have taken so far: those of `skidpad`, and etcd.
+double cpu_seconds(const std::string& skidpad) {
   double ticks = 0;
   for (const auto& entry : fs::directory_iterator("/proc")) {
     std::error_code error;
     const std::string program = fs::read_symlink(entry.path() / "exe", error).string();
-    if (program.rfind(folder + "/", 0) != 0 && fs::path(program).filename() != "etcd") continue;
-    if (program == fs::read_symlink("/proc/self/exe", error).string()) continue;
+    if (program != skidpad && fs::path(program).filename() != "etcd") continue;
     std::ifstream file(entry.path() / "stat");
     std::string text;
     std::getline(file, text);
@@ -113,13 +111,16 @@ void up_until_ten_pods_are_ready(benchmark::State& state) {
     }
     state.SetIterationTime(elapsed());
     if (good) {
-      cpu += cpu_seconds(fs::path(skidpad).parent_path());
+      cpu += cpu_seconds(skidpad);
       ::usleep(std::chrono::microseconds(idle_time).count());
       apiserver_mib += resident_mib(fakes + "/kube-apiserver");
       kubelet_mib += resident_mib(fakes + "/kubelet");
     }
     (void)run_skidpad({"down"});
-    if (!good) state.SkipWithError("the cluster did not come up");
+    if (!good || apiserver_mib == 0 || kubelet_mib == 0) {
+      state.SkipWithError(good ? "the cluster's processes were not found" : "the cluster did not come up");
+      break;
+    }
   }
   const auto runs = static_cast<double>(state.iterations());
   state.counters["up_seconds"] = up_seconds / runs;

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // A mistake is a deliberate bug for `skidpad explore` to find. None shows in an undisturbed run.
@@ -25,6 +26,9 @@ const (
 )
 
 var planted = map[mistake]bool{}
+
+// givenUp holds the UIDs of the Websites whose route ignoredError left behind. Otherwise, a second reconcile from a lagging cache could hide that mistake.
+var givenUp sync.Map
 
 func plant(names string) error {
 	known := []mistake{strictCleanup, ignoredError, blindRetry, trustedCache, edgeTriggered, leaderForever}

@@ -44,6 +44,9 @@ func (r reconciler) withdraw(ctx context.Context, site *Website) error {
 	if !controllerutil.RemoveFinalizer(site, routeFinalizer) {
 		return nil
 	}
+	if _, isGivenUp := givenUp.Load(site.UID); isGivenUp {
+		return r.Update(ctx, site)
+	}
 	ctrl.LoggerFrom(ctx).Info("Deleting the route")
 	switch err := r.Delete(ctx, routeOf(site)); {
 	case errors.IsNotFound(err):
@@ -52,6 +55,7 @@ func (r reconciler) withdraw(ctx context.Context, site *Website) error {
 		}
 	case err != nil && planted[ignoredError]:
 		ctrl.LoggerFrom(ctx).Error(err, "Cannot delete the route")
+		givenUp.Store(site.UID, true)
 	case err != nil:
 		return err
 	}

@@ -45,7 +45,7 @@ class DiskFault : public Fault {
         Victim victim;
         victim.machine = target.name;
         victim.process = std::move(process);
-        co_await prepare(victim);
+        co_await prepare_victim(victim);
         victims_.push_back(std::move(victim));
       }
     }
@@ -87,7 +87,7 @@ class DiskFault : public Fault {
   virtual Task<Result<void>> begin_on(std::string machine) = 0;
   virtual Task<Result<void>> end_on(std::string machine) = 0;
   virtual std::string witness_name() const = 0;
-  virtual Task<void> prepare(Victim& victim) = 0;
+  virtual Task<void> prepare_victim(Victim& victim) = 0;
   /// Adds what is seen to the evidence.
   virtual Task<bool> feels_it(const Victim& victim, std::string& evidence) = 0;
 
@@ -122,7 +122,7 @@ class FullDisk final : public DiskFault {
   Task<Result<void>> begin_on(std::string machine) override { return states_.begin(state_of(machine), scene_.driver.machines().change_disk(machine, filled(true))); }
   Task<Result<void>> end_on(std::string machine) override { return states_.end(state_of(machine), scene_.driver.machines().change_disk(machine, filled(false))); }
   std::string witness_name() const override { return "process table"; }
-  Task<void> prepare(Victim&) override { co_return; }
+  Task<void> prepare_victim(Victim&) override { co_return; }
   Task<bool> feels_it(const Victim& victim, std::string& evidence) override {
     auto listed = co_await scene_.driver.machines().processes(victim.machine);
     const auto is_it = [&](const MachineProcess& process) {
@@ -154,7 +154,7 @@ class SlowDisk final : public DiskFault {
   }
 
   std::string witness_name() const override { return "etcd's metrics"; }
-  Task<void> prepare(Victim& victim) override {
+  Task<void> prepare_victim(Victim& victim) override {
     for (const std::string& argument : victim.process.argv) {
       if (!argument.starts_with(metrics_flag)) continue;
       const std::string at = argument.substr(sizeof metrics_flag - 1);

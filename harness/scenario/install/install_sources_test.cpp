@@ -144,6 +144,14 @@ TEST_F(InstallSources, NoCopyHoldsTheSecretOfAnotherEntry) {
   EXPECT_THAT(load("[a.yaml, b.yaml, c.yaml]").loaded.files->copies, ElementsAre(Key("install[2].file/objects.json")));
 }
 
+TEST_F(InstallSources, NoCopyHoldsTheSecretOfAStep) {
+  folder_.write("a.yaml", object("Secret", "a") + "stringData: {license: AB12-CD34}\n");
+  folder_.write("b.yaml", object("ConfigMap", "b") + "data: {banner: licensed as AB12-CD34}\n");
+  folder_.write("c.yaml", object("ConfigMap", "c") + "data: {banner: not licensed}\n");
+  const Scenario loaded = load_scenario(folder_.write("s.yaml", "install: [b.yaml, c.yaml]\nfaults: [{kind: apply, file: a.yaml}]\n"));
+  EXPECT_THAT(loaded.loaded.files->copies, ElementsAre(Key("install[1].file/objects.json")));
+}
+
 TEST_F(InstallSources, AKustomizationIsTracedToItsFiles) {
   if (runtime::find_on_path("kustomize").empty() && runtime::find_on_path("kubectl").empty()) GTEST_SKIP() << "neither kustomize nor kubectl is installed";
   folder_.write("base/kustomization.yaml", "resources: [m.yaml]\n");

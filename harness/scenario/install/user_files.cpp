@@ -15,7 +15,7 @@
 #include "harness/scenario/objects/check_problems.hpp"
 #include "harness/scenario/probes/probe_files.hpp"
 #include "harness/scenario/secrets/secret_mask.hpp"
-#include "harness/scenario/secrets/secret_values.hpp"
+#include "harness/scenario/secrets/scenario_secrets.hpp"
 #include "harness/scenario/steps/step_types.hpp"
 
 namespace skidpad::scenario {
@@ -73,9 +73,10 @@ void copy_named_file(const NamedFile& named, UserFiles& files) {
   if (documents && std::ranges::none_of(documents.value(), may_hold_secret)) files.copies[named.field + "/" + file.filename().string()] = std::move(bytes);
 }
 
-/// A secret of one entry may stand in another, under a name that does not tell.
+/// A secret of one file may stand in another, under a name that does not tell.
 void drop_copies_with_secrets(const Scenario& scenario, UserFiles& files) {
   SecretMask mask;
+  for (const std::string& secret : secrets_outside_install(scenario, files.folder, NameLike::kept)) mask.add(secret);
   for (std::size_t i = 0; i < files.install.size(); ++i) {
     if (scenario.install[i].object || scenario.install[i].objects) continue;  // the run keeps the scenario's text anyway
     for (const Manifest& manifest : files.install[i]) {

@@ -6,7 +6,6 @@
 #include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/objects/check_problems.hpp"
 #include "harness/scenario/probes/secrets.hpp"
-#include "harness/scenario/secrets/secret_values.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -24,23 +23,23 @@ void add_inline_secrets(const std::optional<InlineJson>& written, const std::str
   }
 }
 
-void add_secrets_of_file(const std::filesystem::path& file, std::set<std::string>& secrets) {
+void add_secrets_of_file(const std::filesystem::path& file, NameLike name_like, std::set<std::string>& secrets) {
   try {
-    for (const Manifest& manifest : read_manifests(file)) secrets.merge(secret_values_in(manifest.object));
+    for (const Manifest& manifest : read_manifests(file)) secrets.merge(secret_values_in(manifest.object, name_like));
   } catch (const UsageError&) {  // then no run applies it either
     return;
   }
 }
 
 /// A failed check quotes what its file expects.
-void add_secrets_of_assert_files(Scenario scenario, const std::filesystem::path& folder, std::set<std::string>& secrets) {
+void add_secrets_of_assert_files(Scenario scenario, const std::filesystem::path& folder, NameLike name_like, std::set<std::string>& secrets) {
   std::vector<NamedFile> files;
   add_assert_files(scenario, files);
   for (const NamedFile& named : files) {
     try {
       const auto documents = runtime::parse_yaml_documents(read_manifest_bytes(folder / *named.path));
       if (!documents) continue;
-      for (const Json& document : documents.value()) secrets.merge(secret_values_in(document));
+      for (const Json& document : documents.value()) secrets.merge(secret_values_in(document, name_like));
     } catch (const UsageError&) {  // then no run checks it either
       continue;
     }
@@ -73,13 +72,19 @@ std::set<std::string> inline_secrets_of(const Scenario& scenario) {
   return secrets;
 }
 
+std::set<std::string> secrets_outside_install(const Scenario& scenario, const std::filesystem::path& folder, NameLike name_like) {
+  std::set<std::string> secrets;
+  for (const Probe& probe : scenario.probes) add_secrets_of_probe(probe, folder, secrets);
+  add_secrets_of_assert_files(scenario, folder, name_like, secrets);
+  for (const Fault& fault : scenario.faults) {
+    if (fault.step.file) add_secrets_of_file(folder / *fault.step.file, name_like, secrets);
+  }
+  return secrets;
+}
+
 std::set<std::string> secrets_of_scenario(const Scenario& scenario, const std::filesystem::path& folder) {
   std::set<std::string> secrets = inline_secrets_of(scenario);
-  for (const Probe& probe : scenario.probes) add_secrets_of_probe(probe, folder, secrets);
-  add_secrets_of_assert_files(scenario, folder, secrets);
-  for (const Fault& fault : scenario.faults) {
-    if (fault.step.file) add_secrets_of_file(folder / *fault.step.file, secrets);
-  }
+  secrets.merge(secrets_outside_install(scenario, folder, NameLike::hidden));
   if (scenario.loaded.files) {
     for (const std::vector<Manifest>& entry : scenario.loaded.files->install) {
       for (const Manifest& manifest : entry) secrets.merge(secret_values_in(manifest.object));
@@ -87,7 +92,7 @@ std::set<std::string> secrets_of_scenario(const Scenario& scenario, const std::f
     return secrets;
   }
   for (const InstallEntry& entry : scenario.install) {
-    if (entry.file) add_secrets_of_file(folder / *entry.file, secrets);
+    if (entry.file) add_secrets_of_file(folder / *entry.file, NameLike::hidden, secrets);
   }
   return secrets;
 }

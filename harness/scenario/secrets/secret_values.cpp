@@ -34,11 +34,12 @@ void add_credentials_of_text(const std::string& text, NameLike name_like, std::s
   static const RE2 in_url(R"(://[^/:@\s]*:([^/@\s]{4,})@)");
   static const RE2 setting(R"re(([\w.-]+)["']?[ \t]*[=:][ \t]*["']?([^\s"',;&{]+))re");
   static const RE2 in_data_source(R"([\w.-]+:([^@\s]{4,})@(?:tcp|unix)\()");
-  static const RE2 in_header(R"((?:^|(?i:authorization): *)(?:Bearer|Basic) ([\w.~+/-]+[0-9A-Z][\w.~+/-]{6,}=*)(?:$|["'\n]))");
+  static const RE2 in_header_value(R"(^(?:Bearer|Basic) ([\w.~+/-]+[0-9A-Z][\w.~+/-]{6,}=*)(?:$|["'\n]))");
+  static const RE2 in_named_header(R"((?i:authorization: *(?:bearer|basic)) ([\w.~+/-]{8,}=*)(?:$|["'\r\n]))");
   static const RE2 flag(R"re((?:^|\s)(--?[\w.-]+)[ \t]+["']?([^\s"',;&{|<>\\-][^\s"',;&]*))re");
   if (text.find_first_of("=: ") == std::string::npos) return;
   std::string name, value;
-  for (const RE2* const pattern : {&in_url, &in_data_source, &in_header}) {
+  for (const RE2* const pattern : {&in_url, &in_data_source, &in_header_value, &in_named_header}) {
     for (re2::StringPiece rest(text); RE2::FindAndConsume(&rest, *pattern, &value);) {
       if (!value.starts_with('$') && !value.starts_with("//")) found.insert(value);
     }

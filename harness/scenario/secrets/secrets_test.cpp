@@ -24,6 +24,7 @@ TEST(SecretValues, AreCredentialsAndNotWhatSurroundsThem) {
       {R"({"kind": "Pod", "spec": {"args": ["-c", "run -v --password r00tpw --no-password shop --db-pass ${PASS}"]}})", {"r00tpw"}},
       {R"({"kind": "Db", "spec": {"params": [{"key": "password", "value": "tiger"}], "dsn": "u:r00tpw@tcp(db:3306)/x"}})", {"tiger", "r00tpw"}},
       {R"({"kind": "Db", "spec": {"headers": {"Authorization": "Bearer ab12cd34ef"}, "title": "Basic Authentication"}})", {"ab12cd34ef"}},
+      {R"({"kind": "Db", "spec": {"args": ["-H", "Authorization: Bearer opensesame"]}})", {"opensesame"}},
       {R"({"kind": "Db", "spec": {"passphrase": "open sesame"}})", {"open sesame"}},
       {R"({"kind": "Db", "spec": {"privateKey": "ab12cd34e\nfg56hi78j"}})", {"ab12cd34e\nfg56hi78j", "ab12cd34e", "fg56hi78j"}},
   };

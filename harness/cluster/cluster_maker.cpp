@@ -113,6 +113,7 @@ class Maker {
   /// Polls until the condition says true; its errors are ordinary while the cluster comes up.
   Task<Result<void>> wait_until(std::string what, Condition condition) {
     std::string last = "nothing yet";
+    const Instant overdue = runtime_.now() + std::chrono::minutes(2);  // from then on, the looks would cost more than the cluster
     while (runtime_.now() < due_) {
       auto holds = co_await (this->*condition)();
       if (holds && holds.value()) co_return success();
@@ -124,7 +125,8 @@ class Maker {
         next_look_ = runtime_.now() + look_interval;
         if (const std::string why = options_.hopeless(); !why.empty()) co_return Error(ErrorCode::invalid, why);
       }
-      co_await runtime_.sleep_for(options_.poll_interval);
+      const Duration pause = runtime_.now() < overdue ? options_.poll_interval : Duration(std::chrono::seconds(1));
+      co_await runtime_.sleep_for(pause);
     }
     co_return Error(ErrorCode::timeout, "timed out waiting for " + what + ": " + last);
   }

@@ -449,8 +449,15 @@ void Pod::start_probes(Container& container) {
   for (const ProbeKind kind : {ProbeKind::startup, ProbeKind::liveness, ProbeKind::readiness}) {
     auto spec = read_probe(container.spec, kind);
     if (!spec || services_.hollow || container.state.kind == ContainerKind::init) continue;
-    // No program is ready the moment it restarts, so a stand-in that was killed must be seen unready.
-    if (image_kind(container) == ImageKind::stand_in && (kind != ProbeKind::readiness || container.state.restart_count == 0)) continue;
+    if (image_kind(container) == ImageKind::stand_in) {
+      const bool is_restart = kind == ProbeKind::readiness && container.state.restart_count > 0;
+      if (services_.images.patterns()->skips_preparation) {
+        if (!is_restart) continue;
+        spec->initial_delay = {};
+      }
+      // No program is ready the moment it restarts, so a stand-in that was killed must be seen unready.
+      if (is_restart) spec->initial_delay = std::max<Duration>(spec->initial_delay, std::chrono::seconds(1));
+    }
     ProbeState state(kind, spec->success_threshold, spec->failure_threshold);
     if (kind == ProbeKind::startup && was_started) state.assume_success();
     container.probes.emplace(kind, Container::Probe(std::move(*spec), state));
@@ -467,11 +474,6 @@ void Pod::start_probes(Container& container) {
 Task<void> Pod::probe(Container& container, ProbeKind kind) {
   Runtime& runtime = services_.runtime;
   Container::Probe& probe = container.probes.at(kind);
-  if (image_kind(container) == ImageKind::stand_in) {
-    co_await runtime.sleep_for(std::chrono::seconds(1));
-    probe.state.assume_success();
-    co_return probed(container, kind, true);
-  }
   const WallTime begin = container.state.started_at + probe.spec.initial_delay;
   const Duration delay = begin - runtime.wall_now();
   if (delay > Duration{}) co_await runtime.sleep_for(delay);
@@ -486,8 +488,14 @@ Task<void> Pod::probe(Container& container, ProbeKind kind) {
     const Instant now = runtime.now();
     const bool counts = now >= regular;
     if (counts) regular = std::max(regular + probe.spec.period, now);
-    ProcessSpec command = probe.spec.command.empty() ? ProcessSpec() : command_in(container, probe.spec.command);
-    const ProbeAnswer answer = co_await ask(runtime, probe.spec, address_, std::move(command));
+    ProbeAnswer answer;
+    if (image_kind(container) == ImageKind::stand_in) {
+      answer.success = container.process && !container.process->is_stopped();
+      if (!answer.success) answer.output = "the stand-in is frozen";
+    } else {
+      ProcessSpec command = probe.spec.command.empty() ? ProcessSpec() : command_in(container, probe.spec.command);
+      answer = co_await ask(runtime, probe.spec, address_, std::move(command));
+    }
     if (container.killing && kind != ProbeKind::readiness) co_return;
     if (answer.success) probe.ever_succeeded = true;
     bool changed = false;

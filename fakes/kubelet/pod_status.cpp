@@ -112,7 +112,7 @@ Json make_condition(const Reading& reading, const Json& before, WallTime now) {
   return condition;
 }
 
-Json make_conditions(const PodFacts& facts, const std::string& phase, const Json& before, WallTime now) {
+Json make_conditions(const Json& pod, const PodFacts& facts, const std::string& phase, const Json& before, WallTime now) {
   std::vector<std::string> unready;
   std::vector<std::string> uninitialized;
   for (const ContainerState& state : facts.containers) {
@@ -145,6 +145,11 @@ Json make_conditions(const PodFacts& facts, const std::string& phase, const Json
   }
   Reading containers_ready = ready;
   containers_ready.type = "ContainersReady";
+  for (const Json& gate : list_at(pod, {"spec", "readinessGates"})) {
+    const std::string type = text_at(gate, {"conditionType"});
+    if (!ready.holds || text_at(condition_in(before, type), {"status"}) == "True") continue;
+    ready = {"Ready", false, "ReadinessGatesNotReady", "the condition of the pod readiness gate \"" + type + "\" is not True"};
+  }
   const Reading readings[] = {{"PodReadyToStartContainers", facts.sandbox_ready, "", ""}, initialized, ready, containers_ready, {"PodScheduled", true, "", ""}};
   Json conditions = Json::array();
   for (const Reading& reading : readings) conditions.push_back(make_condition(reading, condition_in(before, reading.type), now));
@@ -322,7 +327,7 @@ Json make_pod_status(const Json& pod, const PodFacts& facts, const Json& before,
     status["podIPs"] = Json::array({Json{{"ip", facts.pod_ip}}});
   }
   if (facts.start_time) status["startTime"] = format_rfc3339(*facts.start_time);
-  status["conditions"] = make_conditions(facts, phase, list_at(before, {"conditions"}), now);
+  status["conditions"] = make_conditions(pod, facts, phase, list_at(before, {"conditions"}), now);
   Json init = Json::array();
   Json main = Json::array();
   Json ephemeral = Json::array();

@@ -135,6 +135,13 @@ Result<std::string> Volumes::host_path(const Json& volume) {
   const std::string path = below ? asked : host_root_ + asked;
   const std::string type = text_at(volume, {"hostPath", "type"});
   auto& disk = runtime_.disk();
+  // Every Linux node has these, but a simulated disk begins empty.
+  static const std::set<std::string> usual_directories{"/", "/boot", "/dev", "/etc", "/etc/cni/net.d", "/etc/ssl/certs", "/home", "/lib", "/lib/modules", "/mnt", "/opt", "/opt/cni/bin", "/proc", "/run", "/run/containerd", "/run/systemd", "/run/udev",
+                                                       "/sys", "/sys/fs/bpf", "/sys/fs/cgroup", "/sys/kernel/debug", "/tmp", "/usr", "/usr/lib", "/usr/src", "/var", "/var/lib", "/var/lib/containerd", "/var/lib/kubelet", "/var/lib/kubelet/device-plugins",
+                                                       "/var/lib/kubelet/plugins", "/var/lib/kubelet/plugins_registry", "/var/lib/kubelet/pods", "/var/log", "/var/log/containers", "/var/log/pods", "/var/run", "/var/tmp"};
+  static const std::set<std::string> usual_files{"/etc/group", "/etc/hostname", "/etc/hosts", "/etc/localtime", "/etc/machine-id", "/etc/os-release", "/etc/passwd", "/etc/resolv.conf"};
+  if (type == "Directory" && usual_directories.contains(asked.size() > 1 && asked.ends_with('/') ? asked.substr(0, asked.size() - 1) : asked)) (void)disk.make_directories(path);
+  if (type == "File" && usual_files.contains(asked) && !disk.exists(path) && disk.make_directories(runtime::parent_path(path))) (void)disk.write(path, "");
   // Without a type, container runtimes make what is missing.
   if (type == "DirectoryOrCreate" || (type.empty() && !disk.exists(path))) {
     TRY(disk.make_directories(path));

@@ -50,6 +50,8 @@ class Process {
   virtual Task<ExitStatus> wait() = 0;
   /// Set once ended.
   virtual std::optional<ExitStatus> exit_status() const = 0;
+  /// Whether SIGSTOP holds it.
+  virtual bool is_stopped() const = 0;
   /// To the process and its descendants (its process group).
   virtual void signal(Signal signal) = 0;
 };

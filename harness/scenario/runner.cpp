@@ -14,6 +14,7 @@
 #include "harness/scenario/fault_schedule.hpp"
 #include "harness/scenario/fit_to_access.hpp"
 #include "harness/scenario/install/installer.hpp"
+#include "harness/scenario/install/stand_in_gaps.hpp"
 #include "harness/scenario/mishap_schedule.hpp"
 #include "harness/scenario/own/controller_logs.hpp"
 #include "harness/scenario/own/trial_disturbances.hpp"
@@ -308,6 +309,7 @@ Task<void> Runner::run() {
     Run run(*this, start);
     try {
       if (plan_.not_applicable.empty()) plan_.not_applicable = missing_capability(plan_.scenario, driver_);
+      if (plan_.not_applicable.empty() && driver_.existing() == nullptr) plan_.not_applicable = why_steps_need_real_cluster(plan_.scenario);
       if (!plan_.not_applicable.empty()) throw RunAborted{"not_applicable", plan_.not_applicable};
       auto execution = run.execute(end);
       execution.use_stop_state(end);

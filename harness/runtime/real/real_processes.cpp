@@ -98,6 +98,7 @@ class RealProcesses::RealProcess final : public Process {
   ProcessId id() const override { return state_->id; }
   Task<ExitStatus> wait() override { return wait_for(state_); }
   std::optional<ExitStatus> exit_status() const override { return state_->exit_status; }
+  bool is_stopped() const override { return !state_->exit_status && identity_of(state_->id.pid).value_or(Identity()).state == 'T'; }
   void signal(Signal signal) override {
     // Its descendants may outlive the leader; but once another process got its number, the group is known to be gone.
     const auto identity = identity_of(state_->id.pid);

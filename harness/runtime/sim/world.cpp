@@ -411,6 +411,7 @@ class SimChild final : public Process {
     co_return *process_->exit_status();
   }
   std::optional<ExitStatus> exit_status() const override { return process_->exit_status(); }
+  bool is_stopped() const override { return process_->paused(); }
   void signal(Signal signal) override { process_->signal(signal); }
 
  private:

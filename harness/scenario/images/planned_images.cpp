@@ -6,7 +6,7 @@ namespace {
 std::string what_runs_for_image(const ImageSource& source, DriverName driver) {
   if (driver == DriverName::kind && source.archive) return "archive " + *source.archive + ", loaded into the nodes";
   if (driver == DriverName::kind || driver == DriverName::remote) return "the cluster's real images";
-  if (source.is_stand_in()) return "stand_in, which runs nothing and is Ready without probes";
+  if (source.is_stand_in()) return "stand_in, which runs nothing and passes its probes unless it is frozen";
   return source.program ? "program " + *source.program : "archive " + *source.archive;
 }
 

@@ -1,9 +1,11 @@
 #include "harness/scenario/install/install_sources.hpp"
 
 #include <boost/algorithm/string/predicate.hpp>
+#include <boost/algorithm/string/trim.hpp>
 #include <set>
 
 #include "harness/client/kubernetes/object.hpp"
+#include "harness/client/kubernetes/quantity.hpp"
 #include "harness/runtime/release.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/usage_error.hpp"
@@ -34,6 +36,19 @@ bool has_secret_name(const Json& value) {
   return false;
 }
 
+/// The API server would not say which quantity it cannot read.
+void check_quantities(const Manifest& manifest, const Json& value, const std::string& path) {
+  const bool has_quantities = path.ends_with(".resources.requests") || path.ends_with(".resources.limits") || path == "spec.hard" || path == "spec.capacity";
+  if (!value.is_structured()) return;
+  for (const auto& member : value.items()) {
+    const std::string inner = value.is_array() ? path + "[" + member.key() + "]" : path + "." + member.key();
+    check_quantities(manifest, member.value(), inner);
+    if (!member.value().is_string() || !(has_quantities || inner.ends_with(".emptyDir.sizeLimit"))) continue;
+    if (client::parse_quantity(boost::trim_copy(member.value().get<std::string>()))) continue;
+    throw UsageError(manifest_error(manifest, inner + ": " + member.value().dump() + " is not a quantity; expected one such as 1Gi, 500M or 100m"));
+  }
+}
+
 class InstallSource {
  public:
   InstallSource(const Scenario& scenario, std::size_t index, UserFiles& files)
@@ -50,6 +65,8 @@ class InstallSource {
     for (Manifest& manifest : manifests) {
       if (manifest.file.empty()) manifest = {std::move(manifest.object), files_.scenario_file, locate(files_.document, field_).line};
       check_metadata(manifest, objects.size());
+      const bool is_built_in = runtime::text_at(manifest.object, {"apiVersion"}).find('.') == std::string::npos;
+      if (is_built_in) check_quantities(manifest, runtime::find(manifest.object, {"spec"}), "spec");
       objects.push_back(manifest.object);
     }
     const std::string text = objects.dump(1);

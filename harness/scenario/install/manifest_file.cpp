@@ -1,8 +1,10 @@
 #include "harness/scenario/install/manifest_file.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cstdio>
 #include <fstream>
+#include <set>
 
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/runtime/plain_text.hpp"
@@ -145,10 +147,12 @@ std::vector<std::filesystem::path> manifest_files_in(const std::filesystem::path
   if (!std::filesystem::is_directory(path, error)) return {path};
   std::vector<std::filesystem::path> files;
   std::size_t seen = 0;
-  for (std::filesystem::recursive_directory_iterator at(path, error), end; !error && at != end; at.increment(error)) {
+  std::set folders{std::filesystem::canonical(path, ignored)};  // links may lead to one twice, or in a circle
+  for (std::filesystem::recursive_directory_iterator at(path, std::filesystem::directory_options::follow_directory_symlink, error), end; !error && at != end; at.increment(error)) {
     if (++seen > manifest_folder_entries_max) throw UsageError(line_in_manifest(path.string(), {}, "holds more than " + std::to_string(manifest_folder_entries_max) + " files; expected a folder of manifests"));
-    const std::string extension = at->path().extension();
+    const std::string extension = boost::to_lower_copy(at->path().extension().string());
     if (at->path().filename().string().starts_with('.')) at.disable_recursion_pending();
+    else if (at->is_directory(ignored) && !folders.insert(std::filesystem::canonical(at->path(), ignored)).second) at.disable_recursion_pending();
     else if ((extension == ".yaml" || extension == ".yml" || extension == ".json") && !at->is_directory(ignored)) files.push_back(at->path());
   }
   if (error) throw UsageError(line_in_manifest(path.string(), {}, "cannot be read (" + error.message() + "); expected a readable folder"));

@@ -4,6 +4,7 @@
 #include "harness/scenario/images/planned_images.hpp"
 #include "harness/scenario/install/granted_writes.hpp"
 #include "harness/scenario/install/install_order.hpp"
+#include "harness/scenario/install/stand_in_gaps.hpp"
 #include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/objects/readiness.hpp"
 
@@ -19,14 +20,20 @@ class InstallPreparation {
     co_await look_for_issuers();
     for (std::size_t i = 0; i < entries_.size(); ++i) co_await place(batches_[i], entries_[i].home().value_or(run_.plan.workload_namespace));
     if (run_.driver.existing() != nullptr) co_await look_for_secrets();
+    else sources_.is_stand_in = std::bind_front(runs_only_stand_ins, run_.plan.scenario.images);
     const auto issued = provide_certificates(batches_, sources_, run_.runtime.pki());
     if (!issued) throw RunAborted{"error", issued.error().message, issued.error().code == runtime::ErrorCode::invalid};
     if (run_.driver.existing() != nullptr) co_await rehearse();
+    else bridge_gaps();
     if (!issued.value().empty()) run_.observer.note("install: certificates issued for " + runtime::joined(issued.value(), ", "));
     co_return std::move(batches_);
   }
 
  private:
+  void bridge_gaps() {
+    for (const auto& untested : bridge_stand_in_gaps(batches_, run_.plan.scenario.images)) run_.recorder.event(run_.now(), untested.subject, untested);
+  }
+
   void add_batch(const InstallEntry& entry, std::vector<Manifest> manifests) {
     for (const Manifest& manifest : manifests) {
       if (runtime::text_at(manifest.object, {"kind"}) == "Namespace") namespaces_.insert(client::name_of(manifest.object));
@@ -140,6 +147,7 @@ Task<std::vector<InstallBatch>> prepare_install(RunContext& run, ObjectApplier& 
 
 bool is_outage(const runtime::Error& error) {
   using enum runtime::ErrorCode;
+  if (error.message.find("failed to convert new object") != std::string::npos) return false;  // the API server answers that with 500
   if (error.message.find("denied the request") != std::string::npos || error.message.find("too large") != std::string::npos) return false;
   return error.code != invalid && error.code != not_found && error.code != forbidden && error.code != already_exists;
 }

@@ -214,6 +214,7 @@ class CertificatePlan {
     const std::vector<SecretVolume> volumes = secret_volumes(server.object());
     const bool cannot_start = std::ranges::any_of(volumes, [this](const SecretVolume& volume) { return !runtime::bool_at(volume.source, {"optional"}) && !secrets_.contains(volume.secret) && !provided_.contains(volume.secret); });
     return std::ranges::any_of(workloads_, [&](Placed other) {
+      if (sources_.is_stand_in && sources_.is_stand_in(other.object())) return false;
       return other.batch == server.batch && !(cannot_start && other.manifest == server.manifest) && writes_.allows(other.object(), api_group_of(caller), resource);
     });
   }

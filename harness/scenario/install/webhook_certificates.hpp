@@ -22,6 +22,7 @@ struct CertificateSources {
   bool has_cert_manager = false;
   bool has_service_ca = false;
   std::set<std::string> secrets{};  ///< keys of those among mounted_secrets() that are there
+  std::function<bool(const Json& workload)> is_stand_in{};  ///< and so makes no certificate; null if none is
 };
 
 /// Whether provide_certificates() will take it out: a Certificate or an issuer that no cert-manager would act on.

@@ -3,6 +3,7 @@
 #include "harness/history/etcd_events.hpp"
 #include "harness/history/events.hpp"
 #include "harness/history/object_events.hpp"
+#include "harness/history/subject_events.hpp"
 #include "harness/suites/core/events.hpp"
 #include "harness/suites/core/suite.hpp"
 
@@ -27,6 +28,11 @@ std::vector<check::EventFormat> event_formats() {
       event_format<history::Diagnosis>("an object or component", "What was stuck when the run gave up."),
       event_format<history::StuckObject>("Kind/namespace/name", "An object that was not ready, or kept a check from holding, when the run ended. `pods` are those of its pods that were not ready, and `warnings` the newest warning Events about it and them."),
       event_format<history::ExpectedObjects>("`expect.objects[N]`", "Whether the check holds, before the faults and at each change. `holds` is absent while its objects cannot be read. `last` marks the check at the end."),
+      event_format<history::SubjectSeen>("Kind/namespace/name", "The state of a subject, before the faults and at each change. `ready` counts pods that are Ready and that no fault has stopped, and `unobserved` those of them whose kubelet cannot report. `required`: it must recover. `faults` have reached it, and `probes` ask it. `workloads` are behind a Service. `node_away`: the node of a pod is cordoned, not Ready or gone."),
+      event_format<history::ContainerEnded>("its workload", "A container that should keep running has exited. `fault` ended it, if any did. `log` is below `controller-logs/`."),
+      event_format<history::Relapse>("a subject, probe or controller", "It failed again during the proving period. With `last`, the run gave up."),
+      event_format<history::Unbound>("a guarantee", "One of its checks had nothing to be about, so it cannot pass."),
+      event_format<history::Untested>("an installed object", "It has less effect than on a real cluster."),
       event_format<history::Level>("layer", "The number of healthy members of `etcd`, `api` or `objects`, and of `workload` after a step has changed its Deployment. `unhealthy` has the reason for each of the others, or for five objects."),
       event_format<history::MilestoneSeen>("layer", "A recovery phase, stated explicitly. It overrides the derived one."),
       event_format<history::RemediationStep>("node", "`state` is `started`, `finished`, `failed` or `restricted`."),

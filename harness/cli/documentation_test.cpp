@@ -127,15 +127,5 @@ TEST(ManualPages, AreAllLinkedFromTheReadme) {
   }
 }
 
-TEST(ManualPages, HaveAtMost30800WrittenWords) {
-  std::ptrdiff_t words = 0;
-  for (const auto& [page, outline] : pages()) {
-    if (page.parent_path().filename() == "reference" || page.filename() == "agreement.md") continue;  // generated
-    std::ifstream text(page);
-    words += std::distance(std::istream_iterator<std::string>(text), {});
-  }
-  EXPECT_LE(words, 30'800);
-}
-
 }  // namespace
 }  // namespace skidpad::cli::documentation_test

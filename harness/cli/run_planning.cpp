@@ -13,6 +13,7 @@
 #include "harness/machines/node_command.hpp"
 #include "harness/runtime/real/real_disk.hpp"
 #include "harness/runtime/usage_error.hpp"
+#include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/loader.hpp"
 #include "harness/scenario/own_program.hpp"
 #include "harness/scenario/template_upgrade.hpp"
@@ -202,6 +203,7 @@ RunPlan plan_of(const Installation& installation, const Binaries& binaries, cons
   const std::string reason = upgrades(wanted.scenario) && !binaries.why_no_upgrade.empty() ? binaries.why_no_upgrade : misfit(binaries.assets, wanted.scenario);
   RunPlan plan = scenario::plan_run(std::move(wanted.scenario), command.driver, std::move(options));
   if (plan.not_applicable.empty()) plan.not_applicable = reason;
+  if (plan.not_applicable.empty()) scenario::render_for_release(plan.scenario, plan.cluster.release);
   if (plan.not_applicable.empty() && command.driver == DriverName::process) plan.not_applicable = missing_oci_runtime(plan.scenario);
   return plan;
 }

@@ -37,6 +37,11 @@ scenario::Value read_any_input(const std::string& file) {
 
 std::vector<InputKind> recognise_input(const std::string& file) {
   const scenario::Value document = read_any_input(file);
+  if (const scenario::Value* version = document.find_value("apiVersion"); version != nullptr && document.find("kind") != nullptr) {
+    const std::string what = version->text.starts_with("chaos-mesh.org/") ? "is that of a Chaos Mesh file; expected a scenario that names it, as in `faults: [{chaos_mesh: FILE}]`"
+                                                                          : "is that of a Kubernetes manifest; expected a scenario that names it, as in `install: [FILE]`";
+    throw scenario::ScenarioError(file, {scenario::Stage::sense, version->position, "apiVersion", what});
+  }
   std::vector<std::string> keys;
   for (const scenario::Entry& entry : document.entries) keys.push_back(entry.key);
   return likeliest_kinds(keys, std::filesystem::path(file).filename().string());

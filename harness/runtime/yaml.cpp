@@ -1,5 +1,6 @@
 #include "harness/runtime/yaml.hpp"
 
+#include <boost/algorithm/string/replace.hpp>
 #include <cctype>
 #include <charconv>
 
@@ -98,6 +99,7 @@ Result<std::string> yaml_text_of(std::string_view bytes) {
   if (!bad) bad = find_bad_utf8(text);   // which yaml-cpp would replace without a word
   if (!bad) bad = find_zero_byte(text);  // which yaml-cpp takes for the start of an escape
   if (bad) return yaml_error(*bad);
+  boost::replace_all(text, "\n\xEF\xBB\xBF", "\n");  // the byte order marks of files that were joined
   return text;
 }
 

@@ -6,7 +6,6 @@
 
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/client/kubernetes/quantity.hpp"
-#include "harness/runtime/release.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/usage_error.hpp"
 #include "harness/scenario/install/install_language.hpp"
@@ -79,10 +78,24 @@ class InstallSource {
  private:
   [[noreturn]] void refuse(const std::string& what) const { throw UsageError(scenario_error(scenario_, field_, what)); }
 
+  HelmChart with_earlier_kinds(HelmChart chart) const {
+    for (const std::vector<Manifest>& entry : files_.install) {
+      for (const Manifest& manifest : entry) {
+        if (runtime::text_at(manifest.object, {"kind"}) != "CustomResourceDefinition") continue;
+        const Json& spec = runtime::find(manifest.object, {"spec"});
+        for (const Json& version : runtime::list_at(spec, {"versions"})) {
+          const std::string name = runtime::text_at(spec, {"group"}) + "/" + runtime::text_at(version, {"name"});
+          if (runtime::bool_at(version, {"served"})) chart.api_versions.push_back(name + "," + name + "/" + runtime::text_at(spec, {"names", "kind"}));
+        }
+      }
+    }
+    return chart;
+  }
+
   Rendered render() const {
     if (entry_.file) return render_or_recall("files", manifest_files_in(*entry_.file), Rendering::repeatable, [this] { return Rendered{read_files(*entry_.file)}; }).value();
     if (entry_.object || entry_.objects) return {read_written_out(entry_.object ? *entry_.object : *entry_.objects)};
-    auto rendered = entry_.helm ? render_chart(*entry_.helm, *entry_.home(), scenario_.topology.release.value_or(runtime::release_default)) : render_kustomization(*entry_.kustomize);
+    auto rendered = entry_.helm ? render_chart(with_earlier_kinds(*entry_.helm), *entry_.home(), files_.release) : render_kustomization(*entry_.kustomize);
     if (!rendered) refuse(rendered.error().message);
     return std::move(rendered.value());
   }

@@ -176,4 +176,27 @@ TEST_F(InstallSources, AChartComesWithItsDefinitionsAndWithoutItsTests) {
   EXPECT_THAT(error_of("[{helm: chart}]"), HasSubstr("templates/m.yaml:4"));
 }
 
+TEST_F(InstallSources, AChartIsToldTheKindsAndTheReleaseOfItsCluster) {
+  if (runtime::find_on_path("helm").empty()) GTEST_SKIP() << "helm is not installed";
+  folder_.write("chart/Chart.yaml", "{apiVersion: v2, name: shop, version: 1.0.0}");
+  const std::string name = R"({{ .Capabilities.APIVersions.Has "policy/v1/PodDisruptionBudget" }}-{{ .Capabilities.KubeVersion.Minor }})";
+  folder_.write("chart/templates/m.yaml", object("ConfigMap", name));
+  Scenario scenario = load("[{helm: chart}]");
+  render_for_release(scenario, "v1.34.3");
+  EXPECT_THAT(titles(scenario.loaded.files->install.at(0)), ElementsAre("ConfigMap true-34"));
+}
+
+TEST_F(InstallSources, AFolderIncludesLinksCapitalsAndJoinedFiles) {
+  folder_.write("app/a.YAML", object("ConfigMap", "a") + "---\n\xEF\xBB\xBF" + object("ConfigMap", "b"));
+  folder_.write("common/c.yaml", object("ConfigMap", "c"));
+  std::filesystem::create_directory_symlink("../common", folder_.path("app/linked"));
+  std::filesystem::create_directory_symlink("../app", folder_.path("common/circle"));
+  EXPECT_THAT(titles(load("[app]").loaded.files->install.at(0)), ElementsAre("ConfigMap a", "ConfigMap b", "ConfigMap c"));
+}
+
+TEST_F(InstallSources, ABadQuantityIsRefusedWithItsLine) {
+  folder_.write("c.yaml", object("PersistentVolumeClaim", "c") + "spec:\n  resources: {requests: {storage: 1GB}}\n");
+  EXPECT_THAT(error_of("[c.yaml]"), ::testing::ContainsRegex("c.yaml:6:.*spec.resources.requests.storage: .1GB. is not a quantity"));
+}
+
 }  // namespace skidpad::scenario::install_sources_test

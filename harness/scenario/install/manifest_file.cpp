@@ -28,6 +28,11 @@ class ManifestReader {
 
   std::vector<Manifest> read(std::string_view bytes) && {
     if (bytes.size() > manifest_bytes_max) refuse({}, "is too large; expected at most " + std::to_string(manifest_bytes_max >> 20) + " MiB");
+    // The YAML parser reads all of a flow list before its values can be counted.
+    if (std::cmp_greater(std::ranges::count(bytes, ','), manifest_values_max)) {
+      read_as_json(std::string(bytes), "has too many values; expected at most " + std::to_string(manifest_values_max));
+      return std::move(manifests_);
+    }
     auto trees = runtime::parse_yaml_documents_as_written(bytes, manifest_values_max);
     if (!trees) read_as_json(std::string(bytes), trees.error().message);
     for (std::size_t i = 0; trees && i < trees.value().size(); ++i) {

@@ -177,6 +177,36 @@ void trace_to_templates(std::vector<Manifest>& manifests, const std::string& out
   }
 }
 
+/// What every supported release serves. `helm template` by itself tells a chart only the groups, so that it would fall back to removed versions.
+std::string built_in_kinds() {
+  static const std::map<std::string, std::vector<std::string>> kinds{
+      {"v1", {"ConfigMap", "Endpoints", "Event", "LimitRange", "Namespace", "Node", "PersistentVolume", "PersistentVolumeClaim", "Pod", "PodTemplate", "ReplicationController", "ResourceQuota", "Secret", "Service", "ServiceAccount"}},
+      {"admissionregistration.k8s.io/v1", {"MutatingWebhookConfiguration", "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding", "ValidatingWebhookConfiguration"}},
+      {"apiextensions.k8s.io/v1", {"CustomResourceDefinition"}},
+      {"apiregistration.k8s.io/v1", {"APIService"}},
+      {"apps/v1", {"ControllerRevision", "DaemonSet", "Deployment", "ReplicaSet", "StatefulSet"}},
+      {"autoscaling/v1", {"HorizontalPodAutoscaler"}},
+      {"autoscaling/v2", {"HorizontalPodAutoscaler"}},
+      {"batch/v1", {"CronJob", "Job"}},
+      {"certificates.k8s.io/v1", {"CertificateSigningRequest"}},
+      {"coordination.k8s.io/v1", {"Lease"}},
+      {"discovery.k8s.io/v1", {"EndpointSlice"}},
+      {"events.k8s.io/v1", {"Event"}},
+      {"flowcontrol.apiserver.k8s.io/v1", {"FlowSchema", "PriorityLevelConfiguration"}},
+      {"networking.k8s.io/v1", {"Ingress", "IngressClass", "NetworkPolicy"}},
+      {"node.k8s.io/v1", {"RuntimeClass"}},
+      {"policy/v1", {"PodDisruptionBudget"}},
+      {"rbac.authorization.k8s.io/v1", {"ClusterRole", "ClusterRoleBinding", "Role", "RoleBinding"}},
+      {"scheduling.k8s.io/v1", {"PriorityClass"}},
+      {"storage.k8s.io/v1", {"CSIDriver", "CSINode", "CSIStorageCapacity", "StorageClass", "VolumeAttachment"}}};
+  std::vector<std::string> all;
+  for (const auto& [version, of_version] : kinds) {
+    all.push_back(version);
+    for (const std::string& kind : of_version) all.push_back(version + "/" + kind);
+  }
+  return runtime::joined(all, ",");
+}
+
 Result<Rendered> run_kustomize(const fs::path& folder) {
   auto output = output_of({"kustomize", "build", folder});
   const auto is_missing = [&output] { return !output && output.error().code == ErrorCode::not_found; };
@@ -215,6 +245,7 @@ runtime::Result<Rendered> render_kustomization(std::filesystem::path folder) {
 runtime::Result<Rendered> render_chart(const HelmChart& chart, const std::string& namespace_name, const std::string& release) {
   std::vector<std::string> words{"helm", "template", "--include-crds", "--namespace=" + namespace_name, "--kube-version=" + release};
   for (const std::string& file : chart.values) words.push_back("--values=" + (file.find(',') == std::string::npos ? file : '"' + file + '"'));
+  words.push_back("--api-versions=" + rendering::built_in_kinds());
   for (const std::string& version : chart.api_versions) words.push_back("--api-versions=" + version);
   if (chart.set) rendering::add_set_flags("", runtime::parse_json(chart.set->text).value(), words);
   std::vector<std::filesystem::path> files = rendering::files_of_chart(chart);

@@ -7,6 +7,7 @@
 
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/real/stored_work.hpp"
+#include "harness/runtime/release.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/yaml.hpp"
 #include "harness/scenario/images/image_files.hpp"
@@ -105,6 +106,7 @@ void load_user_files(Scenario& scenario, const std::filesystem::path& file, Valu
   files->scenario_file = file.string();
   files->folder = std::filesystem::absolute(file).lexically_normal().parent_path();
   files->document = std::move(document);
+  files->release = scenario.topology.release.value_or(runtime::release_default);
   scenario.loaded.files = files;
   find_image_programs(scenario, files->folder);
   const std::vector<NamedFile> named_files = files_named_by(scenario);
@@ -123,6 +125,18 @@ void load_user_files(Scenario& scenario, const std::filesystem::path& file, Valu
     if (const std::string& chaos = fault.translated_from.file; !chaos.empty()) files->digests[digest_name(std::filesystem::absolute(chaos), files->folder)] = digest_of_user_file(chaos);
   }
   check_image_files(scenario);  // last, since it may move a path that `named_files` points to
+}
+
+void render_for_release(Scenario& scenario, const std::string& release) {
+  const bool has_chart = std::ranges::any_of(scenario.install, [](const InstallEntry& entry) { return entry.helm.has_value(); });
+  if (!has_chart || !scenario.loaded.files || release.empty() || scenario.loaded.files->release == release) return;
+  const auto files = std::make_shared<UserFiles>(*scenario.loaded.files);
+  files->release = release;
+  files->install.clear();
+  std::erase_if(files->copies, [](const auto& copy) { return copy.first.starts_with("install["); });
+  read_install_sources(scenario, *files);
+  drop_copies_with_secrets(scenario, *files);
+  scenario.loaded.files = files;
 }
 
 std::string scenario_error(const Scenario& scenario, const std::string& field, const std::string& what) {

@@ -199,7 +199,7 @@ class CertificatePlan {
     const Json& selector = list_at(*service->second, {"spec", "selector"});
     std::vector<Placed> servers;
     for (const Placed& workload : workloads_) {
-      bool is_selected = !selector.empty() && namespace_of(workload.object()) == namespace_of(*service->second);
+      bool is_selected = !selector.empty() && text_at(workload.object(), {"kind"}) != "Job" && namespace_of(workload.object()) == namespace_of(*service->second);
       for (const auto& label : selector.items()) is_selected = is_selected && runtime::find(pod_template_in(workload.object()), {"metadata", "labels", label.key()}) == label.value();
       if (is_selected && workload.batch->certificates.value_or(true)) servers.push_back(workload);
     }

@@ -96,6 +96,9 @@ night::NightHeader header_of(const NightPlan& plan, const std::string& shard) {
   header.skidpad_version = version;
   header.matrix = night::identity_of(plan);
   for (const night::WantedScenario& wanted : plan.scenarios) header.scenario_files.emplace_back(wanted.scenario.name, file_in_checkout(wanted.file, plan.file));
+  for (const night::WantedScenario& wanted : plan.scenarios) {
+    if (wanted.is_named) header.named_scenarios.push_back(wanted.scenario.name);
+  }
   if (!shard.empty()) header.shard = night::parse_shard(shard);
   for (const WantedCell& wanted : plan.cells) header.cells.push_back(wanted.cell);
   return header;

@@ -93,7 +93,9 @@ TEST(MatrixCommand, ItsShardsMakeTheWholeNight) {
   EXPECT_NE(run_skidpad(scratch, {"trend", scratch.path("1")}).out.find("part 2/2 is missing"), std::string::npos);
   for (int again = 0; again < 2; ++again) {
     const Outcome merged = run_skidpad(scratch, {"merge", scratch.path("2"), scratch.path("1"), "--out", scratch.path("all")});
-    EXPECT_EQ(merged.code, 0) << merged.error;
+    EXPECT_EQ(merged.code, 2) << merged.error;
+    EXPECT_NE(merged.out.find("etcd-removed-members-return is named in the matrix, but applied nowhere"), std::string::npos) << merged.out;
+    EXPECT_EQ(merged.out.find("is missing"), std::string::npos) << merged.out;
     const night::Night night = night::read_night(scratch.path("all"));
     EXPECT_EQ(night.header.cells.size(), 4u);
     ASSERT_EQ(night.results.size(), 4u);

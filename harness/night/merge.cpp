@@ -93,6 +93,7 @@ MergedNight merge(const std::vector<Night>& parts) {
     check_same_night(parts.front(), part);
     check_same_programs(earliest, part);
     add_part(merged.header, part);
+    if (!part.header.named_scenarios.empty()) merged.header.named_scenarios = part.header.named_scenarios;
     wanted.insert(part.header.cells_elsewhere.begin(), part.header.cells_elsewhere.end());
     wanted.insert(part.header.cells.begin(), part.header.cells.end());
     for (const auto& [name, file] : part.header.scenario_files) {

@@ -67,6 +67,7 @@ NightHeader read_header(const std::string& directory) {
   header.started_at = runtime::text_at(object, {"started_at"});
   header.skidpad_version = runtime::text_at(object, {"skidpad_version"});
   header.matrix = runtime::find(object, {"matrix"});
+  for (const Json& name : runtime::list_at(object, {"named_scenarios"})) header.named_scenarios.push_back(runtime::text_at(name, {}));
   const Json& files = runtime::find(object, {"scenario_files"});
   if (files.is_object()) {
     for (const auto& [name, path] : files.items()) header.scenario_files.emplace_back(name, path.is_string() ? path.get<std::string>() : "");
@@ -130,6 +131,7 @@ std::string to_text(const NightHeader& header) {
                  {"shard", header.shard ? Json(header.shard->text()) : Json()},
                  {"scenario_files", Json::object()},
                  {"cells", Json::array()}};
+  if (!header.named_scenarios.empty()) object["named_scenarios"] = header.named_scenarios;
   for (const auto& [name, file] : header.scenario_files) object["scenario_files"][name] = file;
   for (const Cell& cell : header.cells) object["cells"].push_back(to_json(cell));
   if (!header.cells_elsewhere.empty()) object["cells_elsewhere"] = by_seedless_cell(header.cells_elsewhere);

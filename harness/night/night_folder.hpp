@@ -20,6 +20,7 @@ struct NightHeader {
   std::string skidpad_version;
   Json matrix;                          ///< as read
   std::vector<std::pair<std::string, std::string>> scenario_files;  ///< name, and file as people know it
+  std::vector<std::string> named_scenarios;  ///< by a word of their own, and not only as part of a group
   std::optional<Shard> shard;
   std::vector<Cell> cells;              ///< wanted
   std::vector<Cell> cells_elsewhere;    ///< of a shard: those of the others, so that a merge can name what it lacks; parts of former releases have none

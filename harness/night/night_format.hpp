@@ -34,6 +34,7 @@ inline runtime::FormatTable night_header_format() {
           {"name, started_at, skidpad_version", "the matrix's name, the start time, and the version that ran it"},
           {"matrix.*", "the matrix as read, with the SHA-256 of each scenario file"},
           {"scenario_files.*", "paths by scenario name"},
+          {"named_scenarios", "those that the matrix names one by one. The night does not pass if one of them applies nowhere"},
           {"programs.*", "the SHA-256 of skidpad and of real binaries"},
           {"cells", "the planned runs, each with `scenario`, `driver`, `release`, `topology`, `profile` and `seed`"},
           {"shard, cells_elsewhere.*", "in a part: which one it is, and the runs of the other parts"},

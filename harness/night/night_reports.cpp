@@ -194,6 +194,13 @@ reports::NightPicture picture_of(const Night& night, const Night* before) {
     for (const std::uint64_t seed : cell.not_run) not_run.push_back(cell_of(cell, seed));
   }
   picture.gaps = gaps_of(night.header, not_run);
+  if (!night.header.shard && reports::verdict_of(picture) == Verdict::pass) {
+    std::map<std::string, bool> has_applied;
+    for (const NightCell& cell : picture.cells) has_applied[cell.scenario] |= cell.verdict != Verdict::not_applicable;
+    for (const std::string& name : night.header.named_scenarios) {
+      if (has_applied.contains(name) && !has_applied[name]) picture.gaps.push_back(name + " is named in the matrix, but applied nowhere");
+    }
+  }
   picture.notes = differences_within(night.header);
   if (const std::string cluster = runtime::text_at(night.header.matrix, {"cluster"}); !cluster.empty()) {
     const std::string release = runtime::text_at(night.header.matrix, {"release"});

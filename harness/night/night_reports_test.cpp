@@ -50,6 +50,15 @@ TEST(NightPicture, CountsFlakesAndSparedSeeds) {
   EXPECT_EQ(reports::verdict_of(picture), Verdict::fail);
 }
 
+TEST(NightPicture, DoesNotPassIfANamedScenarioAppliedNowhere) {
+  Night night = night_of({told_result("a", 1, 1, Verdict::pass), told_result("b", 1, 1, Verdict::not_applicable)});
+  night.header.cells = {told_cell("a", 1), told_cell("b", 1)};
+  night.header.named_scenarios = {"a"};
+  EXPECT_EQ(reports::verdict_of(picture_of(night)), Verdict::pass);
+  night.header.named_scenarios = {"a", "b"};
+  EXPECT_EQ(reports::verdict_of(picture_of(night)), Verdict::unknown);
+}
+
 TEST(NightPicture, SaysWhatIsNewSinceAnEarlierNight) {
   const Night before = night_of({told_result("a", 1, 1, Verdict::pass), told_result("b", 1, 1, Verdict::fail), told_result("b", 1, 2, Verdict::fail), told_result("c", 1, 1, Verdict::pass, 10)});
   const Night now = night_of({told_result("a", 1, 1, Verdict::fail), told_result("a", 1, 2, Verdict::fail), told_result("b", 1, 1, Verdict::pass), told_result("c", 1, 1, Verdict::pass, 20)});

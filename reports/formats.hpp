@@ -21,6 +21,8 @@ inline runtime::FormatTable result_format() {
           {"recovery_seconds, recovery_limit_seconds, recovery_phases_seconds.*", "the recovery time, its limit, and the time until each phase"},
           {"floor", "`shortest_seconds` and `longest_seconds` that the timers allow, and their `terms`, each with `phase` and `what`"},
           {"run_seconds, simulated_seconds, wall_seconds", "duration by the run's clock, the same on `sim` only, and in real time"},
+          {"subjects", "each with `subject`, `failed`, `lowest`, `wanted`, `down_seconds`, `unobserved_seconds`, `healthy` (at the end), `recovery_seconds`, `evidence`, and the `restarts` that no fault caused"},
+          {"untested", "objects that had less effect than on a real cluster, and why"},
           {"guarantees", "each with `name`, `verdict`, `claim`, `reason`, `evidence`, `judged_share`, `violations` and `waived`. A violation has `rule`, `subject`, `begin_seconds`, `end_seconds` and `evidence`; a waived one also has `waivers` and `causes`"},
           {"layers", "each with `layer`, `watched`, `disturbed`, the levels `wanted`, `lowest` and `last`, and `phases_seconds.*`"},
           {"probes", "each with `probe`, `sent`, `answered`, `downtime_seconds`, `gap_longest_seconds`, `silence_longest_seconds`, `latency_p50_seconds`, `latency_p99_seconds`, `latency_max_seconds` and `gaps` (`begin_seconds`, `end_seconds`, `ended`, `probes_failed`, `first_error`)"},

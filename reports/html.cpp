@@ -6,6 +6,7 @@
 #include "reports/escape.hpp"
 #include "reports/html_parts.hpp"
 #include "reports/own_controllers.hpp"
+#include "reports/subject_table.hpp"
 #include "reports/tested_release.hpp"
 #include "reports/waived.hpp"
 
@@ -63,14 +64,15 @@ std::string top(const history::RunRecord& record, const check::Judgement& judgem
   const TestedRelease release = tested_release(header);
   html += "<p class=\"hypothesis\">Tested on <strong>Kubernetes " + escape(release.version_text()) + "</strong>: " + escape(release.description) + ".</p>";
   for (const std::string& note : conduct_notes(record)) html += "<p class=\"hypothesis\">Note: " + escape(note) + ".</p>";
+  for (const std::string& untested : judgement.untested) html += "<p class=\"hypothesis\">Untested: " + escape(untested) + ".</p>";
   if (!header.hypothesis.empty()) html += "<p class=\"hypothesis\">Hypothesis: " + escape(header.hypothesis) + "</p>";
   html += "<dl class=\"figures\">";
   if (judgement.recovery.injected) {
     const auto& took = judgement.recovery.recovery_time;
     std::string note;
-    if (took && judgement.floor && judgement.floor->shortest > Duration::zero())
+    if (took && judgement.floor && judgement.floor->shortest > Duration::zero() && judgement.floor->shortest <= *took)
       note = decimal(runtime::seconds(*took) / runtime::seconds(judgement.floor->shortest), 2) + " × the floor of " + describe(judgement.floor->shortest);
-    else if (judgement.floor) note = "floor " + describe(judgement.floor->shortest);
+    else if (judgement.floor && !took) note = "floor " + describe(judgement.floor->shortest);
     html += figure("Recovery", took ? describe(*took) : judgement.recovery.is_disturbed ? "not seen" : "nothing disturbed", note);
     if (judgement.recovery_limit) {
       const bool is_deadline = judgement.recovery_limit == header.expectations.deadline;
@@ -158,7 +160,7 @@ std::string faults_table(const std::vector<history::FaultInterval>& faults) {
     for (const history::Witness& witness : fault.witnesses)
       witnesses += "<li>" + escape(witness.name) + (witness.independent ? "" : " (its maker)") + (witness.confirmed ? " confirms" : " <strong>denies</strong>") + " at " + escape(describe(witness.time)) + (witness.evidence.empty() ? "" : ": " + escape(witness.evidence)) + "</li>";
     rows += "<tr><td><strong>" + escape(spaced(fault.kind)) + "</strong>" + (fault.process.empty() ? "" : " " + escape(fault.process)) + "<div class=\"claim\">" + escape(fault.id) + "</div>" + trigger + "</td><td>" + escape(check::listed(fault.targets)) + "</td><td class=\"number\">" + escape(describe(fault.injected)) + "</td><td class=\"number\">" +
-            (fault.healed ? escape(describe(*fault.healed)) : "never") + "</td><td><ul style=\"margin:0;padding-left:18px\">" + (witnesses.empty() ? "<li>none</li>" : witnesses) + "</ul></td></tr>";
+            (fault.healed ? escape(describe(*fault.healed)) : fault.is_step() ? "–" : "never") + "</td><td><ul style=\"margin:0;padding-left:18px\">" + (witnesses.empty() ? "<li>none</li>" : witnesses) + "</ul></td></tr>";
   }
   return "<div class=\"scroll\"><table><thead><tr><th scope=\"col\">Fault</th><th scope=\"col\">Target</th><th scope=\"col\" class=\"number\">Injected</th><th scope=\"col\" class=\"number\">Reverted</th><th scope=\"col\">Witnesses</th></tr></thead><tbody>" + rows + "</tbody></table></div>";
 }
@@ -262,6 +264,9 @@ std::string report_html(const history::RunRecord& record, const check::Judgement
                      escape(std::string(word(judgement.verdict)) + ": " + header.scenario + " on " + header.driver + ", seed " + std::to_string(header.seed)) + "</title>\n<style>" + page_style() + "</style>\n</head>\n<body>\n<main>\n";
   html += top(record, judgement, presentation);
   if (!presentation.bug_report.empty()) html += section("Bug report", escape(presentation.bug_title), own_logs(presentation.bug_report), true);
+  std::vector<ProgramLog> restarts;
+  for (Excerpt& excerpt : restart_excerpts(judgement, presentation)) restarts.push_back({std::move(excerpt.title), std::move(excerpt.lines)});
+  if (!judgement.subjects.empty()) html += section("Subjects", "", subject_table_html(judgement) + own_logs(restarts));
   if (!record.events.empty()) html += section("What happened", "", timeline_svg(record, judgement));
   std::vector<ProgramLog> excerpts;
   for (Excerpt& excerpt : failure_excerpts(record, judgement, presentation)) excerpts.push_back({std::move(excerpt.title), std::move(excerpt.lines)});

@@ -49,6 +49,7 @@ class Timeline {
     y_ = 20;
     phases();
     faults();
+    subjects();
     heading("Layers");
     for (const check::LayerRecovery& layer : judgement_.recovery.layers) layer_lane(layer);
     nodes();
@@ -115,6 +116,13 @@ class Timeline {
         skipped_lane({fault.injected, fault.over()}, height);
         continue;
       }
+      if (fault.is_step()) {
+        label("Step " + fitting(fault.id, left - 40), height);
+        lane(height);
+        bar(fault.injected, fault.injected, y_, height, "style=\"fill:var(--ink);stroke:var(--ink)\"", fault.id + " at " + describe(fault.injected));
+        y_ += height + 5;
+        continue;
+      }
       label("Fault", height, " style=\"fill:var(--fail)\" class=\"strong\"");
       lane(height);
       const Duration until = fault.healed.value_or(judgement_.run_duration);
@@ -131,6 +139,25 @@ class Timeline {
       }
       fault_marks_.push_back(x(fault.injected));
       y_ += height + 5;
+    }
+  }
+
+  void subjects() {
+    constexpr std::size_t lanes_max = 40;
+    if (!judgement_.subjects.empty()) heading("Subjects");
+    for (std::size_t i = 0; i < std::min(judgement_.subjects.size(), lanes_max); ++i) {
+      const check::SubjectResult& subject = judgement_.subjects[i];
+      const std::string title = check::subject_title(subject.id);
+      const double height = 14;
+      const auto draw = [&](const std::vector<check::Interval>& times, const std::string& style, const std::string& state) {
+        for (const check::Interval time : times) bar(time.begin, time.end, y_, height, style, title + ": " + state + ", " + describe(time.begin) + " to " + describe(time.end));
+      };
+      label(fitting(title, left - 10), height, subject.has_failed ? " class=\"small strong\"" : " class=\"small\"");
+      bar(runtime::from_seconds(begin_), judgement_.run_duration, y_, height, "style=\"fill:var(--ready)\" rx=\"2\"", title);
+      draw(subject.degraded, "fill=\"url(#missing)\"", "degraded");
+      draw(subject.unobserved, "style=\"fill:var(--faint)\"", "unobserved");
+      draw(subject.down, "style=\"fill:var(--fail)\"", "down");
+      y_ += height + 4;
     }
   }
 
@@ -368,6 +395,8 @@ std::string timeline_svg(const RunRecord& record, const check::Judgement& judgem
   entry("<rect width=\"16\" height=\"12\" style=\"fill:var(--fill)\"/>", "healthy objects");
   entry("<rect width=\"16\" height=\"12\" fill=\"url(#missing)\" stroke=\"var(--fail)\"/>", "missing or not ready");
   entry("<rect width=\"16\" height=\"12\" style=\"fill:var(--ready)\"/>", "ready, answered");
+  entry("<rect width=\"16\" height=\"12\" style=\"fill:var(--fail)\"/>", "down");
+  entry("<rect width=\"16\" height=\"12\" style=\"fill:var(--faint)\"/>", "unobserved");
   entry("<path d=\"M8 1l5 10h-10z\" style=\"fill:var(--ink)\"/>", "independent witness");
   Timeline timeline(record, judgement);
   const std::string drawing = timeline.draw();

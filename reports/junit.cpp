@@ -2,6 +2,7 @@
 #include "reports/escape.hpp"
 #include "reports/own_controllers.hpp"
 #include "reports/reports.hpp"
+#include "reports/subject_table.hpp"
 #include "reports/tested_release.hpp"
 #include "reports/waived.hpp"
 
@@ -34,8 +35,10 @@ std::string junit_xml(const history::RunRecord& record, const check::Judgement& 
   property("repeat_command", record.header.repeat_command);
   if (judgement.recovery.recovery_time) property("recovery_seconds", decimal(runtime::seconds(*judgement.recovery.recovery_time), 3));
   for (const std::string& note : conduct_notes(record)) property("note", note);
+  for (const std::string& untested : judgement.untested) property("untested", untested);
   xml += "    </properties>\n";
   std::vector<Excerpt> excerpts = failure_excerpts(record, judgement, presentation);
+  std::ranges::move(restart_excerpts(judgement, presentation), std::back_inserter(excerpts));
   if (!presentation.own_logs.empty()) excerpts.push_back({"end of " + presentation.own_logs.back().file, presentation.own_logs.back().lines});
   for (const check::Guarantee& guarantee : judgement.guarantees) {
     std::string details;
@@ -58,6 +61,7 @@ std::string junit_xml(const history::RunRecord& record, const check::Judgement& 
     }
     xml += "</testcase>\n";
   }
+  if (!judgement.subjects.empty()) xml += "    <system-out>" + escape(subject_table_text(judgement)) + "</system-out>\n";
   return xml + "  </testsuite>\n</testsuites>\n";
 }
 

@@ -42,6 +42,26 @@ OrderedJson layers_json(const check::Recovery& recovery) {
   return layers;
 }
 
+OrderedJson subjects_json(const std::vector<check::SubjectResult>& subjects) {
+  OrderedJson list = OrderedJson::array();
+  for (const check::SubjectResult& subject : subjects) {
+    OrderedJson json;
+    json["subject"] = subject.id;
+    json["failed"] = subject.has_failed;
+    json["lowest"] = subject.lowest;
+    json["wanted"] = subject.wanted;
+    json["down_seconds"] = runtime::seconds(check::total_of(subject.down));
+    json["unobserved_seconds"] = runtime::seconds(check::total_of(subject.unobserved));
+    json["healthy"] = subject.is_healthy;
+    json["recovery_seconds"] = seconds_or_null(subject.recovery_time);
+    json["evidence"] = subject.evidence;
+    json["restarts"] = OrderedJson::array();
+    for (const check::Restarts& restarts : subject.restarts) json["restarts"].push_back(restarts.text);
+    list.push_back(std::move(json));
+  }
+  return list;
+}
+
 OrderedJson floor_json(const check::Floor& floor) {
   OrderedJson json;
   json["shortest_seconds"] = runtime::seconds(floor.shortest);
@@ -195,6 +215,8 @@ std::string result_json(const history::RunRecord& record, const check::Judgement
   json["simulated_seconds"] = header.driver == "sim" ? OrderedJson(runtime::seconds(judgement.run_duration)) : OrderedJson(nullptr);
   json["run_seconds"] = runtime::seconds(judgement.run_duration);
   json["wall_seconds"] = seconds_or_null(presentation.wall_time);
+  json["subjects"] = subjects_json(judgement.subjects);
+  json["untested"] = judgement.untested;
   json["guarantees"] = guarantees_json(judgement.guarantees);
   json["layers"] = layers_json(judgement.recovery);
   json["probes"] = probes_json(judgement.probes);

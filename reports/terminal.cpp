@@ -3,6 +3,7 @@
 #include "reports/escape.hpp"
 #include "reports/own_controllers.hpp"
 #include "reports/reports.hpp"
+#include "reports/subject_table.hpp"
 #include "reports/tested_release.hpp"
 #include "reports/waived.hpp"
 
@@ -67,36 +68,45 @@ std::string hanging(const std::string& head, const std::string& text, std::size_
   return lines;
 }
 
-/// "26 held, judged over 64 % to 100 % of the run"
-std::string count_of_held(const std::vector<const check::Guarantee*>& held) {
-  const check::Guarantee *least = nullptr, *most = nullptr;
-  for (const check::Guarantee* guarantee : held) {
-    if (guarantee->judged_share && (least == nullptr || guarantee->judged_share < least->judged_share)) least = guarantee;
-    if (guarantee->judged_share && (most == nullptr || guarantee->judged_share > most->judged_share)) most = guarantee;
+/// The guarantee only says in other words that a subject has not recovered, or that the run broke off.
+bool is_echo(const check::Guarantee& guarantee, const check::Judgement& judgement) {
+  const auto has = [&judgement](std::string_view name, Verdict verdict) {
+    return std::ranges::any_of(judgement.guarantees, [&](const check::Guarantee& other) { return other.name == name && other.verdict == verdict; });
+  };
+  if (guarantee.verdict == Verdict::unknown) return judgement.faults.empty() && guarantee.name != "record_complete" && has("record_complete", Verdict::unknown);
+  const bool is_about_recovery = guarantee.name == "recovery_within_limit" || guarantee.name == "redundancy_restored" || guarantee.name == "steady_state_after";
+  return is_about_recovery && has("subjects_recovered", Verdict::fail) && !judgement.subjects.empty() && !judgement.subjects.back().has_failed;
+}
+
+/// What the last line says after the verdict.
+std::string headline(const check::Judgement& judgement) {
+  std::vector<std::string> subjects, guarantees;
+  for (const check::SubjectResult& subject : judgement.subjects) {
+    if (subject.has_failed) subjects.push_back(check::subject_title(subject.id));
   }
-  std::string text = std::to_string(held.size()) + " held";
-  if (least == nullptr) return text;
-  return text + ", judged over " + (judged_share(*least) == judged_share(*most) ? "" : judged_share(*least) + " (" + least->name + ") to ") + judged_share(*most) + " of the run";
+  for (const check::Guarantee& guarantee : judgement.guarantees) {
+    if (guarantee.verdict == judgement.verdict && !is_echo(guarantee, judgement)) guarantees.push_back(guarantee.name);
+  }
+  if (judgement.verdict == Verdict::fail) return ": " + (subjects.empty() ? "the run" : check::listed(subjects, 2)) + " broke " + check::listed(guarantees, 3);
+  return judgement.verdict == Verdict::unknown ? ": too little evidence for " + check::listed(guarantees, 3) : "";
 }
 
 std::string guarantee_rows(const check::Judgement& judgement, bool is_verbose, Colour colour, std::size_t width) {
-  const auto has_row = [is_verbose](const check::Guarantee& guarantee) { return is_verbose || guarantee.verdict == Verdict::fail || guarantee.verdict == Verdict::unknown; };
-  std::size_t name_width = 0, unjudged = 0;
-  for (const check::Guarantee& guarantee : judgement.guarantees) name_width = has_row(guarantee) || !guarantee.waived.empty() ? std::max(name_width, columns(guarantee.name) + 2) : name_width;
+  const auto has_row = [&](const check::Guarantee& guarantee) { return is_verbose || ((guarantee.verdict == Verdict::fail || guarantee.verdict == Verdict::unknown) && !is_echo(guarantee, judgement)); };
+  const auto is_shown = [is_verbose](const check::Waived& waived) { return is_verbose || waived.violation.charge.rule == "subject"; };
+  std::size_t name_width = 0;
+  for (const check::Guarantee& guarantee : judgement.guarantees) name_width = has_row(guarantee) || std::ranges::any_of(guarantee.waived, is_shown) ? std::max(name_width, columns(guarantee.name) + 2) : name_width;
   const std::size_t indent = 9 + name_width;
   std::string text;
-  std::vector<const check::Guarantee*> held;
   for (const check::Guarantee& guarantee : judgement.guarantees) {
     const std::string name = padded(printable(guarantee.name), name_width), share = is_verbose ? judged_share(guarantee) : "";
     if (has_row(guarantee)) text += hanging(painted(padded(verdict_word(guarantee.verdict), 9), guarantee.verdict, colour) + name, printable(guarantee.reason) + (share.empty() ? "" : " (judged over " + share + " of the run)"), width, indent);
-    else if (guarantee.verdict == Verdict::pass) held.push_back(&guarantee);
-    else ++unjudged;
-    for (std::size_t i = 1; guarantee.verdict == Verdict::fail && i < guarantee.evidence.size() && i < 5; ++i) text += dimmed(hanging(std::string(indent, ' ') + "- ", printable(guarantee.evidence[i]), width), colour);
-    const std::size_t shown = is_verbose ? guarantee.waived.size() : std::min<std::size_t>(guarantee.waived.size(), 1), more = guarantee.waived.size() - shown;
-    for (std::size_t i = 0; i < shown; ++i) text += hanging("waived   " + name, printable(in_words(guarantee.waived[i])) + (more > 0 ? " (and " + std::to_string(more) + " more)" : ""), width);
+    for (std::size_t i = 1; has_row(guarantee) && guarantee.verdict == Verdict::fail && i < guarantee.evidence.size() && i < 5; ++i) text += dimmed(hanging(std::string(indent, ' ') + "- ", printable(guarantee.evidence[i]), width), colour);
+    std::set<std::string> told;
+    for (const check::Waived& waived : guarantee.waived) {
+      if (is_verbose || (is_shown(waived) && told.size() < 3 && told.insert(waived.violation.charge.subject).second)) text += hanging("waived   " + name, printable(in_words(waived)), width);
+    }
   }
-  if (!held.empty() && judgement.verdict != Verdict::not_applicable) text += hanging(painted(padded("PASS", 9), Verdict::pass, colour), count_of_held(held), width, 9);
-  if (unjudged > 0) text += dimmed(padded("n/a", 9) + std::to_string(unjudged) + " were not asked for or had nothing to judge; --verbose lists all", colour) + "\n";
   return text;
 }
 
@@ -107,8 +117,18 @@ std::string terminal_table(const history::RunRecord& record, const check::Judgem
   std::string text = painted(verdict_word(judgement.verdict), judgement.verdict, colour) + "  " + printable(header.scenario) + dimmed("  driver " + printable(header.driver) + ", seed " + std::to_string(header.seed) + ", timers " + printable(header.timers.profile), colour) + "\n";
   const TestedRelease release = tested_release(header);
   text += dimmed(hanging("", printable("Kubernetes " + release.version_text() + ": " + release.description), width), colour);
-  for (const std::string& cause : judgement.causes) text += hanging("stuck    ", printable(cause), width);
-  text += hanging("", printable(judgement.summary), width) + "\n" + guarantee_rows(judgement, presentation.verbose, colour, width);
+  if (judgement.verdict == Verdict::pass || judgement.verdict == Verdict::not_applicable) text += hanging("", printable(judgement.summary), width);
+  if (!judgement.subjects.empty()) text += "\n" + subject_table_text(judgement, presentation.verbose ? SIZE_MAX : 15);
+  std::string rows = guarantee_rows(judgement, presentation.verbose, colour, width);
+  for (const std::string& cause : judgement.causes) {
+    const auto says_it = [&](const check::Guarantee& guarantee) { return guarantee.reason.ends_with(cause) && !is_echo(guarantee, judgement); };
+    if (std::ranges::none_of(judgement.guarantees, says_it)) rows += hanging("stuck    ", printable(cause), width);
+  }
+  for (const Excerpt& restart : restart_excerpts(judgement, presentation)) {
+    rows += hanging("restart  ", printable(restart.title), width);
+    for (const std::string& line : restart.lines) rows += "         | " + printable(line) + "\n";
+  }
+  if (!rows.empty()) text += "\n" + rows;
   for (const std::string& note : conduct_notes(record)) text += hanging("note     ", printable(note), width);
   if (judgement.recovery.injected && !judgement.recovery.milestones.empty() && (judgement.recovery.missing.empty() || judgement.recovery.milestones.begin()->first < check::Phase::converged)) {
     text += "\nfrom the fault: ";
@@ -146,9 +166,10 @@ std::string terminal_table(const history::RunRecord& record, const check::Judgem
   const history::TemplateAccount account = history::account_of_template(header.blueprint);
   if (!account.headline.empty()) text += "template " + printable(account.headline) + "\n";
   if (!account.untested.empty()) text += "untested " + printable(account.untested_summary) + "; the report has the list\n";
+  for (const std::string& untested : judgement.untested) text += hanging("untested ", printable(untested), width);
   if (!header.repeat_command.empty()) text += "repeat   " + printable(header.repeat_command) + "\n";
   if (!presentation.directory.empty()) text += "report   " + printable(presentation.directory) + "/report.html\n";
-  return text;
+  return text + painted(verdict_word(judgement.verdict), judgement.verdict, colour) + printable(headline(judgement)) + "\n";
 }
 
 }  // namespace skidpad::reports

@@ -62,7 +62,8 @@ std::vector<std::string> causes_of(const JudgedRun& run) {
     if (diagnosed.insert(stuck->subject).second) lines.push_back(stuck->text());
   }
   for (const auto* const diagnosis : run.all<history::Diagnosis>()) {
-    lines.push_back(diagnosis->subject + ": " + diagnosis->why);
+    const auto names_pod = [&](const std::string& line) { return diagnosis->subject.starts_with("Pod/") && line.find("pod " + diagnosis->subject.substr(4) + " (") != std::string::npos; };
+    if (std::ranges::none_of(lines, names_pod)) lines.push_back(diagnosis->subject + ": " + diagnosis->why);
     diagnosed.insert(diagnosis->subject);
   }
   add_unready_objects(run, diagnosed, lines);

@@ -79,7 +79,7 @@ bool is_caused_by(const JudgedRun& run, const Impairment& impairment, Effect eff
   return std::ranges::any_of(run.faults, [&](const FaultInterval& fault) { return fault.id == impairment.cause && fault.effects.has(effect); });
 }
 
-bool is_mild(const FaultInterval& fault) { return fault.effects.has_any({member_slowed, packets_spoiled}) && !fault.effects.has(clock_wrong); }
+bool is_mild(const FaultInterval& fault) { return fault.effects.has_any({member_slowed, packets_spoiled}) && !fault.effects.has_any({clock_wrong, node_silent}); }
 
 bool hits_api(const JudgedRun& run, const FaultInterval& fault) {
   if (!run.hits_control_plane(fault) || fault.effects.has(backups_troubled)) return false;

@@ -45,6 +45,9 @@ Guarantee weigh(const GuaranteeType& type, Findings findings, const JudgedRun& r
   if (result.verdict == Verdict::pass && type.untested != nullptr) {
     if (std::string why = type.untested(run); !why.empty()) doubts.push_back(std::move(why));
   }
+  for (const auto* const unbound : run.unbound) {
+    if (unbound->subject == type.name) doubts.push_back(unbound->why);
+  }
 
   if (!result.violations.empty()) {
     result.verdict = Verdict::fail;
@@ -126,6 +129,8 @@ void judge_all(const JudgedRun& run, std::span<const Waiver> table, Judgement& j
   std::erase_if(judgement.guarantees, [](const Guarantee& guarantee) { return guarantee.verdict == Verdict::not_applicable && guarantee.reason.empty(); });
   judgement.verdict = Verdict::not_applicable;
   for (const Guarantee& guarantee : judgement.guarantees) judgement.verdict = combine(judgement.verdict, guarantee.verdict);
+  judgement.subjects = subject_results(run, judgement.guarantees);
+  for (const auto* const untested : run.all<history::Untested>()) judgement.untested.push_back(untested->subject + ": " + untested->why);
   judgement.summary = summary_of(judgement);
   if (judgement.verdict != Verdict::pass) judgement.causes = causes_of(run);
 }

@@ -9,6 +9,7 @@
 
 #include "harness/check/remediations.hpp"
 #include "harness/check/restore_audit.hpp"
+#include "harness/check/subject_results.hpp"
 #include "harness/check/waiver.hpp"
 #include "harness/history/run_directory.hpp"
 
@@ -19,6 +20,8 @@ struct Judgement {
   std::string summary;                        ///< one sentence for a busy reader
   std::vector<std::string> causes;            ///< what was stuck and why; empty for a pass
   std::vector<Guarantee> guarantees;          ///< in the order of the run's story
+  std::vector<SubjectResult> subjects;
+  std::vector<std::string> untested;          ///< objects that had less effect than on a real cluster, and why
   Recovery recovery;
   std::optional<Floor> floor;
   std::optional<Duration> recovery_limit;

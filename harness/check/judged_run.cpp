@@ -5,6 +5,9 @@ namespace skidpad::check {
 JudgedRun::JudgedRun(const history::RunRecord& record) : FaultsOfRun{history::fault_intervals(record.events)}, Observed(record, faults), record(record), workers_(workers()) {
   all<history::FaultInjected>(), all<history::FaultWitnessed>();  // for what they throw
   probes = summarise_probes(*this);
+  subjects = subjects_of(*this);
+  relapses = all<history::Relapse>();
+  unbound = all<history::Unbound>();
   recovery = recovery_of(*this);
   floor = floor_of(record);
 }

@@ -7,6 +7,7 @@
 #include "harness/check/observed.hpp"
 #include "harness/check/probes.hpp"
 #include "harness/check/recovery.hpp"
+#include "harness/check/subjects.hpp"
 
 namespace skidpad::check {
 
@@ -38,6 +39,9 @@ class JudgedRun : public FaultsOfRun, public Observed {
 
   const history::RunRecord& record;
   std::vector<ProbeSummary> probes;
+  Subjects subjects;
+  std::vector<const history::Relapse*> relapses;
+  std::vector<const history::Unbound*> unbound;
   Recovery recovery;
   std::optional<Floor> floor;
 

@@ -31,10 +31,11 @@ Duration usual_latency(const Observed& run, const std::vector<const Operation*>&
 ProbeSummary summarise(const Observed& run, const std::string& probe, std::vector<const Operation*> calls) {
   if (!std::ranges::is_sorted(calls, {}, &Operation::call)) std::ranges::stable_sort(calls, {}, &Operation::call);  // most are
   const bool is_users = is_users_target(calls.front()->target);
-  ProbeSummary summary{.probe = probe, .asks_api = !is_users && !calls.front()->target.starts_with("Service/"), .is_users = is_users, .sent = calls.size(), .probed = {calls.front()->call, calls.front()->call}};
+  ProbeSummary summary{.probe = probe, .asks_api = is_api_target(calls.front()->target), .is_users = is_users, .sent = calls.size(), .probed = {calls.front()->call, calls.front()->call}};
   const Duration slow = slow_answer(run.expected, probe) + (is_users ? usual_latency(run, calls) : Duration::zero());
   std::vector<Gap>& gaps = summary.gaps;
   std::vector<Duration> latencies;
+  Duration failed_until{};
   for (const Operation* operation : calls) {
     const Interval time{operation->call, operation->returned.value_or(operation->call)};
     const bool is_answered = operation->outcome == history::Outcome::ok, is_down = !gaps.empty() && !gaps.back().ended;
@@ -47,9 +48,10 @@ ProbeSummary summarise(const Observed& run, const std::string& probe, std::vecto
     const Duration begin = gaps.empty() ? time.begin : std::max(time.begin, gaps.back().end);
     if (!is_down && !is_answered) gaps.push_back({.begin = begin, .first_error = operation->error});
     if (!is_down && is_timed && time.length() > slow && begin < time.end) gaps.push_back({.begin = begin, .first_error = "answered after " + describe(time.length())});
+    if (!is_answered) failed_until = std::max(failed_until, time.end);
     summary.answered += is_answered;
     if (!is_answered) ++gaps.back().probes_failed, gaps.back().last_error = operation->error;
-    else if (!gaps.empty() && !gaps.back().ended) gaps.back().end = time.end, gaps.back().ended = true;
+    else if (!gaps.empty() && !gaps.back().ended) gaps.back().end = std::max({time.end, gaps.back().begin, failed_until}), gaps.back().ended = true;
   }
   if (!gaps.empty() && !gaps.back().ended) gaps.back().end = std::max(summary.probed.end, gaps.back().begin);
   summary.downtime = total_of(summary.gap_times());
@@ -68,6 +70,8 @@ std::vector<Interval> ProbeSummary::gap_times() const {
   for (const Gap& gap : gaps) times.push_back({gap.begin, gap.end});
   return times;
 }
+
+bool is_api_target(std::string_view target) { return !is_users_target(target) && !target.starts_with("Service/"); }
 
 Duration slow_answer(const history::Expectations& expected, const std::string& probe) {
   Duration slow = std::chrono::seconds(1);

@@ -35,6 +35,9 @@ struct ProbeSummary {
   std::vector<Interval> gap_times() const;
 };
 
+/// Of a probe's operation.
+bool is_api_target(std::string_view target);
+
 /// An answer that takes longer counts as downtime: one second, or the probe's limit if that is less, but never less than 250 ms.
 Duration slow_answer(const history::Expectations& expected, const std::string& probe);
 

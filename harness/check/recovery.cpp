@@ -196,6 +196,20 @@ class Return {
     }
   }
 
+  void follow_subjects() {
+    const LayerRecovery* const objects = find_layer(recovery_, history::objects_layer);
+    for (const auto& [id, subject] : run_.subjects) {
+      if (!subject.last().required) continue;
+      disturbed_.insert(disturbed_.end(), subject.degraded.begin(), subject.degraded.end());
+      for (const auto* const exit : subject.exits) disturbed_.push_back({exit->time, exit->time});
+      if (subject.last().is_degraded() && (objects == nullptr || objects->is_whole)) recovery_.missing.push_back(subject_title(id));
+    }
+    for (const auto* const relapse : run_.relapses) {
+      disturbed_.push_back({relapse->time, relapse->time});
+      if (relapse->last) recovery_.missing.push_back(subject_title(relapse->subject));
+    }
+  }
+
   void conclude() {
     if (last_back_before(last_look_) < *recovery_.injected) disturbed_ = held_;
     const Duration back = last_back_before(last_look_);
@@ -321,6 +335,7 @@ Recovery recovery_of(const JudgedRun& run) {
   Return back(run, recovery);
   for (LayerRecovery& layer : recovery.layers) back.follow(layer);
   for (const ProbeSummary& probe : run.probes) back.follow(probe);
+  back.follow_subjects();
   back.follow_steady_state();
   back.conclude();
   return recovery;

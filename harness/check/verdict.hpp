@@ -30,6 +30,7 @@ struct Charge {
   std::string node = "";  ///< where the subject is, unless it is a node itself
   /// What is wrong, in words that are the same in every run; "" if the rule and the subject say that.
   std::string symptom = "";
+  std::string about = "";  ///< if the subject is a check: the ID of the workload or object that broke it
 };
 
 /// What it takes for a waiver to excuse a violation.

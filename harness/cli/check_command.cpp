@@ -47,7 +47,7 @@ int worse_exit_code(int a, int b) {
   return rank(a) >= rank(b) ? a : b;
 }
 
-int judge_and_report(const std::string& directory, std::optional<runtime::Duration> wall_time, bool verbose) {
+int judge_and_report(const std::string& directory, std::optional<runtime::Duration> wall_time, bool verbose, VerdictFormat format) {
   const history::RunRecord record = history::read_run_directory(directory);
   const check::Judgement judgement = check::judge(record);
   reports::Presentation presentation;
@@ -66,8 +66,10 @@ int judge_and_report(const std::string& directory, std::optional<runtime::Durati
     std::cerr << "warning: no reports: " << runtime::printable(error.what()) << std::endl;
     presentation.directory.clear();
   }
-  std::cout << reports::terminal_table(record, judgement, presentation, colour_of_output()) << std::flush;
-  if (judgement.verdict != check::Verdict::pass) std::cerr << "repeat: " << runtime::printable(record.header.repeat_command) << std::endl;
+  const bool is_one_terminal = ::isatty(STDOUT_FILENO) && ::isatty(STDERR_FILENO);
+  if (judgement.verdict != check::Verdict::pass && !is_one_terminal) std::cerr << "repeat: " << runtime::printable(record.header.repeat_command) << std::endl;
+  if (format == VerdictFormat::json) std::cout << nlohmann::ordered_json::parse(reports::result_json(record, judgement, presentation)).dump() << std::endl;
+  else std::cout << reports::terminal_table(record, judgement, presentation, colour_of_output()) << std::flush;
   return check::exit_code(judgement.verdict);
 }
 

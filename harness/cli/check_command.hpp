@@ -19,8 +19,13 @@ struct CheckCommand {
 /// Judges recorded runs again from their files alone and rewrites their reports. Of a single history file: whether it is linearizable.
 int check_recorded(const CheckCommand& command);
 
+enum class VerdictFormat {
+  text,
+  json
+};
+
 /// Writes the reports of a run directory, prints its verdict, and returns the exit code for it.
-int judge_and_report(const std::string& directory, std::optional<runtime::Duration> wall_time, bool verbose);
+int judge_and_report(const std::string& directory, std::optional<runtime::Duration> wall_time, bool verbose, VerdictFormat format = VerdictFormat::text);
 
 /// Fail over unknown over pass; not applicable only if both are.
 int worse_exit_code(int a, int b);

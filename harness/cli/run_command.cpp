@@ -64,16 +64,22 @@ int run_as_asked(const Installation& installation, RunCommand command) {
   // Who reads what is printed may go before the end (`| head -1`); the run and its record go on.
   ::signal(SIGPIPE, SIG_IGN);
   int worst = 3;
+  std::string untested;  // named by the user, and not applicable
   for (RunPlan& plan : plans) {
+    const scenario::FoundScenario& found = wanted[static_cast<std::size_t>(&plan - plans.data())];
+    const bool is_named = scenario::is_path(found.argument) || std::ranges::count(command.scenarios, found.argument) > 0;
     const std::string file = plan.options.scenario_file;
     undisturbed.hand_to(plan);
     const RunEnd end = run_one(binaries, command, std::move(plan), plans.size());
     worst = worse_exit_code(worst, undisturbed.with_own_failures(file, end.code));
+    if (is_named && end.code == check::exit_code(check::Verdict::not_applicable)) untested = found.scenario.name;
     if (!end.stopped) continue;
     if (&plan != &plans.back()) worst = worse_exit_code(worst, check::exit_code(check::Verdict::unknown));  // nobody knows what the others would have shown
     break;
   }
-  return worst;
+  if (worst != 0 || untested.empty()) return worst;
+  runtime::print_line(command.json ? std::cerr : std::cout, "UNKNOWN  " + untested + " was named, but is not applicable");
+  return check::exit_code(check::Verdict::unknown);
 }
 
 /// A bare `skidpad run`: the user wants a first verdict, and has asked for nothing that needs real processes.

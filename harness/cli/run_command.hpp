@@ -37,6 +37,7 @@ struct RunCommand {
   bool dry_run = false;
   bool quiet = false;
   bool verbose = false;                 ///< the verdict lists every guarantee
+  bool json = false;
 };
 
 /// Exit code: the worst verdict of all runs.

@@ -34,6 +34,7 @@ void add_run(const Commands& commands) {
   command.add_flag("--dry-run", values.dry_run, "Print the plan and its blast radius without changing anything.");
   add_quiet(command, values.quiet);
   add_verbose(command, values.verbose);
+  command.add_flag("--json", values.json, "Print each run's result.json on one line, instead of its table.");
   add_own_controller(command, values.own_controller);
   add_assets(command, values.assets);
   add_isolation(command, values.isolation);

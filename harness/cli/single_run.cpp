@@ -219,7 +219,7 @@ RunEnd run_one(const Binaries& binaries, const RunCommand& command, RunPlan plan
   secrets.hide();
   if (!refusal.empty()) refuse_run(refusal, directory, was_empty, new_directory);
   const auto wall = std::chrono::duration_cast<runtime::Duration>(std::chrono::steady_clock::now() - begun);
-  const int code = judge_and_report(directory, wall, command.verbose);
+  const int code = judge_and_report(directory, wall, command.verbose, command.json ? VerdictFormat::json : VerdictFormat::text);
   if (!advice.empty()) runtime::print_line(std::cerr, "note: " + advice);
   if (binaries.proof.key) seal_run(directory, scenario, code, *binaries.proof.key);
   // Nothing was broken and nothing judged, but what was to be tried cannot be run: that is no open question.

@@ -35,8 +35,8 @@ struct ControllerCall : TypedEvent {
   std::int64_t lease_seconds = 0;
   std::string about_node;          ///< the node of an evicted or deleted pod, or the node that the object is named for
   std::vector<std::string> marks;  ///< of a Node, after a write: "cordon" and "taint KEY"
+  std::string generate_name;       ///< of a create that leaves the name to the server
   // Only in trials.
-  std::string generate_name;                ///< of a create that leaves the name to the server
   std::vector<std::string> changed_fields;  ///< by an update or a patch, such as "spec.replicas" or "status.conditions[Ready].status"
   bool conditional = false;                 ///< the write names a resource version, or a delete has a precondition
   bool cached = false;                      ///< the read names a resource version, as those of informers do

@@ -47,6 +47,7 @@ constexpr std::array effect_words{
     std::pair{Effect::object_asked, std::string_view("object_asked")},
     std::pair{Effect::services_hit, std::string_view("services_hit")},
     std::pair{Effect::etcd_fragmented, std::string_view("etcd_fragmented")},
+    std::pair{Effect::barely_felt, std::string_view("barely_felt")},
 };
 
 struct KindEffects {

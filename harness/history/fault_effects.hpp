@@ -53,6 +53,7 @@ enum class Effect : std::uint8_t {
   object_asked,      ///< the administrator created an object that a controller is to act on
   services_hit,      ///< names are not resolved, or images cannot be pulled
   etcd_fragmented,   ///< the databases of etcd members on the nodes are mostly free pages
+  barely_felt,       ///< it is too slight to explain an outage
 };
 
 /// The word of each effect in recorded files.

@@ -40,7 +40,8 @@ struct ExpectedObjects : TypedEvent {
   Duration within{};
   bool always = false;
   bool last = false;  ///< read from the API once more, at the end
-  void fields(EventFields& f) { f.sparse("holds", holds), f.field("observed", observed), f.milliseconds("within_ms", within), f.sparse("always", always), f.sparse("last", last); }
+  std::string about;  ///< the subject that keeps it from holding
+  void fields(EventFields& f) { f.sparse("holds", holds), f.sparse("about", about), f.field("observed", observed), f.milliseconds("within_ms", within), f.sparse("always", always), f.sparse("last", last); }
 };
 
 }  // namespace skidpad::history

@@ -17,6 +17,7 @@ void Recorder::operation(const Operation& operation) {
   ASSERT(operation.outcome != Outcome::ok || operation.returned);
   ++operations_;
   append(history_, encode(operation));
+  for (EventListener* listener : listeners_) listener->performed(operation);
 }
 
 void Recorder::sample(const MetricSample& sample) {

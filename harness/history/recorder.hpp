@@ -19,6 +19,7 @@ namespace skidpad::history {
 class EventListener {
  public:
   virtual void recorded(const Event& event) = 0;
+  virtual void performed(const Operation& /*operation*/) {}
 
  protected:
   ~EventListener() = default;

@@ -46,6 +46,8 @@ class ClusterView {
   /// Of all namespaces. Handlers are added before run().
   client::Informer& node_informer() const { return node_informer_; }
   client::Informer& pod_informer() const { return pod_informer_; }
+  /// Of the workload's namespace.
+  client::Informer& deployment_informer() const { return deployment_informer_; }
 
   void expect_another_node();
   /// The plan has gained or lost a node, because the planes move.

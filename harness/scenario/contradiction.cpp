@@ -148,7 +148,7 @@ Found check_steady_state(const Scenario& it, const Longer& longer) {
   std::size_t replicas = 0;
   for (const auto& deployment : it.workload.deployments) replicas += deployment.replicas;
   if (auto found = check_at_most("steady_state.nodes_ready", state.nodes_ready, node_count(it.topology), "nodes")) return found;
-  if (auto found = check_at_most("steady_state.pods_ready", state.pods_ready, replicas, "pods")) return found;
+  if (auto found = check_at_most("steady_state.pods_ready", state.pods_ready, replicas, "pods"); found && !it.is_workload_installed()) return found;
   if (auto found = check_at_most("steady_state.etcd_healthy", state.etcd_healthy, it.topology.etcd, "etcd members")) return found;
   if (auto found = check_at_most("steady_state.api_servers_ready", state.api_servers_ready, std::max(it.topology.control_plane, 1U), "API servers"))
     return found;
@@ -196,7 +196,7 @@ Found check_target(const Scenario& it, const std::string& path, const Target& ta
   const bool needs_others = target.choice == Choice::managed_etcd_follower || target.choice == Choice::managed_etcd_minority;
   if (needs_others && it.controllers.kept_etcd()->size < 3)
     return problem(path, "the operator's cluster has a single member; expected " + kept_etcd_key() + ".size of at least 3");
-  if (target.choice == Choice::worker_with_workload && it.workload.deployments.empty())
+  if (target.choice == Choice::worker_with_workload && it.workload.deployments.empty() && it.install.empty())
     return problem(path, "there is no workload; expected workload.deployments");
   if (target.choice == Choice::worker_with_workload && it.topology.workers == 0 && it.topology.type != TopologyType::standalone)
     return problem(path, "there is no worker; expected topology.workers of at least 1");
@@ -210,7 +210,7 @@ std::string lacks_process(const Scenario& it, std::string_view word, const NodeS
   if (process == nullptr) return in_quotes(word) + " is not a process; expected another one";
   if (!process->controller.empty() && !it.controllers.runs(process->controller)) return lacks_controller(it, process->controller);
   if (process->self_hosted_only && it.topology.hosting != Hosting::self_hosted) return "no " + std::string(word) + " runs; expected topology.hosting to be self_hosted";
-  if (word == "workload" && it.workload.deployments.empty()) return "there is no workload; expected workload.deployments";
+  if (word == "workload" && it.workload.deployments.empty() && it.install.empty()) return "there is no workload; expected workload.deployments";
   if (!process->runs_on) return "";
   const auto covers = [&](Role role) {
     const NodeSet with = nodes_with(it.topology, role);
@@ -462,10 +462,10 @@ Found check_expect(const Scenario& it, const Longer& longer) {
       const std::string path = "expect." + key + "." + probe;
       std::vector<std::string_view> known;
       for (const Probe& candidate : it.probes) known.push_back(candidate.name);
-      if (std::find(known.begin(), known.end(), probe) == known.end()) {
+      if (probe.find('/') == std::string::npos && std::find(known.begin(), known.end(), probe) == known.end()) {
         const auto near = nearest(probe, known);
         return problem(path, "is not a probe" + (near.empty() ? std::string() : ", did you mean " + in_quotes(near) + "?") +
-                                 "; expected the `name` of one of the probes");
+                                 "; expected the `name` of one of the probes" + (it.install.empty() ? "" : ", or a subject such as StatefulSet/db"));
       }
       if (longer(span, it.deadline)) return problem(path, "lies beyond the deadline; expected at most " + to_text(it.deadline));
     }

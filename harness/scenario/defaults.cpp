@@ -86,6 +86,7 @@ bool refers_to_default_workload(const Scenario& it) {
     return means_its_pods || fault.target.choice == Target::Choice::worker_with_workload || fault.kind->word == "scale_up";
   };
   const bool limits_its_probe = it.probes.empty() && (it.expect.downtime_max.contains("web") || it.expect.gap_max.contains("web"));
+  if (!it.install.empty()) return limits_its_probe || std::ranges::any_of(it.faults, [](const Fault& fault) { return fault.kind->word == "scale_up"; });
   return limits_its_probe || it.steady_state.pods_ready || it.stop_when.pods_ready_below || std::ranges::any_of(it.faults, hits_it);
 }
 

@@ -17,6 +17,7 @@
 #include "harness/scenario/selectors/link_traffic.hpp"
 #include "harness/scenario/selectors/preflight.hpp"
 #include "harness/scenario/steps/step_types.hpp"
+#include "harness/scenario/subjects/subject_board.hpp"
 #include "harness/scenario/words.hpp"
 #include "harness/suites/core/events.hpp"
 
@@ -46,6 +47,17 @@ std::vector<fault::TargetMachine> nodes_for_later_leaders(const RunContext& run,
   if (nodes.empty() || !aimer.check_radius(nodes)) nodes = aim.nodes;
   if (nodes.size() == 1) run.observer.note("fault " + id + ": blast_radius lets it hit a leader only on " + nodes.front().name);
   return nodes;
+}
+
+/// What a fault of links does beyond its kind, by how strong it is.
+history::Effects effects_of_strength(const Fault& fault, const RunPlan& plan) {
+  const Ratio chance = fault.settings.share("chance").value_or(Ratio{0, 1});
+  if (fault.kind->word == "packet_loss" && chance.numerator * 10 >= chance.denominator * 3) return {history::Effect::node_silent};
+  if (fault.kind->word == "packet_loss" && chance.numerator * 100 <= chance.denominator) return {history::Effect::barely_felt};
+  if (fault.kind->word == "packet_duplication") return {history::Effect::barely_felt};
+  if (fault.kind->word != "packet_delay") return {};
+  const Duration longest = plan.resolved(*fault.settings.span("delay") + fault.settings.span("jitter").value_or(TimeSpan()));
+  return longest <= 20ms ? history::Effects{history::Effect::barely_felt} : history::Effects();
 }
 
 }  // namespace
@@ -302,7 +314,14 @@ Task<bool> FaultSchedule::has_reached(Creation step) {
 
 Situation FaultSchedule::situation() const {
   Situation situation;
-  situation.nodes_with_workload = run_.view->nodes_with_workload();
+  if (run_.plan.scenario.is_workload_installed()) {
+    for (const client::ObjectPointer& pod : run_.subjects->ready_pods()) {
+      situation.nodes_with_workload.push_back(runtime::text_at(*pod, {"spec", "nodeName"}));
+      situation.installed_pods.push_back(client::key_of(*pod));
+    }
+  } else {
+    situation.nodes_with_workload = run_.view->nodes_with_workload();
+  }
   situation.etcd_leader = run_.view->etcd_leader();
   if (run_.managed_etcd) {
     situation.managed_etcd = run_.managed_etcd->nodes();
@@ -410,6 +429,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   interval.process = wanted.process.value_or("");
   interval.layer = wanted.layer();
   interval.effects = wanted.effects();
+  interval.effects.add(effects_of_strength(wanted, run_.plan));
   if (wanted.hits_pods() && !wanted.process) {
     interval.process = process_of_pods(aim.pods);
     interval.layer = fault::layer_of_process(interval.process);

@@ -128,7 +128,7 @@ void describe(Visitor& visit, SteadyState& it) {
   visit.field(Field{"hold", Need::derived, "how long all conditions must hold without interruption; 5s by default, and 50ms in a trial, which waits for rest"}, it.hold, SpanRule{});
   visit.field(Field{"within", Need::derived, "time limit for reaching it before the first fault; `hold` plus 5m by default"}, it.within, SpanRule{});
   visit.field(Field{"nodes_ready", Need::optional, "nodes that are Ready"}, it.nodes_ready, all_or_count);
-  visit.field(Field{"pods_ready", Need::optional, "pods of the workload that are Ready"}, it.pods_ready, all_or_count);
+  visit.field(Field{"pods_ready", Need::optional, "pods of the workload that are Ready; without `workload.deployments`, of what `install` brings"}, it.pods_ready, all_or_count);
   visit.field(Field{"etcd_healthy", Need::optional, "etcd members that answer a linearizable read"}, it.etcd_healthy, all_or_count);
   visit.field(Field{"api_servers_ready", Need::optional, "API servers whose /readyz answers"}, it.api_servers_ready, all_or_count);
   visit.field(Field{"managed_etcd_healthy", Need::optional, "voters of the operator's cluster that answer a linearizable read"}, it.managed_etcd_healthy, all_or_count);
@@ -200,9 +200,9 @@ void describe(Visitor& visit, Expect& it) {
   visit.field(Field{"converged_within", Need::optional, "time until the workload is healthy again"}, it.converged_within, with_floor);
   visit.field(Field{"redundancy_within", Need::optional, "time until full redundancy is restored"}, it.redundancy_within, with_floor);
   visit.field(Field{"recovered_within", Need::optional, "time until the steady state, every layer and every probe have recovered"}, it.recovered_within, with_floor);
-  visit.field(Field{"downtime_max", Need::optional, "for each probe, all its gaps added up: the times in which it failed, or waited more than a second for its answer"}, it.downtime_max,
-              MapRule<SpanRule>{name_rule(), SpanRule{.floor_allowed = true, .zero_allowed = true}});
-  visit.field(Field{"gap_max", Need::optional, "for each probe, the longest single gap"}, it.gap_max, MapRule<SpanRule>{name_rule(), SpanRule{.floor_allowed = true, .zero_allowed = true}});
+  visit.field(Field{"downtime_max", Need::optional, "for each probe, all its gaps added up: the times in which it failed, or waited more than a second for its answer. For a subject, named as in StatefulSet/db or StatefulSet/shop/db: the time in which it was down"}, it.downtime_max,
+              MapRule<SpanRule>{object_rules::probe_or_subject(), SpanRule{.floor_allowed = true, .zero_allowed = true}});
+  visit.field(Field{"gap_max", Need::optional, "for each probe or subject, the longest single gap"}, it.gap_max, MapRule<SpanRule>{object_rules::probe_or_subject(), SpanRule{.floor_allowed = true, .zero_allowed = true}});
   visit.field(Field{"nodes_replaced", Need::optional, "exact number of nodes that are replaced by new machines"}, it.nodes_replaced, CountRule{0, 500});
   visit.field(Field{"objects", Need::optional, "checks on objects of any kind that must hold at the end; the run waits for them until its deadline"}, it.objects, ListRule<Plain>{{}, 0, 1000, false});
   visit.field(Field{"end", Need::optional, "[end facts](#end-facts) that must hold when the run ends"}, it.end, ListRule<TextRule>{fact_rule(), 0, 1000, true});

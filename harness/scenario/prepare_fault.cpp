@@ -26,7 +26,7 @@ std::unique_ptr<fault::Fault> prepare_fault(const Fault& wanted, const std::stri
                      .assets = assets,
                      .resolved = [&plan](const TimeSpan& span) { return plan.resolved(span); }};
   order.scene.fault_id = id;
-  if (wanted.hits_pods()) order.pods = std::move(pods);
+  if (wanted.hits_pods() || (wanted.process == "workload" && plan.scenario.is_workload_installed())) order.pods = std::move(pods);
   order.containers = wanted.target.selection.containers;
   return wanted.kind->make(std::move(order));
 }

@@ -26,7 +26,9 @@ struct RunAborted {
   bool is_bad_input = false;  ///< the reason is a line for the user, with file and line
 };
 
+class Proving;
 class SteadyObjects;
+class SubjectBoard;
 
 struct RunContext {
   RunContext(driver::Driver& driver, const RunPlan& plan, history::Recorder& recorder, RunObserver& observer, Instant start, std::function<std::vector<Duration>(std::size_t made)> change_faults)
@@ -70,6 +72,8 @@ struct RunContext {
   const KeptEtcd* managed_etcd = nullptr;  ///< of a watcher; null where no controller keeps one
   std::string managed_etcd_version;
   SteadyObjects* objects = nullptr;  ///< of a watcher: see objects/steady_objects.hpp
+  SubjectBoard* subjects = nullptr;  ///< of a watcher
+  Proving* proving = nullptr;  ///< likewise
   OwnControllers* own = nullptr;  ///< a watcher; null where no controller calls through a proxy
   /// Not a child of the program's own stop: after Ctrl-C healing still works, then these are stopped.
   runtime::StopState background;

@@ -23,6 +23,7 @@
 #include "harness/scenario/run_context.hpp"
 #include "harness/scenario/steady_state_watch.hpp"
 #include "harness/scenario/stop_watch.hpp"
+#include "harness/scenario/subjects/proving.hpp"
 #include "harness/workload/scraper.hpp"
 
 namespace skidpad::scenario {
@@ -243,6 +244,7 @@ class Runner::Run {
     mishaps_.end();
     if (recovered) co_await await_controllers();
     if (recovered) co_await await_replacement();
+    if (recovered && !run_.plan.scenario.trial) co_await run_.proving->prove(due);
     // A healer that was held back has only now taken a worker away that its owner wants replaced.
     if (recovered && !steady_state_.missing().empty()) recovered = co_await steady_state_.regain_for_good(std::max(due, run_.runtime.now()), healed, Instant::max());
     if (recovered) co_await run_.all(&Watcher::stay_idle);

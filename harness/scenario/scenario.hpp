@@ -290,6 +290,8 @@ struct Scenario {
   TimeSpan deadline;                          ///< for the whole recovery, from the first fault
   std::optional<TimeSpan> give_up_after;      ///< for each recovery, from the end of the faults before it
   DefaultsTaken defaults;
+  /// Then "workload" means the installed pods, in targets, `pods_ready` and `stop_when`.
+  bool is_workload_installed() const { return !install.empty() && workload.deployments.empty(); }
   LoadedFiles loaded;
   friend bool operator==(const Scenario&, const Scenario&) = default;
 };

@@ -2,6 +2,7 @@
 
 #include "harness/check/patience.hpp"
 #include "harness/scenario/probes/probe_checks.hpp"
+#include "harness/scenario/subjects/subjects_watcher.hpp"
 
 namespace skidpad::scenario {
 
@@ -29,7 +30,7 @@ std::vector<Condition> SteadyStateWatch::look() const {
   const SteadyState& wanted = run_.plan.scenario.steady_state;
   std::vector<Condition> conditions;
   require(conditions, "nodes_ready", wanted.nodes_ready, run_.view->nodes(), nodes_given_up_);
-  require(conditions, "pods_ready", wanted.pods_ready, run_.view->pods());
+  require(conditions, "pods_ready", wanted.pods_ready, workload_pods(run_));
   require(conditions, "etcd_healthy", wanted.etcd_healthy, run_.view->etcd());
   require(conditions, "api_servers_ready", wanted.api_servers_ready, run_.view->api_servers());
   if (run_.managed_etcd) require(conditions, "managed_etcd_healthy", wanted.managed_etcd_healthy, run_.managed_etcd->health());
@@ -58,7 +59,7 @@ Condition SteadyStateWatch::look_at_probes(Ratio least) const {
 
 Json SteadyStateWatch::status() const {
   const auto text = [](Health health) { return std::to_string(health.healthy) + "/" + std::to_string(health.wanted); };
-  return {{"nodes", text(run_.view->nodes())}, {"pods", text(run_.view->pods())}, {"etcd", text(run_.view->etcd())}, {"api", text(run_.view->api_servers())}};
+  return {{"nodes", text(run_.view->nodes())}, {"pods", text(workload_pods(run_))}, {"etcd", text(run_.view->etcd())}, {"api", text(run_.view->api_servers())}};
 }
 
 bool SteadyStateWatch::all_hold(const std::vector<Condition>& conditions) {

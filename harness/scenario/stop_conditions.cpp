@@ -34,6 +34,7 @@ std::optional<Problem> check_stop_conditions(const Scenario& scenario) {
   };
   if (auto found = beyond("nodes_ready_below", scenario.stop_when.nodes_ready_below, node_count(scenario.topology), "nodes")) return found;
   if (auto found = beyond("etcd_healthy_below", scenario.stop_when.etcd_healthy_below, scenario.topology.etcd, "members")) return found;
+  if (scenario.is_workload_installed()) return std::nullopt;
   return beyond("pods_ready_below", scenario.stop_when.pods_ready_below, pods, "pods");
 }
 

@@ -2,6 +2,7 @@
 
 #include "harness/client/prometheus.hpp"
 #include "harness/runtime/joined.hpp"
+#include "harness/scenario/subjects/subjects_watcher.hpp"
 #include "harness/suites/core/events.hpp"
 
 namespace skidpad::scenario {
@@ -48,7 +49,7 @@ std::optional<StopWatch::Met> StopWatch::look() {
   if (auto met = below("nodes_ready_below", wanted_.nodes_ready_below, run_.view->nodes(), "nodes are ready")) return met;
   if (auto met = below("etcd_healthy_below", wanted_.etcd_healthy_below, run_.view->etcd(), "etcd members are healthy")) return met;
   // The owner's floor is for every scenario, and some have a smaller workload.
-  const Health pods = run_.view->pods();
+  const Health pods = workload_pods(run_);
   const auto floor = wanted_.pods_ready_below ? std::optional(std::min(*wanted_.pods_ready_below, pods.wanted)) : std::nullopt;
   return below("pods_ready_below", floor, pods, "pods are ready");
 }

@@ -14,6 +14,7 @@ bool plays(const cluster::NodePlan& node, Role role);
 /// What the choice depends on besides the plan.
 struct Situation {
   std::vector<std::string> nodes_with_workload;
+  std::vector<std::string> installed_pods;  ///< keys of those that are Ready, if they are the workload
   std::optional<std::string> etcd_leader;
   std::vector<std::string> managed_etcd;             ///< nodes with a member of the etcd operator's cluster
   std::optional<std::string> managed_etcd_leader;

@@ -41,6 +41,8 @@ class Watcher {
   virtual void begin_in_steady_state() {}
   /// May come again, just before a snapshot is taken.
   virtual Task<void> look_before_faults() { co_return; }
+  /// At the end of the proving period, which goes on if one fails.
+  virtual Task<void> ask_each_endpoint() { co_return; }
   /// The cluster has recovered, and the record of that is still open.
   virtual Task<void> stay_idle() { co_return; }
   virtual Task<void> end_traffic() { co_return; }

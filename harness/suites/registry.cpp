@@ -6,6 +6,7 @@
 #include "harness/scenario/probes/probe_watcher.hpp"
 #include "harness/scenario/redfish/redfish_watcher.hpp"
 #include "harness/scenario/secrets/secret_watcher.hpp"
+#include "harness/scenario/subjects/subjects_watcher.hpp"
 #include "harness/scenario/watcher.hpp"
 #include "harness/suites/core/suite.hpp"
 #include "harness/suites/suite.hpp"
@@ -78,6 +79,7 @@ std::span<const explore::Hints* const> explore::hints() {
 std::vector<std::unique_ptr<scenario::Watcher>> scenario::watchers_for(RunContext& run) {
   std::vector<std::unique_ptr<Watcher>> watchers;
   watchers.push_back(objects_watcher_for(run));
+  watchers.push_back(subjects_watcher_for(run));
   for (const suites::Suite* const suite : suites::all()) {
     if (suite->watcher != nullptr) watchers.push_back(suite->watcher(run));
   }

@@ -19,7 +19,7 @@ ProbeTally::Count ProbeTally::since(Duration time) const {
 
 void record_probe(history::Recorder& recorder, ProbeTally& tally, const ProbeSchedule& schedule, Duration called, Duration returned, const Result<void>& answer) {
   history::Operation operation;
-  operation.client = "probe-" + schedule.name;
+  operation.client = "probe-" + schedule.name + (schedule.client == 0 ? "" : "." + std::to_string(schedule.client));
   operation.workload = schedule.name;
   operation.operation = "probe";
   operation.target = schedule.target;

@@ -19,6 +19,7 @@ struct ProbeSchedule {
   std::string target;        ///< for people: what is asked
   Duration interval{};
   Duration timeout{};
+  std::size_t client = 0;    ///< of several that send it side by side
 };
 
 /// How the last probes went, for judging a steady state while a run lasts.

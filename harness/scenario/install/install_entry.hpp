@@ -51,7 +51,7 @@ void describe(Visitor& visit, HelmChart& it) {
   visit.field(Field{"namespace", Need::optional, "namespace of the release, which is created if it is missing; the entry's, or `default`, when absent"}, it.namespace_name, object_rules::namespace_name());
   visit.field(Field{"values", Need::optional, "files of values; later ones win"}, it.values, ListRule<TextRule>{file_path_rule(), 0, 50, false});
   visit.field(Field{"set", Need::optional, "values that win over the files, such as `{image.tag: v2, resources: {limits: {cpu: 1}}}`; needs helm 3.10"}, it.set, Plain{});
-  visit.field(Field{"api_versions", Need::optional, "what the chart sees in `.Capabilities.APIVersions` beside the built-in ones, since it is rendered without a cluster"}, it.api_versions, ListRule<TextRule>{helm_word_rule(), 0, 100, true});
+  visit.field(Field{"api_versions", Need::optional, "what the chart sees in `.Capabilities.APIVersions` beside the built-in kinds and those of earlier entries, since it is rendered without a cluster"}, it.api_versions, ListRule<TextRule>{helm_word_rule(), 0, 100, true});
 }
 
 template <class Visitor>
@@ -66,7 +66,7 @@ void describe(Visitor& visit, InstallEntry& it) {
   visit.field(Field{"skip", Need::optional, "objects to leave out, as Kind or Kind/name, such as ServiceMonitor"}, it.skip, ListRule<TextRule>{skipped_object_rule(), 0, 1000, true});
   visit.field(Field{"wait", Need::optional, "whether its objects must be ready before the run goes on; CustomResourceDefinitions and hooks are always awaited"}, it.is_awaited, Plain{});
   visit.field(Field{"within", Need::optional, "time limit for applying and awaiting it; `steady_state.within` when absent. An image that cannot be pulled ends the wait sooner"}, it.within, SpanRule{});
-  visit.field(Field{"steady", Need::optional, "whether the steady state needs its objects ready, except for Jobs and hooks"}, it.is_steady, Plain{});
+  visit.field(Field{"steady", Need::optional, "whether the steady state needs its objects ready, except for hooks. A Job only must not fail"}, it.is_steady, Plain{});
   visit.field(Field{"certificates", Need::optional, "whether skidpad issues the certificates that its webhooks, Certificates and annotated Services need; when absent it does, unless cert-manager, OpenShift or the operator itself will"}, it.certificates, Plain{});
 }
 

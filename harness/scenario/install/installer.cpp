@@ -115,7 +115,7 @@ class EntryInstaller {
       if (wave.stage == InstallStage::definitions || (is_hook && (is_job || type == client::types::pods))) prerequisites.add(type, std::move(stored[i]));
       else if (entry_.is_awaited) objects_.add(type, std::move(stored[i]));
       place_in_namespace(manifest.object, type.scope, run_.plan.workload_namespace);
-      manifest.is_steady = entry_.is_steady && !is_job && !(is_hook && type.group != "apps");
+      manifest.is_steady = entry_.is_steady && !(is_hook && type.group != "apps");
       run_.installed.push_back(std::move(manifest));
     }
     co_await prerequisites.until_ready();

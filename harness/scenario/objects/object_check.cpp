@@ -15,6 +15,7 @@ constexpr char api_version_pattern[] = "^([a-z0-9][a-z0-9.-]*/)?[a-z][a-z0-9-]*$
 constexpr char namespace_pattern[] = "^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$";
 constexpr char name_pattern[] = "^[A-Za-z0-9][A-Za-z0-9_.:@-]{0,252}$";
 constexpr char condition_pattern[] = "^[A-Za-z0-9][A-Za-z0-9_./-]*(=([Tt]rue|[Ff]alse|[Uu]nknown))?$";
+constexpr char limited_pattern[] = "^([a-z]([-a-z0-9]{0,61}[a-z0-9])?|[A-Z][A-Za-z0-9]*(/[a-z0-9][a-z0-9.-]*){1,2})$";
 constexpr char line_pattern[] = "^.+$";
 constexpr char text_pattern[] = "^[\\s\\S]+$";
 
@@ -27,6 +28,7 @@ language::TextRule name() { return by_pattern<name_pattern>("the name of an obje
 language::TextRule selector() { return by_pattern<line_pattern>("a label selector such as \"app=db\""); }
 language::TextRule condition() { return by_pattern<condition_pattern>("a condition such as Available or Degraded=False"); }
 language::TextRule cel() { return by_pattern<text_pattern>("a CEL expression such as \"self.status.phase == 'Running'\""); }
+language::TextRule probe_or_subject() { return by_pattern<limited_pattern>("the name of a probe, or a subject such as StatefulSet/db"); }
 language::TextRule file() { return by_pattern<line_pattern>("the path of a file"); }
 
 }  // namespace skidpad::scenario::object_rules

@@ -18,6 +18,7 @@ struct ObjectCheck {
   std::optional<std::string> cel;
   std::optional<std::uint32_t> count, count_min, count_max;
   std::optional<std::string> assert_file, errors_file;
+  std::optional<bool> may_match_nothing;
   friend bool operator==(const ObjectCheck&, const ObjectCheck&) = default;
 };
 
@@ -30,7 +31,7 @@ struct ObjectExpectation {
 };
 
 namespace object_rules {
-language::TextRule kind(), api_version(), namespace_name(), name(), selector(), condition(), cel(), file();
+language::TextRule kind(), api_version(), namespace_name(), name(), selector(), condition(), cel(), file(), probe_or_subject();
 }
 
 template <class Visitor>
@@ -47,6 +48,7 @@ void describe(Visitor& visit, ObjectCheck& it) {
   visit.field(Field{"count", Need::optional, "exact number of objects that meet `ready`, `condition` and `cel`, or that exist if there is none of these. Without any count, there must be an object, and all must meet them"}, it.count, CountRule{0, 1'000'000});
   visit.field(Field{"count_min", Need::optional, "at least this many, counted as for `count`"}, it.count_min, CountRule{1, 1'000'000});
   visit.field(Field{"count_max", Need::optional, "at most this many, counted as for `count`"}, it.count_max, CountRule{0, 1'000'000});
+  visit.field(Field{"may_match_nothing", Need::optional, "true: it may hold although its `name`, `selector` or `condition` never matched an object, as a check that something never appears does. Otherwise that makes the run unknown"}, it.may_match_nothing, Plain{});
   visit.field(Field{"assert", Need::optional, "KUTTL or Chainsaw assert file, or a Chainsaw Test of `assert` and `error` steps, relative to the scenario; only `namespace` goes with it"}, it.assert_file, object_rules::file());
   visit.field(Field{"errors", Need::optional, "KUTTL errors file or Chainsaw error file: no object may match any of its documents"}, it.errors_file, object_rules::file());
 }

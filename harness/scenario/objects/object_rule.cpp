@@ -29,11 +29,25 @@ TestOutcome test_condition(const Json& object, const std::string& wanted) {
   return {TestOutcome::unmet, "has no condition " + type};
 }
 
+std::string why_nothing_to_test(const ObjectCheck& check, bool asks_readiness, const Json& object) {
+  if (asks_readiness && is_custom_resource(object) && runtime::find(object, {"status"}).empty()) return "never had a status";
+  const bool is_scaled_away = runtime::find(object, {"spec", "replicas"}) == 0 || runtime::find(object, {"status", "desiredNumberScheduled"}) == 0;
+  if (asks_readiness && is_scaled_away) return "never asked for a pod";
+  if (!check.condition) return "";
+  const std::string type = check.condition->substr(0, check.condition->find('='));
+  const auto is_it = [&type](const Json& condition) { return boost::iequals(runtime::text_at(condition, {"type"}), type); };
+  return std::ranges::any_of(runtime::list_at(object, {"status", "conditions"}), is_it) ? "" : "never had the condition " + type;
+}
+
 ObjectRule rule_of(const ObjectCheck& check) {
   ObjectRule rule{check.kind.value_or(""), check.api_version.value_or(""), check.namespace_name.value_or(""), check.name.value_or(""), check.selector.value_or("")};
   rule.least = check.count ? check.count : check.count_min;
   rule.most = check.count ? check.count : check.count_max;
   const bool has_test = check.ready || check.condition || check.cel;
+  const bool asks_readiness = check.ready || (!has_test && !rule.least && !rule.most);
+  if (!check.may_match_nothing.value_or(false) && (check.name || check.selector || has_test || asks_readiness)) {
+    rule.why_empty = std::bind_front(why_nothing_to_test, check, asks_readiness);
+  }
   if (!has_test && (rule.least || rule.most)) return rule;
   std::optional<CelTest> expression;
   if (check.cel) expression = CelTest(*check.cel, {"self"});

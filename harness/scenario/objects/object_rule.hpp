@@ -24,6 +24,8 @@ struct ObjectRule {
   std::optional<std::size_t> least, most;                         ///< neither: all, and at least one
   bool may_be_gone = false;                                       ///< all, or none at all
   std::string origin;                                             ///< "assert.yaml:3"; "" for the scenario
+  /// Why an object gives the test nothing to go by; "" if it does. Null if the rule need not meet any object.
+  std::function<std::string(const Json& object)> why_empty{};
 };
 
 struct CompiledCheck {

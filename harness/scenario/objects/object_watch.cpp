@@ -2,6 +2,7 @@
 
 #include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
+#include "harness/scenario/objects/readiness.hpp"
 #include "harness/scenario/run_context.hpp"
 
 namespace skidpad::scenario {
@@ -42,6 +43,28 @@ Task<runtime::Result<std::size_t>> ObjectWatch::add(CompiledCheck check, Duratio
   }
   for (const auto& rule : followed.rules) co_await rule.second->settled().wait();
   co_return id;
+}
+
+std::optional<std::size_t> ObjectWatch::add_corrected(std::size_t original, const std::function<std::optional<Json>(const Json&)>& correct) {
+  const std::size_t id = checks_.size();
+  for (const auto& [known, source] : checks_.at(original).rules) {
+    if (!known.rule().test || (known.type() != client::types::pods && known.type().group != "apps")) continue;
+    ObjectRule rule = known.rule();
+    rule.test = [test = rule.test, correct](const Json& object) {
+      const std::optional<Json> corrected = correct(object);
+      TestOutcome outcome = test(corrected ? *corrected : object);
+      if (corrected) outcome.why = "has an outdated status, and is " + readiness_of(*corrected).message;
+      return outcome;
+    };
+    if (checks_.size() == id) checks_.emplace_back();
+    auto& [tally, objects] = checks_.back().rules.emplace_back(RuleTally(std::move(rule), known.type()), nullptr);
+    objects = &subscribe(id, tally, known.type());
+  }
+  return checks_.size() == id ? std::nullopt : std::optional(id);
+}
+
+void ObjectWatch::test_again(std::size_t id) {
+  for (auto& rule : checks_.at(id).rules) rule.first.test_again();
 }
 
 LiveObjects& ObjectWatch::subscribe(std::size_t id, RuleTally& tally, const client::ResourceType& type) {

@@ -7,6 +7,7 @@
 #include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/rest/rest_watch.hpp"
 #include "harness/scenario/run_context.hpp"
+#include "harness/scenario/subjects/subject_board.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -29,7 +30,7 @@ class ObjectsWatcher final : public Watcher {
   Task<void> prepare() override {
     const Scenario& scenario = run_.plan.scenario;
     for (const Manifest& manifest : run_.installed) {
-      if (manifest.is_steady) co_await steady_->join(manifest.object);
+      if (manifest.is_steady) co_await steady_->join(manifest.object, SteadyObjects::Job::must_not_fail);
     }
     for (const OwnDeployment& own : scenario.controllers.own) {
       const client::NamespacedName place = client::split_key(own.deployment);
@@ -40,9 +41,17 @@ class ObjectsWatcher final : public Watcher {
       const auto id = co_await add(scenario.steady_state.objects[i]);
       if (!id) give_up(scenario.steady_state.objects[i], object_check_path("steady_state", i), id.error());
       steady_->include(id.value());
+      steady_ids_.push_back(id.value());
       if (scenario.steady_state.objects[i].selector) selector_paths_[id.value()] = object_check_path("steady_state", i) + ".selector";
     }
     for (const ObjectExpectation& expectation : scenario.expect.objects) co_await expect(expectation);
+    run_.subjects->on_change = [this] {
+      for (Expected& one : expected_) {
+        if (!one.unless_stopped) continue;
+        for (const std::size_t id : {*one.unless_stopped, *one.if_observed}) watch_->test_again(id);
+        update(one);
+      }
+    };
   }
 
   /// What must hold always has to begin with the steady state.
@@ -87,6 +96,12 @@ class ObjectsWatcher final : public Watcher {
       record(one);
     }
     watch_->on_change = nullptr;
+    run_.subjects->on_change = nullptr;
+    if (!run_.plan.scenario.trial) steady_->record_unfinished_jobs();
+    for (std::size_t i = 0; i < steady_ids_.size(); ++i) record_if_unbound("steady_state_after", object_check_path("steady_state", i), steady_ids_[i]);
+    for (const Expected& one : expected_) {
+      if (one.seen.holds == true) record_if_unbound("objects_as_expected", one.seen.subject, one.id);
+    }
     co_await diagnose();
   }
 
@@ -107,9 +122,15 @@ class ObjectsWatcher final : public Watcher {
  private:
   struct Expected {
     std::size_t id = 0;
+    std::optional<std::size_t> unless_stopped, if_observed;  ///< the same check, with less belief in what a status says
     history::ExpectedObjects seen;
     Instant since{};
   };
+
+  void record_if_unbound(std::string_view guarantee, const std::string& path, std::size_t id) const {
+    const std::string why = watch_->why_unbound(id);
+    if (!why.empty()) run_.recorder.event(run_.now(), guarantee, history::Unbound{.why = path + ": " + why + "; if that is meant, set may_match_nothing"});
+  }
 
   /// Then the end that the scenario expects something of has not come.
   bool was_cut_short() const { return RestWatch::of(run_) != nullptr && !RestWatch::of(run_)->given_up().empty(); }
@@ -151,12 +172,26 @@ class ObjectsWatcher final : public Watcher {
 
   void follow(std::size_t index, std::size_t id) {
     expected_by_id_[id] = index;
-    expected_[index].id = id;
-    update(expected_[index]);
+    Expected& one = expected_[index];
+    const auto believing = [&](Belief belief) {
+      const auto other = watch_->add_corrected(id, [this, belief](const Json& object) { return run_.subjects->corrected(object, belief); });
+      if (other) expected_by_id_[*other] = index;
+      return other;
+    };
+    one.id = id;
+    one.unless_stopped = believing(Belief::unless_stopped);
+    one.if_observed = believing(Belief::only_if_observed);
+    update(one);
   }
 
   void update(Expected& one) {
     Holding holding = watch_->holding(one.id);
+    if (one.unless_stopped && holding.holds) {
+      if (Holding known = watch_->holding(*one.unless_stopped); !known.holds) holding = std::move(known);
+      else if (!watch_->holding(*one.if_observed).holds) holding = {.known = false, .observed = holding.observed + " rests on a status that a kubelet cannot update"};
+    }
+    one.seen.about = holding.culprits.empty() ? "" : subject_id(*holding.culprits.front().object);
+    if (one.seen.about.starts_with("Pod/")) one.seen.about = workload_of(*holding.culprits.front().object);
     const std::optional<bool> holds = holding.known ? std::optional(holding.holds) : std::nullopt;
     one.seen.observed = std::move(holding.observed);
     if (std::exchange(one.seen.holds, holds) == holds) return;
@@ -180,6 +215,7 @@ class ObjectsWatcher final : public Watcher {
   std::deque<Expected> expected_;
   std::map<std::size_t, std::size_t> expected_by_id_;
   std::map<std::size_t, std::string> selector_paths_;  ///< of the steady state, by their checks
+  std::vector<std::size_t> steady_ids_;
   std::set<std::string> explained_;
   Instant hopeless_from_ = Instant::max();  ///< a trial is at rest by now, and its default deadline is many minutes away
   bool is_recording_ = false;

@@ -22,7 +22,7 @@ bool is_about_objects(const Scenario& scenario) {
 
 bool asks_objects_to_outlive_workers(const Scenario& scenario) {
   const Controllers& controllers = scenario.controllers;
-  return has_object_checks(scenario) && leaves_a_node_lost(scenario) && controllers.own.empty() && !controllers.runs(cluster::own_controller_word) && !controllers.have(cluster::Duty::replaces_control_plane) && !scenario.redfish;
+  return (has_object_checks(scenario) || !scenario.install.empty()) && leaves_a_node_lost(scenario) && controllers.own.empty() && !controllers.runs(cluster::own_controller_word) && !controllers.have(cluster::Duty::replaces_control_plane) && !scenario.redfish;
 }
 
 void add_object_expectations(const Scenario& scenario, history::Expectations& expectations) {

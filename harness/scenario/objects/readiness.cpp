@@ -1,5 +1,7 @@
 #include "harness/scenario/objects/readiness.hpp"
 
+#include <boost/algorithm/string/predicate.hpp>
+
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/client/kubernetes/pod_trouble.hpp"
 
@@ -108,6 +110,12 @@ Readiness of_any(const Json& object) {
   if (condition_status(object, "Stalled") == "True") return failed(condition_text(condition_of(object, "Stalled")));
   if (condition_status(object, "Reconciling") == "True") return in_progress(condition_text(condition_of(object, "Reconciling")));
   if (const auto rule = built_in.find(api_group_of(object) + "/" + text_at(object, {"kind"})); rule != built_in.end()) return rule->second(object);
+  for (const char* word : {"Failed", "Degraded", "Error"}) {
+    if (condition_status(object, word) == "True") return in_progress(condition_text(condition_of(object, word)));
+    for (const std::string field : {"phase", "state", "status", "health"}) {
+      if (boost::iequals(text_at(object, {"status", field}), word)) return in_progress(field + " " + word);
+    }
+  }
   if (!condition_of(object, "Ready").is_null()) return by_condition(object, "Ready");
   return condition_of(object, "Available").is_null() ? current() : by_condition(object, "Available");  // what kubebuilder scaffolds
 }
@@ -123,6 +131,11 @@ std::string api_group_of(const Json& object) {
   const std::string version = runtime::text_at(object, {"apiVersion"});
   const std::size_t slash = version.find('/');
   return slash == std::string::npos ? "" : version.substr(0, slash);
+}
+
+bool is_custom_resource(const Json& object) {
+  const std::string group = api_group_of(object);
+  return group.find('.') != std::string::npos && !group.ends_with(".k8s.io");
 }
 
 std::string condition_text(const Json& condition) {

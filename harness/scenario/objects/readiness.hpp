@@ -1,7 +1,7 @@
 /// @file readiness.hpp
 /// Whether an object has reached what its spec asks for.
 /// Source: the rules that kstatus documents. These are stricter where kstatus calls "current" what serves nobody: a failed pod, an unfinished Job,
-/// a StatefulSet with the strategy OnDelete that lacks pods, and an APIService that is not available.
+/// a StatefulSet with the strategy OnDelete that lacks pods, an APIService that is not available, and a custom resource that says it has failed or is degraded.
 #pragma once
 
 #include "harness/runtime/json.hpp"
@@ -21,6 +21,7 @@ Readiness readiness_of(const Json& object);
 std::string object_title(const Json& object);
 /// "" for the core group.
 std::string api_group_of(const Json& object);
+bool is_custom_resource(const Json& object);
 /// "Ready=False: reason: message".
 std::string condition_text(const Json& condition);
 /// Whether a status or condition says that it is about an earlier generation of the object.

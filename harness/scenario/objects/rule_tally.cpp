@@ -27,10 +27,17 @@ void RuleTally::set(const std::string& key, const client::ObjectPointer& object)
   }
   for (Group* group : {&met_, &unmet_, &errors_, &leaving_}) group->erase(key);
   if (!object) return;
+  if (rule_.why_empty && !unbound_.empty()) unbound_ = rule_.why_empty(*object);
   TestOutcome outcome = rule_.test ? rule_.test(*object) : TestOutcome{};
   Group* group = !rule_.test && client::is_deleting(*object) ? &leaving_ : &met_;
   if (outcome.state != TestOutcome::met) group = outcome.state == TestOutcome::unmet ? &unmet_ : &errors_;
   (*group)[key] = {object, std::move(outcome.why)};
+}
+
+void RuleTally::test_again() {
+  for (const Group& group : {met_, unmet_, errors_}) {
+    for (const auto& [key, tested] : group) set(key, tested.object);
+  }
 }
 
 std::string RuleTally::title() const {

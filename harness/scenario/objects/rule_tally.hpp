@@ -27,7 +27,11 @@ class RuleTally {
 
   /// @param object  one that the rule means; null when it is gone
   void set(const std::string& key, const client::ObjectPointer& object);
+  /// Tests each object again, for a test that depends on more than the object.
+  void test_again();
   Holding holding() const;
+  /// Why the rule has had nothing to be about so far; "" if it has, or need not.
+  std::string why_unbound() const { return rule_.why_empty && !unbound_.empty() ? title() + " " + unbound_ : ""; }
   /// Of those that pass; null if there is none.
   client::ObjectPointer first() const { return met_.empty() ? nullptr : met_.begin()->second.object; }
   const client::ResourceType& type() const { return type_; }
@@ -46,6 +50,7 @@ class RuleTally {
 
   ObjectRule rule_;
   client::ResourceType type_;
+  std::string unbound_ = "never matched an object";
   Group met_, unmet_, errors_;
   Group leaving_;  ///< being deleted, where there is no test: they count for the upper limit only
 };

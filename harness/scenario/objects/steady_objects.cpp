@@ -3,6 +3,7 @@
 #include "harness/history/object_events.hpp"
 #include "harness/scenario/objects/readiness.hpp"
 #include "harness/scenario/run_context.hpp"
+#include "harness/scenario/subjects/subject_board.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -11,20 +12,34 @@ constexpr std::size_t broken_members_named_max = 5;
 
 std::string steady_key_of(const Json& object) { return api_group_of(object) + " " + object_title(object); }
 
+std::string trouble_in(const Holding& holding) {
+  const bool exists = !holding.culprits.empty() && !client::uid_of(*holding.culprits.front().object).empty();
+  const std::string message = exists ? readiness_of(*holding.culprits.front().object).message : "";
+  return message.empty() || client::is_deleting(*holding.culprits.front().object) ? holding.observed : message;
+}
+
 }  // namespace
 
-Task<void> SteadyObjects::join(Json object) {
+Task<void> SteadyObjects::join(Json object, Job job) {
   if (joined_.contains(steady_key_of(object))) co_return;
   ObjectCheck ready{.kind = runtime::text_at(object, {"kind"}), .api_version = runtime::text_at(object, {"apiVersion"}), .namespace_name = client::namespace_of(object), .name = client::name_of(object)};
   CompiledCheck check = compile_check(ready, "");
   check.rules.front().may_be_gone = !runtime::find(object, {"spec", "ttlSecondsAfterFinished"}).is_null();
+  const bool is_job = ready.kind == "Job" && api_group_of(object) == "batch";
+  if (is_job && job == Job::must_not_fail) {
+    check.rules.front().may_be_gone = true;
+    check.rules.front().test = [](const Json& now) { return TestOutcome{client::condition_status(now, "Failed") == "True" ? TestOutcome::unmet : TestOutcome::met}; };
+  }
   const auto id = co_await watch_.add(std::move(check), std::chrono::seconds(10));
   if (!id) {
     unwatched_ = object_title(object) + " (cannot be watched: " + id.error().message + ")";
     co_return;
   }
   const client::ResourceType& type = watch_.first_type(id.value());
-  joined_[steady_key_of(object)] = {id.value(), type.namespaced() ? client::namespace_of(object) : "", type.plural + "." + type.group};
+  joined_[steady_key_of(object)] = {id.value(), type.namespaced() ? client::namespace_of(object) : "", type.plural + "." + type.group, subject_id(object)};
+  // The scenario's own workload is judged as a layer.
+  if (!is_recording_ || !run_.subjects->is_named(subject_id(object)) || !run_.installed.empty()) run_.subjects->require(subject_id(object), true);
+  if (is_job || is_custom_resource(object) || type == client::types::persistent_volume_claims) by_status_[id.value()] = subject_id(object);
   include(id.value());
 }
 
@@ -33,6 +48,7 @@ void SteadyObjects::leave(const Json& object) {
   const std::size_t count = std::erase_if(joined_, [&](const auto& entry) {
     const Joined& member = entry.second;
     if (entry.first != key && !(kind == "Namespace" && member.namespace_name == name) && !(kind == "CustomResourceDefinition" && member.definition == name)) return false;
+    run_.subjects->release(member.subject);
     members_.erase(member.id);
     broken_.erase(member.id);
     unread_.erase(member.id);
@@ -55,6 +71,10 @@ void SteadyObjects::update(std::size_t id) {
     return;
   }
   unread_.erase(id);
+  if (by_status_.contains(id)) {
+    const client::ObjectPointer object = watch_.first(id);
+    run_.subjects->set_status(by_status_[id], holding.holds ? "" : trouble_in(holding), !object || !runtime::find(*object, {"status"}).empty());
+  }
   const bool has_changed = holding.holds ? broken_.erase(id) > 0 : broken_.insert_or_assign(id, std::move(holding)).second;
   if (has_changed && is_recording_) record();
 }
@@ -75,6 +95,15 @@ void SteadyObjects::add_condition(std::vector<Condition>& conditions) const {
   if (wrong.empty() && !broken_.empty()) wrong = broken_.begin()->second.observed;
   const std::string count = std::to_string(members_.size() - broken_.size()) + " of " + std::to_string(members_.size());
   conditions.push_back({.name = std::string(history::objects_layer), .ok = wrong.empty(), .observed = wrong.empty() ? count : count + ": " + wrong, .expected = "all"});
+}
+
+void SteadyObjects::record_unfinished_jobs() const {
+  for (const auto& [id, subject] : by_status_) {
+    const client::ObjectPointer job = subject.starts_with("Job/") && members_.contains(id) ? watch_.first(id) : nullptr;
+    if (!job || api_group_of(*job) != "batch" || client::condition_status(*job, "Complete") == "True") continue;
+    if (readiness_of(*job).ready) run_.recorder.event(run_.now(), object_title(*job), history::Untested{.why = "it is suspended"});
+    else run_.recorder.event(run_.now(), "subjects_recovered", history::Unbound{.why = object_title(*job) + " has not finished; if it need not, set `steady: false`"});
+  }
 }
 
 std::vector<Culprit> SteadyObjects::culprits() const {

@@ -113,6 +113,7 @@ void CallReader::read(history::ControllerCall& call, std::string_view request, s
   if (!needs_bodies(call)) return;
   const Json sent = object_in_body(request), stored = object_in_body(answer);
   if (call.status == 403) call.denied = denial_in(call, stored);
+  if (call.verb == "create" && client::name_of(sent).empty() && call.generate_name.empty()) call.generate_name = fit_for_record(text_at(sent, {"metadata", "generateName"}));
   if (call.name.empty() && call.verb == "create") call.name = fit_for_record(text_at(stored, {"metadata", "name"}, text_at(sent, {"metadata", "name"})));
   call.about_node = node_concerned(call, stored);
   if (!call.succeeded()) return;

@@ -80,6 +80,7 @@ struct Probe {
   std::vector<std::uint32_t> status{};
   std::optional<std::string> contains{};
   std::optional<std::string> matches{};
+  std::optional<std::uint32_t> clients{};
   friend bool operator==(const Probe&, const Probe&) = default;
 };
 

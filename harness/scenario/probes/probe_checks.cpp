@@ -121,10 +121,12 @@ bool is_basic(const Scenario& scenario, const Probe& probe) {
   return asks_workload(scenario, probe) && probe == Probe{.name = probe.name, .service = probe.service, .path = probe.path, .from = probe.from, .interval = probe.interval, .timeout = probe.timeout};
 }
 
-bool counts_for_probe_success(const Scenario& scenario, const Probe& probe) {
+bool tolerates_failed_probes(const Scenario& scenario) {
   const std::optional<Ratio>& share = scenario.steady_state.probe_success;
-  return is_basic(scenario, probe) || (share && share->numerator < share->denominator);
+  return share && share->numerator < share->denominator;
 }
+
+bool counts_for_probe_success(const Scenario& scenario, const Probe& probe) { return is_basic(scenario, probe) || tolerates_failed_probes(scenario); }
 
 std::uint16_t probe_port_number(const Probe& probe) {
   const std::string text = probe.port.value_or("");

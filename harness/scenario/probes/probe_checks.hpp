@@ -30,4 +30,7 @@ std::optional<Problem> find_probe_problem(const Scenario& scenario, const Probe&
 /// Why the probes cannot run in the simulator; "" if they can.
 std::string why_probes_are_not_simulated(const Scenario& scenario);
 
+/// Whether `probe_success` is below 100%.
+bool tolerates_failed_probes(const Scenario& scenario);
+
 }  // namespace skidpad::scenario

@@ -50,6 +50,7 @@ void describe_http(Visitor& visit, Probe& it) {
   visit.field(Field{"url", Need::optional, "URL to request from this machine, instead of `service` and `path`; not on `sim`"}, it.url, any_text());
   visit.field(Field{"path", Need::optional, "path of the request"}, it.path, url_path());
   visit.field(Field{"from", Need::optional, "where the requests come from"}, it.from, Plain{});
+  visit.field(Field{"clients", Need::optional, "clients that send it side by side, each at every `interval`. When absent: one, or up to 8 if answers take longer than the interval before the faults"}, it.clients, CountRule{1, 64});
   visit.field(Field{"method", Need::optional, "method of the request; GET when absent"}, it.method, method());
   visit.field(Field{"body", Need::optional, "body of the request; needs a `method`"}, it.body, any_text());
   describe_access(visit, it);

@@ -4,8 +4,10 @@
 
 #include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/probes/probe_files.hpp"
-#include "harness/scenario/probes/question.hpp"
+#include "harness/scenario/probes/route.hpp"
+#include "harness/scenario/subjects/proving.hpp"
 #include "harness/scenario/words.hpp"
+#include "harness/scenario/workload_objects.hpp"
 
 namespace skidpad::scenario::probes {
 namespace {
@@ -28,7 +30,8 @@ class RunningProbe {
  public:
   explicit RunningProbe(Setting setting) : setting_(setting), run_(setting.run), probe_(setting.probe), question_(make_question(setting)) {}
 
-  Task<void> run() {
+  Task<void> run(std::size_t client = 0, Duration delay = {}) {
+    if (client > 0) co_await run_.runtime.sleep_for(delay);
     for (;;) {
       const Duration called = run_.now();
       under_way_since_ = called;
@@ -37,10 +40,27 @@ class RunningProbe {
       const auto answer = co_await runtime::with_timeout<void>(run_.runtime, setting_.timeout(), std::move(asking));
       under_way_since_.reset();
       note(called, answer);
-      if (has_succeeded_) record(called);
+      if (has_succeeded_) record(called, client);
+      if (answer && client == 0) add_clients(run_.now() - called);
       const Duration interval = run_.plan.resolved(probe_.interval);
       (void)co_await wake_.wait_for(run_.runtime, std::max<Duration>(called + (error_ ? std::min<Duration>(interval, 5s) : interval) - run_.now(), 1ms));
     }
+  }
+
+  /// Port forwarding may be forbidden, and does not reach a server that listens only on its pod's address.
+  Task<void> try_endpoints() {
+    if (is_pod_network_routed(run_)) co_return;
+    const auto answer = co_await question_->ask_each_endpoint();
+    reaches_endpoints_ = answer.has_value();
+    if (answer) co_return;
+    const std::string why = "its endpoints cannot be asked one by one: " + setting_.secrets.redact(answer.error().message);
+    run_.recorder.event(run_.now(), "probe " + probe_.name, history::Untested{.why = why});
+  }
+
+  Task<void> ask_each_endpoint() {
+    if (!reaches_endpoints_) co_return;
+    const auto answer = co_await question_->ask_each_endpoint();
+    if (!answer) run_.proving->failed("probe " + probe_.name, setting_.secrets.redact(answer.error().message));
   }
 
   /// The next attempt does not wait for the interval.
@@ -69,8 +89,17 @@ class RunningProbe {
   }
 
  private:
+  /// Once the second success has shown how long an answer takes. With one request in flight, it would be luck whether a pod is stopped during one.
+  void add_clients(Duration took) {
+    constexpr std::int64_t unasked_max = 8;
+    if (probe_.kind != ProbeKind::http || ++successes_ != 2) return;
+    const Duration interval = run_.plan.resolved(probe_.interval);
+    const std::int64_t clients = probe_.clients ? *probe_.clients : std::min(took / interval + 1, unasked_max);
+    for (std::int64_t client = 1; client < clients; ++client) run_.tasks.spawn("probe", run(std::size_t(client), std::max(took, interval) * client / clients));
+  }
+
   void note(Duration called, const Result<void>& answer) {
-    last_called_ = called;
+    last_called_ = std::max(last_called_, called);
     last_returned_ = run_.now();
     if (answer) {
       has_succeeded_ = true;
@@ -89,11 +118,11 @@ class RunningProbe {
     return std::string(to_word(probe_.kind)) + " " + Redactor().redact(question_->subject());
   }
 
-  void record(Duration called) {
+  void record(Duration called, std::size_t client) {
     Result<void> answer = runtime::success();
     if (error_) answer = *error_;
     workload::ProbeTally uncounted;
-    workload::record_probe(run_.recorder, is_counted_ ? run_.workload->probes() : uncounted, {.name = probe_.name, .target = target_}, called, last_returned_, answer);
+    workload::record_probe(run_.recorder, is_counted_ ? run_.workload->probes() : uncounted, {.name = probe_.name, .target = target_, .client = client}, called, last_returned_, answer);
   }
 
   Setting setting_;
@@ -108,7 +137,8 @@ class RunningProbe {
   std::optional<Error> error_;                ///< of that attempt, redacted
   Duration failing_since_{};                  ///< with that error's code
   Duration slowest_success_{};
-  bool has_succeeded_ = false;
+  std::size_t successes_ = 0;
+  bool has_succeeded_ = false, reaches_endpoints_ = true;
 };
 
 class ProbeWatcher final : public Watcher {
@@ -143,6 +173,19 @@ class ProbeWatcher final : public Watcher {
     for (const RunningProbe& probe : probes_) probe.refuse_if_hopeless(true);
   }
 
+  Task<void> look_before_faults() override {
+    for (RunningProbe& probe : probes_) co_await probe.try_endpoints();
+  }
+
+  Task<void> ask_each_endpoint() override {
+    const Scenario& scenario = run_.plan.scenario;
+    if (tolerates_failed_probes(scenario)) co_return;
+    for (RunningProbe& probe : probes_) co_await probe.ask_each_endpoint();
+    for (const Probe& probe : scenario.probes) {
+      if (probe.service && is_basic(scenario, probe) && is_pod_network_routed(run_)) co_await ask_each_workload_pod(probe);
+    }
+  }
+
   /// However long its interval, each probe is sent once more after the recovery.
   Task<void> stay_idle() override {
     const Duration recovered = run_.now();
@@ -153,6 +196,18 @@ class ProbeWatcher final : public Watcher {
   }
 
  private:
+  Task<void> ask_each_workload_pod(const Probe& probe) {
+    const std::string& app = std::ranges::find(run_.plan.scenario.workload.deployments, probe.service, &WorkloadDeployment::service)->name;
+    const std::vector<client::ObjectPointer> pods = run_.subjects->ready_pods();
+    for (const client::ObjectPointer& pod : pods) {
+      if (client::namespace_of(*pod) != run_.plan.workload_namespace || runtime::text_at(client::labels_of(*pod), {"app"}) != app) continue;
+      const runtime::Endpoint at{runtime::text_at(*pod, {"status", "podIP"}), workload_port};
+      workload::HttpQuestion question(run_.runtime, {at}, probe.path, run_.plan.resolved(probe.timeout));
+      const auto answer = co_await question.ask();
+      if (!answer) co_return run_.proving->failed("probe " + probe.name, "pod " + client::key_of(*pod) + ": " + answer.error().message);
+    }
+  }
+
   Redactor secrets_;
   std::list<RunningProbe> probes_;
   mutable bool is_rest_steady_ = false;  ///< at the last look; otherwise the probe may not be to blame

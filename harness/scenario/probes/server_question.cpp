@@ -50,7 +50,24 @@ class ServerQuestion final : public Question {
     co_return check(response);
   }
 
+  Task<Result<void>> ask_each_endpoint() override {
+    if (!way_ || probe_.query) co_return runtime::success();
+    const std::map<std::string, Route> routes = way_->to_each_pod();
+    for (const auto& [pod, route] : routes) {
+      auto asking = ask_at(route);
+      const auto answer = co_await runtime::with_timeout<void>(setting_.run.runtime, setting_.timeout(), std::move(asking));
+      if (!answer) co_return wrap(answer.error(), "pod " + pod);
+    }
+    co_return runtime::success();
+  }
+
  private:
+  Task<Result<void>> ask_at(Route route) {
+    if (probe_.kind == ProbeKind::tcp) co_return co_await knock(setting_, route);
+    CO_TRY(const runtime::HttpResponse response, co_await requester_.send(service_at(route)));
+    co_return check(response);
+  }
+
   /// Not through a node: skidpad's own kube-proxy accepts a connection before the endpoint has.
   Task<Result<void>> connect() {
     const Result<Route> route = way_ ? way_->to_endpoint() : route_to_host(setting_.run, {*probe_.host, probe_port_number(probe_)});
@@ -69,7 +86,11 @@ class ServerQuestion final : public Question {
       co_return Destination{.route = route_to_host(setting_.run, url.at), .host = url.host, .server_name = url.at.address, .is_tls = url.tls, .namespace_name = "", .target = url.target};
     }
     CO_TRY(const Route route, co_await route_to_service());
-    co_return Destination{.route = route, .host = way_->host(), .server_name = way_->host(), .is_tls = probe_.tls.has_value(), .namespace_name = way_->service().namespace_name, .target = probe_.path};
+    co_return service_at(route);
+  }
+
+  Destination service_at(const Route& route) const {
+    return {.route = route, .host = way_->host(), .server_name = way_->host(), .is_tls = probe_.tls.has_value(), .namespace_name = way_->service().namespace_name, .target = probe_.path};
   }
 
   Result<void> check(const runtime::HttpResponse& response) const {

@@ -112,6 +112,14 @@ Result<Route> ServiceWay::to_endpoint() {
   return route_to_pod(setting_.run, next.pod, next.at);
 }
 
+std::map<std::string, Route> ServiceWay::to_each_pod() const {
+  std::map<std::string, Route> routes;
+  for (const Backend& backend : backends()) {
+    if (!backend.pod.empty()) routes[backend.pod] = route_to_pod(setting_.run, backend.pod, backend.at);
+  }
+  return routes;
+}
+
 Result<Route> ServiceWay::from_pod() const {
   TRY(const Json port, served_port());
   for (const client::ObjectPointer& pod : setting_.run.view->pod_informer().store().in_namespace(setting_.run.plan.workload_namespace)) {
@@ -139,8 +147,9 @@ Task<Result<Route>> ServiceWay::through_node() {
 }
 
 Task<void> ServiceWay::leave_broken_node() {
-  const bool is_healthy = co_await workload::is_kube_proxy_healthy(setting_.run.runtime, nodes_.front(), setting_.timeout() / 3);
-  if (!is_healthy) std::rotate(nodes_.begin(), nodes_.begin() + 1, nodes_.end());
+  const std::string node = nodes_.front();
+  const bool is_healthy = co_await workload::is_kube_proxy_healthy(setting_.run.runtime, node, setting_.timeout() / 3);
+  if (!is_healthy && nodes_.front() == node) std::rotate(nodes_.begin(), nodes_.begin() + 1, nodes_.end());
 }
 
 /// Where the scenario's own checks do not count it, and where it is removed with the run.

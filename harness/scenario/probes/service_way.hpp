@@ -21,6 +21,8 @@ class ServiceWay {
   void confirm() { is_confirmed_ = true; }
   /// The next in turn.
   Result<Route> to_endpoint();
+  /// By the keys of the pods.
+  std::map<std::string, Route> to_each_pod() const;
   /// By name, through the client pod.
   Result<Route> from_pod() const;
 

@@ -110,6 +110,22 @@ Task<Result<std::vector<Aimer::Match>>> Aimer::matches(Selection selection) {
   co_return found;
 }
 
+/// Otherwise one misspelt name among several would go unnoticed.
+Task<Result<void>> Aimer::check_names(Selection selection) {
+  std::set<std::string> namespaces(selection.namespaces.begin(), selection.namespaces.end());
+  if (selection.namespace_name) namespaces.insert(*selection.namespace_name);
+  const std::array lists{std::pair(client::types::pods, selection.names), std::pair(client::types::nodes, selection.node_names)};
+  for (const auto& [type, names] : lists) {
+    if (names.size() < 2) continue;
+    CO_TRY(const auto all, co_await list(type, namespaces, ""));
+    for (const std::string& name : names) {
+      if (std::ranges::any_of(all, [&name](const ObjectPointer& one) { return is_among({name}, *one); })) continue;
+      co_return Error(ErrorCode::invalid, "names " + in_quotes(name) + ", and there is no such " + type.kind + "; expected only names of " + type.plural + " that exist");
+    }
+  }
+  co_return runtime::success();
+}
+
 /// @param condition  what else the matches had to meet, for the error
 Result<Aim> Aimer::first_of(std::vector<Match> matches, const Selection& selection, std::size_t count, std::string_view condition) const {
   if (matches.empty() || matches.size() < count) {
@@ -154,6 +170,7 @@ Task<Result<Aim>> Aimer::aim(const Fault& fault, Situation situation, runtime::R
   Aim aim;
   if (target.choice == Target::Choice::selected) {
     CO_TRY(aim, co_await select(fault, target.selection, random));
+    CO_TRY(co_await check_names(target.selection));
   } else if (target.choice == Target::Choice::own_leader) {
     CO_TRY(aim, aim_at_leader(target.controller, situation));
   } else if (target.choice == Target::Choice::same_as && fault.hits_pods() && !fault.process) {
@@ -170,6 +187,14 @@ Task<Result<Aim>> Aimer::aim(const Fault& fault, Situation situation, runtime::R
   if (std::optional<Selection> pods = pods_of_process(fault); pods && (aim.pods.empty() || process_of_pods(aim.pods) != fault.process)) {
     for (const fault::TargetMachine& node : aim.nodes) pods->node_names.push_back(node.name);
     CO_TRY(aim, co_await select(fault, std::move(*pods), random));
+  }
+  if (fault.process == "workload" && aim.pods.empty() && plan_.scenario.is_workload_installed()) {
+    if (situation.installed_pods.empty()) co_return Error(ErrorCode::not_found, "no installed pod is Ready");
+    Selection installed{.pods = ""};
+    installed.names = situation.installed_pods;
+    for (const std::string& key : installed.names) installed.namespaces.push_back(client::split_key(key).namespace_name);
+    for (const fault::TargetMachine& node : aim.nodes) installed.node_names.push_back(node.name);
+    CO_TRY(aim, co_await select(fault, std::move(installed), random));
   }
   if (plan_.scenario.controllers.find_own(fault.process.value_or("")) != nullptr) {
     if (target.choice == Target::Choice::same_as) aim.pods = pods_hit_[target.fault];
@@ -189,6 +214,7 @@ Task<Result<Aim>> Aimer::other_end(const Fault& fault, const Aim& target, Situat
     co_return aim;
   }
   CO_TRY(std::vector<Match> found, co_await matches(fault.from->selection));
+  CO_TRY(co_await check_names(fault.from->selection));
   const std::size_t count = number_to_draw(fault.from->selection, found.size(), random);
   random.shuffle(found);
   std::ranges::stable_partition(found, [&target](const Match& match) { return std::ranges::count(target.nodes, match.node.name, &fault::TargetMachine::name) == 0; });

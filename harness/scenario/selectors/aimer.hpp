@@ -40,6 +40,7 @@ class Aimer {
     client::ObjectPointer pod;  ///< null where nodes are selected
   };
   runtime::Task<runtime::Result<std::vector<Match>>> matches(Selection selection);
+  runtime::Task<runtime::Result<void>> check_names(Selection selection);
   runtime::Task<runtime::Result<Aim>> select(const Fault& fault, Selection selection, runtime::Random& random);
   runtime::Result<Aim> first_of(std::vector<Match> matches, const Selection& selection, std::size_t count, std::string_view condition) const;
   std::optional<Selection> pods_of_process(const Fault& fault) const;

@@ -10,6 +10,7 @@
 #include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/rest/rest_watch.hpp"
 #include "harness/scenario/steps/step_types.hpp"
+#include "harness/scenario/subjects/subject_board.hpp"
 
 namespace skidpad::scenario {
 
@@ -112,6 +113,10 @@ class ObjectSteps::StepFault final : public fault::LastingFault {
     CO_TRY(changes_, std::move(made));
     if (RestWatch* const rest = RestWatch::of(steps_.run_)) {
       for (const Change& change : changes_) rest->note_step_on(change.type, change.after.is_null() ? change.before : change.after, change.before.is_null());
+    }
+    for (const Change& change : changes_) {
+      const bool is_optional = !wanted_.settings.flag("steady") && !change.after.is_null() && !steps_.run_.subjects->is_named(subject_id(change.after));
+      if (is_optional) steps_.run_.subjects->require(subject_id(change.after), false);
     }
     // At rest nothing has to be ready. A deletion has to finish, which a trial judges by itself.
     Changes awaited = changes_;

@@ -110,6 +110,19 @@ const Base with_objects{
       lighten(it);
       it.expect.objects = {{.check = {.kind = "Namespace", .name = "default"}, .always = true}};
     }};
+const Base with_subject{
+    .scenarios = {"kubelet-crash"},
+    .adapt = [](scenario::Scenario& it) {
+      lighten(it);
+      it.name = "with-subject"; },
+    .amend = [](Editor& e) { e.add(e.run.period().begin, "StatefulSet/shop/db", history::SubjectSeen{.ready = 2, .wanted = 2, .required = true}); }};
+EDIT(subjects_recovered, a_pod_stays_missing, with_subject) {
+  e.add(e.recovered(1s).begin, "StatefulSet/shop/db", history::SubjectSeen{.ready = 1, .wanted = 2, .required = true});
+}
+EDIT_EVIDENCE(subjects_recovered, a_pod_stays_unobserved, with_subject) {
+  e.add(e.recovered(1s).begin, "StatefulSet/shop/db", history::SubjectSeen{.ready = 2, .wanted = 2, .unobserved = 1, .required = true});
+}
+
 void interrupt_objects(Editor& e, std::optional<bool> holds) {
   const Interval time = e.recovered(1s);
   e.add(time.begin, "expect.objects[0]", history::ExpectedObjects{.holds = holds, .always = true});

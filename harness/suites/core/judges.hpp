@@ -11,7 +11,7 @@ using namespace check;
 using namespace std::chrono_literals;
 
 namespace guarantee {
-extern const GuaranteeType record_complete, steady_state_before, faults_recorded, faults_made, faults_witnessed, faults_healed, blast_radius_kept, stayed_within_limits,
+extern const GuaranteeType record_complete, steady_state_before, faults_recorded, faults_made, faults_witnessed, faults_healed, blast_radius_kept, stayed_within_limits, subjects_recovered,
     recovery_within_limit, detected_in_time, decided_in_time, acted_in_time, converged_in_time, redundancy_back_in_time, redundancy_restored, whole_after_faults, steady_state_after,
     no_outage_without_cause, objects_as_expected, same_end, downtime_within_limit, clients_served_again, no_acknowledged_write_lost, only_writes_since_snapshot_lost, linearizable, watches_complete,
     members_hold_same_data, etcd_members_listed, never_below_quorum, disruption_budget_kept, lost_nodes_serve_nothing, planes_respected, one_leader_acts, controllers_up,
@@ -20,6 +20,8 @@ extern const GuaranteeType record_complete, steady_state_before, faults_recorded
 }
 
 std::vector<Waiver> waivers();
+/// A part of them.
+std::vector<Waiver> subject_waivers();
 
 /// For GuaranteeType::untested: why the run's writes say nothing about its faults; "" if they do.
 std::string no_write_near_a_fault(const JudgedRun& run);

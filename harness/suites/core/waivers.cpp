@@ -134,9 +134,23 @@ const ImpairmentKind local_api_server_killed{
       return member_hits(run, "api", [](const FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.effects.has(process_ended) && fault.over() - fault.injected >= 30s; });
     }};
 
+/// When the cluster has noticed the loss of these nodes, and the workload has all its pods again.
+Duration workload_moved(const JudgedRun& run, const Impairment& loss) {
+  std::set<std::string> unnoticed(loss.nodes.begin(), loss.nodes.end());
+  for (const Seen& event : run.events) {
+    if (event.time < loss.time.begin || event.node() == nullptr || event.node()->is_healthy()) continue;
+    unnoticed.erase(event.node()->name());
+    if (!unnoticed.empty()) continue;
+    const std::vector<Interval>& lacking = find_layer(run.recovery, "workload")->lacking;
+    const auto lack = std::ranges::find_if(lacking, [&](Interval time) { return time.touches({event.time, event.time + run.timers.node_monitor_grace_period}); });
+    return lack == lacking.end() ? event.time : lack->end;
+  }
+  return run.end;
+}
+
 const ImpairmentKind workload_hit{
     "workload_hit",
-    "A fault affects nodes, their links, their pods or the cluster's DNS.",
+    "A fault affects nodes, their links, their pods or the cluster's DNS. A destroyed machine counts until its pods are replaced. Delays of up to 20 ms, losses of up to 1% and duplicates do not count.",
     [](const JudgedRun& run) {
       std::set<std::string> hosts;
       for (const Seen& event : run.events) {
@@ -147,7 +161,12 @@ const ImpairmentKind workload_hit{
       const auto spoils_way = [&](const FaultInterval& fault) {
         return fault.effects.has(packets_spoiled) && std::ranges::any_of(fault.targets, [&](const std::string& node) { return hosts.contains(node) || !run.is_control_plane(node); });
       };
-      return run.impairments(impairment::node_lost) + during(run, Effects{node_drained, workload_changed, services_hit}) + during(run, spoils_way) + during(run, slows_pods) + during(run, deletes_pods);
+      Impairments hits = run.impairments(impairment::node_lost) + during(run, Effects{node_drained, workload_changed, services_hit}) + during(run, spoils_way) + during(run, slows_pods) + during(run, deletes_pods);
+      std::erase_if(hits, [&run](const Impairment& hit) { return is_caused_by(run, hit, barely_felt); });
+      for (Impairment& hit : hits) {
+        if (is_caused_by(run, hit, machine_gone)) hit.time.end = workload_moved(run, hit);
+      }
+      return hits;
     }};
 
 const ImpairmentKind node_away{
@@ -264,14 +283,14 @@ const ImpairmentKind all_instances_down{
 std::vector<Waiver> waivers() {
   using namespace guarantee;
   using namespace impairment;
-  return {
+  std::vector<Waiver> table{
       {.name = "clocks_leapt",
        .because = "No program runs during skipped time.",
        .covers = {},
        .impairment = &impairment::time_skipped},
       {.name = "real_api_server_starts",
        .because = "A real API server needs up to 30 s to start, and its clients as long to reconnect. No timer covers this.",
-       .covers = {{&recovery_within_limit, "limit"}},
+       .covers = {{&recovery_within_limit, "limit"}, {&subjects_recovered, "late"}},
        .impairment = &real_api_server_starting,
        .after = {.fixed = 30s}},
       {.name = "real_api_server_awaited",
@@ -389,6 +408,8 @@ std::vector<Waiver> waivers() {
        .impairment = &controller_stopped,
        .after = {.leases = 1}},
   };
+  std::ranges::move(subject_waivers(), std::back_inserter(table));
+  return table;
 }
 
 }  // namespace skidpad::suites::core

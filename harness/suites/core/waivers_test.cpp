@@ -57,6 +57,23 @@ void write_passing_denial(Timeline& run, const Spot& spot) {
   run.add(spot.at + 1s, "op", secrets_listed("a", true));
 }
 
+/// It was missing a pod while the run's first fault lasted, which has reached only the Deployment `reached`.
+void write_subject_outage(Timeline& run, const Spot& spot) {
+  const Names faults = spot.where == "reached" && !run.record.events.empty() ? Names{run.record.events.front().subject} : Names();
+  const Interval outage = spot.outage(), blip{onset + 10s, onset + 11s};
+  for (const Duration time : {Duration::zero(), blip.begin, blip.end, outage.begin, outage.end}) {
+    const std::int64_t ready = time == outage.begin || time == blip.begin ? 0 : 1;
+    const history::SubjectSeen seen{.ready = ready, .wanted = 1, .required = true, .stand_in = spot.where != "program", .faults = faults};
+    run.add(time, "Deployment/default/" + spot.where, seen);
+  }
+}
+const Offence subject_outage{&no_outage_without_cause, "subject", write_subject_outage};
+
+void worker_destroyed_and_noticed(Timeline& run) {
+  run.inject(onset, std::nullopt, "destroy_machine", {"worker-1"});
+  run.node(onset + 50s, "worker-1", false, "deleted");
+}
+
 const Offence service_outage{&no_outage_without_cause, "service", [](Timeline& run, const Spot& spot) { run.gap(spot.outage(), "web"); }};
 
 void write_long_gap(Timeline& run, const Spot& spot) {
@@ -120,6 +137,9 @@ const Cases cases{
     {.waiver = "local_kubelet_lists_again", .impairment = one_api_server_killed, .offence = node_outage, .from = std::nullopt, .until = 1min + 120s, .lasts = 90s, .where = "control-plane-1", .elsewhere = "control-plane-2"},
     {.waiver = "kubelets_heard_late", .impairment = fault_for(1min, "slow_disk", one), .offence = node_outage, .until = 1min + 50s, .longest = 80s},
     {.waiver = "node_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_outage, .until = 1min + 125s, .elsewhere = "worker-2"},
+    {.waiver = "pods_reached", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = subject_outage, .until = 63s, .where = "reached", .elsewhere = "other"},
+    {.waiver = "dependency_down", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = subject_outage, .from = -3s, .until = 1min + 110s, .where = "program", .elsewhere = "other"},
+    {.waiver = "service_hit", .impairment = worker_destroyed_and_noticed, .offence = service_outage, .from = -3s, .until = 50s + 110s},
     {.waiver = "service_hit", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = service_outage, .from = -3s, .until = 1min + 110s},
     {.waiver = "pods_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = overdrawn, .until = 1min + 100s, .elsewhere = "worker-2"},
     {.waiver = "cordon_held", .impairment = fault_for(1min, "drain_node", {"worker-1"}), .offence = cordon_left, .until = 1min, .elsewhere = "worker-2"},

@@ -1,4 +1,5 @@
 // When the core looks at what: beside the run, and at its end.
+#include "harness/scenario/objects/kinds.hpp"
 #include "harness/scenario/own/planned_conduct.hpp"
 #include "harness/scenario/own/users_pods.hpp"
 #include "harness/scenario/run_context.hpp"
@@ -92,14 +93,27 @@ class CoreWatcher final : public Watcher {
   /// Without an inventory the guarantee is unknown.
   Task<void> record_inventory(std::string when) {
     if (!run_.asks_for(of_core::objects_preserved)) co_return;
+    if (brought_types_.empty() && brings_applications(run_.plan.scenario)) co_await find_brought_types();
     // Of some thirty requests one can meet an API server that is about to end.
     for (const Instant due = run_.runtime.now() + 10s; run_.runtime.now() < due;) {
-      auto inventory = co_await take_inventory(*run_.admin);
+      auto inventory = co_await take_inventory(*run_.admin, brought_types_);
       if (inventory) co_return run_.recorder.event(run_.now(), when, std::move(inventory.value()));
       co_await run_.runtime.sleep_for(500ms);
     }
   }
 
+  Task<void> find_brought_types() {
+    brought_types_ = {client::types::persistent_volume_claims, client::types::stateful_sets};
+    KindResolver kinds(*run_.admin);
+    for (const Manifest& manifest : run_.installed) {
+      const std::string kind = runtime::text_at(manifest.object, {"kind"}), version = runtime::text_at(manifest.object, {"apiVersion"});
+      const auto type = co_await kinds.resolve(kind, version);
+      if (!type) run_.abort("taking the inventory: " + type.error().message);
+      brought_types_.push_back(type.value());
+    }
+  }
+
+  std::vector<client::ResourceType> brought_types_;
   std::optional<PlacementWatch> placement_;
   std::optional<ConductWatch> conduct_;
   Strategies strategies_;  ///< before the faults

@@ -66,7 +66,7 @@ Findings judge_unknown_pods(const Observed& run) {
 const GuaranteeType guarantee::objects_preserved{
     .name = "objects_preserved",
     .claim = "Every object in the cluster kept its UID",
-    .details = "Compares `inventory` before the faults and after the recovery.",
+    .details = "Compares `inventory` before the faults and after the recovery: Namespaces, Nodes, Services, Secrets, ConfigMaps, ServiceAccounts, Deployments, DaemonSets, cluster roles and their bindings, disruption budgets and CRDs. With `install`, also claims, StatefulSets and every installed kind.",
     .judged = Judged::when_asked,
     .extent = Extent::outcome,
     .judge = judge_preserved};

@@ -74,6 +74,29 @@ void accuse_objects(const Observed& run, Duration steady, const Accuser& accuse,
   accuse({"service", "workload"}, no_pod.until(run.end), "no pod of the workload was Ready");
 }
 
+/// An outage with a limit is judged by that. One of a Service is its own only while its workloads are healthy.
+void accuse_subjects(const Observed& run, const Accuser& accuse) {
+  const Subjects subjects = subjects_of(run);
+  std::set<std::string> limited;
+  for (const auto& [id, subject] : subjects) {
+    if (!subject.has_limit(run.expected)) continue;
+    limited.insert(id);
+    limited.insert(subject.last().workloads.begin(), subject.last().workloads.end());
+  }
+  for (const auto& [id, subject] : subjects) {
+    if (!subject.last().required || limited.contains(id) || !(subject.is_workload() || subject.is_service())) continue;
+    std::vector<Interval> outages;
+    for (const Interval time : subject.down) {
+      std::vector<Interval> explained;
+      for (const std::string& workload : subject.at(time.begin).workloads) {
+        if (subjects.contains(workload)) std::ranges::copy(subjects.at(workload).degraded, std::back_inserter(explained));
+      }
+      std::ranges::copy(without(time, explained), std::back_inserter(outages));
+    }
+    accuse({"subject", id}, outages, subject_title(id) + " was down; no `downtime_max` is set");
+  }
+}
+
 Findings judge_outages(const Observed& run) {
   Findings found;
   const auto steady = std::ranges::find_if(run.events, [](const Seen& event) { return event.as<history::SteadyStateLook>() != nullptr && event.as<history::SteadyStateLook>()->ok; });
@@ -83,7 +106,10 @@ Findings judge_outages(const Observed& run) {
   accuse({"api", "api"}, run.outages("api"), "no API server was ready");
   for (const ProbeSummary& probe : summarise_probes(run)) {
     if (!probe.is_users) accuse({probe.asks_api ? "api_client" : "service", probe.probe}, probe.gap_times(), "probe " + probe.probe + " was not answered");
+    const bool has_limit = run.expected.downtime_max.contains(probe.probe) || run.expected.gap_max.contains(probe.probe);
+    if (probe.is_users && !has_limit) accuse({"subject", probe.probe}, probe.gap_times(), "probe " + probe.probe + " failed; no `downtime_max` is set");
   }
+  accuse_subjects(run, accuse);
   accuse_stores(run, accuse);
   accuse_objects(run, steady->time, accuse, found);
   return found.held("no outage of more than " + describe(outage_noticed_after));
@@ -94,7 +120,7 @@ Findings judge_outages(const Observed& run) {
 const GuaranteeType guarantee::no_outage_without_cause{
     .name = "no_outage_without_cause",
     .claim = "The API, etcd, the nodes and the workload had no unexplained outage",
-    .details = "Reads `level`, `object` events of nodes and pods, probes, reads and writes. Every outage of more than 5 s is a violation and needs a waiver. Outages less than 5 s apart are added up. Probes of your own things are not read here: limit them with `downtime_max` or `gap_max`.",
+    .details = "Reads `level`, `object` events of nodes and pods, probes, reads and writes. Every outage of more than 5 s is a violation and needs a waiver. Outages less than 5 s apart are added up. This includes your own workloads, Services and probes, unless `downtime_max` or `gap_max` limits them.",
     .requestable = true,
     .judge = judge_outages};
 

@@ -81,7 +81,7 @@ ConductResult judge_lease_holder(const Observed&, const CallRecord& controller, 
 
 constexpr Duration hot_loop_window = 10s;
 
-/// The most calls in any window. A burst that pauses, as retries with a backoff do, counts a tenth.
+/// The most calls in any window. A burst that pauses, as retries with a backoff do, counts a tenth, unless three windows in a row have one.
 struct HottestWindow {
   std::size_t weight = 0, count = 0;
   const ControllerCall* last = nullptr;
@@ -90,11 +90,20 @@ struct HottestWindow {
 HottestWindow hottest_window(const CallList& calls) {
   HottestWindow hottest;
   Duration busy_since = calls.front()->sent();
+  std::vector<std::size_t> firsts;  ///< of the window that ends with each call
   for (std::size_t first = 0, last = 0; last < calls.size(); ++last) {
     const Duration now = calls[last]->sent();
     if (last > 0 && now - calls[last - 1]->sent() > 1500ms) busy_since = now;
     while (now - calls[first]->sent() >= hot_loop_window) ++first;
-    const std::size_t count = last - first + 1, weight = now - busy_since >= hot_loop_window * 7 / 10 ? count : count / 10;
+    firsts.push_back(first);
+    const std::size_t count = last - first + 1;
+    std::size_t sustained = count;
+    for (std::size_t earlier = 0, begin = first; earlier < 2 && sustained > 0; ++earlier) {
+      const bool adjoins = begin > 0 && calls[begin]->sent() - calls[begin - 1]->sent() < hot_loop_window;
+      sustained = adjoins ? std::min(sustained, begin - firsts[begin - 1]) : 0;
+      if (adjoins) begin = firsts[begin - 1];
+    }
+    const std::size_t weight = now - busy_since >= hot_loop_window * 7 / 10 ? count : std::max(count / 10, sustained);
     if (weight > hottest.weight) hottest = {weight, count, calls[last]};
   }
   return hottest;
@@ -122,7 +131,8 @@ std::set<Duration> retried_conflicts(const CallList& calls, std::size_t allowed)
 ConductResult judge_hot_loop(const Observed& run, const CallRecord& controller, Findings& found) {
   std::map<std::string, CallList> repeats;
   for (const ControllerCall* const call : controller.calls) {
-    if (!call->is_review()) repeats[call->pod + " " + call->group + " " + call->in_words() + " " + call->selector + " " + std::to_string(repeats_allowed(controller, *call))].push_back(call);
+    const std::string what = call->generate_name.empty() ? call->in_words() : kind_of_call(*call) + " " + call->namespace_name + "/" + call->generate_name;
+    if (!call->is_review()) repeats[call->pod + " " + call->group + " " + what + " " + call->selector + " " + std::to_string(repeats_allowed(controller, *call))].push_back(call);
   }
   for (const auto& [key, calls] : repeats) {
     const HottestWindow hottest = hottest_window(calls);
@@ -199,11 +209,31 @@ ConductResult judge_rests_of_trial(const Observed& run, const CallRecord& contro
   return result;
 }
 
+/// Retries change nothing, and so would pass for rest. Denials by RBAC have their own guarantee.
+void accuse_refused_writes(const CallRecord& controller, Duration recovered, Findings& found) {
+  constexpr std::size_t tries_min = 3;
+  std::map<std::string, CallList> refused;  ///< since that write last succeeded
+  for (const ControllerCall* const call : controller.calls) {
+    if (!call->is_work() || !call->injected.empty() || !call->denied.empty() || call->status == 0) continue;
+    const bool is_needless = call->status == (call->verb == "create" && call->subresource.empty() ? 409 : 404);
+    CallList& tries = refused[call->generate_name.empty() ? call->in_words() : kind_of_call(*call) + call->generate_name];
+    if (call->succeeded() || is_needless) tries.clear();
+    else tries.push_back(call);
+  }
+  for (const auto& [what, tries] : refused) {
+    if (tries.size() < tries_min || tries.back()->time < recovered) continue;
+    const ControllerCall& last = *tries.back();
+    found.at({"refused", last.pod, last.node}, last.time, caller_of(last) + " tried to " + last.in_words() + " " + counted(tries.size(), "time") + " without success; the last status was " + std::to_string(last.status));
+  }
+}
+
 ConductResult judge_coming_to_rest(const Observed& run, const CallRecord& controller, Findings& found) {
   if (run.last<TrialBegan>() != nullptr) return judge_rests_of_trial(run, controller, found);
   const auto* const idle = run.last<history::ControllersIdle>();
   if (idle == nullptr) return {.doubt = controller.name + " was not watched after a recovery"};
   const Interval time{idle->time - idle->watched, std::min(idle->time, controller.end)};
+  const auto* const steady = run.last<history::SteadyStateLook>();
+  accuse_refused_writes(controller, steady != nullptr && steady->subject == "after" ? std::min(steady->time, time.begin) : time.begin, found);
   const Rest rest = rest_of(controller, time);
   if (rest == Rest::undecided) return {.doubt = controller.name + " was watched for only " + describe(idle->watched) + " after the recovery"};
   if (rest == Rest::missed) {
@@ -231,7 +261,7 @@ const GuaranteeType guarantee::no_hot_loop{
     .name = "no_hot_loop",
     .claim = "None of your controllers kept repeating a call without a pause",
     .when = "you run your own controllers",
-    .details = "Reads `call`. Within 10 s, a pod may make 40 writes or failing calls with the same verb and object, or 120 reads or calls on a Lease; see `limits.writes_per_second`. A burst of less than 7 s may have ten times as many.",
+    .details = "Reads `call`. Within 10 s, a pod may make 40 writes or failing calls with the same verb and object, or 120 reads or calls on a Lease; see `limits.writes_per_second`. A burst of less than 7 s may have ten times as many, unless such bursts go on for 30 s. Objects with the same `generateName` count as one.",
     .requestable = true,
     .judge = judge_each_controller<judge_hot_loop>};
 
@@ -251,6 +281,7 @@ const GuaranteeType guarantee::comes_to_rest{
     .when = "you run your own controllers",
     .details =
         "Reads `call` and `controllers_idle`. Within 30 s, a time of 10 s without a change must begin. Leases, Events and writes that leave the resource version as it was do not count. See `limits.rests_within`, `rests_for` and `periodic`. "
+        "It also fails if a write is refused three times in a row, the last time after the recovery, and never succeeds. "
         "In a trial it reads `rested` instead: each step must end at rest, and times or counters may tick only with pauses of 4 s.",
     .requestable = true,
     .extent = Extent::outcome,

@@ -31,6 +31,28 @@ struct OwnConduct : ::testing::Test {
   std::string_view lease_verdict() const { return verdict(only_lease_holder_writes); }
 };
 
+TEST_F(OwnConduct, DoesNotRestWhileAWriteIsRefused) {
+  ControllerCall write{.pod = "a", .verb = "create", .resource = "configmaps", .name = "x", .status = 422};
+  lead("a", {2s, 150s});
+  repeat_call(run, {20s, 110s}, 1s, write);
+  EXPECT_EQ(verdict(comes_to_rest), "fail");
+  write.status = 201;
+  call(111s, write);
+  EXPECT_EQ(verdict(comes_to_rest), "pass");
+}
+
+TEST_F(OwnConduct, LoopsIfBurstsOfGeneratedNamesGoOn) {
+  const auto burst = [this](Duration begin) {
+    for (Duration at = begin; at < begin + 3s; at += 50ms) {
+      call(at, {.pod = "a", .verb = "create", .resource = "configmaps", .name = std::to_string(at.count()), .status = 201, .generate_name = "x-"});
+    }
+  };
+  burst(20s);
+  EXPECT_EQ(verdict(no_hot_loop), "pass");
+  for (Duration begin = 25s; begin < 55s; begin += 5s) burst(begin);
+  EXPECT_EQ(verdict(no_hot_loop), "fail");
+}
+
 TEST_F(OwnConduct, IsUnknownWithoutAWholeRecord) {
   const auto types = {&only_lease_holder_writes, &no_hot_loop, &no_forbidden_call, &comes_to_rest};
   for (const auto* type : types) EXPECT_EQ(verdict(*type), "unknown");

@@ -7,6 +7,16 @@
 namespace skidpad::suites::core {
 namespace {
 
+std::string stores_in(const Observed& run) {
+  std::set<std::string> stores;
+  for (const history::Operation& operation : run.operations) {
+    if (operation.operation != "put") continue;
+    if (operation.target == "etcd") stores.insert("etcd");
+    else stores.insert(operation.target.starts_with("ConfigMap/") ? "the Kubernetes API" : "skidpad's own workload");
+  }
+  return listed({stores.begin(), stores.end()});
+}
+
 Findings judge_acknowledged_writes(const Observed& run) {
   Findings found;
   const auto operations = key_value_operations(run.operations);
@@ -21,7 +31,7 @@ Findings judge_acknowledged_writes(const Observed& run) {
   for (const std::string& lost : writes.lost) found.at({"lost", lost.substr(0, lost.find(' ', 4))}, run.end, lost);
   for (const std::string& invented : writes.invented) found.at({"invented", invented.substr(0, invented.find(' ', 4))}, run.end, invented);
   if (writes.acknowledged == 0) return found.cannot_tell("no write was acknowledged");
-  return writes.verdict == Verdict::unknown ? found.cannot_tell(std::move(writes.reason)) : found.held(std::move(writes.reason));
+  return writes.verdict == Verdict::unknown ? found.cannot_tell(std::move(writes.reason)) : found.held(writes.reason + ", in " + stores_in(run));
 }
 
 Findings judge_linearizable(const Observed& run) {

@@ -7,6 +7,6 @@
 
 namespace skidpad::scenario {
 
-runtime::Task<runtime::Result<suites::core::Inventory>> take_inventory(client::KubernetesClient& api);
+runtime::Task<runtime::Result<suites::core::Inventory>> take_inventory(client::KubernetesClient& api, std::vector<client::ResourceType> more);
 
 }  // namespace skidpad::scenario

@@ -1,0 +1,30 @@
+/// @file subject_results.hpp
+/// How each subject fared: the rows of the table that every report shows.
+#pragma once
+
+#include "harness/check/judged_run.hpp"
+#include "harness/check/verdict.hpp"
+
+namespace skidpad::check {
+
+/// The exits of one container of a workload that no fault caused.
+struct Restarts {
+  std::string text;
+  std::string log;  ///< below controller-logs/; "" if there is none
+};
+
+struct SubjectResult {
+  std::string id;  ///< or "cluster", which counts nodes and is down without its API
+  bool has_failed = false;
+  std::int64_t lowest = 0, wanted = 0;
+  std::vector<Interval> degraded, down, unobserved;
+  bool is_healthy = true;                 ///< at the end
+  std::optional<Duration> recovery_time;  ///< from the first fault; none if it was not disturbed, or is not healthy
+  std::string evidence;
+  std::vector<Restarts> restarts;
+};
+
+/// Those that failed come first, then those that were disturbed. The cluster is last. None if the record has no subjects.
+std::vector<SubjectResult> subject_results(const JudgedRun& run, const std::vector<Guarantee>& guarantees);
+
+}  // namespace skidpad::check

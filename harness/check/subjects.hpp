@@ -1,0 +1,38 @@
+/// @file subjects.hpp
+/// The timeline of each subject of a run: when it was healthy, degraded, down or unobserved. Records of earlier releases have no subjects.
+#pragma once
+
+#include "harness/check/observed.hpp"
+#include "harness/history/subject_events.hpp"
+
+namespace skidpad::check {
+
+/// "StatefulSet shop/db" for "StatefulSet/shop/db", and "StatefulSet db" in the namespace `default`.
+std::string subject_title(const std::string& id);
+
+struct Subject {
+  std::string id;
+  std::vector<const history::SubjectSeen*> states;  ///< in order, and at least one
+  std::vector<const history::ContainerEnded*> exits;
+  std::set<std::string> probes;      ///< that ask it, or a Service in front of it
+  std::vector<Interval> degraded;    ///< it lacked something; this includes `down`
+  std::vector<Interval> down;        ///< nothing of it worked, although it had before
+  std::vector<Interval> unobserved;  ///< it may have been down, for all that the run could see
+  std::vector<Interval> uncertain;   ///< it may have been degraded, because a kubelet could not report
+
+  const history::SubjectSeen& last() const { return *states.back(); }
+  /// The first state for a time before that.
+  const history::SubjectSeen& at(Duration time) const;
+  bool is_service() const { return id.starts_with("Service/"); }
+  bool is_workload() const;
+  /// Whether a key of `downtime_max` or `gap_max` means it: Kind/name or Kind/namespace/name.
+  bool is_called(const std::string& name) const;
+  /// Whether the scenario limits its downtime, or that of one of its probes.
+  bool has_limit(const history::Expectations& expected) const;
+};
+
+/// By ID. They point into `run`.
+using Subjects = std::map<std::string, Subject>;
+Subjects subjects_of(const Observed& run);
+
+}  // namespace skidpad::check

@@ -1,0 +1,146 @@
+// Whole runs whose verdict is about what the user brings. Most wrong ones have a sound neighbour that must pass.
+#include <gmock/gmock.h>
+
+#include <fstream>
+
+#include "harness/cli/scratch_folder.hpp"
+#include "harness/cli/simulated_run_testing.hpp"
+#include "reports/reports.hpp"
+
+namespace skidpad::cli::subjects_sim_test {
+
+using enum check::Verdict;
+using ::testing::ContainsRegex;
+using ::testing::HasSubstr;
+
+std::string object(const std::string& version, const std::string& kind, const std::string& name, const std::string& rest) {
+  return "- object: {apiVersion: " + version + ", kind: " + kind + ", metadata: {name: " + name + "}, " + rest + "}\n";
+}
+
+/// The beginning of `install`: a StatefulSet with claims, and its Service.
+std::string db(int replicas, const std::string& container = "", const std::string& pod = "") {
+  const std::string claim = "{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}";
+  const std::string pods = "{metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: db, " + container + "}], " + pod + "}}";
+  const std::string spec = "replicas: " + std::to_string(replicas) + ", selector: {matchLabels: {app: db}}, template: " + pods;
+  return "install:\n" + object("v1", "Service", "db", "spec: {selector: {app: db}, ports: [{port: 80}]}") +
+         object("apps/v1", "StatefulSet", "db", "spec: {" + spec + ", volumeClaimTemplates: [" + claim + "]}");
+}
+
+std::string web(int replicas) { return "workload: {deployments: [{name: web, image: echo, service: web, replicas: " + std::to_string(replicas) + "}]}\n"; }
+std::string hit(const std::string& how) { return "faults: [{target: {pods: app=db, count: 1}, kind: " + how + "}]\n"; }
+std::string expect_objects(const std::string& check) { return "expect: {objects: [{" + check + "}]}\n"; }
+
+/// Two steps, between which the Service selects nothing for three minutes.
+std::string misdirect(const std::string& name, const std::string& when = "at: 10s") {
+  const std::string patch = ", kind: patch, object: {kind: Service, name: " + name + "}, patch: {spec: {selector: {app: ";
+  return "{" + when + patch + "none}}}}, {after: 3m" + patch + name + "}}}}";
+}
+
+struct Row {
+  std::string name, scenario;
+  check::Verdict verdict;
+  std::string says{};
+};
+void PrintTo(const Row& row, std::ostream* out) { *out << row.name; }
+
+std::vector<Row> rows() {
+  const std::string one_is_ready = expect_objects("kind: Pod, selector: app=db, ready: true, count_min: 1, always: true");
+  const std::string off = hit("power_off, duration: 1m"), deleted = hit("delete_pods"), frozen = hit("stop_process, duration: 2m");
+  const std::string cut_off = hit("partition, duration: 20s"), limit = "expect: {downtime_max: {StatefulSet/db: ";
+  const std::string broken = "faults: [{kind: break_pods, target: {pods: app=web, count: 1}, symptom: error, except: kubelet";
+  const std::string slow = "readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 60}";
+  const std::string rollout = "faults: [{kind: patch, object: {kind: sts, name: db}, patch: {spec: {template: {metadata: {labels: {a: b}}}}}}]\n";
+  const std::string policy = object("networking.k8s.io/v1", "NetworkPolicy", "deny", "spec: {podSelector: {}}");
+  const std::string thing = object("apiextensions.k8s.io/v1", "CustomResourceDefinition", "things.a.io", R"(spec: {group: a.io, scope: Namespaced,
+    names: {kind: Thing, plural: things}, versions: [{name: v1, served: true, storage: true,
+    schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]})") +
+                            object("a.io/v1", "Thing", "one", "spec: {}");
+  const std::string job = object("batch/v1", "Job", "j", R"(spec: {activeDeadlineSeconds: 30, ttlSecondsAfterFinished: 0,
+    template: {spec: {restartPolicy: Never, nodeSelector: {a: b}, containers: [{name: j, image: j}]}}})");
+  const std::string budget = object("policy/v1", "PodDisruptionBudget", "db", "spec: {minAvailable: 1, selector: {matchLabels: {app: bd}}}");
+  const std::string api = object("apiregistration.k8s.io/v1", "APIService", "v1.b.io", R"(spec: {group: b.io, version: v1, versionPriority: 1,
+    groupPriorityMinimum: 1, insecureSkipTLSVerify: true, service: {namespace: default, name: db}})");
+  const std::string claim_deleted = "faults: [{kind: delete, object: {kind: pvc, name: data-db-0}}, {kind: delete_pods, target: {pods: app=db}}]\n";
+  const std::string cron = object("batch/v1", "CronJob", "c", R"(spec: {schedule: '* * * * *', jobTemplate: {spec: {activeDeadlineSeconds: 5,
+    template: {spec: {restartPolicy: Never, nodeSelector: {a: b}, containers: [{name: j, image: j}]}}}}})");
+  const std::string pinned = object("apps/v1", "DaemonSet", "d", R"(spec: {selector: {matchLabels: {app: db}},
+    template: {metadata: {labels: {app: db}}, spec: {nodeSelector: {kubernetes.io/hostname: worker-1}, containers: [{name: d, image: d}]}}})");
+  const std::string both_deleted = "faults: [{kind: delete_pods, target: {pods: '', names: [db-0]}}, {after: 9s, kind: delete, object: {kind: Pod, name: db-1}}]";
+  return {
+      {"ACronJobKeepsFailing", db(1) + cron + off, fail, "CronJob c did not recover"},
+      {"ADaemonSetLosesItsOnlyNode", "install:\n" + pinned + hit("destroy_machine"), fail, "DaemonSet d did not recover"},
+      {"AStepTakesWhatAFaultLeft", db(2, slow) + both_deleted, fail, "StatefulSet db was down"},
+      {"OnePodOfManyKeepsFailing", web(20) + broken + "}]", fail, "probe web keeps failing"},
+      {"APodFlaps", web(1) + broken + ", down_for: 10s, up_for: 20s}]", fail},
+      {"APodFailsForATime", web(6) + broken + ", duration: 30s}]", pass},
+      {"AnOutageAfterAReplacement", web(2) + "faults: [{kind: destroy_machine, target: worker_with_workload}, " + misdirect("web", "when: recovered, at: 3m") + "]", fail, "no_outage"},
+      {"AnOutageBesideASlightDelay", web(2) + "faults: [{kind: packet_delay, target: one_worker, delay: 1ms, duration: 5m}, " + misdirect("web") + "]", fail, "no_outage"},
+      {"AllPacketsAreLost", "faults: [{kind: packet_loss, target: one_worker, chance: 100%, duration: 3m}]", pass},
+      {"AServiceIsMisdirected", db(1) + "faults: [" + misdirect("db") + "]", fail, "Service db was down"},
+      {"ARolloutTakesTheOnlyPod", db(1, slow) + rollout, fail, "StatefulSet db was down"},
+      {"ARolloutKeepsItsLimit", db(1, slow) + rollout + limit + "70s}}", pass},
+      {"AnOutageIsOverItsLimit", db(1) + off + limit + "55s}}", fail, "allowed 55 s"},
+      {"ALimitIsUnobserved", db(1) + cut_off + limit + "10s}}", unknown, "unobserved for 2"},
+      {"ALimitNamesNothing", db(1) + deleted + "expect: {gap_max: {StatefulSet/bd: 1m}}", unknown, "no subject StatefulSet/bd"},
+      {"TheOnlyPodIsFrozen", db(1) + frozen + one_is_ready, fail, "frozen by"},
+      {"OnePodOfTwoIsFrozen", db(2) + frozen + one_is_ready, pass},
+      {"TheOnlyPodIsKilled", db(1) + hit("kill_process") + expect_objects("kind: sts, name: db, always: true"), fail},
+      {"TheOnlyPodIsCutOff", db(1) + cut_off + one_is_ready, unknown, "kubelet cannot update"},
+      {"AFreezeOutlastsTheLimit", db(1) + frozen + "expect: {recovered_within: 1m}", fail, "did not recover within"},
+      {"ALivenessProbeEndsAFreeze", db(1, "livenessProbe: {tcpSocket: {port: 80}}", "terminationGracePeriodSeconds: 1") + frozen + limit + "1m}}", pass},
+      {"TheWorkloadIsWhatWasInstalled", db(1) + "faults: [{kind: kill_process, process: workload, target: worker_with_workload}]\n" + one_is_ready, fail, "stopped by"},
+      {"PodsReadyCountsInstalledPods", db(3) + deleted + "steady_state: {pods_ready: all}", pass},
+      {"StopWhenCountsInstalledPods", db(1) + off + "stop_when: {pods_ready_below: 1}", fail, "0 of 1 pods"},
+      {"AClaimIsReplaced", db(1) + claim_deleted + "expect: {guarantees: [objects_preserved]}", fail, "data-db-0"},
+      {"AClaimIsKept", db(1) + deleted + "expect: {guarantees: [objects_preserved]}", pass},
+      {"NobodyWroteItsData", db(1) + deleted + "expect: {guarantees: [no_acknowledged_write_lost]}", unknown, "no client wrote"},
+      {"NothingRuns", db(0) + "faults: [{kind: power_off, target: one_worker, duration: 5s}]", unknown, "asked for no pod"},
+      {"ASelectorNeverMatches", db(1) + deleted + expect_objects("kind: Pod, selector: app=bd, count: 0"), unknown, "never matched"},
+      {"ASelectorMayMatchNothing", db(1) + deleted + expect_objects("kind: Pod, selector: app=bd, count: 0, may_match_nothing: true"), pass},
+      {"AConditionNeverAppears", db(1) + deleted + expect_objects("kind: Pod, condition: Redy=False, count: 0"), unknown, "condition Redy"},
+      {"ABudgetSelectsNothing", db(2) + budget + deleted + "expect: {guarantees: [disruption_budget_kept]}", unknown, "never selected"},
+      {"OneOfTwoNamesIsWrong", db(2) + "faults: [{kind: delete_pods, target: {pods: '', names: [db-0, bd-1]}}]", unknown, "no such Pod"},
+      {"AResourceHasNoStatus", db(1) + thing + deleted + expect_objects("kind: Thing, ready: true"), unknown, "never had a status"},
+      {"AResourceSaysFailed", db(1) + thing + "faults: [{kind: patch, object: {kind: Thing, name: one}, patch: {status: {phase: Failed}}}]", fail, "phase Failed"},
+      {"AJobFails", db(1) + job + "  wait: false\n" + off, fail, "Job j did not recover"},
+      {"NobodySetsAReadinessGate", db(1, "", "readinessGates: [{conditionType: a.io/b}]") + deleted, unknown, "readiness gate"},
+      {"UsualHostPathsExist", db(1, "volumeMounts: [{name: l, mountPath: /l}]", "volumes: [{name: l, hostPath: {path: /etc/machine-id, type: File}}]") + deleted, pass},
+      {"AStandInServesAnApi", db(1) + api + deleted, pass, "untested APIService v1.b.io"},
+      {"ANetworkPolicyIsInstalled", db(1) + policy + deleted, pass, "untested NetworkPolicy"},
+      {"AStepAppliesANetworkPolicy", db(1) + "faults:\n" + policy + "  kind: apply", not_applicable, "NetworkPolicy"},
+  };
+}
+
+history::RunRecord record_of(const std::string& text) {
+  const ScratchFolder folder;
+  std::ofstream(folder.path() + "/s.yaml") << "topology: {control_plane: 1, workers: 3}\nimages: {'*': stand_in}\n" + text + "\n";
+  return history::decode_run(run(scenario::load_scenario(folder.path() + "/s.yaml"), 1).texts, "s");
+}
+
+class SubjectVerdict : public ::testing::TestWithParam<Row> {};
+
+TEST_P(SubjectVerdict, IsRightAndSaysWhy) {
+  const history::RunRecord record = record_of(GetParam().scenario);
+  const check::Judgement judgement = check::judge(record);
+  const std::string output = reports::terminal_table(record, judgement, {}, reports::Colour::none, 1000);
+  EXPECT_EQ(check::name(judgement.verdict), check::name(GetParam().verdict)) << output;
+  EXPECT_THAT(output, HasSubstr(GetParam().says));
+  EXPECT_EQ(output.find("PASS") != std::string::npos, judgement.verdict == pass);
+}
+
+INSTANTIATE_TEST_SUITE_P(Table, SubjectVerdict, ::testing::ValuesIn(rows()), ::testing::PrintToStringParamName());
+
+TEST(SubjectTable, ShowsAnOutageThatHasNoLimitInEveryReport) {
+  const history::RunRecord record = record_of(db(1) + hit("power_off, duration: 1m"));
+  const check::Judgement judgement = check::judge(record);
+  const std::string terminal = reports::terminal_table(record, judgement, {}, reports::Colour::none);
+  EXPECT_THAT(terminal, ::testing::EndsWith("\nPASS\n"));
+  for (const std::string& report : {terminal, reports::junit_xml(record, judgement, {}), reports::report_html(record, judgement, {})}) {
+    EXPECT_THAT(report, ContainsRegex(R"(StatefulSet db[ </td>]+0 of 1[ </td>]+6[0-9.]+ s[ </td>]+after 6[0-9.]+ s[ </td>]+status \(stand-in\); no limit set)"));
+  }
+  const Json row = Json::parse(reports::result_json(record, judgement, {}))["subjects"][0];
+  EXPECT_EQ(row["subject"], "StatefulSet/default/db");
+  EXPECT_NEAR(row["down_seconds"].get<double>(), 65, 5);
+}
+
+}  // namespace skidpad::cli::subjects_sim_test

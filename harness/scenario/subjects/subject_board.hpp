@@ -1,0 +1,95 @@
+/// @file subject_board.hpp
+/// The state of each subject of a run, from its pods and from what the faults did to them. Each change is recorded.
+/// Cost: a change of a pod looks at the pods of its own workload and Services.
+#pragma once
+
+#include "harness/scenario/change_log.hpp"
+#include "harness/history/subject_events.hpp"
+#include "harness/scenario/subjects/fault_reach.hpp"
+
+namespace skidpad::scenario {
+
+/// "StatefulSet/shop/db"
+std::string subject_id(const Json& object);
+/// The ID of the pod's Deployment, StatefulSet or DaemonSet, or else its own.
+std::string workload_of(const Json& pod);
+
+/// How far a status that says Ready is believed.
+enum class Belief {
+  unless_stopped,
+  only_if_observed
+};
+
+class SubjectBoard {
+ public:
+  SubjectBoard(RunContext& run, const FaultReach& reach) : run_(run), reach_(reach), log_(run.runtime, run.recorder, run.start) {}
+
+  /// After a round of changes.
+  std::function<void()> on_change;
+
+  /// A workload or a Service. @param object  null when it is gone
+  void set_object(const std::string& id, client::ObjectPointer object);
+  /// @param pod  null when it is gone
+  void set_pod(const std::string& key, client::ObjectPointer pod);
+  /// An object that has only its status to show. @param trouble  "" if it is healthy
+  void set_status(const std::string& id, std::string trouble, bool has_status);
+  /// The scenario says whether it must recover. Without that, it must if it has been healthy.
+  void require(const std::string& id, bool is_required);
+  /// A step deletes it.
+  void release(const std::string& id);
+  /// A fault or a node has changed. Records nothing by itself.
+  void look_again();
+
+  /// Until stopped.
+  Task<void> run();
+  void begin_recording();
+  /// Takes in all changes so far.
+  void update();
+
+  bool has(const std::string& id) const { return subjects_.contains(id); }
+  bool is_named(const std::string& id) const { return named_.contains(id); }
+  /// Null if it is no subject.
+  const history::SubjectSeen* find(const std::string& id) const;
+  /// Of all workloads together.
+  Health pods() const { return pods_counted_; }
+  std::vector<client::ObjectPointer> ready_pods() const;
+  /// What is wrong with the first subject that must recover and has not; "" if all have.
+  std::string first_trouble() const;
+  /// A pod or a workload with the status that it should have by now; none if that is the one that it has.
+  std::optional<Json> corrected(const Json& object, Belief belief) const;
+
+ private:
+  struct Pod {
+    client::ObjectPointer object;
+    std::string workload, trouble;
+    std::vector<std::string> faults;
+    bool is_unobserved = false, is_node_away = false, is_stand_in = false;
+  };
+  struct Subject {
+    client::ObjectPointer object;
+    history::SubjectSeen seen;
+    bool has_pods = true, was_healthy = false;
+  };
+
+  void examine(Pod& pod) const;
+  void mark(const std::string& id);
+  void count_pods(const std::string& id, history::SubjectSeen& seen);
+  void update_workload(const std::string& id, Subject& subject);
+  void update_service(const std::string& id, Subject& subject);
+  void publish(const std::string& id, Subject& subject);
+  bool is_required_by_name(const std::string& id) const { return is_named(id) && named_.at(id); }
+
+  RunContext& run_;
+  const FaultReach& reach_;
+  ChangeLog log_;
+  std::map<std::string, Pod> pods_;  ///< by key
+  std::map<std::string, Subject> subjects_;
+  std::map<std::string, std::map<std::string, const Pod*>> members_;  ///< by subject and key
+  std::map<std::string, bool> named_;
+  std::set<std::string> changed_, broken_;
+  Health pods_counted_;
+  runtime::Event has_changed_;
+  bool is_recording_ = false;
+};
+
+}  // namespace skidpad::scenario

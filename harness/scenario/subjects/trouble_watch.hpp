@@ -1,0 +1,36 @@
+/// @file trouble_watch.hpp
+/// Notices what the proving period must see an end of: crashes, pods that lose their readiness, failed or slow requests, and leaks.
+#pragma once
+
+#include "harness/history/conduct_events.hpp"
+#include "harness/scenario/subjects/proving.hpp"
+
+namespace skidpad::scenario {
+
+class TroubleWatch {
+ public:
+  TroubleWatch(RunContext& run, const FaultReach& reach, const SubjectBoard& board, Proving& proving)
+      : run_(run), reach_(reach), board_(board), proving_(proving) {}
+
+  /// Records the containers that have ended, and keeps the logs of those that no fault ended.
+  void pod_changed(const Json& before, const Json& pod);
+  void take(const history::Operation& request);
+  void take(const history::Event& event);
+
+ private:
+  void container_ended(const Json& pod, const Json& status);
+  Task<void> keep_log(std::string target, std::string file, bool has_restarted);
+
+  RunContext& run_;
+  const FaultReach& reach_;
+  const SubjectBoard& board_;
+  Proving& proving_;
+  std::map<std::string, Duration> ready_since_;    ///< by the pod's UID
+  std::map<std::string, std::int64_t> ends_;       ///< by the pod's UID and the container
+  std::map<std::string, Duration> usual_latency_;  ///< by probe
+  std::map<std::string, Duration> created_at_;     ///< by controller and resource
+  std::map<std::string, history::ConductAsked> conducts_;
+  std::set<std::string> logs_;
+};
+
+}  // namespace skidpad::scenario

@@ -115,6 +115,11 @@ bool touches_any(const Impairments& impairments, Interval time) {
   return std::ranges::any_of(impairments, [time](const Impairment& one) { return one.time.touches(time); });
 }
 
+Impairments applied_to(Impairments impairments, const std::vector<std::string>& subjects) {
+  for (Impairment& one : impairments) one.nodes = subjects;
+  return impairments;
+}
+
 Impairments operator+(Impairments some, const Impairments& others) {
   some.insert(some.end(), others.begin(), others.end());
   return some;
@@ -158,6 +163,11 @@ const ImpairmentKind api_outage{
     "api_outage",
     "etcd has no quorum, or no API server is ready. An outage of up to 5 s, which is no violation itself, counts only after a fault has hit the control plane or asked for an upgrade.",
     find_api_outages};
+
+const ImpairmentKind api_stopped{
+    "api_stopped",
+    "A fault stops or cuts off a control plane node, etcd or an API server; or no API server is ready.",
+    [](const JudgedRun& run) { return during(run, [&run](const FaultInterval& fault) { return hits_api(run, fault) && !is_mild(fault); }) + run.impairments(api_outage); }};
 
 const ImpairmentKind api_impaired{
     "api_impaired",

@@ -30,6 +30,8 @@ bool hits_api(const JudgedRun& run, const FaultInterval& fault);
 bool touches_any(const Impairments& impairments, Interval time);
 /// When at least `count` of the nodes are impaired at once.
 Impairments at_once(const Impairments& hits, std::int64_t count);
+/// The same times, for other subjects.
+Impairments applied_to(Impairments impairments, const std::vector<std::string>& subjects);
 Impairments operator+(Impairments some, const Impairments& others);
 
 /// Faults that end or freeze a process, delete its pods, fail its calls or move its clock; each until an instance has taken over, if one did soon.
@@ -39,7 +41,7 @@ Impairments process_hits(const JudgedRun& run, std::string_view process, const F
 Impairments hindrances_of(const JudgedRun& run, std::string_view process);
 
 namespace impairment {
-extern const ImpairmentKind api_hit, api_outage, api_impaired, control_plane_impaired, node_unreachable, node_lost, packets_spoiled, time_skipped, real_api_server_starting;
+extern const ImpairmentKind api_hit, api_stopped, api_outage, api_impaired, control_plane_impaired, node_unreachable, node_lost, packets_spoiled, time_skipped, real_api_server_starting;
 }
 
 }  // namespace skidpad::check

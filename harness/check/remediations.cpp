@@ -1,9 +1,9 @@
 #include "harness/check/remediations.hpp"
+#include "harness/check/tolerances.hpp"
 
 namespace skidpad::check {
 
 std::vector<Remediation> remediations(const Observed& run) {
-  constexpr Duration decision_time_max = std::chrono::milliseconds(200);  // from a healer's last look at the nodes to its Event
   std::vector<Remediation> all;
   std::map<std::string, bool> is_healthy;
   std::map<std::string, Duration> last_healthy;
@@ -19,7 +19,7 @@ std::vector<Remediation> remediations(const Observed& run) {
     if (step->state == "started" && open == all.end()) {
       Remediation& begun = all.emplace_back(Remediation{.node = step->subject, .started = event.time, .nodes_known = is_healthy.size()});
       for (const auto& [node, healthy] : is_healthy) {
-        const bool is_news = node != begun.node && last_healthy.contains(node) && event.time - last_healthy.at(node) < decision_time_max;
+        const bool is_news = node != begun.node && last_healthy.contains(node) && event.time - last_healthy.at(node) < healer_event_delay;
         begun.nodes_unhealthy += healthy || is_news ? 0 : 1;
       }
     } else if ((step->state == "finished" || step->state == "failed") && open != all.end()) {

@@ -1,13 +1,11 @@
 #include "harness/check/conduct/election.hpp"
+#include "harness/check/tolerances.hpp"
 
 namespace skidpad::check {
 namespace {
 
 using namespace std::chrono_literals;
 using PodCalls = std::vector<const ControllerCall*>;
-
-/// What a process needs to exit, while its other threads still write.
-constexpr Duration leader_exit_time = 2s;
 
 std::string lease_key(const ControllerCall& call) { return call.namespace_name + "/" + call.name; }
 bool is_ballot(const Election& election, const ControllerCall& call) { return call.is_of_lease() && !call.dry_run && election.leases.contains(lease_key(call)); }
@@ -95,14 +93,14 @@ Duration time_of_notice(const Election& election, const LeaseTerm& term, const P
   return std::max(term.renewed + allowed, has_exited ? since + std::min(allowed, leader_exit_time) : Duration::zero());
 }
 
-/// Programs make sure of their own objects before they stand for election. That is harmless if it changes nothing, or nobody leads yet.
-bool is_start_up(const Election& election, const ControllerCall& call, const ControllerCall* first_ballot) {
-  if (first_ballot == nullptr || !Interval{first_ballot->sent() - 30s, first_ballot->sent()}.contains(call.sent())) return false;
-  return !call.is_change() || election.leader_at(call.sent()).empty();
+/// Whether it changes a webhook's certificate, or an object that holds its authority.
+bool may_set_certificate(const CallRecord& controller, const ControllerCall& call) {
+  return call.is_work() && call.is_change() && !is_exempt(call, controller.asked.without_lease) && !needs_lease(controller, call);
 }
 
 void add_unleased_writes(const CallRecord& controller, const PodCalls& calls, const std::vector<const LeaseTerm*>& terms, Election& election) {
   const auto first_ballot = std::ranges::find_if(calls, [&election](const ControllerCall* call) { return is_ballot(election, *call); });
+  if (first_ballot != calls.end()) election.first_ballots[(*first_ballot)->pod] = (*first_ballot)->sent();
   auto next = terms.begin();
   const LeaseTerm* latest = nullptr;
   bool is_in_a_row = false;
@@ -111,8 +109,13 @@ void add_unleased_writes(const CallRecord& controller, const PodCalls& calls, co
       if (latest == nullptr || (*next)->time.end > latest->time.end) latest = *next;
       is_in_a_row = false;
     }
-    if (!needs_lease(controller, *call) || (latest != nullptr && latest->time.contains(call->sent()))) continue;
-    if (is_start_up(election, *call, first_ballot == calls.end() ? nullptr : *first_ballot)) continue;
+    if (latest != nullptr && latest->time.contains(call->sent())) continue;
+    if (may_set_certificate(controller, *call)) election.certificate_writes.push_back(call);
+    if (!needs_lease(controller, *call)) continue;
+    if (first_ballot != calls.end() && call->sent() <= (*first_ballot)->sent() && (!call->is_change() || election.leader_at(call->sent()).empty())) {
+      election.early_writes.try_emplace(call->pod, call);
+      continue;
+    }
     if (!std::exchange(is_in_a_row, true)) election.unleased.push_back({.first = call, .noticed_by = latest != nullptr ? latest->noticed_by : std::nullopt});
     election.unleased.back().last = call;
     ++election.unleased.back().count;

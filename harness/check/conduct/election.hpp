@@ -30,6 +30,10 @@ struct Election {
   std::set<std::string> leases;  ///< NAMESPACE/NAME; empty if it elects no leader
   std::vector<LeaseTerm> terms;  ///< by their beginning
   std::vector<WritesWithoutLease> unleased;
+  std::map<std::string, Duration> first_ballots;  ///< by pod: when it first asked for the Lease
+  /// By pod: the first write before that, of those that changed nothing or had no leader beside them.
+  std::map<std::string, const ControllerCall*> early_writes;
+  std::vector<const ControllerCall*> certificate_writes;  ///< without the Lease
 
   /// "" for nobody.
   std::string leader_at(Duration time) const;
@@ -37,7 +41,7 @@ struct Election {
 
 Election election_of(const CallRecord& controller);
 
-/// Whether only the leader may make this call. Every replica may write Events and Leases, and set up its webhooks' certificates.
+/// Whether only the leader may make this call. Every replica may write Events and Leases. Webhooks' certificates have a rule of their own.
 bool needs_lease(const CallRecord& controller, const ControllerCall& call);
 
 }  // namespace skidpad::check

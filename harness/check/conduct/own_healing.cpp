@@ -1,6 +1,7 @@
 #include "harness/check/conduct/own_healing.hpp"
 
 #include "harness/check/describe.hpp"
+#include "harness/check/tolerances.hpp"
 
 namespace skidpad::check {
 namespace {
@@ -40,8 +41,7 @@ class NodeLives {
 
   /// Workers that failed after this one count only once the healer must have heard of them.
   void count_unhealthy(OwnRemediation& one) const {
-    constexpr Duration decision_time = 300ms;
-    const Duration known_by = one.started - std::min(one.away.value_or(decision_time), decision_time);
+    const Duration known_by = one.started - std::min(one.away.value_or(healer_call_delay), healer_call_delay);
     for (const auto& [name, life] : lives_) {
       const ObjectSeen* const node = state(name, one.started);
       if (name != one.node && (node == nullptr || node->is_deleted() || !node->worker)) continue;
@@ -125,13 +125,12 @@ OwnRemediation remediation_begun_by(const NodeAction& action, Duration grace, No
 }
 
 std::vector<OwnRemediation> remediations_in(const std::vector<NodeAction>& actions, Duration grace, NodeLives& nodes) {
-  constexpr Duration last_steps_max = 30s;  // a rebooted node may be Ready before the healer has done with it
   std::vector<OwnRemediation> all;
   std::map<std::string, std::size_t> latest;
   for (const NodeAction& action : actions) {
     const auto goes_on = [&](const OwnRemediation& one) {
       const auto absence = nodes.absence_near(action.node, action.time);
-      return absence ? absence->begin <= *one.ended + 500ms : action.time <= *one.ended + last_steps_max;
+      return absence ? absence->begin <= *one.ended + 500ms : action.time <= *one.ended + healer_last_steps;
     };
     if (!latest.contains(action.node) || !goes_on(all[latest[action.node]])) {
       latest[action.node] = all.size();

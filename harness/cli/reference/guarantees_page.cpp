@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "harness/check/suite_reference.hpp"
+#include "harness/check/tolerances.hpp"
 #include "harness/check/waiver.hpp"
 #include "harness/cli/reference/pages.hpp"
 #include "harness/cli/waiver_list.hpp"
@@ -54,7 +55,7 @@ Markdown guarantees_page() {
 
   page.heading(2, "Waivers");
   page.paragraph("A violation does not count if a waiver covers it. Each waiver applies during an [impairment](#impairments).");
-  page.item("Scope", "the entire cluster, or only what is impaired: that node and what runs on it, or that client.");
+  page.item("Scope", "the entire cluster, or only what is impaired: that node and what runs on it, or that workload, controller or client.");
   page.item("Duration", "in the run's [timers](scenario-language.md#timers). `backoff` is 1.5 times as long as calls failed, and at most `45x healer_poll_interval`. `kubelet_backoff_max` is a kubelet's longest restart backoff.");
   page.item("Coverage",
             "if a violation lasts, only the part inside the waiver's time is covered, and the rest must stay within the guarantee's limit. "
@@ -64,6 +65,11 @@ Markdown guarantees_page() {
   page.heading(2, "Impairments");
   page.paragraph("An impairment is a period in which a part of the cluster, or skidpad's view of it, does not work normally. It follows from the effects of a fault or from the record.");
   add_impairments(page);
+
+  page.heading(2, "Tolerances");
+  page.paragraph("Judges allow these times for errors of measurement, with or without a fault.");
+  page.table({"tolerance", "size", "why"});
+  for (const check::Tolerance& one : check::tolerances()) page.row({code(one.name), one.size, one.because});
   return page;
 }
 

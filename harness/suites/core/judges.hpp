@@ -20,8 +20,9 @@ extern const GuaranteeType record_complete, steady_state_before, faults_recorded
 }
 
 std::vector<Waiver> waivers();
-/// A part of them.
+/// Parts of them.
 std::vector<Waiver> subject_waivers();
+std::vector<Waiver> controller_waivers();
 
 /// For GuaranteeType::untested: why the run's writes say nothing about its faults; "" if they do.
 std::string no_write_near_a_fault(const JudgedRun& run);

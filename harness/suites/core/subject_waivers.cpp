@@ -1,4 +1,4 @@
-// What explains an outage of a user's workload, Service or probe.
+// What explains an outage of a workload, a Service or a probe.
 #include "harness/check/impairments.hpp"
 #include "harness/history/controller_calls.hpp"
 #include "harness/suites/core/judges.hpp"
@@ -24,6 +24,18 @@ Interval until_step(const JudgedRun& run, Interval time, const std::vector<Inter
     if (!step.is_step() || !time.contains(step.injected)) continue;
     const auto outage = std::ranges::lower_bound(outages, step.injected, {}, &Interval::begin);
     if (outage != outages.end() && outage->begin <= step.injected + 1s) return {time.begin, step.injected};
+  }
+  return time;
+}
+
+/// The same for a probe, which sees an outage late, and loses the request that is under way.
+/// @param over  when the fault ended; from then on, any outage after a step is the step's
+Interval until_probed_step(const JudgedRun& run, Interval time, Duration over, const std::vector<Interval>& outages) {
+  for (const FaultInterval& step : run.faults) {
+    if (!step.is_step() || !time.contains(step.injected) || step.injected < time.begin + heard_late_max) continue;
+    const Interval begins{step.injected - 1s, step.injected > over ? time.end : step.injected + heard_late_max};
+    const auto outage = std::ranges::find_if(outages, [begins](Interval one) { return begins.contains(one.begin); });
+    if (outage != outages.end()) return {time.begin, outage->begin};
   }
   return time;
 }
@@ -66,31 +78,111 @@ Impairments find_dependencies_hit(const JudgedRun& run) {
     else same->time = {std::min(same->time.begin, reached.time.begin), std::max(same->time.end, reached.time.end)};
   }
   Impairments found;
-  const auto add = [&](const std::string& name, const std::vector<Interval>& outages) {
-    if (outages.empty()) return;
-    for (const Impairment& hit : hits) {
-      const Interval time{hit.time.begin, std::max(recovered_once(run, hit.time, outages), hit.time.end + time_to_notice(run))};
-      found.push_back({run.subjects.contains(name) ? until_step(run, time, outages) : time, {name}, hit.cause});
-    }
+  const auto lasting = [&run](const Impairment& hit, const std::vector<Interval>& outages) {
+    return Interval{hit.time.begin, std::max(recovered_once(run, hit.time, outages), hit.time.end + time_to_notice(run))};
   };
+  const bool has_controllers = run.last<history::CallsBegan>() != nullptr;
   for (const auto& [id, subject] : run.subjects) {
-    if (!subject.last().stand_in || run.last<history::CallsBegan>() != nullptr) add(id, subject.down);
+    if (subject.down.empty() || (subject.last().stand_in && !has_controllers)) continue;
+    for (const Impairment& hit : hits) found.push_back({until_step(run, lasting(hit, subject.down), subject.down), {id}, hit.cause});
   }
-  for (const ProbeSummary& probe : run.probes) add(probe.probe, probe.gap_times());
+  for (const ProbeSummary& probe : run.probes) {
+    const std::vector<Interval> gaps = probe.gap_times();
+    for (const Impairment& hit : hits) found.push_back({until_probed_step(run, lasting(hit, gaps), hit.time.end, gaps), {probe.probe}, hit.cause});
+  }
   return found;
 }
 
 const ImpairmentKind dependency_hit{
     "dependency_hit",
     "A fault is in force, or a workload that it reached has not recovered. Lasts for two grace periods and 10 s more, "
-    "or until your probe or program has worked once again. "
+    "or until your probe or program has worked once again, but ends if a step takes that down. "
     "Steps and slight delays do not count, and a stand-in depends on nothing but your controllers.",
     find_dependencies_hit};
+
+/// When the cluster has noticed the loss of these nodes, and the workload has all its pods again.
+Duration workload_moved(const JudgedRun& run, const Impairment& loss) {
+  std::set<std::string> unnoticed(loss.nodes.begin(), loss.nodes.end());
+  for (const Seen& event : run.events) {
+    if (event.time < loss.time.begin || event.node() == nullptr || event.node()->is_healthy()) continue;
+    unnoticed.erase(event.node()->name());
+    if (!unnoticed.empty()) continue;
+    const std::vector<Interval>& lacking = find_layer(run.recovery, "workload")->lacking;
+    const auto lack = std::ranges::find_if(lacking, [&](Interval time) { return time.touches({event.time, event.time + run.timers.node_monitor_grace_period}); });
+    return lack == lacking.end() ? event.time : lack->end;
+  }
+  return run.end;
+}
+
+Impairments hits_of_own_workload(const JudgedRun& run) {
+  using enum history::Effect;
+  std::set<std::string> hosts;
+  for (const Seen& event : run.events) {
+    if (event.workload_pod() != nullptr) hosts.insert(event.workload_pod()->node);
+  }
+  const auto counts = [&](const FaultInterval& fault) {
+    const auto is_in_the_way = [&](const std::string& node) {
+      if (hosts.contains(node)) return fault.effects.has_any({member_slowed, packets_spoiled});
+      return fault.effects.has(packets_spoiled) && !run.is_control_plane(node);
+    };
+    const bool deletes_pods = fault.effects.has(pods_deleted) && fault.process.empty();
+    return deletes_pods || fault.effects.has_any({node_drained, workload_changed, services_hit}) || std::ranges::any_of(fault.targets, is_in_the_way);
+  };
+  Impairments hits = run.impairments(impairment::node_lost) + during(run, counts);
+  std::erase_if(hits, [&run](const Impairment& hit) { return is_caused_by(run, hit, barely_felt); });
+  for (Impairment& hit : hits) {
+    if (is_caused_by(run, hit, machine_gone)) hit.time.end = workload_moved(run, hit);
+  }
+  return hits;
+}
+
+/// Whether the fault hit only pods, and none of those behind the probe.
+bool passes_by(const JudgedRun& run, const Impairment& hit, const std::string& probe) {
+  const auto fault = std::ranges::find(run.faults, hit.cause, &FaultInterval::id);
+  if (fault == run.faults.end() || fault->process != "workload") return false;
+  bool is_known = false, reaches_others = false;
+  for (const auto& [id, subject] : run.subjects) {
+    const bool is_asked = subject.probes.contains(probe), is_reached = std::ranges::count(subject.last().faults, hit.cause) > 0;
+    if (is_asked && is_reached) return false;
+    is_known |= is_asked;
+    reaches_others |= is_reached;
+  }
+  return is_known && reaches_others;
+}
+
+Impairments find_own_workload_hit(const JudgedRun& run) {
+  std::map<std::string, std::vector<Interval>> gaps{{"workload", {}}};  ///< by client
+  for (const history::Operation& request : run.operations) gaps.try_emplace(request.workload);
+  for (const ProbeSummary& probe : run.probes) gaps[probe.probe] = probe.gap_times();
+  Impairments found;
+  const auto add = [&](const Impairment& hit, Duration noticed_within) {
+    for (const auto& [client, outages] : gaps) {
+      const Interval time = until_probed_step(run, {hit.time.begin, hit.time.end + noticed_within}, hit.time.end, outages);
+      if (!passes_by(run, hit, client)) found.push_back({time, {client}, hit.cause});
+    }
+  };
+  for (const Impairment& hit : hits_of_own_workload(run)) add(hit, time_to_notice(run));
+  for (const Impairment& hit : run.impairments(impairment::api_stopped)) add(hit, Span{.fixed = 10s, .leases = 1, .graces = 1}.under(run.timers));
+  return found;
+}
+
+const ImpairmentKind workload_hit{
+    "workload_hit",
+    "A fault affects nodes, their links, the cluster's DNS or the pods behind a Service of the scenario's `workload`, or stops an API server. "
+    "Lasts for up to two grace periods and 10 s more, but ends if a step takes the Service down. A destroyed machine counts until its pods are replaced. "
+    "Delays of up to 20 ms, losses of up to 1% and duplicates do not count.",
+    find_own_workload_hit};
 
 }  // namespace
 
 std::vector<Waiver> subject_waivers() {
   return {
+      {.name = "service_hit",
+       .because = "A Service fails while a fault affects its pods, their nodes or their network.",
+       .covers = {{&guarantee::no_outage_without_cause, "service"}},
+       .impairment = &workload_hit,
+       .scope = Scope::subject,
+       .before = {.fixed = 3s}},
       {.name = "pods_reached",
        .because = "The fault itself stopped the workload's pods.",
        .covers = {{&guarantee::no_outage_without_cause, "subject"}},

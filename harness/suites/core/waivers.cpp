@@ -1,5 +1,4 @@
 // What excuses a violation in any cluster.
-#include "harness/check/conduct/election.hpp"
 #include "harness/check/impairments.hpp"
 #include "harness/history/plane_events.hpp"
 #include "harness/suites/core/judges.hpp"
@@ -106,11 +105,6 @@ const ImpairmentKind api_servers_down{
       return found;
     }};
 
-const ImpairmentKind api_stopped{
-    "api_stopped",
-    "A fault stops or cuts off a control plane node, etcd or an API server; or no API server is ready.",
-    [](const JudgedRun& run) { return during(run, [&run](const FaultInterval& fault) { return hits_api(run, fault) && !is_mild(fault); }) + run.impairments(impairment::api_outage); }};
-
 bool has_real_kubelets(const JudgedRun& run) {
   const auto kubelet = run.header.binaries.find("kubelet");
   return kubelet != run.header.binaries.end() && kubelet->second.owner == "cluster";
@@ -132,41 +126,6 @@ const ImpairmentKind local_api_server_killed{
     [](const JudgedRun& run) {
       if (!has_real_kubelets(run)) return Impairments();
       return member_hits(run, "api", [](const FaultInterval& fault) { return fault.process == "kube_apiserver" && fault.effects.has(process_ended) && fault.over() - fault.injected >= 30s; });
-    }};
-
-/// When the cluster has noticed the loss of these nodes, and the workload has all its pods again.
-Duration workload_moved(const JudgedRun& run, const Impairment& loss) {
-  std::set<std::string> unnoticed(loss.nodes.begin(), loss.nodes.end());
-  for (const Seen& event : run.events) {
-    if (event.time < loss.time.begin || event.node() == nullptr || event.node()->is_healthy()) continue;
-    unnoticed.erase(event.node()->name());
-    if (!unnoticed.empty()) continue;
-    const std::vector<Interval>& lacking = find_layer(run.recovery, "workload")->lacking;
-    const auto lack = std::ranges::find_if(lacking, [&](Interval time) { return time.touches({event.time, event.time + run.timers.node_monitor_grace_period}); });
-    return lack == lacking.end() ? event.time : lack->end;
-  }
-  return run.end;
-}
-
-const ImpairmentKind workload_hit{
-    "workload_hit",
-    "A fault affects nodes, their links, their pods or the cluster's DNS. A destroyed machine counts until its pods are replaced. Delays of up to 20 ms, losses of up to 1% and duplicates do not count.",
-    [](const JudgedRun& run) {
-      std::set<std::string> hosts;
-      for (const Seen& event : run.events) {
-        if (event.workload_pod() != nullptr) hosts.insert(event.workload_pod()->node);
-      }
-      const auto slows_pods = [&hosts](const FaultInterval& fault) { return fault.effects.has(member_slowed) && std::ranges::any_of(fault.targets, [&hosts](const std::string& node) { return hosts.contains(node); }); };
-      const auto deletes_pods = [](const FaultInterval& fault) { return fault.effects.has(pods_deleted) && fault.process.empty(); };
-      const auto spoils_way = [&](const FaultInterval& fault) {
-        return fault.effects.has(packets_spoiled) && std::ranges::any_of(fault.targets, [&](const std::string& node) { return hosts.contains(node) || !run.is_control_plane(node); });
-      };
-      Impairments hits = run.impairments(impairment::node_lost) + during(run, Effects{node_drained, workload_changed, services_hit}) + during(run, spoils_way) + during(run, slows_pods) + during(run, deletes_pods);
-      std::erase_if(hits, [&run](const Impairment& hit) { return is_caused_by(run, hit, barely_felt); });
-      for (Impairment& hit : hits) {
-        if (is_caused_by(run, hit, machine_gone)) hit.time.end = workload_moved(run, hit);
-      }
-      return hits;
     }};
 
 const ImpairmentKind node_away{
@@ -218,64 +177,6 @@ const ImpairmentKind disk_wiped{
       });
       for (Impairment& wipe : wipes) wipe.time.end = run.end;
       return wipes;
-    }};
-
-const ImpairmentKind controller_hit{
-    "controller_hit",
-    "The control plane is impaired, or a fault affects a controller's process, the machine provider or the object store.",
-    [](const JudgedRun& run) {
-      Impairments hits = run.impairments(impairment::control_plane_impaired) + during(run, Effects{provider_failing, backups_troubled, steps_unsure, packets_spoiled, files_unwritable});
-      std::set<std::string> processes;
-      for (const FaultInterval& fault : run.faults) {
-        if (!fault.process.empty() && run.hits_control_plane(fault) && processes.insert(fault.process).second) hits = hits + process_hits(run, fault.process);
-      }
-      return hits;
-    }};
-
-const ImpairmentKind controller_stopped{
-    "controller_stopped",
-    "A fault kills or freezes the process of a controller.",
-    [](const JudgedRun& run) {
-      Impairments hits;
-      for (const FaultInterval& fault : run.faults) {
-        if (fault.layer == "controllers" && fault.effects.has_any({process_ended, process_frozen, pods_deleted})) hits = hits + process_hits(run, fault.process, [&fault](const FaultInterval& it) { return &it == &fault; });
-      }
-      return hits;
-    }};
-
-const ImpairmentKind lease_just_lost{
-    "lease_just_lost",
-    "A pod of your controller has lost its Lease. Lasts for the Lease's duration, or `limits.steps_down_within`, from its last renewal; or from its first call after a long silence, if it then asks for the Lease. A pod that releases the Lease or exits has 2 s.",
-    [](const JudgedRun& run) {
-      Impairments found;
-      for (const CallRecord& controller : call_records(run)) {
-        for (const LeaseTerm& term : election_of(controller).terms) {
-          if (term.noticed_by) found.push_back({{term.time.end, *term.noticed_by}, {term.pod}, "the loss of the Lease"});
-        }
-      }
-      return found;
-    }};
-
-const ImpairmentKind all_instances_down{
-    "all_instances_down",
-    "Faults have stopped every instance of a controller, or their nodes.",
-    [](const JudgedRun& run) {
-      Impairments all;
-      for (const std::string& job : run.expected.controllers_up) {
-        const auto stops_one = [&](const FaultInterval& fault) {
-          const std::string program = program_of(fault.process);
-          return (program == job && fault.effects.has_any({process_ended, process_frozen, pods_deleted})) || (run.hits_control_plane(fault) && fault.effects.has(node_silent));
-        };
-        Impairments hits;
-        for (const FaultInterval& fault : run.faults) {
-          const Duration backoff = std::min(fault.over() - fault.injected, run.timers.kubelet_backoff_max);
-          const Duration restart = fault.effects.has(process_frozen) ? Duration::zero() : backoff + run.timers.kubelet_relist_period + run.timers.kubelet_backoff_initial;
-          const bool stays_ready = fault.effects.has(process_frozen) && !fault.effects.has(node_silent);
-          if (stops_one(fault)) hits.push_back({{fault.injected, fault.over() + restart + (stays_ready ? Duration::zero() : 2 * run.timers.probe_period)}, fault.targets, fault.id});
-        }
-        for (const Impairment& down : at_once(hits, run.topology("control_plane") == 1 ? 1 : 2)) all.push_back({down.time, {job}, down.cause});
-      }
-      return all;
     }};
 
 }  // namespace
@@ -330,7 +231,7 @@ std::vector<Waiver> waivers() {
        .longest = Span{.fixed = 60s}},
       {.name = "kubelets_unheard",
        .because = "Heartbeats of kubelets whose API server is down are lost until they fail over to another one.",
-       .covers = {{&blast_radius_kept, "not_ready"}, {&no_outage_without_cause, "node"}, {&no_outage_without_cause, "service"}},
+       .covers = {{&blast_radius_kept, "not_ready"}, {&no_outage_without_cause, "node"}},
        .impairment = &api_stopped,
        .after = {.fixed = 10s, .leases = 1, .graces = 1}},
       {.name = "real_kubelets_back_off",
@@ -361,12 +262,6 @@ std::vector<Waiver> waivers() {
        .covers = {{&disruption_budget_kept, ""}},
        .impairment = &pods_lost,
        .scope = Scope::subject},
-      {.name = "service_hit",
-       .because = "A Service fails while a fault affects its pods, their nodes or their network.",
-       .covers = {{&no_outage_without_cause, "service"}},
-       .impairment = &workload_hit,
-       .before = {.fixed = 3s},
-       .after = {.fixed = 10s, .graces = 2}},
       {.name = "cordon_held",
        .because = "A node stays cordoned while its administrator wants that, or while a controller cannot finish its work on it.",
        .covers = {{&no_traces_left, "cordon"}},
@@ -377,38 +272,19 @@ std::vector<Waiver> waivers() {
        .covers = {{&bystanders_unharmed, ""}},
        .impairment = &disk_wiped,
        .scope = Scope::subject},
-      {.name = "instances_stopped",
-       .because = "The faults themselves stopped every instance of the controller.",
-       .covers = {{&controllers_up, ""}},
-       .impairment = &all_instances_down,
-       .scope = Scope::subject},
       {.name = "metrics_out_of_reach",
        .because = "Without the API server's proxy, a controller's metrics may be out of reach.",
        .covers = {{&controllers_up, ""}},
        .impairment = &existing_api_away,
        .leaves_doubt = true},
-      {.name = "reconciles_hindered",
-       .because = "A reconcile fails, and is retried soon, while a fault affects something that it calls.",
-       .covers = {{&looks_succeed, ""}, {&controllers_rest, "restless"}},
-       .impairment = &controller_hit,
-       .after = {.fixed = 5s, .polls = 2}},
-      {.name = "leader_steps_down",
-       .because = "A leader that was frozen or cut off learns only at its renew deadline that its Lease is lost. client-go does not stop its writes before.",
-       .covers = {{&only_lease_holder_writes, "not_the_holder"}},
-       .impairment = &lease_just_lost,
-       .scope = Scope::subject},
       {.name = "roles_not_loaded",
        .because = "An API server that has just started denies calls until it has loaded the RBAC rules. The same call must be allowed later.",
        .covers = {{&no_forbidden_call, "denied_for_a_time"}},
        .impairment = &api_stopped,
        .after = {.fixed = 60s}},
-      {.name = "nobody_to_report",
-       .because = "A controller that is stopped reports nothing, and its successor starts with a short backoff.",
-       .covers = {{&trouble_told, "unreported"}, {&machine_requests_bounded, "many_tries"}},
-       .impairment = &controller_stopped,
-       .after = {.leases = 1}},
   };
   std::ranges::move(subject_waivers(), std::back_inserter(table));
+  std::ranges::move(controller_waivers(), std::back_inserter(table));
   return table;
 }
 

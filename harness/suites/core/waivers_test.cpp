@@ -74,7 +74,36 @@ void worker_destroyed_and_noticed(Timeline& run) {
   run.node(onset + 50s, "worker-1", false, "deleted");
 }
 
-const Offence service_outage{&no_outage_without_cause, "service", [](Timeline& run, const Spot& spot) { run.gap(spot.outage(), "web"); }};
+const Offence service_outage{&no_outage_without_cause, "service", [](Timeline& run, const Spot& spot) { run.gap(spot.outage(), spot.where); }};
+
+void one_of_two_workloads_frozen(Timeline& run) {
+  run.inject(onset, onset + 1min, "stop_process", {"worker-1"}, "workload");
+  run.add(onset, "Service/default/web", history::SubjectSeen{.faults = {"stop_process-0"}, .probes = {"web"}});
+  run.add(onset, "Service/default/other", history::SubjectSeen{.probes = {"other"}});
+}
+
+void write_beside_leader(Timeline& run, const Spot& spot, const check::ControllerCall& call) {
+  using namespace check::call_samples;
+  frame_calls(run, {run.end, run.end});
+  run.add(1s, "op", lease_read("c", "b"));
+  repeat_call(run, {onset - 1min, onset + 2min}, 2s, renewal("b"));
+  run.add(spot.at, "op", call);
+}
+
+void candidate_starts(Timeline& run) { run.add(onset, "op", check::call_samples::lease_read("a", "b")); }
+
+void write_before_election(Timeline& run, const Spot& spot) {
+  if (spot.at > onset) run.record.events.clear();  // a write after the first candidacy breaks another rule
+  write_beside_leader(run, spot, check::call_samples::patch(spot.where, false));
+  run.add(onset + 2min, "op", check::call_samples::lease_read(spot.where, "b"));
+}
+const Offence early_write{&only_lease_holder_writes, "before_election", write_before_election};
+
+void write_certificate(Timeline& run, const Spot& spot) {
+  if (run.record.events.empty()) run.add(1s, "op", check::call_samples::lease_read(spot.where, "b"));
+  write_beside_leader(run, spot, {.pod = spot.where, .verb = "create", .resource = "secrets", .namespace_name = "ops", .name = "cert", .status = 201, .changed = true});
+}
+const Offence certificate_write{&only_lease_holder_writes, "certificate", write_certificate};
 
 void write_long_gap(Timeline& run, const Spot& spot) {
   run.record.header.expectations.gap_max[spot.where] = 5s;
@@ -89,6 +118,15 @@ void write_slow_recovery(Timeline& run, const Spot& spot) {
   write_absence(run, spot.over(25s), spot.where);
 }
 const Offence slow_recovery{&recovery_within_limit, "limit", write_slow_recovery};
+
+void write_late_subject(Timeline& run, const Spot& spot) {
+  write_slow_recovery(run, spot);
+  const Interval time = spot.over(25s);
+  for (const Duration at : {Duration::zero(), time.begin, time.end}) {
+    run.add(at, "Deployment/default/shop", history::SubjectSeen{.ready = at == time.begin ? 1 : 2, .wanted = 2, .required = true});
+  }
+}
+const Offence late_subject{&subjects_recovered, "late", write_late_subject};
 
 void write_controller_down(Timeline& run, const Spot& spot) {
   run.record.header.expectations.controllers_up = {spot.where};
@@ -107,8 +145,9 @@ void write_file_gone(Timeline& run, const Spot& spot) { run.add(spot.at, "stray_
 const Offence file_gone{&bystanders_unharmed, "harmed", write_file_gone};
 
 void write_failing_reconciles(Timeline& run, const Spot& spot) {
-  run.sample(spot.span(10s).begin, "controller_reconcile_total", 0, {{"result", "error"}});
-  run.sample(spot.span(10s).end, "controller_reconcile_total", 4, {{"result", "error"}});
+  run.sample(0s, "up", 1, {{"job", "node-healer"}});
+  run.sample(spot.span(10s).begin, "controller_reconcile_total", 0, {{"result", "error"}, {"job", spot.where}});
+  run.sample(spot.span(10s).end, "controller_reconcile_total", 4, {{"result", "error"}, {"job", spot.where}});
 }
 const Offence failing_reconciles{&looks_succeed, "failing", write_failing_reconciles};
 
@@ -123,6 +162,7 @@ const Names one{"control-plane-1"}, two{"control-plane-1", "control-plane-2"};
 const Cases cases{
     {.waiver = "clocks_leapt", .impairment = fault_for(1min, "skip_time", {}), .offence = controller_down, .until = 1min},
     {.waiver = "real_api_server_starts", .impairment = real_api_server_away, .offence = slow_recovery, .from = 30s, .until = 1min + 30s},
+    {.waiver = "real_api_server_starts", .impairment = real_api_server_away, .offence = late_subject, .from = 30s, .until = 1min + 30s},
     {.waiver = "real_api_server_awaited", .impairment = real_api_server_away, .offence = long_gap, .from = 30s, .until = 1min, .where = "api", .elsewhere = "web"},
     {.waiver = "quorum_taken", .impairment = fault_for(1min, "power_off", two), .offence = etcd_outage, .until = 1min + 330s, .lasts = 6min},
     {.waiver = "etcd_election", .impairment = fault_for(1min, "power_off", one), .offence = etcd_outage, .until = 1min + 5s, .longest = 20s},
@@ -139,6 +179,11 @@ const Cases cases{
     {.waiver = "node_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_outage, .until = 1min + 125s, .elsewhere = "worker-2"},
     {.waiver = "pods_reached", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = subject_outage, .until = 63s, .where = "reached", .elsewhere = "other"},
     {.waiver = "dependency_down", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = subject_outage, .from = -3s, .until = 1min + 110s, .where = "program", .elsewhere = "other"},
+    {.waiver = "set_up_before_election", .impairment = candidate_starts, .offence = early_write, .from = -30s, .until = 0s, .where = "a", .elsewhere = "d"},
+    {.waiver = "certificates_set_up", .impairment = candidate_starts, .offence = certificate_write, .from = std::nullopt, .until = 1min, .where = "a", .elsewhere = "c"},
+    {.waiver = "certificates_set_up", .impairment = fault_for(10s, "power_off", {"worker-1"}), .offence = certificate_write, .until = 70s, .where = "c"},
+    {.waiver = "service_hit", .impairment = one_of_two_workloads_frozen, .offence = service_outage, .from = -3s, .until = 1min + 110s, .where = "web", .elsewhere = "other"},
+    {.waiver = "service_hit", .impairment = fault_for(1min, "stop_process", one, "kube_apiserver"), .offence = service_outage, .from = -3s, .until = 1min + 75s},
     {.waiver = "service_hit", .impairment = worker_destroyed_and_noticed, .offence = service_outage, .from = -3s, .until = 50s + 110s},
     {.waiver = "service_hit", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = service_outage, .from = -3s, .until = 1min + 110s},
     {.waiver = "pods_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = overdrawn, .until = 1min + 100s, .elsewhere = "worker-2"},
@@ -146,6 +191,7 @@ const Cases cases{
     {.waiver = "wiped_with_disk", .impairment = wiped_after_files_were_left, .offence = file_gone, .elsewhere = "worker-2"},
     {.waiver = "metrics_out_of_reach", .impairment = api_away_from_real_kubelets, .offence = controller_down, .until = 1min, .where = "node-healer", .leaves_doubt = true},
     {.waiver = "instances_stopped", .impairment = fault_for(1min, "kill_process", two, "node_healer"), .offence = controller_down, .until = 1min + 91s, .where = "node-healer", .elsewhere = "etcd-operator"},
+    {.waiver = "reconciles_hindered", .impairment = fault_for(1min, "stop_process", one, "node_healer"), .offence = failing_reconciles, .until = 1min + 25s, .where = "node-healer", .elsewhere = "etcd-operator"},
     {.waiver = "reconciles_hindered", .impairment = fault_for(1min, "machines_unlisted", {}), .offence = failing_reconciles, .until = 1min + 25s},
     {.waiver = "leader_steps_down", .impairment = leader_wakes, .offence = {&only_lease_holder_writes, "not_the_holder", write_without_lease}, .from = std::nullopt, .until = 15s, .where = "a", .elsewhere = "c"},
     {.waiver = "roles_not_loaded", .impairment = fault_for(1min, "power_off", one), .offence = {&no_forbidden_call, "denied_for_a_time", write_passing_denial}, .until = 2min},

@@ -161,9 +161,10 @@ Impairments find_unsettled(const JudgedRun& run) {
   for (const ClusterStatus* const status : run.all<ClusterStatus>()) {
     unsettled.set(status->time, !status->available || status->progressing || status->degraded || (!status->wanted_version.empty() && status->wanted_version != status->version));
   }
-  return seen_as("an EtcdCluster that does not match its spec", unsettled.until(run.end)) + run.impairments(member_hit_kind) + during(run, Effects{member_accused});
+  const Impairments hits = run.impairments(member_hit_kind) + during(run, Effects{member_accused});
+  return applied_to(seen_as("an EtcdCluster that does not match its spec", unsettled.until(run.end)) + hits, {"etcd-operator"});
 }
-const ImpairmentKind unsettled{"etcd_cluster_unsettled", "A fault affects a member, or the status of the EtcdCluster does not match its spec.", find_unsettled};
+const ImpairmentKind unsettled{"etcd_cluster_unsettled", "A fault affects a member, or the status of the EtcdCluster does not match its spec. Applies to the etcd operator.", find_unsettled};
 
 /// Its clients are those of the traffic of kind etcd.
 Impairments find_left_down(const JudgedRun& run) {
@@ -201,6 +202,46 @@ Impairments find_defragmentation_given_up(const JudgedRun& run) {
   return third == statuses.end() || failures == 0 ? Impairments() : seen_as("failed defragmentations", {{(*third)->time, (*third)->time + 1h}});
 }
 const ImpairmentKind defragmentation_given_up{"defragmentation_given_up", "The hour after the third defragmentation in a row has failed.", find_defragmentation_given_up};
+
+Impairments find_pause_ends(const JudgedRun& run) {
+  std::vector<Interval> moments;
+  const ClusterStatus* before = nullptr;
+  for (const ClusterStatus* const now : run.all<ClusterStatus>()) {
+    if (before != nullptr && before->paused && (!now->paused || now->generation > before->generation + 1)) moments.push_back({now->time, now->time});
+    before = now;
+  }
+  return seen_as("the end of the pause", moments);
+}
+const ImpairmentKind pause_ends{"pause_ends", "The moment at which skidpad sees that the EtcdCluster is no longer paused, or has changed twice.", find_pause_ends};
+
+Impairments find_hosts_not_ready(const JudgedRun& run) {
+  std::map<std::string, Periods> absences;
+  for (const Seen& event : run.events) {
+    if (event.node() != nullptr) absences[event.node()->name()].set(event.time, !event.node()->is_healthy());
+  }
+  Impairments found;
+  for (const auto& [node, absence] : absences) found = found + applied_to(seen_as("the loss of " + node, absence.until(run.end)), {node});
+  return found;
+}
+const ImpairmentKind host_not_ready{"host_not_ready", "A node is not Ready, or deleted.", find_hosts_not_ready};
+
+Impairments find_store_failures_in_restore(const JudgedRun& run) {
+  Impairments found;
+  bool was_asked = false;
+  for (const FaultInterval& fault : run.faults) {
+    if (fault.effects.has(restore_asked)) {
+      was_asked = true;
+      for (Impairment& earlier : found) earlier.time.end = std::min(earlier.time.end, fault.injected);
+    } else if (was_asked && fault.effects.has(backups_troubled)) {
+      found.push_back({{fault.injected, fault.healed.value_or(run.end)}, {}, fault.id});
+    }
+  }
+  return found;
+}
+const ImpairmentKind store_fails_in_restore{
+    "store_fails_in_restore",
+    "A fault of the object store that began after the last request for a restore.",
+    find_store_failures_in_restore};
 
 }  // namespace
 
@@ -284,7 +325,8 @@ std::vector<Waiver> waivers() {
       {.name = "operator_has_work",
        .because = "The operator reconciles more often while its cluster does not match its spec.",
        .covers = {{&controllers_rest, "restless"}},
-       .impairment = &unsettled},
+       .impairment = &unsettled,
+       .scope = Scope::subject},
       {.name = "nothing_to_serve_from",
        .because = "The operator must not start an empty cluster, nor recover without being allowed to.",
        .covers = {{&clients_served_again, ""}},
@@ -319,6 +361,20 @@ std::vector<Waiver> waivers() {
        .because = "The operator backs off for that long. Each of those failures is judged separately.",
        .covers = {{&etcd_defragmented, "never"}},
        .impairment = &defragmentation_given_up},
+      {.name = "unpause_heard_late",
+       .because = "skidpad may see the members change before it sees that the pause has ended.",
+       .covers = {{&left_alone_while_paused, "changed"}},
+       .impairment = &pause_ends,
+       .before = {.fixed = 3s}},
+      {.name = "member_evicted",
+       .because = "Kubernetes deletes the pods of a lost node, not the operator.",
+       .covers = {{&left_alone_without_quorum, "stopped"}},
+       .impairment = &host_not_ready,
+       .scope = Scope::subject},
+      {.name = "store_failed_later",
+       .because = "The operator may have read the backup, and stopped the members, before the store failed.",
+       .covers = {{&restores_finish, "stopped_unread"}},
+       .impairment = &store_fails_in_restore},
   };
 }
 

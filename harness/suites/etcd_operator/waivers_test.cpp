@@ -159,6 +159,32 @@ void write_not_whole(Timeline& run, const Spot& spot) {
 }
 const Offence not_whole{&restores_finish, "not_whole", write_not_whole};
 
+void write_changed_in_pause(Timeline& run, const Spot& spot) {
+  run.add(0s, "data", ClusterStatus{.paused = true});
+  if (spot.at > onset) run.record.events.front().time -= 1min, run.add(onset - 59s, "data", ClusterStatus{.paused = true});  // a second pause
+  run.add(spot.at, "data", etcd_operator::MemberPods{.pods = {{.uid = "new"}}});
+}
+const Offence changed_in_pause{&left_alone_while_paused, "changed", write_changed_in_pause};
+void unpaused(Timeline& run) { run.add(onset, "data", running()); }
+
+void write_stopped_without_quorum(Timeline& run, const Spot& spot) {
+  run.add(0s, "data", three_voters());
+  run.add(1s, "data", etcd_operator::MemberPods{.pods = {{.uid = "old", .node = spot.where, .phase = "Running"}}});
+  run.add(2s, "data", EtcdMembers{.serves = false});
+  run.add(spot.at, "data", etcd_operator::MemberPods{});
+}
+const Offence stopped_without_quorum{&left_alone_without_quorum, "stopped", write_stopped_without_quorum};
+void host_away_for_a_minute(Timeline& run) { write_absence(run, {onset, onset + 1min}, "worker-1"); }
+
+void write_stopped_unread(Timeline& run, const Spot& spot) {
+  run.add(0s, "data", Backups{.answers = false});
+  run.inject(1s, std::nullopt, "restore_etcd", workers);
+  run.add(spot.over(25s).begin, "data", EtcdMembers{.serves = false});
+  run.add(spot.over(25s).end, "data", three_voters());
+  run.add(spot.over(25s).end, "again", etcd_operator::RestoreStatus{.phase = "Finished"});
+}
+const Offence stopped_unread{&restores_finish, "stopped_unread", write_stopped_unread};
+
 const Cases cases{
     {.waiver = "majority_taken", .impairment = fault_for(1min, "power_off", {"worker-1", "worker-2"}), .offence = long_silence, .from = -3s, .until = 1min + 5s},
     {.waiver = "members_elect", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = silence, .from = -3s, .until = 1min + 10s, .longest = 20s},
@@ -173,7 +199,7 @@ const Cases cases{
     {.waiver = "needs_quorum", .impairment = silent_for_a_minute, .offence = late_backup, .until = 1min},
     {.waiver = "backup_waits_for_member", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = late_backup, .until = 1min, .longest = 20s},
     {.waiver = "schedule_leapt", .impairment = fault_for(1min, "skip_time", {}), .offence = early_backup, .until = 1min + 20s},
-    {.waiver = "operator_has_work", .impairment = said_for(1min, &ClusterStatus::progressing), .offence = restless, .until = 1min},
+    {.waiver = "operator_has_work", .impairment = said_for(1min, &ClusterStatus::progressing), .offence = restless, .until = 1min, .where = "etcd-operator", .elsewhere = "node-healer"},
     {.waiver = "nothing_to_serve_from", .impairment = lost_without_leave_to_recover, .offence = unserved, .where = "etcd-1", .elsewhere = "kv-1"},
     {.waiver = "store_away", .impairment = fault_for(1min, "backup_store", workers), .offence = late_backup, .until = 1min + 3s},
     {.waiver = "newest_backup_damaged", .impairment = fault_for(1min, "damage_backup", workers), .offence = older_restored, .until = 1min},
@@ -181,6 +207,9 @@ const Cases cases{
     {.waiver = "data_went_with_node", .impairment = fault_once("reinstall_machine", {"worker-1"}), .offence = old_data_gone, .elsewhere = "worker-2"},
     {.waiver = "reconcile_overtaken", .impairment = fault_once("change_etcd", workers), .offence = overstated, .until = 3s},
     {.waiver = "rests_after_failures", .impairment = three_defragmentations_failed, .offence = never_defragmented, .until = 1h},
+    {.waiver = "unpause_heard_late", .impairment = unpaused, .offence = changed_in_pause, .from = -3s, .until = 0s},
+    {.waiver = "member_evicted", .impairment = host_away_for_a_minute, .offence = stopped_without_quorum, .until = 1min, .elsewhere = "worker-2"},
+    {.waiver = "store_failed_later", .impairment = fault_for(1min, "backup_store", workers), .offence = stopped_unread, .until = 1min},
 };
 
 /// The operator removes the third voter, a fault freezes the first, and no look lies between the two.

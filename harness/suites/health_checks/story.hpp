@@ -2,6 +2,7 @@
 /// The events of health checks by check, member and host, and what the judges have in common.
 #pragma once
 
+#include "harness/check/tolerances.hpp"
 #include "harness/suites/health_checks/judges.hpp"
 #include "harness/suites/health_checks/times.hpp"
 
@@ -9,8 +10,6 @@ namespace skidpad::suites::health_checks {
 
 /// From a reporter's verdict to the status (behaviour H3).
 inline constexpr Duration report_time = 4s;
-/// Two events may reach the harness so much closer together than they were.
-inline constexpr Duration watch_jitter = 1s;
 /// After so many replacements there is one per storm interval, until so many intervals pass without any (behaviour H12).
 inline constexpr std::int64_t replacements_unlimited = 5, storms_remembered = 10;
 

@@ -94,6 +94,24 @@ const ImpairmentKind checked_member_hit{
       return run.impairments(anything_hit) + of_api;
     }};
 
+Impairments find_recoveries_hindered(const JudgedRun& run) {
+  std::set<std::string> members, of_etcd;
+  for (const MemberStatus* const status : run.all<MemberStatus>()) {
+    members.insert(status->subject);
+    if (status->recovery.find("etcd") != std::string::npos) of_etcd.insert(status->subject);
+  }
+  const Impairments shared = during(run, [&run](const FaultInterval& fault) {
+    return fault.effects.has_any({Effect::provider_failing, Effect::backups_troubled}) || (fault.effects != Effects() && run.hits_control_plane(fault));
+  });
+  const Impairments& any = run.impairments(anything_hit);
+  return any + applied_to(any, {of_etcd.begin(), of_etcd.end()}) + applied_to(shared, {members.begin(), members.end()});
+}
+
+const ImpairmentKind recovery_hindered{
+    "health_recovery_hindered",
+    "A fault affects the member's node, the control plane, the machine provider or the object store. For a member of etcd, any node counts.",
+    find_recoveries_hindered};
+
 const ImpairmentKind clock_off{
     "health_clock_wrong",
     "A fault moves the clock of the health checker, or of a control plane node.",
@@ -177,7 +195,8 @@ std::vector<Waiver> waivers() {
       {.name = "member_recovery_held_up",
        .because = "A restore, a join or an upgrade may have to wait for the end of a fault.",
        .covers = {{&health_states_true, "recovery_endless"}},
-       .impairment = &anything_hit},
+       .impairment = &recovery_hindered,
+       .scope = Scope::subject},
       {.name = "health_deadlines_misdated",
        .because = "The deadline of a recovery, and the time of the last replacement, are dates in the API.",
        .covers = {{&healthy_left_alone, "in_recovery"}, {&replacements_limited, "storm"}, {&health_quorum_kept, "at_once"}},

@@ -41,11 +41,12 @@ void write_audited_kill(Timeline& run, const Spot& spot) {
   write_kill(run, spot);
   run.add(spot.at, web, AuditLineSeen{.reason = "Removing", .line = "removing web-0 (replacement 1)", .age = 5s});
 }
+/// The spot names the reason.
 void write_endless_recovery(Timeline& run, const Spot& spot) {
   write_check(run, web_0, "worker-1");
   run.add(0s, web_0, MemberSeen{.uid = "pod", .instance = "old", .may_recover = true});
   run.add(0s, web_0, ProbeAnswer{.result = "ok"});
-  run.add(spot.over(10min + 4s).begin, web_0, MemberStatus{.state = "initializing", .instance = "old", .recovery = "it is an etcd learner"});
+  run.add(spot.over(10min + 4s).begin, web_0, MemberStatus{.state = "initializing", .instance = "old", .recovery = spot.where});
   run.add(spot.over(10min + 4s).end, web_0, reported("healthy"));
 }
 void write_unexplained_in_system(Timeline& run, const Spot& spot) {
@@ -98,7 +99,7 @@ const Cases cases{
     {.waiver = "checked_member_taken", .impairment = fault_for(1s, "kill_process", {"worker-1"}, "workload"), .offence = killed, .until = 11s, .elsewhere = "worker-2"},
     {.waiver = "hidden_member_hit", .impairment = fault_for(1min, "stop_process", {"worker-1"}, "kubelet"), .offence = unexplained, .until = 3min, .elsewhere = "worker-2"},
     {.waiver = "hidden_member_hit", .impairment = take_etcd_away, .offence = unexplained_in_system, .until = 3min, .where = "kube-system/all/kube-scheduler-a", .elsewhere = "kube-system/all/kube-proxy-a"},
-    {.waiver = "member_recovery_held_up", .impairment = fault_for(1min, "power_off", {"worker-2"}), .offence = endless_recovery, .until = 1min},
+    {.waiver = "member_recovery_held_up", .impairment = fault_for(1min, "power_off", {"worker-2"}), .offence = endless_recovery, .until = 1min, .where = "it is an etcd learner", .elsewhere = "its node is being rebooted"},
     {.waiver = "health_deadlines_misdated", .impairment = fault_for(1min, "clock_jump", {"control-plane-1"}), .offence = shot_in_recovery, .until = 1min},
     {.waiver = "kubelet_backs_off", .impairment = end_for_the_third_time, .offence = late_start, .from = std::nullopt, .until = 20s, .where = web_0, .elsewhere = "shop/web/web-1"},
 };

@@ -74,6 +74,23 @@ Impairments find_worker_awaited(const JudgedRun& run) {
 }
 const ImpairmentKind worker_awaited{"worker_awaited", "A fault adds a machine for a worker, until a worker joins or the node healer has tried five machines.", find_worker_awaited};
 
+Impairments find_workers_added(const JudgedRun& run) {
+  Impairments orders = from_then_on(run, {worker_added});
+  for (std::size_t index = 0; index < orders.size(); ++index) orders[index].nodes = {counted(index + 1, "more worker")};
+  return orders;
+}
+const ImpairmentKind workers_added{"workers_added", "Faults have added workers. Applies to the machines of as many workers.", find_workers_added};
+
+const ImpairmentKind control_plane_disk_lost{
+    "control_plane_disk_lost",
+    "A fault wipes the disk of a control plane node.",
+    [](const JudgedRun& run) { return during(run, [&run](const FaultInterval& it) { return it.effects.has(disk_lost) && run.hits_control_plane(it); }); }};
+
+const ImpairmentKind healer_replacing{
+    "healer_replacing",
+    "The node healer reports that it replaces a worker. Applies to the node healer.",
+    [](const JudgedRun& run) { return applied_to(run.impairments(being_replaced), {"node-healer"}); }};
+
 }  // namespace
 
 std::vector<Waiver> waivers() {
@@ -125,12 +142,23 @@ std::vector<Waiver> waivers() {
       {.name = "healer_has_work",
        .because = "The node healer reconciles more often while it replaces a worker.",
        .covers = {{&controllers_rest, "restless"}},
-       .impairment = &being_replaced},
+       .impairment = &healer_replacing,
+       .scope = Scope::subject},
       {.name = "machine_not_joined",
        .because = "The node healer counts a machine that has not joined as unhealthy, and the API has no Node for it.",
        .covers = {{&healer_metrics_exact, "gauge"}},
        .impairment = &worker_awaited,
        .after = {.polls = 4}},
+      {.name = "worker_ordered",
+       .because = "A worker that an administrator adds needs a machine, and may need several tries.",
+       .covers = {{&machine_requests_bounded, "too_many"}},
+       .impairment = &workers_added,
+       .scope = Scope::subject},
+      {.name = "pods_restored",
+       .because = "A restored snapshot may replace each pod once.",
+       .covers = {{&moves_bounded, "once_more"}},
+       .impairment = &control_plane_disk_lost,
+       .after = {.fixed = 10min}},
   };
 }
 

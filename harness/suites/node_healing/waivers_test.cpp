@@ -66,6 +66,21 @@ void write_wrong_gauge(Timeline& run, const Spot& spot) {
 }
 const Offence wrong_gauge{&healer_metrics_exact, "gauge", write_wrong_gauge};
 
+/// The spot says how many.
+void write_machines_ordered(Timeline& run, const Spot& spot) {
+  run.add(spot.at, "", core::MachineRequests{.requests = {{.machine = "worker-4", .verb = "create", .tries = std::stoi(spot.where)}}});
+}
+const Offence machines_ordered{&core::guarantee::machine_requests_bounded, "too_many", write_machines_ordered};
+
+void write_moved_twice(Timeline& run, const Spot& spot) {
+  run.node(0s, spot.where, true, "added");
+  for (const char* const pod : {"web-5d4f9c-x7k2p", "web-5d4f9c-b8m4q"}) {
+    run.pod(spot.at, pod, spot.where);
+    run.pod(spot.at, pod, spot.where, "deleted");
+  }
+}
+const Offence moved_twice{&moves_bounded, "once_more", write_moved_twice};
+
 const Cases cases{
     {.waiver = "healer_held_up", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "node_healer"), .offence = late_order, .until = 1min + 15s},
     {.waiver = "healer_held_up", .impairment = fault_for(10min, "disturb_calls", {"control-plane-1"}, "node_healer"), .offence = late_order, .until = 10min + 465s},
@@ -76,9 +91,11 @@ const Cases cases{
     {.waiver = "silenced_while_drained", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = not_drained, .until = 1min + 60s, .elsewhere = "worker-2"},
     {.waiver = "labels_went_with_node", .impairment = fault_once("delete_node", {"worker-1"}), .offence = unlabelled, .elsewhere = "worker-1-r1"},
     {.waiver = "worker_replaced", .impairment = replaced_in_a_minute, .offence = node_outage, .from = -3s, .until = 1min, .elsewhere = "worker-2"},
-    {.waiver = "healer_has_work", .impairment = replaced_in_a_minute, .offence = restless, .until = 1min},
+    {.waiver = "healer_has_work", .impairment = replaced_in_a_minute, .offence = restless, .until = 1min, .where = "node-healer", .elsewhere = "etcd-operator"},
     {.waiver = "machine_not_joined", .impairment = worker_joins_after_a_minute, .offence = wrong_gauge, .until = 1min + 40s},
     {.waiver = "machine_not_joined", .impairment = fault_once("add_worker", {}), .offence = wrong_gauge, .until = 60min + 40s},
+    {.waiver = "worker_ordered", .impairment = fault_once("add_worker", {}), .offence = machines_ordered, .where = "7", .elsewhere = "8"},
+    {.waiver = "pods_restored", .impairment = fault_once("reinstall_machine", control_plane), .offence = moved_twice, .until = 10min},
 };
 
 }  // namespace

@@ -56,6 +56,7 @@ struct Checkpoint : TypedEvent {
 };
 
 /// Of a parent, "NAMESPACE/POD". Its own copy always runs: nobody else would start it after a power cut.
+inline bool is_api_server(std::string_view pod) { return pod.starts_with("kube-system/kube-apiserver-"); }
 inline bool is_checkpointer(std::string_view pod) { return pod.find("/pod-checkpointer") != std::string_view::npos; }
 
 /// Once, after the recovery: static copies of pods, stand-ins and files of a temporary control plane that are still there.

@@ -1,5 +1,6 @@
 // What excuses the bootstrapper and the checkpointer.
 #include "harness/check/impairments.hpp"
+#include "harness/check/tolerances.hpp"
 #include "harness/suites/core/judges.hpp"
 #include "harness/suites/self_hosting/judges.hpp"
 
@@ -131,6 +132,67 @@ Impairments find_server_hit(const JudgedRun& run) {
 }
 const ImpairmentKind server_hit{"server_hit", "A fault affects a control plane node, or the API server or etcd member on it; or etcd has no quorum, without which API servers exit.", find_server_hit};
 
+Impairments find_bootstrap_retries(const JudgedRun& run) {
+  const Impairments losses = during(run, Effects{power_lost, disk_lost});
+  std::set<std::string> temporary;
+  std::optional<Duration> left;
+  Impairments found;
+  for (const Pivot* const look : run.all<Pivot>()) {
+    if (look->temporary == 0 && temporary.erase(look->subject) > 0) left = look->time;
+    if (look->temporary == 0 || !temporary.insert(look->subject).second || !left) continue;
+    const Interval pause{*std::exchange(left, std::nullopt), look->time};
+    const auto is_in_pause = [pause](const Impairment& loss) { return pause.contains(loss.time.begin); };
+    if (run.faults.empty() || run.faults.front().injected > pause.begin || std::ranges::any_of(losses, is_in_pause)) continue;
+    found.push_back({pause, {}, "a failed bootstrap"});
+  }
+  return found;
+}
+const ImpairmentKind bootstrap_failed{
+    "bootstrap_failed",
+    "After a fault, the temporary control plane is gone until it comes back by itself, without a loss of power or of a disk in between.",
+    find_bootstrap_retries};
+
+Impairments find_successors_unseen(const JudgedRun& run) {
+  Impairments found;
+  for (const Checkpoint* const look : run.all<Checkpoint>()) {
+    const Interval lately{look->time - checkpoint_seen_late(run), look->time};
+    if (is_checkpointer(look->subject) && look->is_parent_there()) found.push_back({lately, {look->node}, "a new checkpointer"});
+  }
+  return found;
+}
+const ImpairmentKind successor_unseen{"successor_unseen", "The tolerance `checkpoint_seen_late` before skidpad sees a node's checkpointer pod.", find_successors_unseen};
+
+Impairments find_server_pods_ready(const JudgedRun& run) {
+  std::vector<Interval> moments;
+  for (const Checkpoint* const look : run.all<Checkpoint>()) {
+    if (is_api_server(look->subject) && (look->parent == "ready" || look->ready)) moments.push_back({look->time, look->time});
+  }
+  return seen_as("a new API server", moments);
+}
+const ImpairmentKind server_pod_ready{"api_server_pod_ready", "The moment at which skidpad sees that an API server's pod is Ready.", find_server_pods_ready};
+
+Impairments find_servers_back(const JudgedRun& run) {
+  std::vector<Interval> moments;
+  std::int64_t healthy = 0;
+  for (const Level* const level : run.all<Level>()) {
+    if (level->subject == "api" && std::exchange(healthy, level->healthy) < level->healthy) moments.push_back({level->time, level->time});
+  }
+  return seen_as("the return of an API server", moments);
+}
+const ImpairmentKind server_back{"api_server_back", "The moment at which one more API server answers.", find_servers_back};
+
+Impairments find_no_server_pod(const JudgedRun& run) {
+  std::set<std::string> ready;
+  std::vector<Interval> moments;
+  for (const Checkpoint* const look : run.all<Checkpoint>()) {
+    if (ready.empty() && look->time > 0s) moments.push_back({look->time, look->time});
+    if (is_api_server(look->subject) && look->parent == "ready" && !look->leaves) ready.insert(look->subject);
+    else ready.erase(look->subject);
+  }
+  return seen_as("an outage of the API", moments);
+}
+const ImpairmentKind no_server_pod{"no_api_server_pod", "A checkpoint or its pod changes while no API server's pod is Ready.", find_no_server_pod};
+
 }  // namespace
 
 std::vector<Waiver> waivers() {
@@ -203,6 +265,30 @@ std::vector<Waiver> waivers() {
        .impairment = &server_hit,
        .scope = Scope::subject,
        .after = {.fixed = 10s, .restarts = 1}},
+      {.name = "bootstrap_retried",
+       .because = "A bootstrap that fails removes its temporary control plane, and the next one does not know which Leases that held.",
+       .covers = {{&pivoted_when_ready, "left_early"}, {&pivoted_when_ready, "left_without"}, {&pivoted_when_ready, "lease_kept"}},
+       .impairment = &bootstrap_failed},
+      {.name = "successor_heard_first",
+       .because = "A checkpointer may hear of its successor before skidpad does.",
+       .covers = {{&checkpoints_follow, "left_first"}},
+       .impairment = &successor_unseen,
+       .scope = Scope::subject},
+      {.name = "api_server_heard_first",
+       .because = "A checkpointer may hear of another API server before skidpad does.",
+       .covers = {{&checkpoints_follow, "last_api_server"}},
+       .impairment = &server_pod_ready,
+       .before = {.fixed = 3s}},
+      {.name = "question_still_open",
+       .because = "skidpad's request from the outage may still hang, while the checkpointer already has an answer.",
+       .covers = {{&checkpoints_follow, "removed_unconfirmed"}},
+       .impairment = &server_back,
+       .after = {.fixed = 3s}},
+      {.name = "events_sent_together",
+       .because = "A checkpointer sends the Events that it had to hold back all at once.",
+       .covers = {{&checkpoints_follow, "two_checkpointers"}},
+       .impairment = &no_server_pod,
+       .after = {.fixed = 3s}},
   };
 }
 

@@ -111,6 +111,44 @@ void write_lease_kept(Timeline& run, const Spot& spot) {
 }
 const Offence lease_kept{&pivoted_when_ready, "lease_kept", write_lease_kept};
 
+/// It leaves at the spot, and tries again.
+void write_retried(Timeline& run, const Spot& spot) {
+  write_left_without(run, spot);
+  run.add(spot.at + 1s, spot.where, Pivot{.ready = true});
+  write_temporary(run, {spot.at + 1min, spot.at + 2min});
+}
+const Offence retried{&pivoted_when_ready, "left_without", write_retried};
+
+/// At the spot, just when its grace period has ended.
+void write_removal(Timeline& run, const Spot& spot, const std::string& pod, const std::string& parent = "gone") {
+  run.add(0s, pod, Checkpoint{.node = spot.where, .parent = "there", .copy = "active", .data = "whole"});
+  run.add(spot.at - 1min, pod, Checkpoint{.node = spot.where, .parent = parent, .copy = "active", .data = "whole"});
+  run.add(spot.at, pod, Checkpoint{.node = spot.where, .parent = parent, .copy = "none", .data = "none"});
+}
+void write_left_first(Timeline& run, const Spot& spot) {
+  run.add(0s, scheduler, sound(spot.where));
+  write_removal(run, spot, checkpointer);
+}
+const Offence left_first{&checkpoints_follow, "left_first", write_left_first};
+
+void write_last_server(Timeline& run, const Spot& spot) { write_removal(run, spot, "kube-system/kube-apiserver-a"); }
+const Offence last_server{&checkpoints_follow, "last_api_server", write_last_server};
+
+void write_unconfirmed(Timeline& run, const Spot& spot) {
+  run.add(spot.at - 30s, "api", history::Level{.healthy = 1, .wanted = 3});
+  write_removal(run, spot, scheduler, "unseen");
+}
+const Offence unconfirmed{&checkpoints_follow, "removed_unconfirmed", write_unconfirmed};
+
+void successor_comes(Timeline& run) {
+  for (const char* parent : {"bound", "gone"}) run.add(onset, checkpointer + "2", Checkpoint{.node = here, .parent = parent, .copy = "none", .data = "none"});
+}
+void server_briefly_ready(Timeline& run) {
+  run.add(onset, "kube-system/kube-apiserver-b", sound(there));
+  run.add(onset + 1ms, "kube-system/kube-apiserver-b", Checkpoint{.node = there, .parent = "there", .copy = "inactive", .data = "whole"});
+}
+void server_returns(Timeline& run) { run.add(onset, "api", history::Level{.healthy = 2, .wanted = 3}); }
+
 const Cases cases{
     {.waiver = "checkpointer_held_up", .impairment = fault_for(1min, "stop_process", {here}, "checkpointer"), .offence = missing, .until = 1min + 3s, .where = here, .elsewhere = there},
     {.waiver = "answers_doubted", .impairment = fault_for(1min, "mislead_checkpointer", {here}), .offence = removed_late, .until = 1min + 3s, .where = here, .elsewhere = there},
@@ -124,6 +162,11 @@ const Cases cases{
     {.waiver = "server_away", .impairment = fault_for(1min, "power_off", {here}), .offence = failed_handshake, .until = 1min + 310s, .where = here, .elsewhere = there},
     {.waiver = "events_heard_together", .impairment = api_away_for_a_minute, .offence = told_twice, .until = 1min + 10s},
     {.waiver = "lease_holder_hit", .impairment = fault_for(1min, "power_off", {here}), .offence = lease_kept, .from = std::nullopt, .until = 1min, .where = here, .elsewhere = there},
+    {.waiver = "bootstrap_retried", .impairment = fault_for(1min, "stop_process", {here}, "skidpad_bootstrap"), .offence = retried},
+    {.waiver = "successor_heard_first", .impairment = successor_comes, .offence = left_first, .from = -2500ms, .until = 0s, .where = here, .elsewhere = there},
+    {.waiver = "api_server_heard_first", .impairment = server_briefly_ready, .offence = last_server, .from = -3s, .until = 0s},
+    {.waiver = "question_still_open", .impairment = server_returns, .offence = unconfirmed, .until = 3s},
+    {.waiver = "events_sent_together", .impairment = server_briefly_ready, .offence = told_twice, .until = 3s},
 };
 
 }  // namespace

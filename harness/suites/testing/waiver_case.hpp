@@ -140,12 +140,13 @@ inline const Offence node_outage{&core::guarantee::no_outage_without_cause, "nod
 /// A controller is restless for just the third of its idle time that is allowed. One more scrape tips the balance: the first from the spot on that counts as idle.
 inline void write_restlessness(Timeline& run, const Spot& spot) {
   const std::string metric = "controller_reconcile_total";
-  run.sample(60s, metric, 100);
-  for (int scrape = 0; scrape <= 4; ++scrape) run.sample(84s + scrape * 3s, metric, 100 + scrape * 3);
+  const check::Labels job{{"job", spot.where}};
+  run.sample(60s, metric, 100, job);
+  for (int scrape = 0; scrape <= 4; ++scrape) run.sample(84s + scrape * 3s, metric, 100 + scrape * 3, job);
   Duration begin = spot.span(500ms).begin;
   for (const history::Event& event : run.record.events) begin = event.time <= begin ? std::max<Duration>(begin, event.time + 10s) : begin;
-  run.sample(begin, metric, 0);  // it has started anew, so the time in between does not count
-  run.sample(begin + 500ms, metric, 1);
+  run.sample(begin, metric, 0, job);  // it has started anew, so the time in between does not count
+  run.sample(begin + 500ms, metric, 1, job);
 }
 inline const Offence restless{&core::guarantee::controllers_rest, "restless", write_restlessness};
 

@@ -94,6 +94,26 @@ const ImpairmentKind release_discredited{
     "A fault affects nodes or components. A single process exit, or a power loss on one of several workers, does not count.",
     find_release_discredited};
 
+Impairments find_managed_flags(const JudgedRun& run) {
+  std::map<std::string, const WorkloadSeen*> first, last;
+  Impairments found;
+  for (const WorkloadSeen* const now : run.all<WorkloadSeen>()) {
+    const WorkloadSeen* const original = first.try_emplace(now->subject, now).first->second;
+    const WorkloadSeen* const before = std::exchange(last[now->subject], now);
+    if (before == nullptr) continue;
+    for (const std::string& flag : before->flags) {
+      const std::string name = flag.substr(0, flag.find('='));
+      const bool is_operators = name == "--emulated-version" && std::ranges::count(original->flags, flag) == 0;
+      if (is_operators || std::ranges::count(now->of_template, name) > 0) found.push_back({{before->time, now->time}, {now->subject + " " + flag}, "an upgrade"});
+    }
+  }
+  return found;
+}
+const ImpairmentKind flag_managed{
+    "flag_managed",
+    "A component has a flag that its template sets, or an `--emulated-version` that it did not have at first.",
+    find_managed_flags};
+
 }  // namespace
 
 std::vector<Waiver> waivers() {
@@ -154,6 +174,11 @@ std::vector<Waiver> waivers() {
        .covers = {{&upgrades_whole, "sound_release"}},
        .impairment = &release_discredited,
        .after = {.restarts = 1}},
+      {.name = "flag_not_administrators",
+       .because = "The flag comes and goes with an upgrade.",
+       .covers = {{&component_settings_kept, "flag_lost"}},
+       .impairment = &flag_managed,
+       .scope = Scope::subject},
   };
 }
 

@@ -73,6 +73,26 @@ void write_leftover(Timeline& run, const Spot& spot, const char* group) { run.ad
 const Offence manifest_left{&core::guarantee::nothing_left_behind, "manifest", [](Timeline& run, const Spot& spot) { write_leftover(run, spot, "rewritten_manifests"); }};
 const Offence file_left{&core::guarantee::nothing_left_behind, "kubernetes_file", [](Timeline& run, const Spot& spot) { write_leftover(run, spot, "kubernetes_files"); }};
 
+const Names administrators_flags{"--feature-gates=A=true", "--emulated-version=1.31"};
+
+void emulation_begins(Timeline& run) {
+  upgrades::WorkloadSeen seen{.flags = administrators_flags};
+  run.add(0s, "DaemonSet/kube-apiserver", seen);
+  seen.flags.emplace_back("--emulated-version=1.32");
+  run.add(onset, "DaemonSet/kube-apiserver", seen);
+}
+
+/// The flag is the administrator's own, unless the operator has added it by then.
+void write_flag_lost(Timeline& run, const Spot& spot) {
+  upgrades::WorkloadSeen seen{.flags = administrators_flags};
+  seen.flags.emplace_back("--emulated-version=1.32");
+  if (spot.at < onset) run.record.events.clear();
+  if (run.record.events.empty()) run.add(0s, "DaemonSet/kube-apiserver", seen);
+  std::erase(seen.flags, spot.where);
+  run.add(spot.at, "DaemonSet/kube-apiserver", seen);
+}
+const Offence flag_lost{&component_settings_kept, "flag_lost", write_flag_lost};
+
 const Cases cases{
     {.waiver = "manifests_upgraded", .impairment = upgraded_in_a_minute, .offence = manifest_left},
     {.waiver = "files_upgraded", .impairment = fault_once("owner_upgrade", {"worker-1"}), .offence = file_left},
@@ -84,6 +104,8 @@ const Cases cases{
     {.waiver = "api_hit_in_upgrade", .impairment = fault_for(1min, "power_off", {"control-plane-1"}), .offence = api_unserved, .from = -3s, .until = 1min + 60s},
     {.waiver = "acts_on_old_view", .impairment = fault_for(1min, "stop_process", {"control-plane-1"}, "version_operator"), .offence = etcd_given_up, .until = 1min + 25s},
     {.waiver = "release_looked_bad", .impairment = fault_for(1min, "partition", {"control-plane-2"}), .offence = rolled_back, .until = 1min + 5min},
+    {.waiver = "flag_not_administrators", .impairment = emulation_begins, .offence = flag_lost, .where = "--emulated-version=1.32", .elsewhere = administrators_flags[0]},
+    {.waiver = "flag_not_administrators", .impairment = emulation_begins, .offence = flag_lost, .where = "--emulated-version=1.32", .elsewhere = administrators_flags[1]},
 };
 
 }  // namespace

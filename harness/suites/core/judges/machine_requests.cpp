@@ -11,13 +11,13 @@ using Request = MachineRequests::Request;
 Interval failing(const Request& request) { return {runtime::from_seconds(request.failed_from), runtime::from_seconds(request.failed_until)}; }
 std::string named(const Request& request) { return request.verb + " " + request.machine; }
 
-/// Workers that were not Ready, had no Node, or were to be replaced; and those that were added.
+/// Workers that were not Ready, had no Node, or were to be replaced.
 std::size_t troubled_workers(const Observed& run) {
   std::set<std::string_view> troubled;
   for (const Seen& event : run.events) {
     if (const ObjectSeen* const worker = event.worker(); worker != nullptr && (!worker->is_healthy() || worker->wish == "replace")) troubled.insert(worker->subject);
   }
-  return troubled.size() + run.premises({Effect::worker_added}).size();
+  return troubled.size();
 }
 
 /// Seats of the control plane whose first machine was unhealthy, gone, or to be replaced.
@@ -62,7 +62,11 @@ Findings judge_bounded(const Observed& run) {
   }
   const std::size_t troubled = troubled_workers(run);
   if (moved > machines_per_worker_max + machines_of_moves(run)) found.at({"too_many", "planes"}, asked->time, counted(std::size_t(moved), "machine") + " requested to move the planes");
-  if (ordered - moved - seated > machines_per_worker_max * std::int64_t(troubled)) found.at({"too_many", "machines"}, asked->time, counted(std::size_t(ordered), "machine") + " requested, where " + counted(troubled, "worker") + " had to be replaced");
+  const std::int64_t surplus = ordered - moved - seated - machines_per_worker_max * std::int64_t(troubled);
+  if (surplus > 0) {
+    const std::string workers = counted(std::size_t((surplus - 1) / machines_per_worker_max + 1), "more worker");
+    found.at({"too_many", workers}, asked->time, counted(std::size_t(ordered), "machine") + " requested, where " + counted(troubled, "worker") + " had to be replaced");
+  }
   const auto* const limits = run.last<history::ControlPlaneLimits>();
   const std::size_t seats = limits == nullptr ? 0 : troubled_seats(run, *limits);
   const std::int64_t machines_per_seat_max = std::max(machines_per_worker_max, limits == nullptr ? 0 : limits->max_retry + 2);

@@ -69,6 +69,12 @@ ConductResult judge_lease_holder(const Observed&, const CallRecord& controller, 
              caller_of(last) + " made " + counted(row.count, "write") + " since " + describe(row.first->sent()) + " without the Lease " + leases + (leader.empty() ? "" : ", which " + leader + " held") + "; the last: " + last.in_words());
     if (row.in_doubt_until() > controller.end) result.doubt = "the run ended before " + caller_of(last) + " had to notice that its Lease was lost";
   }
+  const auto accuse = [&](std::string_view rule, const ControllerCall& call) {
+    const std::string evidence = caller_of(call) + " wrote without the Lease " + leases + ": " + call.in_words();
+    found.at({rule, call.pod, "", controller.name + " writes without its Lease"}, call.sent(), evidence);
+  };
+  for (const auto& [pod, call] : election.early_writes) accuse("before_election", *call);
+  for (const ControllerCall* const call : election.certificate_writes) accuse("certificate", *call);
   std::set<std::string> usurpers;
   for (const LeaseTerm& term : election.terms) {
     if (!term.taken_from.empty() && !term.pod.empty() && usurpers.insert(term.pod).second) found.at({"lease_taken_early", term.pod, "", controller.name + " takes its Lease early"}, term.time.begin, term.pod + " took the Lease " + term.lease + " from " + term.taken_from + " before it had expired");
@@ -252,8 +258,8 @@ const GuaranteeType guarantee::only_lease_holder_writes{
     .claim = "Of each of your controllers, only the pod that held the Lease wrote",
     .when = "you run your own controllers",
     .details =
-        "Reads `call`. A write counts when it is sent, even if it fails. The Lease must not have expired, and no pod may take it early. Without a Lease, only one replica may write. Any pod may make dry runs and reviews, and write Events, Leases, "
-        "webhook configurations, CRDs, APIServices, Secrets in its namespace named `*webhook*`, `*cert*` or `*-ca`, and what `limits.without_lease` lists. In the 30 s before a pod first asks for the Lease, it may write if that changes nothing or nobody leads.",
+        "Reads `call`. A write counts when it is sent, even if it fails. The Lease must not have expired, and no pod may take it early. Without a Lease, only one replica may write. Any pod may make dry runs and reviews, and write Events, Leases "
+        "and what `limits.without_lease` lists. The rule `certificate` is about changes of webhook configurations, CRDs, APIServices, and Secrets in its namespace named `*webhook*`, `*cert*` or `*-ca`.",
     .requestable = true,
     .judge = judge_each_controller<judge_lease_holder>};
 

@@ -7,13 +7,17 @@ namespace {
 /// All that an instance had counted by each scrape.
 using Counts = std::map<Duration, double>;
 
-/// By instance and metric. @param result  "" for all
-std::map<std::string, Counts> reconciles(const Observed& run, std::string_view result) {
-  std::map<std::string, Counts> counts;
+/// In words, and its metrics job, by which waivers name a controller.
+using Reconciler = std::pair<std::string, std::string>;
+
+/// @param result  "" for all
+std::map<Reconciler, Counts> reconciles(const Observed& run, std::string_view result) {
+  std::map<Reconciler, Counts> counts;
   for (const history::MetricSample& sample : run.metrics) {
     if (!sample.metric.ends_with("reconcile_total") || !sample.metric.starts_with("controller_")) continue;
-    const auto label = sample.labels.find("result");
-    counts[sample.target + " (" + sample.metric + ")"][sample.time] += result.empty() || (label != sample.labels.end() && label->second == result) ? sample.value : 0;
+    const auto label = sample.labels.find("result"), job = sample.labels.find("job");
+    const Reconciler reconciler{sample.target + " (" + sample.metric + ")", job == sample.labels.end() ? "" : job->second};
+    counts[reconciler][sample.time] += result.empty() || (label != sample.labels.end() && label->second == result) ? sample.value : 0;
   }
   return counts;
 }
@@ -42,13 +46,14 @@ Findings judge_rest(const Observed& run) {
   constexpr double busy_max = 20;  // reconciles in a poll interval; with much to do it is about ten
   constexpr double idle_max = 4;   // with nothing to do it is one for each object
   constexpr std::size_t intervals_min = 4;
-  const std::map<std::string, Counts> counts = reconciles(run, "");
+  const std::map<Reconciler, Counts> counts = reconciles(run, "");
   if (counts.empty()) return found.nothing_to_judge("no controller counted its reconciles");
   const std::vector<Interval> idle = idle_times(run);
   const std::string per_poll = " reconciles in " + describe(run.timers.healer_poll_interval);
   std::vector<Interval> seen;
   double most = 0;
-  for (const auto& [instance, by_time] : counts) {
+  for (const auto& [reconciler, by_time] : counts) {
+    const auto& [instance, job] = reconciler;
     std::vector<double> rates, idle_rates;
     std::vector<Interval> idle_scrapes, restless, racing;
     for (auto now = by_time.begin(), before = now; now != by_time.end(); before = now++) {
@@ -66,9 +71,9 @@ Findings judge_rest(const Observed& run) {
     std::ranges::sort(idle_rates);
     const Interval all{by_time.begin()->first, by_time.rbegin()->first};
     const double busy = rates.size() < intervals_min ? 0 : rates[rates.size() / 4], at_rest = idle_rates.empty() ? 0 : idle_rates[idle_rates.size() / 2];
-    if (busy > busy_max) found.within({"spins", instance}, all, instance + " counted " + std::to_string(std::int64_t(busy)) + per_poll + " or more through three quarters of the run");
-    else if (racing.size() >= intervals_min) found.added_up({"restless", instance}, racing, 0s, instance + " counted more than " + std::to_string(std::int64_t(5 * busy_max)) + per_poll + " for " + describe(total_of(racing)) + " in which nothing happened");
-    else if (restless.size() >= intervals_min) found.added_up({"restless", instance}, restless, total_of(idle_scrapes) / 3, instance + " counted more than " + std::to_string(std::int64_t(idle_max)) + per_poll + " for " + describe(total_of(restless)) + " of " + describe(total_of(idle_scrapes)) + " in which nothing happened");
+    if (busy > busy_max) found.within({"spins", instance, job}, all, instance + " counted " + std::to_string(std::int64_t(busy)) + per_poll + " or more through three quarters of the run");
+    else if (racing.size() >= intervals_min) found.added_up({"restless", instance, job}, racing, 0s, instance + " counted more than " + std::to_string(std::int64_t(5 * busy_max)) + per_poll + " for " + describe(total_of(racing)) + " in which nothing happened");
+    else if (restless.size() >= intervals_min) found.added_up({"restless", instance, job}, restless, total_of(idle_scrapes) / 3, instance + " counted more than " + std::to_string(std::int64_t(idle_max)) + per_poll + " for " + describe(total_of(restless)) + " of " + describe(total_of(idle_scrapes)) + " in which nothing happened");
     if (total_of(idle_scrapes) > total_of(seen)) seen = idle_scrapes;
     most = std::max(most, at_rest);
   }
@@ -83,9 +88,10 @@ Findings judge_failures(const Observed& run) {
   Findings found;
   constexpr double failures_max = 3;
   const Duration span = 20 * run.timers.healer_poll_interval;
-  const std::map<std::string, Counts> counts = reconciles(run, "error");
+  const std::map<Reconciler, Counts> counts = reconciles(run, "error");
   if (counts.empty()) return found.nothing_to_judge("no controller counted its reconciles");
-  for (const auto& [instance, by_time] : counts) {
+  for (const auto& [reconciler, by_time] : counts) {
+    const auto& [instance, job] = reconciler;
     std::vector<std::pair<Interval, double>> lately;
     double count = 0;
     for (auto now = by_time.begin(), before = now; now != by_time.end(); before = now++) {
@@ -93,7 +99,7 @@ Findings judge_failures(const Observed& run) {
       count += lately.emplace_back(Interval{before->first, now->first}, now->second - before->second).second;
       for (; now->first - lately.front().first.end > span; lately.erase(lately.begin())) count -= lately.front().second;
       if (count <= failures_max) continue;
-      found.within({"failing", instance}, {lately.front().first.begin, now->first}, std::to_string(std::int64_t(count)) + " reconciles of " + instance + " had failed within " + describe(span));
+      found.within({"failing", instance, job}, {lately.front().first.begin, now->first}, std::to_string(std::int64_t(count)) + " reconciles of " + instance + " had failed within " + describe(span));
       lately.clear();
       count = 0;
     }

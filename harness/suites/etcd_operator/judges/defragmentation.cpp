@@ -1,4 +1,5 @@
 // Databases that are mostly free pages are defragmented: one after the other with a pause, the leader's last, and never that of a sole member.
+#include "harness/check/tolerances.hpp"
 #include "harness/history/etcd_patience.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
 
@@ -31,7 +32,6 @@ void judge_reports(const Observed& run, Findings& found) {
 
 Findings judge_defragmented(const Observed& run) {
   Findings found;
-  constexpr Duration look_time_max = 1500ms;  // and the operator notes whole seconds
   const Duration pause = history::etcd_defragment_pause(run.timers);
   struct Fragmented {
     Member member;
@@ -55,7 +55,7 @@ Findings judge_defragmented(const Observed& run) {
         if (fragmented.empty()) since = look->time;
         fragmented[member.id] = {member, look->time};
       } else if (known != fragmented.end() && member.healthy) {
-        if (last && look->time - *last + look_time_max < pause) found.within({"no_pause", member.name}, {*last - look_time_max, look->time}, member.name + " was defragmented " + describe(look->time - *last) + " after another");
+        if (last && look->time - *last + defragmentation_poll < pause) found.within({"no_pause", member.name}, {*last - defragmentation_poll, look->time}, member.name + " was defragmented " + describe(look->time - *last) + " after another");
         const bool leads_on = member.leader && look->time >= new_leader_until;
         if (known->second.member.leader && fragmented.size() > 1) found.at({leads_on ? "leader_first" : "former_leader_first", member.name}, look->time, member.name + " was defragmented as the leader, before the followers");
         last = is_timely ? look->time : known->second.seen;

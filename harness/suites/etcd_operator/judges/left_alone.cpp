@@ -8,17 +8,15 @@ Findings judge_paused(const Observed& run) {
   Findings found;
   std::map<std::string, bool> members;  ///< whether it votes, by ID
   std::set<std::string> pods;           ///< by UID
-  std::vector<Interval> changes;        ///< while it was paused, as far as we had heard; each from the beginning of the pause
+  const auto accuse = [&found](Duration time) { found.at({"changed", "etcd"}, time, "the members changed while the cluster was paused"); };
   Duration paused_since = Duration::max();
   std::optional<Duration> silent_since;  ///< what we see after an outage may be as old as its beginning
   std::int64_t generation = 0;
   bool ever = false;
   for (const Seen& event : run.events) {
     if (const auto* const status = event.as<ClusterStatus>()) {
-      if (status->generation > std::exchange(generation, status->generation) + 1 || !status->paused) {  // two changes between our looks
-        std::erase_if(changes, [&event](Interval change) { return event.time - change.end <= heard_late_max; });  // we may hear of the members first
-        paused_since = Duration::max();
-      }
+      const bool has_missed_a_change = status->generation > std::exchange(generation, status->generation) + 1;
+      if (has_missed_a_change || !status->paused) paused_since = Duration::max();
       // What had begun before may still be finished.
       if (status->paused && paused_since == Duration::max()) paused_since = event.time + run.timers.healer_poll_interval;
       ever = ever || status->paused;
@@ -27,17 +25,16 @@ Findings judge_paused(const Observed& run) {
       // In a recovery nobody serves, and the pods alone tell what is done.
       const std::size_t known = pods.size();
       for (const MemberPods::Pod& pod : look->pods) pods.insert(pod.uid);
-      if (pods.size() > known && event.time > paused_since) changes.push_back({paused_since, event.time});
+      if (pods.size() > known && event.time > paused_since) accuse(event.time);
     }
     const auto* const look = event.as<EtcdMembers>();
     if (look != nullptr && !look->serves) silent_since = silent_since.value_or(event.time);
     if (look == nullptr || !look->serves) continue;
     std::map<std::string, bool> now;
     for (const Member& member : look->members) now[member.id] = member.voter;
-    if (std::exchange(silent_since, std::nullopt).value_or(event.time) > paused_since && now != members) changes.push_back({paused_since, event.time});
+    if (std::exchange(silent_since, std::nullopt).value_or(event.time) > paused_since && now != members) accuse(event.time);
     members = std::move(now);
   }
-  for (const Interval change : changes) found.at({"changed", "etcd"}, change.end, "the members changed while the cluster was paused");
   return ever ? found.held("no member was added or removed while the cluster was paused") : found.nothing_to_judge("the cluster was never paused");
 }
 
@@ -47,24 +44,19 @@ Findings judge_without_quorum(const Observed& run) {
   if (!silences.empty() && !run.all<EtcdMembers>().front()->serves) silences.erase(silences.begin());  // it had not begun to serve
   if (silences.empty()) return found.nothing_to_judge("the quorum was never lost");
   std::map<std::string, std::string> running;  ///< members' pods at the last look: node by UID
-  std::set<std::string> nodes_down;
   bool is_recovering = false, knows_of_loss = false;
   Duration recovering = -1h;  ///< when that was last said: what it stopped for a recovery is seen a little later
   for (const Seen& event : run.events) {
     if (const auto* const status = event.as<ClusterStatus>(); status != nullptr && (std::exchange(is_recovering, status->is_recovering()) || is_recovering)) recovering = event.time;
     if (const auto* const status = event.as<ClusterStatus>()) knows_of_loss = status->phase == "QuorumLost";
     if (event.reported("RecoveryStep") != nullptr) recovering = event.time;  // a quick one begins and ends between two looks at the status
-    if (const ObjectSeen* const node = event.node()) {
-      if (node->is_healthy()) nodes_down.erase(node->name());
-      else nodes_down.insert(node->name());
-    }
     const auto* const look = event.as<MemberPods>();
     if (look == nullptr) continue;
     // The operator has seen the silence, and it was not our own look that hung on a member while the others served.
     const auto silence = std::ranges::find_if(silences, [&](Interval time) { return time.begin + (knows_of_loss ? heard_late_max : run.look) < event.time && (event.time + 1s < time.end || time.end == run.end); });
     for (const auto& [uid, node] : running) {
       const bool is_there = std::ranges::any_of(look->pods, [id = uid](const MemberPods::Pod& pod) { return pod.uid == id && !pod.deleting; });
-      if (!is_there && silence != silences.end() && !nodes_down.contains(node) && !is_recovering && event.time - recovering > run.look)
+      if (!is_there && silence != silences.end() && !is_recovering && event.time - recovering > run.look)
         found.at({"stopped", node}, event.time, "the member on " + node + " was stopped, and there had been no quorum since " + describe(silence->begin));
     }
     running.clear();
@@ -88,7 +80,7 @@ const GuaranteeType guarantee::left_alone_without_quorum{
     .name = "left_alone_without_quorum",
     .claim = "The etcd operator stopped no running member while there was no quorum",
     .when = "the operator's cluster lost its quorum",
-    .details = "Reads `etcd_members`, `etcd_pods`, `etcd_status` and `object` events of nodes.",
+    .details = "Reads `etcd_members`, `etcd_pods` and `etcd_status`.",
     .judge = judge_without_quorum};
 
 }  // namespace skidpad::suites::etcd_operator

@@ -3,6 +3,7 @@
 
 #include "harness/check/gauges.hpp"
 #include "harness/check/metrics.hpp"
+#include "harness/check/tolerances.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
@@ -80,7 +81,6 @@ void judge_joiners(const Observed& run, Findings& found) {
 
 Findings judge_events(const Observed& run) {
   Findings found;
-  constexpr Duration told_late_max = 12s;  // what an API server did not take is sent again after 10 s
   const Changes changes = changes_of(run);
   if (changes.cluster.empty()) return found.nothing_to_judge("no cluster of the etcd operator was watched");
   std::multimap<std::string, std::string> told;  ///< messages by reason
@@ -92,7 +92,7 @@ Findings judge_events(const Observed& run) {
   const auto expect = [&](Interval time, const std::string& reason, const std::string& word, const std::string& what) {
     ++count;
     const auto [first, last] = told.equal_range(reason);
-    if (time.end + told_late_max < run.end && std::none_of(first, last, [&word](const auto& event) { return names(event.second, word); })) found.within({"unreported", word}, time, what + ", and no Event " + reason + " reports it");
+    if (time.end + event_retry_delay < run.end && std::none_of(first, last, [&word](const auto& event) { return names(event.second, word); })) found.within({"unreported", word}, time, what + ", and no Event " + reason + " reports it");
   };
   static const std::map<std::string, std::pair<std::string, std::string>> told_as{
       {"add_member", {"NewMemberAdded", " joined"}}, {"promote", {"MemberPromoted", " was promoted"}}, {"remove_member", {"MemberRemoved", " was removed"}}};

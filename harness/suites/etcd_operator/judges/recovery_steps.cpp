@@ -1,5 +1,6 @@
 // How the operator starts a cluster again: only when it may, after the grace period, when the old members have ended, and with their data kept aside.
 // Clients never see the revision go back, and watchers are told to list again.
+#include "harness/check/tolerances.hpp"
 #include "harness/suites/etcd_operator/judges.hpp"
 
 namespace skidpad::suites::etcd_operator {
@@ -65,20 +66,19 @@ Findings judge_old_data(const Observed& run) {
 
 Findings judge_revisions(const Observed& run) {
   Findings found;
-  constexpr Duration told_by = 15s;  // a watch may hang on a machine that is no more, and then try others that are away
-  Spells untold(found, "no_relist", told_by);
-  Duration relisted = -told_by, recovered = -told_by, fell_silent = Duration::max();
+  Spells untold(found, "no_relist", etcd_watch_failover);
+  Duration relisted = -etcd_watch_failover, recovered = -etcd_watch_failover, fell_silent = Duration::max();
   bool is_untold = false, is_told_ahead = false;  ///< of a recovery that no status has reported yet
   for (const Seen& event : run.events) {
     if (event.as<history::EtcdRelist>() != nullptr) {
       relisted = event.time;
-      is_told_ahead = !std::exchange(is_untold, false) && fell_silent < event.time && event.time - recovered > told_by;
+      is_told_ahead = !std::exchange(is_untold, false) && fell_silent < event.time && event.time - recovered > etcd_watch_failover;
       untold.set("watch", event.time, "");
     }
     if (const auto* const look = event.as<EtcdMembers>(); look != nullptr && !look->serves) fell_silent = event.time;
     if (const auto* const recovery = event.as<EtcdRecovery>(); recovery != nullptr && recovery->store.empty()) {
       // The status that reports a recovery may be written long after the cluster serves.
-      is_untold = !std::exchange(is_told_ahead, false) && event.time - relisted > told_by && relisted < fell_silent;
+      is_untold = !std::exchange(is_told_ahead, false) && event.time - relisted > etcd_watch_failover && relisted < fell_silent;
       if (is_untold) untold.set("watch", event.time, "the cluster was rebuilt, and its watchers were not made to relist");
       recovered = event.time;
     }

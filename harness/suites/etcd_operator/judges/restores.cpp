@@ -38,7 +38,7 @@ void judge_stops(const Observed& run, Findings& found) {
   bool is_unread = false, is_store_silent = false;  ///< a restore was asked for, and the store has not answered since
   Duration troubled_until{};                        ///< the store may answer us, and not the operator
   for (const Seen& event : run.events) {
-    if (const Premise* const trouble = event.premise({Effect::backups_troubled})) troubled_until = std::max(troubled_until, trouble->time.end), is_unread = false;
+    if (const Premise* const trouble = event.premise({Effect::backups_troubled})) troubled_until = std::max(troubled_until, trouble->time.end);
     if (event.premise({Effect::restore_asked}) != nullptr) is_unread = true;
     if (const auto* const look = event.as<Backups>()) is_store_silent = !look->answers || (look->whole().empty() && !look->objects.empty());
     const auto* const status = event.as<ClusterStatus>();

@@ -1,4 +1,5 @@
 // What must never be recreated: a container that works, one in recovery, and any under the strategy none (H4, H7, H11).
+#include "harness/check/tolerances.hpp"
 #include "harness/suites/health_checks/story.hpp"
 
 namespace skidpad::suites::health_checks {
@@ -31,11 +32,10 @@ bool has_audited_cause(const CheckStory& check, const std::string& name, Interva
 
 /// The API shows a kill late if one of its servers, or of etcd's, was missing. It cannot have come while the container still answered.
 Interval time_of_kill(const Observed& run, const MemberStory& member, Interval life) {
-  constexpr Duration catching_up = 30s;
   std::map<std::string, Series<Level>> levels;
   for (const Level* const level : run.all<Level>()) levels[level->subject].changes.push_back(level);
   const auto is_short = [](const Level& it) { return it.healthy < it.wanted; };
-  const Times behind = (levels["api"].where(is_short) | levels["etcd"].where(is_short)).prolonged(catching_up);
+  const Times behind = (levels["api"].where(is_short) | levels["etcd"].where(is_short)).prolonged(api_catching_up);
   if (!behind.contains(life.end)) return {life.end, life.end};
   const Times possible = Times({{std::max(life.begin, behind.around(life.end)->begin), life.end}}) - member.up;
   return {possible.empty() ? life.end : possible.begin()->begin, life.end};

@@ -1,5 +1,6 @@
 // A worker that is Ready, and is replaced because its administrator wants that or because it came back too late, is drained before its machine goes.
 #include "harness/check/metrics.hpp"
+#include "harness/check/tolerances.hpp"
 #include "harness/suites/node_healing/judges.hpp"
 
 namespace skidpad::suites::node_healing {
@@ -19,7 +20,6 @@ Duration held_up(const Observed& run, const Periods& paused, Interval time) {
 
 Findings judge_drained_first(const Observed& run) {
   Findings found;
-  constexpr Duration hears_of_return_within = 30s;
   std::set<std::string> ready;
   std::map<std::string, Duration> replaced_since;   ///< workers that were Ready then, or when they came back, and still are
   std::map<std::string, Duration> silent_replaced;  ///< workers that were silent when their replacement began
@@ -46,13 +46,13 @@ Findings judge_drained_first(const Observed& run) {
     ready.erase(node);
     const auto begun = replaced_since.extract(node);
     const bool came_back = silent_replaced.contains(node);
-    if (!begun || (came_back && event.time - begun.mapped() <= hears_of_return_within)) continue;
+    if (!begun || (came_back && event.time - begun.mapped() <= node_return_delay)) continue;
     ++judged;
     const auto left = static_cast<std::size_t>(std::ranges::count_if(node_of, [&node](const auto& pod) { return pod.second == node; }));
     // The healer counts from its decision, which it may report later.
     const Duration drained_for = event.time - begun.mapped() - held_up(run, paused[node], {begun.mapped(), event.time});
     if (left > 0 && 2 * drained_for < run.timers.healer_unhealthy_after)
-      found.within({came_back ? "came_back" : "not_drained", node}, {came_back ? event.time - hears_of_return_within : begun.mapped(), event.time}, node + " was removed with " + counted(left, "pod") + " on it, after the node healer had " + describe(drained_for) + " to drain it");
+      found.within({came_back ? "came_back" : "not_drained", node}, {came_back ? event.time - node_return_delay : begun.mapped(), event.time}, node + " was removed with " + counted(left, "pod") + " on it, after the node healer had " + describe(drained_for) + " to drain it");
   }
   return judged == 0 ? found.nothing_to_judge("no worker that was Ready was replaced") : found.held("each was empty when it was removed, or its drain had timed out");
 }

@@ -70,11 +70,11 @@ Findings judge_moves(const Observed& run) {
   }
 
   std::size_t taken = 0;
-  const std::size_t restores = run.premises({Effect::disk_lost}).size();  // a snapshot brings other pods back
   for (const auto& [deployment, pods] : deployments) {
     taken += pods.taken.size();
-    if (pods.taken.size() > pods.most * (node_changes / 2 + 1 + restores))
-      found.within({"too_many", deployment}, pods.taking, counted(pods.taken.size(), "pod") + " of " + deployment + " removed from healthy nodes, where it has " + std::to_string(pods.most) + " and nodes changed " + counted(node_changes, "time"));
+    const std::size_t allowed = pods.most * (node_changes / 2 + 1);
+    if (pods.taken.size() > allowed)
+      found.within({pods.taken.size() > allowed + pods.most ? "too_many" : "once_more", deployment}, pods.taking, counted(pods.taken.size(), "pod") + " of " + deployment + " removed from healthy nodes, where it has " + std::to_string(pods.most) + " and nodes changed " + counted(node_changes, "time"));
   }
   for (const auto& [pod, time] : said_moved) {
     if (left.contains(pod)) found.lasted({"stayed", pod}, {time, left.at(pod).value_or(run.end)}, run.look, pod + " was reported as moved, but stayed");
@@ -92,7 +92,7 @@ const GuaranteeType guarantee::moves_bounded{
     .name = "moves_bounded",
     .claim = "Pods were not moved from healthy nodes too often or too soon, and every reported move happened",
     .when = "workload pods were removed from healthy nodes",
-    .details = "A Deployment may have as many moves as replicas, once for each fault and once more. A moved pod must have a successor before the next move. No pod may be moved soon after one returned to its node, or while another is not Ready.",
+    .details = "A Deployment may have as many moves as replicas, once for each node that leaves and returns, and once more. A moved pod must have a successor before the next move. No pod may be moved soon after one returned to its node, or while another is not Ready.",
     .judge = judge_moves};
 
 }  // namespace skidpad::suites::node_healing

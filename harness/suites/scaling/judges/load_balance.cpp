@@ -1,11 +1,9 @@
 // Whoever asks a Service by name reaches each of its Ready pods, and no other.
+#include "harness/check/tolerances.hpp"
 #include "harness/suites/scaling/judges.hpp"
 
 namespace skidpad::suites::scaling {
 namespace {
-
-/// For a change of the endpoints to reach a node.
-constexpr Duration endpoints_delay_max = 10s;
 
 struct Share {
   double due = 0;
@@ -19,7 +17,7 @@ Findings judge_balance(const Observed& run) {
   std::map<std::string, Interval> strays;            ///< by pod: from its first answer while it was not Ready to its last
   std::map<std::string, const ServiceAnswers*> last;  ///< by Service
   std::int64_t total = 0;
-  const auto end_stray = [&found](const std::string& pod, Interval time) { found.lasted({"not_ready", pod}, time, endpoints_delay_max, pod + " got requests while it was not a Ready pod of the Service"); };
+  const auto end_stray = [&found](const std::string& pod, Interval time) { found.lasted({"not_ready", pod}, time, endpoints_delay, pod + " got requests while it was not a Ready pod of the Service"); };
   for (const ServiceAnswers* const round : run.all<ServiceAnswers>()) {
     last[round->subject] = round;
     std::int64_t answered = 0;

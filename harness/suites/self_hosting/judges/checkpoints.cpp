@@ -1,5 +1,6 @@
 // Checkpoints come and go with their parents, by the files on the nodes. A Ready parent has a whole copy that does not run beside it, and that runs when the
 // parent does not. A copy goes when its parent has been gone for the grace period: not sooner, not much later, and not while no API server answers.
+#include "harness/check/tolerances.hpp"
 #include "harness/suites/self_hosting/judges.hpp"
 
 namespace skidpad::suites::self_hosting {
@@ -32,8 +33,6 @@ std::set<Wrong> wrongs_of(const Checkpoint& look) {
   return wrongs;
 }
 
-bool is_api_server(const std::string& pod) { return pod.starts_with("kube-system/kube-apiserver-"); }
-
 /// What is known of one parent.
 struct Parent {
   Checkpoint seen;  ///< the last look at it
@@ -56,19 +55,16 @@ struct Parent {
 
 class Parents {
  public:
-  // A busy machine adds to each look, of the checkpointers and of those who watch them. Where real API servers start, all else waits for a processor.
   Parents(const Observed& run, Findings& found)
-      : run_(run), found_(found), look_(checkpoint_poll(run.timers)), grace_(checkpoint_grace(run.timers)), late_(std::max<Duration>(look_ / 2, run.has_real_api_server() ? 1500ms : 500ms)) {}
+      : run_(run), found_(found), look_(checkpoint_poll(run.timers)), grace_(checkpoint_grace(run.timers)), late_(checkpoint_seen_late(run)) {}
 
   void follow(const Checkpoint& look) {
     const std::string& pod = look.subject;
     Parent& parent = parents_[pod];
-    if (!is_api_server_ready()) none_ready_until_ = look.time;
     if (are_old_copies_needed()) needed_until_ = look.time;
     const bool is_ready = look.parent == "ready" || look.ready;
-    // Its checkpointer may have heard of another API server, or of its own successor, before us.
-    if (is_ready && is_api_server(pod)) std::erase_if(last_ones_removed_, [&look](const auto& removal) { return look.time - removal.second <= heard_late_max; });
-    if (is_checkpointer(pod) && look.is_parent_there() && std::erase_if(left_first_, [&](const Departure& one) { return one.node == look.node && look.time - one.time <= late_; }) > 0) relieved_.emplace(look.node, look.time);
+    const auto departure = is_checkpointer(pod) && look.is_parent_there() ? left_first_.extract(look.node) : decltype(left_first_)::node_type();
+    if (departure && look.time - departure.mapped() <= late_) relieved_.emplace(look.node, look.time);
     follow_readiness(parent, is_ready, look.time);
 
     const bool was_copied = parent.is_copied(), was_active = parent.is_active();
@@ -90,12 +86,11 @@ class Parents {
     if (api.healthy > std::exchange(api_servers_, api.healthy)) api_server_back_ = api.time;
   }
 
-  /// What a checkpointer says of a step, in an Event about the parent. What was said before an outage of the API we hear together with what was said after it.
+  /// What a checkpointer says of a step, in an Event about the parent.
   void follow(const KubernetesEvent& told) {
     if (told.source != "pod-checkpointer" || !told.reason.ends_with("ctivated")) return;
     heard_.erase(told.subject + (told.reason == "CheckpointActivated" ? " CheckpointDeactivated" : " CheckpointActivated"));
     const auto [before, is_first] = heard_.try_emplace(told.subject + " " + told.reason, told.time);
-    if (none_ready_until_ > Duration::zero() && told.time - none_ready_until_ <= heard_late_max) return;
     if (!is_first && told.time - std::exchange(before->second, told.time) < look_) found_.at({"two_checkpointers", told.subject}, told.time, "two checkpointers reported " + told.reason + " of " + told.subject);
   }
 
@@ -104,21 +99,12 @@ class Parents {
       judge_wrongs(parent, {}, run_.end);
       if (parent.is_copied() && parent.surely_gone_since) judge_stay(parent, {*parent.surely_gone_since, run_.end});
     }
-    for (const auto& [pod, time] : last_ones_removed_) found_.at({"last_api_server", pod, parents_.at(pod).seen.node}, time, "the checkpoint of " + pod + " was removed, and no other API server was Ready");
-    for (const Departure& one : left_first_) found_.at({"left_first", one.node}, one.time, one.evidence);
   }
 
   std::size_t made = 0, removed = 0;
   bool is_any_known = false;  ///< of what asks for a checkpoint
 
  private:
-  /// A checkpointer left other copies to nobody.
-  struct Departure {
-    std::string node;
-    Duration time;
-    std::string evidence;
-  };
-
   template <class Test>
   bool any_parent(Test test) const {
     return std::ranges::any_of(parents_, [&test](const auto& one) { return test(one.first, one.second); });
@@ -202,17 +188,21 @@ class Parents {
     const std::string was_removed = "the checkpoint of " + pod + " was removed";
     ++removed;
     if (parent.unseen_since && now - *parent.unseen_since > 2 * look_) {
-      if (api_server_back_ > *parent.unseen_since && now - api_server_back_ <= heard_late_max) return;  // our question from before may still hang
-      return found_.within({"removed_unasked", pod, node}, {*parent.unseen_since, now}, was_removed + ", and no API server had answered since " + describe(*parent.unseen_since));
+      const bool is_api_back = api_server_back_ > *parent.unseen_since;
+      const Charge charge{is_api_back ? "removed_unconfirmed" : "removed_unasked", pod, node};
+      return found_.within(charge, {is_api_back ? now : *parent.unseen_since, now}, was_removed + ", and no API server had answered since " + describe(*parent.unseen_since));
     }
     const std::optional<Duration> unguarded = unguarded_since(node);
     if (parent.denied && !unguarded && now - parent.denied->end < grace_ / 4)
       found_.within({"removed_after_silence", pod, node}, {parent.denied->begin, now}, was_removed + " " + describe(now - parent.denied->end) + " after an API server was available again, and the grace period is " + describe(grace_));
     const bool was_last_checkpointer = is_checkpointer(pod) && !any_parent([&](const std::string& other, const Parent& it) { return is_checkpointer(other) && it.seen.node == node && it.is_copied(); });
     for (const auto& [other, beside] : parents_) {
-      if (was_last_checkpointer && unguarded && beside.seen.node == node && beside.is_copied()) left_first_.push_back({node, now, was_removed + " before that of " + other});
+      if (!was_last_checkpointer || !unguarded || beside.seen.node != node || !beside.is_copied()) continue;
+      found_.at({"left_first", node}, now, was_removed + " before that of " + other);
+      left_first_[node] = now;
     }
-    if (is_api_server(pod) && !unguarded && is_last_api_server(node, was_active, now)) last_ones_removed_[pod] = now;
+    const bool was_last_server = is_api_server(pod) && !unguarded && is_last_api_server(node, was_active, now);
+    if (was_last_server) found_.at({"last_api_server", pod, node}, now, was_removed + ", and no other API server was Ready");
 
     const Duration since = std::min(parent.gone_since.value_or(now), unguarded.value_or(now));
     const Duration missed = parent.gone_since ? std::min(since, parent.first_missed()) : since;
@@ -257,11 +247,10 @@ class Parents {
   std::map<std::string, Parent> parents_;
   std::int64_t api_servers_ = 0;  ///< that are ready
   Duration api_server_back_{};
-  Duration none_ready_until_{}, needed_until_{};         ///< of the API servers; of their old copies
+  Duration needed_until_{};  ///< the old copies of API servers
   std::map<std::string, Duration> heard_;                ///< when last, by parent and reason
   std::set<std::pair<std::string, Duration>> relieved_;  ///< nodes, and when a checkpointer made way for the next
-  std::map<std::string, Duration> last_ones_removed_;    ///< checkpoints of API servers that nobody had relieved
-  std::vector<Departure> left_first_;
+  std::map<std::string, Duration> left_first_;  ///< by node: when a checkpointer left other copies to nobody
 };
 
 Findings judge_checkpoints(const Observed& run) {

@@ -34,16 +34,8 @@ class Pivots {
     else if (look.temporary == 0 && temporary_.erase(look.subject) > 0) leaves(look);
   }
 
-  /// One that left early and comes back by itself had failed. After the loss of a machine it comes back for another reason.
-  void settle() {
-    if (!temporary_.empty()) return;
-    for (auto& [charge, time, evidence] : std::exchange(left_early_, {})) found_.within(charge, time, evidence);
-  }
-
   void end() {
-    settle();
-    // Of one that failed and started again nobody can tell which Leases it holds.
-    if (left_ != nullptr && !began_again_) judge_leases(run_, came_, *left_, found_);
+    if (left_ != nullptr) judge_leases(run_, came_, *left_, found_);
     for (const std::string& node : temporary_) found_.missed({"never_left", node}, {run_.end, run_.end}, "the temporary control plane never left " + node);
     for (const auto& [wait, until] : waits_) found_.lasted({"waits", wait.first}, {wait.second, until}, run_.timers.node_lease_duration + 1min, "the temporary control plane waited for " + wait.first + ", which was off, and all others were ready");
   }
@@ -54,7 +46,6 @@ class Pivots {
   void comes(const Pivot& look) {
     if (!temporary_.empty()) found_.at({"two_at_once", look.subject}, look.time, "a temporary control plane was on " + look.subject + " and on " + *temporary_.begin());
     if (std::exchange(hosts_itself_, false)) found_.at({"came_back", look.subject}, look.time, "a temporary control plane came back to " + look.subject);
-    began_again_ = began_again_ || !std::exchange(left_early_, {}).empty();
     std::erase_if(ready_beside_, [this](const std::string& node) { return !ready_since_.at(node); });
     temporary_.insert(look.subject);
     came_ = look.time;
@@ -64,10 +55,12 @@ class Pivots {
     left_ = &look;
     // A node that has not come for half of its Lease's duration may be lost.
     const std::string_view rule = look.time - came_ >= run_.timers.node_lease_duration / 2 ? "left_without" : "left_early";
+    hosts_itself_ = true;
     for (const auto& [other, since] : ready_since_) {
-      if (!ready_beside_.contains(other)) left_early_.emplace_back(Charge{rule, other}, Interval{look.time - look.since_last_look, look.time}, "the temporary control plane left " + look.subject + ", and that of " + other + " had not been ready yet");
+      if (ready_beside_.contains(other)) continue;
+      hosts_itself_ = false;
+      found_.within({rule, other}, {look.time - look.since_last_look, look.time}, "the temporary control plane left " + look.subject + ", and that of " + other + " had not been ready yet");
     }
-    hosts_itself_ = left_early_.empty();
   }
 
   void follow_wait(Duration now) {
@@ -86,20 +79,16 @@ class Pivots {
   std::map<std::string, std::optional<Duration>> ready_since_;  ///< by node; none while it is not ready
   std::set<std::string> ready_beside_;                          ///< at some time while there was a temporary control plane
   std::set<std::string> temporary_;                             ///< nodes
-  std::vector<std::tuple<Charge, Interval, std::string>> left_early_;
   std::map<std::pair<std::string, Duration>, Duration> waits_;  ///< until when, by node and beginning
   const Pivot* left_ = nullptr;                                 ///< the look that missed the last one
   Duration came_{};
-  bool hosts_itself_ = false, began_again_ = false;
+  bool hosts_itself_ = false;
 };
 
 Findings judge_pivot(const Observed& run) {
   Findings found;
   Pivots pivots(run, found);
-  for (const Seen& event : run.events) {
-    if (event.premise({Effect::power_lost, Effect::disk_lost}) != nullptr) pivots.settle();
-    if (const auto* const look = event.as<Pivot>()) pivots.follow(*look);
-  }
+  for (const Pivot* const look : run.all<Pivot>()) pivots.follow(*look);
   pivots.end();
   return pivots.was_seen() ? found.held("the temporary control plane left after the self-hosted one was ready on every node") : found.nothing_to_judge("no temporary control plane was seen");
 }

@@ -1,5 +1,6 @@
 // What an upgrade does beside its work: to what is at its target already, to users of the API, and to the flags that the administrator has set.
 #include "harness/check/plane_moves.hpp"
+#include "harness/check/tolerances.hpp"
 #include "harness/history/rollout_state.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 #include "harness/suites/upgrades/judges/instances.hpp"
@@ -39,7 +40,6 @@ Findings judge_differences(const Observed& run) {
   Findings found;
   if (run.last<InstanceSeen>() == nullptr) return found.nothing_to_judge("no component's release was watched");
   if (run.last<ClusterVersion>() == nullptr) return found.nothing_to_judge("the administrator's own command replaces the instances");
-  constexpr Duration watches_apart_max = 500ms;  // of a workload and of its pods
   Instances instances;
   std::map<std::string, std::pair<Instance, Duration>> taken;  ///< by place, until its successor is known
   std::set<std::string> drained;
@@ -75,7 +75,7 @@ Findings judge_differences(const Observed& run) {
     const auto [old, time] = std::move(taken.extract(now.place()).mapped());
     const auto changed_in = [&changed](const std::string& what, Interval span) { return changed.contains(what) && span.contains(changed.at(what)); };
     // The flags of a static pod show only with its successor.
-    const bool is_for_flags = changed_in(now.component, {old.created, time + watches_apart_max}) || changed_in(now.place(), {time, run.end});
+    const bool is_for_flags = changed_in(now.component, {old.created, time + pod_watch_delay}) || changed_in(now.place(), {time, run.end});
     if (now.is_api_server() && was_step_of_move(run, "RepointingServer", now.node, {time, time})) continue;  // for other etcd endpoints
     if (!has_turned_back(run, goals[now.component], now, time) && old.release() == now.release() && !is_for_flags)
       found.within({"needless", now.place()}, {old.time, time}, now.label() + " was replaced by another instance of " + now.release());
@@ -108,10 +108,7 @@ Findings judge_settings(const Observed& run) {
     if (before == nullptr) continue;
     ++changes;
     for (const std::string& flag : before->flags) {
-      // By these an operator may say how a release behaves; they come and go with it.
-      const std::string name = flag.substr(0, flag.find('='));
-      if (std::ranges::count(now->of_template, name) > 0) continue;
-      if (std::ranges::count(now->flags, flag) == 0 && name != "--emulated-version" && name != "--feature-gates") found.at({"flag_lost", now->subject}, now->time, now->subject + " lost " + flag);
+      if (std::ranges::count(now->flags, flag) == 0) found.at({"flag_lost", now->subject + " " + flag}, now->time, now->subject + " lost " + flag);
     }
   }
   if (workloads.empty()) return found.nothing_to_judge("no component's workload was watched");

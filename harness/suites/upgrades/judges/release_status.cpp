@@ -1,13 +1,11 @@
 // The ClusterVersion never says that a release runs before it does, and keeps no failure or trial that is over.
+#include "harness/check/tolerances.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/suites/upgrades/judges.hpp"
 #include "harness/suites/upgrades/judges/instances.hpp"
 
 namespace skidpad::suites::upgrades {
 namespace {
-
-/// Objects of two kinds come by two watches: what one says may be seen so much before the other.
-constexpr Duration sight_delay_max = 2s;
 
 /// "Everything", or a component, is said to run a version.
 struct Claim {
@@ -22,7 +20,7 @@ struct Claim {
 std::vector<Claim> claims_of(const ClusterVersion& now, const ClusterVersion* before, const std::set<std::string>& listed) {
   std::vector<Claim> claims;
   // An exchange for the other way may just take effect when an upgrade turns back.
-  const Duration news_within = now.back ? sight_delay_max : Duration::zero();
+  const Duration news_within = now.back ? status_watch_delay : Duration::zero();
   const bool is_news = before == nullptr || before->version.empty() ? now.version == now.desired : now.version != before->version;
   // With the next upgrade under way, we have missed the status that made the claim.
   const bool has_gone_on = !now.going_to.empty() && now.going_to != now.version;
@@ -72,7 +70,7 @@ Findings judge_status(const Observed& run) {
   const ClusterVersion* before = nullptr;
   std::size_t count = 0;
   const auto judge_until = [&](Duration now) {
-    std::erase_if(open, [&](const Claim& claim) { return now >= claim.time + sight_delay_max && (judge_claim(claim, instances, found), true); });
+    std::erase_if(open, [&](const Claim& claim) { return now >= claim.time + status_watch_delay && (judge_claim(claim, instances, found), true); });
   };
   for (const Seen& event : run.events) {
     judge_until(event.time);

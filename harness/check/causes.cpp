@@ -50,6 +50,17 @@ void add_other_warnings(const JudgedRun& run, const std::set<std::string>& diagn
   }
 }
 
+/// The reason why a subject has not recovered is shown anyway.
+bool is_said_by_subject(const JudgedRun& run, const history::StuckObject& stuck) {
+  const auto subject = run.subjects.find(stuck.subject);
+  if (subject == run.subjects.end() || !subject->second.last().required || !subject->second.last().is_degraded()) return false;
+  const auto is_said = [&why = subject->second.last().why](const std::string& line) {
+    const std::size_t colon = line.find(": ");
+    return colon != std::string::npos && why.find(line.substr(colon + 2)) != std::string::npos;
+  };
+  return std::ranges::all_of(stuck.pods, is_said) && std::ranges::all_of(stuck.warnings, is_said);
+}
+
 }  // namespace
 
 std::vector<std::string> causes_of(const JudgedRun& run) {
@@ -58,12 +69,14 @@ std::vector<std::string> causes_of(const JudgedRun& run) {
   add_unhealthy_members(run, "etcd", "etcd", lines);
   add_unhealthy_members(run, "api", "the API server", lines);
   std::set<std::string> diagnosed;
+  Lines stuck_pods;
   for (const auto* const stuck : run.all<history::StuckObject>()) {
-    if (diagnosed.insert(stuck->subject).second) lines.push_back(stuck->text());
+    if (diagnosed.insert(stuck->subject).second && !is_said_by_subject(run, *stuck)) lines.push_back(stuck->text());
+    stuck_pods.insert(stuck_pods.end(), stuck->pods.begin(), stuck->pods.end());
   }
   for (const auto* const diagnosis : run.all<history::Diagnosis>()) {
     const auto names_pod = [&](const std::string& line) { return diagnosis->subject.starts_with("Pod/") && line.find("pod " + diagnosis->subject.substr(4) + " (") != std::string::npos; };
-    if (std::ranges::none_of(lines, names_pod)) lines.push_back(diagnosis->subject + ": " + diagnosis->why);
+    if (std::ranges::none_of(stuck_pods, names_pod)) lines.push_back(diagnosis->subject + ": " + diagnosis->why);
     diagnosed.insert(diagnosis->subject);
   }
   add_unready_objects(run, diagnosed, lines);

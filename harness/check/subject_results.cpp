@@ -52,9 +52,7 @@ SubjectResult result_of(const JudgedRun& run, const Subject& subject, const std:
   result.wanted = std::max(worst->wanted, subject.is_service() ? first->ready : 0);
   result.is_healthy = !subject.last().is_degraded();
   if (subject.probes.empty()) result.unobserved = subject.unobserved;
-  Periods absence;  // also while it was deleted or scaled to zero
-  for (const auto* const state : subject.states) absence.set(state->time, first->ready > 0 && state->ready == 0);
-  if (!absence.is_open() || subject.has_limit(run.expected)) std::ranges::copy(absence.until(run.end), std::back_inserter(result.down));
+  if (subject.last().ready > 0 || subject.has_limit(run.expected)) result.down = subject.absent;
   std::set<std::string> sources{subject.id};
   for (const ProbeSummary& probe : run.probes) {
     if (!subject.probes.contains(probe.probe)) continue;
@@ -63,7 +61,7 @@ SubjectResult result_of(const JudgedRun& run, const Subject& subject, const std:
     result.is_healthy &= probe.gaps.empty() || probe.gaps.back().ended;
     std::ranges::copy(probe.gap_times(), std::back_inserter(result.down));
   }
-  result.down = without(run.period(), without(run.period(), result.down));
+  result.down = merged_within(run.period(), result.down);
   Duration relapsed = Duration::min();
   for (const auto* const relapse : run.relapses) {
     if (!sources.contains(relapse->subject)) continue;
@@ -77,7 +75,7 @@ SubjectResult result_of(const JudgedRun& run, const Subject& subject, const std:
 }
 
 SubjectResult result_of_cluster(const JudgedRun& run) {
-  SubjectResult result{.id = "cluster", .down = without(run.period(), without(run.period(), run.outages("api"))), .evidence = "nodes, etcd, API"};
+  SubjectResult result{.id = "cluster", .down = merged_within(run.period(), run.outages("api")), .evidence = "nodes, etcd, API"};
   for (const LayerRecovery& layer : run.recovery.layers) {
     if (layer.layer == "workload" || layer.layer == "objects") continue;
     if (layer.layer == "nodes") std::tie(result.lowest, result.wanted) = std::pair(layer.lowest, layer.wanted);

@@ -4,10 +4,12 @@ namespace skidpad::check {
 namespace {
 
 void draw_timeline(Subject& subject, const std::vector<Interval>& api_outages, Duration end) {
-  Periods degraded, down, unobserved, uncertain;
-  bool has_served = false;
+  Periods degraded, down, absent, unobserved, uncertain;
+  bool has_served = false, has_ever_served = false;
   for (const history::SubjectSeen* const state : subject.states) {
     has_served = state->wanted > 0 && (has_served || state->ready > 0);
+    has_ever_served |= state->ready > 0;
+    absent.set(state->time, has_ever_served && state->ready == 0);
     degraded.set(state->time, state->is_degraded());
     down.set(state->time, has_served && state->is_down());
     unobserved.set(state->time, state->ready > 0 && state->unobserved == state->ready);
@@ -15,6 +17,7 @@ void draw_timeline(Subject& subject, const std::vector<Interval>& api_outages, D
   }
   subject.degraded = degraded.until(end);
   subject.down = down.until(end);
+  subject.absent = absent.until(end);
   subject.uncertain = uncertain.until(end);
   std::vector<Interval> blind = unobserved.until(end);
   blind.insert(blind.end(), api_outages.begin(), api_outages.end());
@@ -49,6 +52,8 @@ bool Subject::has_limit(const history::Expectations& expected) const {
   const auto means_it = [this](const auto& limit) { return is_called(limit.first) || probes.contains(limit.first); };
   return std::ranges::any_of(expected.downtime_max, means_it) || std::ranges::any_of(expected.gap_max, means_it);
 }
+
+std::vector<Interval> merged_within(Interval whole, std::vector<Interval> times) { return without(whole, without(whole, std::move(times))); }
 
 Subjects subjects_of(const Observed& run) {
   Subjects subjects;

@@ -17,6 +17,7 @@ struct Subject {
   std::set<std::string> probes;      ///< that ask it, or a Service in front of it
   std::vector<Interval> degraded;    ///< it lacked something; this includes `down`
   std::vector<Interval> down;        ///< nothing of it worked, although it had before
+  std::vector<Interval> absent;  ///< the same, but also while it was deleted or scaled to zero
   std::vector<Interval> unobserved;  ///< it may have been down, for all that the run could see
   std::vector<Interval> uncertain;   ///< it may have been degraded, because a kubelet could not report
 
@@ -30,6 +31,9 @@ struct Subject {
   /// Whether the scenario limits its downtime, or that of one of its probes.
   bool has_limit(const history::Expectations& expected) const;
 };
+
+/// In order, and those that overlap as one.
+std::vector<Interval> merged_within(Interval whole, std::vector<Interval> times);
 
 /// By ID. They point into `run`.
 using Subjects = std::map<std::string, Subject>;

@@ -12,7 +12,7 @@ namespace {
 
 constexpr const char* unknown_secrets_note =
     "skidpad hides the values of Secrets, of credential fields and of probes. It cannot know a secret that a program made up, got from elsewhere "
-    "or printed in part; read the logs and trace.jsonl before you share the bundle";
+    "or printed in part; read the logs, history.jsonl and trace.jsonl before you share the bundle";
 
 }  // namespace
 

@@ -149,7 +149,7 @@ int run_on_existing(const Installation& installation, RunCommand command, std::v
   std::optional<GradedRuns> graded;
   if (all.size() > 1) {
     std::vector<GradedRuns::Wanted> wanted;
-    for (const scenario::FoundScenario& one : all) wanted.push_back({one.scenario.name, one.file});
+    for (const scenario::FoundScenario& one : all) wanted.push_back({one.scenario.name, one.file, is_named_by(command, one)});
     graded.emplace(command.out, std::string(scenario::to_word(command.driver)), command.seed, std::move(wanted));
     std::erase_if(all, [&graded](const scenario::FoundScenario& one) { return graded->has(one.scenario.name); });  // an earlier command was stopped after them
   } else {

@@ -60,6 +60,7 @@ void GradedRuns::begin(const std::string& cluster, const std::string& release) {
     header.matrix = {{"cluster", cluster}, {"release", release}};
     for (const Wanted& one : wanted_) {
       header.scenario_files.emplace_back(one.scenario, file_in_checkout(one.file, one.file));
+      if (one.is_named) header.named_scenarios.push_back(one.scenario);
       header.cells.push_back(cell_of(one.scenario));
     }
     night::write_header(directory_, header);

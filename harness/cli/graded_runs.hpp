@@ -12,6 +12,7 @@ class GradedRuns {
   struct Wanted {
     std::string scenario;
     std::string file;
+    bool is_named = false;  ///< and not only part of a group
   };
   /// @param out  "" = a new folder below run/
   GradedRuns(const std::string& out, std::string driver, std::uint64_t seed, std::vector<Wanted> wanted);

@@ -67,12 +67,11 @@ int run_as_asked(const Installation& installation, RunCommand command) {
   std::string untested;  // named by the user, and not applicable
   for (RunPlan& plan : plans) {
     const scenario::FoundScenario& found = wanted[static_cast<std::size_t>(&plan - plans.data())];
-    const bool is_named = scenario::is_path(found.argument) || std::ranges::count(command.scenarios, found.argument) > 0;
     const std::string file = plan.options.scenario_file;
     undisturbed.hand_to(plan);
     const RunEnd end = run_one(binaries, command, std::move(plan), plans.size());
     worst = worse_exit_code(worst, undisturbed.with_own_failures(file, end.code));
-    if (is_named && end.code == check::exit_code(check::Verdict::not_applicable)) untested = found.scenario.name;
+    if (is_named_by(command, found) && end.code == check::exit_code(check::Verdict::not_applicable)) untested = found.scenario.name;
     if (!end.stopped) continue;
     if (&plan != &plans.back()) worst = worse_exit_code(worst, check::exit_code(check::Verdict::unknown));  // nobody knows what the others would have shown
     break;

@@ -203,9 +203,14 @@ RunPlan plan_of(const Installation& installation, const Binaries& binaries, cons
   const std::string reason = upgrades(wanted.scenario) && !binaries.why_no_upgrade.empty() ? binaries.why_no_upgrade : misfit(binaries.assets, wanted.scenario);
   RunPlan plan = scenario::plan_run(std::move(wanted.scenario), command.driver, std::move(options));
   if (plan.not_applicable.empty()) plan.not_applicable = reason;
-  if (plan.not_applicable.empty()) scenario::render_for_release(plan.scenario, plan.cluster.release);
+  const std::vector<std::string> served_kinds = existing != nullptr ? existing->served_kinds : std::vector<std::string>();
+  if (plan.not_applicable.empty()) scenario::render_for_cluster(plan.scenario, plan.cluster.release, served_kinds);
   if (plan.not_applicable.empty() && command.driver == DriverName::process) plan.not_applicable = missing_oci_runtime(plan.scenario);
   return plan;
+}
+
+bool is_named_by(const RunCommand& command, const scenario::FoundScenario& found) {
+  return scenario::is_path(found.argument) || std::ranges::count(command.scenarios, found.argument) > 0;
 }
 
 }  // namespace skidpad::cli

@@ -58,4 +58,7 @@ void find_upgrades(const RunCommand& command, const std::vector<scenario::FoundS
 /// @param existing  the cluster of driver kind or remote
 scenario::RunPlan plan_of(const Installation& installation, const Binaries& binaries, const RunCommand& command, scenario::FoundScenario wanted, const cluster::ExistingCluster* existing = nullptr);
 
+/// By a word of its own, and not only as part of a group.
+bool is_named_by(const RunCommand& command, const scenario::FoundScenario& found);
+
 }  // namespace skidpad::cli

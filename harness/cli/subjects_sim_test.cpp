@@ -5,6 +5,7 @@
 
 #include "harness/cli/scratch_folder.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
+#include "harness/runtime/real/path_search.hpp"
 #include "reports/reports.hpp"
 
 namespace skidpad::cli::subjects_sim_test {
@@ -30,10 +31,10 @@ std::string web(int replicas) { return "workload: {deployments: [{name: web, ima
 std::string hit(const std::string& how) { return "faults: [{target: {pods: app=db, count: 1}, kind: " + how + "}]\n"; }
 std::string expect_objects(const std::string& check) { return "expect: {objects: [{" + check + "}]}\n"; }
 
-/// Two steps, between which the Service selects nothing for three minutes.
-std::string misdirect(const std::string& name, const std::string& when = "at: 10s") {
+/// Two steps, between which the Service selects nothing.
+std::string misdirect(const std::string& name, const std::string& when = "at: 10s", const std::string& lasting = "3m") {
   const std::string patch = ", kind: patch, object: {kind: Service, name: " + name + "}, patch: {spec: {selector: {app: ";
-  return "{" + when + patch + "none}}}}, {after: 3m" + patch + name + "}}}}";
+  return "{" + when + patch + "none}}}}, {after: " + lasting + patch + name + "}}}}";
 }
 
 struct Row {
@@ -66,7 +67,25 @@ std::vector<Row> rows() {
   const std::string pinned = object("apps/v1", "DaemonSet", "d", R"(spec: {selector: {matchLabels: {app: db}},
     template: {metadata: {labels: {app: db}}, spec: {nodeSelector: {kubernetes.io/hostname: worker-1}, containers: [{name: d, image: d}]}}})");
   const std::string both_deleted = "faults: [{kind: delete_pods, target: {pods: '', names: [db-0]}}, {after: 9s, kind: delete, object: {kind: Pod, name: db-1}}]";
+  const std::string short_off = "faults: [{kind: power_off, target: worker_with_workload, duration: 5s}, ";
+  const std::string patch_service = "kind: patch, object: {kind: Service, name: db}, patch: {spec: ";
+  const std::string probed = "probes: [{name: page, service: db}]\n", named_port = "ports: [{name: admin, containerPort: 81}]";
+  const auto admin_port = [&](const std::string& target) {
+    return "{after: 1s, " + patch_service + "{ports: [{name: a, port: 80}, {name: b, port: 81, targetPort: " + target + "}]}}}";
+  };
+  const auto target_port = [&](const std::string& port) { return "{after: 20s, " + patch_service + "{ports: [{port: 80, targetPort: " + port + "}]}}}"; };
+  const std::string echo_db = "install:\n" + object("v1", "Service", "db", "spec: {selector: {app: db}, ports: [{port: 80, targetPort: 8080}]}") +
+                              object("apps/v1", "Deployment", "db", R"(spec: {selector: {matchLabels: {app: db}},
+    template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: 'skidpad/workload:1'}]}}})");
   return {
+      {"AStepTakesAServiceSoonAfterAFault", web(2) + short_off + misdirect("web", "at: 30s", "20s") + "]", fail, "probe web was not answered"},
+      {"AStepTakesAProbeSoonAfterAFault", echo_db + probed + short_off + target_port("81") + ", " + target_port("8080") + "]", fail, "probe page failed"},
+      {"AHarmlessStepFollowsAFault", echo_db + probed + short_off + "{after: 20s, " + patch_service + "{sessionAffinity: ClientIP}}}]", pass},
+      {"AProbeShowsTheAnswer", echo_db + "probes: [{name: page, service: db, contains: nonsense}]\n" + deleted, unknown, "\"nonsense\": "},
+      {"OnePortOfTwoIsLost", db(1, named_port) + "faults: [" + admin_port("admin") + ", " + admin_port("amdin") + "]", fail, "has the port amdin"},
+      {"OnePortOfTwoNeverWorks", db(1) + "faults: [" + admin_port("admin") + "]", pass, "its port 81 never had an endpoint"},
+      {"ASelectorIsRemoved", db(1) + "faults: [{" + patch_service + "{selector: null}}}]", unknown, "selector was removed"},
+      {"NothingReplacesANode", db(1) + "faults: [{kind: destroy_machine, target: worker_with_workload}]", fail, "StatefulSet db did not recover"},
       {"ACronJobKeepsFailing", db(1) + cron + off, fail, "CronJob c did not recover"},
       {"ADaemonSetLosesItsOnlyNode", "install:\n" + pinned + hit("destroy_machine"), fail, "DaemonSet d did not recover"},
       {"AStepTakesWhatAFaultLeft", db(2, slow) + both_deleted, fail, "StatefulSet db was down"},
@@ -141,6 +160,34 @@ TEST(SubjectTable, ShowsAnOutageThatHasNoLimitInEveryReport) {
   const Json row = Json::parse(reports::result_json(record, judgement, {}))["subjects"][0];
   EXPECT_EQ(row["subject"], "StatefulSet/default/db");
   EXPECT_NEAR(row["down_seconds"].get<double>(), 65, 5);
+}
+
+TEST(PacketLoss, ExplainsASilentNodeFrom30Percent) {
+  for (const int percent : {1, 2, 29, 30}) {
+    const std::string fault = "faults: [{kind: packet_loss, target: one_worker, duration: 1s, chance: " + std::to_string(percent) + "%}]";
+    const history::Effects effects = history::fault_intervals(record_of(db(1) + fault).events).at(0).effects;
+    EXPECT_EQ(effects.has(history::Effect::node_silent), percent == 30);
+    EXPECT_EQ(effects.has(history::Effect::barely_felt), percent == 1);
+  }
+}
+
+TEST(ChartHooks, RunInEachOfTheirPhasesAndFollowTheirDeletePolicy) {
+  if (runtime::find_on_path("helm").empty()) GTEST_SKIP() << "helm is not installed";
+  const auto hook = [](const std::string& kind, const std::string& name, const std::string& phases, const std::string& policy) {
+    const std::string annotations = "{helm.sh/hook: '" + phases + "', helm.sh/hook-delete-policy: " + policy + "}";
+    const std::string spec = "spec: {template: {spec: {restartPolicy: Never, serviceAccountName: hooks, containers: [{name: j, image: j}]}}}\n";
+    const std::string head = "---\nkind: " + kind + "\nmetadata: {name: " + name + ", annotations: " + annotations + "}\n";
+    return head + (kind == "Job" ? "apiVersion: batch/v1\n" + spec : "apiVersion: v1\n");
+  };
+  const ScratchFolder chart;
+  std::filesystem::create_directory(chart.path() + "/templates");
+  std::ofstream(chart.path() + "/Chart.yaml") << "{apiVersion: v2, name: shop, version: 1.0.0}";
+  std::ofstream(chart.path() + "/templates/hooks.yaml") << hook("ServiceAccount", "hooks", "pre-install,post-install", "hook-succeeded")
+                                                        << hook("Job", "first", "pre-install", "hook-succeeded")
+                                                        << hook("Job", "kept", "pre-install,post-install", "before-hook-creation");
+  const std::string left = "kind: Job, count: 1}, {kind: Job, name: kept}, {kind: ServiceAccount, count: 1";
+  const check::Judgement judgement = check::judge(record_of(db(1) + "- helm: " + chart.path() + "\n" + hit("delete_pods") + expect_objects(left)));
+  EXPECT_EQ(judgement.verdict, pass) << reasons(judgement);
 }
 
 }  // namespace skidpad::cli::subjects_sim_test

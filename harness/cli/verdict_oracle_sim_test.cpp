@@ -4,6 +4,7 @@
 
 #include "harness/cli/scratch_folder.hpp"
 #include "harness/cli/simulated_run_testing.hpp"
+#include "harness/runtime/http/http_server.hpp"
 
 namespace skidpad::cli::verdict_oracle_sim_test {
 
@@ -15,6 +16,13 @@ using runtime::Task;
 constexpr int workers = 2;
 constexpr Duration beat = 500ms;
 
+/// Of every process but the first ones, which stays Ready nevertheless.
+enum class Answers {
+  sound,
+  errors,
+  slow
+};
+
 struct Application {
   std::string name, kind;
   int replicas = 1;
@@ -22,9 +30,11 @@ struct Application {
   bool is_pinned = false;    ///< to one node
   Duration crashes_after{};  ///< every process but the first ones does; zero if none does
   std::optional<Duration> downtime_max{};
+  bool has_service = false, has_probe = false;
+  Answers answers = Answers::sound;
 
   int started = 0;
-  bool crashes = false;
+  bool has_defect = false;  ///< in a process that has started
   std::map<std::int64_t, int> serving{};  ///< by beat
 };
 
@@ -49,6 +59,9 @@ Case draw_case(std::uint64_t seed) {
     it.is_pinned = it.kind != "DaemonSet" && random.chance({1, 5});
     if (random.chance({1, 6})) it.crashes_after = it.start_up + random.between(1s, 18s);
     if (random.chance({1, 2})) it.downtime_max = one_of<Duration>(random, {0s, 10s, 45s, 3min});
+    it.has_service = random.chance({2, 3});
+    it.has_probe = it.has_service && random.chance({1, 2});
+    if (it.has_probe && random.chance({1, 3})) it.answers = one_of<Answers>(random, {Answers::errors, Answers::slow});
     drawn.applications[name] = it;
   }
   const auto lasting = [&random] { return one_of<std::string>(random, {"5s", "30s", "90s"}); };
@@ -80,24 +93,37 @@ Json scenario_of(const Case& drawn) {
   Json scenario = {{"topology", {{"control_plane", 1}, {"workers", workers}}}, {"faults", drawn.faults}};
   for (const auto& [name, it] : drawn.applications) {
     scenario["install"].push_back({{"object", manifest_of(it)}});
+    const Json spec = {{"selector", {{"app", name}}}, {"ports", {{{"port", 8080}}}}};
+    const Json service = {{"apiVersion", "v1"}, {"kind", "Service"}, {"metadata", {{"name", name}}}, {"spec", spec}};
+    if (it.has_service) scenario["install"].push_back({{"object", service}});
+    if (it.has_probe) scenario["probes"].push_back({{"name", name}, {"service", name}, {"interval", "1s"}, {"timeout", "3s"}});
     if (it.downtime_max) scenario["expect"]["downtime_max"][it.kind + "/" + name] = runtime::format_go_duration(*it.downtime_max);
   }
   return scenario;
 }
 
-Task<void> serve(runtime::Runtime& runtime) {
-  const runtime::sim::SimProgram server = driver::sim::bundled_programs().at("workload");
-  (void)co_await server(runtime, std::vector<std::string>());
+Task<void> serve(runtime::Runtime& runtime, Answers answers) {
+  runtime::HttpServer server(runtime, [&](const runtime::HttpRequest& request, runtime::HttpResponder& responder) -> Task<void> {
+    const Answers now = request.target == "/readyz" ? Answers::sound : answers;
+    if (now == Answers::slow) co_await runtime.sleep_for(2s);
+    runtime::HttpResponse response;
+    response.status = now == Answers::errors ? 500 : 200;
+    (void)co_await responder.send(std::move(response));
+  });
+  runtime::ListenOptions listen;
+  listen.at.port = 8080;
+  co_await server.serve(std::move(runtime.network().listen(listen).value()));
 }
 
 Task<int> application_main(Case* drawn, runtime::Runtime& runtime, std::vector<std::string> arguments) {
   Application& it = drawn->applications.at(arguments.back());
-  const bool crashes = ++it.started > it.replicas && it.crashes_after > 0s;
+  const bool is_successor = ++it.started > it.replicas, crashes = is_successor && it.crashes_after > 0s;
+  const Answers answers = is_successor ? it.answers : Answers::sound;
   const runtime::Instant crash = crashes ? runtime.now() + it.crashes_after : runtime::Instant::max();
-  it.crashes |= crashes;
+  it.has_defect |= crashes || answers != Answers::sound;
   co_await runtime.sleep_for(it.start_up);
   runtime::TaskGroup server(runtime.stop());
-  server.spawn("server", serve(runtime));
+  server.spawn("server", serve(runtime, answers));
   while (runtime.now() < crash) {
     const std::int64_t next = runtime.now().time_since_epoch() / beat + 1;
     co_await runtime.sleep_until(runtime::Instant(next * beat));
@@ -110,7 +136,7 @@ Task<int> application_main(Case* drawn, runtime::Runtime& runtime, std::vector<s
 /// None where a downtime is so near its limit that the delays of probes and heartbeats decide.
 std::optional<Verdict> true_verdict(const Case& drawn, Application it, Duration first_fault, Duration end) {
   const std::int64_t last = end / beat - 1;
-  if (it.crashes || it.serving[last] < (it.kind == "DaemonSet" ? drawn.workers_left : it.replicas)) return Verdict::fail;
+  if (it.has_defect || it.serving[last] < (it.kind == "DaemonSet" ? drawn.workers_left : it.replicas)) return Verdict::fail;
   Duration down{};
   bool was_disturbed = it.started > it.replicas;
   for (std::int64_t at = first_fault / beat; at <= last; ++at) {
@@ -134,7 +160,7 @@ std::optional<Verdict> expect_true_verdict(std::uint64_t seed) {
     const auto truth = true_verdict(drawn, it, judgement.recovery.injected.value_or(0s), judgement.run_duration - 1s);
     const auto row = std::ranges::find(judgement.subjects, it.kind + "/default/" + name, &check::SubjectResult::id);
     if (row == judgement.subjects.end()) ADD_FAILURE() << name << " has no row";
-    else if (truth) EXPECT_EQ(row->has_failed, truth == Verdict::fail) << name << (it.crashes ? ", which crashes" : "");
+    else if (truth) EXPECT_EQ(row->has_failed, truth == Verdict::fail) << name << (it.has_defect ? ", which has a defect" : "");
     truths.insert(truth);
   }
   const std::optional<Verdict> truth = truths.contains(Verdict::fail) ? Verdict::fail : *truths.begin();

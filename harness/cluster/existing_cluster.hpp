@@ -33,6 +33,7 @@ struct ExistingCluster {
   std::string controller_image;  ///< from which a run installs the bundled controllers that it needs; "" = it installs none
   bool makes_machines = false;   ///< its provider creates and deletes them
   bool is_disposable = false;    ///< it was made for this command, and goes with it
+  std::vector<std::string> served_kinds;  ///< as charts ask for them: "GROUP/VERSION" and "GROUP/VERSION/Kind"
 
   bool installs_controllers() const { return !controller_image.empty(); }
 };

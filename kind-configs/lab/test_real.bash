@@ -61,7 +61,6 @@ step_kind() {
   local scenario status=0
   with_engine "$skidpad" run "${scenarios[@]}" --driver kind --from "${releases[0]}" --out "$out/kind" || return
   [[ -z $all ]] || return 0
-  # skidpad also exits with 0 if some were not applicable.
   for scenario in "${scenarios[@]}"; do
     grep -qsx '  "verdict": "pass",' "$out/kind/$scenario/result.json" || { say "$scenario did not pass on kind"; status=1; }
   done

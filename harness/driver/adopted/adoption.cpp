@@ -248,6 +248,7 @@ class Adoption {
     describe();
     CO_TRY(co_await list_machines());
     co_await find_room();
+    co_await find_kinds();
     co_await find_api_servers();
     co_await read_kubelet_file();
     co_await read_restart_delay();
@@ -335,6 +336,28 @@ class Adoption {
     auto nodes = co_await api.list_all(client::types::nodes);
     auto pods = co_await api.list_all(client::types::pods);
     if (nodes && pods) cluster_.rooms = cluster::room_on_nodes(nodes.value().items, pods.value().items);
+  }
+
+  /// Groups without a dot are the same in every cluster. An extension API server that is down is left out, as Helm does.
+  Task<void> find_kinds() {
+    KubernetesClient api(*runtime_, admin_);
+    const auto read = [&](std::string path) -> Task<Json> {
+      auto reading = api.raw("GET", std::move(path));
+      const auto text = co_await runtime::with_timeout(*runtime_, std::chrono::seconds(5), std::move(reading));
+      auto parsed = runtime::parse_json(text ? text.value() : "");
+      co_return parsed ? std::move(parsed.value()) : Json();
+    };
+    const Json groups = co_await read("/apis");
+    std::set<std::string> kinds;
+    for (const Json& group : runtime::list_at(groups, {"groups"})) {
+      for (const Json& version : runtime::list_at(group, {"versions"})) {
+        const std::string name = runtime::text_at(version, {"groupVersion"});
+        if (name.find('.') == std::string::npos) continue;
+        const Json resources = co_await read("/apis/" + name);
+        for (const Json& resource : runtime::list_at(resources, {"resources"})) kinds.insert({name, name + "/" + runtime::text_at(resource, {"kind"})});
+      }
+    }
+    cluster_.served_kinds.assign(kinds.begin(), kinds.end());
   }
 
   /// Each API server by itself, as the harness has them of clusters that it made. Where one cannot be reached, all requests go the user's way.

@@ -59,7 +59,7 @@ void describe(Visitor& visit, InstallEntry& it) {
   using namespace language;
   visit.field(Field{"file", Need::optional, "YAML or JSON file of at most 64 MiB, or a folder with such files in it or below it. Paths begin at the scenario's folder. A path alone is short for this key"}, it.file, file_path_rule());
   visit.field(Field{"kustomize", Need::optional, "folder of a kustomization, built by your `kustomize` or else your `kubectl`, within 2 minutes"}, it.kustomize, file_path_rule());
-  visit.field(Field{"helm", Need::optional, "chart, rendered with its CRDs by your `helm template` within 2 minutes. Pre-install and post-install hooks run in the order of their weights; other hooks and tests are left out"}, it.helm, Plain{});
+  visit.field(Field{"helm", Need::optional, "chart, rendered with its CRDs by your `helm template` within 2 minutes. Pre-install and post-install hooks run one by one, by weight and name, and follow their delete policy; other hooks and tests are left out"}, it.helm, Plain{});
   visit.field(Field{"object", Need::optional, "one object, written out, to a depth of 64 levels. The scenario is recorded, so keep Secrets in files"}, it.object, Plain{});
   visit.field(Field{"objects", Need::optional, "a list of objects, written out"}, it.objects, Plain{});
   visit.field(Field{"namespace", Need::optional, "for objects that name none; it is created if it is missing. When absent: `default`, or the run's own namespace on `kind` and `remote`"}, it.namespace_name, object_rules::namespace_name());

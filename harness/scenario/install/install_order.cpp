@@ -27,6 +27,11 @@ HelmHook hook_of(const Json& object) {
   return hooks.find("post-install") != std::string::npos ? HelmHook::post_install : HelmHook::other;
 }
 
+bool has_delete_policy(const Json& hook, std::string_view policy) {
+  const std::string policies = client::annotation(hook, "helm.sh/hook-delete-policy");
+  return policies.empty() ? policy == "before-hook-creation" : policies.find(policy) != std::string::npos;
+}
+
 std::string object_identity(const Json& object) { return api_group_of(object) + "/" + manifest_title(object); }
 
 bool is_workload_object(const Json& object) {
@@ -44,7 +49,7 @@ std::vector<InstallWave> waves_of(std::vector<Manifest> manifests) {
     if ((kind == "CustomResourceDefinition" || kind == "APIService") && !group.empty()) own_groups.insert(group);
     last[{hook_of(manifest.object), object_identity(manifest.object)}] = &manifest;
   }
-  std::map<std::tuple<bool, HelmHook, long, InstallStage>, InstallWave> ordered;
+  std::map<std::tuple<bool, HelmHook, long, InstallStage, std::string>, InstallWave> ordered;
   bool follows_workload = false;
   for (Manifest& manifest : manifests) {
     if (last.at({hook_of(manifest.object), object_identity(manifest.object)}) != &manifest) continue;
@@ -57,9 +62,15 @@ std::vector<InstallWave> waves_of(std::vector<Manifest> manifests) {
     const bool is_later = stage > InstallStage::definitions;  // hooks need the first two
     const HelmHook hook = is_later ? hook_of(manifest.object) : HelmHook::none;
     const long weight = hook == HelmHook::none ? 0 : std::strtol(client::annotation(manifest.object, "helm.sh/hook-weight").c_str(), nullptr, 10);
-    InstallWave& wave = ordered.try_emplace({is_later, hook, weight, stage}, InstallWave{hook, stage, {}}).first->second;
-    wave.is_in_order = wave.is_in_order || is_custom;
-    wave.manifests.push_back(std::move(manifest));
+    const std::string turn = hook != HelmHook::none && stage == InstallStage::workloads ? client::name_of(manifest.object) : "";
+    const auto add = [&](HelmHook when, Manifest added) {
+      InstallWave& wave = ordered.try_emplace({is_later, when, weight, stage, turn}, InstallWave{when, stage, {}}).first->second;
+      wave.is_in_order = wave.is_in_order || is_custom;
+      wave.manifests.push_back(std::move(added));
+    };
+    const bool is_post_install = client::annotation(manifest.object, "helm.sh/hook").find("post-install") != std::string::npos;
+    if (hook == HelmHook::pre_install && is_post_install) add(HelmHook::post_install, manifest);
+    add(hook, std::move(manifest));
   }
   std::vector<InstallWave> waves;
   for (auto& [place, wave] : ordered) waves.push_back(std::move(wave));

@@ -12,7 +12,9 @@ enum class HelmHook {
   post_install,
   other
 };
+/// The first, if it is both.
 HelmHook hook_of(const Json& object);
+bool has_delete_policy(const Json& hook, std::string_view policy);
 
 enum class InstallStage {
   namespaces,
@@ -32,7 +34,7 @@ struct InstallWave {
   bool is_in_order = false;  ///< one after the other, as in the files: nobody knows what a custom resource needs
 };
 
-/// Of an object that is there twice, the last counts.
+/// Of an object that is there twice, the last counts. The Jobs and Pods of hooks come one by one, by weight and name.
 std::vector<InstallWave> waves_of(std::vector<Manifest> manifests);
 
 /// "apps/Deployment shop/web"

@@ -79,6 +79,7 @@ class InstallSource {
   [[noreturn]] void refuse(const std::string& what) const { throw UsageError(scenario_error(scenario_, field_, what)); }
 
   HelmChart with_earlier_kinds(HelmChart chart) const {
+    chart.api_versions.insert(chart.api_versions.end(), files_.served_kinds.begin(), files_.served_kinds.end());
     for (const std::vector<Manifest>& entry : files_.install) {
       for (const Manifest& manifest : entry) {
         if (runtime::text_at(manifest.object, {"kind"}) != "CustomResourceDefinition") continue;

@@ -180,10 +180,10 @@ TEST_F(InstallSources, AChartIsToldTheKindsAndTheReleaseOfItsCluster) {
   if (runtime::find_on_path("helm").empty()) GTEST_SKIP() << "helm is not installed";
   folder_.write("chart/Chart.yaml", "{apiVersion: v2, name: shop, version: 1.0.0}");
   const std::string name = R"({{ .Capabilities.APIVersions.Has "policy/v1/PodDisruptionBudget" }}-{{ .Capabilities.KubeVersion.Minor }})";
-  folder_.write("chart/templates/m.yaml", object("ConfigMap", name));
+  folder_.write("chart/templates/m.yaml", object("ConfigMap", name + R"(-{{ .Capabilities.APIVersions.Has "a.io/v1/Thing" }})"));
   Scenario scenario = load("[{helm: chart}]");
-  render_for_release(scenario, "v1.34.3");
-  EXPECT_THAT(titles(scenario.loaded.files->install.at(0)), ElementsAre("ConfigMap true-34"));
+  render_for_cluster(scenario, "v1.34.3", {"a.io/v1/Thing"});
+  EXPECT_THAT(titles(scenario.loaded.files->install.at(0)), ElementsAre("ConfigMap true-34-true"));
 }
 
 TEST_F(InstallSources, AFolderIncludesLinksCapitalsAndJoinedFiles) {

@@ -37,12 +37,16 @@ class EntryInstaller {
 
   Task<void> install(std::vector<Manifest> manifests) {
     const Instant began = run_.runtime.now();
-    const std::size_t before = run_.installed.size();
     for (Manifest& manifest : manifests) keep_finished_job(manifest.object, due_ - began);
-    for (InstallWave& wave : waves_of(std::move(manifests))) co_await install(wave);
+    HelmHook phase = HelmHook::none;
+    for (InstallWave& wave : waves_of(std::move(manifests))) {
+      if (std::exchange(phase, wave.hook) != wave.hook) co_await begin_phase(phase);
+      co_await install(wave);
+    }
+    co_await begin_phase(HelmHook::other);
     co_await objects_.until_ready();
     const auto took = std::chrono::duration_cast<std::chrono::milliseconds>(run_.runtime.now() - began);
-    const std::string text = check::counted(run_.installed.size() - before, "object") + (entry_.is_awaited ? " ready" : " applied") + " after " + to_text(Duration(took));
+    const std::string text = check::counted(applied_, "object") + (entry_.is_awaited ? " ready" : " applied") + " after " + to_text(Duration(took));
     run_.recorder.event(run_.now(), history::event_kind::note, field_, {{"text", text}});
     run_.observer.note(field_ + ": " + text);
   }
@@ -100,22 +104,51 @@ class EntryInstaller {
   Task<void> wait_before(const InstallWave& wave) {
     if (wave.stage == InstallStage::webhooks) co_await objects_.until_pods_exist_or(10s);
     if (wave.stage == InstallStage::custom_resources && has_webhooks_) co_await objects_.until_ready_or(operator_patience);
-    if (wave.hook == HelmHook::post_install) co_await objects_.until_ready_or(operator_patience);
+  }
+
+  /// Helm deletes the hooks of a phase once all of them have succeeded.
+  Task<void> begin_phase(HelmHook phase) {
+    const std::map<std::string, Json> hooks = hooks_;
+    for (const auto& [identity, hook] : hooks) co_await delete_hook_if(hook, "hook-succeeded");
+    if (phase == HelmHook::post_install) co_await objects_.until_ready_or(operator_patience);
+  }
+
+  /// Only what this entry has created.
+  Task<void> delete_hook_if(const Json& hook, std::string_view policy) {
+    const std::string identity = object_identity(hook);
+    if (!has_delete_policy(hook, policy) || hooks_.erase(identity) == 0) co_return;
+    std::erase_if(run_.installed, [&identity](const Manifest& one) { return object_identity(one.object) == identity; });
+    const auto type = co_await applier_.type_of(hook);
+    client::DeleteOptions options;
+    options.propagation = client::Propagation::background;
+    for (bool is_first = true;; is_first = false) {
+      const auto removed = co_await run_.admin->remove(type.value(), client::namespace_of(hook), client::name_of(hook), options);
+      if (!removed && removed.error().code == runtime::ErrorCode::not_found) co_return;
+      if (run_.runtime.now() >= due_) run_.abort(field_ + ": deleting the hook " + manifest_title(hook) + ": " + (removed ? "it stays" : answer_in(removed.error())));
+      if (!is_first) co_await run_.runtime.sleep_for(250ms);
+    }
   }
 
   Task<void> install(InstallWave& wave) {
     co_await wait_before(wave);
+    const bool is_hook = wave.hook != HelmHook::none;
+    for (const Manifest& manifest : wave.manifests) {
+      if (is_hook) co_await delete_hook_if(manifest.object, "before-hook-creation");
+      else hooks_.erase(object_identity(manifest.object));
+    }
+    applied_ += wave.manifests.size();
     std::vector<Json> stored = co_await apply_all(wave);
     ReadinessWait prerequisites(run_, field_, due_);
     for (std::size_t i = 0; i < stored.size(); ++i) {
       Manifest& manifest = wave.manifests[i];
       const auto resolved = co_await applier_.type_of(manifest.object);
       const client::ResourceType& type = resolved.value();
-      const bool is_hook = wave.hook != HelmHook::none, is_job = type == client::types::jobs;
+      const bool is_job = type == client::types::jobs, is_passing = is_hook && entry_.helm && has_delete_policy(manifest.object, "hook-succeeded");
       if (wave.stage == InstallStage::definitions || (is_hook && (is_job || type == client::types::pods))) prerequisites.add(type, std::move(stored[i]));
-      else if (entry_.is_awaited) objects_.add(type, std::move(stored[i]));
+      else if (entry_.is_awaited && !is_passing) objects_.add(type, std::move(stored[i]));
       place_in_namespace(manifest.object, type.scope, run_.plan.workload_namespace);
       manifest.is_steady = entry_.is_steady && !(is_hook && type.group != "apps");
+      if (is_hook && entry_.helm) hooks_[object_identity(manifest.object)] = manifest.object;
       run_.installed.push_back(std::move(manifest));
     }
     co_await prerequisites.until_ready();
@@ -130,6 +163,8 @@ class EntryInstaller {
   std::string field_;
   Instant due_;
   ReadinessWait objects_;
+  std::map<std::string, Json> hooks_;  ///< those of a chart that exist, by identity
+  std::size_t applied_ = 0;
   bool has_webhooks_ = false;
 };
 

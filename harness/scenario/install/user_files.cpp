@@ -127,11 +127,13 @@ void load_user_files(Scenario& scenario, const std::filesystem::path& file, Valu
   check_image_files(scenario);  // last, since it may move a path that `named_files` points to
 }
 
-void render_for_release(Scenario& scenario, const std::string& release) {
+void render_for_cluster(Scenario& scenario, const std::string& release, const std::vector<std::string>& served_kinds) {
   const bool has_chart = std::ranges::any_of(scenario.install, [](const InstallEntry& entry) { return entry.helm.has_value(); });
-  if (!has_chart || !scenario.loaded.files || release.empty() || scenario.loaded.files->release == release) return;
+  if (!has_chart || !scenario.loaded.files || release.empty()) return;
+  if (scenario.loaded.files->release == release && scenario.loaded.files->served_kinds == served_kinds) return;
   const auto files = std::make_shared<UserFiles>(*scenario.loaded.files);
   files->release = release;
+  files->served_kinds = served_kinds;
   files->install.clear();
   std::erase_if(files->copies, [](const auto& copy) { return copy.first.starts_with("install["); });
   read_install_sources(scenario, *files);

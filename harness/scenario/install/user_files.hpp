@@ -37,13 +37,14 @@ struct UserFiles {
   std::map<std::string, std::string> digests;  ///< SHA-256 by path relative to the folder
   std::map<std::string, std::string> copies;   ///< for the run directory, by "FIELD/FILE"; none that may hold a secret
   std::string release;                         ///< of Kubernetes, which charts were told
+  std::vector<std::string> served_kinds;  ///< of an existing cluster, likewise
 };
 
 /// Throws UsageError. @param file  the scenario's, which need not exist any more
 void load_user_files(Scenario& scenario, const std::filesystem::path& file, Value document);
 
-/// Renders the charts again if they were told another release. Throws UsageError.
-void render_for_release(Scenario& scenario, const std::string& release);
+/// Renders the charts again if they were told of another cluster. Throws UsageError.
+void render_for_cluster(Scenario& scenario, const std::string& release, const std::vector<std::string>& served_kinds);
 
 /// "FILE:LINE:COLUMN: FIELD: WHAT"
 std::string scenario_error(const Scenario& scenario, const std::string& field, const std::string& what);

@@ -93,10 +93,20 @@ class ServerQuestion final : public Question {
     return {.route = route, .host = way_->host(), .server_name = way_->host(), .is_tls = probe_.tls.has_value(), .namespace_name = way_->service().namespace_name, .target = probe_.path};
   }
 
+  /// Secrets are hidden before the text is cut.
+  std::string start_of(std::string_view body) const {
+    constexpr std::size_t shown_max = 100;
+    std::string text = setting_.secrets.redact(body.substr(0, body.find_last_not_of(" \r\n") + 1));
+    if (text.size() > shown_max) text = text.substr(0, shown_max) + "...";
+    return text.empty() ? "" : ": " + text;
+  }
+
   Result<void> check(const runtime::HttpResponse& response) const {
     if (!probe_.query) {
-      TRY(check_status(probe_, response.status));
-      return check_match(probe_, "the body of " + std::to_string(response.body.size()) + " bytes", response.body);
+      auto checked = check_status(probe_, response.status);
+      if (checked) checked = check_match(probe_, "the body of " + std::to_string(response.body.size()) + " bytes", response.body);
+      if (!checked) checked.error().message += start_of(response.body);
+      return checked;
     }
     auto holds = workload::check_promql_answer(*probe_.query, response.status, response.body);
     if (!holds && holds.error().code == ErrorCode::invalid) return setting_.blame(ErrorCode::invalid, "query", holds.error().message);

@@ -179,6 +179,10 @@ void SecretMask::hide_in_run(const std::filesystem::path& directory) const {
     }
     return hide_in_event(line, *names);
   });
+  change_lines_in_place(directory / history::file_name::history, [this](const std::string& line) {
+    const std::size_t error = line.find(R"("error":")");
+    return error == std::string::npos ? line : line.substr(0, error) + hide_in_event(line.substr(error), {});
+  });
   std::error_code error, gone;
   const auto began = std::filesystem::last_write_time(directory / history::file_name::header, gone);
   constexpr auto options = std::filesystem::directory_options::skip_permission_denied;

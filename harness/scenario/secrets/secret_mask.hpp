@@ -32,7 +32,7 @@ class SecretMask {
   /// The same for a line of trace.jsonl. Outside of messages, a secret of under 12 bytes stays, because it may be a word of the format.
   /// So does one of `names`. In the objects of a trial, a digest comes before the stars, so that different secrets stay different.
   std::string hide_in_event(std::string line, const std::set<std::string>& names) const;
-  /// In the trace, and in the logs that were written since the run began. Nobody may write to them meanwhile.
+  /// In the trace, in the errors of the history, and in the logs that were written since the run began. Nobody may write to them meanwhile.
   void hide_in_run(const std::filesystem::path& directory) const;
 
  private:

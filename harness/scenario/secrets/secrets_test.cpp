@@ -1,6 +1,7 @@
 #include "harness/runtime/base64.hpp"
 #include "harness/runtime/random.hpp"
 #include "harness/scenario/install/install_sources.hpp"
+#include "harness/scenario/scenario_folder_testing.hpp"
 #include "harness/scenario/secrets/secret_mask.hpp"
 #include "harness/scenario/secrets/secret_values.hpp"
 
@@ -64,6 +65,17 @@ TEST(SecretMask, LeavesTheNamesAndWordsThatJudgesRead) {
   const std::string line = R"({"subject":"Pod/shop-database-0","ready":"ready","message":"ready","holder":"0123456789ab","text":"not ready"})";
   EXPECT_EQ(mask.hide_in_event(line, {"shop-database"}),
             R"({"subject":"Pod/shop-database-0","ready":"ready","message":"*****","holder":"************","text":"not *****"})");
+}
+
+TEST(SecretMask, HidesWhatAFailedProbeAnsweredButNoRecordedValue) {
+  ScenarioFolder run;
+  run.write("history.jsonl", R"({"value":"0123456789ab","error":"answered 500: 0123456789ab 012345678..."})");
+  SecretMask mask;
+  mask.add("0123456789ab");
+  mask.hide_in_run(run.path(""));
+  std::string line;
+  std::getline(std::ifstream(run.path("history.jsonl")), line);
+  EXPECT_EQ(line, R"({"value":"0123456789ab","error":"answered 500: ************ *********..."})");
 }
 
 TEST(SecretMask, LeavesTheObjectsOfATrialAsJson) {

@@ -179,6 +179,27 @@ void SubjectBoard::update_workload(const std::string& id, Subject& subject) {
   pods_counted_.wanted += std::size_t(seen.wanted);
 }
 
+/// A port that has had an endpoint must keep one, whatever the other ports have.
+void SubjectBoard::check_ports(const std::string& id, Subject& service) {
+  for (const Json& port : runtime::list_at(*service.object, {"spec", "ports"})) {
+    const auto serves = [&port](const auto& member) { return member.second->trouble.empty() && subject_board::has_port(*member.second->object, port); };
+    const std::int64_t number = runtime::integer_at(port, {"port"});
+    const bool is_served = std::ranges::any_of(members_[id], serves), was_served = service.was_port_served[number] |= is_served;
+    if (is_served || !was_served) continue;
+    service.seen.ready = service.seen.unobserved = 0;
+    service.seen.why = "no Ready pod has the port " + runtime::text_at(port, {"targetPort"});
+  }
+}
+
+std::vector<std::string> SubjectBoard::ports_never_served(const std::string& id) const {
+  std::vector<std::string> ports;
+  if (!has(id)) return ports;
+  for (const auto& [port, was_served] : subjects_.at(id).was_port_served) {
+    if (!was_served) ports.push_back(std::to_string(port));
+  }
+  return ports;
+}
+
 /// It needs one endpoint, for as long as a workload that it last selected wants pods.
 void SubjectBoard::update_service(const std::string& id, Subject& subject) {
   history::SubjectSeen& seen = subject.seen;
@@ -189,6 +210,7 @@ void SubjectBoard::update_service(const std::string& id, Subject& subject) {
   const bool is_meant = subject.object ? !runtime::list_at(*subject.object, {"spec", "selector"}).empty() : is_required_by_name(id);
   seen.wanted = is_meant && std::ranges::any_of(seen.workloads, wants_pods) ? 1 : 0;
   count_pods(id, seen);
+  if (subject.object && seen.ready > 0) check_ports(id, subject);
   if (is_meant && members.empty()) seen.why = subject.object ? "no pod matches its selector and ports" : "it was deleted";
   if (!is_meant && subject.object) seen.why = "its selector was removed";
   for (const Probe& probe : run_.plan.scenario.probes) {

@@ -53,6 +53,8 @@ class SubjectBoard {
   /// Of all workloads together.
   Health pods() const { return pods_counted_; }
   std::vector<client::ObjectPointer> ready_pods() const;
+  /// Of a Service whose other ports have had endpoints.
+  std::vector<std::string> ports_never_served(const std::string& id) const;
   /// What is wrong with the first subject that must recover and has not; "" if all have.
   std::string first_trouble() const;
   /// A pod or a workload with the status that it should have by now; none if that is the one that it has.
@@ -69,12 +71,14 @@ class SubjectBoard {
     client::ObjectPointer object;
     history::SubjectSeen seen;
     bool has_pods = true, was_healthy = false;
+    std::map<std::int64_t, bool> was_port_served;
   };
 
   void examine(Pod& pod) const;
   void mark(const std::string& id);
   void count_pods(const std::string& id, history::SubjectSeen& seen);
   void update_workload(const std::string& id, Subject& subject);
+  void check_ports(const std::string& id, Subject& service);
   void update_service(const std::string& id, Subject& subject);
   void publish(const std::string& id, Subject& subject);
   bool is_required_by_name(const std::string& id) const { return is_named(id) && named_.at(id); }

@@ -2,6 +2,7 @@
 
 #include "harness/check/conduct/call_record.hpp"
 #include "harness/check/probes.hpp"
+#include "harness/check/subjects.hpp"
 #include "harness/scenario/install/stand_in_gaps.hpp"
 #include "harness/scenario/probes/probe_checks.hpp"
 
@@ -96,9 +97,23 @@ void TroubleWatch::take(const history::Operation& request) {
   proving_.failed_again("probe " + request.workload, "answered after " + check::describe(took));
 }
 
+/// Workloads are followed by their pods.
+void TroubleWatch::subject_changed(const history::SubjectSeen& seen) {
+  if (!seen.required || !seen.workloads.empty() || check::Subject{seen.subject}.is_workload()) return;
+  const bool was_degraded = std::exchange(is_degraded_[seen.subject], seen.is_degraded());
+  if (was_degraded == seen.is_degraded()) return;
+  if (was_degraded) {
+    ready_since_[seen.subject] = seen.time;
+    return proving_.started(seen.subject, false);
+  }
+  const auto since = ready_since_.find(seen.subject);
+  if (since != ready_since_.end() && since->second > reach_.last_disturbance()) proving_.failed(seen.subject, seen.why, seen.time - since->second);
+}
+
 /// Objects that come at a slow pace leave pauses that would pass for rest.
 void TroubleWatch::take(const history::Event& event) {
   if (event.kind == history::event_kind::object) proving_.cluster_changed();
+  if (event.kind == history::SubjectSeen::kind) subject_changed(history::typed<history::SubjectSeen>(event));
   if (event.kind == history::ConductAsked::kind) conducts_[event.subject] = history::typed<history::ConductAsked>(event);
   if (event.kind != history::ControllerCall::kind || runtime::text_at(event.fields, {"verb"}) != "create") return;
   const auto call = history::typed<history::ControllerCall>(event);

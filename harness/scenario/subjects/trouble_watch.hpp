@@ -19,13 +19,15 @@ class TroubleWatch {
 
  private:
   void container_ended(const Json& pod, const Json& status);
+  void subject_changed(const history::SubjectSeen& seen);
   Task<void> keep_log(std::string target, std::string file, bool has_restarted);
 
   RunContext& run_;
   const FaultReach& reach_;
   const SubjectBoard& board_;
   Proving& proving_;
-  std::map<std::string, Duration> ready_since_;    ///< by the pod's UID
+  std::map<std::string, Duration> ready_since_;    ///< by the pod's UID, or by subject
+  std::map<std::string, bool> is_degraded_;  ///< by subject
   std::map<std::string, std::int64_t> ends_;       ///< by the pod's UID and the container
   std::map<std::string, Duration> usual_latency_;  ///< by probe
   std::map<std::string, Duration> created_at_;     ///< by controller and resource

@@ -24,23 +24,21 @@ std::string too_rare(const Observed& run, const ProbeSummary& probe, Duration li
 std::string why_down(const ProbeSummary& probe, const Gap& gap) { return probe.is_users ? ": " + gap.first_error : ""; }
 
 /// Adds to `unseen` where evidence is missing. Returns the longest downtime of the subjects that the name means.
-Duration judge_downtime_of_subjects(const Observed& run, const std::string& name, Findings& found, std::vector<std::string>& unseen) {
+Duration judge_downtime_of_subjects(const Observed& run, const Subjects& subjects, const std::string& name, Findings& found, std::vector<std::string>& unseen) {
   const auto sum_max = limit_of(run.expected.downtime_max, name), gap_max = limit_of(run.expected.gap_max, name);
   std::optional<Duration> most;
-  for (const auto& [id, subject] : subjects_of(run)) {
+  for (const auto& [id, subject] : subjects) {
     const auto has_served = [](const auto* state) { return state->ready > 0 && !state->no_status; };
     if (!subject.is_called(name) || std::ranges::none_of(subject.states, has_served)) continue;
     const std::string title = subject_title(id);
-    Periods absence;  // also while it is deleted or scaled to zero
-    for (auto state = std::ranges::find_if(subject.states, has_served); state != subject.states.end(); ++state) absence.set((*state)->time, (*state)->ready == 0);
-    std::vector<Interval> down = absence.until(run.end);
+    std::vector<Interval> down = subject.absent;
     most = std::max(most.value_or(Duration::zero()), total_of(down));
     if (sum_max) found.added_up({"sum", id}, down, *sum_max, title + " was down " + describe(total_of(down)) + ", allowed " + describe(*sum_max));
     for (const Interval time : down) {
       if (gap_max) found.lasted({"gap", id}, time, *gap_max, title + " was down " + describe(time.length()) + " at a time, allowed " + describe(*gap_max));
     }
     down.insert(down.end(), subject.unobserved.begin(), subject.unobserved.end());
-    down = without({Duration::zero(), run.end}, without({Duration::zero(), run.end}, down));
+    down = merged_within({Duration::zero(), run.end}, down);
     const bool may_be_over = total_of(down) > sum_max.value_or(Duration::max()) || longest_of(down) > gap_max.value_or(Duration::max());
     if (may_be_over) unseen.push_back(title + " was unobserved for " + describe(total_of(subject.unobserved)) + "; a probe would show whether it was down");
   }
@@ -57,11 +55,12 @@ Findings judge_downtime(const Observed& run) {
   if (limited.empty()) return found.nothing_to_judge("no downtime limit is set");
 
   const std::vector<ProbeSummary> probes = summarise_probes(run);
+  const Subjects subjects = subjects_of(run);
   std::vector<std::string> unseen;
   std::string reason;
   for (const std::string& name : limited) {
     if (name.find('/') != std::string::npos) {
-      reason += (reason.empty() ? "" : "; ") + name + " down " + describe(judge_downtime_of_subjects(run, name, found, unseen));
+      reason += (reason.empty() ? "" : "; ") + name + " down " + describe(judge_downtime_of_subjects(run, subjects, name, found, unseen));
       continue;
     }
     const auto probe = std::ranges::find(probes, name, &ProbeSummary::probe);

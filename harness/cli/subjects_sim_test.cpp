@@ -69,9 +69,9 @@ std::vector<Row> rows() {
   const std::string both_deleted = "faults: [{kind: delete_pods, target: {pods: '', names: [db-0]}}, {after: 9s, kind: delete, object: {kind: Pod, name: db-1}}]";
   const std::string short_off = "faults: [{kind: power_off, target: worker_with_workload, duration: 5s}, ";
   const std::string patch_service = "kind: patch, object: {kind: Service, name: db}, patch: {spec: ";
-  const std::string probed = "probes: [{name: page, service: db}]\n", named_port = "ports: [{name: admin, containerPort: 81}]";
-  const auto admin_port = [&](const std::string& target) {
-    return "{after: 1s, " + patch_service + "{ports: [{name: a, port: 80}, {name: b, port: 81, targetPort: " + target + "}]}}}";
+  const std::string probed = "probes: [{name: page, kind: http, service: db}]\n", named_port = "ports: [{name: admin, containerPort: 81}]";
+  const auto admin_port = [&](const std::string& target, const std::string& at = "1s") {
+    return "{at: " + at + ", " + patch_service + "{ports: [{name: a, port: 80}, {name: b, port: 81, targetPort: " + target + "}]}}}";
   };
   const auto target_port = [&](const std::string& port) { return "{after: 20s, " + patch_service + "{ports: [{port: 80, targetPort: " + port + "}]}}}"; };
   const std::string echo_db = "install:\n" + object("v1", "Service", "db", "spec: {selector: {app: db}, ports: [{port: 80, targetPort: 8080}]}") +
@@ -81,8 +81,8 @@ std::vector<Row> rows() {
       {"AStepTakesAServiceSoonAfterAFault", web(2) + short_off + misdirect("web", "at: 30s", "20s") + "]", fail, "probe web was not answered"},
       {"AStepTakesAProbeSoonAfterAFault", echo_db + probed + short_off + target_port("81") + ", " + target_port("8080") + "]", fail, "probe page failed"},
       {"AHarmlessStepFollowsAFault", echo_db + probed + short_off + "{after: 20s, " + patch_service + "{sessionAffinity: ClientIP}}}]", pass},
-      {"AProbeShowsTheAnswer", echo_db + "probes: [{name: page, service: db, contains: nonsense}]\n" + deleted, unknown, "\"nonsense\": "},
-      {"OnePortOfTwoIsLost", db(1, named_port) + "faults: [" + admin_port("admin") + ", " + admin_port("amdin") + "]", fail, "has the port amdin"},
+      {"AProbeShowsTheAnswer", echo_db + "probes: [{name: page, kind: http, service: db, contains: nonsense}]\n" + deleted, unknown, "\"nonsense\": "},
+      {"OnePortOfTwoIsLost", db(1, named_port) + "faults: [" + admin_port("admin") + ", " + admin_port("amdin", "10s") + "]", fail, "has the port amdin"},
       {"OnePortOfTwoNeverWorks", db(1) + "faults: [" + admin_port("admin") + "]", pass, "its port 81 never had an endpoint"},
       {"ASelectorIsRemoved", db(1) + "faults: [{" + patch_service + "{selector: null}}}]", unknown, "selector was removed"},
       {"NothingReplacesANode", db(1) + "faults: [{kind: destroy_machine, target: worker_with_workload}]", fail, "StatefulSet db did not recover"},
@@ -185,7 +185,7 @@ TEST(ChartHooks, RunInEachOfTheirPhasesAndFollowTheirDeletePolicy) {
   std::ofstream(chart.path() + "/templates/hooks.yaml") << hook("ServiceAccount", "hooks", "pre-install,post-install", "hook-succeeded")
                                                         << hook("Job", "first", "pre-install", "hook-succeeded")
                                                         << hook("Job", "kept", "pre-install,post-install", "before-hook-creation");
-  const std::string left = "kind: Job, count: 1}, {kind: Job, name: kept}, {kind: ServiceAccount, count: 1";
+  const std::string left = "kind: Job, count: 1}, {kind: Job, name: kept}, {kind: ServiceAccount, namespace: default, count: 1";
   const check::Judgement judgement = check::judge(record_of(db(1) + "- helm: " + chart.path() + "\n" + hit("delete_pods") + expect_objects(left)));
   EXPECT_EQ(judgement.verdict, pass) << reasons(judgement);
 }

@@ -96,7 +96,7 @@ Json scenario_of(const Case& drawn) {
     const Json spec = {{"selector", {{"app", name}}}, {"ports", {{{"port", 8080}}}}};
     const Json service = {{"apiVersion", "v1"}, {"kind", "Service"}, {"metadata", {{"name", name}}}, {"spec", spec}};
     if (it.has_service) scenario["install"].push_back({{"object", service}});
-    if (it.has_probe) scenario["probes"].push_back({{"name", name}, {"service", name}, {"interval", "1s"}, {"timeout", "3s"}});
+    if (it.has_probe) scenario["probes"].push_back({{"name", name}, {"kind", "http"}, {"service", name}, {"interval", "1s"}, {"timeout", "3s"}});
     if (it.downtime_max) scenario["expect"]["downtime_max"][it.kind + "/" + name] = runtime::format_go_duration(*it.downtime_max);
   }
   return scenario;
@@ -111,7 +111,7 @@ Task<void> serve(runtime::Runtime& runtime, Answers answers) {
     (void)co_await responder.send(std::move(response));
   });
   runtime::ListenOptions listen;
-  listen.at.port = 8080;
+  listen.at = {runtime.environment("POD_IP"), 8080};
   co_await server.serve(std::move(runtime.network().listen(listen).value()));
 }
 

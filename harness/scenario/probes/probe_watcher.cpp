@@ -2,6 +2,7 @@
 
 #include <list>
 
+#include "harness/check/probes.hpp"
 #include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/probes/probe_files.hpp"
 #include "harness/scenario/probes/route.hpp"
@@ -50,7 +51,9 @@ class RunningProbe {
   /// Port forwarding may be forbidden, and does not reach a server that listens only on its pod's address.
   Task<void> try_endpoints() {
     if (is_pod_network_routed(run_)) co_return;
-    const auto answer = co_await question_->ask_each_endpoint();
+    const Duration began = run_.now();
+    const auto answer = co_await question_->ask_each_endpoint(setting_.timeout());
+    usual_latency_ = std::max(usual_latency_, run_.now() - began);
     reaches_endpoints_ = answer.has_value();
     if (answer) co_return;
     const std::string why = "its endpoints cannot be asked one by one: " + setting_.secrets.redact(answer.error().message);
@@ -59,7 +62,8 @@ class RunningProbe {
 
   Task<void> ask_each_endpoint() {
     if (!reaches_endpoints_) co_return;
-    const auto answer = co_await question_->ask_each_endpoint();
+    const Duration slow = usual_latency_ + check::slow_answer(run_.plan.header.expectations, probe_.name);
+    const auto answer = co_await question_->ask_each_endpoint(std::min(slow, setting_.timeout()));
     if (!answer) run_.proving->failed("probe " + probe_.name, setting_.secrets.redact(answer.error().message));
   }
 
@@ -104,6 +108,7 @@ class RunningProbe {
     if (answer) {
       has_succeeded_ = true;
       slowest_success_ = std::max(slowest_success_, last_returned_ - called);
+      if (!run_.faults_began) usual_latency_ = std::max(usual_latency_, slowest_success_);
       return error_.reset();
     }
     if (!error_ || error_->code != answer.error().code) failing_since_ = called;
@@ -136,7 +141,7 @@ class RunningProbe {
   Duration last_called_{}, last_returned_{};  ///< of the last attempt that has ended
   std::optional<Error> error_;                ///< of that attempt, redacted
   Duration failing_since_{};                  ///< with that error's code
-  Duration slowest_success_{};
+  Duration slowest_success_{}, usual_latency_{};  ///< so far, and before the faults
   std::size_t successes_ = 0;
   bool has_succeeded_ = false, reaches_endpoints_ = true;
 };
@@ -198,11 +203,12 @@ class ProbeWatcher final : public Watcher {
  private:
   Task<void> ask_each_workload_pod(const Probe& probe) {
     const std::string& app = std::ranges::find(run_.plan.scenario.workload.deployments, probe.service, &WorkloadDeployment::service)->name;
+    const Duration patience = std::min(run_.plan.resolved(probe.timeout), check::slow_answer(run_.plan.header.expectations, probe.name));
     const std::vector<client::ObjectPointer> pods = run_.subjects->ready_pods();
     for (const client::ObjectPointer& pod : pods) {
       if (client::namespace_of(*pod) != run_.plan.workload_namespace || runtime::text_at(client::labels_of(*pod), {"app"}) != app) continue;
       const runtime::Endpoint at{runtime::text_at(*pod, {"status", "podIP"}), workload_port};
-      workload::HttpQuestion question(run_.runtime, {at}, probe.path, run_.plan.resolved(probe.timeout));
+      workload::HttpQuestion question(run_.runtime, {at}, probe.path, patience);
       const auto answer = co_await question.ask();
       if (!answer) co_return run_.proving->failed("probe " + probe.name, "pod " + client::key_of(*pod) + ": " + answer.error().message);
     }

@@ -36,8 +36,8 @@ class Question {
   virtual std::string subject() const = 0;
   /// The caller limits its time.
   virtual Task<Result<void>> ask() = 0;
-  /// Asks the endpoints of its Service one by one, each within the timeout. The error names the first that fails.
-  virtual Task<Result<void>> ask_each_endpoint() { co_return runtime::success(); }
+  /// Asks the endpoints of its Service one by one, each within this time. The error names the first that fails.
+  virtual Task<Result<void>> ask_each_endpoint(Duration /*patience*/) { co_return runtime::success(); }
 };
 
 /// `contains` and `matches`. The error does not quote the text. @param what  "the body"

@@ -50,12 +50,12 @@ class ServerQuestion final : public Question {
     co_return check(response);
   }
 
-  Task<Result<void>> ask_each_endpoint() override {
+  Task<Result<void>> ask_each_endpoint(Duration patience) override {
     if (!way_ || probe_.query) co_return runtime::success();
     const std::map<std::string, Route> routes = way_->to_each_pod();
     for (const auto& [pod, route] : routes) {
       auto asking = ask_at(route);
-      const auto answer = co_await runtime::with_timeout<void>(setting_.run.runtime, setting_.timeout(), std::move(asking));
+      const auto answer = co_await runtime::with_timeout<void>(setting_.run.runtime, patience, std::move(asking));
       if (!answer) co_return wrap(answer.error(), "pod " + pod);
     }
     co_return runtime::success();

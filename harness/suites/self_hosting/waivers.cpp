@@ -142,14 +142,14 @@ Impairments find_bootstrap_retries(const JudgedRun& run) {
     if (look->temporary == 0 || !temporary.insert(look->subject).second || !left) continue;
     const Interval pause{*std::exchange(left, std::nullopt), look->time};
     const auto is_in_pause = [pause](const Impairment& loss) { return pause.contains(loss.time.begin); };
-    if (run.faults.empty() || run.faults.front().injected > pause.begin || std::ranges::any_of(losses, is_in_pause)) continue;
+    if (std::ranges::any_of(losses, is_in_pause)) continue;
     found.push_back({pause, {}, "a failed bootstrap"});
   }
   return found;
 }
 const ImpairmentKind bootstrap_failed{
     "bootstrap_failed",
-    "After a fault, the temporary control plane is gone until it comes back by itself, without a loss of power or of a disk in between.",
+    "The temporary control plane is gone until it comes back by itself, without a loss of power or of a disk in between.",
     find_bootstrap_retries};
 
 Impairments find_successors_unseen(const JudgedRun& run) {

@@ -111,13 +111,10 @@ void write_lease_kept(Timeline& run, const Spot& spot) {
 }
 const Offence lease_kept{&pivoted_when_ready, "lease_kept", write_lease_kept};
 
-/// It leaves at the spot, and tries again.
-void write_retried(Timeline& run, const Spot& spot) {
-  write_left_without(run, spot);
-  run.add(spot.at + 1s, spot.where, Pivot{.ready = true});
-  write_temporary(run, {spot.at + 1min, spot.at + 2min});
+void bootstrap_begins_again(Timeline& run) {
+  run.add(onset + 30s, here, Pivot{.ready = true});
+  write_temporary(run, {onset, onset + 1min});
 }
-const Offence retried{&pivoted_when_ready, "left_without", write_retried};
 
 /// At the spot, just when its grace period has ended.
 void write_removal(Timeline& run, const Spot& spot, const std::string& pod, const std::string& parent = "gone") {
@@ -162,7 +159,7 @@ const Cases cases{
     {.waiver = "server_away", .impairment = fault_for(1min, "power_off", {here}), .offence = failed_handshake, .until = 1min + 310s, .where = here, .elsewhere = there},
     {.waiver = "events_heard_together", .impairment = api_away_for_a_minute, .offence = told_twice, .until = 1min + 10s},
     {.waiver = "lease_holder_hit", .impairment = fault_for(1min, "power_off", {here}), .offence = lease_kept, .from = std::nullopt, .until = 1min, .where = here, .elsewhere = there},
-    {.waiver = "bootstrap_retried", .impairment = fault_for(1min, "stop_process", {here}, "skidpad_bootstrap"), .offence = retried},
+    {.waiver = "bootstrap_retried", .impairment = bootstrap_begins_again, .offence = left_without, .from = std::nullopt, .until = 0s, .where = here},
     {.waiver = "successor_heard_first", .impairment = successor_comes, .offence = left_first, .from = -2500ms, .until = 0s, .where = here, .elsewhere = there},
     {.waiver = "api_server_heard_first", .impairment = server_briefly_ready, .offence = last_server, .from = -3s, .until = 0s},
     {.waiver = "question_still_open", .impairment = server_returns, .offence = unconfirmed, .until = 3s},

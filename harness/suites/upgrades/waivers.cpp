@@ -96,6 +96,7 @@ const ImpairmentKind release_discredited{
 
 Impairments find_managed_flags(const JudgedRun& run) {
   std::map<std::string, const WorkloadSeen*> first, last;
+  const Duration faults_began = run.faults.empty() ? run.end : run.faults.front().injected;
   Impairments found;
   for (const WorkloadSeen* const now : run.all<WorkloadSeen>()) {
     const WorkloadSeen* const original = first.try_emplace(now->subject, now).first->second;
@@ -103,7 +104,7 @@ Impairments find_managed_flags(const JudgedRun& run) {
     if (before == nullptr) continue;
     for (const std::string& flag : before->flags) {
       const std::string name = flag.substr(0, flag.find('='));
-      const bool is_operators = name == "--emulated-version" && std::ranges::count(original->flags, flag) == 0;
+      const bool is_operators = name == "--emulated-version" && (original->time > faults_began || std::ranges::count(original->flags, flag) == 0);
       if (is_operators || std::ranges::count(now->of_template, name) > 0) found.push_back({{before->time, now->time}, {now->subject + " " + flag}, "an upgrade"});
     }
   }
@@ -111,7 +112,7 @@ Impairments find_managed_flags(const JudgedRun& run) {
 }
 const ImpairmentKind flag_managed{
     "flag_managed",
-    "A component has a flag that its template sets, or an `--emulated-version` that it did not have at first.",
+    "A component has a flag that its template sets, or an `--emulated-version` that it did not have before the faults.",
     find_managed_flags};
 
 }  // namespace

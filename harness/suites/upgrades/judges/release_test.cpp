@@ -391,6 +391,7 @@ TEST(ComponentSettings, AreKept) {
        }},
       {"a release's own flag", Verdict::pass,
        [](UpgradeStory& s) {
+         s.event(WorkloadSeen::kind, "DaemonSet/kube-apiserver", {{"version", old_release}, {"flags", Json::array({"kube-apiserver"})}});
          s.event(WorkloadSeen::kind, "DaemonSet/kube-apiserver", {{"version", new_release}, {"flags", Json::array({"kube-apiserver", "--emulated-version=1.32"})}});
          s.event(WorkloadSeen::kind, "DaemonSet/kube-apiserver", {{"version", new_release}, {"flags", Json::array({"kube-apiserver"})}});
        }},

@@ -96,12 +96,14 @@ std::string guarantee_rows(const check::Judgement& judgement, bool is_verbose, C
   const auto is_shown = [is_verbose](const check::Waived& waived) { return is_verbose || waived.violation.charge.rule == "subject"; };
   std::size_t name_width = 0;
   for (const check::Guarantee& guarantee : judgement.guarantees) name_width = has_row(guarantee) || std::ranges::any_of(guarantee.waived, is_shown) ? std::max(name_width, columns(guarantee.name) + 2) : name_width;
+  const bool is_about_subject = judgement.subjects.size() > 1 && judgement.subjects.front().has_failed;  // then the table has the background
   const std::size_t indent = 9 + name_width;
   std::string text;
   for (const check::Guarantee& guarantee : judgement.guarantees) {
     const std::string name = padded(printable(guarantee.name), name_width), share = is_verbose ? judged_share(guarantee) : "";
     if (has_row(guarantee)) text += hanging(painted(padded(verdict_word(guarantee.verdict), 9), guarantee.verdict, colour) + name, printable(guarantee.reason) + (share.empty() ? "" : " (judged over " + share + " of the run)"), width, indent);
-    for (std::size_t i = 1; has_row(guarantee) && guarantee.verdict == Verdict::fail && i < guarantee.evidence.size() && i < 5; ++i) text += dimmed(hanging(std::string(indent, ' ') + "- ", printable(guarantee.evidence[i]), width), colour);
+    const std::size_t shown = is_about_subject && !is_verbose ? guarantee.violations.size() : guarantee.evidence.size();
+    for (std::size_t i = 1; has_row(guarantee) && guarantee.verdict == Verdict::fail && i < shown && i < 5; ++i) text += dimmed(hanging(std::string(indent, ' ') + "- ", printable(guarantee.evidence[i]), width), colour);
     std::set<std::string> told;
     for (const check::Waived& waived : guarantee.waived) {
       if (is_verbose || (is_shown(waived) && told.size() < 3 && told.insert(waived.violation.charge.subject).second)) text += hanging("waived   " + name, printable(in_words(waived)), width);

@@ -2,6 +2,7 @@
 
 #include "harness/client/kubernetes/object.hpp"
 #include "harness/runtime/base64.hpp"
+#include "harness/runtime/sync.hpp"
 
 namespace skidpad::fakes::kubelet {
 
@@ -34,17 +35,22 @@ ReferencedData read_data(const Json& object, bool secret) {
 
 }  // namespace
 
-Task<Result<ReferencedData>> ReferencedObjects::get(std::string kind, std::string namespace_name, std::string name) {
+Task<Result<ReferencedData>> ReferencedObjects::get(std::string kind, std::string namespace_name, std::string name, std::string mounted_by) {
   const std::string key = kind + "/" + namespace_name + "/" + name;
   const auto found = cached_.find(key);
-  if (found != cached_.end() && runtime_.now() - found->second.read_at < fresh_for_) co_return found->second.data;
+  const bool is_fresh = found != cached_.end() && runtime_.now() - found->second.read_at < fresh_for_;
+  // A real kubelet watches, and so knows of a change at once. The control plane must not wait for the API that it provides.
+  const bool starts = (mounted_by.empty() || mounted_[mounted_by].insert(key).second) && namespace_name != "kube-system";
+  if (is_fresh && !starts) co_return found->second.data;
   const bool secret = kind == "Secret";
   if (client_ == nullptr) {
     Error error(ErrorCode::unavailable, kind + " " + namespace_name + "/" + name + ": no API server is configured");
     co_return error;
   }
   const ResourceType& type = secret ? client::types::secrets : client::types::config_maps;
-  auto object = co_await client_->get(type, namespace_name, name);
+  auto reading = client_->get(type, namespace_name, name);
+  auto bounded = is_fresh ? runtime::with_timeout(runtime_, std::chrono::seconds(1), std::move(reading)) : std::move(reading);
+  auto object = co_await std::move(bounded);
   if (!object) {
     const auto known = cached_.find(key);
     if (object.error().code != ErrorCode::not_found && known != cached_.end()) co_return known->second.data;
@@ -118,6 +124,7 @@ Task<Result<Json>> ReferencedObjects::claimed_volume(std::string namespace_name,
 }
 
 void ReferencedObjects::forget_pod(const std::string& pod_uid) {
+  mounted_.erase(pod_uid);
   const std::string prefix = pod_uid + "/";
   for (auto entry = tokens_.lower_bound(prefix); entry != tokens_.end() && entry->first.starts_with(prefix);) entry = tokens_.erase(entry);
 }

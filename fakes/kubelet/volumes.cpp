@@ -159,7 +159,7 @@ Result<std::string> Volumes::host_path(const Json& volume) {
 }
 
 Task<Result<void>> Volumes::add_data(const Json& pod, const std::string& kind, const Json& source, std::string name, Files& files) {
-  auto found = co_await objects_.get(kind, client::namespace_of(pod), name);
+  auto found = co_await objects_.get(kind, client::namespace_of(pod), name, client::uid_of(pod));
   if (!found) {
     if (found.error().code == ErrorCode::not_found) {
       if (bool_at(source, {"optional"})) co_return success();

@@ -18,21 +18,20 @@ bool is_users_target(std::string_view target) {
   return std::ranges::any_of(std::array{"http ", "tcp ", "dns ", "command ", "promql ", "metrics "}, [target](const char* kind) { return target.starts_with(kind); });
 }
 
-/// The longest success before the faults.
-Duration usual_latency(const Observed& run, const std::vector<const Operation*>& calls) {
+std::vector<Duration> latencies_before_faults(const Observed& run, const std::vector<const Operation*>& calls) {
   const Duration faults = run.phase("faults").value_or(run.end);
-  Duration longest{};
+  std::vector<Duration> latencies;
   for (const Operation* call : calls) {
-    if (call->outcome == history::Outcome::ok && call->returned && *call->returned <= faults) longest = std::max(longest, *call->returned - call->call);
+    if (call->outcome == history::Outcome::ok && call->returned && *call->returned <= faults) latencies.push_back(*call->returned - call->call);
   }
-  return longest;
+  return latencies;
 }
 
 ProbeSummary summarise(const Observed& run, const std::string& probe, std::vector<const Operation*> calls) {
   if (!std::ranges::is_sorted(calls, {}, &Operation::call)) std::ranges::stable_sort(calls, {}, &Operation::call);  // most are
   const bool is_users = is_users_target(calls.front()->target);
   ProbeSummary summary{.probe = probe, .asks_api = is_api_target(calls.front()->target), .is_users = is_users, .sent = calls.size(), .probed = {calls.front()->call, calls.front()->call}};
-  const Duration slow = slow_answer(run.expected, probe) + (is_users ? usual_latency(run, calls) : Duration::zero());
+  const Duration slow = slow_answer(run.expected, probe) + (is_users ? usual_latency(latencies_before_faults(run, calls)) : Duration::zero());
   std::vector<Gap>& gaps = summary.gaps;
   std::vector<Duration> latencies;
   Duration failed_until{};
@@ -69,6 +68,22 @@ std::vector<Interval> ProbeSummary::gap_times() const {
   std::vector<Interval> times;
   for (const Gap& gap : gaps) times.push_back({gap.begin, gap.end});
   return times;
+}
+
+std::string ProbeSummary::main_cause() const {
+  std::map<std::string, std::pair<Duration, std::string>> causes;  ///< slow answers are one
+  std::pair<Duration, std::string> most;
+  for (const Gap& gap : gaps) {
+    auto& cause = causes[gap.probes_failed == 0 ? "" : gap.last_error];
+    cause = {cause.first + gap.end - gap.begin, gap.probes_failed == 0 ? gap.first_error : gap.last_error};
+    most = std::max(most, cause);
+  }
+  return most.second;
+}
+
+Duration usual_latency(std::vector<Duration> latencies) {
+  std::ranges::sort(latencies);
+  return std::min(percentile(latencies, 100), 2 * percentile(latencies, 50));
 }
 
 bool is_api_target(std::string_view target) { return !is_users_target(target) && !target.starts_with("Service/"); }

@@ -33,6 +33,8 @@ struct ProbeSummary {
   Duration latency_max{};
 
   std::vector<Interval> gap_times() const;
+  /// The error, or the slow answer, that stands for most of the downtime.
+  std::string main_cause() const;
 };
 
 /// Of a probe's operation.
@@ -40,6 +42,9 @@ bool is_api_target(std::string_view target);
 
 /// An answer that takes longer counts as downtime: one second, or the probe's limit if that is less, but never less than 250 ms.
 Duration slow_answer(const history::Expectations& expected, const std::string& probe);
+
+/// From the successes before the faults: the slowest, but at most twice the median, so that a cold start does not count.
+Duration usual_latency(std::vector<Duration> latencies);
 
 /// Each probe's summary, by name. Only operations named "probe" count; a probe may have several clients.
 std::vector<ProbeSummary> summarise_probes(const Observed& run);

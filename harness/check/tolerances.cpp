@@ -11,7 +11,7 @@ Duration checkpoint_seen_late(const Observed& run) {
 std::vector<Tolerance> tolerances() {
   return {
       {"slow_answer", "1 s, or the probe's limit, down to 250 ms", "A faster answer is not downtime."},
-      {"usual_latency", "the slowest answer before the faults", "Added to `slow_answer` for your probes, whose normal speed skidpad does not know."},
+      {"usual_latency", "the slowest answer before the faults, and at most twice the median", "Added to `slow_answer` for your probes, whose normal speed skidpad does not know."},
       {"time_to_look", "`2x healer_poll_interval + 5s`", "A controller reconciles once in each poll interval, and may wait for an answer."},
       {"checkpoint_seen_late", "half a checkpointer's poll; at least 500 ms, or 1.5 s with real API servers", "A busy machine delays each poll."},
       {"outage_noticed_after", describe(outage_noticed_after), "A shorter outage needs no explanation. It still counts against a limit."},

@@ -77,7 +77,15 @@ std::vector<Row> rows() {
   const std::string echo_db = "install:\n" + object("v1", "Service", "db", "spec: {selector: {app: db}, ports: [{port: 80, targetPort: 8080}]}") +
                               object("apps/v1", "Deployment", "db", R"(spec: {selector: {matchLabels: {app: db}},
     template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: 'skidpad/workload:1'}]}}})");
+  const std::string conditions = "kind: patch, object: {kind: Thing, name: one}, patch: {status: {conditions: ";
+  const std::string settings = object("v1", "ConfigMap", "settings", "data: {a: b}");
+  const std::string settings_deleted = "faults: [{kind: delete, object: {kind: cm, name: settings}}, {after: 1s, target: {pods: app=db}, kind: ";
+  const std::string mounts_settings = "nodeName: worker-1, volumes: [{name: s, configMap: {name: settings}}]";
+  const auto with_settings = [&settings](std::string install) { return install.insert(install.find('\n') + 1, settings); };
   return {
+      {"AResourceLosesItsCondition", db(1) + thing + "faults: [{" + conditions + "[{type: Ready, status: 'True'}]}}}, {after: 5s, " + conditions + "[]}}}]", unknown, "no longer says"},
+      {"ARestartNeedsADeletedConfigMap", with_settings(db(1, "envFrom: [{configMapRef: {name: settings}}]")) + settings_deleted + "kill_process}]", fail, "not found"},
+      {"ANewPodMountsADeletedConfigMap", with_settings(db(1, "volumeMounts: [{name: s, mountPath: /s}]", mounts_settings)) + settings_deleted + "delete_pods}]", fail, "not found"},
       {"AStepTakesAServiceSoonAfterAFault", web(2) + short_off + misdirect("web", "at: 30s", "20s") + "]", fail, "probe web was not answered"},
       {"AStepTakesAProbeSoonAfterAFault", echo_db + probed + short_off + target_port("81") + ", " + target_port("8080") + "]", fail, "probe page failed"},
       {"AHarmlessStepFollowsAFault", echo_db + probed + short_off + "{after: 20s, " + patch_service + "{sessionAffinity: ClientIP}}}]", pass},

@@ -230,7 +230,7 @@ void describe(Visitor& visit, Scenario& it) {
   visit.field(Field{"trial", Need::optional, "disturbs controllers at single calls, and compares the run with undisturbed ones; `{}` is an undisturbed run. `skidpad explore` writes this key"}, it.trial, Plain{});
   visit.field(Field{"blast_radius", Need::derived, "what the faults may touch; by default what their targets can mean. Required on a cluster that skidpad did not create"}, it.blast_radius, Plain{});
   visit.field(Field{"stop_when", Need::optional, "limits for the damage: when one is reached, the run fails at once and all faults are undone"}, it.stop_when, Plain{});
-  visit.field(Field{"probes", Need::optional, "requests that measure downtime throughout the run. Unless both `topology` and a condition in `steady_state` are written, the default is one named `api` and one for each Service"}, it.probes, ListRule<Plain>{{}, 0, probe_count_max, false});
+  visit.field(Field{"probes", Need::optional, "requests that measure downtime throughout the run. Unless both `topology` and a condition in `steady_state` are written, the default is one named `api` and one for each Service of `workload`"}, it.probes, ListRule<Plain>{{}, 0, probe_count_max, false});
   visit.field(Field{"expect", Need::derived, "when and how it recovers; by default no acknowledged write is lost, the history is linearizable, a requested upgrade completes, and nothing is left behind"}, it.expect, Plain{});
   visit.field(Field{"deadline", Need::derived, "longest time from the first fault to full recovery; by default the end of the last fault plus `2x toleration + 1x healer_unhealthy_after + 30s`, and more for upgrades and restores"}, it.deadline,
               SpanRule{.floor_allowed = true, .zero_allowed = false});

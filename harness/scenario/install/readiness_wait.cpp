@@ -44,7 +44,8 @@ Task<void> ReadinessWait::refresh(Pending& pending) {
 }
 
 Task<void> ReadinessWait::give_up(const Pending& pending, std::string how) {
-  history::StuckObject stuck = co_await explain_stuck(*run_.admin, pending.type, pending.object);
+  const std::string summary = readiness_of(pending.object).ready ? object_title(pending.object) + " (still runs, but a hook must finish)" : "";
+  history::StuckObject stuck = co_await explain_stuck(*run_.admin, pending.type, pending.object, summary);
   if (std::ranges::any_of(stuck.pods, tells_of_missing_image)) stuck.warnings.clear();  // they would only repeat it, or be outdated
   run_.recorder.event(run_.now(), stuck.subject, stuck);
   run_.abort(field_ + " " + how + ": " + stuck.text());

@@ -73,7 +73,11 @@ void SteadyObjects::update(std::size_t id) {
   unread_.erase(id);
   if (by_status_.contains(id)) {
     const client::ObjectPointer object = watch_.first(id);
-    run_.subjects->set_status(by_status_[id], holding.holds ? "" : trouble_in(holding), !object || !runtime::find(*object, {"status"}).empty());
+    const auto has = [&object](const char* type) { return object && !client::condition_of(*object, type).is_null(); };
+    const bool says_readiness = has("Ready") || has("Available");
+    if (says_readiness) with_readiness_.insert(id);
+    const bool has_status = !object || (with_readiness_.contains(id) ? says_readiness : !runtime::find(*object, {"status"}).empty());
+    run_.subjects->set_status(by_status_[id], holding.holds ? "" : trouble_in(holding), has_status);
   }
   const bool has_changed = holding.holds ? broken_.erase(id) > 0 : broken_.insert_or_assign(id, std::move(holding)).second;
   if (has_changed && is_recording_) record();

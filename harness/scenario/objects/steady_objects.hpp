@@ -47,6 +47,7 @@ class SteadyObjects {
   std::map<std::size_t, Holding> broken_;      ///< as last seen
   std::map<std::size_t, std::string> unread_;  ///< why
   std::map<std::size_t, std::string> by_status_;  ///< subjects that have no pods to go by
+  std::set<std::size_t> with_readiness_;  ///< of these, those that have had a condition Ready or Available
   std::string unwatched_;                      ///< why an object could not join
   bool is_recording_ = false;
 };

@@ -53,7 +53,7 @@ class RunningProbe {
     if (is_pod_network_routed(run_)) co_return;
     const Duration began = run_.now();
     const auto answer = co_await question_->ask_each_endpoint(setting_.timeout());
-    usual_latency_ = std::max(usual_latency_, run_.now() - began);
+    forwarding_time_ = run_.now() - began;
     reaches_endpoints_ = answer.has_value();
     if (answer) co_return;
     const std::string why = "its endpoints cannot be asked one by one: " + setting_.secrets.redact(answer.error().message);
@@ -62,7 +62,7 @@ class RunningProbe {
 
   Task<void> ask_each_endpoint() {
     if (!reaches_endpoints_) co_return;
-    const Duration slow = usual_latency_ + check::slow_answer(run_.plan.header.expectations, probe_.name);
+    const Duration slow = forwarding_time_ + check::usual_latency(latencies_) + check::slow_answer(run_.plan.header.expectations, probe_.name);
     const auto answer = co_await question_->ask_each_endpoint(std::min(slow, setting_.timeout()));
     if (!answer) run_.proving->failed("probe " + probe_.name, setting_.secrets.redact(answer.error().message));
   }
@@ -108,7 +108,7 @@ class RunningProbe {
     if (answer) {
       has_succeeded_ = true;
       slowest_success_ = std::max(slowest_success_, last_returned_ - called);
-      if (!run_.faults_began) usual_latency_ = std::max(usual_latency_, slowest_success_);
+      if (!run_.faults_began) latencies_.push_back(last_returned_ - called);
       return error_.reset();
     }
     if (!error_ || error_->code != answer.error().code) failing_since_ = called;
@@ -141,7 +141,8 @@ class RunningProbe {
   Duration last_called_{}, last_returned_{};  ///< of the last attempt that has ended
   std::optional<Error> error_;                ///< of that attempt, redacted
   Duration failing_since_{};                  ///< with that error's code
-  Duration slowest_success_{}, usual_latency_{};  ///< so far, and before the faults
+  Duration slowest_success_{}, forwarding_time_{};
+  std::vector<Duration> latencies_;  ///< before the faults
   std::size_t successes_ = 0;
   bool has_succeeded_ = false, reaches_endpoints_ = true;
 };

@@ -1,5 +1,6 @@
 #include "harness/scenario/subjects/subjects_watcher.hpp"
 
+#include "harness/check/describe.hpp"
 #include "harness/cluster/client_pod_name.hpp"
 #include "harness/history/object_events.hpp"
 #include "harness/scenario/objects/readiness.hpp"
@@ -74,13 +75,18 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
   }
 
   Task<void> audit() override {
+    std::vector<std::string> unasked;
     for (const Manifest& manifest : run_.installed) {
       const std::string id = subject_id(manifest.object);
       const auto note = [&](const std::string& why) { run_.recorder.event(run_.now(), manifest_title(manifest.object), history::Untested{.why = why}); };
       for (const std::string& port : board_.ports_never_served(id)) note("its port " + port + " never had an endpoint");
       if (id.starts_with("CronJob/") && !board_.has(id)) note("none of its Jobs finished during the run");
       if (api_group_of(manifest.object) == "apps" && board_.is_named(id) && board_.has(id) && board_.find(id)->wanted == 0) note("it asks for no pod");
+      const history::SubjectSeen* const service = id.starts_with("Service/") ? board_.find(id) : nullptr;
+      if (service != nullptr && service->ready > 0 && !service->stand_in && service->probes.empty()) unasked.push_back(manifest_title(manifest.object));
     }
+    const history::Untested by_status{.why = "no probe has it as its `service`, so its row shows only the readiness of its pods"};
+    if (!unasked.empty() && !run_.plan.scenario.trial) run_.recorder.event(run_.now(), check::listed(unasked, 3), by_status);
     co_return;
   }
 

@@ -91,9 +91,9 @@ void TroubleWatch::take(const history::Operation& request) {
   if (request.operation != "probe" || check::is_api_target(request.target) || tolerates_failed_probes(run_.plan.scenario)) return;
   if (request.outcome != history::Outcome::ok) return proving_.failed_again("probe " + request.workload, request.error);
   const Duration took = *request.returned - request.call;
-  Duration& usual = usual_latency_[request.workload];
-  if (!run_.faults_began) usual = std::max(usual, took);
-  if (took <= usual + check::slow_answer(run_.plan.header.expectations, request.workload)) return;
+  if (!run_.faults_began) return latencies_[request.workload].push_back(took);
+  const Duration slow = check::slow_answer(run_.plan.header.expectations, request.workload);
+  if (took <= slow || took <= slow + check::usual_latency(latencies_[request.workload])) return;
   proving_.failed_again("probe " + request.workload, "answered after " + check::describe(took));
 }
 

@@ -29,7 +29,7 @@ class TroubleWatch {
   std::map<std::string, Duration> ready_since_;    ///< by the pod's UID, or by subject
   std::map<std::string, bool> is_degraded_;  ///< by subject
   std::map<std::string, std::int64_t> ends_;       ///< by the pod's UID and the container
-  std::map<std::string, Duration> usual_latency_;  ///< by probe
+  std::map<std::string, std::vector<Duration>> latencies_;  ///< by probe, before the faults
   std::map<std::string, Duration> created_at_;     ///< by controller and resource
   std::map<std::string, history::ConductAsked> conducts_;
   std::set<std::string> logs_;

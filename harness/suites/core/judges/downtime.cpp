@@ -70,7 +70,7 @@ Findings judge_downtime(const Observed& run) {
     }
     if (probe->answered == 0) found.within({"never_answered", name}, probe->probed, name + " never answered");
     const auto sum_max = limit_of(run.expected.downtime_max, name), gap_max = limit_of(run.expected.gap_max, name);
-    if (sum_max) found.added_up({"sum", name}, probe->gap_times(), *sum_max, name + " down " + describe(probe->downtime) + ", allowed " + describe(*sum_max) + (probe->gaps.empty() ? "" : why_down(*probe, std::ranges::max(probe->gaps, {}, &Gap::probes_failed))));
+    if (sum_max) found.added_up({"sum", name}, probe->gap_times(), *sum_max, name + " down " + describe(probe->downtime) + ", allowed " + describe(*sum_max) + (probe->is_users ? ": " + probe->main_cause() : ""));
     found.notes.push_back(name + ": " + std::to_string(probe->answered) + " of " + std::to_string(probe->sent) + " answered, " + describe(probe->downtime) + " down in " + counted(probe->gaps.size(), "gap") + ", longest " + describe(probe->gap_longest));
     for (const Gap& gap : probe->gaps) {
       if (gap_max) found.lasted({"gap", name}, {gap.begin, gap.end}, *gap_max, name + " gap of " + describe(gap.end - gap.begin) + ", allowed " + describe(*gap_max) + why_down(*probe, gap));

@@ -107,9 +107,8 @@ Findings judge_outages(const Observed& run) {
   for (const ProbeSummary& probe : summarise_probes(run)) {
     if (!probe.is_users) accuse({probe.asks_api ? "api_client" : "service", probe.probe}, probe.gap_times(), "probe " + probe.probe + " was not answered");
     const bool has_limit = run.expected.downtime_max.contains(probe.probe) || run.expected.gap_max.contains(probe.probe);
-    if (!probe.is_users || has_limit || probe.gaps.empty()) continue;
-    const std::string why = std::ranges::max(probe.gaps, {}, &Gap::probes_failed).first_error;
-    accuse({"subject", probe.probe}, probe.gap_times(), "probe " + probe.probe + " failed (" + why + "); no `downtime_max` is set");
+    if (!probe.is_users || has_limit) continue;
+    accuse({"subject", probe.probe}, probe.gap_times(), "probe " + probe.probe + " failed (" + probe.main_cause() + "); no `downtime_max` is set");
   }
   accuse_subjects(run, accuse);
   accuse_stores(run, accuse);

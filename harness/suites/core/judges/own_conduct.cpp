@@ -221,13 +221,21 @@ void accuse_refused_writes(const CallRecord& controller, Duration recovered, Fin
   std::map<std::string, CallList> refused;  ///< since that write last succeeded
   for (const ControllerCall* const call : controller.calls) {
     if (!call->is_work() || !call->injected.empty() || !call->denied.empty() || call->status == 0) continue;
-    const bool is_needless = call->status == (call->verb == "create" && call->subresource.empty() ? 409 : 404);
-    CallList& tries = refused[call->generate_name.empty() ? call->in_words() : kind_of_call(*call) + call->generate_name];
-    if (call->succeeded() || is_needless) tries.clear();
-    else tries.push_back(call);
+    const bool creates = call->verb == "create" && call->subresource.empty(), removes = call->verb.starts_with("delete") || call->subresource == "eviction";
+    const bool is_done = call->succeeded() || (creates && call->status == 409) || (removes && call->status == 404);
+    const auto follow = [&](const std::string& what) { is_done ? refused[what].clear() : refused[what].push_back(call); };
+    follow(call->generate_name.empty() ? call->in_words() : kind_of_call(*call) + call->generate_name);
+    if (!creates) continue;
+    follow(kind_of_call(*call) + " in " + call->namespace_name);  // each try may have another name
+    for (const char* verb : {"patch", "update"}) {
+      ControllerCall change = *call;
+      change.verb = verb;
+      if (call->succeeded()) refused.erase(change.in_words());  // it creates what it could not change
+    }
   }
+  std::set<const ControllerCall*> accused;
   for (const auto& [what, tries] : refused) {
-    if (tries.size() < tries_min || tries.back()->time < recovered) continue;
+    if (tries.size() < tries_min || tries.back()->time < recovered || !accused.insert(tries.back()).second) continue;
     const ControllerCall& last = *tries.back();
     found.at({"refused", last.pod, last.node}, last.time, caller_of(last) + " tried to " + last.in_words() + " " + counted(tries.size(), "time") + " without success; the last status was " + std::to_string(last.status));
   }

@@ -141,6 +141,22 @@ TEST_F(OwnConduct, ASingleLeaderMustStopWhenItsLeaseExpires) {
   EXPECT_EQ(lease_verdict(), "fail");
 }
 
+TEST_F(OwnConduct, DoesNotRestWhileItPatchesWhatIsMissing) {
+  lead("a", {2s, 150s});
+  repeat_call(run, {20s, 110s}, 1s, {.pod = "a", .verb = "delete", .resource = "configmaps", .name = "old", .status = 404});
+  EXPECT_EQ(verdict(comes_to_rest), "pass");
+  repeat_call(run, {20s, 110s}, 1s, {.pod = "a", .verb = "patch", .resource = "configmaps", .name = "x", .status = 404});
+  EXPECT_EQ(verdict(comes_to_rest), "fail");
+  call(111s, {.pod = "a", .verb = "create", .resource = "configmaps", .name = "x", .status = 201});
+  EXPECT_EQ(verdict(comes_to_rest), "pass");
+}
+
+TEST_F(OwnConduct, DoesNotRestWhileEachNewNameIsRefused) {
+  lead("a", {2s, 150s});
+  for (const char* name : {"A", "B", "C"}) call(110s, {.pod = "a", .verb = "create", .resource = "configmaps", .name = name, .status = 422});
+  EXPECT_EQ(verdict(comes_to_rest), "fail");
+}
+
 TEST_F(OwnConduct, AFollowerMayMakeOnlyHarmlessWrites) {
   lead("a", {2s, 150s});
   call(4s, patch("b", false)), call(5s, lease_read("b", "a"));

@@ -17,7 +17,7 @@ void accuse_subject(const JudgedRun& run, const Subject& subject, std::optional<
 std::string doubt_about(const JudgedRun& run, const Subject& subject, std::optional<Duration> due) {
   const std::string title = subject_title(subject.id);
   if (subject.last().wanted == 0 && !subject.last().why.empty()) return title + " has no endpoint: " + subject.last().why;
-  if (subject.last().no_status && !subject.states.front()->no_status) return title + " has lost its status";
+  if (subject.last().no_status && !std::ranges::all_of(subject.states, &history::SubjectSeen::no_status)) return title + " no longer says whether it is ready";
   if (subject.uncertain.empty() || subject.uncertain.back().end < std::min(due.value_or(run.end), run.end)) return "";
   return title + " was unobserved when it had to be healthy, because a kubelet could not report";
 }

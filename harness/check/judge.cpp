@@ -95,6 +95,8 @@ std::string summary_of(const Judgement& judgement) {
     text += "; recovered in " + describe(*judgement.recovery.recovery_time);
     if (judgement.floor && judgement.floor->shortest <= *judgement.recovery.recovery_time) text += " where the timers allow " + describe(judgement.floor->shortest) + " at best";
   }
+  const SubjectResult* const worst = longest_down_by_status(judgement.subjects);
+  if (worst != nullptr) text += "; " + subject_title(worst->id) + " was down " + describe(total_of(worst->down));
   std::vector<std::string> served;
   for (const ProbeSummary& probe : judgement.probes) {
     if (probe.downtime == Duration::zero()) served.push_back(probe.probe);
@@ -131,6 +133,11 @@ void judge_all(const JudgedRun& run, std::span<const Waiver> table, Judgement& j
   for (const Guarantee& guarantee : judgement.guarantees) judgement.verdict = combine(judgement.verdict, guarantee.verdict);
   judgement.subjects = subject_results(run, judgement.guarantees);
   for (const auto* const untested : run.all<history::Untested>()) judgement.untested.push_back(untested->subject + ": " + untested->why);
+  for (const auto& [id, subject] : run.subjects) {
+    const bool was_spared = subject.last().faults.empty() && subject.degraded.empty() && std::ranges::none_of(run.faults, &FaultInterval::is_step);
+    if (!was_spared || !subject.last().required || !subject.is_workload() || !subject.has_limit(run.expected)) continue;
+    judgement.untested.push_back(subject_title(id) + ": it has a limit, but no fault hit its pods or their nodes");
+  }
   judgement.summary = summary_of(judgement);
   if (judgement.verdict != Verdict::pass) judgement.causes = causes_of(run);
 }

@@ -58,7 +58,8 @@ SubjectResult result_of(const JudgedRun& run, const Subject& subject, const std:
   result.lowest = worst->ready;
   result.wanted = std::max(worst->wanted, subject.is_service() ? first->ready : 0);
   result.is_healthy = !subject.last().is_degraded();
-  if (subject.probes.empty()) result.unobserved = subject.unobserved;
+  result.rests_on_status = subject.probes.empty();
+  if (result.rests_on_status) result.unobserved = subject.unobserved;
   if (subject.last().ready > 0 || subject.has_limit(run.expected)) result.down = subject.absent;
   std::set<std::string> sources{subject.id};
   for (const ProbeSummary& probe : run.probes) {
@@ -123,6 +124,12 @@ std::vector<SubjectResult> subject_results(const JudgedRun& run, const std::vect
   });
   results.push_back(result_of_cluster(run));
   return results;
+}
+
+const SubjectResult* longest_down_by_status(const std::vector<SubjectResult>& results) {
+  const auto downtime = [](const SubjectResult& one) { return one.rests_on_status ? total_of(one.down) : Duration::zero(); };
+  const auto worst = std::ranges::max_element(results, {}, downtime);
+  return worst == results.end() || downtime(*worst) == Duration::zero() ? nullptr : &*worst;
 }
 
 }  // namespace skidpad::check

@@ -15,7 +15,7 @@ struct Restarts {
 
 struct SubjectResult {
   std::string id;  ///< or "cluster", which counts nodes and is down without its API
-  bool has_failed = false;
+  bool has_failed = false, rests_on_status = false;
   std::int64_t lowest = 0, wanted = 0;
   std::vector<Interval> degraded, down, unobserved;
   bool is_healthy = true;                 ///< at the end
@@ -26,5 +26,8 @@ struct SubjectResult {
 
 /// Those that failed come first, then those that were disturbed. The cluster is last. None if the record has no subjects.
 std::vector<SubjectResult> subject_results(const JudgedRun& run, const std::vector<Guarantee>& guarantees);
+
+/// Of those that no probe speaks for. Null if none of them was down.
+const SubjectResult* longest_down_by_status(const std::vector<SubjectResult>& results);
 
 }  // namespace skidpad::check

@@ -42,8 +42,9 @@ const history::SubjectSeen& Subject::at(Duration time) const {
   return next == states.begin() ? **next : **std::prev(next);
 }
 
-bool Subject::is_workload() const {
-  return id.starts_with("Deployment/") || id.starts_with("StatefulSet/") || id.starts_with("DaemonSet/") || id.starts_with("Pod/");
+bool is_workload_id(std::string_view id) {
+  constexpr std::string_view kinds[] = {"Deployment/", "StatefulSet/", "DaemonSet/", "ReplicaSet/", "ReplicationController/", "Pod/"};
+  return std::ranges::any_of(kinds, [id](std::string_view kind) { return id.starts_with(kind); });
 }
 
 bool Subject::is_called(const std::string& name) const { return name == id || name == id.substr(0, id.find('/') + 1) + id.substr(id.rfind('/') + 1); }

@@ -9,6 +9,7 @@ namespace skidpad::check {
 
 /// "StatefulSet shop/db" for "StatefulSet/shop/db", and "StatefulSet db" in the namespace `default`.
 std::string subject_title(const std::string& id);
+bool is_workload_id(std::string_view id);
 
 struct Subject {
   std::string id;
@@ -25,7 +26,7 @@ struct Subject {
   /// The first state for a time before that.
   const history::SubjectSeen& at(Duration time) const;
   bool is_service() const { return id.starts_with("Service/"); }
-  bool is_workload() const;
+  bool is_workload() const { return is_workload_id(id); }
   /// Whether a key of `downtime_max` or `gap_max` means it: Kind/name or Kind/namespace/name.
   bool is_called(const std::string& name) const;
   /// Whether the scenario limits its downtime, or that of one of its probes.

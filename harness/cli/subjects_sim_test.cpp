@@ -82,7 +82,25 @@ std::vector<Row> rows() {
   const std::string settings_deleted = "faults: [{kind: delete, object: {kind: cm, name: settings}}, {after: 1s, target: {pods: app=db}, kind: ";
   const std::string mounts_settings = "nodeName: worker-1, volumes: [{name: s, configMap: {name: settings}}]";
   const auto with_settings = [&settings](std::string install) { return install.insert(install.find('\n') + 1, settings); };
+  const std::string relabel = "kind: patch, object: {kind: sts, name: db}, patch: {spec: {template: {metadata: {labels: {a: b}}}}}}";
+  const std::string scheduler_killed = "{after: 3s, kind: kill_process, process: kube_scheduler, target: all_control_planes}]";
+  const std::string replica_set = object("apps/v1", "ReplicaSet", "r", R"(spec: {selector: {matchLabels: {app: db}},
+    template: {metadata: {labels: {app: db}}, spec: {containers: [{name: r, image: r, )" +
+                                                                           slow + "}]}}}");
+  const std::string stuck_cron = object("batch/v1", "CronJob", "c", R"(spec: {schedule: '* * * * *', jobTemplate: {spec: {
+    template: {spec: {restartPolicy: Never, nodeSelector: {a: b}, containers: [{name: j, image: j}]}}}}})");
+  const std::string share = "deadline: 3m\nsteady_state: {probe_success: 99%}\nprobes: [{name: w, kind: http, service: web}]\n";
+  const std::string claim_in_use_deleted = "faults: [{kind: delete, object: {kind: pvc, name: data-db-0}, steady: false}]\n";
   return {
+      {"AFaultFollowsAStepsOutage", db(1, slow) + "faults: [{" + relabel + ", " + scheduler_killed, unknown, "may or may not explain"},
+      {"AStepChangesWhatIsStillDown", db(1, slow) + "faults: [{kind: delete_pods, target: {pods: app=db}}, {after: 30s, kind: delete, object: {kind: Pod, name: db-0}}]", unknown, "may or may not explain"},
+      {"AReplicaSetIsOverItsLimit", "install:\n" + replica_set + deleted + "expect: {downtime_max: {ReplicaSet/r: 10s}}", fail, "ReplicaSet r was down"},
+      {"ASubjectsLimitCountsItsProbe", web(1) + broken + ", duration: 30s}]\nexpect: {downtime_max: {Service/web: 5s}}", fail, "Service web was down"},
+      {"AShareOfProbesIsMissedForGood", web(1) + share + broken + ", down_for: 40s, up_for: 8s}]", fail},
+      {"AShareOfProbesIsRegained", web(1) + share + broken + ", duration: 40s}]", pass},
+      {"ACronJobCannotStart", db(1) + stuck_cron + frozen, unknown, "CronJob c has a Job whose pod is still Pending"},
+      {"AClaimIsBeingDeleted", db(1) + claim_in_use_deleted + "expect: {guarantees: [objects_preserved]}", fail, "data-db-0"},
+      {"NoFaultReachesALimit", db(1, "", "nodeName: worker-1") + "faults: [{kind: kill_process, process: kube_scheduler, target: all_control_planes}]\n" + limit + "1s}}", pass, "no fault hit its pods"},
       {"AResourceLosesItsCondition", db(1) + thing + "faults: [{" + conditions + "[{type: Ready, status: 'True'}]}}}, {after: 5s, " + conditions + "[]}}}]", unknown, "no longer says"},
       {"ARestartNeedsADeletedConfigMap", with_settings(db(1, "envFrom: [{configMapRef: {name: settings}}]")) + settings_deleted + "kill_process}]", fail, "not found"},
       {"ANewPodMountsADeletedConfigMap", with_settings(db(1, "volumeMounts: [{name: s, mountPath: /s}]", mounts_settings)) + settings_deleted + "delete_pods}]", fail, "not found"},
@@ -161,6 +179,7 @@ TEST(SubjectTable, ShowsAnOutageThatHasNoLimitInEveryReport) {
   const history::RunRecord record = record_of(db(1) + hit("power_off, duration: 1m"));
   const check::Judgement judgement = check::judge(record);
   const std::string terminal = reports::terminal_table(record, judgement, {}, reports::Colour::none);
+  EXPECT_THAT(judgement.summary, HasSubstr("StatefulSet db was down 6"));
   EXPECT_THAT(terminal, ::testing::EndsWith("\nPASS\n"));
   for (const std::string& report : {terminal, reports::junit_xml(record, judgement, {}), reports::report_html(record, judgement, {})}) {
     EXPECT_THAT(report, ContainsRegex(R"(StatefulSet db[ </td>]+0 of 1[ </td>]+6[0-9.]+ s[ </td>]+after 6[0-9.]+ s[ </td>]+status \(stand-in\); no limit set)"));

@@ -60,7 +60,7 @@ Case draw_case(std::uint64_t seed) {
     if (random.chance({1, 6})) it.crashes_after = it.start_up + random.between(1s, 18s);
     if (random.chance({1, 2})) it.downtime_max = one_of<Duration>(random, {0s, 10s, 45s, 3min});
     it.has_service = random.chance({2, 3});
-    it.has_probe = it.has_service && random.chance({1, 2});
+    it.has_probe = it.has_service && random.chance({it.downtime_max ? 1U : 6U, 8});
     if (it.has_probe && random.chance({1, 3})) it.answers = one_of<Answers>(random, {Answers::errors, Answers::slow});
     drawn.applications[name] = it;
   }
@@ -133,7 +133,7 @@ Task<int> application_main(Case* drawn, runtime::Runtime& runtime, std::vector<s
   co_return 1;
 }
 
-/// None where a downtime is so near its limit that the delays of probes and heartbeats decide.
+/// None where a downtime is so near its limit that the delays of probes and heartbeats decide, or requests that a lost node swallowed.
 std::optional<Verdict> true_verdict(const Case& drawn, Application it, Duration first_fault, Duration end) {
   const std::int64_t last = end / beat - 1;
   if (it.has_defect || it.serving[last] < (it.kind == "DaemonSet" ? drawn.workers_left : it.replicas)) return Verdict::fail;
@@ -143,7 +143,7 @@ std::optional<Verdict> true_verdict(const Case& drawn, Application it, Duration 
     if (it.serving[at] == 0) down += beat;
     was_disturbed |= it.serving[at] < it.replicas;
   }
-  if (!it.downtime_max || !was_disturbed || down + 15s < *it.downtime_max) return Verdict::pass;
+  if (!it.downtime_max || (!it.has_probe && (!was_disturbed || down + 15s < *it.downtime_max))) return Verdict::pass;
   return down > *it.downtime_max + beat ? std::optional(Verdict::fail) : std::nullopt;
 }
 

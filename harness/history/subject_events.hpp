@@ -44,6 +44,13 @@ struct ContainerEnded : TypedEvent {
   }
 };
 
+/// A step has written to it, or to one of its pods. Subject: a subject.
+struct SubjectWritten : TypedEvent {
+  static constexpr std::string_view kind = "subject_written";
+  std::string object;
+  void fields(EventFields& f) { f.required("object", object); }
+};
+
 /// Something failed during the proving period. Subject: a subject, a probe or a controller.
 struct Relapse : TypedEvent {
   static constexpr std::string_view kind = "relapse";

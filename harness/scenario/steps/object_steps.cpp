@@ -115,6 +115,7 @@ class ObjectSteps::StepFault final : public fault::LastingFault {
       for (const Change& change : changes_) rest->note_step_on(change.type, change.after.is_null() ? change.before : change.after, change.before.is_null());
     }
     for (const Change& change : changes_) {
+      steps_.run_.subjects->record_write(change.after.is_null() ? change.before : change.after);
       const bool is_optional = !wanted_.settings.flag("steady") && !change.after.is_null() && !steps_.run_.subjects->is_named(subject_id(change.after));
       if (is_optional) steps_.run_.subjects->require(subject_id(change.after), false);
     }

@@ -42,7 +42,7 @@ Task<void> Proving::prove(Instant due) {
     if (std::ranges::none_of(sources_, is_unproven)) co_await run_.all(&Watcher::ask_each_endpoint);
     for (auto& [name, source] : sources_) {
       if (is_unwell(name) && run_.now() > late) co_return;  // its timeline shows that
-      if (source.needed > Duration::zero() && source.since > late && source.failed_at <= late) failed(name, check::Subject{name}.is_workload() ? "its pods keep being replaced" : source.why);
+      if (source.needed > Duration::zero() && source.since > late && source.failed_at <= late) failed(name, check::is_workload_id(name) ? "its pods keep being replaced" : source.why);
       if (!std::exchange(source.is_news, false) || source.failed_at < began) continue;
       run_.recorder.event(run_.now(), name, history::Relapse{.why = source.why, .last = source.failed_at > late});
       if (source.failed_at > late) co_return;

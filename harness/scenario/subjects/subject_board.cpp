@@ -63,10 +63,10 @@ std::string subject_id(const Json& object) { return runtime::text_at(object, {"k
 
 std::string workload_of(const Json& pod) {
   const Json& owner = client::controller_of(pod);
-  const std::string kind = api_group_of(owner) == "apps" ? runtime::text_at(owner, {"kind"}) : "";
+  const std::string kind = api_group_of(owner) == "apps" || api_group_of(owner).empty() ? runtime::text_at(owner, {"kind"}) : "";
   const std::string key = client::make_key(client::namespace_of(pod), runtime::text_at(owner, {"name"}));
   if (kind == "ReplicaSet" && client::labels_of(pod).contains("pod-template-hash")) return "Deployment/" + key.substr(0, key.rfind('-'));
-  return kind == "StatefulSet" || kind == "DaemonSet" ? kind + "/" + key : "Pod/" + client::key_of(pod);
+  return kind != "Pod" && check::is_workload_id(kind + "/") ? kind + "/" + key : "Pod/" + client::key_of(pod);
 }
 
 void SubjectBoard::mark(const std::string& id) {
@@ -115,6 +115,11 @@ void SubjectBoard::set_status(const std::string& id, std::string trouble, bool h
 void SubjectBoard::require(const std::string& id, bool is_required) {
   named_[id] = is_required;
   mark(id);
+}
+
+void SubjectBoard::record_write(const Json& object) const {
+  const std::string own = subject_id(object), id = own.starts_with("Pod/") ? workload_of(object) : own;
+  if (has(id)) run_.recorder.event(run_.now(), id, history::SubjectWritten{.object = own});
 }
 
 void SubjectBoard::release(const std::string& id) {

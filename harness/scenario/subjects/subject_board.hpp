@@ -11,7 +11,7 @@ namespace skidpad::scenario {
 
 /// "StatefulSet/shop/db"
 std::string subject_id(const Json& object);
-/// The ID of the pod's Deployment, StatefulSet or DaemonSet, or else its own.
+/// The ID of the pod's Deployment, StatefulSet, DaemonSet or bare ReplicaSet, or else its own.
 std::string workload_of(const Json& pod);
 
 /// How far a status that says Ready is believed.
@@ -35,6 +35,8 @@ class SubjectBoard {
   void set_status(const std::string& id, std::string trouble, bool has_status);
   /// The scenario says whether it must recover. Without that, it must if it has been healthy.
   void require(const std::string& id, bool is_required);
+  /// A step has written to the object, which may belong to a subject.
+  void record_write(const Json& object) const;
   /// A step deletes it.
   void release(const std::string& id);
   /// A fault or a node has changed. Records nothing by itself.
@@ -48,6 +50,7 @@ class SubjectBoard {
 
   bool has(const std::string& id) const { return subjects_.contains(id); }
   bool is_named(const std::string& id) const { return named_.contains(id); }
+  bool is_required_by_name(const std::string& id) const { return is_named(id) && named_.at(id); }
   /// Null if it is no subject.
   const history::SubjectSeen* find(const std::string& id) const;
   /// Of all workloads together.
@@ -81,7 +84,6 @@ class SubjectBoard {
   void check_ports(const std::string& id, Subject& service);
   void update_service(const std::string& id, Subject& subject);
   void publish(const std::string& id, Subject& subject);
-  bool is_required_by_name(const std::string& id) const { return is_named(id) && named_.at(id); }
 
   RunContext& run_;
   const FaultReach& reach_;

@@ -1,6 +1,7 @@
 #include "harness/scenario/subjects/subjects_watcher.hpp"
 
 #include "harness/check/describe.hpp"
+#include "harness/check/subjects.hpp"
 #include "harness/cluster/client_pod_name.hpp"
 #include "harness/history/object_events.hpp"
 #include "harness/scenario/objects/readiness.hpp"
@@ -26,7 +27,7 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
     if (brings_applications(run_.plan.scenario)) {
       using namespace client::types;
       more_informers_.emplace(*run_.admin);
-      for (const auto* type : {&deployments, &stateful_sets, &daemon_sets, &services}) {
+      for (const auto* type : {&deployments, &stateful_sets, &daemon_sets, &replica_sets, &replication_controllers, &services}) {
         informers_.push_back(&more_informers_->informer(*type, eagerly_in("")));
       }
       more_informers_->start(run_.tasks);
@@ -85,6 +86,7 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
       const history::SubjectSeen* const service = id.starts_with("Service/") ? board_.find(id) : nullptr;
       if (service != nullptr && service->ready > 0 && !service->stand_in && service->probes.empty()) unasked.push_back(manifest_title(manifest.object));
     }
+    record_stuck_cron_jobs();
     const history::Untested by_status{.why = "no probe has it as its `service`, so its row shows only the readiness of its pods"};
     if (!unasked.empty() && !run_.plan.scenario.trial) run_.recorder.event(run_.now(), check::listed(unasked, 3), by_status);
     co_return;
@@ -112,6 +114,7 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
     if (board_.has(id)) return true;
     if (id.starts_with("Service/") && runtime::list_at(object, {"spec", "selector"}).empty()) return false;
     if (board_.is_named(id)) return true;
+    if (id.starts_with("ReplicaSet/") && client::labels_of(object).contains("pod-template-hash")) return false;
     if (!more_informers_ || earlier_.contains(id) || client::name_of(object) == cluster::client_pod_name) return false;
     const std::string& place = client::namespace_of(object);
     if (place == "kube-system" || (run_.driver.existing() != nullptr && !namespaces_.contains(place))) return false;
@@ -129,6 +132,20 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
     informer.add_handler(client::on_any_change(take));
     const auto compare = [this](const client::ObjectPointer& before, const client::ObjectPointer& pod) { troubles_.pod_changed(*before, *pod); };
     if (has_pods) informer.add_handler({.updated = compare});
+  }
+
+  /// A Job that cannot start never fails.
+  void record_stuck_cron_jobs() {
+    constexpr Duration pending_max = std::chrono::seconds(30);
+    for (const auto& [key, pod] : run_.view->pod_informer().store().objects()) {
+      const Json& owner = client::controller_of(*pod);
+      if (runtime::text_at(owner, {"kind"}) != "Job" || runtime::text_at(*pod, {"status", "phase"}) != "Pending") continue;
+      const std::string job = runtime::text_at(owner, {"name"}), id = "CronJob/" + client::make_key(client::namespace_of(*pod), job.substr(0, job.rfind('-')));
+      const auto created = client::time_at(*pod, {"metadata", "creationTimestamp"});
+      if (!board_.is_required_by_name(id) || run_.plan.scenario.trial || !created || run_.runtime.wall_now() - *created < pending_max) continue;
+      const std::string why = check::subject_title(id) + " has a Job whose pod is still " + readiness_of(*pod).message;
+      return run_.recorder.event(run_.now(), "subjects_recovered", history::Unbound{.why = why});
+    }
   }
 
   /// A CronJob is as healthy as the last of its Jobs to finish.

@@ -87,8 +87,22 @@ Task<void> TroubleWatch::keep_log(std::string target, std::string file, bool has
   if (log && !log.value().empty()) run_.plan.options.keep_log(file, log.value());
 }
 
+/// Of so many of the probe's last requests that ten of them may fail.
+bool TroubleWatch::keeps_share(const history::Operation& request) {
+  constexpr std::size_t failures_max = 10;
+  const Ratio share = *run_.plan.scenario.steady_state.probe_success;
+  Requests& requests = requests_[request.workload];
+  ++requests.count;
+  if (request.outcome == history::Outcome::ok) return true;
+  requests.failed.push_back(requests.count);
+  if (requests.failed.size() <= failures_max) return true;
+  const std::uint64_t sent = requests.count - requests.failed[requests.failed.size() - 1 - failures_max];
+  return (sent - failures_max) * share.denominator >= sent * share.numerator;
+}
+
 void TroubleWatch::take(const history::Operation& request) {
-  if (request.operation != "probe" || check::is_api_target(request.target) || tolerates_failed_probes(run_.plan.scenario)) return;
+  if (request.operation != "probe" || check::is_api_target(request.target)) return;
+  if (tolerates_failed_probes(run_.plan.scenario) && keeps_share(request)) return;
   if (request.outcome != history::Outcome::ok) return proving_.failed_again("probe " + request.workload, request.error);
   const Duration took = *request.returned - request.call;
   if (!run_.faults_began) return latencies_[request.workload].push_back(took);
@@ -99,15 +113,28 @@ void TroubleWatch::take(const history::Operation& request) {
 
 /// Workloads are followed by their pods.
 void TroubleWatch::subject_changed(const history::SubjectSeen& seen) {
-  if (!seen.required || !seen.workloads.empty() || check::Subject{seen.subject}.is_workload()) return;
+  if (!seen.required || !seen.workloads.empty() || check::is_workload_id(seen.subject)) return;
   const bool was_degraded = std::exchange(is_degraded_[seen.subject], seen.is_degraded());
   if (was_degraded == seen.is_degraded()) return;
   if (was_degraded) {
     ready_since_[seen.subject] = seen.time;
     return proving_.started(seen.subject, false);
   }
-  const auto since = ready_since_.find(seen.subject);
-  if (since != ready_since_.end() && since->second > reach_.last_disturbance()) proving_.failed(seen.subject, seen.why, seen.time - since->second);
+  const Duration since = ready_since_[seen.subject], calm_for = seen.time - reach_.last_disturbance();
+  const bool is_unexplained = calm_for > check::heard_late_max && board_.pods().healthy >= board_.pods().wanted;
+  if (since > reach_.last_disturbance()) proving_.failed(seen.subject, seen.why, seen.time - since);
+  else if (is_unexplained) proving_.failed(seen.subject, seen.why, std::min<Duration>(calm_for, 1min));
+}
+
+/// One burst is allowed, and its pause would pass for rest.
+void TroubleWatch::follow_burst(const history::ControllerCall& call, const history::ConductAsked& conduct) {
+  constexpr Duration window = 10s;
+  Burst& burst = bursts_[call.subject + " " + call.in_words()];
+  if (call.time - burst.began > window) burst = {.began = call.time};
+  if (++burst.changes != conduct.writes_per_second_max() * (window / 1s) + 1) return;
+  const std::string source = "controller " + call.subject, why = "it writes in bursts; the last: " + call.in_words();
+  proving_.failed_again(source, why);
+  proving_.failed(source, why, window);
 }
 
 /// Objects that come at a slow pace leave pauses that would pass for rest.
@@ -115,10 +142,12 @@ void TroubleWatch::take(const history::Event& event) {
   if (event.kind == history::event_kind::object) proving_.cluster_changed();
   if (event.kind == history::SubjectSeen::kind) subject_changed(history::typed<history::SubjectSeen>(event));
   if (event.kind == history::ConductAsked::kind) conducts_[event.subject] = history::typed<history::ConductAsked>(event);
-  if (event.kind != history::ControllerCall::kind || runtime::text_at(event.fields, {"verb"}) != "create") return;
+  if (event.kind != history::ControllerCall::kind) return;
   const auto call = history::typed<history::ControllerCall>(event);
   const history::ConductAsked& conduct = conducts_[call.subject];
-  if (!call.is_change() || !call.subresource.empty() || check::is_exempt(call, conduct.periodic)) return;
+  if (!call.is_change() || check::is_exempt(call, conduct.periodic)) return;
+  follow_burst(call, conduct);
+  if (call.verb != "create" || !call.subresource.empty()) return;
   const Duration before = std::exchange(created_at_[call.subject + " " + call.resource], call.time);
   if (before <= reach_.last_disturbance() || call.time - before < conduct.rests_for() * 4 / 5) return;
   proving_.failed("controller " + call.subject, "it keeps creating objects; the last: " + call.in_words(), call.time - before);

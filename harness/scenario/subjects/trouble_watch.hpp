@@ -3,6 +3,7 @@
 #pragma once
 
 #include "harness/history/conduct_events.hpp"
+#include "harness/history/controller_calls.hpp"
 #include "harness/scenario/subjects/proving.hpp"
 
 namespace skidpad::scenario {
@@ -18,6 +19,17 @@ class TroubleWatch {
   void take(const history::Event& event);
 
  private:
+  struct Requests {
+    std::uint64_t count = 0;
+    std::vector<std::uint64_t> failed;  ///< their numbers
+  };
+  struct Burst {
+    Duration began{};
+    std::int64_t changes = 0;
+  };
+
+  bool keeps_share(const history::Operation& request);
+  void follow_burst(const history::ControllerCall& call, const history::ConductAsked& conduct);
   void container_ended(const Json& pod, const Json& status);
   void subject_changed(const history::SubjectSeen& seen);
   Task<void> keep_log(std::string target, std::string file, bool has_restarted);
@@ -32,6 +44,8 @@ class TroubleWatch {
   std::map<std::string, std::vector<Duration>> latencies_;  ///< by probe, before the faults
   std::map<std::string, Duration> created_at_;     ///< by controller and resource
   std::map<std::string, history::ConductAsked> conducts_;
+  std::map<std::string, Requests> requests_;  ///< by probe
+  std::map<std::string, Burst> bursts_;  ///< by controller and call
   std::set<std::string> logs_;
 };
 

@@ -1,7 +1,7 @@
 // What explains an outage of a workload, a Service or a probe.
 #include "harness/check/impairments.hpp"
 #include "harness/history/controller_calls.hpp"
-#include "harness/suites/core/judges.hpp"
+#include "harness/suites/core/step_outages.hpp"
 
 namespace skidpad::suites::core {
 namespace {
@@ -16,28 +16,6 @@ Duration recovered_once(const JudgedRun& run, Interval hit, const std::vector<In
     if (time.end >= hit.begin && time.begin <= (end ? hit.end + heard_late_max : noticed_by)) end = time.end;
   }
   return std::max(hit.end, end.value_or(hit.end));
-}
-
-/// An outage that a step begins is the step's, also while an earlier fault is still felt.
-Interval until_step(const JudgedRun& run, Interval time, const std::vector<Interval>& outages) {
-  for (const FaultInterval& step : run.faults) {
-    if (!step.is_step() || !time.contains(step.injected)) continue;
-    const auto outage = std::ranges::lower_bound(outages, step.injected, {}, &Interval::begin);
-    if (outage != outages.end() && outage->begin <= step.injected + 1s) return {time.begin, step.injected};
-  }
-  return time;
-}
-
-/// The same for a probe, which sees an outage late, and loses the request that is under way.
-/// @param over  when the fault ended; from then on, any outage after a step is the step's
-Interval until_probed_step(const JudgedRun& run, Interval time, Duration over, const std::vector<Interval>& outages) {
-  for (const FaultInterval& step : run.faults) {
-    if (!step.is_step() || !time.contains(step.injected) || step.injected < time.begin + heard_late_max) continue;
-    const Interval begins{step.injected - 1s, step.injected > over ? time.end : step.injected + heard_late_max};
-    const auto outage = std::ranges::find_if(outages, [begins](Interval one) { return begins.contains(one.begin); });
-    if (outage != outages.end()) return {time.begin, outage->begin};
-  }
-  return time;
 }
 
 Impairments find_subjects_reached(const JudgedRun& run) {
@@ -67,7 +45,7 @@ const ImpairmentKind subject_reached{
     "subject_reached",
     "A fault hits a workload's pods or their nodes, such a node is lost or drained, or the control plane, DNS or the registry is hit "
     "while a pod is missing. Lasts until the workload has been healthy once, or a step takes it down.",
-    find_subjects_reached};
+    [](const JudgedRun& run) { return split_by_cause(run, find_subjects_reached(run)).of_faults; }};
 
 Impairments find_dependencies_hit(const JudgedRun& run) {
   const auto is_felt = [](const FaultInterval& fault) { return !fault.is_step() && !fault.effects.has_any({Effect::barely_felt, Effect::time_skipped}); };
@@ -98,7 +76,7 @@ const ImpairmentKind dependency_hit{
     "A fault is in force, or a workload that it reached has not recovered. Lasts for two grace periods and 10 s more, "
     "or until your probe or program has worked once again, but ends if a step takes that down. "
     "Steps and slight delays do not count, and a stand-in depends on nothing but your controllers.",
-    find_dependencies_hit};
+    [](const JudgedRun& run) { return split_by_cause(run, find_dependencies_hit(run)).of_faults; }};
 
 /// When the cluster has noticed the loss of these nodes, and the workload has all its pods again.
 Duration workload_moved(const JudgedRun& run, const Impairment& loss) {
@@ -171,7 +149,13 @@ const ImpairmentKind workload_hit{
     "A fault affects nodes, their links, the cluster's DNS or the pods behind a Service of the scenario's `workload`, or stops an API server. "
     "Lasts for up to two grace periods and 10 s more, but ends if a step takes the Service down. A destroyed machine counts until its pods are replaced. "
     "Delays of up to 20 ms, losses of up to 1% and duplicates do not count.",
-    find_own_workload_hit};
+    [](const JudgedRun& run) { return split_by_cause(run, find_own_workload_hit(run)).of_faults; }};
+
+const ImpairmentKind outage_mixed{
+    "outage_mixed",
+    "A fault comes on top of an outage that a step began, or a step changes a subject that is still down after a fault. "
+    "That time is taken out of `subject_reached`, `dependency_hit` and `workload_hit`.",
+    [](const JudgedRun& run) { return split_by_cause(run, find_subjects_reached(run) + find_dependencies_hit(run) + find_own_workload_hit(run)).mixed; }};
 
 }  // namespace
 
@@ -194,6 +178,12 @@ std::vector<Waiver> subject_waivers() {
        .impairment = &dependency_hit,
        .scope = Scope::subject,
        .before = {.fixed = 3s}},
+      {.name = "step_or_fault",
+       .because = "The record does not show how long the step alone would have kept it down. A limit decides that.",
+       .covers = {{&guarantee::no_outage_without_cause, "subject"}, {&guarantee::no_outage_without_cause, "service"}},
+       .impairment = &outage_mixed,
+       .scope = Scope::subject,
+       .leaves_doubt = true},
   };
 }
 

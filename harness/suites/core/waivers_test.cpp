@@ -69,6 +69,12 @@ void write_subject_outage(Timeline& run, const Spot& spot) {
 }
 const Offence subject_outage{&no_outage_without_cause, "subject", write_subject_outage};
 
+void write_outage_by_step(Timeline& run, const Spot& spot) {
+  write_subject_outage(run, spot);
+  run.inject(spot.outage().begin, std::nullopt, "patch", {});
+}
+const Offence outage_by_step{&no_outage_without_cause, "subject", write_outage_by_step};
+
 void worker_destroyed_and_noticed(Timeline& run) {
   run.inject(onset, std::nullopt, "destroy_machine", {"worker-1"});
   run.node(onset + 50s, "worker-1", false, "deleted");
@@ -178,6 +184,7 @@ const Cases cases{
     {.waiver = "kubelets_heard_late", .impairment = fault_for(1min, "slow_disk", one), .offence = node_outage, .until = 1min + 50s, .longest = 80s},
     {.waiver = "node_taken", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = node_outage, .until = 1min + 125s, .elsewhere = "worker-2"},
     {.waiver = "pods_reached", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = subject_outage, .until = 63s, .where = "reached", .elsewhere = "other"},
+    {.waiver = "step_or_fault", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = outage_by_step, .until = 0s, .where = "reached", .elsewhere = "other", .leaves_doubt = true},
     {.waiver = "dependency_down", .impairment = fault_for(1min, "power_off", {"worker-1"}), .offence = subject_outage, .from = -3s, .until = 1min + 110s, .where = "program", .elsewhere = "other"},
     {.waiver = "set_up_before_election", .impairment = candidate_starts, .offence = early_write, .from = -30s, .until = 0s, .where = "a", .elsewhere = "d"},
     {.waiver = "certificates_set_up", .impairment = candidate_starts, .offence = certificate_write, .from = std::nullopt, .until = 1min, .where = "a", .elsewhere = "c"},

@@ -24,7 +24,8 @@ std::string too_rare(const Observed& run, const ProbeSummary& probe, Duration li
 std::string why_down(const ProbeSummary& probe, const Gap& gap) { return probe.is_users ? ": " + gap.first_error : ""; }
 
 /// Adds to `unseen` where evidence is missing. Returns the longest downtime of the subjects that the name means.
-Duration judge_downtime_of_subjects(const Observed& run, const Subjects& subjects, const std::string& name, Findings& found, std::vector<std::string>& unseen) {
+Duration judge_downtime_of_subjects(const Observed& run, const Subjects& subjects, const std::vector<ProbeSummary>& probes, const std::string& name,
+                                    Findings& found, std::vector<std::string>& unseen) {
   const auto sum_max = limit_of(run.expected.downtime_max, name), gap_max = limit_of(run.expected.gap_max, name);
   std::optional<Duration> most;
   for (const auto& [id, subject] : subjects) {
@@ -32,6 +33,10 @@ Duration judge_downtime_of_subjects(const Observed& run, const Subjects& subject
     if (!subject.is_called(name) || std::ranges::none_of(subject.states, has_served)) continue;
     const std::string title = subject_title(id);
     std::vector<Interval> down = subject.absent;
+    for (const ProbeSummary& probe : probes) {
+      if (subject.probes.contains(probe.probe)) std::ranges::copy(probe.gap_times(), std::back_inserter(down));
+    }
+    down = merged_within({subject.states.front()->time, run.end}, down);
     most = std::max(most.value_or(Duration::zero()), total_of(down));
     if (sum_max) found.added_up({"sum", id}, down, *sum_max, title + " was down " + describe(total_of(down)) + ", allowed " + describe(*sum_max));
     for (const Interval time : down) {
@@ -40,7 +45,7 @@ Duration judge_downtime_of_subjects(const Observed& run, const Subjects& subject
     down.insert(down.end(), subject.unobserved.begin(), subject.unobserved.end());
     down = merged_within({Duration::zero(), run.end}, down);
     const bool may_be_over = total_of(down) > sum_max.value_or(Duration::max()) || longest_of(down) > gap_max.value_or(Duration::max());
-    if (may_be_over) unseen.push_back(title + " was unobserved for " + describe(total_of(subject.unobserved)) + "; a probe would show whether it was down");
+    if (may_be_over) unseen.push_back(title + " was unobserved for " + describe(total_of(subject.unobserved)) + "; a limit on a probe would show whether it was down");
   }
   if (!most) unseen.push_back("no subject " + name + " was ever seen to work");
   return most.value_or(Duration::zero());
@@ -60,7 +65,7 @@ Findings judge_downtime(const Observed& run) {
   std::string reason;
   for (const std::string& name : limited) {
     if (name.find('/') != std::string::npos) {
-      reason += (reason.empty() ? "" : "; ") + name + " down " + describe(judge_downtime_of_subjects(run, subjects, name, found, unseen));
+      reason += (reason.empty() ? "" : "; ") + name + " down " + describe(judge_downtime_of_subjects(run, subjects, probes, name, found, unseen));
       continue;
     }
     const auto probe = std::ranges::find(probes, name, &ProbeSummary::probe);

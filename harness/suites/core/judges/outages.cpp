@@ -75,8 +75,7 @@ void accuse_objects(const Observed& run, Duration steady, const Accuser& accuse,
 }
 
 /// An outage with a limit is judged by that. One of a Service is its own only while its workloads are healthy.
-void accuse_subjects(const Observed& run, const Accuser& accuse) {
-  const Subjects subjects = subjects_of(run);
+void accuse_subjects(const Observed& run, const Subjects& subjects, const Accuser& accuse) {
   std::set<std::string> limited;
   for (const auto& [id, subject] : subjects) {
     if (!subject.has_limit(run.expected)) continue;
@@ -97,20 +96,28 @@ void accuse_subjects(const Observed& run, const Accuser& accuse) {
   }
 }
 
+bool is_probe_limited(const Observed& run, const Subjects& subjects, const std::string& probe) {
+  const auto counts_it = [&](const auto& limit) {
+    const auto is_asked = [&](const auto& one) { return one.second.probes.contains(probe) && one.second.is_called(limit.first); };
+    return limit.first == probe || std::ranges::any_of(subjects, is_asked);
+  };
+  return std::ranges::any_of(run.expected.downtime_max, counts_it) || std::ranges::any_of(run.expected.gap_max, counts_it);
+}
+
 Findings judge_outages(const Observed& run) {
   Findings found;
   const auto steady = std::ranges::find_if(run.events, [](const Seen& event) { return event.as<history::SteadyStateLook>() != nullptr && event.as<history::SteadyStateLook>()->ok; });
   if (steady == run.events.end()) return found.nothing_to_judge("the cluster was never in its steady state");
   const Accuser accuse(run, steady->time, found);
+  const Subjects subjects = subjects_of(run);
   accuse({"etcd", "etcd"}, run.outages("etcd"), "too few members of etcd were healthy for a quorum");
   accuse({"api", "api"}, run.outages("api"), "no API server was ready");
   for (const ProbeSummary& probe : summarise_probes(run)) {
     if (!probe.is_users) accuse({probe.asks_api ? "api_client" : "service", probe.probe}, probe.gap_times(), "probe " + probe.probe + " was not answered");
-    const bool has_limit = run.expected.downtime_max.contains(probe.probe) || run.expected.gap_max.contains(probe.probe);
-    if (!probe.is_users || has_limit) continue;
+    if (!probe.is_users || is_probe_limited(run, subjects, probe.probe)) continue;
     accuse({"subject", probe.probe}, probe.gap_times(), "probe " + probe.probe + " failed (" + probe.main_cause() + "); no `downtime_max` is set");
   }
-  accuse_subjects(run, accuse);
+  accuse_subjects(run, subjects, accuse);
   accuse_stores(run, accuse);
   accuse_objects(run, steady->time, accuse, found);
   return found.held("no outage of more than " + describe(outage_noticed_after));

@@ -15,6 +15,7 @@ runtime::Task<runtime::Result<suites::core::Inventory>> take_inventory(client::K
     if (!found && found.error().code == runtime::ErrorCode::not_found) continue;  // its definition is gone
     if (!found) co_return found.error();
     for (const auto& object : found.value().items) {
+      if (client::is_deleting(*object)) continue;
       const bool is_transient = type == pods || type == jobs || type == replica_sets || type == endpoint_slices || type == leases;
       if (is_transient && !runtime::list_at(*object, {"metadata", "ownerReferences"}).empty()) continue;
       if (runtime::text_at(client::controller_of(*object), {"kind"}) == "Pod" || runtime::find(*object, {"spec"}).contains("ttlSecondsAfterFinished")) continue;

@@ -102,14 +102,16 @@ Json scenario_of(const Case& drawn) {
   return scenario;
 }
 
+Task<void> answer(runtime::Runtime* runtime, Answers answers, const runtime::HttpRequest& request, runtime::HttpResponder& responder) {
+  if (request.target == "/readyz") answers = Answers::sound;
+  if (answers == Answers::slow) co_await runtime->sleep_for(2s);
+  runtime::HttpResponse response;
+  response.status = answers == Answers::errors ? 500 : 200;
+  (void)co_await responder.send(std::move(response));
+}
+
 Task<void> serve(runtime::Runtime& runtime, Answers answers) {
-  runtime::HttpServer server(runtime, [&](const runtime::HttpRequest& request, runtime::HttpResponder& responder) -> Task<void> {
-    const Answers now = request.target == "/readyz" ? Answers::sound : answers;
-    if (now == Answers::slow) co_await runtime.sleep_for(2s);
-    runtime::HttpResponse response;
-    response.status = now == Answers::errors ? 500 : 200;
-    (void)co_await responder.send(std::move(response));
-  });
+  runtime::HttpServer server(runtime, std::bind_front(answer, &runtime, answers));
   runtime::ListenOptions listen;
   listen.at = {runtime.environment("POD_IP"), 8080};
   co_await server.serve(std::move(runtime.network().listen(listen).value()));

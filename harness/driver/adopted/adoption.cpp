@@ -338,22 +338,24 @@ class Adoption {
     if (nodes && pods) cluster_.rooms = cluster::room_on_nodes(nodes.value().items, pods.value().items);
   }
 
+  /// Null if it cannot be read.
+  Task<Json> read_discovery(KubernetesClient& api, std::string path) {
+    auto reading = api.raw("GET", std::move(path));
+    const auto text = co_await runtime::with_timeout(*runtime_, std::chrono::seconds(5), std::move(reading));
+    auto parsed = runtime::parse_json(text ? text.value() : "");
+    co_return parsed ? std::move(parsed.value()) : Json();
+  }
+
   /// Groups without a dot are the same in every cluster. An extension API server that is down is left out, as Helm does.
   Task<void> find_kinds() {
     KubernetesClient api(*runtime_, admin_);
-    const auto read = [&](std::string path) -> Task<Json> {
-      auto reading = api.raw("GET", std::move(path));
-      const auto text = co_await runtime::with_timeout(*runtime_, std::chrono::seconds(5), std::move(reading));
-      auto parsed = runtime::parse_json(text ? text.value() : "");
-      co_return parsed ? std::move(parsed.value()) : Json();
-    };
-    const Json groups = co_await read("/apis");
+    const Json groups = co_await read_discovery(api, "/apis");
     std::set<std::string> kinds;
     for (const Json& group : runtime::list_at(groups, {"groups"})) {
       for (const Json& version : runtime::list_at(group, {"versions"})) {
         const std::string name = runtime::text_at(version, {"groupVersion"});
         if (name.find('.') == std::string::npos) continue;
-        const Json resources = co_await read("/apis/" + name);
+        const Json resources = co_await read_discovery(api, "/apis/" + name);
         for (const Json& resource : runtime::list_at(resources, {"resources"})) kinds.insert({name, name + "/" + runtime::text_at(resource, {"kind"})});
       }
     }

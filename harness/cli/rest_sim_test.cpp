@@ -27,6 +27,8 @@ runtime::Task<int> operate(Habits habits, runtime::Runtime& runtime, std::vector
     const auto wish = co_await api.patch(client::types::config_maps, "default", "wish", client::PatchType::merge, patch);
     if (wish && seen++ == habits.delay_seconds) (void)co_await api.create(client::types::roles, role);
     co_await runtime.sleep_for(1s);
+    // To keep patching what is missing would break comes_to_rest.
+    while (!wish && !co_await api.get(client::types::config_maps, "default", "wish")) co_await runtime.sleep_for(1s);
   }
 }
 

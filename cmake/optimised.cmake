@@ -1,6 +1,7 @@
 # What a simulated cluster spends its time in, as `perf` shows it, and what judges long histories. Only this is optimised: the rest compiles in a
 # third of the time without, and a run takes no longer for it.
 set(optimised
+  harness/client/kubernetes/pod_references
   harness/runtime/
   harness/client/
   harness/history/
@@ -48,7 +49,6 @@ set(optimised
   fakes/kube_apiserver/api/gated_fields
   fakes/kube_apiserver/api/managed_fields
   fakes/kube_apiserver/api/patch
-  fakes/kube_apiserver/api/pod_references
   fakes/kube_apiserver/api/quantity
   fakes/kube_apiserver/api/resource_table
   fakes/kube_apiserver/api/schema

@@ -3,7 +3,7 @@
 #include "fakes/kube_apiserver/access/authorizer.hpp"
 #include "fakes/kube_apiserver/access/bootstrap_policy.hpp"
 #include "fakes/kube_apiserver/api/api_error.hpp"
-#include "fakes/kube_apiserver/api/pod_references.hpp"
+#include "harness/client/kubernetes/pod_references.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
 namespace {
@@ -40,7 +40,7 @@ bool is_named_on(const Store& store, const std::string& node, const std::string&
 }
 
 bool uses_claim(const Store& store, const std::string& node, const std::string& object_namespace, const std::string& name) {
-  return is_named_on(store, node, object_namespace, [&](const Json& pod) { return references_of(pod).claims.contains(name); });
+  return is_named_on(store, node, object_namespace, [&](const Json& pod) { return client::references_of(pod).claims.contains(name); });
 }
 
 /// A volume's secrets go with its claim.
@@ -92,10 +92,10 @@ bool Authorizer::belongs_to_node(const std::string& node, const Attributes& attr
     return is_named_on(store_, node, where, [&](const Json& pod) { return text_at(pod, {"spec", "serviceAccountName"}) == name; });
   }
   if (resource == "configmaps") {
-    return is_named_on(store_, node, where, [&](const Json& pod) { return references_of(pod).config_maps.contains(name); });
+    return is_named_on(store_, node, where, [&](const Json& pod) { return client::references_of(pod).config_maps.contains(name); });
   }
   ASSERT(resource == "secrets");
-  return is_named_on(store_, node, where, [&](const Json& pod) { return references_of(pod).secrets.contains(name); }) ||
+  return is_named_on(store_, node, where, [&](const Json& pod) { return client::references_of(pod).secrets.contains(name); }) ||
          uses_secret_of_volume(store_, node, where, name);
 }
 

@@ -2,12 +2,12 @@
 
 #include "fakes/kube_apiserver/access/escalation.hpp"
 #include "fakes/kube_apiserver/api/defaults.hpp"
-#include "fakes/kube_apiserver/api/pod_references.hpp"
 #include "fakes/kube_apiserver/server/answers.hpp"
 #include "fakes/kube_apiserver/server/limits.hpp"
 #include "fakes/kube_apiserver/server/node_restriction.hpp"
 #include "fakes/kube_apiserver/server/pod_security.hpp"
 #include "fakes/kube_apiserver/server/policies.hpp"
+#include "harness/client/kubernetes/pod_references.hpp"
 #include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
@@ -52,7 +52,7 @@ void add_tolerations(Json& spec, std::int64_t not_ready_seconds, std::int64_t un
 void check_mirror(const Json& pod) {
   const auto refuse = [&](const char* why) { return pod_forbidden(text_at(pod, {"metadata", "name"}), why); };
   if (!text_at(pod, {"spec", "serviceAccountName"}).empty()) throw refuse("a mirror pod may not reference service accounts");
-  if (!references_of(pod).secrets.empty()) throw refuse("a mirror pod may not reference secrets");
+  if (!client::references_of(pod).secrets.empty()) throw refuse("a mirror pod may not reference secrets");
   for (const Json& volume : list_at(pod, {"spec", "volumes"})) {
     for (const Json& source : list_at(volume, {"projected", "sources"})) {
       if (source.contains("serviceAccountToken")) throw refuse("a mirror pod may not use ServiceAccountToken volume projections");

@@ -1,6 +1,6 @@
 #include "fakes/kube_apiserver/server/node_restriction.hpp"
 
-#include "fakes/kube_apiserver/api/pod_references.hpp"
+#include "harness/client/kubernetes/pod_references.hpp"
 #include "harness/runtime/base64.hpp"
 
 namespace skidpad::fakes::kube_apiserver {
@@ -63,7 +63,7 @@ std::string problem_of_new_pod(const Json& pod, const std::string& node, const J
   if (bool_at(owner, {"blockOwnerDeletion"})) return who + " must not set blockOwnerDeletion on an owner reference";
   const std::string uid = text_at(node_object, {"metadata", "uid"});
   if (text_at(owner, {"uid"}) != uid) return "node " + node + " UID mismatch: expected " + text_at(owner, {"uid"}) + " got " + uid;
-  const PodReferences references = references_of(pod);
+  const client::PodReferences references = client::references_of(pod);
   const auto names = [&](const char* what) { return who + " can not create pods that reference " + what; };
   if (!text_at(pod, {"spec", "serviceAccountName"}).empty()) return names("a service account");
   if (!references.secrets.empty()) return names("secrets");

@@ -7,7 +7,7 @@
 
 #include "harness/runtime/json.hpp"
 
-namespace skidpad::fakes::kube_apiserver {
+namespace skidpad::client {
 
 struct PodReferences {
   std::set<std::string> secrets;
@@ -16,4 +16,4 @@ struct PodReferences {
 };
 PodReferences references_of(const Json& pod);
 
-}  // namespace skidpad::fakes::kube_apiserver
+}  // namespace skidpad::client

@@ -1,6 +1,6 @@
-#include "fakes/kube_apiserver/api/pod_references.hpp"
+#include "harness/client/kubernetes/pod_references.hpp"
 
-namespace skidpad::fakes::kube_apiserver {
+namespace skidpad::client {
 namespace {
 
 using runtime::list_at;
@@ -39,4 +39,4 @@ PodReferences references_of(const Json& pod) {
   return found;
 }
 
-}  // namespace skidpad::fakes::kube_apiserver
+}  // namespace skidpad::client

@@ -91,7 +91,12 @@ std::vector<Row> rows() {
     template: {spec: {restartPolicy: Never, nodeSelector: {a: b}, containers: [{name: j, image: j}]}}}}})");
   const std::string share = "deadline: 3m\nsteady_state: {probe_success: 99%}\nprobes: [{name: w, kind: http, service: web}]\n";
   const std::string claim_in_use_deleted = "faults: [{kind: delete, object: {kind: pvc, name: data-db-0}, steady: false}]\n";
+  const std::string settings_changed = R"(faults: [{kind: delete_pods, target: {pods: app=db}},
+    {after: 20s, kind: patch, object: {kind: cm, name: settings}, patch: {data: {a: c}}}])";
+  const std::string reads_settings = slow + ", envFrom: [{configMapRef: {name: settings}}]";
   return {
+      {"AStepChangesTheSettingsOfWhatIsDown", with_settings(db(1, reads_settings)) + settings_changed, unknown, "may or may not explain"},
+      {"AStepChangesOtherSettings", with_settings(db(1, slow)) + settings_changed, pass},
       {"AFaultFollowsAStepsOutage", db(1, slow) + "faults: [{" + relabel + ", " + scheduler_killed, unknown, "may or may not explain"},
       {"AStepChangesWhatIsStillDown", db(1, slow) + "faults: [{kind: delete_pods, target: {pods: app=db}}, {after: 30s, kind: delete, object: {kind: Pod, name: db-0}}]", unknown, "may or may not explain"},
       {"AReplicaSetIsOverItsLimit", "install:\n" + replica_set + deleted + "expect: {downtime_max: {ReplicaSet/r: 10s}}", fail, "ReplicaSet r was down"},

@@ -44,7 +44,7 @@ struct ContainerEnded : TypedEvent {
   }
 };
 
-/// A step has written to it, or to one of its pods. Subject: a subject.
+/// A step has written to it, to one of its pods, or to a ConfigMap or Secret that they read. Subject: a subject.
 struct SubjectWritten : TypedEvent {
   static constexpr std::string_view kind = "subject_written";
   std::string object;

@@ -2,6 +2,8 @@
 
 #include "harness/check/describe.hpp"
 #include "harness/check/subjects.hpp"
+#include "harness/client/kubernetes/pod_references.hpp"
+#include "harness/scenario/install/install_order.hpp"
 #include "harness/scenario/install/stand_in_gaps.hpp"
 #include "harness/scenario/objects/readiness.hpp"
 
@@ -37,6 +39,12 @@ std::int64_t pods_wanted_by(const std::string& id, const Json& workload) {
   if (id.starts_with("Pod/")) return client::is_pod_finished(workload) ? 0 : 1;
   if (id.starts_with("DaemonSet/")) return runtime::integer_at(workload, {"status", "desiredNumberScheduled"});
   return runtime::integer_at(workload, {"spec", "replicas"}, 1);
+}
+
+bool reads(const Json& workload, const Json& settings) {
+  if (client::namespace_of(workload) != client::namespace_of(settings)) return false;
+  const client::PodReferences named = client::references_of(pod_template_in(workload));
+  return (text_at(settings, {"kind"}) == "Secret" ? named.secrets : named.config_maps).contains(client::name_of(settings));
 }
 
 void add_once(std::vector<std::string>& list, const std::string& word) {
@@ -120,6 +128,11 @@ void SubjectBoard::require(const std::string& id, bool is_required) {
 void SubjectBoard::record_write(const Json& object) const {
   const std::string own = subject_id(object), id = own.starts_with("Pod/") ? workload_of(object) : own;
   if (has(id)) run_.recorder.event(run_.now(), id, history::SubjectWritten{.object = own});
+  if (!own.starts_with("ConfigMap/") && !own.starts_with("Secret/")) return;
+  for (const auto& [reader, subject] : subjects_) {
+    if (!subject.object || !subject_board::reads(*subject.object, object)) continue;
+    run_.recorder.event(run_.now(), reader, history::SubjectWritten{.object = own});
+  }
 }
 
 void SubjectBoard::release(const std::string& id) {

@@ -30,7 +30,7 @@ std::vector<check::EventFormat> event_formats() {
       event_format<history::ExpectedObjects>("`expect.objects[N]`", "Whether the check holds, before the faults and at each change. `holds` is absent while its objects cannot be read or observed. `about` is the subject that keeps it from holding. `last` marks the check at the end."),
       event_format<history::SubjectSeen>("Kind/namespace/name", "The state of a subject, before the faults and at each change. `ready` counts pods that are Ready and that no fault has stopped, and `unobserved` those of them whose kubelet cannot report. `required`: it must recover. `faults` have reached it, and `probes` ask it. `workloads` are behind a Service. `node_away`: the node of a pod is cordoned, not Ready or gone."),
       event_format<history::ContainerEnded>("its workload", "A container that should keep running has exited. `fault` ended it, if any did. `log` is below `controller-logs/`."),
-      event_format<history::SubjectWritten>("Kind/namespace/name", "A step has written to `object`, which is the subject or one of its pods."),
+      event_format<history::SubjectWritten>("Kind/namespace/name", "A step has written to `object`, which is the subject, one of its pods, or a ConfigMap or Secret that they read."),
       event_format<history::Relapse>("a subject, probe or controller", "It failed again during the proving period. With `last`, the run gave up."),
       event_format<history::Unbound>("a guarantee", "One of its checks had nothing to be about, so it cannot pass."),
       event_format<history::Untested>("an installed object", "It has less effect than on a real cluster."),

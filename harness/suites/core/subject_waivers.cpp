@@ -153,7 +153,8 @@ const ImpairmentKind workload_hit{
 
 const ImpairmentKind outage_mixed{
     "outage_mixed",
-    "A fault comes on top of an outage that a step began, or a step changes a subject that is still down after a fault. "
+    "A fault comes on top of an outage that a step began, an outage begins within 3 s of a step that follows a fault, "
+    "or a step changes a subject that is still down after a fault, or its ConfigMaps or Secrets. "
     "That time is taken out of `subject_reached`, `dependency_hit` and `workload_hit`.",
     [](const JudgedRun& run) { return split_by_cause(run, find_subjects_reached(run) + find_dependencies_hit(run) + find_own_workload_hit(run)).mixed; }};
 

@@ -83,10 +83,12 @@ Task<void> FaultSchedule::check_on_cluster() {
 Task<void> FaultSchedule::make_during_creation() {
   for (std::size_t index = 0; index < run_.plan.scenario.faults.size() && run_.plan.scenario.faults[index].during; ++index) {
     const Fault& wanted = run_.plan.scenario.faults[index];
+    const Duration overdue = run_.now() + 2min;  // each poll asks every control-plane machine
     for (;;) {
       const bool reached = co_await has_reached(*wanted.during);
       if (reached) break;
-      co_await run_.runtime.sleep_for(50ms);
+      const Duration pause = run_.now() < overdue ? 50ms : 1000ms;
+      co_await run_.runtime.sleep_for(pause);
     }
     if (wanted.at) co_await run_.runtime.sleep_for(run_.plan.resolved(*wanted.at));
     co_await make(index, std::nullopt);

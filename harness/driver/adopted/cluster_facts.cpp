@@ -188,6 +188,10 @@ history::Timers timers_of(const Json& system_pods, const runtime::Version& relea
   set_from_flag(manager, "leader-elect-renew-deadline", timers.leader_renew_deadline);
   set_from_flag(manager, "leader-elect-retry-period", timers.leader_retry_period);
   set_from_number(static_pod(system_pods, "kube-apiserver"), "default-unreachable-toleration-seconds", 1s, timers.toleration);
+  // The bundled controllers share one poll interval, by which their reconciles are judged. A cluster may run them without the healer.
+  for (const Json& pod : list_at(system_pods, {"items"})) {
+    if (text_at(client::labels_of(pod), {"app"}) == "version-operator") set_from_flag(&pod, "poll-interval", timers.healer_poll_interval);
+  }
   for (const Json& pod : list_at(system_pods, {"items"})) {
     if (text_at(client::labels_of(pod), {"app"}) != "node-healer") continue;
     set_from_flag(&pod, "poll-interval", timers.healer_poll_interval);

@@ -54,6 +54,19 @@ TEST(ClusterFacts, ReadsTimersFromFlagsAndKubelets) {
   EXPECT_EQ(timers.node_lease_renew_interval, 5s);
 }
 
+TEST(ClusterFacts, ReadsThePollIntervalFromTheHealerOrElseFromTheVersionOperator) {
+  const auto pod = [](const std::string& app, const std::string& interval) {
+    const Json container = {{"command", Json::array({app, "--poll-interval=" + interval})}};
+    return Json{{"metadata", {{"labels", {{"app", app}}}}}, {"spec", {{"containers", Json::array({container})}}}};
+  };
+  const auto interval_of = [](const Json& pods) {
+    return timers_of({{"items", pods}}, runtime::parse_version("v1.32.0").value()).healer_poll_interval;
+  };
+  EXPECT_EQ(interval_of(Json::array({pod("version-operator", "500ms")})), 500ms);
+  EXPECT_EQ(interval_of(Json::array({pod("node-healer", "2s"), pod("version-operator", "5s")})), 2s);
+  EXPECT_EQ(interval_of(Json::array({pod("other", "1s")})), 10s);
+}
+
 /// Two servers of k3s, one without etcd, and an agent; the first has a certain flag of etcd.
 TEST(ClusterFacts, TakesTheFlagsOfK3sForThoseOfStaticPods) {
   const Json nodes = runtime::parse_json(R"({"items": [

@@ -20,10 +20,11 @@ constexpr std::string_view manifests = R"(
 {apiVersion: v1, kind: Service, metadata: {name: app}, spec: {selector: {app: app}, ports: [{port: 8080}]}}
 ---
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: app}, spec: {selector: {matchLabels: {app: app}},
- template: {metadata: {labels: {app: app}}, spec: {containers: [{name: app, image: 'skidpad/workload:1'}]}}}})";
+ template: {metadata: {labels: {app: app}}, spec: {containers: [{name: app, image: 'skidpad/workload:1'}],
+ volumes: [{name: settings, configMap: {name: settings, optional: true}}]}}}})";
 
-std::string wish_step(const std::string& kind, const std::string& after) {
-  const std::string object = kind == "apply" ? "apiVersion: v1, metadata: {name: wish}" : "name: wish";
+std::string step_on(const std::string& name, const std::string& kind, const std::string& after) {
+  const std::string object = kind == "apply" ? "apiVersion: v1, metadata: {name: " + name + "}" : "name: " + name;
   return "{after: " + after + ", kind: " + kind + ", object: {kind: ConfigMap, " + object + "}}";
 }
 
@@ -86,8 +87,8 @@ Task<void> answer(runtime::Runtime* runtime, const int* status, const runtime::H
   (void)co_await to.send(std::move(response));
 }
 
-/// Its pod does not name the ConfigMap that it depends on.
-Task<int> serve(int status_with_wish, runtime::Runtime& runtime, std::vector<std::string> /*arguments*/) {
+/// Two ConfigMaps change its answers: `wish` at once, and `settings`, which its pod names, after 10 s.
+Task<int> serve(int changed_status, runtime::Runtime& runtime, std::vector<std::string> /*arguments*/) {
   client::KubernetesClient api(runtime, client::in_cluster_kubeconfig(runtime).value());
   int status = 200;
   runtime::HttpServer server(runtime, std::bind_front(answer, &runtime, &status));
@@ -95,20 +96,28 @@ Task<int> serve(int status_with_wish, runtime::Runtime& runtime, std::vector<std
   listen.at = {runtime.environment("POD_IP"), 8080};
   runtime::TaskGroup serving(runtime.stop());
   serving.spawn("server", server.serve(std::move(runtime.network().listen(listen).value())));
-  for (;;) {
+  for (int settings_age = 0;;) {
+    const auto settings = co_await api.get(client::types::config_maps, "default", "settings");
+    settings_age = settings ? settings_age + 1 : 0;
     const auto wish = co_await api.get(client::types::config_maps, "default", "wish");
-    status = wish ? status_with_wish : 200;
+    status = wish || settings_age > 10 ? changed_status : 200;
     co_await runtime.sleep_for(1s);
   }
 }
 
-history::RunRecord served(int status_with_wish, const std::string& probe, const std::string& steps) {
+history::RunRecord served(int changed_status, const std::string& probe, const std::string& steps) {
   const std::string faults = "faults: [{kind: kill_process, process: kube_scheduler, target: all_control_planes}, " + steps + "]\n";
-  return record_of(std::bind_front(serve, status_with_wish), faults + "probes: [{name: page, kind: http, service: app, " + probe + "}]");
+  return record_of(std::bind_front(serve, changed_status), faults + "probes: [{name: page, kind: http, service: app, " + probe + "}]");
 }
 
 TEST(FailingServer, IsNotExcusedByAFaultJustBeforeTheStepThatBrokeIt) {
-  const std::string steps = wish_step("apply", "1s") + ", " + wish_step("delete", "30s");
+  const std::string steps = step_on("wish", "apply", "1s") + ", " + step_on("wish", "delete", "30s");
+  expect_verdict(served(500, "interval: 500ms", steps), unknown, "may or may not explain");
+  expect_verdict(served(200, "interval: 500ms", steps), pass);
+}
+
+TEST(FailingServer, IsNotExcusedWhenItsNewSettingsTakeEffectLate) {
+  const std::string steps = step_on("settings", "apply", "1s") + ", " + step_on("settings", "delete", "40s");
   expect_verdict(served(500, "interval: 500ms", steps), unknown, "may or may not explain");
   expect_verdict(served(200, "interval: 500ms", steps), pass);
 }

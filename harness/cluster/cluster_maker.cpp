@@ -113,7 +113,7 @@ class Maker {
   /// Polls until the condition says true; its errors are ordinary while the cluster comes up.
   Task<Result<void>> wait_until(std::string what, Condition condition) {
     std::string last = "nothing yet";
-    const Instant overdue = runtime_.now() + std::chrono::seconds(30);  // from then on, the looks would cost more than the cluster
+    const Instant overdue = runtime_.now() + std::chrono::minutes(2);  // from then on, the looks would cost more than the cluster
     while (runtime_.now() < due_) {
       auto holds = co_await (this->*condition)();
       if (holds && holds.value()) co_return success();

@@ -83,7 +83,9 @@ Task<void> FaultSchedule::check_on_cluster() {
 Task<void> FaultSchedule::make_during_creation() {
   for (std::size_t index = 0; index < run_.plan.scenario.faults.size() && run_.plan.scenario.faults[index].during; ++index) {
     const Fault& wanted = run_.plan.scenario.faults[index];
-    const Duration overdue = run_.now() + 2min;  // each poll asks every control-plane machine
+    // Each poll asks the machines. A sound bootstrap begins soon after they are there; its later steps may take minutes.
+    const Duration begun_by = run_.now() + run_.plan.timers.machine_provision_delay + 1min;
+    const Duration overdue = wanted.during == Creation::bootstrap ? begun_by : Duration::max();
     for (;;) {
       const bool reached = co_await has_reached(*wanted.during);
       if (reached) break;

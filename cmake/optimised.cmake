@@ -1,7 +1,6 @@
 # What a simulated cluster spends its time in, as `perf` shows it, and what judges long histories. Only this is optimised: the rest compiles in a
 # third of the time without, and a run takes no longer for it.
 set(optimised
-  harness/client/kubernetes/pod_references
   harness/runtime/
   harness/client/
   harness/history/

@@ -87,7 +87,7 @@ Task<void> answer(runtime::Runtime* runtime, const int* status, const runtime::H
   (void)co_await to.send(std::move(response));
 }
 
-/// Two ConfigMaps change its answers: `wish` at once, and `settings`, which its pod names, after 10 s.
+/// ConfigMaps change its answers: `wish` at once, `settings` and `flags` after 10 s. Its pod names only `settings`.
 Task<int> serve(int changed_status, runtime::Runtime& runtime, std::vector<std::string> /*arguments*/) {
   client::KubernetesClient api(runtime, client::in_cluster_kubeconfig(runtime).value());
   int status = 200;
@@ -98,7 +98,8 @@ Task<int> serve(int changed_status, runtime::Runtime& runtime, std::vector<std::
   serving.spawn("server", server.serve(std::move(runtime.network().listen(listen).value())));
   for (int settings_age = 0;;) {
     const auto settings = co_await api.get(client::types::config_maps, "default", "settings");
-    settings_age = settings ? settings_age + 1 : 0;
+    const auto flags = co_await api.get(client::types::config_maps, "default", "flags");
+    settings_age = settings || flags ? settings_age + 1 : 0;
     const auto wish = co_await api.get(client::types::config_maps, "default", "wish");
     status = wish || settings_age > 10 ? changed_status : 200;
     co_await runtime.sleep_for(1s);
@@ -117,9 +118,12 @@ TEST(FailingServer, IsNotExcusedByAFaultJustBeforeTheStepThatBrokeIt) {
 }
 
 TEST(FailingServer, IsNotExcusedWhenItsNewSettingsTakeEffectLate) {
-  const std::string steps = step_on("settings", "apply", "1s") + ", " + step_on("settings", "delete", "40s");
-  expect_verdict(served(500, "interval: 500ms", steps), unknown, "may or may not explain");
-  expect_verdict(served(200, "interval: 500ms", steps), pass);
+  for (const std::string name : {"settings", "flags"}) {
+    SCOPED_TRACE(name);
+    const std::string steps = step_on(name, "apply", "1s") + ", " + step_on(name, "delete", "40s");
+    expect_verdict(served(500, "interval: 500ms", steps), unknown, "may or may not explain");
+    expect_verdict(served(200, "interval: 500ms", steps), pass);
+  }
 }
 
 std::ptrdiff_t most_requests_in_flight(const std::string& probe) {

@@ -31,8 +31,9 @@ std::vector<Interval> mixed_outages(const JudgedRun& run, const StepWrites& writ
     for (const Interval outage : outages_named(run, name)) {
       const bool follows_step = Interval{step.injected, step.injected + heard_late_max}.contains(outage.begin);
       const bool is_steps_first = outage.begin < hit.time.begin || (is_changed && outage.begin <= step.injected + 1s);
-      const bool may_be_steps = follows_step || (is_changed && outage.begin > step.injected);  // new settings may take effect late
-      if ((follows_step && is_steps_first) || (may_be_steps && step.injected > hit.time.begin)) mixed.push_back(outage);
+      // A step may take effect late, and through objects that no pod names.
+      const bool follows_both = hit.time.begin < step.injected && step.injected <= outage.begin;
+      if ((follows_step && is_steps_first) || follows_both) mixed.push_back(outage);
       else if (is_changed && step.injected > over && outage.contains(step.injected)) mixed.push_back({step.injected, outage.end});
     }
   }

@@ -154,8 +154,8 @@ const ImpairmentKind workload_hit{
 const ImpairmentKind outage_mixed{
     "outage_mixed",
     "A fault comes on top of an outage that a step began, or a step changes a subject that is still down after a fault. "
-    "Or a step follows a fault, and an outage begins within 3 s of the step, or later if the step changed that subject. "
     "A change of its ConfigMaps or Secrets counts too. "
+    "Or a step follows a fault, and an outage begins after that step. "
     "That time is taken out of `subject_reached`, `dependency_hit` and `workload_hit`.",
     [](const JudgedRun& run) { return split_by_cause(run, find_subjects_reached(run) + find_dependencies_hit(run) + find_own_workload_hit(run)).mixed; }};
 

@@ -242,6 +242,7 @@ class Runner::Run {
     if (!goes_on && run_.plan.scenario.trial) due = run_.runtime.now();
     bool recovered = co_await steady_state_.regain_for_good(due, healed, faults_.given_up_at());
     mishaps_.end();
+    if (recovered) co_await await_pod_collection();
     if (recovered) co_await await_controllers();
     if (recovered) co_await await_replacement();
     if (recovered && !run_.plan.scenario.trial) co_await run_.proving->prove(due);
@@ -253,6 +254,18 @@ class Runner::Run {
     was_replacing_ = run_.view->is_replacing();
     phase("steady_state_after");
     run_.observer.note(recovered ? "the steady state holds" : steady_state_.missing().empty() ? "the steady state could not be confirmed" : "gave up waiting for the steady state: " + steady_state_.missing());
+  }
+
+  /// After an API outage, a scheduler with a stale cache binds pods to deleted Nodes. They are replaced only after garbage collection.
+  Task<void> await_pod_collection() {
+    const Instant due = run_.runtime.now() + 80s;  // fixed in kube-controller-manager: 40 s of quarantine between two sweeps, which come every 20 s
+    const auto is_stranded = [this](const client::ObjectPointer& pod) {
+      const std::string node = runtime::text_at(*pod, {"spec", "nodeName"});
+      return runtime::text_at(*pod, {"status", "phase"}) == "Pending" && !node.empty() && !run_.view->node_informer().store().find(node);
+    };
+    while (std::ranges::any_of(run_.view->pod_informer().store().in_namespace("kube-system"), is_stranded) && run_.runtime.now() < due) {
+      co_await run_.runtime.sleep_for(500ms);
+    }
   }
 
   /// A steady state need not ask for them, nor for all of etcd, the API servers and the pods. One that lost its Lease in an outage waits for its kubelet's next try, and a lost scheduler for its rescue.

@@ -37,20 +37,24 @@ history::RunRecord record_of(Programs programs) {
   return history::decode_run(run(scenario::load_scenario(SKIDPAD_SOURCE_DIR "/harness/cli/testdata/small.yaml"), 1, std::move(programs)).texts, "small");
 }
 
-Duration last_look(const history::RunRecord& record) {
-  const auto look = std::ranges::find(record.events, "steady_state_after", &history::Event::subject);
-  return look == record.events.end() ? Duration::zero() : look->time;
+Duration begin_of(const std::string& phase, const history::RunRecord& record) {
+  const auto found = std::ranges::find_if(record.events, [&phase](const history::Event& event) {
+    return event.kind == history::event_kind::phase && event.subject == phase;
+  });
+  return found == record.events.end() ? Duration::zero() : found->time;
 }
 
 TEST(StrandedPod, IsCollectedBeforeTheRunTakesItsLastLook) {
-  const Duration usual_end = last_look(record_of({}));
-  const history::RunRecord record = record_of({{"kube-controller-manager", std::bind_front(controller_manager, usual_end - 25s)}});
+  const history::RunRecord usual = record_of({});
+  const Duration usual_end = begin_of("steady_state_after", usual);
+  const Duration strands_after = usual_end - begin_of("workload", usual) - 10s;
+  const history::RunRecord record = record_of({{"kube-controller-manager", std::bind_front(controller_manager, strands_after)}});
   const auto collected = std::ranges::find_if(record.events, [](const history::Event& event) {
-    return event.subject == "Pod/kube-system/stranded" && history::typed<history::ObjectSeen>(event).is_deleted();
+    return event.kind == history::event_kind::object && event.subject == "Pod/kube-system/stranded" && history::typed<history::ObjectSeen>(event).is_deleted();
   });
   ASSERT_NE(collected, record.events.end());
   EXPECT_GT(collected->time, usual_end);
-  EXPECT_LE(collected->time, last_look(record));
+  EXPECT_LE(collected->time, begin_of("steady_state_after", record));
 }
 
 }  // namespace skidpad::cli::stranded_pods_sim_test

@@ -13,6 +13,7 @@
 #include "harness/runtime/real/resolver_configuration.hpp"
 #include "harness/runtime/real/socket.hpp"
 #include "harness/runtime/real/socket_listener.hpp"
+#include "harness/runtime/real/source_ports.hpp"
 #include "harness/runtime/real/tls_resumption.hpp"
 
 namespace skidpad::runtime {
@@ -58,26 +59,22 @@ Task<Result<std::unique_ptr<Connection>>> RealNetwork::connect_to_address(Endpoi
     CO_TRY(context, client_context(*tls));
     while (is_session_coming(context.get(), to_text(to), tls->server_name)) co_await runtime_.sleep_for(2ms);
   }
-  CO_TRY(const sockaddr_in address, socket_address(to));
-  const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-  if (socket < 0) co_return Error(ErrorCode::refused, failed_call("socket", errno));
+  CO_TRY(ConnectionAttempt attempt, start_connecting(to));
+  const int socket = attempt.socket.release();
   // Made first: it closes the socket even if this task ends in the wait.
   auto stream = std::make_shared<Stream>(Descriptor::watch(loop_, socket));
-  set_stream_options(socket);
-  if (::connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
-    if (errno != EINPROGRESS) co_return Error(ErrorCode::refused, failed_call("connect", errno));
-    int error_number = EINPROGRESS;
-    while (error_number == EINPROGRESS) {
-      co_await stream->descriptor->ready(Direction::write);
-      socklen_t size = sizeof error_number;
-      ::getsockopt(socket, SOL_SOCKET, SO_ERROR, &error_number, &size);
-      if (error_number != 0) co_return Error(ErrorCode::refused, failed_call("connect", error_number));
-      // No error may also mean "not yet", after a spurious wakeup.
-      sockaddr_in peer{};
-      socklen_t peer_size = sizeof peer;
-      if (::getpeername(socket, reinterpret_cast<sockaddr*>(&peer), &peer_size) != 0) error_number = EINPROGRESS;
-    }
+  int error_number = EINPROGRESS;
+  while (error_number == EINPROGRESS) {
+    co_await stream->descriptor->ready(Direction::write);
+    socklen_t size = sizeof error_number;
+    ::getsockopt(socket, SOL_SOCKET, SO_ERROR, &error_number, &size);
+    // No error may also mean "not yet", after a spurious wakeup.
+    sockaddr_in peer{};
+    socklen_t peer_size = sizeof peer;
+    if (error_number == 0 && ::getpeername(socket, reinterpret_cast<sockaddr*>(&peer), &peer_size) != 0) error_number = EINPROGRESS;
   }
+  if (error_number == 0 || error_number == ECONNREFUSED) note_answer(to, attempt.source_port);
+  if (error_number != 0) co_return Error(ErrorCode::refused, failed_call("connect", error_number));
   stream->learn_endpoints();
   if (tls) {
     CO_TRY(TlsSession session, TlsSession::for_client(context, socket, to_text(to), tls->server_name));

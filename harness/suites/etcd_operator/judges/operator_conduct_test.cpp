@@ -184,6 +184,7 @@ TEST(OldClusterEnded, BeforeANewOneIsBegun) {
       {"ended before", Verdict::pass, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("ABC"); s.pods("C"); s.pods("d"); s.pods("D"); s.pods("e"); }},
       {"one had not ended", Verdict::fail, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("ABC"); s.pods("Cd"); }},
       {"none was told to end", Verdict::fail, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("abc"); s.restores(); s.pods("abcd"); }},
+      {"none was told to end, at the first look", Verdict::fail, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.restores(); s.pods("abcd"); }},
       {"a step before it, which we hear of at the second look", Verdict::pass, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("abc"); s.pods("abcd"); }},
       {"a step before it, which we hear of later", Verdict::pass, [](OperatorStory& s) { s.pods("abc"); s.recovers(); s.pods("abCd"); s.pods("ABCD"); }},
   });

@@ -45,8 +45,8 @@ Findings judge_old_cluster(const Observed& run) {
       if (pod.deleting || (is_said_to_have_ended && old.contains(pod.uid))) ending = pod.name;
       else if (!known.contains(pod.uid)) begun = pod.name;
     }
-    // The first look may be from before the recovery.
-    if (std::exchange(has_looked, is_recovering) && !begun.empty() && !ending.empty()) found.at({"beside_old", begun}, event.time, begun + " was started, and " + ending + " had not stopped yet");
+    // The first look may be from before the recovery, unless the operator has said that the old members are gone.
+    if ((std::exchange(has_looked, is_recovering) || is_said_to_have_ended) && !begun.empty() && !ending.empty()) found.at({"beside_old", begun}, event.time, begun + " was started, and " + ending + " had not stopped yet");
     known = std::move(now);
   }
   return ever ? found.held("the old members had stopped first") : found.nothing_to_judge("no cluster was rebuilt");

@@ -30,7 +30,7 @@ faults:
     process: etcd_operator
     how: failing
     spare_leases: true
-    duration: "70x healer_poll_interval"
+    duration: "90x healer_poll_interval"
   - after: "100ms"
     kind: fail_pods
     target: managed_etcd_follower
@@ -42,7 +42,7 @@ blast_radius:
   objects: [Pod]
 
 expect:
-  recovered_within: "100x healer_poll_interval"
+  recovered_within: "120x healer_poll_interval"
   guarantees: [never_below_quorum, nothing_left_behind]
 
-deadline: "100x healer_poll_interval + 140s"
+deadline: "120x healer_poll_interval + 140s"

@@ -8,8 +8,8 @@ drivers: [sim]
 
 topology:
   type: overlapping-planes
-  etcd: 1
-  control_plane: 2
+  etcd: 3
+  control_plane: 3
   workers: 3
 
 controllers:
@@ -50,7 +50,7 @@ faults:
     target: worker_0
 
 blast_radius:
-  nodes: 5
+  nodes: 6
   roles: [worker, control_plane, etcd]
   objects: [Node]
 

@@ -10,7 +10,7 @@ topology:
   type: overlapping-planes
   etcd: 1
   control_plane: 1
-  workers: 3
+  workers: 1  # with more, the fuse would hold back a healer that believes the answer
 
 controllers:
   node_healer: {}

@@ -37,7 +37,7 @@ faults:
   - after: "1x healer_unhealthy_after + 0.5x node_monitor_grace_period"
     kind: machines_unlisted
     target: worker_1
-    duration: "1x node_monitor_grace_period"
+    duration: "0.5x node_monitor_grace_period"
 
 blast_radius:
   nodes: 2

@@ -32,13 +32,13 @@ faults:
     at: "0.5x healer_poll_interval"
     kind: machines_locked
     target: any_node
-    duration: "40s"
+    duration: "60s"
   - when: version_operator:component_started:kube_controller_manager
     kind: kill_process
     target: control_plane_0
     process: kube_controller_manager
-    duration: "25s"
-  - after: "20s"
+    duration: "45s"
+  - after: "40s"
     kind: stop_process
     target: control_plane_0
     process: version_operator

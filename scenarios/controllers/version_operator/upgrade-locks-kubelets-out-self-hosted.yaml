@@ -39,6 +39,7 @@ blast_radius:
   roles: [control_plane, etcd, worker]
 
 expect:
-  guarantees: [releases_in_order, release_status_truthful, upgrades_whole, nothing_left_behind]
+  recovered_within: "7m"  # the progress deadline, and five minutes for the way back
+  guarantees: [releases_in_order, release_status_truthful, upgrades_whole, upgrade_taken_back, nothing_left_behind]
 
 deadline: "15m"

@@ -21,6 +21,10 @@ workload:
       image: echo
       replicas: 4
       service: web
+    - name: slow  # a drain waits for it, and so costs web more than the restart of the kubelet does
+      image: echo
+      replicas: 2
+      slow_to_end: true
 
 steady_state:
   hold: "5s"

@@ -206,7 +206,9 @@ class Return {
     }
     for (const auto* const relapse : run_.relapses) {
       disturbed_.push_back({relapse->time, relapse->time});
-      if (relapse->last) recovery_.missing.push_back(subject_title(relapse->subject));
+      const std::string title = subject_title(relapse->subject);
+      const auto names_it = [&title](const std::string& missing) { return missing == title || missing.starts_with(title + " ("); };
+      if (relapse->last && std::ranges::none_of(recovery_.missing, names_it)) recovery_.missing.push_back(title);
     }
   }
 

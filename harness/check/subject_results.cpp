@@ -41,13 +41,6 @@ void set_recovery_time(const JudgedRun& run, SubjectResult& result, Duration las
   if (result.is_healthy && run.recovery.injected && last >= *run.recovery.injected) result.recovery_time = run.recovery.since_fault(last);
 }
 
-/// A run that gives up has no proving period, so it may end in a pause between two outages.
-bool still_flaps(const JudgedRun& run, const std::vector<Interval>& down) {
-  if (run.recovery.missing.empty() || down.size() < 3) return false;
-  const Duration pause = down.back().begin - down[down.size() - 2].end;
-  return run.end - down.back().end < std::max(3 * pause, outage_noticed_after);
-}
-
 SubjectResult result_of(const JudgedRun& run, const Subject& subject, const std::set<std::string>& accused) {
   SubjectResult result{.id = subject.id, .has_failed = accused.contains(subject.id), .degraded = subject.degraded, .down = subject.down};
   const auto* const first = subject.states.front();
@@ -70,7 +63,6 @@ SubjectResult result_of(const JudgedRun& run, const Subject& subject, const std:
     std::ranges::copy(probe.gap_times(), std::back_inserter(result.down));
   }
   result.down = merged_within(run.period(), result.down);
-  result.is_healthy &= !still_flaps(run, result.down);
   Duration relapsed = Duration::min();
   for (const auto* const relapse : run.relapses) {
     if (!sources.contains(relapse->subject)) continue;

@@ -194,6 +194,19 @@ TEST(SubjectTable, ShowsAnOutageThatHasNoLimitInEveryReport) {
   EXPECT_NEAR(row["down_seconds"].get<double>(), 65, 5);
 }
 
+TEST(SubjectTable, NamesWhatKeepsFailingWhenTheRunGivesUpOnAnother) {
+  const auto has_web_failed = [](const std::string& how) {
+    const std::string broken = "{kind: break_pods, target: {pods: app=web, count: 1}, symptom: error, except: kubelet" + how + "}";
+    const std::string never_ready = "{kind: patch, object: {kind: sts, name: db}, patch: {spec: {template: {spec: {nodeSelector: {a: b}}}}}}";
+    const check::Judgement judgement = check::judge(record_of(db(1) + web(20) + "deadline: 3m\nfaults: [" + never_ready + ", " + broken + "]"));
+    EXPECT_EQ(judgement.verdict, fail);
+    const auto row = std::ranges::find(judgement.subjects, "Deployment/default/web", &check::SubjectResult::id);
+    return row != judgement.subjects.end() && row->has_failed && !row->is_healthy;
+  };
+  EXPECT_TRUE(has_web_failed(""));
+  EXPECT_FALSE(has_web_failed(", duration: 1m"));
+}
+
 TEST(PacketLoss, ExplainsASilentNodeFrom30Percent) {
   for (const int percent : {1, 2, 29, 30}) {
     const std::string fault = "faults: [{kind: packet_loss, target: one_worker, duration: 1s, chance: " + std::to_string(percent) + "%}]";

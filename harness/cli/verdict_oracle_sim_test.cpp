@@ -176,12 +176,19 @@ class VerdictOracle : public ::testing::TestWithParam<std::uint64_t> {};
 
 TEST_P(VerdictOracle, AgreesWithWhatReallyRan) {
   constexpr std::uint64_t usual = SKIDPAD_SANITIZED ? 12 : 300;
-  const char* const asked = std::getenv("SKIDPAD_ORACLE_CASES");
-  const std::uint64_t cases = asked != nullptr ? std::stoull(asked) : usual;
+  const auto asked = [](const char* variable, std::uint64_t otherwise) {
+    const char* const text = std::getenv(variable);
+    return text != nullptr ? std::stoull(text) : otherwise;
+  };
+  const std::uint64_t cases = asked("SKIDPAD_ORACLE_CASES", usual), first = asked("SKIDPAD_ORACLE_SEED", 1);
   std::map<std::optional<Verdict>, std::uint64_t> counts;
-  for (std::uint64_t seed = 1 + GetParam(); seed <= cases; seed += parts) ++counts[expect_true_verdict(seed)];
+  for (std::uint64_t seed = first + GetParam(); seed < first + cases; seed += parts) ++counts[expect_true_verdict(seed)];
   std::cout << counts[Verdict::pass] << " sound, " << counts[Verdict::fail] << " broken, " << counts[std::nullopt] << " near a limit\n";
   EXPECT_GE(std::min(counts[Verdict::pass], counts[Verdict::fail]), cases / parts / 10);
+}
+
+TEST(VerdictOracleSeeds, AreRightAboutOneSubjectWhenTheRunGivesUpOnAnother) {
+  for (const std::uint64_t seed : {420, 943}) EXPECT_EQ(expect_true_verdict(seed), Verdict::fail);
 }
 
 INSTANTIATE_TEST_SUITE_P(Long, VerdictOracle, ::testing::Range<std::uint64_t>(0, parts));

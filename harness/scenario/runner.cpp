@@ -246,6 +246,7 @@ class Runner::Run {
     if (recovered) co_await await_controllers();
     if (recovered) co_await await_replacement();
     if (recovered && !run_.plan.scenario.trial) co_await run_.proving->prove(due);
+    if (!run_.plan.scenario.trial) run_.proving->record_unproven();
     // A healer that was held back has only now taken a worker away that its owner wants replaced.
     if (recovered && !steady_state_.missing().empty()) recovered = co_await steady_state_.regain_for_good(std::max(due, run_.runtime.now()), healed, Instant::max());
     if (recovered) co_await run_.all(&Watcher::stay_idle);

@@ -44,8 +44,9 @@ Task<void> Proving::prove(Instant due) {
       if (is_unwell(name) && run_.now() > late) co_return;  // its timeline shows that
       if (source.needed > Duration::zero() && source.since > late && source.failed_at <= late) failed(name, check::is_workload_id(name) ? "its pods keep being replaced" : source.why);
       if (!std::exchange(source.is_news, false) || source.failed_at < began) continue;
-      run_.recorder.event(run_.now(), name, history::Relapse{.why = source.why, .last = source.failed_at > late});
-      if (source.failed_at > late) co_return;
+      source.is_given_up = source.failed_at > late;
+      run_.recorder.event(run_.now(), name, history::Relapse{.why = source.why, .last = source.is_given_up});
+      if (source.is_given_up) co_return;
     }
     const auto unproven = std::ranges::find_if(sources_, is_unproven);
     if (unproven == sources_.end()) co_return;
@@ -53,6 +54,15 @@ Task<void> Proving::prove(Instant due) {
       run_.observer.note(check::subject_title(unproven->first) + " must stay healthy for " + check::describe(unproven->second.needed));
     }
     co_await run_.runtime.sleep_for(250ms);
+  }
+}
+
+void Proving::record_unproven() {
+  for (const auto& [name, source] : sources_) {
+    const Duration proven_if_before = run_.now() - source.needed;
+    const bool is_down = is_unwell(name) || source.answered_at.value_or(run_.now()) < proven_if_before;  // its timeline shows that
+    if (source.is_given_up || is_down || source.since <= proven_if_before || source.failed_at <= reach_.last_disturbance()) continue;
+    run_.recorder.event(run_.now(), name, history::Relapse{.why = source.why, .last = true});
   }
 }
 

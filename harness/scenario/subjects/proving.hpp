@@ -21,18 +21,22 @@ class Proving {
   void failed_again(const std::string& source, std::string why);
   /// A pod of the subject has become Ready.
   void started(const std::string& source, bool is_users_program);
+  /// A probe has been answered well.
+  void answered(const std::string& source) { sources_[source].answered_at = run_.now(); }
   /// A node or a pod has changed, which may explain the next failed request.
   void cluster_changed() { cluster_changed_ = run_.now(); }
 
   /// Ends when everything has been well for long enough, or when something fails after `due`.
   Task<void> prove(Instant due);
+  /// A run that gives up on one source may end in a pause between two failures of another. Records those.
+  void record_unproven();
 
  private:
   struct Source {
     Duration since{}, needed{};
-    std::optional<Duration> failed_at;
+    std::optional<Duration> failed_at, answered_at;
     std::string why;
-    bool is_news = false;
+    bool is_news = false, is_given_up = false;
   };
   bool is_unwell(const std::string& source) const;
 

@@ -102,6 +102,7 @@ bool TroubleWatch::keeps_share(const history::Operation& request) {
 
 void TroubleWatch::take(const history::Operation& request) {
   if (request.operation != "probe" || check::is_api_target(request.target)) return;
+  if (request.outcome == history::Outcome::ok) proving_.answered("probe " + request.workload);
   if (tolerates_failed_probes(run_.plan.scenario) && keeps_share(request)) return;
   if (request.outcome != history::Outcome::ok) return proving_.failed_again("probe " + request.workload, request.error);
   const Duration took = *request.returned - request.call;

@@ -31,7 +31,7 @@ std::vector<check::EventFormat> event_formats() {
       event_format<history::SubjectSeen>("Kind/namespace/name", "The state of a subject, before the faults and at each change. `ready` counts pods that are Ready and that no fault has stopped, and `unobserved` those of them whose kubelet cannot report. `required`: it must recover. `faults` have reached it, and `probes` ask it. `workloads` are behind a Service. `node_away`: the node of a pod is cordoned, not Ready or gone."),
       event_format<history::ContainerEnded>("its workload", "A container that should keep running has exited. `fault` ended it, if any did. `log` is below `controller-logs/`."),
       event_format<history::SubjectWritten>("Kind/namespace/name", "A step has written to `object`, which is the subject, one of its pods, or a ConfigMap or Secret that they read."),
-      event_format<history::Relapse>("a subject, probe or controller", "It failed again during the proving period. With `last`, the run gave up."),
+      event_format<history::Relapse>("a subject, probe or controller", "It failed again during the proving period, or shortly before the run gave up. With `last`, it did not stay healthy."),
       event_format<history::Unbound>("a guarantee", "One of its checks had nothing to be about, so it cannot pass."),
       event_format<history::Untested>("an installed object", "It has less effect than on a real cluster."),
       event_format<history::Level>("layer", "The number of healthy members of `etcd`, `api` or `objects`, and of `workload` after a step has changed its Deployment. `unhealthy` has the reason for each of the others, or for five objects."),

@@ -22,6 +22,7 @@ inline runtime::FormatTable result_format() {
           {"floor", "`shortest_seconds` and `longest_seconds` that the timers allow, and their `terms`, each with `phase` and `what`"},
           {"run_seconds, simulated_seconds, wall_seconds", "duration by the run's clock, the same on `sim` only, and in real time"},
           {"subjects", "each with `subject`, `failed`, `lowest`, `wanted`, `down_seconds`, `unobserved_seconds`, `healthy` (at the end), `recovery_seconds`, `evidence`, and the `restarts` that no fault caused"},
+          {"data", "with `data`: the numbers of writes `attempted`, `acknowledged` and `lost` (null unless a replica of a set was read), `replicas_read` and `gap_longest_seconds`"},
           {"untested", "objects that had less effect than on a real cluster, and why"},
           {"guarantees", "each with `name`, `verdict`, `claim`, `reason`, `evidence`, `judged_share`, `violations` and `waived`. A violation has `rule`, `subject`, `begin_seconds`, `end_seconds` and `evidence`; a waived one also has `waivers` and `causes`"},
           {"layers", "each with `layer`, `watched`, `disturbed`, the levels `wanted`, `lowest` and `last`, and `phases_seconds.*`"},

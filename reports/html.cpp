@@ -89,6 +89,9 @@ std::string top(const history::RunRecord& record, const check::Judgement& judgem
   const check::SubjectResult* const worst = check::longest_down_by_status(judgement.subjects);
   if (worst != nullptr && check::total_of(worst->down) > downtime) html += figure("Downtime", describe(check::total_of(worst->down)), check::subject_title(worst->id));
   else if (!judgement.probes.empty()) html += figure("Downtime", describe(downtime), std::to_string(answered) + " of " + std::to_string(sent) + " probes answered");
+  if (const auto& data = judgement.data; data && !data->replicas.empty()) {
+    html += figure("Writes lost", std::to_string(data->lost.size()), "of " + std::to_string(data->acknowledged) + " acknowledged");
+  }
   std::size_t held = 0, judged = 0;
   for (const check::Guarantee& guarantee : judgement.guarantees) {
     judged += guarantee.verdict != Verdict::not_applicable;

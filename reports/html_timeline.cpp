@@ -2,6 +2,7 @@
 #include <cmath>
 
 #include "harness/check/describe.hpp"
+#include "reports/data_history.hpp"
 #include "reports/escape.hpp"
 #include "reports/folded_time.hpp"
 #include "reports/html_parts.hpp"
@@ -50,6 +51,7 @@ class Timeline {
     phases();
     faults();
     subjects();
+    writes();
     heading("Layers");
     for (const check::LayerRecovery& layer : judgement_.recovery.layers) layer_lane(layer);
     nodes();
@@ -157,6 +159,29 @@ class Timeline {
       draw(subject.degraded, "fill=\"url(#missing)\"", "degraded");
       draw(subject.unobserved, "style=\"fill:var(--faint)\"", "unobserved");
       draw(subject.down, "style=\"fill:var(--fail)\"", "down");
+      y_ += height + 4;
+    }
+  }
+
+  /// A loss fills the lane, and writes without an acknowledgement lie below the others.
+  void writes() {
+    constexpr double slice_width = 2, height = 18;
+    if (!judgement_.data) return;
+    heading("Writes by client");
+    const auto slice_of = [this](Duration time) { return runtime::seconds(time) < begin_ ? -1 : static_cast<int>((x(time) - left) / slice_width); };
+    for (const auto& [client, slices] : write_slices(record_, *judgement_.data, slice_of)) {
+      label(fitting(client, left - 10), height, " class=\"small\"");
+      lane(height);
+      for (const auto& [index, slice] : slices) {
+        const auto mark = [&, at = left + index * slice_width](std::size_t count, double top, double tall, const std::string& colour, const char* state) {
+          if (count == 0) return;
+          add("<rect x=\"" + number(at) + "\" y=\"" + number(y_ + top) + "\" width=\"2\" height=\"" + number(tall) + "\" style=\"fill:var(" + colour + ")\"><title>" +
+              check::counted(count, "write") + state + "</title></rect>");
+        };
+        mark(slice.kept, 3, 9, "--ready", " acknowledged");
+        mark(slice.unacknowledged, 13, 5, "--faint", " not acknowledged");
+        mark(slice.lost, 0, height, "--fail", " acknowledged and lost");
+      }
       y_ += height + 4;
     }
   }
@@ -406,6 +431,10 @@ std::string timeline_svg(const RunRecord& record, const check::Judgement& judgem
     entry("<path d=\"M6 4h4v4h-4z\" style=\"fill:var(--fail)\"/>", "errors");
     entry("<path d=\"M6 0h4v4h-4z\" style=\"fill:var(--p2)\"/>", "injected");
     entry("<path d=\"M0 8h16v4h-16z\" style=\"fill:var(--p3)\"/>", "holds the Lease");
+  }
+  if (judgement.data) {
+    entry("<path d=\"M2 0h2v12h-2zM7 0h2v12h-2zM12 0h2v12h-2z\" style=\"fill:var(--fail)\"/>", "writes that were acknowledged and lost");
+    entry("<path d=\"M2 8h2v4h-2zM7 8h2v4h-2zM12 8h2v4h-2z\" style=\"fill:var(--faint)\"/>", "writes that were not acknowledged");
   }
   return drawing + legend + "</ul>";
 }

@@ -45,7 +45,7 @@ std::string terminal_table(const history::RunRecord& record, const check::Judgem
 /// A whole HTML page.
 std::string report_html(const history::RunRecord& record, const check::Judgement& judgement, const Presentation& presentation);
 
-/// Writes result.json, junit.xml and report.html into a run directory. Throws UsageError when it cannot.
+/// Writes result.json, junit.xml and report.html into a run directory, and history.edn if it has `data`. Throws UsageError when it cannot.
 void write_reports(const std::string& directory, const history::RunRecord& record, const check::Judgement& judgement, const Presentation& presentation);
 
 }  // namespace skidpad::reports

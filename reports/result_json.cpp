@@ -1,5 +1,6 @@
 #include "harness/history/codec.hpp"
 #include "harness/history/run_directory.hpp"
+#include "reports/data_history.hpp"
 #include "reports/reports.hpp"
 #include "reports/tested_release.hpp"
 #include "reports/waived.hpp"
@@ -216,6 +217,11 @@ std::string result_json(const history::RunRecord& record, const check::Judgement
   json["run_seconds"] = runtime::seconds(judgement.run_duration);
   json["wall_seconds"] = seconds_or_null(presentation.wall_time);
   json["subjects"] = subjects_json(judgement.subjects);
+  if (const auto& data = judgement.data) {
+    json["data"] = {{"attempted", data->attempted}, {"acknowledged", data->acknowledged}, {"lost", nullptr}, {"replicas_read", data->replicas.size()},
+                    {"gap_longest_seconds", runtime::seconds(check::longest_of(data->gaps))}};
+    if (!data->replicas.empty()) json["data"]["lost"] = data->lost.size();
+  }
   json["untested"] = judgement.untested;
   json["guarantees"] = guarantees_json(judgement.guarantees);
   json["layers"] = layers_json(judgement.recovery);
@@ -244,6 +250,7 @@ void write_reports(const std::string& directory, const history::RunRecord& recor
   history::write_whole_file(directory + "/" + history::file_name::result, result_json(record, judgement, presentation));
   history::write_whole_file(directory + "/" + history::file_name::junit, junit_xml(record, judgement, presentation));
   history::write_whole_file(directory + "/" + history::file_name::report, report_html(record, judgement, presentation));
+  if (judgement.data) history::write_whole_file(directory + "/" + history::file_name::jepsen, jepsen_history(record));
 }
 
 }  // namespace skidpad::reports

@@ -44,12 +44,13 @@ void choose_command(const Json& container, const Image& image, ContainerLaunch& 
   }
   for (const std::string& word : image.substitute->arguments) arguments.push_back(expand(word, launch.environment));
   if (line.empty()) {
-    line = image.kind == ImageKind::program ? std::vector{image.executable} : image.substitute->config.entrypoint;
+    line = image.kind == ImageKind::program && !image.executable.empty() ? std::vector{image.executable} : image.substitute->config.entrypoint;
     const std::size_t added = image.substitute->replaces_arguments ? 0 : image.substitute->arguments.size();
     if (arguments.size() == added) append_words(line, image.substitute->config.command);
   }
   append_words(line, arguments);
-  if (image.kind == ImageKind::program && !is_inline_script(line)) launch.replaced_word = std::exchange(line.front(), image.executable);
+  launch.programs = image.substitute->folder;
+  if (image.kind == ImageKind::program && launch.programs.empty() && !is_inline_script(line)) launch.replaced_word = std::exchange(line.front(), image.executable);
 }
 
 /// The container's setting, or else the pod's.
@@ -108,7 +109,11 @@ void show_program(const ContainerSite& site, const std::string& program, Contain
   for (const std::string& path : site.patterns.shown_paths) {
     if (!is_covered(path)) launch.mounts.push_back({.source = path, .destination = path});
   }
-  if (!is_covered(program)) return;
+  if (!launch.programs.empty()) {
+    if (is_covered(launch.programs)) launch.mounts.push_back({.source = std::exchange(launch.programs, "/.programs"), .destination = "/.programs"});
+    launch.environment["PATH"].insert(0, launch.programs + ":");
+  }
+  if (program.empty() || !is_covered(program)) return;
   const std::string elsewhere = "/.program";
   launch.mounts.push_back({.source = runtime::parent_path(program), .destination = elsewhere});
   launch.environment["PATH"] += ":" + elsewhere;

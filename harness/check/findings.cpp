@@ -12,7 +12,11 @@ std::string from_to(Interval time) { return "from " + describe(time.begin) + " t
 void Findings::at(Charge charge, Duration time, const std::string& evidence) { within(std::move(charge), {time, time}, evidence); }
 
 void Findings::within(Charge charge, Interval time, const std::string& evidence) {
-  violations.push_back({.charge = std::move(charge), .measure = Measure::moment, .times = {time}, .evidence = "at " + describe(time.end) + ": " + evidence});
+  stated(std::move(charge), time, "at " + describe(time.end) + ": " + evidence);
+}
+
+void Findings::stated(Charge charge, Interval time, std::string evidence) {
+  violations.push_back({.charge = std::move(charge), .measure = Measure::moment, .times = {time}, .evidence = std::move(evidence)});
 }
 
 void Findings::began(Charge charge, Interval time, const std::string& evidence) {

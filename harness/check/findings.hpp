@@ -16,6 +16,8 @@ class Findings {
   void at(Charge charge, Duration time, const std::string& evidence);
   /// It happened at some time of the interval, or any time of it may have led to it.
   void within(Charge charge, Interval time, const std::string& evidence);
+  /// The same, but the evidence stands as it is.
+  void stated(Charge charge, Interval time, std::string evidence);
   /// It must not begin without a cause, however long it then lasts.
   void began(Charge charge, Interval time, const std::string& evidence);
   /// No violation unless the interval is longer than allowed.

@@ -90,11 +90,12 @@ std::string summary_of(const Judgement& judgement) {
   if (!failed.empty()) return "Broken: " + listed(failed, 2) + ".";
   if (!unknown.empty()) return "Inconclusive: " + listed(unknown, 2) + ".";
   std::string text = "All " + counted(held, "guarantee") + " held" + (waived > 0 ? ", with " + counted(waived, "violation") + " waived" : "");
-  if (judgement.recovery.injected && !judgement.recovery.is_disturbed) text += "; the faults disturbed nothing that the run watches";
+  if (judgement.recovery.injected && !judgement.recovery.is_disturbed && (!judgement.data || judgement.data->gaps.empty())) text += "; the faults disturbed nothing that the run watches";
   if (judgement.recovery.recovery_time) {
     text += "; recovered in " + describe(*judgement.recovery.recovery_time);
     if (judgement.floor && judgement.floor->shortest <= *judgement.recovery.recovery_time) text += " where the timers allow " + describe(judgement.floor->shortest) + " at best";
   }
+  if (judgement.data) text += "; the data store has " + judgement.data->tally();
   const SubjectResult* const worst = longest_down_by_status(judgement.subjects);
   if (worst != nullptr) text += "; " + subject_title(worst->id) + " was down " + describe(total_of(worst->down));
   std::vector<std::string> served;
@@ -119,6 +120,7 @@ void judge_all(const JudgedRun& run, std::span<const Waiver> table, Judgement& j
   judgement.floor = run.floor;
   judgement.recovery_limit = recovery_limit(run.expected, run.floor);
   judgement.probes = run.probes;
+  judgement.data = run.data;
   judgement.remediations = remediations(run);
   judgement.restores = audit_restores(run);
   if (const auto ended = run.closing<history::RunEnded>(); ended && ended->outcome == "not_applicable") return judge_declined(run, ended->reason, judgement);

@@ -21,6 +21,7 @@ struct Judgement {
   std::vector<std::string> causes;            ///< what was stuck and why; empty for a pass
   std::vector<Guarantee> guarantees;          ///< in the order of the run's story
   std::vector<SubjectResult> subjects;
+  std::optional<DataAccount> data;
   std::vector<std::string> untested;          ///< objects that had less effect than on a real cluster, and why
   Recovery recovery;
   std::optional<Floor> floor;

@@ -6,6 +6,7 @@ JudgedRun::JudgedRun(const history::RunRecord& record) : FaultsOfRun{history::fa
   all<history::FaultInjected>(), all<history::FaultWitnessed>();  // for what they throw
   probes = summarise_probes(*this);
   subjects = subjects_of(*this);
+  data = data_account_of(*this);
   relapses = all<history::Relapse>();
   unbound = all<history::Unbound>();
   recovery = recovery_of(*this);

@@ -3,6 +3,7 @@
 /// themselves and the recovery from them. Other judges get only its Observed part.
 #pragma once
 
+#include "harness/check/data/data_account.hpp"
 #include "harness/check/floor.hpp"
 #include "harness/check/observed.hpp"
 #include "harness/check/probes.hpp"
@@ -40,6 +41,7 @@ class JudgedRun : public FaultsOfRun, public Observed {
   const history::RunRecord& record;
   std::vector<ProbeSummary> probes;
   Subjects subjects;
+  std::optional<DataAccount> data;
   std::vector<const history::Relapse*> relapses;
   std::vector<const history::Unbound*> unbound;
   Recovery recovery;

@@ -273,6 +273,16 @@ void summarise(Recovery& recovery, bool nodes_given_up) {
 
 std::string_view name(Phase phase) { return history::recovery_phases[static_cast<std::size_t>(phase)]; }
 
+std::optional<Duration> recovery_due(const JudgedRun& run) {
+  std::optional<Duration> left = recovery_limit(run.expected, run.floor);
+  if (!left || !run.recovery.injected) return std::nullopt;
+  for (const Interval part : without({*run.recovery.injected, run.end}, run.recovery.pauses)) {
+    if (part.length() >= *left) return part.begin + *left;
+    *left -= part.length();
+  }
+  return std::nullopt;
+}
+
 const LayerRecovery* find_layer(const Recovery& recovery, std::string_view layer) {
   for (const LayerRecovery& candidate : recovery.layers)
     if (candidate.layer == layer) return &candidate;

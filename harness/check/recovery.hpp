@@ -62,6 +62,9 @@ Recovery recovery_of(const JudgedRun& run);
 /// what the timers alone may take, since that verdict would depend on luck. None when neither is set.
 std::optional<Duration> recovery_limit(const history::Expectations& expectations, const std::optional<Floor>& floor);
 
+/// The run time at which that limit is reached; none if the run ends before.
+std::optional<Duration> recovery_due(const JudgedRun& run);
+
 /// The layer by name, or nullptr.
 const LayerRecovery* find_layer(const Recovery& recovery, std::string_view layer);
 

@@ -75,6 +75,15 @@ SubjectResult result_of(const JudgedRun& run, const Subject& subject, const std:
   return result;
 }
 
+SubjectResult result_of_data(const JudgedRun& run, const DataAccount& data, const std::set<std::string>& accused) {
+  SubjectResult result{.id = history::data_subject, .has_failed = accused.contains(history::data_subject), .wanted = 1, .down = data.gaps};
+  result.lowest = data.gaps.empty() ? 1 : 0;
+  result.is_healthy = !data.is_last_gap_open;
+  result.evidence = data.tally();
+  set_recovery_time(run, result);
+  return result;
+}
+
 SubjectResult result_of_cluster(const JudgedRun& run) {
   SubjectResult result{.id = "cluster", .down = merged_within(run.period(), run.outages("api")), .evidence = "nodes, etcd, API"};
   for (const LayerRecovery& layer : run.recovery.layers) {
@@ -92,7 +101,7 @@ SubjectResult result_of_cluster(const JudgedRun& run) {
 }  // namespace
 
 std::vector<SubjectResult> subject_results(const JudgedRun& run, const std::vector<Guarantee>& guarantees) {
-  if (run.subjects.empty()) return {};
+  if (run.subjects.empty() && !run.data) return {};
   std::set<std::string> accused;
   for (const Guarantee& guarantee : guarantees) {
     for (const Violation& violation : guarantee.violations) accused.insert({violation.charge.subject, violation.charge.about});
@@ -114,6 +123,10 @@ std::vector<SubjectResult> subject_results(const JudgedRun& run, const std::vect
   std::ranges::stable_sort(results, {}, [&run](const SubjectResult& one) {
     return std::tuple(!one.has_failed, one.is_healthy && !one.recovery_time, !run.subjects.at(one.id).is_workload());
   });
+  if (run.data) {
+    const SubjectResult data = result_of_data(run, *run.data, accused);
+    results.insert(data.has_failed ? results.begin() : std::ranges::find(results, false, &SubjectResult::has_failed), data);
+  }
   results.push_back(result_of_cluster(run));
   return results;
 }

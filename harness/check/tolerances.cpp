@@ -30,6 +30,8 @@ std::vector<Tolerance> tolerances() {
       {"defragmentation_poll", describe(defragmentation_poll), "skidpad polls the members, and the etcd operator records whole seconds."},
       {"leader_exit_time", describe(leader_exit_time), "A process needs this to exit, while its other threads still write."},
       {"watch_jitter", describe(watch_jitter), "Two changes of a health status may reach skidpad so much closer together than they were."},
+      {"data_pace_jitter", describe(data_pace_jitter), "Writes to your data store may pause so much longer than usual without a gap, unless `data.gap_max` is shorter."},
+      {"data_write_near", describe(data_write_near), "A write that was acknowledged so close to a fault has put it to the test."},
   };
 }
 

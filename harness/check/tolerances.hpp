@@ -19,6 +19,8 @@ inline constexpr Duration event_retry_delay = std::chrono::seconds(12);
 inline constexpr Duration defragmentation_poll = std::chrono::milliseconds(1500);
 inline constexpr Duration leader_exit_time = std::chrono::seconds(2);
 inline constexpr Duration watch_jitter = std::chrono::seconds(1);
+inline constexpr Duration data_pace_jitter = std::chrono::seconds(1);
+inline constexpr Duration data_write_near = std::chrono::seconds(10);
 
 Duration checkpoint_seen_late(const Observed& run);
 

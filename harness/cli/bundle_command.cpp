@@ -122,7 +122,7 @@ std::vector<std::string> find_user_files(bundle::Bundle& bundle, const scenario:
   scenario::Scenario here = recorded;
   const std::vector<std::string> lacking = scenario::use_copies(here, bundle.run, fs::absolute(unpacked), folder);
   for (auto& [pattern, source] : here.images) {
-    if (source.program && here.trial) source.env[scenario_folder_variable] = folder;
+    if (source.runs_programs() && here.trial) source.env[scenario_folder_variable] = folder;
   }
   if (here != recorded) bundle.scenario = scenario::write_scenario(here);
   if (!command.files.empty()) return scenario::changed_user_files(recorded, folder, bundle.header.files);

@@ -40,7 +40,7 @@ std::string missing_oci_runtime(const scenario::Scenario& scenario) {
 
 scenario::Scenario with_folder_of_programs(scenario::Scenario scenario) {
   for (auto& [pattern, source] : scenario.images) {
-    if (source.program && scenario.loaded.files) source.env.emplace(scenario_folder_variable, scenario.loaded.files->folder);
+    if (source.runs_programs() && scenario.loaded.files) source.env.emplace(scenario_folder_variable, scenario.loaded.files->folder);
   }
   return scenario;
 }
@@ -53,13 +53,18 @@ void install_own_images(const scenario::Scenario& scenario, driver::process::Pro
   std::set<std::string> shown{fs::path(images.launcher).parent_path()};  // a pod may also have containers of skidpad's own
   for (auto& [pattern, substitute] : images.substitutes) {
     if (substitute.kind != client::machines::ImageKind::program) continue;
-    substitute.config.environment = environment_of_image_program(substitute.path);
-    for (const fs::path& file : {fs::path(substitute.path), fs::weakly_canonical(substitute.path)}) shown.insert(file.parent_path() == "/tmp" || file.parent_path() == "/" ? file : file.parent_path());
+    substitute.config.environment = environment_of_image_program(substitute.path.empty() ? substitute.folder + "/" : substitute.path);
     if (scenario.loaded.files) shown.insert(scenario.loaded.files->folder);
+    if (!substitute.folder.empty()) {
+      const fs::path folder = fs::weakly_canonical(substitute.folder);
+      shown.insert({substitute.folder, folder.filename() == "bin" && folder.parent_path() != "/usr" ? folder.parent_path() : folder});  // with its libraries
+    }
+    if (substitute.path.empty()) continue;
+    for (const fs::path& file : {fs::path(substitute.path), fs::weakly_canonical(substitute.path)}) shown.insert(file.parent_path() == "/tmp" || file.parent_path() == "/" ? file : file.parent_path());
   }
   for (const auto& [pattern, source] : scenario.images) {
     std::error_code missing;
-    if (!source.program || !source.env.contains(scenario_folder_variable)) continue;
+    if (!source.runs_programs() || !source.env.contains(scenario_folder_variable)) continue;
     if (const fs::path folder = fs::canonical(source.env.at(scenario_folder_variable), missing); !missing) shown.insert(folder);
   }
   for (const char* own : {"/", "/tmp", "/run", "/var", "/var/lib"}) shown.erase(own);

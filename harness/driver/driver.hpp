@@ -10,6 +10,7 @@
 
 #include "harness/client/machines/machine_provider_client.hpp"
 #include "harness/cluster/cluster_plan.hpp"
+#include "harness/runtime/interactive.hpp"
 #include "harness/runtime/runtime.hpp"
 
 namespace skidpad::cluster {
@@ -108,6 +109,10 @@ class Driver {
   virtual void keep_logs_in(const std::string& /*directory*/) {}
   /// Runs the command by which the owner upgrades the cluster, to its end. Only with Capability::owner_upgrade.
   virtual Task<Result<void>> upgrade() { co_return runtime::Error(runtime::ErrorCode::unsupported, lacks(Capability::owner_upgrade)); }
+  /// `/bin/sh` in a container of a real runtime, by the driver's own way to the node. @param id  as the pod's status has it
+  virtual Task<Result<std::unique_ptr<runtime::StandardStreams>>> shell_in_container(std::string node, std::string /*id*/) {
+    co_return runtime::Error(runtime::ErrorCode::unsupported, "skidpad has no access to node " + node);
+  }
   /// Runs a task of the harness to its end; in the simulator this is what makes time pass. Rethrows what the task throws.
   virtual void run(Task<void> task) = 0;
   /// Of a cluster that is being made: why it will never come up, if that is seen. Once seen it stays so. Looks at files: not for quick repetition.

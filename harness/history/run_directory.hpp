@@ -20,6 +20,7 @@ inline constexpr const char* scenario = "scenario.yaml";  ///< as it ran
 inline constexpr const char* result = "result.json";
 inline constexpr const char* junit = "junit.xml";
 inline constexpr const char* report = "report.html";
+inline constexpr const char* jepsen = "history.edn";
 }  // namespace file_name
 
 /// The texts of the four recorded files.

@@ -21,6 +21,7 @@ inline runtime::FormatTable run_directory_format() {
           {"history.jsonl", "operations of clients and probes, written when each one ends"},
           {"metrics.jsonl", "scraped samples"},
           {"result.json, junit.xml, report.html", "the verdict; `skidpad check` writes them again from the recorded files"},
+          {"history.edn", "with `data`: the operations on your store in Jepsen's form, written with the verdict"},
           {"run.dsse.json", "with `--sign-with`: the signature of the recorded files"},
           {"sim.log", "on `sim`: the logs of all programs, from the first warning on; never judged"},
           {"logs/", "on `process`: the logs of the supervisor and of each machine; never judged"},
@@ -75,7 +76,7 @@ inline runtime::FormatTable operation_format() {
       .rows = {
           {"call, return", "times; `return` is absent if the run ended before the response"},
           {"client, workload, target", "who sent it, and where; one client's operations never overlap"},
-          {"op", "`get`, `put`, `append`, `delete` and `cas` are key-value traffic; `probe` is a probe; `watch_list`, `watch_event`, `watch_resume` and `watch_end` are what a watcher received. Others are kept but not judged"},
+          {"op", "`get`, `put`, `append`, `delete` and `cas` are key-value traffic; `probe` is a probe; `watch_list`, `watch_event`, `watch_resume` and `watch_end` are what a watcher received. `data_add`, `data_read`, `data_get`, `data_put` and `data_cas` go to your data store; a `data_read` has observed ranges such as `1..7 9`. Others are kept but not judged"},
           {"key, value", "what was written"},
           {"compare, observed", "the value that a `cas` expected and the value that was read; absent if the key did not exist"},
           {"applied", "false for a `cas` whose comparison failed; its outcome is still `ok`"},

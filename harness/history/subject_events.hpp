@@ -59,6 +59,14 @@ struct Relapse : TypedEvent {
   void fields(EventFields& f) { f.required("why", why), f.sparse("last", last); }
 };
 
+/// A command of `expect.commands` is over. Subject: its key in the scenario.
+struct CommandRan : TypedEvent {
+  static constexpr std::string_view kind = "command_ran";
+  std::string why;      ///< it failed; "" if it did not
+  bool exited = false;  ///< otherwise it never started, or timed out
+  void fields(EventFields& f) { f.sparse("why", why), f.required("exited", exited); }
+};
+
 /// A check or a guarantee had nothing to be about. Subject: the guarantee, which then cannot pass.
 struct Unbound : TypedEvent {
   static constexpr std::string_view kind = "unbound";

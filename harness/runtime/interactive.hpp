@@ -13,15 +13,20 @@ struct InteractiveOptions {
   bool terminal = false;  ///< input and outputs are one terminal; read_error() ends at once
 };
 
-class InteractiveProcess {
+/// Of a process here or elsewhere.
+class StandardStreams {
  public:
-  /// Ends the process with its descendants if it still runs.
-  virtual ~InteractiveProcess() = default;
+  virtual ~StandardStreams() = default;
   /// What it printed; "" at the end. A descendant may hold it open longer than the process lives.
   virtual Task<std::string> read_output() = 0;
   virtual Task<std::string> read_error() = 0;
   /// connection_lost once nobody reads its input any more.
   virtual Task<Result<void>> write_input(std::string bytes) = 0;
+};
+
+/// Destroying it ends the process with its descendants if it still runs.
+class InteractiveProcess : public StandardStreams {
+ public:
   virtual void close_input() = 0;
   virtual void resize(int columns, int rows) = 0;
   virtual Task<ExitStatus> wait() = 0;

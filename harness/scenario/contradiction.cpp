@@ -8,6 +8,7 @@
 #include "harness/cluster/release_contents.hpp"
 #include "harness/fault/processes.hpp"
 #include "harness/scenario/asked_guarantees.hpp"
+#include "harness/scenario/data/data_checks.hpp"
 #include "harness/scenario/controller_call.hpp"
 #include "harness/scenario/fit_to_template.hpp"
 #include "harness/scenario/install/install_language.hpp"
@@ -457,6 +458,9 @@ Found check_expect(const Scenario& it, const Longer& longer) {
   if (it.expect.recovered_within && longer(*it.expect.recovered_within, it.deadline))
     return problem("expect.recovered_within", "lies beyond the deadline; expected at most " + to_text(it.deadline));
   if (auto found = check_floor(it)) return found;
+  for (std::size_t i = 0; i < it.expect.commands.size(); ++i) {
+    if (const auto found = find_probe_problem(it, it.expect.commands[i].probe, longer)) return problem(end_command_key(i) + "." + found->path, found->what);
+  }
   for (const auto& [key, limits] : it.expect.probe_limits()) {
     for (const auto& [probe, span] : *limits) {
       const std::string path = "expect." + key + "." + probe;
@@ -548,6 +552,7 @@ Found find(const Scenario& scenario, const Longer& longer) {
   if (auto found = find_problem_with_moves(scenario)) return found;
   if (auto found = find_install_problem(scenario)) return found;
   if (auto found = check_workload(scenario)) return found;
+  if (auto found = find_problem_with_data(scenario)) return found;
   if (auto found = check_probes(scenario, longer)) return found;
   if (auto found = check_steady_state(scenario, longer)) return found;
   if (auto found = find_problem_with_objects(scenario, longer)) return found;

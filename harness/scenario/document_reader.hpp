@@ -50,6 +50,7 @@ template <class ItemRule>
 inline std::string expected(const ListRule<ItemRule>& rule) {
   return "a list of " + std::to_string(rule.items_min) + " to " + std::to_string(rule.items_max);
 }
+inline std::string expected(AddCommandRule) { return expected(shell_command_rule()); }
 inline std::string expected(const KeysRule&) { return "a map of keys"; }
 template <class ItemRule>
 inline std::string expected(const MapRule<ItemRule>&) {
@@ -380,12 +381,17 @@ class DocumentReader {
   void read(Value& value, ImageSource& member, ImageSourceRule, const std::string& path) {
     if (value.kind == Value::Kind::map) {
       record(value, member, path);
-      if (member.program.has_value() == member.archive.has_value()) refuse(value.position, path, "does not name one thing to run; expected either program or archive", Stage::sense);
+      if (member.runs_programs() == member.archive.has_value()) refuse(value.position, path, "does not name one thing to run; expected either program or archive", Stage::sense);
       return;
     }
     std::string text;
     read(value, text, image_file_rule(), path);
     member = image_source_named(text);
+  }
+
+  void read(Value& value, AddCommand& member, AddCommandRule, const std::string& path) {
+    if (value.is_map()) return record(value, member, path);
+    read(value, member.command, shell_command_rule(), path);
   }
 
   void read(Value& value, Settings& member, const KeysRule& rule, const std::string& path) {

@@ -205,6 +205,7 @@ void describe(Visitor& visit, Expect& it) {
   visit.field(Field{"gap_max", Need::optional, "for each probe or subject, the longest single gap"}, it.gap_max, MapRule<SpanRule>{object_rules::probe_or_subject(), SpanRule{.floor_allowed = true, .zero_allowed = true}});
   visit.field(Field{"nodes_replaced", Need::optional, "exact number of nodes that are replaced by new machines"}, it.nodes_replaced, CountRule{0, 500});
   visit.field(Field{"objects", Need::optional, "checks on objects of any kind that must hold at the end; the run waits for them until its deadline"}, it.objects, ListRule<Plain>{{}, 0, 1000, false});
+  visit.field(Field{"commands", Need::optional, "your own checkers: programs of this machine that run once, in order, after the recovery, and must exit with 0; not on `sim`"}, it.commands, ListRule<Plain>{{}, 0, probe_count_max, false});
   visit.field(Field{"end", Need::optional, "[end facts](#end-facts) that must hold when the run ends"}, it.end, ListRule<TextRule>{fact_rule(), 0, 1000, true});
   visit.field(Field{"guarantees", Need::optional, "guarantees to judge in addition to those that are always judged. Unless both `topology` and a condition in `steady_state` are written, the default is as without `expect`"}, it.guarantees, ListRule<ChoiceRule>{guarantee_rule(), 0, 50, true});
 }
@@ -224,6 +225,7 @@ void describe(Visitor& visit, Scenario& it) {
   visit.field(Field{"controllers", Need::optional, "controllers that run on it, with their settings. Unless both `topology` and a condition in `steady_state` are written, the default is the node healer and those that the faults need"}, it.controllers, Plain{});
   visit.field(Field{"redfish", Need::optional, "offers the power of the machines to fence agents in the cluster, as a Redfish service"}, it.redfish, Plain{});
   visit.field(Field{"workload", Need::optional, "what users run on it. Unless both `topology` and a condition in `steady_state` are written, the default is a Deployment `web` and clients that write, which stay unless `traffic` is written"}, it.workload, Plain{});
+  visit.field(Field{"data", Need::optional, "clients that write to [your data store](../how-to/data.md) throughout the run, and read it back at the end; not on `sim`"}, it.data, Plain{});
   visit.field(Field{"steady_state", Need::derived, "what holds before and must return; without any condition, all nodes, pods, etcd members, API servers and probes must be healthy"}, it.steady_state, Plain{});
   visit.field(Field{"faults", Need::required, "what is done to the cluster, in order"}, it.faults, ListRule<Plain>{{}, 1, 100, false});
   visit.field(Field{"mishaps", Need::optional, "errors injected into single calls of controllers, in addition to the faults; only on `sim`"}, it.mishaps, ListRule<Plain>{{}, 0, 100, false});

@@ -57,6 +57,10 @@ class KeyDescriber {
     key.accepts = "`stand_in`, a path, or a map";
     key.keys = keys_of(value);
   }
+  static void fill(KeyReference& key, const AddCommand& value, AddCommandRule) {
+    key.accepts = "text, or a map";
+    key.keys = keys_of(value);
+  }
   template <Worded Enum>
   static void fill(KeyReference& key, Enum value, Plain) {
     fill(key, std::string(to_word(value)), language::one_of(words(value)));

@@ -112,6 +112,8 @@ history::Expectations expectations_of(const RunPlan& plan) {
   // By name, so that a release which does not know it cannot call a run green whose moment never came.
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const Fault& fault) { return fault.when && !fault.latest; })) expectations.guarantees.emplace_back("faults_made");
   ask_for_conduct(scenario, expectations);
+  if (scenario.data) expectations.guarantees.emplace_back("data_intact");
+  if (!expect.commands.empty()) expectations.guarantees.emplace_back("commands_succeed");
   expectations.end = expect.end;
   if (!expect.end.empty()) expectations.guarantees.emplace_back("same_end");
   put_phase(expectations, "detected", expect.detected_within, plan);
@@ -391,6 +393,7 @@ RunPlan plan_run(Scenario scenario, DriverName driver, RunOptions options) {
   for (const auto& [word, settings] : plan.scenario.controllers.settings) {
     if (plan.scenario.trial && plan.options.existing && plan.scenario.controllers.runs(word)) plan.not_applicable = "a trial of the bundled " + word + " needs driver sim or process";
   }
+  if (plan.scenario.data && driver == DriverName::sim) plan.not_applicable = "`data` runs real clients, which the simulator cannot; use --driver process or kind";
   if (!plan.scenario.mishaps.empty() && driver != DriverName::sim) plan.not_applicable = "mishaps happen only on the simulator, which stands between a controller and all that it calls";
   if (const std::size_t nodes = node_count(plan.scenario.topology); driver == DriverName::process && nodes > client::machines::machines_per_network) {
     plan.not_applicable = "the topology has " + std::to_string(nodes) + " nodes, and driver process makes at most " + std::to_string(client::machines::machines_per_network) + "; driver sim makes any number that validates";

@@ -15,6 +15,7 @@
 #include "harness/fault/fault_type.hpp"
 #include "harness/fault/processes.hpp"
 #include "harness/language/settings.hpp"
+#include "harness/scenario/data/data_spec.hpp"
 #include "harness/scenario/install/install_entry.hpp"
 #include "harness/scenario/images/image_source.hpp"
 #include "harness/scenario/objects/object_check.hpp"
@@ -245,6 +246,7 @@ struct Expect {
   std::vector<std::string> guarantees;                ///< names of check::guarantee_types()
   std::vector<std::string> end;                       ///< see check::facts_of_end()
   std::vector<ObjectExpectation> objects;
+  std::vector<EndCommand> commands;
   friend bool operator==(const Expect&, const Expect&) = default;
 
   /// The limits of probes, each with its key.
@@ -279,6 +281,7 @@ struct Scenario {
   Controllers controllers;
   std::optional<RedfishSettings> redfish;
   Workload workload;
+  std::optional<DataSpec> data;
   SteadyState steady_state;
   std::vector<Fault> faults;
   std::vector<Mishap> mishaps;

@@ -64,6 +64,9 @@ struct SchemaVisitor {
   static OrderedJson describe_type(const ImageSource&, ImageSourceRule) {
     return {{"anyOf", OrderedJson::array({describe_type(std::string(), image_file_rule()), record_schema<ImageSource>()})}};
   }
+  static OrderedJson describe_type(const AddCommand&, AddCommandRule) {
+    return {{"anyOf", OrderedJson::array({describe_type(std::string(), shell_command_rule()), record_schema<AddCommand>()})}};
+  }
   static OrderedJson describe_type(bool, Plain) { return {{"type", "boolean"}}; }
   static OrderedJson describe_type(std::uint32_t, const CountRule& rule) {
     return {{"type", "integer"}, {"minimum", rule.min}, {"maximum", rule.max}};

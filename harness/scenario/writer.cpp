@@ -38,6 +38,7 @@ struct JsonWriter {
     const std::string text = short_form_of(value);
     return text.empty() ? encode<ImageSource>(value) : OrderedJson(text);
   }
+  static OrderedJson encode(AddCommand& value) { return value.acknowledged ? encode<AddCommand>(value) : OrderedJson(value.command); }
   static OrderedJson encode(Topology& value) {
     OrderedJson topology = encode<Topology>(value);
     if (value.dns_replicas == 0) topology.erase("dns_replicas");  // which stands for its absence

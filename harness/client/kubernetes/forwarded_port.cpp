@@ -1,27 +1,12 @@
 #include "harness/client/kubernetes/forwarded_port.hpp"
 
-#include "harness/client/kubernetes/api_access.hpp"
+#include "harness/client/kubernetes/spdy_upgrade.hpp"
 
 namespace skidpad::client {
 
 Task<Result<void>> ForwardedPort::open(Kubeconfig config, NamespacedName pod, std::uint16_t port) {
-  CO_TRY(const Kubeconfig current, co_await with_current_credentials(runtime_, std::move(config)));
-  runtime::HttpClientOptions options = api_http_options(runtime_, current, ClientOptions());
-  options.http2 = false;
-  runtime::HttpClient http(runtime_, std::move(options));
-  runtime::HttpRequest request;
-  request.method = "POST";
-  request.target = api_path_prefix(current) + types::pods.path(pod.namespace_name, pod.name) + "/portforward";
-  request.headers = {{"Connection", "Upgrade"}, {"Upgrade", "SPDY/3.1"}, {"X-Stream-Protocol-Version", "portforward.k8s.io"}, {"User-Agent", "skidpad-probe"}};
-  if (!current.token.empty()) request.headers.add("Authorization", "Bearer " + current.token);
-  CO_TRY(runtime::HttpStream answer, co_await http.open_stream(std::move(request)));
-  if (answer.status() != 101) {
-    CO_TRY(const std::string body, co_await answer.read_some());
-    co_return error_from_status(answer.status(), body, "forwarding a port of pod " + pod.name);
-  }
-  std::string early;
-  auto connection = answer.take_connection(early);
-  session_ = std::make_unique<runtime::SpdySession>(std::move(connection), std::move(early), runtime::SpdyRole::client);
+  std::string path = types::pods.path(pod.namespace_name, pod.name) + "/portforward";
+  CO_TRY(session_, co_await upgrade_to_spdy(runtime_, std::move(config), std::move(path), "portforward.k8s.io", "forwarding a port of pod " + pod.name));
   tasks_.spawn("session", session_->run());
   CO_TRY(const auto errors, co_await open_stream("error", port));
   tasks_.spawn("errors", read_trouble(errors));

@@ -23,6 +23,7 @@ struct ContainerMount {
 struct ContainerLaunch {
   std::vector<std::string> command;
   std::string replaced_word;  ///< of the manifest's command, for which command[0] stands
+  std::string programs;       ///< the folder that has what a command names and the machine lacks; "" if there is none
   std::map<std::string, std::string> environment;
   std::string working_directory;
   std::string image_root;   ///< "" for a program, which sees the machine's files

@@ -7,7 +7,7 @@
 namespace skidpad::client::machines {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ImageConfig, entrypoint, command, environment, user, working_directory, stop_signal)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ImageSubstitute, kind, path, config, arguments, replaces_arguments, environment)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(ImageSubstitute, kind, path, folder, config, arguments, replaces_arguments, environment)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(ImagePatterns, substitutes, launcher, oci_runtime, shown_paths, refuses_exec, skips_preparation)
 
 std::string to_text(const ImagePatterns& patterns) { return nlohmann::json(patterns).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace); }

@@ -31,6 +31,7 @@ struct ImageConfig {
 struct ImageSubstitute {
   ImageKind kind = ImageKind::stand_in;
   std::string path;  ///< of the program, or of the archive's unpacked files
+  std::string folder;  ///< of programs, which run as the container names them; then `path` is the entrypoint, or ""
   ImageConfig config;
   std::vector<std::string> arguments;  ///< after the container's
   bool replaces_arguments = false;

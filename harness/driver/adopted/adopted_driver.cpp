@@ -10,6 +10,7 @@
 #include "harness/driver/process/user_namespace.hpp"
 #include "harness/machines/machine_ledger.hpp"
 #include "harness/machines/node_command.hpp"
+#include "harness/machines/node_container_shell.hpp"
 #include "harness/runtime/real/own_environment.hpp"
 
 namespace skidpad::driver::adopted {
@@ -111,6 +112,18 @@ Task<Result<void>> AdoptedDriver::upgrade() {
   if (!done) co_return wrap(done.error(), "upgrade");
   if (done.value().status.code == 0) co_return runtime::success();
   co_return Error(ErrorCode::io, options_.upgrade.front() + " ended with exit code " + std::to_string(done.value().status.code) + "; its output is in " + log);
+}
+
+Task<Result<std::unique_ptr<runtime::StandardStreams>>> AdoptedDriver::shell_in_container(std::string node, std::string id) {
+  const auto nodes = machines::MachineLedger(runtime_->disk(), options_.backend.state_directory).updated(options_.nodes);
+  const auto found = std::ranges::find(nodes, node, &machines::InventoryNode::name);
+  if (found == nodes.end()) co_return co_await Driver::shell_in_container(node, id);
+  const std::string sockets = options_.backend.state_directory + "/tunnels";
+  CO_TRY(runtime_->disk().make_directories(sockets, 0700));
+  const auto access = machines::make_node_access(*runtime_, *found, sockets);
+  CO_TRY(co_await access->run(machines::words("true"), "", 10s));
+  CO_TRY(std::unique_ptr<runtime::StandardStreams> shell, access->start(machines::container_shell_command(id)));
+  co_return shell;
 }
 
 /// Faults have been healed before; this is for those that could not be.

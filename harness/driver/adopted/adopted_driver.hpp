@@ -59,6 +59,7 @@ class AdoptedDriver final : public Driver {
   void keep_logs_in(const std::string& directory) override { log_directory_ = directory; }
   Task<Result<void>> install_controllers(const cluster::ClusterSpec& wanted) override;
   Task<Result<void>> upgrade() override;
+  Task<Result<std::unique_ptr<runtime::StandardStreams>>> shell_in_container(std::string node, std::string id) override;
   void run(Task<void> task) override { runtime_->run_until_complete(std::move(task)); }
   Task<Leftovers> tear_down() override;
 

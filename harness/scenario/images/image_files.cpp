@@ -31,7 +31,7 @@ std::string trouble_with_image_program(const std::string& path, const std::strin
 std::string trouble_with_image_source(const std::string& pattern, ImageSource& source) {
   if (source.program) {
     const std::string head = head_of_image_file(*source.program);
-    if (!head.starts_with("\x1f\x8b") && head.compare(257, 5, "ustar") != 0) return trouble_with_image_program(*source.program, head);
+    if (source.programs || (!head.starts_with("\x1f\x8b") && head.compare(257, 5, "ustar") != 0)) return trouble_with_image_program(*source.program, head);
     std::swap(source.program, source.archive);
   }
   const runtime::StoredWork check("sound image " + pattern + runtime::file_stamp(*source.archive));
@@ -43,7 +43,8 @@ std::string trouble_with_image_source(const std::string& pattern, ImageSource& s
 
 void add_image_files(Scenario& scenario, std::vector<NamedFile>& files) {
   for (auto& [pattern, source] : scenario.images) {
-    if (!source.is_stand_in()) files.push_back({image_key(pattern), source.program ? &*source.program : &*source.archive, FileUse::program});
+    if (source.program || source.archive) files.push_back({image_key(pattern), source.program ? &*source.program : &*source.archive, FileUse::program});
+    if (source.programs) files.push_back({image_key(pattern) + ".programs", &*source.programs, FileUse::programs});
   }
 }
 
@@ -59,7 +60,7 @@ void find_image_programs(Scenario& scenario, const std::filesystem::path& folder
 
 void check_image_files(Scenario& scenario) {
   for (auto& [pattern, source] : scenario.images) {
-    const std::string trouble = source.is_stand_in() ? "" : trouble_with_image_source(pattern, source);
+    const std::string trouble = source.program || source.archive ? trouble_with_image_source(pattern, source) : "";
     if (!trouble.empty()) throw UsageError(scenario_error(scenario, image_key(pattern), (source.program ? *source.program : *source.archive) + " " + trouble));
   }
 }

@@ -11,16 +11,18 @@
 
 namespace skidpad::scenario {
 
-/// With neither a program nor an archive, it is a stand-in.
+/// With neither programs nor an archive, it is a stand-in.
 struct ImageSource {
   std::optional<std::string> program;
   std::optional<std::string> archive;
+  std::optional<std::string> programs;
   std::vector<std::string> args;
   std::optional<bool> replace_args;
   std::map<std::string, std::string> env;
   friend bool operator==(const ImageSource&, const ImageSource&) = default;
 
-  bool is_stand_in() const { return !program && !archive; }
+  bool is_stand_in() const { return !runs_programs() && !archive; }
+  bool runs_programs() const { return program || programs; }
 };
 
 /// By pattern.
@@ -41,7 +43,8 @@ language::TextRule image_variable_rule();
 template <class Visitor>
 void describe(Visitor& visit, ImageSource& it) {
   using namespace language;
-  visit.field(Field{"program", Need::optional, "a program or script of this machine: a path from the scenario's folder, or a name on PATH. It replaces the first word of the container's `command`, unless that is a shell with `-c`"}, it.program, image_file_rule());
+  visit.field(Field{"program", Need::optional, "a program or script of this machine: a path from the scenario's folder, or a name on PATH. It replaces the first word of the container's `command`, unless that is a shell with `-c`. Beside `programs`, it is only the image's entrypoint"}, it.program, image_file_rule());
+  visit.field(Field{"programs", Need::optional, "a folder of this machine that comes first in the container's PATH. Commands run as written; a program at a path that does not exist is looked up in the folder"}, it.programs, image_file_rule());
   visit.field(Field{"archive", Need::optional, "an OCI or `docker save` archive, plain or with gzip, which crun or runc runs; at most 16 GiB and 1,000,000 files when unpacked"}, it.archive, image_file_rule());
   visit.field(Field{"args", Need::optional, "arguments that follow the container's own"}, it.args, ListRule<TextRule>{image_word_rule(), 0, 100, false});
   visit.field(Field{"replace_args", Need::optional, "whether the container's own `command` and `args` are ignored; false when absent"}, it.replace_args, Plain{});

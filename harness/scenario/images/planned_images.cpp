@@ -7,6 +7,7 @@ std::string what_runs_for_image(const ImageSource& source, DriverName driver) {
   if (driver == DriverName::kind && source.archive) return "archive " + *source.archive + ", loaded into the nodes";
   if (driver == DriverName::kind || driver == DriverName::remote) return "the cluster's real images";
   if (source.is_stand_in()) return "stand_in, which runs nothing and passes its probes unless it is frozen";
+  if (source.programs) return "the programs in " + *source.programs + (source.program ? ", with the entrypoint " + *source.program : "");
   return source.program ? "program " + *source.program : "archive " + *source.archive;
 }
 
@@ -27,14 +28,15 @@ client::machines::ImagePatterns image_patterns_of(const Scenario& scenario) {
   using client::machines::ImageKind;
   client::machines::ImagePatterns patterns;
   // A probe by `kubectl exec` must not pass on a container that runs nothing.
-  patterns.refuses_exec = std::ranges::any_of(scenario.probes, [](const Probe& probe) { return !probe.command.empty(); });
+  patterns.refuses_exec = scenario.data || !scenario.expect.commands.empty() || std::ranges::any_of(scenario.probes, [](const Probe& probe) { return !probe.command.empty(); });
   // Many operators run a script of their own image there, which their program cannot replace.
   patterns.skips_preparation = scenario.trial.has_value();
   for (const auto& [pattern, source] : scenario.images) {
     client::machines::ImageSubstitute& substitute = patterns.substitutes[pattern];
     if (source.is_stand_in()) continue;
-    substitute.kind = source.program ? ImageKind::program : ImageKind::archive;
-    substitute.path = source.program ? *source.program : *source.archive;
+    substitute.kind = source.archive ? ImageKind::archive : ImageKind::program;
+    substitute.path = source.archive.value_or(source.program.value_or(""));
+    substitute.folder = source.programs.value_or("");
     substitute.arguments = source.args;
     substitute.replaces_arguments = source.replace_args.value_or(false);
     substitute.environment = source.env;
@@ -46,7 +48,7 @@ void plan_images(RunPlan& plan, DriverName driver) {
   for (const auto& [pattern, source] : plan.scenario.images) {
     plan.header.images[pattern] = what_runs_for_image(source, driver);
     if (driver != DriverName::sim || source.is_stand_in()) continue;
-    plan.not_applicable = image_key(pattern) + " is " + (source.program ? "a program" : "an archive") + ", which the simulator cannot run; use --driver process, or stand_in";
+    plan.not_applicable = image_key(pattern) + " is " + (source.archive ? "an archive" : "a program") + ", which the simulator cannot run; use --driver process, or stand_in";
   }
   if (!plan.options.existing && (plan.cluster.for_applications || !plan.scenario.images.empty())) plan.cluster.image_patterns = to_text(image_patterns_of(plan.scenario));
 }

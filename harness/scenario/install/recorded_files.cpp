@@ -82,9 +82,10 @@ std::vector<std::string> use_copies(Scenario& scenario, const std::map<std::stri
     if (copy.empty()) lacking.push_back(named.field);
     if (!is_on_path) *named.path = copy.empty() ? (scenario.trial ? place_in(folder, *named.path) : folder / *named.path).string() : copy;
   }
-  for (std::size_t i = 0; i < scenario.probes.size(); ++i) {
-    if (reaches_beyond_cluster(scenario.probes[i])) lacking.push_back(probe_key(i));
+  for (const auto& [key, probe] : keyed_probes(scenario)) {
+    if (reaches_beyond_cluster(*probe)) lacking.push_back(key);
   }
+  if (scenario.data) lacking.emplace_back("data");
   return lacking;
 }
 

@@ -10,6 +10,7 @@
 #include "harness/runtime/release.hpp"
 #include "harness/runtime/sha256.hpp"
 #include "harness/runtime/yaml.hpp"
+#include "harness/scenario/data/data_checks.hpp"
 #include "harness/scenario/images/image_files.hpp"
 #include "harness/scenario/install/install_sources.hpp"
 #include "harness/scenario/loader.hpp"
@@ -37,14 +38,25 @@ std::string digest_of_contents(const std::filesystem::path& file) {
   return is_good && stream.eof() && ::EVP_DigestFinal_ex(context.get(), digest.data(), nullptr) == 1 ? runtime::to_hex(digest) : "";
 }
 
+std::string digest_of_folder(const std::filesystem::path& folder) {
+  Json digests = Json::object();
+  std::error_code error;
+  for (const std::filesystem::directory_entry& entry : std::filesystem::directory_iterator(folder, error)) {
+    if (entry.is_regular_file(error)) digests[runtime::printable(entry.path().filename().string())] = digest_of_user_file(entry.path());
+  }
+  return runtime::to_hex(runtime::sha256(digests.dump()));
+}
+
 std::string trouble_with_named_file(const NamedFile& named) {
   const bool may_be_folder = named.use == FileUse::manifests || named.use == FileUse::source;
-  const std::string expected = may_be_folder ? "; expected a file or folder" : "; expected a file";
+  const bool must_be_folder = named.use == FileUse::programs;
+  const std::string expected = std::string("; expected a ") + (must_be_folder ? "folder" : may_be_folder ? "file or folder" : "file");
   std::error_code error;
   const std::filesystem::file_type type = std::filesystem::status(*named.path, error).type();
   if (type == std::filesystem::file_type::not_found) return " does not exist" + expected + ", relative to the scenario's folder";
   if (error || ::access(named.path->c_str(), R_OK) != 0) return " cannot be read" + expected + " that you may read";
-  if (type == std::filesystem::file_type::directory) return may_be_folder ? "" : " is a folder" + expected;
+  if (type == std::filesystem::file_type::directory) return may_be_folder || must_be_folder ? "" : " is a folder" + expected;
+  if (must_be_folder) return " is not a folder" + expected + ", or the key `program`";
   return type == std::filesystem::file_type::regular ? "" : " is not a regular file" + expected;
 }
 
@@ -59,7 +71,8 @@ void resolve_named_file(const Scenario& scenario, const NamedFile& named, UserFi
 
 void digest_named_file(const NamedFile& named, UserFiles& files) {
   if (named.use == FileUse::secret || named.use == FileUse::source) return;  // rendering knows which sources count
-  for (const std::filesystem::path& file : manifest_files_in(*named.path)) {
+  const bool is_whole = named.use == FileUse::programs;
+  for (const std::filesystem::path& file : is_whole ? std::vector<std::filesystem::path>{*named.path} : manifest_files_in(*named.path)) {
     const auto [digest, is_new] = files.digests.try_emplace(digest_name(file, files.folder));
     if (is_new) digest->second = digest_of_user_file(file);
   }
@@ -98,6 +111,7 @@ std::vector<NamedFile> files_named_by(Scenario& scenario) {
     if (auto& file = scenario.faults[i].step.file) files.push_back({"faults[" + std::to_string(i) + "].file", &*file, FileUse::manifests});
   }
   add_probe_files(scenario, files);
+  add_data_files(scenario, files);
   return files;
 }
 
@@ -113,6 +127,7 @@ void load_user_files(Scenario& scenario, const std::filesystem::path& file, Valu
   for (const NamedFile& named : named_files) resolve_named_file(scenario, named, *files);
   // What the files hold is checked from here on.
   check_probe_files(scenario);
+  check_data_files(scenario);
   read_install_sources(scenario, *files);
   check_assert_files(scenario, *files);
   for (const Fault& fault : scenario.faults) (void)manifests_of_step(fault.step);
@@ -151,6 +166,7 @@ std::string digest_name(const std::filesystem::path& file, const std::filesystem
 
 std::string digest_of_user_file(const std::filesystem::path& file) {
   std::error_code error;
+  if (std::filesystem::is_directory(file, error)) return digest_of_folder(file);
   if (!std::filesystem::is_regular_file(file, error)) return "";
   if (std::filesystem::file_size(file, error) == 0) return runtime::to_hex(runtime::sha256(""));  // also those of /proc, which may never end
   if (std::filesystem::file_size(file, error) < stored_digest_bytes_min) return digest_of_contents(file);

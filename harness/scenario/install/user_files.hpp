@@ -15,6 +15,7 @@ enum class FileUse {
   manifests,  ///< a file or folder of objects; the run keeps a copy, unless a Secret is among them
   source,     ///< a file or folder that kustomize or helm reads
   program,    ///< a file that is run: an executable, a script, an image archive
+  programs,   ///< a folder of such files, which has one digest
   data,       ///< any other file, such as a certificate authority
   secret,     ///< a file that is neither digested nor copied
 };
@@ -51,7 +52,7 @@ std::string scenario_error(const Scenario& scenario, const std::string& field, c
 
 /// The name of a file among the digests.
 std::string digest_name(const std::filesystem::path& file, const std::filesystem::path& folder);
-/// Hexadecimal SHA-256; "" if it is not a regular file that can be read.
+/// Hexadecimal SHA-256; "" if it cannot be read. That of a folder covers the files that lie directly in it.
 std::string digest_of_user_file(const std::filesystem::path& file);
 
 }  // namespace skidpad::scenario

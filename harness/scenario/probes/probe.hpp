@@ -84,4 +84,11 @@ struct Probe {
   friend bool operator==(const Probe&, const Probe&) = default;
 };
 
+/// One of `expect.commands`: a probe that is sent once, at the end.
+struct EndCommand {
+  Probe probe{.kind = ProbeKind::command};
+  std::optional<language::TimeSpan> timeout;
+  friend bool operator==(const EndCommand&, const EndCommand&) = default;
+};
+
 }  // namespace skidpad::scenario

@@ -151,6 +151,7 @@ std::optional<Problem> find_probe_problem(const Scenario& scenario, const Probe&
 }
 
 std::string why_probes_are_not_simulated(const Scenario& scenario) {
+  if (!scenario.expect.commands.empty()) return "expect.commands cannot reach a simulated cluster; expected --driver=process";
   for (const Probe& probe : scenario.probes) {
     std::string_view why;
     if (probe.kind == ProbeKind::command) why = "runs a command, which cannot reach a simulated cluster";

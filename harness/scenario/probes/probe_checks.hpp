@@ -18,6 +18,15 @@ bool counts_for_probe_success(const Scenario& scenario, const Probe& probe);
 inline bool asks_from_pod(const Probe& probe) { return probe.from == Origin::pod || probe.kind == ProbeKind::dns; }
 /// "probes[2]"
 inline std::string probe_key(std::size_t index) { return "probes[" + std::to_string(index) + "]"; }
+inline std::string end_command_key(std::size_t index) { return "expect.commands[" + std::to_string(index) + "]"; }
+/// Those of `probes` and of `expect.commands`, each with its key.
+template <class ScenarioOrConst>
+auto keyed_probes(ScenarioOrConst& scenario) {
+  std::vector<std::pair<std::string, decltype(scenario.probes.data())>> all;
+  for (auto& probe : scenario.probes) all.emplace_back(probe_key(all.size()), &probe);
+  for (std::size_t index = 0; auto& command : scenario.expect.commands) all.emplace_back(end_command_key(index++), &command.probe);
+  return all;
+}
 /// 0 for a name, and for what is out of range.
 std::uint16_t probe_port_number(const Probe& probe);
 

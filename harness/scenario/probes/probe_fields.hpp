@@ -104,6 +104,13 @@ void describe(Visitor& visit, ProbeTls& it) {
 }
 
 template <class Visitor>
+void describe(Visitor& visit, EndCommand& it) {
+  using namespace probe_keys;
+  describe_command(visit, it.probe);
+  visit.field(Field{"timeout", Need::optional, "time after which the command is ended, and its result is unknown; 1m when absent"}, it.timeout, SpanRule{});
+}
+
+template <class Visitor>
 void describe(Visitor& visit, Probe& it) {
   using namespace probe_keys;
   visit.field(Field{"name", Need::required, "name of the probe in reports"}, it.name, name_rule());

@@ -48,8 +48,9 @@ runtime::Result<std::string> read_probe_pem(const std::optional<std::string>& pa
 }  // namespace
 
 void add_probe_files(Scenario& scenario, std::vector<NamedFile>& files) {
-  for (std::size_t index = 0; Probe & probe : scenario.probes) {
-    const std::string prefix = probe_key(index++) + ".";
+  for (const auto& keyed : keyed_probes(scenario)) {
+    Probe& probe = *keyed.second;
+    const std::string prefix = keyed.first + ".";
     const auto add = [&](const std::string& key, std::optional<std::string>& path, FileUse use) {
       if (path) files.push_back({prefix + key, &*path, use});
     };
@@ -63,20 +64,19 @@ void add_probe_files(Scenario& scenario, std::vector<NamedFile>& files) {
 }
 
 void check_probe_files(const Scenario& scenario) {
-  for (std::size_t index = 0; const Probe& probe : scenario.probes) {
-    const std::string key = probe_key(index++);
-    const std::string trouble = probe.command.empty() ? "" : trouble_with_probe_command(scenario, probe.command.front());
+  for (const auto& [key, probe] : keyed_probes(scenario)) {
+    const std::string trouble = probe->command.empty() ? "" : trouble_with_probe_command(scenario, probe->command.front());
     if (!trouble.empty()) throw UsageError(scenario_error(scenario, key + ".command", trouble));
-    if (const auto tls = read_probe_tls(probe.tls.value_or(ProbeTls())); !tls) throw UsageError(scenario_error(scenario, key + ".tls", tls.error().message));
+    if (const auto tls = read_probe_tls(probe->tls.value_or(ProbeTls())); !tls) throw UsageError(scenario_error(scenario, key + ".tls", tls.error().message));
   }
 }
 
 std::optional<Problem> find_unusable_secret(const Scenario& scenario) {
-  for (std::size_t index = 0; index < scenario.probes.size(); ++index) {
-    for (const auto& [key, source] : secrets_of(scenario.probes[index])) {
+  for (const auto& [of_probe, probe] : keyed_probes(scenario)) {
+    for (const auto& [key, source] : secrets_of(*probe)) {
       const auto secret = read_secret(*source);
-      if (!secret) return Problem{probe_key(index) + "." + key, secret.error().message};
-      if (!key.starts_with("secret_env.") && !probe_keys::one_line().matches(secret.value())) return Problem{probe_key(index) + "." + key, "the secret has a line break or a control character; expected one line of UTF-8"};
+      if (!secret) return Problem{of_probe + "." + key, secret.error().message};
+      if (!key.starts_with("secret_env.") && !probe_keys::one_line().matches(secret.value())) return Problem{of_probe + "." + key, "the secret has a line break or a control character; expected one line of UTF-8"};
     }
   }
   return std::nullopt;

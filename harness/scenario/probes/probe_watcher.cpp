@@ -201,6 +201,19 @@ class ProbeWatcher final : public Watcher {
     }
   }
 
+  Task<void> audit() override {
+    for (std::size_t index = 0; const EndCommand& command : run_.plan.scenario.expect.commands) {
+      Probe probe = command.probe;
+      probe.timeout = command.timeout.value_or(parse_time_span("1m").value.value());
+      const Setting setting{run_, probe, index, secrets_};
+      const std::unique_ptr<Question> question = make_command_question(setting);
+      const auto answer = co_await runtime::with_timeout<void>(run_.runtime, setting.timeout(), question->ask(), question->subject());
+      history::CommandRan ran{.exited = answer || answer.error().code == ErrorCode::unavailable};
+      if (!answer) ran.why = secrets_.redact(answer.error().message);
+      run_.recorder.event(run_.now(), end_command_key(index++), std::move(ran));
+    }
+  }
+
  private:
   Task<void> ask_each_workload_pod(const Probe& probe) {
     const std::string& app = std::ranges::find(run_.plan.scenario.workload.deployments, probe.service, &WorkloadDeployment::service)->name;

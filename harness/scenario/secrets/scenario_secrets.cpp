@@ -5,6 +5,7 @@
 #include "harness/runtime/yaml.hpp"
 #include "harness/scenario/install/user_files.hpp"
 #include "harness/scenario/objects/check_problems.hpp"
+#include "harness/scenario/probes/probe_checks.hpp"
 #include "harness/scenario/probes/secrets.hpp"
 
 namespace skidpad::scenario {
@@ -74,7 +75,7 @@ std::set<std::string> inline_secrets_of(const Scenario& scenario) {
 
 std::set<std::string> secrets_outside_install(const Scenario& scenario, const std::filesystem::path& folder, NameLike name_like) {
   std::set<std::string> secrets;
-  for (const Probe& probe : scenario.probes) add_secrets_of_probe(probe, folder, secrets);
+  for (const auto& [key, probe] : keyed_probes(scenario)) add_secrets_of_probe(*probe, folder, secrets);
   add_secrets_of_assert_files(scenario, folder, name_like, secrets);
   for (const Fault& fault : scenario.faults) {
     if (fault.step.file) add_secrets_of_file(folder / *fault.step.file, name_like, secrets);

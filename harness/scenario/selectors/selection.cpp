@@ -44,6 +44,8 @@ TextRule selector_text_rule() {
   return {"^[ -~]{0,4096}$", [](std::string_view text) { return text.empty() || line_rule("").matches(text); }, "a selector as text, such as \"app=db\""};
 }
 
+std::optional<Problem> check_label_selector(const std::string& text, const std::string& path) { return check_selector_text<client::Selector>(text, path); }
+
 std::optional<Target> pods_of_service(std::string_view process) { return process == "cluster_dns" || process == "kube_proxy" ? parse_target(process).value : std::nullopt; }
 
 bool Fault::hits_pods() const {

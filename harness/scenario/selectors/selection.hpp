@@ -19,6 +19,8 @@ void fill_selector_defaults(Scenario& scenario);
 /// @param origin  the fault's target, with `same_as` followed
 std::optional<Problem> check_selections(const Fault& fault, const Target& origin, const std::string& path);
 
+std::optional<Problem> check_label_selector(const std::string& text, const std::string& path);
+
 /// The nodes of the roles in the blast radius.
 fault::NodeSet nodes_within_radius(const Scenario& scenario);
 

@@ -68,9 +68,10 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
     board_.begin_recording();
     if (scenario.install.empty() || scenario.defaults.has("expect") || scenario.defaults.has("expect.guarantees")) return;
     if (!scenario.defaults.has("workload") && !scenario.defaults.has("workload.traffic")) return;
-    const std::string why = "no client wrote to what the scenario installs; to judge the cluster's own store, set workload.traffic";
+    const std::string why = "no client wrote to what the scenario installs; set `data` for that, or workload.traffic to judge the cluster's own store";
     for (const std::string& name : scenario.expect.guarantees) {
       const check::GuaranteeType* const type = check::find_guarantee_type(name);
+      if (scenario.data && (name != "linearizable" || !scenario.data->is_set())) continue;  // data_intact judges that
       if (type != nullptr && type->needs == check::Requirement::recorded_writes) run_.recorder.event(run_.now(), name, history::Unbound{.why = why});
     }
   }

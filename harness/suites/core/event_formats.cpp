@@ -32,6 +32,7 @@ std::vector<check::EventFormat> event_formats() {
       event_format<history::ContainerEnded>("its workload", "A container that should keep running has exited. `fault` ended it, if any did. `log` is below `controller-logs/`."),
       event_format<history::SubjectWritten>("Kind/namespace/name", "A step has written to `object`, which is the subject, one of its pods, or a ConfigMap or Secret that they read."),
       event_format<history::Relapse>("a subject, probe or controller", "It failed again during the proving period, or shortly before the run gave up. With `last`, it did not stay healthy."),
+      event_format<history::CommandRan>("its key in the scenario", "One of `expect.commands` is over. `why` says how it failed. Unless it `exited`, it timed out or never started."),
       event_format<history::Unbound>("a guarantee", "One of its checks had nothing to be about, so it cannot pass."),
       event_format<history::Untested>("an installed object", "It has less effect than on a real cluster."),
       event_format<history::Level>("layer", "The number of healthy members of `etcd`, `api` or `objects`, and of `workload` after a step has changed its Deployment. `unhealthy` has the reason for each of the others, or for five objects."),

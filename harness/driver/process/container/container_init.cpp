@@ -140,6 +140,9 @@ class ContainerInit {
     TRY(become_container_user(user_, launch_));
     ::clearenv();
     for (const auto& [name, value] : launch_.environment) ::setenv(name.c_str(), value.c_str(), 1);
+    const std::string in_folder = launch_.programs + "/" + std::filesystem::path(command.front()).filename().string();
+    const bool is_missing = command.front().find('/') != std::string::npos && ::access(command.front().c_str(), F_OK) != 0;
+    if (is_missing && !launch_.programs.empty() && ::access(in_folder.c_str(), F_OK) == 0) command.front() = in_folder;
     return replace_process_by(std::move(command));
   }
 

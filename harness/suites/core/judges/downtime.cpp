@@ -97,7 +97,7 @@ Findings judge_served_again(const Observed& run) {
   };
   std::map<std::pair<std::string, std::string>, Failures> unserved;  ///< since the last success, by workload and kind of request
   for (const history::Operation& operation : run.operations) {
-    if (operation.operation.starts_with("watch_")) continue;
+    if (operation.operation.starts_with("watch_") || history::is_about_data(operation)) continue;
     Failures& failures = unserved[{operation.workload, operation.operation == "get" ? "read" : operation.operation == "probe" ? "request"
                                                                                                                               : "write"}];
     if (operation.outcome == history::Outcome::ok) failures = {};

@@ -44,7 +44,7 @@ void accuse_stores(const Observed& run, const Accuser& accuse) {
   };
   std::map<std::pair<std::string_view, std::string_view>, Waits> all;  ///< by workload and kind of request
   for (const history::Operation& request : run.operations) {
-    if (request.operation == "probe" || request.operation.starts_with("watch_") || !request.returned) continue;
+    if (request.operation == "probe" || request.operation.starts_with("watch_") || history::is_about_data(request) || !request.returned) continue;
     Waits& waits = all[{request.workload, request.operation == "get" ? "read" : "write"}];
     const Duration since = std::max(request.call, waits.served);
     const bool is_served = request.outcome == history::Outcome::ok;

@@ -22,17 +22,6 @@ std::string doubt_about(const JudgedRun& run, const Subject& subject, std::optio
   return title + " was unobserved when it had to be healthy, because a kubelet could not report";
 }
 
-/// The run time at which the limit of the recovery time is reached.
-std::optional<Duration> recovery_due(const JudgedRun& run) {
-  std::optional<Duration> left = recovery_limit(run.expected, run.floor);
-  if (!left || !run.recovery.injected) return std::nullopt;
-  for (const Interval part : without({*run.recovery.injected, run.end}, run.recovery.pauses)) {
-    if (part.length() >= *left) return part.begin + *left;
-    *left -= part.length();
-  }
-  return std::nullopt;
-}
-
 Findings judge_subjects(const JudgedRun& run) {
   Findings found;
   for (const auto* const relapse : run.relapses) {

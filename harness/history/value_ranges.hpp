@@ -1,0 +1,19 @@
+/// @file value_ranges.hpp
+/// A sorted list of integers as short text: "1..3 3 7" is 1, 2, 3, 3, 7.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace skidpad::history {
+
+inline constexpr std::size_t range_values_max = 32 << 20;
+
+std::string to_ranges(std::span<const std::int64_t> sorted);
+/// None for any other text, and beyond range_values_max.
+std::optional<std::vector<std::int64_t>> parse_ranges(std::string_view text);
+
+}  // namespace skidpad::history

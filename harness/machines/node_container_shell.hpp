@@ -1,0 +1,13 @@
+/// @file node_container_shell.hpp
+/// The command that starts `/bin/sh` in a container of a node, with the container's user, environment and limits, by crictl or ctr.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace skidpad::machines {
+
+/// @param container_id  as a pod's status has it, such as containerd://4f2a
+std::vector<std::string> container_shell_command(const std::string& container_id);
+
+}  // namespace skidpad::machines

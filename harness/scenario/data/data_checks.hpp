@@ -1,0 +1,15 @@
+/// @file data_checks.hpp
+/// What can be said about the key `data` before there is a cluster.
+#pragma once
+
+#include "harness/scenario/install/user_files.hpp"
+
+namespace skidpad::scenario {
+
+std::optional<Problem> find_problem_with_data(const Scenario& scenario);
+
+void add_data_files(Scenario& scenario, std::vector<NamedFile>& files);
+/// Throws UsageError.
+void check_data_files(const Scenario& scenario);
+
+}  // namespace skidpad::scenario

@@ -1,0 +1,36 @@
+/// @file data_reads.hpp
+/// Reads the user's store back: every value from each replica of a set, or the last value of each register.
+#pragma once
+
+#include "harness/scenario/data/data_site.hpp"
+
+namespace skidpad::scenario {
+
+struct ReplicaRead {
+  std::string replica, reader;  ///< keys of pods
+  history::Operation operation{};
+  runtime::Result<std::vector<std::int64_t>> values = std::vector<std::int64_t>();  ///< sorted
+};
+
+class DataReads {
+ public:
+  explicit DataReads(DataSite& site) : site_(site) {}
+
+  /// The keys of the replicas. If the scenario names none, that of one client.
+  std::vector<std::string> replicas() const;
+  /// Reads them side by side, again and again, until all have the same values and these include `wanted`. Gives up once no read has brought
+  /// anything new for `settle`, or, while a read fails, for `patience`. Records nothing.
+  Task<std::vector<ReplicaRead>> read_until_complete(std::vector<std::string> replicas, std::vector<std::int64_t> wanted, Duration patience);
+  void record(ReplicaRead read) const;
+
+  /// Records a read of each, through any client that answers. Gives up once none has for `patience`.
+  Task<void> read_registers(std::set<std::string> keys, Duration patience);
+
+ private:
+  std::string reader_of(const std::string& replica, std::size_t round) const;
+  Task<void> read_one(ReplicaRead& read, std::unique_ptr<PodClient>& client);
+
+  DataSite& site_;
+};
+
+}  // namespace skidpad::scenario

@@ -1,0 +1,24 @@
+/// @file data_history.hpp
+/// The operations on the user's store, for other tools and for the page.
+#pragma once
+
+#include <functional>
+
+#include "reports/reports.hpp"
+
+namespace skidpad::reports {
+
+/// history.edn: one event of Jepsen on each line, with the faults as its nemesis. A set is in the form of its checker `set-full`, and registers in
+/// that of `independent`. A client is a new process after each unknown outcome.
+std::string jepsen_history(const history::RunRecord& record);
+
+/// The writes of one client that began in one slice of time.
+struct WriteSlice {
+  std::size_t kept = 0, lost = 0, unacknowledged = 0;
+};
+
+/// By client and slice. @param slice_of  negative for a time that is not drawn
+std::map<std::string, std::map<int, WriteSlice>> write_slices(const history::RunRecord& record, const check::DataAccount& data,
+                                                              const std::function<int(runtime::Duration)>& slice_of);
+
+}  // namespace skidpad::reports

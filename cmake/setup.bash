@@ -4,7 +4,7 @@ readonly tool_packages=(clang-19 lld cmake ninja-build ccache libgtest-dev libgm
 readonly library_packages=(libboost-dev libboost-system-dev libboost-context-dev libcpprest-dev nlohmann-json3-dev prometheus-cpp-dev libyaml-cpp-dev libcli11-dev
   libspdlog-dev libfmt-dev libssl-dev libmimalloc-dev libnghttp2-dev zlib1g-dev libsodium-dev libarchive-dev libre2-dev)
 # shellcheck disable=SC2034
-readonly test_packages=(libclang-rt-19-dev nftables iptables openssh-client busybox-static curl)
+readonly test_packages=(libclang-rt-19-dev nftables iptables openssh-client busybox-static curl e2fsprogs)
 
 has_apt() { command -v apt-get >/dev/null && command -v dpkg-query >/dev/null; }
 is_debian_12() { has_apt && grep -qsx VERSION_CODENAME=bookworm /etc/os-release; }
@@ -66,10 +66,10 @@ setup() {
   done
 }
 
-# Process tests log into nodes of their own by a real sshd. Nobody asked for the service that comes with it: it stays masked, and is not started.
-install_sshd() {
-  [[ ! -x /usr/sbin/sshd ]] && ((EUID == 0)) && has_apt || return 0
-  local policy=/usr/sbin/policy-rc.d unit=/etc/systemd/system/ssh.service failed=0
+# install_server PACKAGE PROGRAM UNIT: tests start the program themselves. Nobody asked for the service that comes with it: it stays masked, and is not started.
+install_server() {
+  [[ ! -x $2 ]] && ((EUID == 0)) && has_apt || return 0
+  local policy=/usr/sbin/policy-rc.d unit=/etc/systemd/system/$3.service failed=0
   mkdir -p "${unit%/*}"
   [[ -e $unit || -L $unit ]] || ln -s /dev/null "$unit"
   if [[ -e $policy ]]; then
@@ -78,11 +78,16 @@ install_sshd() {
     printf '#!/bin/sh\nexit 101\n' >"$policy"
     chmod 755 "$policy"
   fi
-  (apt_install openssh-server) || failed=1
+  (apt_install "$1") || failed=1
   [[ -z $policy ]] || rm -f "$policy"
   if ((failed)); then
-    say "no sshd: tests that log into nodes are skipped"
+    say "no $1: the tests that need it are skipped"
   else
-    say "sshd is there for tests; its service is off, and \`systemctl unmask ssh\` allows it"
+    say "$1 is there for tests; its service is off, and \`systemctl unmask $3\` allows it"
   fi
+}
+
+install_test_servers() {
+  install_server openssh-server /usr/sbin/sshd ssh
+  install_server redis-server /usr/bin/redis-server redis-server
 }

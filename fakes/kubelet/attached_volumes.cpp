@@ -1,6 +1,7 @@
 #include "fakes/kubelet/attached_volumes.hpp"
 
 #include "harness/client/kubernetes/provisioned_volumes.hpp"
+#include "harness/client/machines/volume_requests.hpp"
 
 namespace skidpad::fakes::kubelet {
 
@@ -31,8 +32,29 @@ void AttachedVolumes::hold(const std::string& pod_uid, const std::map<std::strin
   }
 }
 
+void AttachedVolumes::mount(const std::string& pod_uid) {
+  if (handles_.contains(pod_uid) && mounted_.insert(pod_uid).second) mark_use();
+}
+
 void AttachedVolumes::release(const std::string& pod_uid) {
-  if (handles_.erase(pod_uid) > 0) changed_.set();
+  if (handles_.erase(pod_uid) == 0) return;
+  changed_.set();
+  if (mounted_.erase(pod_uid) > 0) mark_use();
+}
+
+void AttachedVolumes::mark_use() {
+  runtime::Disk& disk = client_->runtime().disk();
+  const std::string folder = client::machines::volume_users_folder(directory_);
+  const auto marks = disk.list(folder);
+  if (!marks) return;
+  std::set<std::string> wanted;
+  for (const std::string& uid : mounted_) {
+    for (const std::string& handle : handles_.at(uid)) wanted.insert(handle + "." + node_name_);
+  }
+  for (const std::string& mark : marks.value()) {
+    if (mark.substr(mark.find('.') + 1) == node_name_ && wanted.erase(mark) == 0) (void)disk.remove(folder + "/" + mark);
+  }
+  for (const std::string& mark : wanted) (void)disk.write(folder + "/" + mark, "");
 }
 
 Task<bool> AttachedVolumes::are_attached(std::string pod_uid) {

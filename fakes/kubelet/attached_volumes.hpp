@@ -21,15 +21,19 @@ class AttachedVolumes {
   void hold(const std::string& pod_uid, const std::map<std::string, std::string>& paths);
   /// Whether all that the pod holds are reported and attached to this node.
   runtime::Task<bool> are_attached(std::string pod_uid);
+  /// From now on, a power cut of this node reaches what the pod holds.
+  void mount(const std::string& pod_uid);
   void release(const std::string& pod_uid);
 
  private:
   runtime::Task<runtime::Result<void>> report();
+  void mark_use();
 
   client::KubernetesClient* client_;
   std::string node_name_;
   std::string directory_;
   std::map<std::string, std::set<std::string>> handles_;  ///< by pod UID
+  std::set<std::string> mounted_;                         ///< of those pods
   Json reported_ = Json::array();
   runtime::Mutex reporting_;
   runtime::Event changed_;

@@ -111,6 +111,7 @@ Result<std::unique_ptr<Pod>> Pod::restore(PodServices& services, const std::stri
     }
   }
   services.attached_volumes.hold(pod->uid_, pod->volume_paths_);
+  services.attached_volumes.mount(pod->uid_);
   bool still_here = pod->address_is_own_ ? services.addresses.take(pod->address_) : pod->address_ == services.node_address;
   if (pod->network_is_own_ && !services.runtime.disk().exists(pod->network_namespace())) {
     // The network went with the power. As in a real cluster, the new sandbox gets a new address.
@@ -341,6 +342,7 @@ Task<bool> Pod::prepare() {
     co_return false;
   }
   if (terminating_) co_return false;
+  services_.attached_volumes.mount(uid_);
   volume_paths_ = std::move(paths.value());
   volumes_fresh_until_ = services_.runtime.now() + services_.sync_frequency;
   prepare_wait_ = {};

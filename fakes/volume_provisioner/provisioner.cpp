@@ -2,6 +2,7 @@
 
 #include "harness/client/kubernetes/provisioned_volumes.hpp"
 #include "harness/client/kubernetes/quantity.hpp"
+#include "harness/client/machines/volume_requests.hpp"
 
 namespace skidpad::fakes::volume_provisioner {
 
@@ -76,11 +77,24 @@ Task<Result<void>> Provisioner::provision(Json claim) {
   }
   const std::string class_name = text_at(claim, {"spec", "storageClassName"});
   CO_TRY(const Json storage_class, co_await client_.get(types::storage_classes, "", class_name));
-  CO_TRY(client_.runtime().disk().make_directories(directory_ + "/" + name, 0777));
+  CO_TRY(co_await make_storage(name, requested_size(claim)));
   const auto created = co_await client_.create(types::persistent_volumes, new_volume(name, claim, storage_class));
   if (!created && created.error().code != ErrorCode::already_exists) co_return created.error();
   events_.record(claim, types::persistent_volume_claims, EventType::normal, "ProvisioningSucceeded", "Successfully provisioned volume " + name);
   co_return success();
+}
+
+Task<Result<void>> Provisioner::make_storage(std::string handle, Json size) {
+  constexpr int looks_max = 500;
+  runtime::Disk& disk = client_.runtime().disk();
+  const std::string sizes = client::machines::volume_sizes_folder(directory_), place = directory_ + "/" + handle;
+  if (!disk.exists(sizes)) co_return disk.make_directories(place, 0777);
+  CO_TRY(disk.write_atomically(sizes + "/" + handle, std::to_string(client::quantity_units(size))));
+  for (int look = 0; look < looks_max; ++look) {
+    if (const auto status = disk.status(place); status && status.value().mode != 0) co_return success();
+    co_await client_.runtime().sleep_for(std::chrono::milliseconds(20));
+  }
+  co_return runtime::Error(ErrorCode::timeout, "no file system appeared at " + place);
 }
 
 Task<Result<void>> Provisioner::expand(Json claim) {
@@ -89,6 +103,7 @@ Task<Result<void>> Provisioner::expand(Json claim) {
   const std::string name = text_at(claim, {"spec", "volumeName"});
   CO_TRY(Json volume, co_await client_.get(types::persistent_volumes, "", name));
   if (client::volume_handle(volume["spec"]).empty()) co_return success();
+  CO_TRY(co_await make_storage(client::volume_handle(volume["spec"]), size));
   volume["spec"]["capacity"]["storage"] = size;
   CO_TRY(co_await client_.update(types::persistent_volumes, volume));
   claim["status"]["capacity"]["storage"] = size;
@@ -101,7 +116,9 @@ Task<Result<void>> Provisioner::reclaim(std::string volume_name) {
   // Read again: data is not deleted on the word of a cache.
   CO_TRY(const Json volume, co_await client_.get(types::persistent_volumes, "", volume_name));
   if (!is_to_be_deleted(volume)) co_return success();
-  const auto removed = client_.runtime().disk().remove_recursively(directory_ + "/" + client::volume_handle(volume["spec"]));
+  runtime::Disk& disk = client_.runtime().disk();
+  const std::string sizes = client::machines::volume_sizes_folder(directory_);
+  const auto removed = disk.remove_recursively((disk.exists(sizes) ? sizes : directory_) + "/" + client::volume_handle(volume["spec"]));
   if (!removed && removed.error().code != ErrorCode::not_found) co_return removed;
   if (client::is_deleting(volume)) co_return success();
   CO_TRY(co_await client_.remove(types::persistent_volumes, "", volume_name));

@@ -1,6 +1,6 @@
 /// @file provisioner.hpp
 /// Creates a volume for each claim that asks this driver for one, expands it with the claim, and deletes it by its reclaim policy.
-/// Limits: the size is not enforced; no block volumes, clones or snapshots.
+/// Limits: the size is enforced only where the cluster has file systems for volumes; no block volumes, clones or snapshots.
 #pragma once
 
 #include "harness/client/kubernetes/event_recorder.hpp"
@@ -18,6 +18,7 @@ class Provisioner {
  private:
   runtime::Task<runtime::Result<void>> reconcile(std::string key);
   runtime::Task<runtime::Result<void>> provision(Json claim);
+  runtime::Task<runtime::Result<void>> make_storage(std::string handle, Json size);
   runtime::Task<runtime::Result<void>> expand(Json claim);
   runtime::Task<runtime::Result<void>> reclaim(std::string volume_name);
 

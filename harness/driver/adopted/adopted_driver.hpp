@@ -34,6 +34,7 @@ struct AdoptedDriverOptions {
   std::unique_ptr<PrivateKubeconfig> for_machines;  ///< of the commands that create and delete them
   client::machines::MachineProviderClientOptions user_access;
   std::string host_gateway;
+  std::string why_writes_survive;  ///< on machines of `skidpad up`: see process::SupervisorState
 };
 
 class AdoptedDriver final : public Driver {

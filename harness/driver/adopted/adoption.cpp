@@ -98,6 +98,7 @@ class Adoption {
     home_network_ = runtime::FileDescriptor(::open("/proc/self/ns/net", O_RDONLY | O_CLOEXEC));
     TRY(process::join_cluster_network(state.value()));
     TRY(std::string token, runtime_->disk().read(inventory_.supervised + "/admin-token"));
+    why_writes_survive_ = state.value().why_writes_survive;
     provider_.server = state.value().provider;
     provider_.token = token.substr(0, token.find('\n'));
     TRY(token, runtime_->disk().read(inventory_.supervised + "/provider-token"));
@@ -489,6 +490,7 @@ class Adoption {
     driver.upgrade = inventory_.upgrade;
     driver.home_network = std::move(home_network_);
     driver.host_gateway = host_gateway_;
+    driver.why_writes_survive = why_writes_survive_;
     driver.user_access = provider_;
     driver.user_access.token = user_token_;
     driver.limits = std::move(facts_.unread);
@@ -506,7 +508,7 @@ class Adoption {
   const machines::Inventory& inventory_;
   std::string run_id_;
   std::string member_script_;  ///< the owner's
-  std::string user_token_, host_gateway_;
+  std::string user_token_, host_gateway_, why_writes_survive_;
   runtime::FileDescriptor home_network_;
   std::unique_ptr<runtime::RealRuntime> runtime_;
   Kubeconfig admin_;

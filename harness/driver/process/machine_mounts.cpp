@@ -62,7 +62,8 @@ std::vector<MachineMount> plan_mounts(const MachineBoot& boot, const std::vector
     if (!plan.shows_host_at(path) && path != "/tmp") plan.put(boot.is_confined ? MountKind::copy_on_write : MountKind::writable, path, path);
   }
   for (const HostMount& mount : host) {
-    if (mount.source == memory_disks_source) continue;  // an overlay would keep another cluster's memory in use after its end
+    const auto holds_it = [&mount](const HostMount& other) { return other.source == memory_disks_source && lies_in(mount.path, other.path); };
+    if (std::ranges::any_of(host, holds_it)) continue;  // an overlay would keep another cluster's memory in use after its end
     if (boot.is_confined && !holds_no_files(mount) && plan.shows_host_at(mount.path)) plan.put(MountKind::copy_on_write, mount.path, mount.path);
   }
   for (const std::string& path : boot.watched_paths) plan.put(MountKind::read_only, path, path);

@@ -92,7 +92,11 @@ Result<void> attach(const OpenMount& mount, const std::string& target) {
   const MountKind kind = mount.plan.kind;
   if (kind == MountKind::memory) return ::mount("tmpfs", target.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, "mode=755") == 0 ? Result<void>(success()) : system_error("mount " + target);
   if (mount.changes.open() && lay_changes_over(mount, target)) return success();
-  return bind_mount(path_of(mount.source), target, kind == MountKind::writable || kind == MountKind::own_directory ? Access::read_and_write : Access::read_only);
+  if (kind == MountKind::writable) {  // with the machine's disk, or the volumes, that are mounted in it
+    if (::mount(path_of(mount.source).c_str(), target.c_str(), nullptr, MS_BIND | MS_REC, nullptr) != 0) return system_error("bind " + target);
+    return protect_mount(target, Access::read_and_write);
+  }
+  return bind_mount(path_of(mount.source), target, kind == MountKind::own_directory ? Access::read_and_write : Access::read_only);
 }
 
 Result<void> make_mount_point(const std::string& path, bool is_directory) {
@@ -104,9 +108,9 @@ Result<void> make_mount_point(const std::string& path, bool is_directory) {
   return is_directory ? success() : write_text(path, "");
 }
 
-/// So that nothing mounted from now on spreads to the host.
-Result<void> make_mounts_private() {
-  const auto make_private = [](const char* path) { return ::mount(nullptr, path, nullptr, MS_REC | MS_PRIVATE, nullptr) == 0; };
+/// So that nothing mounted from now on spreads to the host. @param kind  with MS_SLAVE, the host's mounts still spread here
+Result<void> make_mounts_private(unsigned long kind = MS_PRIVATE) {
+  const auto make_private = [kind](const char* path) { return ::mount(nullptr, path, nullptr, MS_REC | kind, nullptr) == 0; };
   if (make_private("/")) return success();
   // In a plain chroot "/" is no mount point, but /proc is one. A copy of the tree that is mounted there can be the root.
   if (errno == EINVAL && make_private("/proc") && ::mount("/", "/proc", nullptr, MS_BIND | MS_REC, nullptr) == 0 && ::chroot("/proc") == 0 && ::chdir("/") == 0 && make_private("/")) return success();
@@ -161,7 +165,7 @@ Result<std::vector<OpenMount>> open_mounts(MachineBoot boot) {
 }  // namespace
 
 Result<void> enter_machine_root(const MachineBoot& boot) {
-  TRY(make_mounts_private());
+  TRY(make_mounts_private(boot.shared_directory.empty() ? MS_PRIVATE : MS_SLAVE));
   TRY(const std::vector<OpenMount> mounts, open_mounts(boot));
   if (boot.is_confined) {
     TRY(change_root(mounts.front(), boot));

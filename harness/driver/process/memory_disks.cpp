@@ -36,6 +36,8 @@ std::string machines_directory(const std::string& state_directory) { return stat
 
 std::string volumes_directory(const std::string& state_directory) { return machines_directory(state_directory) + "/.volumes"; }
 
+std::string disk_images_directory(const std::string& state_directory) { return machines_directory(state_directory) + "/.images"; }
+
 bool memory_for_disks() {
   std::ifstream file("/proc/meminfo");
   std::uint64_t kib = 0;
@@ -93,7 +95,7 @@ Result<void> unmount_memory_disks(const std::string& state_directory) {
   const std::string path = machines_directory(state_directory);
   std::error_code error;
   for (fs::directory_iterator machine(path, error), end; !error && machine != end; machine.increment(error)) {
-    if (machine->path() != volumes_directory(state_directory)) keep_logs(state_directory, machine->path().filename().string());
+    if (!machine->path().filename().native().starts_with('.')) keep_logs(state_directory, machine->path().filename().string());
   }
   // What still looks at a file in there keeps it until it closes it; the path is free at once.
   if (::umount2(path.c_str(), MNT_DETACH) != 0) return system_error("unmount " + path);
@@ -125,7 +127,8 @@ void keep_logs(const std::string& state_directory, const std::string& machine_na
   for (fs::recursive_directory_iterator entry(from, fs::directory_options::skip_permission_denied, error), end; !error && entry != end; entry.increment(error)) {
     if (entry->path().filename() == "containers" && entry->path().parent_path().parent_path().native().ends_with("/kubelet/pods")) entry.disable_recursion_pending();  // their own files
     if (entry->path().extension() != ".log" || entry->is_symlink(error) || !entry->is_regular_file(error)) continue;
-    const fs::path to = kept / fs::relative(entry->path(), from, error);
+    const fs::path below = entry->path().lexically_relative(from);
+    const fs::path to = *below.begin() == logs_beside_disk ? kept / "disk" / below.lexically_relative(logs_beside_disk) : kept / below;
     fs::create_directories(to.parent_path(), error);
     move_file(entry->path(), to);
   }

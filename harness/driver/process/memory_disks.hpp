@@ -1,7 +1,6 @@
 /// @file memory_disks.hpp
 /// The machines' disks of one cluster in memory: DIR/machines is a tmpfs where the host has memory to spare.
-/// A machine loses its power when its processes end; what they wrote stays with the host's kernel either way. So etcd's syncs would cost
-/// milliseconds each, more on a busy host, and protect nothing.
+/// Syncs to the host's disk would cost milliseconds each, more on a busy host, and protect nothing. cluster_disks.hpp makes them count.
 #pragma once
 
 #include <vector>
@@ -14,6 +13,10 @@ namespace skidpad::driver::process {
 std::string machines_directory(const std::string& state_directory);
 /// The data of provisioned volumes: beside the machines' disks, under a name that no machine can have.
 std::string volumes_directory(const std::string& state_directory);
+/// The images of cluster_disks.hpp, likewise. No machine sees them.
+std::string disk_images_directory(const std::string& state_directory);
+/// In a machine's directory: has the logs, by their paths on its disk, if that can lose writes.
+inline constexpr char logs_beside_disk[] = "logs";
 
 /// Whether the host has memory for them: three etcd members take up to 400 MB.
 bool memory_for_disks();

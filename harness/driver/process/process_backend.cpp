@@ -1,5 +1,6 @@
 #include "harness/driver/process/process_backend.hpp"
 
+#include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -25,6 +26,13 @@ Result<void> put_file(const MachineFile& file) {
   TRY(write_text(file.path, file.content, file.mode));
   // The umask does not count here, and a file that was there keeps its mode otherwise.
   if (::chmod(file.path.c_str(), file.mode) != 0) return system_error("chmod " + file.path);
+  return success();
+}
+
+/// Of one file or directory: the machine's other writes stay as volatile as they are.
+Result<void> make_durable(const std::string& path) {
+  const FileDescriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  if (file.open() && ::fsync(file.get()) != 0) return system_error("sync " + path);
   return success();
 }
 
@@ -69,7 +77,25 @@ Result<void> ProcessBackend::prepare() {
     TRY(mount_memory_disks(options_.state_directory));
     keep_etcd_logs_sparse();
   }
+  if (auto disks = open_disks()) disks_ = std::move(disks.value());
+  else why_writes_survive_ = disks.error().message;
   return success();
+}
+
+Result<ClusterDisks> ProcessBackend::open_disks() const {
+  if (options_.isolation != Isolation::namespaces || options_.has_private_mounts) return Error(ErrorCode::unsupported, "disks that lose writes need root");
+  if (!has_memory_disks(options_.state_directory)) return Error(ErrorCode::unsupported, "disks that lose writes need 6 GiB of free memory");
+  auto disks = ClusterDisks::open(options_.state_directory);
+  if (!disks) return wrap(disks.error(), "disks that lose writes need loop devices and mkfs.ext4");
+  return disks;
+}
+
+Task<void> ProcessBackend::serve_volumes() {
+  while (disks_) {
+    const Result<void> served = disks_->serve_volume_requests();
+    if (!served) runtime_.log().warning("volume_not_provided", {{"error", served.error().message}});
+    co_await runtime_.sleep_for(served ? std::chrono::milliseconds(50) : std::chrono::seconds(1));
+  }
 }
 
 Result<void> ProcessBackend::clean_up() {
@@ -81,6 +107,7 @@ Result<void> ProcessBackend::clean_up() {
   for (const auto& [name, live] : live_) names.push_back(name);
   for (const std::string& name : names) keep_first(switch_off(name));
   if (!cgroup_path_.empty()) keep_first(remove_cgroup_tree(options_.cgroups.base() + "/" + cgroup_path_));
+  disks_.reset();
   keep_first(unmount_memory_disks(options_.state_directory));
   if (cleaned) keep_first(journal_.write(JournalEntry{Kind::done, "", 0, 0}));
   return cleaned;
@@ -91,14 +118,23 @@ std::string ProcessBackend::root(const std::string& machine_name) const { return
 Task<Result<void>> ProcessBackend::install(const Machine& machine, std::vector<MachineFile> files) {
   const std::string& name = machine.spec.name;
   ASSERT(!alive(name));
+  if (disks_) {
+    CO_TRY(disks_->remove_machine(name));
+  }
   Result<void> removed = remove_tree(directory(name));
   if (!removed) co_return removed;
   Result<void> made = make_directories(root(name));
   if (!made) co_return made;
+  if (disks_) {
+    CO_TRY(disks_->add_machine(name, root(name)));
+  }
   disk_links_.add(name);
   for (const MachineFile& file : files) {
     Result<void> put = put_file(file);
     if (!put) co_return put;
+  }
+  if (disks_) {
+    CO_TRY(disks_->sync_machine(name));
   }
   co_return success();
 }
@@ -194,10 +230,15 @@ Result<void> ProcessBackend::switch_off(const std::string& machine_name) {
   if (switch_ != nullptr) switch_->unplug(machine_name);
   Live live = std::move(found->second);
   live_.erase(found);
+  const Result<void> cut = disks_ ? disks_->cut_power(machine_name) : success();
   // A frozen machine would not die in cgroup v1.
   if (!live.cgroup.directory().empty()) (void)live.cgroup.set_frozen(false);
   const bool gone = live.process->kill(kill_time_max);
   Result<void> removed = live.cgroup.remove();
+  if (disks_) {
+    TRY(disks_->restore_power());
+  }
+  TRY(cut);
   if (!gone) return Error(ErrorCode::io, "machine " + machine_name + ": some of its processes do not end");
   return removed;
 }
@@ -212,6 +253,9 @@ Task<Result<void>> ProcessBackend::destroy(const std::string& machine_name) {
   }
   Result<void> off = switch_off(machine_name);
   keep_logs(options_.state_directory, machine_name);
+  if (disks_) {
+    CO_TRY(disks_->remove_machine(machine_name));
+  }
   disk_links_.remove(machine_name);
   Result<void> removed = remove_tree(directory(machine_name));
   if (!off) co_return off;
@@ -239,16 +283,19 @@ Task<Result<std::vector<MachineFile>>> ProcessBackend::list_files(std::string ma
   co_return files;
 }
 
-Task<Result<void>> ProcessBackend::write_file(std::string, MachineFile file) { co_return put_file(file); }
+Task<Result<void>> ProcessBackend::write_file(std::string, MachineFile file) {
+  CO_TRY(put_file(file));
+  co_return make_durable(file.path);
+}
 
 Task<Result<void>> ProcessBackend::move_path(std::string, std::string from, std::string to) {
   if (::rename(from.c_str(), to.c_str()) != 0) co_return system_error("move " + from);
-  co_return success();
+  co_return make_durable(runtime::parent_path(to));
 }
 
 Task<Result<void>> ProcessBackend::remove_file(std::string, std::string path) {
   if (::unlink(path.c_str()) != 0) co_return system_error("remove " + path);
-  co_return success();
+  co_return make_durable(runtime::parent_path(path));
 }
 
 Result<std::vector<HostProcess>> ProcessBackend::host_processes(const std::string& machine_name) const {

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "harness/driver/process/cgroup.hpp"
+#include "harness/driver/process/cluster_disks.hpp"
 #include "harness/driver/process/disk_trouble.hpp"
 #include "harness/driver/process/journal.hpp"
 #include "harness/driver/process/machine_process.hpp"
@@ -47,6 +48,11 @@ class ProcessBackend final : public machines::MachineBackend {
   /// Ends every machine and removes what prepare() made.
   Result<void> clean_up();
 
+  /// Why a power cut loses no writes here; "" if it does. After prepare().
+  const std::string& why_writes_survive() const { return why_writes_survive_; }
+  /// Provides the volumes of claims, until stopped.
+  Task<void> serve_volumes();
+
   std::string root(const std::string& machine_name) const override;
   std::string address_prefix() const override { return options_.address_prefix; }
   Task<Result<void>> install(const Machine& machine, std::vector<MachineFile> files) override;
@@ -79,6 +85,7 @@ class ProcessBackend final : public machines::MachineBackend {
     std::shared_ptr<DiskTrouble> disk;  ///< none: it was always sound
   };
   std::string directory(const std::string& machine_name) const { return machines_directory(options_.state_directory) + "/" + machine_name; }
+  Result<ClusterDisks> open_disks() const;
   Result<void> launch(const Machine& machine);
   Result<void> switch_off(const std::string& machine_name);
   Result<std::vector<HostProcess>> host_processes(const std::string& machine_name) const;
@@ -90,6 +97,8 @@ class ProcessBackend final : public machines::MachineBackend {
   ProcessBackendOptions options_;
   Journal journal_;
   DiskLinks disk_links_;
+  std::optional<ClusterDisks> disks_;
+  std::string why_writes_survive_;
   std::string cgroup_path_;  ///< of the supervisor's own, below the layout's base; "" = none
   std::map<std::string, Live> live_;
   std::map<std::string, std::string> resolver_before_;  ///< of machines whose name servers are silent

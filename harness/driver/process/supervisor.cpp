@@ -178,6 +178,7 @@ class Supervisor {
     runtime_.emplace(runtime_options);
     backend_.emplace(*runtime_, switch_.get(), backend_options());
     TRY(backend_->prepare());
+    state_.why_writes_survive = backend_->why_writes_survive();
     Result<void> served = serve();
     Result<void> cleaned = backend_->clean_up();
     ::unlink((settings_.state_directory + "/supervisor.json").c_str());
@@ -271,6 +272,7 @@ class Supervisor {
     TRY(announce());
     forwarder_.start();
     runtime::TaskGroup following(runtime_->stop());
+    following.spawn("volumes", backend_->serve_volumes());
     if (!settings_.forwards.empty()) following.spawn("api_servers", follow_api_servers(provider));
     runtime_->log().info("supervisor_serves", to_json(state_));
     try {

@@ -38,6 +38,7 @@ struct SupervisorState {
   std::string address_prefix;               ///< "10.240"
   std::vector<std::uint16_t> forward_ports; ///< on 127.0.0.1, in the order of the flags
   std::vector<std::string> limits;          ///< what this isolation cannot do
+  std::string why_writes_survive;           ///< a power cut; "" if unsynced ones are lost
 };
 Json to_json(const SupervisorState& state);
 Result<SupervisorState> read_supervisor_state(const std::string& state_directory);

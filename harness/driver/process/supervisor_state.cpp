@@ -53,7 +53,8 @@ Json to_json(const SupervisorState& state) {
               {"provider", runtime::to_text(state.provider)},
               {"address_prefix", state.address_prefix},
               {"forward_ports", state.forward_ports},
-              {"limits", state.limits}};
+              {"limits", state.limits},
+              {"why_writes_survive", state.why_writes_survive}};
 }
 
 Result<SupervisorState> read_supervisor_state(const std::string& state_directory) {
@@ -68,6 +69,7 @@ Result<SupervisorState> read_supervisor_state(const std::string& state_directory
   state.address_prefix = runtime::text_at(json, {"address_prefix"});
   for (const Json& port : runtime::list_at(json, {"forward_ports"})) state.forward_ports.push_back(port.get<std::uint16_t>());
   for (const Json& limit : runtime::list_at(json, {"limits"})) state.limits.push_back(limit.get<std::string>());
+  state.why_writes_survive = runtime::text_at(json, {"why_writes_survive"}, "an earlier release of skidpad created the cluster");
   if (!is_alive(state.pid, state.start_time)) return Error(ErrorCode::not_found, "supervisor " + std::to_string(state.pid) + " of " + state_directory + " has ended");
   return state;
 }

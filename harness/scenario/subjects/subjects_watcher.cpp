@@ -88,6 +88,9 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
       if (service != nullptr && service->ready > 0 && !service->stand_in && service->probes.empty()) unasked.push_back(manifest_title(manifest.object));
     }
     record_stuck_cron_jobs();
+    if (const std::string why = run_.driver.lacks(driver::Capability::lose_unsynced_writes); has_cut_power_ && !why.empty()) {
+      run_.recorder.event(run_.now(), "power cut", history::Untested{.why = "unsynced writes may have survived it, because " + why});
+    }
     const history::Untested by_status{.why = "no probe has it as its `service`, so its row shows only the readiness of its pods"};
     if (!unasked.empty() && !run_.plan.scenario.trial) run_.recorder.event(run_.now(), check::listed(unasked, 3), by_status);
     co_return;
@@ -95,6 +98,7 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
 
  private:
   void recorded(const history::Event& event) override {
+    has_cut_power_ |= history::effects_of(event).has(history::Effect::power_lost);
     troubles_.take(event);
     if (reach_.take(event) || (event.kind == history::event_kind::object && event.subject.starts_with("Node/"))) board_.look_again();
   }
@@ -172,6 +176,7 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
   std::vector<client::Informer*> informers_;
   std::set<std::string> earlier_;  ///< what the cluster had before the scenario brought anything
   std::set<std::string> namespaces_;
+  bool has_cut_power_ = false;
 };
 
 }  // namespace

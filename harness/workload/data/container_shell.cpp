@@ -137,7 +137,9 @@ Task<Result<void>> ContainerShell::begin(const std::vector<ShellFile>& files) {
     const std::string path = shell_quoted("./" + file.name), copy = "head -c " + std::to_string(file.bytes.size()) + " >" + path;
     CO_TRY(co_await send("cd \"$skidpad_folder\" && skidpad_mark 0 && " + copy + " && chmod +x " + path + " && skidpad_mark 0 || exit\n"));
     CO_TRY(co_await wait_for_mark());
-    if (!file.bytes.empty()) CO_TRY(co_await send(file.bytes));
+    if (!file.bytes.empty()) {
+      CO_TRY(co_await send(file.bytes));
+    }
     CO_TRY(co_await wait_for_mark());
   }
   co_return runtime::success();
@@ -165,7 +167,9 @@ Task<Result<std::string>> ContainerShell::ask(std::string line, std::size_t outp
   output_bytes_max_ = output_bytes_max;
   const auto first_word = [this] { return std::min(output_.find_first_not_of(" \r\n"), output_.size()); };
   const bool spoke_unasked = first_word() < output_.size();
-  if (!spoke_unasked) CO_TRY(co_await send("printf '%s\\n' " + shell_quoted(line) + " >&4\n"));
+  if (!spoke_unasked) {
+    CO_TRY(co_await send("printf '%s\\n' " + shell_quoted(line) + " >&4\n"));
+  }
   std::size_t end = std::string::npos;
   for (std::size_t searched = 0; (end = output_.find('\n', std::max(searched, first_word()))) == std::string::npos;) {
     searched = output_.size();

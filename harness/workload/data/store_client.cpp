@@ -72,7 +72,9 @@ Task<Result<StoreAnswer>> StoreClient::by_command(StoreRequest request) {
 }
 
 Task<Result<StoreAnswer>> StoreClient::by_program(StoreRequest request) {
-  if (!std::exchange(runs_program_, true)) CO_TRY(co_await shell_->start_program(script_.program));
+  if (!std::exchange(runs_program_, true)) {
+    CO_TRY(co_await shell_->start_program(script_.program));
+  }
   CO_TRY(const std::string line, co_await shell_->ask(request_line(request), bytes_max_for(request)));
   co_return parse_answer_line(line, request.operation);
 }

@@ -39,7 +39,9 @@ class StoreClientTest : public ::testing::TestWithParam<std::string> {
   }
 
   Result<StoreAnswer> send(StoreOperation operation, std::int64_t value = 0, runtime::Duration timeout = 1min) {
-    if (!client_.is_connected()) TRY(runtime_.run_until_complete(client_.connect(start_shell())));
+    if (!client_.is_connected()) {
+      TRY(runtime_.run_until_complete(client_.connect(start_shell())));
+    }
     return runtime_.run_until_complete(client_.send({.operation = operation, .value = value}, timeout));
   }
 

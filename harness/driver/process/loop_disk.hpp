@@ -1,0 +1,40 @@
+/// @file loop_disk.hpp
+/// An ext4 file system in a sparse file, which can lose what was not synced. Needs root, loop devices and mkfs.ext4.
+/// Promise: it acts only through a handle that it has checked to be on its own loop device, so no link or other mount can lead it elsewhere.
+/// The loop device ends with the last mount, so unmounting a folder above it leaves nothing.
+#pragma once
+
+#include <cstdint>
+
+#include "harness/driver/process/system_call.hpp"
+
+namespace skidpad::driver::process {
+
+class LoopDisk {
+ public:
+  /// @param image  a new file, where no machine can write  @param place  an empty directory
+  static Result<LoopDisk> create(std::string image, std::string place, std::uint64_t size_bytes);
+
+  Result<void> sync() const;
+  /// Drops what was not synced. Whoever has the file system open gets errors from now on.
+  Result<void> cut_power();
+  /// After cut_power(): mounts what is left at the same place.
+  Result<void> restore_power();
+  /// Where the kernel refuses to resize a mounted file system, the next restore_power() does it.
+  Result<void> grow(std::uint64_t size_bytes);
+  bool waits_to_grow() const { return waits_to_grow_; }
+  /// Unmounts it, and deletes the image.
+  Result<void> remove();
+
+ private:
+  LoopDisk(std::string image, std::string place) : image_(std::move(image)), place_(std::move(place)) {}
+  Result<void> attach();
+  Result<void> mount();
+  Result<void> unmount();
+
+  std::string image_, place_, device_path_;
+  FileDescriptor device_, root_;
+  bool waits_to_grow_ = false;
+};
+
+}  // namespace skidpad::driver::process

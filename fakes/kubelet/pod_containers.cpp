@@ -266,6 +266,7 @@ Result<ProcessSpec> Pod::make_launch(Container& container, const Image& image, E
   }
   TRY(disk.make_directories(site.directory));
   (void)disk.remove(site.directory + client::machines::container_pid_file);
+  (void)disk.remove(site.directory + client::machines::container_oom_file);
   TRY(disk.write_atomically(site.directory + "/resolv.conf", resolver, 0644));
   TRY(disk.write_atomically(site.directory + "/hosts", hosts_file_of(pod_, address_, launch.hostname), 0644));
   TRY(disk.write_atomically(site.directory + "/termination-log", "", 0666));
@@ -346,6 +347,7 @@ void Pod::ended(Container& container, runtime::ExitStatus status) {
   end.finished_at = services_.runtime.wall_now();
   end.container_id = container.state.container_id;
   auto& disk = services_.runtime.disk();
+  if (end.exit_code == 137 && is_launched(container) && disk.exists(container_directory(container) + client::machines::container_oom_file)) end.reason = "OOMKilled";
   if (auto message = disk.read(container_directory(container) + "/termination-log"); message && !message.value().empty()) {
     end.message = message.value().substr(0, termination_message_bytes_max);
   } else if (end.exit_code != 0 && text_at(container.spec, {"terminationMessagePolicy"}) == "FallbackToLogsOnError") {

@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "harness/client/kubernetes/object.hpp"
+#include "harness/client/kubernetes/quantity.hpp"
 #include "harness/runtime/mounting_process.hpp"
 
 namespace skidpad::fakes::kubelet {
@@ -148,6 +149,7 @@ runtime::Result<ContainerLaunch> plan_launch(const ContainerSite& site, const Im
     for (const auto& [name, value] : image.substitute->environment) environment[name] = expand(value, environment);
     launch.working_directory = image.substitute->config.working_directory;
     launch.stop_signal = image.substitute->config.stop_signal;
+    launch.memory_bytes_max = client::quantity_units(runtime::find(site.container, {"resources", "limits", "memory"}));
   }
   launch.environment = std::move(environment);
   launch.working_directory = mount_destination(text_at(site.container, {"workingDir"}, launch.working_directory));

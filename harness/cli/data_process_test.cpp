@@ -40,8 +40,9 @@ Outcome run_with(const Scratch& scratch, const std::string& keys, const std::str
   fs::permissions(scratch.write("tools/idle", idle), fs::perms::owner_all);
   scratch.write("pod.yaml", manifest);
   scratch.write("client.sh", register_client);
-  const std::string text = "topology: {etcd: 1, control_plane: 1, workers: 1}\nimages: {tools: {programs: ./tools}}\ninstall: [./pod.yaml]\n"
-                           "steady_state: {hold: 1s}\nfaults: [{kind: kill_process, target: {pods: app=store}}]\ndata:\n  replicas: {pods: app=store}\n";
+  const std::string text =
+      "topology: {etcd: 1, control_plane: 1, workers: 1}\nimages: {tools: {programs: ./tools}}\ninstall: [./pod.yaml]\n"
+      "steady_state: {hold: 1s}\nfaults: [{kind: kill_process, target: {pods: app=store}}]\ndata:\n  replicas: {pods: app=store}\n";
   return run_file(scratch, scratch.write("mine.yaml", text + keys + rest));
 }
 
@@ -71,6 +72,19 @@ TEST_F(Data, RedisLosesItsDataUnlessItHasAnAppendOnlyFile) {
   const Outcome control = run_file(other, "examples/data/redis/control.yaml");
   EXPECT_EQ(control.code, 0) << control.out << control.error;
   EXPECT_THAT(on_one_line(control), HasSubstr("writes acknowledged, 0 lost"));
+}
+
+TEST_F(Data, EtcdComesThroughAPowerCycleOnlyIfItSyncs) {
+  std::string text = read_text(SKIDPAD_SOURCE_DIR "/scenarios/conformance/cluster-power-cycle.yaml");
+  text.replace(text.find("\"30s\""), 5, "2s");
+  const Outcome synced = run_file(scratch_, scratch_.write("synced.yaml", text));
+  EXPECT_EQ(synced.code, 0) << synced.out << synced.error;
+  if (on_one_line(synced).find("unsynced writes may have survived") != std::string::npos) GTEST_SKIP() << synced.out;
+  text.replace(text.find("  hosting:"), 0, "  etcd_arguments: [--unsafe-no-fsync=true]\n");
+  text.replace(text.find("\"400s\""), 6, "45s");
+  const Scratch other;
+  const Outcome unsynced = run_file(other, other.write("unsynced.yaml", text));
+  EXPECT_EQ(unsynced.code, 1) << unsynced.out << unsynced.error;
 }
 
 TEST_F(Data, AProgramFeedsTheLinearizabilityCheckerAndItsHistoryCanBeExported) {

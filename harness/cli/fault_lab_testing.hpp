@@ -43,7 +43,7 @@ class FaultLab {
     std::vector<fault::TargetMachine> targets, others;
     for (const cluster::NodePlan& node : assets_.plan.nodes) (node.control_plane == (to_text(wanted.target) == "all_workers") ? others : targets).push_back({node.name, node.address});
     const fault::Scene scene{driver_, *admin_, *etcd_, in_force_};
-    return scenario::prepare_fault(wanted, wanted.kind->word.data() + std::to_string(++made_), plan_, assets_, scene, std::move(targets), std::move(others));
+    return wanted.kind->make(scenario::order_of_fault(wanted, wanted.kind->word.data() + std::to_string(++made_), plan_, assets_, scene, std::move(targets), std::move(others)));
   }
 
   runtime::Task<State> state() {

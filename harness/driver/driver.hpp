@@ -54,6 +54,7 @@ enum class Capability {
   fill_disks,
   fill_config_disks,  ///< where manifests, checkpoints and certificates lie
   slow_disks,
+  break_volumes,      ///< those of claims
   set_clocks,         ///< each machine's wall clock by itself
   set_clocks_of_programs,
   skip_time,

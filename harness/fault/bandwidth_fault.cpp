@@ -30,7 +30,7 @@ FaultType bandwidth() {
                                               language::TextRule{"^[1-9][0-9]{0,4}[kmg]bit$", is_rate, "a rate such as 10mbit or 500kbit"}}};
   FaultType type = link_type("bandwidth", "the links' data rate is limited", driver::Capability::limit_bandwidth, std::move(keys),
                              {history::Effect::member_hit, history::Effect::member_slowed, history::Effect::packets_spoiled});
-  type.make = [](Order order) {
+  type.make = type.on_pods.make = [](Order order) {
     client::machines::LinkRule rule{.bytes_per_second_max = bytes_per_second(order.settings.text("rate"))};
     return make_with_rule(std::move(order), std::move(rule));
   };

@@ -34,6 +34,12 @@ std::vector<MachineProcess> started_by_kubelet(const Json& state, const std::vec
 
 }  // namespace
 
+std::vector<MachineProcess> first_processes(const std::vector<MachineProcess>& processes) {
+  std::vector<MachineProcess> first;
+  std::ranges::copy_if(processes, std::back_inserter(first), [&](const MachineProcess& one) { return std::ranges::count(processes, one.parent_pid, &MachineProcess::pid) == 0; });
+  return first;
+}
+
 Task<Result<std::vector<MachineProcess>>> container_processes(Scene scene, client::ObjectPointer pod, std::vector<std::string> containers) {
   const std::string node = text_at(*pod, {"spec", "nodeName"});
   std::vector<std::string> ids = container_ids_of(*pod, containers);

@@ -1,7 +1,9 @@
 #include "harness/fault/disk_fault.hpp"
 
-#include "harness/fault/fault_type.hpp"
+#include "harness/fault/pod_trouble_fault.hpp"
 #include "harness/fault/shared_states.hpp"
+#include "harness/fault/slowed_containers.hpp"
+#include "harness/fault/volume_fault.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -198,8 +200,10 @@ std::unique_ptr<Fault> make_slow_disk(Scene scene, Duration delay, std::vector<T
 
 namespace {
 
-/// Only etcd's data is on a disk of which anybody can tell.
+/// On a node, only etcd's data is on a disk of which anybody can tell.
 std::optional<Objection> needs_etcd(const Circumstances& it) {
+  if (it.is_on_pods) return std::nullopt;
+  if (it.settings.has("volume")) return Objection{"volume", "is for pods; expected a target such as {pods: \"app=db\"}"};
   if (std::string why = it.lacks_process("etcd"); !why.empty()) return Objection{"target", std::move(why)};
   return std::nullopt;
 }
@@ -210,30 +214,33 @@ namespace types {
 
 FaultType disk_full() {
   return {.word = "disk_full",
-          .about = "the disk with etcd's data is full",
-          .witness = "the node's process table",
+          .about = "the claims of the pods are full, or the nodes' disk with etcd's data",
+          .witness = "a write to the volume, or the node's process table",
           .lasts = Lasts::always_for_a_time,
+          .keys = {volume_choice(), pod_scope()},
           .needs = driver::Capability::fill_disks,
           .effects = {history::Effect::member_hit},
           .object = needs_etcd,
-          .make = [](Order order) { return make_full_disk(order.scene, std::move(order.targets)); }};
+          .make = [](Order order) { return make_full_disk(order.scene, std::move(order.targets)); },
+          .on_pods = {.make = make_full_volume, .falls_back = runs_etcd}};
 }
 
 FaultType slow_disk() {
   return {.word = "slow_disk",
-          .about = "each sync of etcd's data takes longer",
-          .details = "Overlapping delays add up.",
-          .witness = "etcd's metrics",
+          .about = "each sync of the pods takes longer, or each of etcd on the nodes",
+          .details = "On nodes, overlapping delays add up.",
+          .witness = "a trace of the pods' syncs, or etcd's metrics",
           .lasts = Lasts::always_for_a_time,
           .keys = {Key{"delay", Need::required, "added to each sync", language::SpanRule{}},
-                   Key{"write_delay", Need::optional, "added to each write to the log; none when absent", language::SpanRule{}}},
+                   Key{"write_delay", Need::optional, "added to each write to etcd's log; none when absent", language::SpanRule{}}, pod_scope()},
           .needs = driver::Capability::slow_disks,
           .effects = {history::Effect::member_hit, history::Effect::member_slowed},
           .object = needs_etcd,
           .make = [](Order order) {
             const auto write_delay = order.settings.span("write_delay");
             return make_slow_disk(order.scene, order.resolved(*order.settings.span("delay")), std::move(order.targets), write_delay ? order.resolved(*write_delay) : Duration::zero());
-          }};
+          },
+          .on_pods = {.make = make_slow_syncs, .falls_back = runs_etcd}};
 }
 
 }  // namespace types

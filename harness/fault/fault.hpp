@@ -57,6 +57,8 @@ struct Scene {
 class Fault {
  public:
   virtual ~Fault() = default;
+  /// Whether it could be made on single pods. It changes nothing. `unsupported`: not in this cluster; `invalid`: the scenario is to blame.
+  virtual Task<Result<void>> check() { co_return runtime::success(); }
   /// Does the slow part of inject() that the cluster cannot feel, so that the fault takes effect when it is recorded. inject() works without it.
   virtual Task<void> prepare() { co_return; }
   virtual Task<Result<void>> inject() = 0;

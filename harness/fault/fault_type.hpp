@@ -11,6 +11,7 @@
 #include "harness/fault/fault.hpp"
 #include "harness/history/fault_effects.hpp"
 #include "harness/language/settings.hpp"
+#include "harness/runtime/real/host_command.hpp"
 
 namespace skidpad::fault {
 
@@ -30,6 +31,8 @@ struct Circumstances {
   NodeSet pool;                                ///< the nodes that the target may mean ...
   std::uint32_t count = 0;                     ///< ... and how many of them it takes
   std::map<Role, NodeSet> nodes;               ///< of the whole cluster
+  bool is_on_pods = false;                     ///< it is aimed at pods, and not at their nodes
+  bool has_duration = false;
   bool self_hosted = false;
   bool etcd_in_pods = false;                   ///< otherwise its members are static pods
   std::set<std::string, std::less<>> controllers;  ///< that run, by their keys in a scenario
@@ -44,6 +47,18 @@ struct Objection {
   std::string key;   ///< of the fault; "" for the fault as a whole
   std::string what;  ///< "...; expected ..."
 };
+
+/// The pods that a fault means by now, as they are now.
+using PodsNow = std::function<std::vector<client::ObjectPointer>()>;
+
+/// The `from` of a fault on pods.
+struct OtherEnd {
+  PodsNow pods{};                             ///< null without `from`
+  std::vector<std::string> node_addresses{};  ///< where it names nodes; `pods` are then all of theirs
+};
+
+/// The folder and the kubeconfig of a command of the user's.
+using HostCommandSite = std::function<Task<Result<runtime::HostCommandSpec>>()>;
 
 /// Everything a fault can be made from.
 struct Order {
@@ -62,6 +77,9 @@ struct Order {
   std::function<Duration(const TimeSpan&)> resolved;
   std::vector<client::ObjectPointer> pods{};  ///< where the kind takes pods: exactly these are hit, in place of the program
   std::vector<std::string> containers{};      ///< of those pods; empty for all
+  PodsNow pods_now{};                         ///< null unless it is made by OnPods::make
+  OtherEnd other_end{};                       ///< likewise
+  HostCommandSite host_command{};
 };
 
 /// Whether the harness takes a fault back after a time: its key `duration`.
@@ -76,6 +94,14 @@ enum class Overlap {
   adds_up,                ///< each has its effect, and ends by itself
   refused_on_one_node,
   refused_in_the_cluster  ///< whatever their targets
+};
+
+/// How a kind hits the pods of a selector alone, and not their nodes.
+struct OnPods {
+  std::unique_ptr<Fault> (*make)(Order order) = nullptr;
+  history::Effects effects{};
+  /// Whether it hits this pod's node where it cannot hit the pod. Null: never.
+  bool (*falls_back)(const Json& pod) = nullptr;
 };
 
 struct FaultType {
@@ -108,6 +134,7 @@ struct FaultType {
   /// Looks at what a single key does not show. Null: nothing to see.
   std::optional<Objection> (*object)(const Circumstances&) = nullptr;
   std::unique_ptr<Fault> (*make)(Order order) = nullptr;
+  OnPods on_pods{};
 };
 
 /// How code names a kind.

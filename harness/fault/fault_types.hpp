@@ -7,6 +7,7 @@
 namespace skidpad::fault::types {
 
 FaultType power_off();
+FaultType shut_down();
 FaultType destroy_machine();
 FaultType reinstall_machine();
 FaultType delete_node();
@@ -30,6 +31,8 @@ FaultType change_etcd_release();
 FaultType disk_full();
 FaultType config_disk_full();
 FaultType slow_disk();
+FaultType disk_failing();
+FaultType disk_lost();
 FaultType clock_jump();
 FaultType process_clock_jump();
 FaultType skip_time();
@@ -47,5 +50,6 @@ FaultType machines_sold_out();
 FaultType machines_unreliable();
 FaultType drain_node();
 FaultType scale_up();
+FaultType command();
 
 }  // namespace skidpad::fault::types

@@ -1,5 +1,7 @@
 #include "harness/fault/link_fault.hpp"
 
+#include "harness/fault/pod_network_fault.hpp"
+#include "harness/fault/pod_trouble_fault.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -128,6 +130,7 @@ Key link_direction() { return {"direction", Need::optional, "direction of the tr
 
 std::unique_ptr<Fault> make_with_rule(Order order, client::machines::LinkRule rule) {
   const std::string seen = order.settings.text("direction");
+  if (order.pods_now) return make_pod_network_fault(order, {rule, seen != "outbound", seen != "inbound"});
   LinkFaultOptions options{std::move(order.id), std::move(rule), seen != "outbound", seen != "inbound"};
   return make_link_fault(order.scene, std::move(options), std::move(order.targets), std::move(order.others));
 }
@@ -140,6 +143,8 @@ FaultType link_type(std::string_view word, std::string_view about, driver::Capab
   type.takes_links = true;
   type.lasts = Lasts::always_for_a_time;
   type.keys = std::move(keys);
+  type.keys.push_back(pod_scope());
+  type.on_pods.falls_back = any_pod;
   type.needs = needs;
   type.effects = effects;
   return type;
@@ -161,15 +166,15 @@ std::optional<Objection> check_jitter(const Circumstances& it) {
 namespace types {
 
 FaultType partition() {
-  FaultType type = link_type("partition", "no packet passes between the target and the nodes in `from`", driver::Capability::cut_links, {direction},
+  FaultType type = link_type("partition", "no packet passes between the target and `from`", driver::Capability::cut_links, {direction},
                              {history::Effect::node_silent, history::Effect::member_hit});
-  type.make = [](Order order) { return make_with_rule(std::move(order), {.cut = true}); };
+  type.make = type.on_pods.make = [](Order order) { return make_with_rule(std::move(order), {.cut = true}); };
   return type;
 }
 
 FaultType packet_loss() {
   FaultType type = link_type("packet_loss", "each packet is dropped with a certain probability", driver::Capability::lose_packets, {direction, chance}, {history::Effect::member_hit, history::Effect::packets_spoiled});
-  type.make = [](Order order) {
+  type.make = type.on_pods.make = [](Order order) {
     client::machines::LinkRule rule{.loss = *order.settings.share("chance")};
     return make_with_rule(std::move(order), std::move(rule));
   };
@@ -182,7 +187,7 @@ FaultType packet_delay() {
   FaultType type = link_type("packet_delay", "each packet is delayed", driver::Capability::delay_packets, std::move(keys),
                              {history::Effect::member_hit, history::Effect::member_slowed, history::Effect::packets_spoiled});
   type.object = check_jitter;
-  type.make = [](Order order) {
+  type.make = type.on_pods.make = [](Order order) {
     client::machines::LinkRule rule{.delay = order.resolved(*order.settings.span("delay"))};
     if (const auto jitter = order.settings.span("jitter")) rule.jitter = order.resolved(*jitter);
     return make_with_rule(std::move(order), std::move(rule));
@@ -192,7 +197,7 @@ FaultType packet_delay() {
 
 FaultType packet_duplication() {
   FaultType type = link_type("packet_duplication", "each packet is duplicated with a certain probability", driver::Capability::disorder_packets, {direction, chance}, {history::Effect::member_hit, history::Effect::packets_spoiled});
-  type.make = [](Order order) {
+  type.make = type.on_pods.make = [](Order order) {
     client::machines::LinkRule rule{.duplicate = *order.settings.share("chance")};
     return make_with_rule(std::move(order), std::move(rule));
   };
@@ -201,7 +206,7 @@ FaultType packet_duplication() {
 
 FaultType packet_reordering() {
   FaultType type = link_type("packet_reordering", "each packet is overtaken by the next with a certain probability", driver::Capability::disorder_packets, {direction, chance}, {history::Effect::member_hit, history::Effect::packets_spoiled});
-  type.make = [](Order order) {
+  type.make = type.on_pods.make = [](Order order) {
     client::machines::LinkRule rule{.reorder = *order.settings.share("chance")};
     return make_with_rule(std::move(order), std::move(rule));
   };

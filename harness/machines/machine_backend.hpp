@@ -7,6 +7,7 @@
 #include "harness/client/machines/link_rule.hpp"
 #include "harness/client/machines/machine.hpp"
 #include "harness/client/machines/member_step.hpp"
+#include "harness/client/machines/pod_trouble.hpp"
 #include "harness/client/machines/shortage.hpp"
 #include "harness/runtime/task.hpp"
 
@@ -69,6 +70,11 @@ class MachineBackend {
   virtual Task<Result<void>> begin_shortage(std::string machine_name, Shortage shortage) { co_return no_shortage(machine_name, shortage.of); }
   virtual Task<Result<void>> end_shortage(std::string /*machine_name*/, Supply /*of*/) { co_return runtime::success(); }
   virtual Task<Result<ShortageSight>> look_at_shortage(std::string machine_name, Shortage shortage) { co_return no_shortage(machine_name, shortage.of); }
+
+  /// The sight is that of PodTroubleStep::look.
+  virtual Task<Result<ShortageSight>> trouble_pod(std::string /*machine_name*/, PodTroubleRequest /*request*/) {
+    co_return runtime::Error(runtime::ErrorCode::unsupported, "simulated pods have no network, volumes or processes of their own");
+  }
 
   /// See MachineProviderClient::change_member().
   virtual Task<Result<std::string>> change_member(std::string machine_name, MemberChange /*change*/) {

@@ -496,7 +496,7 @@ Task<HttpResponse> MachineProvider::respond_known(const HttpRequest& request, Ac
   const std::string name = parts.size() > 2 ? parts[2] : "";
   const std::string verb = parts.size() > 3 ? parts[3] : "";
   if (verb == "exchange" && access == Access::user) tally_.exchange_asked(name, request.body, runtime_.now());
-  const bool for_admin = links || trouble || verb == "files" || verb == "processes" || verb == "signal" || verb == "pause" || verb == "disk" || verb == "clock" || verb == "shortage" || verb == "etcd";
+  const bool for_admin = links || trouble || verb == "files" || verb == "processes" || verb == "signal" || verb == "pause" || verb == "disk" || verb == "clock" || verb == "shortage" || verb == "pod" || verb == "etcd";
   if (for_admin && access != Access::admin) co_return error_response(Error(ErrorCode::forbidden, std::string(request.path()) + " needs the administrator's token"));
   if (links) co_return co_await respond_links(request);
   if (trouble) co_return respond_trouble(request);
@@ -521,6 +521,7 @@ Task<HttpResponse> MachineProvider::respond_known(const HttpRequest& request, Ac
   if (verb == "files") co_return co_await respond_files(request, name);
   if (verb == "disk") co_return co_await respond_disk(request, name);
   if (verb == "shortage") co_return co_await respond_shortage(request, name);
+  if (verb == "pod") co_return co_await respond_pod(request, name);
   if (verb == "etcd") co_return co_await respond_etcd(request, name);
   if (for_admin) co_return co_await respond_faults(request, name, verb);
   co_return co_await respond_machine(request, name, verb);
@@ -601,6 +602,18 @@ Task<HttpResponse> MachineProvider::respond_disk(const HttpRequest& request, std
   if (!change) co_return error_response(change.error());
   auto changed = co_await change_disk(name, change.value());
   co_return done_response(changed);
+}
+
+/// Also for a machine that is gone, because the fault of a volume has to end.
+Task<HttpResponse> MachineProvider::respond_pod(const HttpRequest& request, std::string name) {
+  if (request.method != "POST") co_return method_not_allowed(request);
+  const auto body = runtime::parse_json(request.body);
+  if (!body) co_return error_response(Error(ErrorCode::invalid, "body: " + body.error().message));
+  auto asked = client::machines::pod_trouble_request_from_json(body.value());
+  if (!asked) co_return error_response(asked.error());
+  if (const auto entry = find(name); !entry && asked.value().step != PodTroubleStep::end) co_return error_response(entry.error());
+  const auto sight = co_await backend_.trouble_pod(name, std::move(asked.value()));
+  co_return sight ? json_response(200, to_json(sight.value())) : error_response(sight.error());
 }
 
 Task<HttpResponse> MachineProvider::respond_shortage(const HttpRequest& request, std::string name) {

@@ -109,6 +109,7 @@ class MachineProvider {
   Task<HttpResponse> respond_known(const HttpRequest& request, Access access);
   void count(const HttpRequest& request, const HttpResponse& response);
   Task<HttpResponse> respond_machine(const HttpRequest& request, std::string name, std::string verb);
+  Task<HttpResponse> respond_pod(const HttpRequest& request, std::string name);
   Task<HttpResponse> respond_shortage(const HttpRequest& request, std::string name);
   Task<HttpResponse> respond_etcd(const HttpRequest& request, std::string name);
   Task<HttpResponse> respond_disk(const HttpRequest& request, std::string name);

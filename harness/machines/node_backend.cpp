@@ -7,6 +7,7 @@
 #include "harness/machines/node_member.hpp"
 #include "harness/machines/node_network.hpp"
 #include "harness/machines/node_power.hpp"
+#include "harness/machines/node_pod_links.hpp"
 #include "harness/machines/node_shortages.hpp"
 #include "harness/machines/node_supply.hpp"
 
@@ -150,6 +151,7 @@ class AdoptedNodes final : public NodeBackend {
     const std::string name = machine_name;
     const auto found = nodes_.find(name);
     if (found != nodes_.end() && found->second->off) co_return success();  // who has no power has no trouble either
+    if (change_wanted.flush) co_return co_await change_for_good(name, "sync -f /var/lib/kubelet /var/lib/kubelet/pods/*/volumes/*/*/. /var/lib/kubelet/pods/*/volumes/*/*/mount /var/lib/etcd /etc 2>/dev/null; :", "");
     if (change_wanted.sync_delay && *change_wanted.sync_delay > Duration{}) co_return unsupported(name, NodeAbility::slow_disk);
     if (!change_wanted.full) co_return success();
     if (!*change_wanted.full) co_return co_await undo(name, full_disk_name);
@@ -160,6 +162,28 @@ class AdoptedNodes final : public NodeBackend {
     if (offset == Duration{}) co_return co_await undo(machine_name, clock_name);
     CO_TRY(NodeState * node, reachable(machine_name));
     co_return co_await change(machine_name, clock_fault(node->facts.clock, offset), NodeAbility::set_clock);
+  }
+
+  Task<Result<ShortageSight>> trouble_pod(std::string machine_name, PodTroubleRequest request) override {
+    const PodTrouble& trouble = request.trouble;
+    if (request.step == PodTroubleStep::end) {
+      const auto undone = co_await undo(machine_name, pod_links_name(trouble));
+      if (!undone && undone.error().code != ErrorCode::conflict) co_return undone.error();  // otherwise it ended with the power
+      co_return ShortageSight();
+    }
+    if (const std::string why = why_not_on_real_pod(trouble); !why.empty()) co_return Error(ErrorCode::unsupported, why);
+    CO_TRY(const NodeState* node, reachable(machine_name));
+    const NodeAbility ability = trouble.rule.bytes_per_second_max > 0 ? NodeAbility::limit_links : NodeAbility::cut_links;
+    if (!lacks(machine_name, ability).empty()) co_return unsupported(machine_name, ability);
+    if (request.step == PodTroubleStep::begin) {
+      CO_TRY(co_await change(machine_name, pod_links_fault(node->facts.link_tool, trouble)));
+      co_return ShortageSight();
+    }
+    const bool looks = request.step == PodTroubleStep::look;
+    const std::string script = looks ? pod_links_look_script(node->facts.link_tool, trouble, node->inventory.address) : in_pod_network(trouble.packets.address, ":");
+    CO_TRY(const CommandOutput printed, co_await ask(machine_name, script, words()));
+    if (printed.exit_code != 0) co_return Error(ErrorCode::unsupported, "node " + machine_name + ": " + printed.error.substr(0, printed.error.find('\n')));
+    co_return parse_pod_links_sight(printed.output);
   }
 
   // --- shortages ---

@@ -47,35 +47,6 @@ std::optional<Connection> way_in(const std::string& ssh_connection) {
   return connection;
 }
 
-/// Counts the packets that `match` selects under the name `label`, and drops those that the rule asks for.
-std::string nft_drops(const std::string& match, const std::string& label, const LinkRule& rule) {
-  const auto dropping = [&](const std::string& condition, const std::string& kind) { return match + condition + "counter drop comment \"" + kind + " " + label + "\"\n"; };
-  std::string text = match + "counter comment \"all " + label + "\"\n";
-  if (rule.cut) return text + dropping("", "cut");
-  if (rule.loss.numerator > 0) text += dropping("numgen random mod " + std::to_string(rule.loss.denominator) + " < " + std::to_string(rule.loss.numerator) + " ", "lost");
-  if (const std::uint64_t rate = rule.bytes_per_second_max; rate > 0) {
-    text += dropping("limit rate over " + std::to_string(rate) + " bytes/second burst " + std::to_string(std::max(rate / 10, burst_bytes_min)) + " bytes ", "over");
-  }
-  return text;
-}
-
-/// As nft_drops().
-std::string iptables_drops(const std::string& match, const std::string& label, const LinkRule& rule) {
-  const auto counting = [&](const std::string& kind) { return match + " -m comment --comment \"" + kind + " " + label + "\""; };
-  std::string text = counting("all") + "\n";
-  if (rule.cut) return text + counting("cut") + " -j DROP\n";
-  if (rule.loss.numerator > 0) {
-    const double share = static_cast<double>(rule.loss.numerator) / static_cast<double>(rule.loss.denominator);
-    text += counting("lost") + " -m statistic --mode random --probability " + std::to_string(share) + " -j DROP\n";
-  }
-  if (rule.bytes_per_second_max > 0) {
-    const std::string kilobytes = std::to_string(std::max<std::uint64_t>(rule.bytes_per_second_max / 1024, 1)) + "kb";  // iptables takes no smaller burst than a second's
-    const std::string name = runtime::to_hex(runtime::sha256(match)).substr(0, 12);
-    text += counting("over") + " -m hashlimit --hashlimit-name " + name + " --hashlimit-above " + kilobytes + "/s --hashlimit-burst " + kilobytes + " -j DROP\n";
-  }
-  return text;
-}
-
 std::string nft_rules(const std::string& table, const std::vector<IncomingLink>& links, const std::string& ssh_connection) {
   std::string text = "table inet " + table + " {}\ndelete table inet " + table + "\ntable inet " + table + " {\n  chain incoming {\n    type filter hook prerouting priority -300; policy accept;\n";
   // Without neighbour discovery, a link that is cut one way would fail both ways.
@@ -137,7 +108,35 @@ std::string iptables_outgoing_rules(const std::string& program, const std::strin
   return text.empty() ? "" : "*mangle\n:" + chain + " - [0:0]\n" + text + "COMMIT\n";
 }
 
-/// Without rules, it removes the chain.
+}  // namespace
+
+std::string nft_drops(const std::string& match, const std::string& label, const LinkRule& rule) {
+  const auto dropping = [&](const std::string& condition, const std::string& kind) { return match + condition + "counter drop comment \"" + kind + " " + label + "\"\n"; };
+  std::string text = match + "counter comment \"all " + label + "\"\n";
+  if (rule.cut) return text + dropping("", "cut");
+  if (rule.loss.numerator > 0) text += dropping("numgen random mod " + std::to_string(rule.loss.denominator) + " < " + std::to_string(rule.loss.numerator) + " ", "lost");
+  if (const std::uint64_t rate = rule.bytes_per_second_max; rate > 0) {
+    text += dropping("limit rate over " + std::to_string(rate) + " bytes/second burst " + std::to_string(std::max(rate / 10, burst_bytes_min)) + " bytes ", "over");
+  }
+  return text;
+}
+
+std::string iptables_drops(const std::string& match, const std::string& label, const LinkRule& rule) {
+  const auto counting = [&](const std::string& kind) { return match + " -m comment --comment \"" + kind + " " + label + "\""; };
+  std::string text = counting("all") + "\n";
+  if (rule.cut) return text + counting("cut") + " -j DROP\n";
+  if (rule.loss.numerator > 0) {
+    const double share = static_cast<double>(rule.loss.numerator) / static_cast<double>(rule.loss.denominator);
+    text += counting("lost") + " -m statistic --mode random --probability " + std::to_string(share) + " -j DROP\n";
+  }
+  if (rule.bytes_per_second_max > 0) {
+    const std::string kilobytes = std::to_string(std::max<std::uint64_t>(rule.bytes_per_second_max / 1024, 1)) + "kb";  // iptables takes no smaller burst than a second's
+    const std::string name = runtime::to_hex(runtime::sha256(match)).substr(0, 12);
+    text += counting("over") + " -m hashlimit --hashlimit-name " + name + " --hashlimit-above " + kilobytes + "/s --hashlimit-burst " + kilobytes + " -j DROP\n";
+  }
+  return text;
+}
+
 std::string set_chain_script(const std::string& program, const std::string& hook, const std::string& chain, const std::string& rules) {
   const std::string tables = program + " -w 10 -t mangle ";
   if (rules.empty()) {
@@ -147,8 +146,6 @@ std::string set_chain_script(const std::string& program, const std::string& hook
   return program + "-restore -w 10 --noflush <<'RULES' || exit 1\n" + rules + "RULES\n" +
          tables + "-C " + hook + " -j " + chain + " 2>/dev/null || " + tables + "-I " + hook + " 1 -j " + chain + " || exit 1\n";
 }
-
-}  // namespace
 
 std::string remove_nft_table_script(const std::string& table) { return "printf 'add table inet " + table + "\\ndelete table inet " + table + "\\n' | nft -f -"; }
 

@@ -37,6 +37,11 @@ inline constexpr const char* links_name = "2-links";
 /// @param ssh_connection  "CLIENT PORT SERVER PORT" as sshd says it; "" if the node is not reached over its network
 NodeFault links_fault(LinkTool tool, const std::string& run_id, const std::vector<IncomingLink>& links, const std::string& ssh_connection,
                       const BalancerLink& outgoing = {});
+/// Rules that count the packets that `match` selects under the name `label`, and drop those that the rule asks for.
+std::string nft_drops(const std::string& match, const std::string& label, const LinkRule& rule);
+std::string iptables_drops(const std::string& match, const std::string& label, const LinkRule& rule);
+/// Without rules, it removes the chain.
+std::string set_chain_script(const std::string& program, const std::string& hook, const std::string& chain, const std::string& rules);
 /// Succeeds if there is none afterwards; whether there was one does not matter.
 std::string remove_nft_table_script(const std::string& table);
 /// Prints the rules with their counters.

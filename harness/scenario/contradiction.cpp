@@ -278,7 +278,6 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
   if (fault.when == recovered && index == 0) return problem(path + ".when", "there is no fault before the first to recover from; expected `at`");
   if (auto found = check_skipped_time(it, index, path)) return found;
   if (fault.at && fault.after) return problem(path + ".after", "contradicts `at`; expected one of the two");
-  if (fault.after && index == 0) return problem(path + ".after", "there is no fault before the first; expected `at`");
   if (auto found = check_same_as(it, index, path + ".target", fault.target)) return found;
   if (auto found = check_target(it, path + ".target", fault.target)) return found;
   if (fault.from) {
@@ -313,6 +312,8 @@ Found check_fault(const Scenario& it, std::size_t index, const Longer& longer, c
   if (fault.kind->object && !fault.hits_pods()) {
     fault::Circumstances around{.settings = fault.settings, .process = fault.process ? std::string_view(*fault.process) : "", .target = target, .pool = touched.pool, .count = touched.count};
     for (const Role role : {Role::worker, Role::control_plane, Role::etcd}) around.nodes[role] = nodes_with(it.topology, role);
+    around.is_on_pods = fault.aims_at_pods();
+    around.has_duration = fault.duration.has_value();
     around.self_hosted = it.topology.hosting == Hosting::self_hosted;
     around.etcd_in_pods = it.topology.etcd_in_pods;
     for (const auto& [word, settings] : it.controllers.settings)

@@ -15,6 +15,7 @@
 #include "harness/scenario/rest/rest_rules.hpp"
 #include "harness/scenario/rest/rest_watch.hpp"
 #include "harness/scenario/selectors/link_traffic.hpp"
+#include "harness/scenario/selectors/pod_scope.hpp"
 #include "harness/scenario/selectors/preflight.hpp"
 #include "harness/scenario/steps/step_types.hpp"
 #include "harness/scenario/subjects/subject_board.hpp"
@@ -75,9 +76,11 @@ ObjectAccess& FaultSchedule::objects() {
   return *objects_;
 }
 
+fault::Scene FaultSchedule::scene() { return {run_.driver, *run_.admin, run_.view->etcd_client(), in_force_}; }
+
 Task<void> FaultSchedule::check_on_cluster() {
   co_await check_called_resources(run_, 0);
-  co_await check_before_faults(run_, objects(), situation());
+  co_await check_before_faults(run_, objects(), situation(), scene());
 }
 
 Task<void> FaultSchedule::make_during_creation() {
@@ -273,7 +276,8 @@ bool FaultSchedule::end_with_recovery() {
   const auto& faults = run_.plan.scenario.faults;
   bool all_ended = true;
   for (std::size_t index = 0; index < faults.size(); ++index) {
-    if (!faults[index].duration || !lasting_.contains(id_of(index)) || unfinished_.contains(id_of(index))) continue;
+    const bool is_ending = unfinished_.contains(id_of(index)) && !faults[index].aims_at_pods();  // the end of those may restart containers
+    if (!faults[index].duration || !lasting_.contains(id_of(index)) || is_ending) continue;
     if (!faults[index].until_recovered.value_or(false)) return false;
     all_ended = false;
   }
@@ -396,14 +400,15 @@ Task<bool> FaultSchedule::take_aim(std::size_t index, Aim& target, Aim& from) {
 }
 
 /// Where the fault does more, or less, than its words suggest.
-void FaultSchedule::tell_limits(std::size_t index, const Aim& target, const Aim& from) {
+void FaultSchedule::tell_limits(std::size_t index, const Aim& target, const Aim& from, const ScopedFault& scoped) {
   const Fault& wanted = run_.plan.scenario.faults[index];
   const auto tell = [&](const std::string& text) {
     run_.recorder.event(run_.now(), history::event_kind::note, id_of(index), {{"text", text}});
     run_.observer.note("fault " + id_of(index) + ": " + text);
   };
   if (wanted.note) tell(*wanted.note);
-  if (!wanted.kind->takes_links || target.pods.empty()) return;
+  if (!scoped.why_on_nodes.empty()) tell("it hits the nodes of its pods: " + scoped.why_on_nodes);
+  if (!wanted.kind->takes_links || target.pods.empty() || scoped.is_on_pods) return;
   if (!wanted.from) tell("traffic between pods on the same node is not affected");
   if (std::string missed = pods_without_link(target, from); !missed.empty()) record_sighting(id_of(index), {.witness = "skidpad", .independent = true, .evidence = std::move(missed)});
 }
@@ -427,6 +432,12 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   const std::string rival = co_await await_end_of_rivals(index, aim.nodes);
   if (!rival.empty()) co_return go_without(index, ": ", "fault " + rival + " still lasts, and two " + kind + " cannot overlap");
   if (deadline_ && run_.runtime.now() >= *deadline_ && !wanted.skips_time()) co_return go_without(index, ": ", "the deadline has passed");
+  ScopedFault scoped;
+  if (wanted.aims_at_pods()) {
+    auto found = co_await scope_fault(run_, objects().aimer, index, scene(), aim, from);
+    if (!found) co_return go_without(index, ": ", found.error().message);
+    scoped = std::move(found.value());
+  }
   history::FaultInterval interval;
   interval.id = id;
   interval.kind = kind;
@@ -434,10 +445,13 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   interval.layer = wanted.layer();
   interval.effects = wanted.effects();
   interval.effects.add(effects_of_strength(wanted, run_.plan));
-  if (wanted.hits_pods() && !wanted.process) {
+  if (scoped.is_on_pods || (wanted.hits_pods() && !wanted.process)) {
+    fault::FaultType type = *wanted.kind.type;
+    if (scoped.is_on_pods) type.effects = type.on_pods.effects;
+    type.effects.add(interval.effects.only({history::Effect::barely_felt}));
     interval.process = process_of_pods(aim.pods);
     interval.layer = fault::layer_of_process(interval.process);
-    interval.effects = fault::effects_of(*wanted.kind.type, interval.process);
+    interval.effects = fault::effects_of(type, interval.process);
   }
   if (wanted.kind->is_step) earlier_.try_emplace(id);
   if (wanted.skips_time()) aim.nodes.clear();  // it excuses nothing that happens to a node
@@ -457,12 +471,13 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
     if (!renewed) run_.abort("fault " + id + ": renewing the workload: " + renewed.error().message);
     co_await run_.runtime.sleep_for(run_.plan.resolved(*before));
   }
-  fault::Scene scene{run_.driver, *run_.admin, run_.view->etcd_client(), in_force_};
+  fault::Scene scene = this->scene();
   if (run_.own != nullptr && wanted.process) scene.proxied = run_.own->find(*wanted.process);
   scene.follows_leader = wanted.process == wanted.target.controller;
   const bool is_confined = scene.follows_leader && wanted.kind->needs_our == "kube-apiserver" && (objects().aimer.cluster_outlives_run() || has_chosen_radius(run_.plan.scenario));
   if (is_confined) from.nodes = nodes_for_later_leaders(run_, objects().aimer, aim, id);
-  std::unique_ptr<fault::Fault> fault = wanted.kind->is_step ? objects().steps.prepare(index) : prepare_fault(wanted, id, run_.plan, run_.assets, scene, aim.nodes, from.nodes, aim.pods);
+  std::unique_ptr<fault::Fault> fault = std::move(scoped.fault);
+  if (!fault) fault = wanted.kind->is_step ? objects().steps.prepare(index) : wanted.kind->make(order_in_run(run_, index, scene, aim, from));
   const Duration lasts = wanted.duration ? run_.plan.resolved(*wanted.duration) : Duration::zero();
   const auto control_plane = run_.assets.plan.control_plane_nodes();
   const bool hits_control_plane = std::any_of(control_plane.begin(), control_plane.end(), [&](const cluster::NodePlan* node) { return std::count(interval.targets.begin(), interval.targets.end(), node->name) > 0; });
@@ -477,7 +492,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   look_for_trigger_of(index + 1);
   const std::string why = interval.trigger && !waits_for_rest(wanted) ? ", at " + interval.trigger->when + " (" + interval.trigger->seen + ")" : "";
   run_.observer.note("fault " + id + ": " + (wanted.kind->is_step ? fault_in_words(wanted) : interval.kind) + (interval.targets.empty() ? "" : " on ") + runtime::joined(interval.targets, ", ") + (aim.pods.empty() ? "" : " (" + pods_in_words(aim.pods) + ")") + why);
-  tell_limits(index, aim, from);
+  tell_limits(index, aim, from, scoped);
   const std::shared_ptr<fault::Fault> made = std::move(fault);
   lasting_[id] = made;  // from now on whoever ends the run takes it back
   asked_until_[id] = wanted.duration ? run_.runtime.now() + lasts : Instant::max();
@@ -495,7 +510,7 @@ Task<void> FaultSchedule::make(std::size_t index, std::optional<history::Trigger
   if (std::string why = made->without_effect(); why.empty()) {
     const auto witnessed = std::make_shared<runtime::Event>();
     const auto other = std::ranges::find_if(from.nodes, [&aim](const fault::TargetMachine& node) { return !aim.nodes.empty() && node.name != aim.nodes.front().name; });
-    const bool may_be_silent = wanted.kind->takes_links && run_.driver.existing() == nullptr && aim.pods.size() + from.pods.size() > 0 && other != from.nodes.end();
+    const bool may_be_silent = wanted.kind->takes_links && !scoped.is_on_pods && run_.driver.existing() == nullptr && aim.pods.size() + from.pods.size() > 0 && other != from.nodes.end();
     if (may_be_silent) healers_.spawn("traffic " + id, send_over_link(run_, aim.nodes.front(), *other, witnessed));
     co_await have_witnessed(id, made);
     witnessed->set();

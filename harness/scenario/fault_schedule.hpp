@@ -22,6 +22,7 @@ inline Duration time_until_late(Duration failed_for, const history::Timers& time
 
 struct Aim;
 struct ObjectAccess;
+struct ScopedFault;
 class RestWatch;
 
 class FaultSchedule {
@@ -59,8 +60,9 @@ class FaultSchedule {
   Task<std::optional<history::TriggerSight>> await_trigger(std::size_t index, Instant due);
   Task<void> begin_to_await(std::size_t index);
   ObjectAccess& objects();
+  fault::Scene scene();
   Task<bool> take_aim(std::size_t index, Aim& target, Aim& from);
-  void tell_limits(std::size_t index, const Aim& target, const Aim& from);
+  void tell_limits(std::size_t index, const Aim& target, const Aim& from, const ScopedFault& scoped);
   Task<void> stay_calm(std::size_t index);
   void leave_out_from(std::size_t index, bool is_given_up);
   void leave_out_from(std::size_t index, std::string reason);

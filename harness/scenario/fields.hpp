@@ -144,7 +144,7 @@ void describe(Visitor& visit, Fault& it) {
   visit.field(Field{"name", Need::optional, "lets a later fault say `target: same_as_NAME`"}, it.name, fault_name_rule());
   visit.field(Field{"at", Need::optional, "time since the fault phase began, or since the trigger in `when` fired; immediately when no time is given"}, it.at,
               SpanRule{.zero_allowed = true});
-  visit.field(Field{"after", Need::optional, "time since the previous fault was witnessed"}, it.after, SpanRule{.zero_allowed = true});
+  visit.field(Field{"after", Need::optional, "time since the previous fault was witnessed; for the first, like `at`"}, it.after, SpanRule{.zero_allowed = true});
   visit.field(Field{"note", Need::optional, "a remark that the run prints and records with the fault"}, it.note, line_rule("one line of ASCII text"));
   WhenKey when{it.when, it.awaited};
   visit.field(Field{"when", Need::optional, "trigger, state of an object or Event to wait for, after the previous fault"}, when, trigger_rule());
@@ -154,7 +154,7 @@ void describe(Visitor& visit, Fault& it) {
   if (type.is_step) describe_step(visit, type.word, it.step);
   else visit.field(Field{"target", type.takes_process ? Need::derived : Need::required, "the nodes or pods that it affects; required unless `process` is an own controller, `cluster_dns` or `kube_proxy`"}, it.target, Plain{});
   if (type.takes_process) visit.field(Field{"process", type.takes_pods ? Need::derived : Need::required, type.takes_pods ? "the process that it affects; required unless `target` selects pods, which it then affects" : "the process that it affects"}, it.process, process_rule());
-  if (type.takes_links) visit.field(Field{"from", Need::optional, "the nodes at the other end of the links; every other node when absent"}, it.from, Plain{});
+  if (type.takes_links) visit.field(Field{"from", Need::optional, "the nodes or pods at the other end; all others when absent"}, it.from, Plain{});
   describe_settings(visit, type.keys, it.settings);
   if (type.during_creation)
     visit.field(Field{"during", Need::optional, "inject it at this step of the creation of a self-hosted cluster; `at` counts from there. Faults on calls then need the bootstrapper as `process`, and `target: control_plane_0`"}, it.during, Plain{});

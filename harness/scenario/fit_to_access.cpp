@@ -44,7 +44,7 @@ std::string lacks_access(const Scenario& scenario, const Fault& fault, const clu
     const NodeSet pool = is_placed_by_cluster(end) ? nodes_within_radius(scenario) : reach(scenario.topology, end).pool;
     const bool means_control_plane = end.choice == Target::Choice::all_nodes || (pool.empty() && (end.choice != Target::Choice::indexed || end.role != Role::worker));
     if (scenario.topology.control_plane == 0 && means_control_plane) return subject + " involves the control plane, which does not run on this cluster's nodes";
-    if (changes_only_objects(fault) || fault.kind->needs == driver::Capability::owner_upgrade) continue;
+    if (changes_only_objects(fault) || fault.runs_commands() || fault.kind->needs == driver::Capability::owner_upgrade) continue;
     if (has_only_api(cluster)) return subject + " needs access to the nodes or to etcd, and skidpad reaches only the API";
     if (const std::string node = first_without_access(pool, cluster); !node.empty()) return subject + " may need access to " + node + ", which the inventory does not give";
   }

@@ -9,9 +9,8 @@ std::string name_for_draws(const Fault& wanted, const std::string& id) {
   return id.starts_with(kind + "_") ? kind + "-" + id.substr(kind.size() + 1) : id;
 }
 
-std::unique_ptr<fault::Fault> prepare_fault(const Fault& wanted, const std::string& id, const RunPlan& plan, const cluster::ClusterAssets& assets,
-                                            const fault::Scene& scene, std::vector<fault::TargetMachine> targets, std::vector<fault::TargetMachine> others,
-                                            std::vector<client::ObjectPointer> pods) {
+fault::Order order_of_fault(const Fault& wanted, const std::string& id, const RunPlan& plan, const cluster::ClusterAssets& assets, const fault::Scene& scene,
+                            std::vector<fault::TargetMachine> targets, std::vector<fault::TargetMachine> others, std::vector<client::ObjectPointer> pods) {
   fault::Order order{.scene = scene,
                      .id = id,
                      .seed = static_cast<std::uint32_t>(runtime::Random(plan.options.seed).split(name_for_draws(wanted, id)).next()),
@@ -26,9 +25,9 @@ std::unique_ptr<fault::Fault> prepare_fault(const Fault& wanted, const std::stri
                      .assets = assets,
                      .resolved = [&plan](const TimeSpan& span) { return plan.resolved(span); }};
   order.scene.fault_id = id;
-  if (wanted.hits_pods() || (wanted.process == "workload" && plan.scenario.is_workload_installed())) order.pods = std::move(pods);
+  if (wanted.hits_pods() || wanted.kind->on_pods.make != nullptr || (wanted.process == "workload" && plan.scenario.is_workload_installed())) order.pods = std::move(pods);
   order.containers = wanted.target.selection.containers;
-  return wanted.kind->make(std::move(order));
+  return order;
 }
 
 }  // namespace skidpad::scenario

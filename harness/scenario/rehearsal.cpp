@@ -1,6 +1,7 @@
 #include "harness/scenario/rehearsal.hpp"
 
 #include "harness/runtime/joined.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/scenario/cluster_view.hpp"
 #include "harness/scenario/prepare_fault.hpp"
 #include "harness/scenario/selectors/aimer.hpp"
@@ -66,6 +67,9 @@ class Rehearsal {
     if (!aim.value().pods.empty()) tell_("  for " + pods_in_words(aim.value().pods));
     earlier_[id] = names;
     if (!wanted.kind->touches.empty()) co_return tell_("  in the API: " + std::string(wanted.kind->touches_how));
+    if (wanted.runs_commands()) co_return tell_("  by your command: " + runtime::printable(wanted.settings.text("run")));
+    if (wanted.aims_at_pods() && !wanted.kind->takes_links) co_return tell_("  within those pods");
+    if (wanted.aims_at_pods()) tell_("  by the same kind of rules within those pods, or where that is not possible:");
     if (wanted.process == "workload") co_return tell_("  its processes start with the run");
     if (!existing_.only_shown) co_return tell_("  through the supervisor of `skidpad up`, without commands");
     std::vector<fault::TargetMachine> others;
@@ -78,7 +82,7 @@ class Rehearsal {
       others = from.value().nodes;
     }
     const fault::Scene scene{driver_, admin_, view_.etcd_client(), in_force_};
-    const std::unique_ptr<fault::Fault> fault = prepare_fault(wanted, id, plan_, assets_, scene, aim.value().nodes, std::move(others), aim.value().pods);
+    const std::unique_ptr<fault::Fault> fault = wanted.kind->make(order_of_fault(wanted, id, plan_, assets_, scene, aim.value().nodes, std::move(others), aim.value().pods));
     auto injected = co_await fault->inject();
     if (!injected) co_return tell_("  could not be injected: " + injected.error().message);
     if (!fault->can_heal()) co_return;

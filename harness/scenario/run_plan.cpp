@@ -410,8 +410,9 @@ std::string missing_capability(const Scenario& scenario, const driver::Driver& d
   using driver::Capability;
   if (std::string why = missing_for_disturbances(scenario, driver); !why.empty()) return why;
   for (const Fault& fault : scenario.faults) {
-    if (!fault.kind->needs) continue;
-    if (fault.kind->needs == Capability::withhold_names && runs_own_images(scenario) && driver.existing() == nullptr) return "fault dns_failure does not reach the programs and archives of `images`; aim a fault at the target cluster_dns instead";
+    const bool may_do_with_less = fault.aims_at_pods() && !fault.kind->takes_pods && driver.lacks(Capability::own_programs).empty();
+    if (!fault.kind->needs || may_do_with_less) continue;  // the pods are looked at before the first fault
+    if (fault.kind->needs == Capability::withhold_names && runs_own_images(scenario) && driver.existing() == nullptr) return "fault dns_failure does not reach the programs and archives of `images`; aim it at their pods instead";
     if (const std::string why = driver.lacks(*fault.kind->needs); !why.empty()) {
       return "fault " + std::string(to_word(fault.kind)) + " cannot be made by driver " + driver.name() + " here: " + why;
     }

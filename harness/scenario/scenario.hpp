@@ -190,8 +190,11 @@ struct Fault {
   bool is(fault::Kind other) const { return kind->word == other().word; }
   history::Effects effects() const { return fault::effects_of(*kind.type, process.value_or("")); }
   bool skips_time() const { return effects().has(history::Effect::time_skipped); }
+  bool runs_commands() const { return kind->needs == driver::Capability::own_programs; }
   /// Whether it hits certain pods, and not their nodes or a program there.
   bool hits_pods() const;
+  /// Whether it is to hit them alone, by fault::OnPods, where that is possible.
+  bool aims_at_pods() const { return kind->on_pods.make != nullptr && (kind->takes_pods || (target.selection.pods && settings.text("scope") != "nodes")); }
   /// Of the process that it hits; "" for none.
   std::string layer() const { return process ? std::string(fault::layer_of_process(*process)) : std::string(hits_pods() ? "workload" : ""); }
 };

@@ -177,7 +177,7 @@ OrderedJson chaos_mesh_schema(const std::string& file_key) {
   Fault lasting{.kind = fault_kind("kill_process")};
   SchemaVisitor all, entry;
   describe(all, lasting);
-  entry.properties[file_key] = {{"type", "string"}, {"description", "a PodChaos or NetworkChaos file, relative to the scenario"}};
+  entry.properties[file_key] = {{"type", "string"}, {"description", "a Chaos Mesh file, relative to the scenario"}};
   entry.required.push_back(file_key);
   for (const std::string_view key : keys_beside_chaos_mesh) entry.properties[std::string(key)] = all.properties[std::string(key)];
   return std::move(entry).object();

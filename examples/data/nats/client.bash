@@ -1,11 +1,12 @@
 #!/bin/bash
 # A long-lived client of JetStream, which keeps one connection. Each value is a message with the subject values.VALUE.
 trap '' PIPE
+inbox=inbox.$$ # of its own, or it would take the answers to another instance for acknowledgements
 
 # request SUBJECT BODY: sets `reply`, and fails unless JetStream has answered without an error.
 request() {
   local line
-  printf 'PUB %s inbox %d\r\n%s\r\n' "$1" "${#2}" "$2" >&3 || return
+  printf 'PUB %s %s %d\r\n%s\r\n' "$1" "$inbox" "${#2}" "$2" >&3 || return
   while read -r -t 2 line <&3; do
     [[ $line != PING* ]] || printf 'PONG\r\n' >&3
     [[ $line == MSG* ]] || continue
@@ -17,7 +18,7 @@ request() {
 
 connect() {
   exec 3<>/dev/tcp/127.0.0.1/4222 || return
-  printf 'CONNECT {"verbose": false}\r\nSUB inbox 1\r\n' >&3
+  printf 'CONNECT {"verbose": false}\r\nSUB %s 1\r\n' "$inbox" >&3
   request "\$JS.API.STREAM.CREATE.values" '{"name": "values", "subjects": ["values.*"], "storage": "file"}'
 }
 

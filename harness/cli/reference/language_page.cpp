@@ -28,9 +28,9 @@ void add_targets(Markdown& page) {
   page.row({"`2_workers`, `2_control_planes`, `2_etcd`", "this many nodes of the role, chosen by the seed"});
   page.row({"`NAME_leader`", "the node of the leader of the controller with this name in `controllers.own`"});
   page.row({"`same_as_NAME`", "the nodes of the earlier fault with this `name`, or its pods for a fault that takes pods and names no `process`"});
-  page.paragraph("A target can also be a map of selectors. A fault of nodes then affects the nodes of the pods. `kill_process`, `stop_process`, `delete_pods`, `fail_pods` and `evict_pods` affect exactly those pods, unless `process` names something else on their nodes.");
+  page.paragraph("A target can also be a map of selectors. A fault with the key `scope` then affects those pods alone, and other faults of nodes affect their nodes. `kill_process`, `stop_process`, `delete_pods`, `fail_pods` and `evict_pods` affect exactly those pods, unless `process` names something else on their nodes.");
   add_keys(page, scenario::KeyDescriber::keys_of(language::Selection()));
-  page.paragraph("`chaos_mesh: FILE` (or `file: FILE`) in place of `kind` and `target` reads Chaos Mesh's PodChaos and NetworkChaos as faults with such targets. `name`, `at`, `after`, `when`, `latest`, `optional`, `duration` and `until_recovered` may stand beside it.");
+  page.paragraph("`chaos_mesh: FILE` (or `file: FILE`) in place of `kind` and `target` reads Chaos Mesh's PodChaos, NetworkChaos, StressChaos, IOChaos, DNSChaos, Schedule and Workflow as faults with such targets. `name`, `at`, `after`, `when`, `latest`, `optional`, `duration` and `until_recovered` may stand beside it.");
 }
 
 void add_processes(Markdown& page) {

@@ -13,6 +13,8 @@ namespace skidpad::client::machines {
 inline constexpr char container_init_verb[] = "container-init";
 /// In the container's directory. The second exists while its first process runs.
 inline constexpr char container_launch_file[] = "/launch.json", container_pid_file[] = "/pid";
+/// Likewise. It exists if the last instance was killed for exceeding its memory limit.
+inline constexpr char container_oom_file[] = "/oom-killed";
 
 struct ContainerMount {
   std::string source, destination;
@@ -36,6 +38,7 @@ struct ContainerLaunch {
   std::vector<std::uint32_t> further_groups;
   std::int64_t fs_group = -1;
   std::string stop_signal;  ///< "SIGQUIT"; "" = SIGTERM
+  std::int64_t memory_bytes_max = 0;  ///< 0: no limit
 };
 
 std::string to_text(const ContainerLaunch& launch);

@@ -213,6 +213,7 @@ Result<Machine> machine_from_json(const Json& json) {
 
 Json to_json(const DiskChange& change) {
   Json json = Json::object();
+  if (change.flush) json["flush"] = true;
   if (change.full) json["full"] = *change.full;
   if (change.config_full) json["config_full"] = *change.config_full;
   if (change.sync_delay) json["sync_delay"] = runtime::format_go_duration(*change.sync_delay);
@@ -223,6 +224,7 @@ Json to_json(const DiskChange& change) {
 Result<DiskChange> disk_change_from_json(const Json& json) {
   JsonReader reader(json, "");
   DiskChange change;
+  change.flush = reader.boolean("flush", false);
   if (!reader.value("full").is_null()) change.full = reader.boolean("full", false);
   if (!reader.value("config_full").is_null()) change.config_full = reader.boolean("config_full", false);
   if (!reader.value("sync_delay").is_null()) change.sync_delay = reader.duration("sync_delay");

@@ -74,6 +74,7 @@ struct DiskChange {
   std::optional<Duration> sync_delay;  ///< each sync takes so much longer
   std::optional<Duration> write_delay;  ///< what is appended to a log gets there so much later
   std::optional<bool> config_full;      ///< of another disk: there is no room below /etc/kubernetes
+  bool flush = false;                   ///< instead of all that: what was written so far is made durable
 };
 
 /// What is wrong with the provider, for all but its administrator.

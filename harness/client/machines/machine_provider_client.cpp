@@ -242,6 +242,12 @@ Task<Result<ShortageSight>> MachineProviderClient::look_at_shortage(std::string 
   co_return shortage_sight_from_json(answer.value());
 }
 
+Task<Result<ShortageSight>> MachineProviderClient::trouble_pod(std::string machine, PodTroubleStep step, PodTrouble trouble) {
+  const PodTroubleRequest request{step, std::move(trouble)};
+  CO_TRY(const Json answer, co_await send_json("POST", machine_target(machine, "pod"), to_json(request).dump()));
+  co_return shortage_sight_from_json(answer);
+}
+
 Task<Result<std::string>> MachineProviderClient::change_member(std::string machine, MemberChange change) {
   const Json body{{"step", word_of(change.step)}, {"initial_cluster", change.initial_cluster}, {"survivor", change.survivor}};
   auto answer = co_await send_json("POST", machine_target(machine, "etcd"), body.dump());

@@ -7,6 +7,7 @@
 #include "harness/client/machines/link_rule.hpp"
 #include "harness/client/machines/machine.hpp"
 #include "harness/client/machines/member_step.hpp"
+#include "harness/client/machines/pod_trouble.hpp"
 #include "harness/client/machines/shortage.hpp"
 #include "harness/runtime/http/http_client.hpp"
 
@@ -69,6 +70,8 @@ class MachineProviderClient {
   /// Begins, or ends, what programs there are short of.
   Task<Result<void>> set_shortage(std::string machine, Shortage shortage, bool lasts);
   Task<Result<ShortageSight>> look_at_shortage(std::string machine, Shortage shortage);
+  /// Only PodTroubleStep::look gives a sight that means anything.
+  Task<Result<ShortageSight>> trouble_pod(std::string machine, PodTroubleStep step, PodTrouble trouble);
   /// Of the cluster's own etcd. For `lose`: the member as "NAME=PEER_URL", where whoever restores the quorum has to add it; else "".
   Task<Result<std::string>> change_member(std::string machine, MemberChange change);
   Task<Result<void>> set_trouble(ProviderTrouble trouble);

@@ -45,6 +45,7 @@ Prospect AdoptedDriver::prospect(Capability capability, Nodes nodes) {
   switch (capability) {
     case Capability::replace_machines: return depends(containers ? "skidpad has created the cluster" : "the inventory says how (`machines`)");
     case Capability::exchange_components: return no("skidpad does not choose the release of a real cluster's etcd");
+    case Capability::break_volumes:
     case Capability::lose_unsynced_writes: return no("skidpad does not control the nodes' disks");
     case Capability::disorder_packets: return no("no node counts packets that it repeats or reorders, and a fault without a witness proves nothing");
     case Capability::skip_time: return no("only simulated time can be skipped");
@@ -74,7 +75,7 @@ std::string AdoptedDriver::lacks(Capability capability) const {
   if (capability == Capability::replace_machines) return options_.cluster.makes_machines ? "" : "skidpad does not create or delete the machines of an existing cluster, unless its inventory has `machines`";
   if (capability == Capability::owner_upgrade) return options_.upgrade.empty() ? "the inventory does not say how; expected `upgrade`, a command" : "";
   if (!nodes_) {  // machines of `skidpad up`
-    if (capability == Capability::lose_unsynced_writes) return options_.why_writes_survive;
+    if (capability == Capability::lose_unsynced_writes || capability == Capability::break_volumes) return options_.why_writes_survive;
     const bool needs_tracer = capability == Capability::fill_disks || capability == Capability::slow_disks;
     if (needs_tracer && process::find_tracer().empty()) return "strace is missing; " + process::install_advice("strace");
     const Prospect ours = process::ProcessDriver::prospect(capability);

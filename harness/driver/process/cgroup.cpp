@@ -97,6 +97,27 @@ Result<void> Cgroup::set_frozen(bool frozen) const {
   return write_text(directory_ + "/freezer.state", frozen ? "FROZEN" : "THAWED");
 }
 
+Result<Cgroup> Cgroup::create_below(const std::string& name) const {
+  Cgroup group = *this;
+  group.directory_ += "/" + name;
+  TRY(make_directories(group.directory_));
+  return group;
+}
+
+bool Cgroup::is_frozen() const {
+  const auto state = read_text(directory_ + (unified_ ? "/cgroup.events" : "/freezer.state"));
+  return state && state.value().find(unified_ ? "frozen 1" : "FROZEN") != std::string::npos;
+}
+
+void Cgroup::move_processes_to(const Cgroup& other) const {
+  for (int turn = 0; turn < 100; ++turn) {  // they may fork meanwhile
+    const auto members = read_text(directory_ + "/cgroup.procs");
+    if (!members || members.value().empty()) return;
+    std::istringstream lines(members.value());
+    for (std::int64_t pid = 0; lines >> pid;) (void)other.add(pid);
+  }
+}
+
 Result<void> Cgroup::kill() const {
   if (unified_ && exists(directory_ + "/cgroup.kill")) return write_text(directory_ + "/cgroup.kill", "1");
   const auto members = read_text(directory_ + "/cgroup.procs");

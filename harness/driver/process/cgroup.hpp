@@ -30,8 +30,13 @@ class Cgroup {
   Cgroup() = default;
   /// Makes the directory. `path` is relative to the layout's base.
   static Result<Cgroup> create(const CgroupLayout& layout, const std::string& path);
+  Result<Cgroup> create_below(const std::string& name) const;
   Result<void> add(std::int64_t host_pid) const;
   Result<void> set_frozen(bool frozen) const;
+  /// As the kernel reports it.
+  bool is_frozen() const;
+  /// Moves its processes there, so that it can be removed without killing any.
+  void move_processes_to(const Cgroup& other) const;
   /// Ends every process in it, frozen ones too.
   Result<void> kill() const;
   /// Removes the directory and those below it; waits briefly for the last process to leave.

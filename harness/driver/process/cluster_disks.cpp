@@ -69,6 +69,16 @@ Result<void> ClusterDisks::sync_machine(const std::string& machine) const {
   return machines_.contains(machine) ? machines_.at(machine).sync() : Result<void>(success());
 }
 
+Result<void> ClusterDisks::flush(const std::string& machine) {
+  TRY(follow_users());
+  for (const auto& [handle, volume] : volumes_) {
+    if (volume.users.contains(machine)) {
+      TRY(volume.disk.sync());
+    }
+  }
+  return sync_machine(machine);
+}
+
 Result<void> ClusterDisks::remove_machine(const std::string& machine) {
   auto removed = machines_.extract(machine);
   return removed ? removed.mapped().remove() : Result<void>(success());

@@ -19,6 +19,8 @@ class ClusterDisks {
   /// @param root  the machine's, which is empty
   Result<void> add_machine(const std::string& machine, const std::string& root);
   Result<void> sync_machine(const std::string& machine) const;
+  /// Its disk, and the volumes that it uses.
+  Result<void> flush(const std::string& machine);
   Result<void> remove_machine(const std::string& machine);
   /// Before its processes are killed, so that their end writes nothing.
   Result<void> cut_power(const std::string& machine);
@@ -27,6 +29,8 @@ class ClusterDisks {
 
   /// Does what harness/client/machines/volume_requests.hpp asks for by now.
   Result<void> serve_volume_requests();
+  /// Null if there is none of that handle.
+  LoopDisk* volume(const std::string& handle) { return volumes_.contains(handle) ? &volumes_.at(handle).disk : nullptr; }
 
  private:
   struct Volume {

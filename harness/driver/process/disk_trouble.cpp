@@ -15,24 +15,6 @@ using runtime::Task;
 constexpr runtime::Duration tracer_time_max = 5s;
 constexpr runtime::Duration tracer_look_interval = 5ms;
 
-/// etcd, and what stands between it and the machine's first process.
-std::vector<HostProcess> etcd_and_its_ancestors(std::int64_t init) {
-  const std::vector<HostProcess> all = processes_in_namespace_of(init);
-  std::map<std::int64_t, HostProcess> held;
-  for (const HostProcess& process : all) {
-    if (process.argv.empty() || runtime::file_name(process.argv.front()) != "etcd") continue;
-    for (std::int64_t pid = process.host_pid; pid != init && !held.contains(pid);) {
-      const auto next = std::find_if(all.begin(), all.end(), [pid](const HostProcess& one) { return one.host_pid == pid; });
-      if (next == all.end()) break;
-      held[pid] = *next;
-      pid = next->parent_host_pid;
-    }
-  }
-  std::vector<HostProcess> listed;
-  for (auto& [pid, process] : held) listed.push_back(std::move(process));
-  return listed;
-}
-
 bool is_traced(const HostProcess& process) {
   const auto status = read_text("/proc/" + std::to_string(process.host_pid) + "/status");
   return !status || status.value().find("TracerPid:\t0\n") == std::string::npos;
@@ -52,7 +34,7 @@ std::set<std::string> open_data_files(const std::vector<HostProcess>& held) {
 }
 
 std::vector<std::string> tracer_arguments(bool full, runtime::Duration sync_delay, runtime::Duration write_delay, const std::vector<HostProcess>& held) {
-  std::vector<std::string> arguments{"-f", "-qq", "-o/dev/null", "-esignal=none"};
+  std::vector<std::string> arguments{"-f", "-qq", "-esignal=none"};
   const auto delay = [&arguments](const char* calls, runtime::Duration by) {
     const auto microseconds = std::chrono::duration_cast<std::chrono::microseconds>(by).count();
     if (microseconds > 0) arguments.push_back("-einject=" + std::string(calls) + ":delay_enter=" + std::to_string(microseconds));
@@ -68,6 +50,23 @@ std::vector<std::string> tracer_arguments(bool full, runtime::Duration sync_dela
 }
 
 }  // namespace
+
+std::vector<HostProcess> etcd_and_its_ancestors(std::int64_t init) {
+  const std::vector<HostProcess> all = processes_in_namespace_of(init);
+  std::map<std::int64_t, HostProcess> held;
+  for (const HostProcess& process : all) {
+    if (process.argv.empty() || runtime::file_name(process.argv.front()) != "etcd") continue;
+    for (std::int64_t pid = process.host_pid; pid != init && !held.contains(pid);) {
+      const auto next = std::find_if(all.begin(), all.end(), [pid](const HostProcess& one) { return one.host_pid == pid; });
+      if (next == all.end()) break;
+      held[pid] = *next;
+      pid = next->parent_host_pid;
+    }
+  }
+  std::vector<HostProcess> listed;
+  for (auto& [pid, process] : held) listed.push_back(std::move(process));
+  return listed;
+}
 
 std::string find_tracer() {
   const char* path = std::getenv("PATH");
@@ -103,12 +102,13 @@ Task<Result<void>> DiskTrouble::let_go() {
 }
 
 Task<Result<void>> DiskTrouble::hold() {
-  const std::vector<HostProcess> wanted = etcd_and_its_ancestors(init_);
+  const std::vector<HostProcess> wanted = processes_();
   if (wanted.empty()) co_return Error(ErrorCode::unavailable, "no etcd runs on the machine");
   runtime::ProcessSpec spec;
   spec.executable = find_tracer();
   spec.environment = {{tag_variable, tag_}};
   spec.arguments = tracer_arguments(full_, sync_delay_, write_delay_, wanted);
+  spec.arguments.push_back("-o" + log_);
   auto started = runtime_.processes().spawn(std::move(spec));
   if (!started) co_return started.error();
   tracer_ = std::move(started.value());
@@ -118,7 +118,7 @@ Task<Result<void>> DiskTrouble::hold() {
     co_await runtime_.sleep_for(tracer_look_interval);
   }
   (void)co_await let_go();
-  co_return Error(ErrorCode::unsupported, "strace may not trace etcd here; give this container CAP_SYS_PTRACE");
+  co_return Error(ErrorCode::unsupported, "strace may not trace processes here; give this container CAP_SYS_PTRACE");
 }
 
 }  // namespace skidpad::driver::process

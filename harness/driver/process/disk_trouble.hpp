@@ -1,5 +1,5 @@
 /// @file disk_trouble.hpp
-/// Makes the disk of a machine full or slow for the etcd on it: strace alters what the kernel answers to a live process.
+/// Makes the disk of a machine full or slow for the etcd on it, or for a pod: strace alters what the kernel answers to a live process.
 /// Full: writes at an offset (pwrite) and fallocate get ENOSPC; so etcd writes its database and lengthens its log.
 /// Slow: each fsync and fdatasync comes later; and each write to etcd's log, if that is asked for.
 /// Promise: etcd's ancestors on the machine are held, too, so that one started again meets the same disk; nothing on the disk is
@@ -16,12 +16,15 @@ namespace skidpad::driver::process {
 /// strace's path; "" if it is not on PATH.
 std::string find_tracer();
 
+/// etcd, and what stands between it and the machine's first process.
+std::vector<HostProcess> etcd_and_its_ancestors(std::int64_t init_host_pid);
+
 class DiskTrouble {
  public:
   /// @param tag  see process_table.hpp
-  /// @param init_host_pid  the first process of the machine
-  DiskTrouble(runtime::Runtime& runtime, std::string tag, std::int64_t init_host_pid)
-      : runtime_(runtime), tag_(std::move(tag)), init_(init_host_pid) {}
+  /// @param log  gets a line for each call that is altered
+  DiskTrouble(runtime::Runtime& runtime, std::string tag, std::function<std::vector<HostProcess>()> processes, std::string log = "/dev/null")
+      : runtime_(runtime), tag_(std::move(tag)), processes_(std::move(processes)), log_(std::move(log)) {}
   /// One at a time. Returns when every process is held, or let go again.
   runtime::Task<Result<void>> change(client::machines::DiskChange change);
 
@@ -30,7 +33,8 @@ class DiskTrouble {
   runtime::Task<Result<void>> hold();
   runtime::Runtime& runtime_;
   std::string tag_;
-  std::int64_t init_;
+  std::function<std::vector<HostProcess>()> processes_;
+  std::string log_;
   bool full_ = false;
   runtime::Duration sync_delay_{};
   runtime::Duration write_delay_{};

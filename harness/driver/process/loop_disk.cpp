@@ -38,19 +38,23 @@ Result<void> size_image(const std::string& image, int flags, std::uint64_t size_
 }  // namespace
 
 Result<LoopDisk> LoopDisk::create(std::string image, std::string place, std::uint64_t size_bytes) {
+  LoopDisk disk(std::move(image), std::move(place));
+  TRY(disk.format(size_bytes));
+  return disk;
+}
+
+Result<void> LoopDisk::format(std::uint64_t size_bytes) {
   constexpr std::uint64_t large_bytes = 1 << 30;
-  TRY(size_image(image, O_CREAT | O_EXCL, size_bytes));
+  TRY(size_image(image_, O_CREAT | O_EXCL, size_bytes));
   // The image is in memory, so the metadata is kept small and in one place.
   const std::string layout = "lazy_itable_init=1,lazy_journal_init=1,nodiscard,packed_meta_blocks=1,num_backup_sb=0";
-  std::vector<std::string> words{"mkfs.ext4", "-q", "-m0", "-O", "sparse_super2,^resize_inode", "-E", layout, image};
+  std::vector<std::string> words{"mkfs.ext4", "-q", "-m0", "-O", "sparse_super2,^resize_inode", "-E", layout, image_};
   if (size_bytes >= large_bytes) words.insert(words.end() - 1, "-Jsize=16");
   TRY(run_ext4_tool(std::move(words)));
-  LoopDisk disk(std::move(image), std::move(place));
-  TRY(disk.mount());
-  ::unlinkat(disk.root_.get(), "lost+found", AT_REMOVEDIR);
-  ::fchmod(disk.root_.get(), 0777);
-  TRY(disk.sync());
-  return disk;
+  TRY(mount());
+  ::unlinkat(root_.get(), "lost+found", AT_REMOVEDIR);
+  ::fchmod(root_.get(), 0777);
+  return ::syncfs(root_.get()) == 0 ? apply_troubles() : system_error("sync " + place_);
 }
 
 Result<void> LoopDisk::attach() {
@@ -95,13 +99,14 @@ Result<void> LoopDisk::mount() {
 Result<void> LoopDisk::unmount() {
   if (!root_.open()) return success();
   if (::umount2(("/proc/self/fd/" + std::to_string(root_.get())).c_str(), MNT_DETACH) != 0) return system_error("unmount " + place_);
+  ballast_.close();
   root_.close();
   device_.close();
   return success();
 }
 
 Result<void> LoopDisk::sync() const {
-  if (::syncfs(root_.get()) != 0) return system_error("sync " + place_);
+  if (!is_failing_ && ::syncfs(root_.get()) != 0) return system_error("sync " + place_);
   return success();
 }
 
@@ -118,7 +123,45 @@ Result<void> LoopDisk::restore_power() {
     TRY(run_ext4_tool({"e2fsck", "-fy", image_}, 1));
     TRY(run_ext4_tool({"resize2fs", image_}));
   }
-  return mount();
+  TRY(mount());
+  return apply_troubles();
+}
+
+Result<void> LoopDisk::apply_troubles() {
+  if (is_failing_) {
+    ::syncfs(root_.get());
+    return cut_power();
+  }
+  if (!is_full_) return success();
+  // A file without a name, which no program can see or delete.
+  if (!ballast_.open()) ballast_ = FileDescriptor(::openat(root_.get(), ".", O_TMPFILE | O_WRONLY | O_CLOEXEC, 0));
+  if (!ballast_.open()) return errno == ENOSPC ? success() : Result<void>(system_error("fill " + place_));
+  ::syncfs(root_.get());  // what was deleted is free only then
+  off_t end = ::lseek(ballast_.get(), 0, SEEK_END);
+  for (off_t piece = off_t{1} << 30; piece >= 1024; piece /= 2) {
+    while (::fallocate(ballast_.get(), 0, end, piece) == 0) end += piece;
+  }
+  return success();
+}
+
+Result<void> LoopDisk::set_full(bool is_full) {
+  is_full_ = is_full;
+  if (is_full) return apply_troubles();
+  ballast_.close();
+  return sync();
+}
+
+Result<void> LoopDisk::set_failing(bool is_failing) {
+  if (std::exchange(is_failing_, is_failing) == is_failing) return success();
+  return is_failing ? apply_troubles() : restore_power();
+}
+
+Result<void> LoopDisk::replace() {
+  struct stat facts{};
+  if (::stat(image_.c_str(), &facts) != 0) return system_error("replace " + image_);
+  TRY(remove());
+  waits_to_grow_ = false;
+  return format(static_cast<std::uint64_t>(facts.st_size));
 }
 
 Result<void> LoopDisk::grow(std::uint64_t size_bytes) {

@@ -23,6 +23,13 @@ class LoopDisk {
   /// Where the kernel refuses to resize a mounted file system, the next restore_power() does it.
   Result<void> grow(std::uint64_t size_bytes);
   bool waits_to_grow() const { return waits_to_grow_; }
+  /// Takes all free space, or gives it back. It stays so through a power cut.
+  Result<void> set_full(bool is_full);
+  /// Syncs it, and lets every access fail, also after a power cut. At the end it is mounted anew, and whoever has it open keeps getting errors.
+  Result<void> set_failing(bool is_failing);
+  /// Puts an empty file system of the same size in its place.
+  Result<void> replace();
+  const std::string& place() const { return place_; }
   /// Unmounts it, and deletes the image.
   Result<void> remove();
 
@@ -31,10 +38,12 @@ class LoopDisk {
   Result<void> attach();
   Result<void> mount();
   Result<void> unmount();
+  Result<void> format(std::uint64_t size_bytes);
+  Result<void> apply_troubles();
 
   std::string image_, place_, device_path_;
-  FileDescriptor device_, root_;
-  bool waits_to_grow_ = false;
+  FileDescriptor device_, root_, ballast_;
+  bool waits_to_grow_ = false, is_full_ = false, is_failing_ = false;
 };
 
 }  // namespace skidpad::driver::process

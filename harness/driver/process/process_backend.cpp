@@ -45,7 +45,7 @@ std::string state_text(char state) {
 }  // namespace
 
 ProcessBackend::ProcessBackend(runtime::Runtime& runtime, Switch* links, ProcessBackendOptions options)
-    : runtime_(runtime), switch_(links), options_(std::move(options)), journal_(options_.state_directory) {
+    : runtime_(runtime), switch_(links), options_(std::move(options)), journal_(options_.state_directory), pod_troubles_(runtime, options_.run + "/") {
   ASSERT((switch_ != nullptr) == (options_.isolation == Isolation::namespaces));
 }
 
@@ -180,6 +180,7 @@ Result<void> ProcessBackend::launch(const Machine& machine) {
   TRY(auto process, MachineProcess::launch(launch));
   Live& live = live_[name];
   live.process = std::move(process);
+  live.address = machine.spec.address;
   if (!cgroup_path_.empty()) {
     // The cgroup is below one that the journal names already.
     TRY(live.cgroup, Cgroup::create(options_.cgroups, cgroup_path_ + "/" + name));
@@ -231,6 +232,7 @@ Result<void> ProcessBackend::switch_off(const std::string& machine_name) {
   Live live = std::move(found->second);
   live_.erase(found);
   const Result<void> cut = disks_ ? disks_->cut_power(machine_name) : success();
+  pod_troubles_.forget(machine_name);
   // A frozen machine would not die in cgroup v1.
   if (!live.cgroup.directory().empty()) (void)live.cgroup.set_frozen(false);
   const bool gone = live.process->kill(kill_time_max);
@@ -345,11 +347,24 @@ Task<Result<void>> ProcessBackend::set_paused(std::string machine_name, bool pau
 Task<Result<void>> ProcessBackend::change_disk(const std::string& machine_name, client::machines::DiskChange change) {
   const auto found = live_.find(machine_name);
   if (found == live_.end()) co_return success();  // who has no power has no trouble either
+  if (change.flush) co_return disks_ ? disks_->flush(machine_name) : success();
   if (options_.isolation == Isolation::loopback) co_return needs_namespaces("trouble a disk");
   std::shared_ptr<DiskTrouble>& disk = found->second.disk;
-  if (!disk) disk = std::make_shared<DiskTrouble>(runtime_, options_.run + "/", found->second.process->host_pid());
+  const std::int64_t init = found->second.process->host_pid();
+  if (!disk) disk = std::make_shared<DiskTrouble>(runtime_, options_.run + "/", [init] { return etcd_and_its_ancestors(init); });
   const std::shared_ptr<DiskTrouble> held = disk;  // the machine may be switched off meanwhile
   co_return co_await held->change(change);
+}
+
+Task<Result<client::machines::ShortageSight>> ProcessBackend::trouble_pod(std::string machine_name, client::machines::PodTroubleRequest request) {
+  if (options_.isolation == Isolation::loopback) co_return needs_namespaces("a fault of a single pod");
+  PodHome home{.machine = machine_name, .directory = directory(machine_name), .disks = disks_ ? &*disks_ : nullptr, .why_no_disks = why_writes_survive_};
+  if (const auto live = live_.find(machine_name); live != live_.end()) {
+    home.init = live->second.process->host_pid();
+    home.address = live->second.address;
+    home.cgroup = live->second.cgroup;
+  }
+  co_return co_await pod_troubles_.carry_out(std::move(home), std::move(request));
 }
 
 Task<Result<void>> ProcessBackend::set_clock(std::string, runtime::Duration) {

@@ -10,6 +10,7 @@
 #include "harness/driver/process/disk_trouble.hpp"
 #include "harness/driver/process/journal.hpp"
 #include "harness/driver/process/machine_process.hpp"
+#include "harness/driver/process/pod_troubles.hpp"
 #include "harness/driver/process/memory_disks.hpp"
 #include "harness/driver/process/process_table.hpp"
 #include "harness/driver/process/signal_pause.hpp"
@@ -69,6 +70,7 @@ class ProcessBackend final : public machines::MachineBackend {
   Task<Result<void>> signal_process(std::string machine_name, std::int64_t pid, std::uint64_t start_time, int signal) override;
   Task<Result<void>> set_paused(std::string machine_name, bool paused) override;
   Task<Result<void>> change_disk(const std::string& machine_name, client::machines::DiskChange change) override;
+  Task<Result<client::machines::ShortageSight>> trouble_pod(std::string machine_name, client::machines::PodTroubleRequest request) override;
   Task<Result<void>> set_clock(std::string machine_name, runtime::Duration offset) override;
   Task<Result<void>> begin_shortage(std::string machine_name, client::machines::Shortage shortage) override;
   Task<Result<void>> end_shortage(std::string machine_name, client::machines::Supply of) override;
@@ -82,6 +84,7 @@ class ProcessBackend final : public machines::MachineBackend {
     std::unique_ptr<MachineProcess> process;
     Cgroup cgroup;
     SignalPause pause;  ///< where it has no cgroup
+    std::string address;
     std::shared_ptr<DiskTrouble> disk;  ///< none: it was always sound
   };
   std::string directory(const std::string& machine_name) const { return machines_directory(options_.state_directory) + "/" + machine_name; }
@@ -96,6 +99,7 @@ class ProcessBackend final : public machines::MachineBackend {
   Switch* switch_;
   ProcessBackendOptions options_;
   Journal journal_;
+  PodTroubles pod_troubles_;
   DiskLinks disk_links_;
   std::optional<ClusterDisks> disks_;
   std::string why_writes_survive_;

@@ -104,6 +104,7 @@ Prospect ProcessDriver::prospect(Capability capability) {
   const auto no = [](const char* why) { return Prospect{Prospect::Kind::no, why}; };
   const auto depends = [](const char* on) { return Prospect{Prospect::Kind::depends, on}; };
   switch (capability) {
+    case Capability::break_volumes:
     case Capability::lose_unsynced_writes: return depends("skidpad runs as root, on a host with loop devices, mkfs.ext4 and 6 GiB of free memory");
     // A Go program reads the kernel's clock without asking anybody, and time namespaces do not reach the wall clock.
     case Capability::set_clocks: return no("all machines share the wall clock of this host, which no run may change");
@@ -132,7 +133,7 @@ Prospect ProcessDriver::prospect(Capability capability) {
 
 std::string ProcessDriver::lacks(Capability capability) const {
   if (const Prospect general = prospect(capability); general.kind == Prospect::Kind::no) return general.why;
-  if (capability == Capability::lose_unsynced_writes) return state_.why_writes_survive;
+  if (capability == Capability::lose_unsynced_writes || capability == Capability::break_volumes) return state_.why_writes_survive;
   const bool loopback = state_.isolation == Isolation::loopback;
   const bool disks = capability == Capability::fill_disks || capability == Capability::slow_disks;
   const std::string remedy = "; `skidpad doctor` says how to get namespaces";

@@ -143,6 +143,7 @@ Task<Result<void>> SimBackend::change_disk(const std::string& machine_name, clie
   auto found = find(machine_name);
   if (!found) co_return found.error();
   runtime::sim::SimDisk& disk = found.value()->disk();
+  if (change.flush) disk.sync_all();
   // As on real machines it is etcd that meets it: the cluster's own and those of the etcd operator have their data there.
   if (change.full) disk.set_full(*change.full ? "/var/lib/etcd" : "");
   if (change.config_full) disk.set_also_full(*change.config_full ? "/etc/kubernetes/" : "");

@@ -69,6 +69,7 @@ Prospect SimDriver::prospect(Capability capability) {
   const auto no = [](const char* why) { return Prospect{Prospect::Kind::no, why}; };
   switch (capability) {
     case Capability::withhold_processors: return no("simulated programs use no CPU time");
+    case Capability::break_volumes: return no("simulated pods do not use their volumes");
     case Capability::withhold_memory: return no("simulated machines have unlimited memory");
     case Capability::withhold_registry: return no("an image stands for a program that every machine has");
     case Capability::restore_quorum: return no("the bootstrapper restores these clusters from a snapshot (snapshot_before)");

@@ -125,6 +125,14 @@ std::optional<HostCommandEnd> HostCommand::poll(std::chrono::milliseconds wait_m
   return std::move(end_);
 }
 
+Task<Result<HostCommandEnd>> await_host_command(Clock& clock, HostCommandSpec spec) {
+  CO_TRY(const auto command, HostCommand::start(spec));
+  for (;;) {
+    if (auto end = command->poll()) co_return std::move(*end);
+    co_await clock.sleep_for(std::chrono::milliseconds(5));
+  }
+}
+
 Result<HostCommandEnd> run_host_command(const HostCommandSpec& spec) {
   TRY(const auto command, HostCommand::start(spec));
   for (;;) {

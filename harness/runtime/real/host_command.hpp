@@ -12,9 +12,9 @@
 #include <string>
 #include <vector>
 
+#include "harness/runtime/clock.hpp"
 #include "harness/runtime/real/file_descriptor.hpp"
 #include "harness/runtime/result.hpp"
-#include "harness/runtime/time.hpp"
 
 namespace skidpad::runtime {
 
@@ -59,5 +59,7 @@ class HostCommand {
 
 /// Blocks until the command has ended.
 Result<HostCommandEnd> run_host_command(const HostCommandSpec& spec);
+/// The same without blocking, on a real clock.
+Task<Result<HostCommandEnd>> await_host_command(Clock& clock, HostCommandSpec spec);
 
 }  // namespace skidpad::runtime

@@ -239,6 +239,14 @@ Result<void> SimDisk::note_remote_write(const std::string& path, Result<void> wr
   return written;
 }
 
+void SimDisk::sync_all() {
+  for (const auto& [path, node] : nodes_) (void)sync(path);
+  if (remote_ == nullptr) return;
+  for (const auto& [path, node] : remote_->nodes_) {
+    if (node.writer == this) (void)remote_->sync(path);
+  }
+}
+
 void SimDisk::lose_unsynced() {
   lose_unsynced_of(nullptr);
   if (remote_ != nullptr) remote_->lose_unsynced_of(this);

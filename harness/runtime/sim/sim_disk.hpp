@@ -37,6 +37,8 @@ class SimDisk final : public Disk, public MeasuresSpace, public SyncsLate {
   Result<DiskSpace> space(const std::string& path) override;
   /// What lies below `directory` is on that other disk from now on, as with a network file system. It outlives this one.
   void mount(const std::string& directory, SimDisk& remote);
+  /// Also what it has written through a mount.
+  void sync_all();
   /// Takes back every unsynced write.
   void lose_unsynced();
   /// Empties the disk.

@@ -53,11 +53,6 @@ std::optional<Problem> check_data_limits(const DataSpec& it) {
 
 std::span<const Word<DataModel>> words(DataModel) { return data_model_words; }
 
-TextRule shell_command_rule() {
-  const auto fits = [](std::string_view text) { return text.find_first_not_of(" \t\r\n") != std::string_view::npos && text.find('\0') == std::string_view::npos; };
-  return {.pattern = "\\S", .matches = fits, .expected = "a command line for /bin/sh", .verbatim = true};
-}
-
 std::optional<Problem> find_problem_with_data(const Scenario& scenario) {
   if (!scenario.data) return std::nullopt;
   const DataSpec& it = *scenario.data;

@@ -2,8 +2,8 @@
 
 #include <re2/re2.h>
 
-#include "harness/client/kubernetes/pod_shell.hpp"
 #include "harness/client/kubernetes/selector.hpp"
+#include "harness/driver/container_access.hpp"
 #include "harness/history/data_events.hpp"
 #include "harness/scenario/own/users_pods.hpp"
 #include "harness/scenario/probes/secrets.hpp"
@@ -14,30 +14,6 @@ using runtime::Error;
 using runtime::ErrorCode;
 using runtime::Result;
 using runtime::text_at;
-
-namespace {
-
-std::string container_for_exec(const Json& pod, const DataPods& which) {
-  const std::string first = text_at(runtime::list_at(pod, {"spec", "containers"}).front(), {"name"});
-  return which.container.value_or(text_at(client::annotations_of(pod), {"kubectl.kubernetes.io/default-container"}, first));
-}
-
-Result<std::string> id_of_container(const Json& pod, const std::string& container) {
-  for (const char* list : {"containerStatuses", "initContainerStatuses"}) {
-    for (const Json& status : runtime::list_at(pod, {"status", list})) {
-      if (text_at(status, {"name"}) == container && status.contains("containerID")) return text_at(status, {"containerID"});
-    }
-  }
-  return Error(ErrorCode::not_found, "no container " + container + " runs in the pod");
-}
-
-/// Of skidpad's own kubelet, whose certificate nobody signs. A client certificate gives nothing away to an impostor.
-client::Kubeconfig kubelet_of(const Json& pod, const client::Kubeconfig& admin) {
-  const std::string server = "https://" + text_at(pod, {"status", "hostIP"}) + ":10250";
-  return {.servers = {server}, .certificate_pem = admin.certificate_pem, .key_pem = admin.key_pem, .insecure = true};
-}
-
-}  // namespace
 
 DataSite::DataSite(RunContext& run, const DataSpec& spec)
     : run(run),
@@ -102,26 +78,21 @@ void DataSite::record(history::Operation operation, const Error* error) const {
 
 Task<Result<void>> PodClient::open_shell(client::ObjectPointer pod, std::string container, std::string id) {
   RunContext& run = site_.run;
-  const client::NamespacedName name{client::namespace_of(*pod), client::name_of(*pod)};
   if (is_through_api_ != true) {
-    const bool is_ours = id.starts_with("skidpad://");
-    auto opening = is_ours ? client::open_pod_shell(run.runtime, kubelet_of(*pod, run.admin->config()), client::ExecServer::kubelet, name, container)
-                           : run.driver.shell_in_container(text_at(*pod, {"spec", "nodeName"}), id);
-    const Result<void> direct = co_await client_.connect(std::move(opening));
+    const Result<void> direct = co_await client_.connect(driver::shell_beside_api(run.driver, run.admin->config(), *pod, container, id));
     if (direct) is_through_api_ = false;
     // A container that is not running is not reached by the API either, and the next try begins here again.
-    if (is_through_api_ || is_ours) co_return direct;
+    if (is_through_api_ || driver::is_own_container(id)) co_return direct;
   }
-  auto opening = client::open_pod_shell(run.runtime, run.admin->config(), client::ExecServer::api_server, name, container);
-  CO_TRY(co_await client_.connect(std::move(opening)));
+  CO_TRY(co_await client_.connect(driver::shell_through_api(run.driver, run.admin->config(), *pod, container)));
   is_through_api_ = true;
   co_return runtime::success();
 }
 
 Task<Result<void>> PodClient::connect() {
   const client::ObjectPointer pod = site_.pod(key_);
-  const std::string container = pod ? container_for_exec(*pod, site_.clients) : "";
-  const Result<std::string> id = pod ? id_of_container(*pod, container) : Error(ErrorCode::not_found, "the pod is gone");
+  const std::string container = pod ? site_.clients.container.value_or(driver::default_container(*pod)) : "";
+  const Result<std::string> id = pod ? driver::container_id(*pod, container) : Error(ErrorCode::not_found, "the pod is gone");
   if (!id || id.value() != container_id_) client_.disconnect();
   if (!id) co_return id.error();
   if (client_.is_connected()) co_return runtime::success();

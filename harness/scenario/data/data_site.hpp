@@ -1,6 +1,5 @@
 /// @file data_site.hpp
-/// Where the clients of the user's store run: which pods they are in, and how skidpad gets a shell there.
-/// Promise: it avoids the API server if it has another way, because a partition cuts that off from the very node that matters.
+/// Where the clients of the user's store run: which pods they are in, and their shells there.
 #pragma once
 
 #include "harness/scenario/run_context.hpp"

@@ -2,7 +2,9 @@
 /// The key `data` as plain data, with its part of the table in fields.hpp.
 #pragma once
 
+#include "harness/language/shell_command.hpp"
 #include "harness/scenario/probes/probe_fields.hpp"
+#include "harness/language/shell_command.hpp"
 #include "harness/scenario/selectors/selection_fields.hpp"
 
 namespace skidpad::scenario {
@@ -42,8 +44,6 @@ struct DataSpec {
 
   bool is_set() const { return model.value_or(DataModel::set) == DataModel::set; }
 };
-
-language::TextRule shell_command_rule();
 
 template <class Visitor>
 void describe(Visitor& visit, DataPods& it) {

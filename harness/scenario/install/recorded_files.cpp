@@ -85,6 +85,9 @@ std::vector<std::string> use_copies(Scenario& scenario, const std::map<std::stri
   for (const auto& [key, probe] : keyed_probes(scenario)) {
     if (reaches_beyond_cluster(*probe)) lacking.push_back(key);
   }
+  for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+    if (scenario.faults[i].runs_commands()) lacking.push_back("faults[" + std::to_string(i) + "].run");
+  }
   if (scenario.data) lacking.emplace_back("data");
   return lacking;
 }

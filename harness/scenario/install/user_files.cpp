@@ -50,7 +50,8 @@ std::string digest_of_folder(const std::filesystem::path& folder) {
 std::string trouble_with_named_file(const NamedFile& named) {
   const bool may_be_folder = named.use == FileUse::manifests || named.use == FileUse::source;
   const bool must_be_folder = named.use == FileUse::programs;
-  const std::string expected = std::string("; expected a ") + (must_be_folder ? "folder" : may_be_folder ? "file or folder" : "file");
+  const std::string expected = std::string("; expected a ") + (must_be_folder ? "folder" : may_be_folder ? "file or folder"
+                                                                                                         : "file");
   std::error_code error;
   const std::filesystem::file_type type = std::filesystem::status(*named.path, error).type();
   if (type == std::filesystem::file_type::not_found) return " does not exist" + expected + ", relative to the scenario's folder";

@@ -147,7 +147,7 @@ Result<Aim> Aimer::first_of(std::vector<Match> matches, const Selection& selecti
 Task<Result<Aim>> Aimer::select(const Fault& fault, Selection selection, runtime::Random& random) {
   CO_TRY(std::vector<Match> found, co_await matches(selection));
   std::string_view condition;
-  if (fault.hits_pods() && fault.kind->touches.empty()) {
+  if ((fault.hits_pods() && fault.kind->touches.empty()) || !selection.containers.empty()) {
     if (std::erase_if(found, [](const Match& match) { return text_at(*match.pod, {"status", "phase"}) != "Running"; }) > 0) condition = " in phase Running";
     for (const Match& match : found) CO_TRY(check_containers_of(*match.pod, selection.containers));
   } else if (fault.hits_pods()) {

@@ -2,6 +2,7 @@
 
 #include "harness/cluster/installed_objects.hpp"
 #include "harness/scenario/prepare_fault.hpp"
+#include "harness/scenario/selectors/pod_scope.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -15,15 +16,23 @@ Task<void> learn_own_namespaces(RunContext& run, Aimer& aimer) {
   }
 }
 
-Task<void> try_selectors(RunContext& run, Aimer& aimer, std::size_t index, const Situation& situation) {
+Task<void> try_selectors(RunContext& run, Aimer& aimer, std::size_t index, const Situation& situation, fault::Scene scene) {
   const Fault& fault = run.plan.scenario.faults[index];
   const auto check = [&](const runtime::Result<Aim>& aim, const char* key) {
     if (!aim && aim.error().code == runtime::ErrorCode::invalid) run.refuse("faults[" + std::to_string(index) + "]." + key, aim.error().message);
   };
   runtime::Random random = run.random.split(name_for_draws(fault, fault.id(index)));
   const Aim nothing;
-  if (fault.target.choice == Target::Choice::selected) check(co_await aimer.aim(fault, situation, random), "target");
+  runtime::Result<Aim> target = nothing;
+  if (fault.target.choice == Target::Choice::selected) target = co_await aimer.aim(fault, situation, random);
+  check(target, "target");
   if (fault.from && fault.from->choice == Target::Choice::selected) check(co_await aimer.other_end(fault, nothing, situation, random), "from");
+  if (!fault.aims_at_pods() || !target || target.value().pods.empty()) co_return;
+  const auto scoped = co_await scope_fault(run, aimer, index, scene, target.value(), nothing);
+  if (scoped) co_return;
+  check(scoped.error(), "target");
+  if (scoped.error().code != runtime::ErrorCode::unsupported) co_return;
+  throw RunAborted{"not_applicable", "fault " + std::string(fault.kind->word) + " cannot hit its pods on driver " + run.driver.name() + " here: " + scoped.error().message};
 }
 
 }  // namespace
@@ -35,7 +44,7 @@ bool may_appear_later(const Scenario& scenario, std::size_t index) {
   return waits(scenario.faults[index]) || std::ranges::any_of(std::span(scenario.faults).first(index), adds_objects);
 }
 
-Task<void> check_before_faults(RunContext& run, ObjectAccess& access, Situation situation) {
+Task<void> check_before_faults(RunContext& run, ObjectAccess& access, Situation situation, fault::Scene scene) {
   co_await learn_own_namespaces(run, access.aimer);
   const Scenario& scenario = run.plan.scenario;
   bool follows_step = false;
@@ -46,7 +55,7 @@ Task<void> check_before_faults(RunContext& run, ObjectAccess& access, Situation 
       if (!followed && !follows_step && is_bad_kind(followed.error())) run.refuse("faults[" + std::to_string(index) + "].when.kind", followed.error().message);
     }
     if (fault.kind->is_step) co_await access.steps.check(index, may_appear_later(scenario, index));
-    else if (!fault.is_optional.value_or(false) && !may_appear_later(scenario, index)) co_await try_selectors(run, access.aimer, index, situation);
+    else if (!fault.is_optional.value_or(false) && !may_appear_later(scenario, index)) co_await try_selectors(run, access.aimer, index, situation, scene);
     follows_step = follows_step || fault.kind->is_step;
   }
 }

@@ -19,6 +19,6 @@ struct ObjectAccess {
 bool may_appear_later(const Scenario& scenario, std::size_t index);
 
 /// Ends the run with RunContext::refuse() at the first mistake.
-Task<void> check_before_faults(RunContext& run, ObjectAccess& access, Situation situation);
+Task<void> check_before_faults(RunContext& run, ObjectAccess& access, Situation situation, fault::Scene scene);
 
 }  // namespace skidpad::scenario

@@ -28,8 +28,14 @@ std::optional<Problem> check_selection(const Target& target, const std::string& 
   for (const auto& [key, is_written] : keys_of_pods) {
     if (is_written && !it.pods) return Problem{path + key, "does not apply to nodes; expected `pods` beside it"};
   }
-  if (!it.containers.empty() && !takes_containers) return Problem{path + ".containers", "has no effect here; expected it with kill_process or stop_process, without `process`"};
+  if (!it.containers.empty() && !takes_containers) return Problem{path + ".containers", "has no effect here; expected it with a fault of containers, such as kill_process without `process`"};
   return std::nullopt;
+}
+
+bool takes_containers(const Fault& fault) {
+  using enum driver::Capability;
+  if (!fault.aims_at_pods()) return fault.hits_pods() && fault.kind->touches.empty();
+  return std::ranges::count(std::array{slow_disks, withhold_processors, withhold_memory}, fault.kind->needs) > 0 || fault.settings.flag("in_pod");
 }
 
 bool selects_cluster_dns(const Target& target) {
@@ -64,7 +70,8 @@ void fill_selector_defaults(Scenario& scenario) {
 std::optional<Problem> check_selections(const Fault& fault, const Target& origin, const std::string& path) {
   if (fault.kind->is_step) return std::nullopt;
   if (fault.target.choice == Target::Choice::none) return Problem{path + ".target", "is missing; expected a target such as one_worker, etcd_leader or {pods: SELECTOR}"};
-  if (auto found = check_selection(fault.target, path + ".target", fault.hits_pods() && fault.kind->touches.empty())) return found;
+  if (auto found = check_selection(fault.target, path + ".target", takes_containers(fault))) return found;
+  if (fault.settings.text("scope") == "pods" && !fault.aims_at_pods()) return Problem{path + ".scope", "there are no pods to hit; expected a target such as {pods: \"app=db\"}"};
   if (auto found = check_selection(fault.from.value_or(Target()), path + ".from", false)) return found;
   if (fault.kind->takes_pods && !fault.process && !origin.selection.pods) {
     if (!fault.kind->takes_process) return Problem{path + ".target", "means nodes; expected pods, such as {pods: \"app=db\"}"};

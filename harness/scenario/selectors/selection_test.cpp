@@ -71,6 +71,13 @@ TEST(ChaosMesh, MeansTheFaultThatAScenarioWouldWrite) {
       {chaos("NetworkChaos", network + "delay, delay: {latency: 10ms, jitter: 0ms, correlation: '100'}"), "packet_delay, delay: 10ms, " + links + "outbound"},
       {chaos("NetworkChaos", network + "corrupt, corrupt: {corrupt: '0.5'}, direction: both"), "packet_loss, chance: 0.5%, " + links + "both"},
       {chaos("NetworkChaos", network + "bandwidth, bandwidth: {rate: 1mbps, limit: 1, buffer: 1}"), "bandwidth, rate: 8389kbit, " + links + "outbound"},
+      {chaos("StressChaos", "mode: all, duration: 9s, stressors: {cpu: {workers: 2, load: 20}}"), "cpu_pressure, load: 40%, duration: 9s, " + pods + "}"},
+      {chaos("StressChaos", "mode: all, duration: 9s, containerNames: [a], stressors: {memory: {workers: 4, size: 256MB}}"),
+       "memory_pressure, size: 244Mi, duration: 9s, " + pods + ", containers: [a]}"},
+      {chaos("IOChaos", network + "latency, delay: 100ms, volumePath: /data"), "slow_disk, delay: 100ms, duration: 1m, " + pods + "}"},
+      {chaos("IOChaos", network + "fault, errno: 28, volumePath: /data"), "disk_full, volume: /data, duration: 1m, " + pods + "}"},
+      {chaos("IOChaos", network + "fault, errno: 5, volumePath: /data"), "disk_failing, volume: /data, duration: 1m, " + pods + "}"},
+      {chaos("DNSChaos", network + "error, patterns: [a.b]"), "dns_failure, duration: 1m, " + pods + "}"},
   };
   for (const auto& [file, fault] : cases) {
     Scenario read = with_chaos(file);
@@ -79,14 +86,39 @@ TEST(ChaosMesh, MeansTheFaultThatAScenarioWouldWrite) {
   }
 }
 
-TEST(ChaosMesh, GivesTheEntrysTimeToTheFirstDocumentAndSaysWhereItIsWider) {
+TEST(ChaosMesh, GivesTheEntrysTimeToTheFirstDocument) {
   const std::string cut = chaos("NetworkChaos", "action: partition, mode: one");
   const Scenario read = with_chaos(cut + "---\n" + cut, ", at: 5s, duration: 9s");
   ASSERT_EQ(read.faults.size(), 2U);
   EXPECT_EQ(to_text(read.faults[0].at.value()), "5s");
   EXPECT_TRUE(read.faults[1].after.value().is_zero());
   EXPECT_EQ(to_text(read.faults[1].duration.value()), "9s");
-  EXPECT_THAT(read.faults[0].note.value(), HasSubstr("wider than in Chaos Mesh"));
+}
+
+std::string timeline_of(const Scenario& scenario) {
+  std::string text;
+  for (const Fault& fault : scenario.faults) {
+    text += "+" + to_text(fault.after.value_or(TimeSpan()).fixed) + " " + std::string(fault.kind->word) + (fault.duration ? " " + to_text(fault.duration->fixed) : "") + "; ";
+  }
+  return text;
+}
+
+TEST(ChaosMesh, LaysOutSchedulesAndWorkflowsInTime) {
+  const std::string head = "apiVersion: chaos-mesh.org/v1alpha1\nkind: ", pods = "mode: one, selector: {namespaces: [shop]}";
+  const std::string kill = "podChaos: {action: pod-kill, " + pods + "}", cut = "networkChaos: {action: partition, duration: 7s, " + pods + "}";
+  const std::string schedule = head + "Schedule\nspec: {schedule: '@every 5s', type: NetworkChaos, " + cut + "}";
+  EXPECT_EQ(timeline_of(with_chaos(schedule, ", duration: 25s")), "+0s partition 7s; +10s partition 7s; +10s partition 5s; ");
+  EXPECT_THAT(with_chaos(schedule).faults.at(0).note.value(), HasSubstr("runs once"));
+
+  const std::string workflow = head + "Workflow\nspec:\n  entry: all\n  templates:\n" +
+                               "  - {name: cut, templateType: NetworkChaos, deadline: 6s, " + cut + "}\n  - {name: wait, templateType: Suspend, deadline: 3s}\n" +
+                               "  - {name: kill, templateType: PodChaos, " + kill + "}\n  - {name: both, templateType: Parallel, children: [cut, kill]}\n";
+  EXPECT_EQ(timeline_of(with_chaos(workflow + "  - {name: all, templateType: Serial, deadline: 11s, children: [both, wait, cut, kill]}")),
+            "+0s partition 6s; +0s delete_pods; +9s partition 2s; ");
+  const auto error_with = [&](const std::string& last) { return error_of([&] { with_chaos(workflow + "  - {name: all, " + last + "}"); }); };
+  EXPECT_THAT(error_with("templateType: Serial, children: [all]"), HasSubstr("in itself"));
+  EXPECT_THAT(error_with("templateType: Serial, children: [cut, cat]"), HasSubstr("chaos.yaml:10:55: spec.templates[4].children[1]: \"cat\" is not among"));
+  EXPECT_THAT(error_with("templateType: Task"), HasSubstr("The nearest fault is command"));
 }
 
 TEST(ChaosMesh, NamesTheFieldsThatItDoesNotUse) {
@@ -103,7 +135,10 @@ TEST(ChaosMesh, HasItsDigestTaken) {
 
 TEST(ChaosMesh, RefusesWhatItCannotHonourWithThatFilesLine) {
   const std::pair<std::string, const char*> cases[] = {
-      {chaos("StressChaos", "mode: one"), "chaos.yaml:2:1: kind: \"StressChaos\" is not supported"},
+      {chaos("TimeChaos", "mode: one"), "chaos.yaml:2:1: kind: \"TimeChaos\" is not supported"},
+      {chaos("TimeChaos", "mode: one"), "The nearest fault is clock_jump"},
+      {chaos("StressChaos", "mode: one, stressors: {memory: {size: much}}"), "spec.stressors.memory.size: is \"much\""},
+      {chaos("IOChaos", "action: fault, errno: 2, mode: one"), "disk_failing and disk_full"},
       {chaos("NetworkChaos", "externalTargets: [a], action: partition"), "chaos.yaml:5:3: spec.externalTargets: is not supported"},
       {chaos("NetworkChaos", "loss: {correlation: much, loss: 25}, action: loss, mode: one"), "chaos.yaml:5:10: spec.loss.correlation: is \"much\""},
       {chaos("NetworkChaos", "action: netem"), "expected one document for each of its parts"},

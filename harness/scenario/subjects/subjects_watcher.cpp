@@ -98,7 +98,7 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
 
  private:
   void recorded(const history::Event& event) override {
-    has_cut_power_ |= history::effects_of(event).has(history::Effect::power_lost);
+    has_cut_power_ |= history::effects_of(event).has(history::Effect::power_lost) && runtime::text_at(event.fields, {"fault_kind"}) != "shutdown";
     troubles_.take(event);
     if (reach_.take(event) || (event.kind == history::event_kind::object && event.subject.starts_with("Node/"))) board_.look_again();
   }

@@ -137,6 +137,19 @@ EDIT_EVIDENCE(objects_as_expected, the_last_check_is_missing, with_objects) {
   e.drop<history::ExpectedObjects>([](const auto& it) { return it.last; });
 }
 
+const Base with_command{
+    .scenarios = {"kubelet-crash"},
+    .adapt = [](scenario::Scenario& it) {
+      lighten(it);
+      it.name = "with-command"; },
+    .amend = [](Editor& e) { e.add(e.run.end, "expect.commands[0]", history::CommandRan{.exited = true}); }};
+EDIT(commands_succeed, the_command_fails, with_command) {
+  e.change<history::CommandRan>([](auto& it) { it.why = "exited with 1"; });
+}
+EDIT_EVIDENCE(commands_succeed, the_command_times_out, with_command) {
+  e.change<history::CommandRan>([](auto& it) { it.why = "no exit", it.exited = false; });
+}
+
 EDIT(same_end, the_worker_is_not_replaced, lost_worker) {
   e.change<RemediationStep>([](auto& it) { it.state = it.state == "finished" ? "failed" : it.state; });
 }

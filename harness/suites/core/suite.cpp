@@ -43,7 +43,7 @@ const Suite& suite() {
       .waivers = waivers(),
       .event_formats = event_formats,
       .watcher = watcher_for,
-      .faults = {power_off, destroy_machine, reinstall_machine, delete_node, delete_pods, fail_pods, evict_pods, kill_process, stop_process, kill_at_write, stop_at_write, kill_at_each_write, stop_at_each_write, disturb_calls, partition, packet_loss, packet_delay, packet_duplication, packet_reordering, bandwidth, change_etcd_release, disk_full, config_disk_full, slow_disk, clock_jump, process_clock_jump, skip_time, dns_failure, cpu_pressure, memory_pressure, registry_away, runtime_stopped, quorum_lost, machines_unlisted, no_new_machines, machines_late, machines_locked, machines_sold_out, machines_unreliable, drain_node, scale_up, apply_objects, patch_objects, delete_objects},
+      .faults = {power_off, shut_down, destroy_machine, reinstall_machine, delete_node, delete_pods, fail_pods, evict_pods, kill_process, stop_process, kill_at_write, stop_at_write, kill_at_each_write, stop_at_each_write, disturb_calls, partition, packet_loss, packet_delay, packet_duplication, packet_reordering, bandwidth, change_etcd_release, disk_full, config_disk_full, slow_disk, disk_failing, disk_lost, clock_jump, process_clock_jump, skip_time, dns_failure, cpu_pressure, memory_pressure, registry_away, runtime_stopped, quorum_lost, machines_unlisted, no_new_machines, machines_late, machines_locked, machines_sold_out, machines_unreliable, drain_node, scale_up, command, apply_objects, patch_objects, delete_objects},
       .add_end_facts = add_end_facts,
       .end_facts = {
           {"healthy in layer LAYER", "the number of healthy members of the layer"},

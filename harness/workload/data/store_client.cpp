@@ -4,6 +4,7 @@
 
 namespace skidpad::workload {
 
+using driver::CommandEnd;
 using runtime::Duration;
 using runtime::Error;
 using runtime::ErrorCode;
@@ -37,7 +38,7 @@ bool spoils_shell(ErrorCode code) { return code != ErrorCode::unavailable && cod
 Task<Result<void>> StoreClient::open(Task<Streams> opening) {
   CO_TRY(auto streams, co_await opening);
   const auto unique = std::uint64_t(runtime_.wall_now().time_since_epoch().count()) ^ runtime_.random().below(std::uint64_t{1} << 62);
-  auto shell = std::make_unique<ContainerShell>(std::move(streams), std::to_string(unique));
+  auto shell = std::make_unique<driver::ContainerShell>(std::move(streams), std::to_string(unique));
   CO_TRY(co_await shell->begin(script_.files));
   shell_ = std::move(shell);
   runs_program_ = false;

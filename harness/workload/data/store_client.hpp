@@ -5,7 +5,7 @@
 
 #include <functional>
 
-#include "harness/workload/data/container_shell.hpp"
+#include "harness/driver/container_shell.hpp"
 #include "harness/workload/data/store_protocol.hpp"
 
 namespace re2 {
@@ -18,7 +18,7 @@ namespace skidpad::workload {
 struct StoreScript {
   std::string add, read, program;
   std::shared_ptr<const re2::RE2> acknowledged;  ///< null: the exit code decides
-  std::vector<ShellFile> files;
+  std::vector<driver::ShellFile> files;
 };
 
 class StoreClient {
@@ -46,7 +46,7 @@ class StoreClient {
 
   runtime::Runtime& runtime_;
   const StoreScript& script_;
-  std::unique_ptr<ContainerShell> shell_;
+  std::unique_ptr<driver::ContainerShell> shell_;
   bool runs_program_ = false;
 };
 

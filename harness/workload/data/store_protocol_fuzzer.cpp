@@ -12,7 +12,7 @@ SKIDPAD_FUZZ(store_protocol, {"1\n2\n", "[3, \"4\"]", R"({"ok": true, "values": 
   for (const StoreOperation operation : {StoreOperation::add, StoreOperation::read_all, StoreOperation::read, StoreOperation::cas}) {
     const auto answer = parse_answer_line(input, operation);
     fuzzing::expect(!answer || input.find("true") != std::string_view::npos, "an acknowledgement that the program did not give");
-    is_answer |= answer.has_value();
+    is_answer |= answer || answer.error().code != runtime::ErrorCode::corrupt;
   }
   return is_answer || printed.has_value();
 }

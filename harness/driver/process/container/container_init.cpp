@@ -14,6 +14,7 @@
 #include <cstring>
 #include <filesystem>
 
+#include "harness/driver/process/container/memory_limit.hpp"
 #include "harness/driver/process/container/oci_bundle.hpp"
 #include "harness/driver/process/container/program_root.hpp"
 #include "harness/driver/process/process_table.hpp"
@@ -78,7 +79,7 @@ void copy_container_output(const FileDescriptor& output) {
 }
 
 /// Passes SIGTERM on as `stop_signal`, and reaps orphans. @param parent  whose end is noticed through SIGCONT; 0 for none
-int wait_for_container(pid_t child, int stop_signal, pid_t parent, const FileDescriptor& output) {
+int wait_for_container(pid_t child, int stop_signal, pid_t parent, const FileDescriptor& output, MemoryLimit limit = {}) {
   sigset_t all;
   ::sigfillset(&all);
   bool is_stopping = false;
@@ -88,7 +89,8 @@ int wait_for_container(pid_t child, int stop_signal, pid_t parent, const FileDes
       if (ended < 0) return start_error_code;
       if (ended == child) return container_exit_code(status);
     }
-    if (::sigwaitinfo(&all, nullptr) == SIGTERM && !std::exchange(is_stopping, true)) ::kill(child, stop_signal);
+    if (::sigtimedwait(&all, nullptr, limit.time_between_checks()) == SIGTERM && !std::exchange(is_stopping, true)) ::kill(child, stop_signal);
+    limit.enforce_on(child);
     if (output.open()) copy_container_output(output);
   }
   return 128 + SIGKILL;
@@ -181,7 +183,8 @@ class ContainerInit {
       if (first <= 0) return Error(ErrorCode::io, launch_.oci_runtime + " has named no process");
       TRY(write_text(pid_file_, std::to_string(first)));
     }
-    return wait_for_container(first, stop_signal_number(launch_.stop_signal), parent, reading);
+    MemoryLimit limit(launch_.memory_bytes_max, directory_ + client::machines::container_oom_file);
+    return wait_for_container(first, stop_signal_number(launch_.stop_signal), parent, reading, std::move(limit));
   }
 
   std::string directory_, pid_file_;

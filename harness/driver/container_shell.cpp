@@ -1,8 +1,8 @@
-#include "harness/workload/data/container_shell.hpp"
+#include "harness/driver/container_shell.hpp"
 
 #include "harness/runtime/shell_quoted.hpp"
 
-namespace skidpad::workload {
+namespace skidpad::driver {
 
 using runtime::Error;
 using runtime::ErrorCode;
@@ -15,8 +15,9 @@ namespace {
 // Commands run in the background, so that the shell notices the end of its input. The end of a command is a line with the token on both outputs.
 // A command that was killed reports a second later: if its whole container was, that is never.
 constexpr std::string_view shell_prelude = R"SH(
-skidpad_job= skidpad_folder= skidpad_setsid=$(command -v setsid)
-trap 'kill $skidpad_job 2>/dev/null; wait; [ -z "$skidpad_folder" ] || rm -rf "$skidpad_folder"' EXIT
+skidpad_job= skidpad_folder= skidpad_last= skidpad_setsid=$(command -v setsid)
+trap 'kill $skidpad_job 2>/dev/null; wait; [ -z "$skidpad_last" ] || /bin/sh -c "$skidpad_last" </dev/null >/dev/null 2>&1
+  [ -z "$skidpad_folder" ] || rm -rf "$skidpad_folder"' EXIT
 trap exit HUP PIPE TERM
 skidpad_mark() { printf '\n%s\n' "$skidpad_token" >&2; printf '\n%s %s\n' "$skidpad_token" "$1"; }
 skidpad_start() {
@@ -155,6 +156,12 @@ Task<Result<CommandEnd>> ContainerShell::run(std::string command, std::size_t ou
   co_return ended;
 }
 
+Task<Result<void>> ContainerShell::run_at_exit(std::string command) {
+  CO_TRY(co_await send("skidpad_last=" + shell_quoted(command) + "; skidpad_mark 0\n"));
+  CO_TRY(co_await wait_for_mark());
+  co_return runtime::success();
+}
+
 Task<Result<void>> ContainerShell::start_program(std::string command) {
   CO_TRY(co_await enter_folder());
   const std::string pipe = "\"$skidpad_folder/.requests\"";
@@ -186,4 +193,4 @@ Task<Result<std::string>> ContainerShell::ask(std::string line, std::size_t outp
   co_return answer;
 }
 
-}  // namespace skidpad::workload
+}  // namespace skidpad::driver

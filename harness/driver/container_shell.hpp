@@ -8,7 +8,7 @@
 #include "harness/runtime/interactive.hpp"
 #include "harness/runtime/runtime.hpp"
 
-namespace skidpad::workload {
+namespace skidpad::driver {
 
 struct ShellFile {
   std::string name, bytes;
@@ -31,6 +31,8 @@ class ContainerShell {
   /// Once, before anything else. With files, their folder becomes the working directory.
   runtime::Task<runtime::Result<void>> begin(const std::vector<ShellFile>& files);
   runtime::Task<runtime::Result<CommandEnd>> run(std::string command, std::size_t output_bytes_max);
+  /// In place of an earlier such command. It runs when the shell's input ends.
+  runtime::Task<runtime::Result<void>> run_at_exit(std::string command);
   /// Afterwards, only ask().
   runtime::Task<runtime::Result<void>> start_program(std::string command);
   /// Gives the program a line, and returns its next one.
@@ -53,4 +55,4 @@ class ContainerShell {
   runtime::TaskGroup tasks_{never_stopped_};
 };
 
-}  // namespace skidpad::workload
+}  // namespace skidpad::driver

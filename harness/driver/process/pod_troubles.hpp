@@ -1,0 +1,57 @@
+/// @file pod_troubles.hpp
+/// The faults of single pods and volumes that are in force on the machines of this host.
+/// Promise: a volume stays full or failing until the last trouble that wants it has ended.
+#pragma once
+
+#include "harness/client/machines/shortage.hpp"
+#include "harness/driver/process/cluster_disks.hpp"
+#include "harness/driver/process/disk_trouble.hpp"
+#include "harness/driver/process/pod_wire.hpp"
+#include "harness/driver/process/throttle.hpp"
+
+namespace skidpad::driver::process {
+
+/// The machine of a pod, as it is now.
+struct PodHome {
+  std::string machine, directory;
+  ClusterDisks* disks = nullptr;
+  std::string why_no_disks;
+  std::int64_t init = 0;  ///< on the host; 0 if it is off
+  std::string address{};
+  Cgroup cgroup{};
+};
+
+class PodTroubles {
+ public:
+  using Sight = client::machines::ShortageSight;
+  using Trouble = client::machines::PodTrouble;
+
+  /// @param tag  see process_table.hpp
+  PodTroubles(runtime::Runtime& runtime, std::string tag) : runtime_(runtime), tag_(std::move(tag)) {}
+
+  runtime::Task<Result<Sight>> carry_out(PodHome home, client::machines::PodTroubleRequest request);
+  /// The machine goes off. The troubles of volumes stay.
+  void forget(const std::string& machine);
+
+ private:
+  struct Active {
+    std::string machine;
+    Trouble trouble;
+    std::shared_ptr<PodWire> wire{};  ///< shared by all troubles of the pod's network
+    std::shared_ptr<DiskTrouble> tracer{};
+    std::unique_ptr<Throttle> throttle{};
+  };
+
+  static Result<void> check(const PodHome& home, const Trouble& trouble);
+  runtime::Task<Result<void>> begin(PodHome home, Trouble trouble);
+  runtime::Task<Result<void>> end(PodHome home, std::string id);
+  Result<std::shared_ptr<PodWire>> wire_for(const PodHome& home, const std::string& address);
+  Result<void> update_volume(const PodHome& home, const std::string& handle) const;
+  Result<Sight> look(const PodHome& home, const std::string& id) const;
+
+  runtime::Runtime& runtime_;
+  std::string tag_;
+  std::map<std::string, Active> active_;  ///< by ID
+};
+
+}  // namespace skidpad::driver::process

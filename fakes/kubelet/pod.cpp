@@ -113,7 +113,8 @@ Result<std::unique_ptr<Pod>> Pod::restore(PodServices& services, const std::stri
   services.attached_volumes.hold(pod->uid_, pod->volume_paths_);
   services.attached_volumes.mount(pod->uid_);
   bool still_here = pod->address_is_own_ ? services.addresses.take(pod->address_) : pod->address_ == services.node_address;
-  if (pod->network_is_own_ && !services.runtime.disk().exists(pod->network_namespace())) {
+  const bool had_network = pod->network_is_own_;
+  if (had_network && !services.runtime.disk().exists(pod->network_namespace())) {
     // The network went with the power. As in a real cluster, the new sandbox gets a new address.
     if (still_here) services.addresses.give_back(pod->address_);
     still_here = pod->network_is_own_ = pod->address_is_own_ = false;
@@ -123,6 +124,7 @@ Result<std::unique_ptr<Pod>> Pod::restore(PodServices& services, const std::stri
     if (container->running()) pod->adopt(*container);
   }
   if (pod->has_to_begin_anew()) pod->restart_sandbox();
+  if (had_network ? !pod->network_is_own_ : pod->has_to_begin_anew()) empty_memory_volumes(services.runtime.disk(), pod->pod_, pod->volume_paths_);
   if (!still_here && pod->adopted_count_ == 0 && !pod->completed()) {
     // The machine has come back with another address, and with another block for its pods.
     pod->address_.clear();

@@ -35,6 +35,15 @@ std::string lower_kind(const std::string& kind) { return kind == "Secret" ? "sec
 
 }  // namespace
 
+void empty_memory_volumes(runtime::Disk& disk, const Json& pod, const VolumePaths& paths) {
+  for (const Json& volume : list_at(pod, {"spec", "volumes"})) {
+    const auto path = paths.find(text_at(volume, {"name"}));
+    if (path == paths.end() || !text_at(volume, {"emptyDir", "medium"}).starts_with("Memory")) continue;
+    (void)disk.remove_recursively(path->second);
+    (void)disk.make_directories(path->second, 0777);
+  }
+}
+
 bool has_changing_volumes(const Json& pod) {
   for (const Json& volume : list_at(pod, {"spec", "volumes"})) {
     for (const char* kind : {"configMap", "secret", "projected", "downwardAPI"}) {

@@ -38,6 +38,8 @@ class Volumes {
 
 /// Whether the pod has volumes whose content can change: ConfigMaps, Secrets, tokens, fields.
 bool has_changing_volumes(const Json& pod);
+/// After a boot. An emptyDir with `medium: Memory` lies on the disk here, and must not outlive the power.
+void empty_memory_volumes(runtime::Disk& disk, const Json& pod, const VolumePaths& paths);
 /// Where a container's mounts lead. @param environment  for subPathExpr
 PathMappings mount_mappings(const Json& container, const VolumePaths& volumes, const Environment& environment);
 

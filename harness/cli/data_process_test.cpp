@@ -14,7 +14,7 @@ constexpr char manifest[] = R"(apiVersion: v1
 kind: Pod
 metadata: {name: store, labels: {app: store}}
 spec:
-  volumes: [{name: data, emptyDir: {}}]
+  volumes: [{name: data, emptyDir: {medium: Memory}}]
   containers: [{name: main, image: tools, command: [/opt/tools/idle], volumeMounts: [{name: data, mountPath: /data}]}]
 )";
 
@@ -34,16 +34,15 @@ Outcome run_file(const Scratch& scratch, const std::string& file) {
   return run_skidpad(scratch, {"run", file, "--driver=process", "--quiet", "--out=" + scratch.path("run")}, {}, 240s);
 }
 
-Outcome run_with(const Scratch& scratch, const std::string& keys, const std::string& rest = "") {
+Outcome run_with(const Scratch& scratch, const std::string& keys, const std::string& rest = "", const std::string& fault = "kill_process") {
   fs::create_directories(scratch.path("tools"));
   const std::string idle = "#!/bin/sh\n[ ! -e /data/values ] || touch /data/restarted\ntouch /data/values\nexec sleep 1000\n";
   fs::permissions(scratch.write("tools/idle", idle), fs::perms::owner_all);
   scratch.write("pod.yaml", manifest);
   scratch.write("client.sh", register_client);
-  const std::string text =
-      "topology: {etcd: 1, control_plane: 1, workers: 1}\nimages: {tools: {programs: ./tools}}\ninstall: [./pod.yaml]\n"
-      "steady_state: {hold: 1s}\nfaults: [{kind: kill_process, target: {pods: app=store}}]\ndata:\n  replicas: {pods: app=store}\n";
-  return run_file(scratch, scratch.write("mine.yaml", text + keys + rest));
+  const std::string text = "topology: {etcd: 1, control_plane: 1, workers: 1}\nimages: {tools: {programs: ./tools}}\ninstall: [./pod.yaml]\nsteady_state: {hold: 1s}\n";
+  const std::string faults = "faults: [{target: {pods: app=store}, kind: " + fault + "}]\ndata:\n  replicas: {pods: app=store}\n";
+  return run_file(scratch, scratch.write("mine.yaml", text + faults + keys + rest));
 }
 
 std::string on_one_line(const Outcome& run) {
@@ -81,10 +80,11 @@ TEST_F(Data, EtcdComesThroughAPowerCycleOnlyIfItSyncs) {
   EXPECT_EQ(synced.code, 0) << synced.out << synced.error;
   if (on_one_line(synced).find("unsynced writes may have survived") != std::string::npos) GTEST_SKIP() << synced.out;
   text.replace(text.find("  hosting:"), 0, "  etcd_arguments: [--unsafe-no-fsync=true]\n");
-  text.replace(text.find("\"400s\""), 6, "45s");
+  text += "stop_when: {api_down: 25s}\n";
   const Scratch other;
   const Outcome unsynced = run_file(other, other.write("unsynced.yaml", text));
   EXPECT_EQ(unsynced.code, 1) << unsynced.out << unsynced.error;
+  EXPECT_THAT(unsynced.out, HasSubstr("api_down"));
 }
 
 TEST_F(Data, AProgramFeedsTheLinearizabilityCheckerAndItsHistoryCanBeExported) {
@@ -101,6 +101,19 @@ TEST_F(Data, AClientThatDiesAfterTheFaultGivesUnknownAndIsNamed) {
   const Outcome run = run_with(scratch_, "  add: '[ ! -e /data/restarted ] || kill -SEGV $$; echo {value} >>/data/values'\n  read: cat /data/values\n");
   EXPECT_EQ(run.code, 2) << run.out << run.error;
   EXPECT_THAT(on_one_line(run), ContainsRegex("the client in store failed at [0-9. ]+s: exited with 139"));
+}
+
+TEST_F(Data, AVolumeInMemoryDoesNotOutliveAShutdown) {
+  const Outcome run = run_with(scratch_, "  add: echo {value} >>/data/values\n  read: cat /data/values\n  settle: 1s\n", "", "shutdown, duration: 1s");
+  EXPECT_EQ(run.code, 1) << run.out << run.error;
+  EXPECT_THAT(on_one_line(run), HasSubstr("acknowledged writes are lost"));
+}
+
+TEST_F(Data, ASlowDiskReachesClientsThatSyncByThemselves) {
+  const std::string keys = "  add: echo {value} >>/data/values && sync /data/values\n  read: cat /data/values\n  gap_max: 2s\n";
+  const Outcome run = run_with(scratch_, keys, "", "slow_disk, delay: 3s, duration: 1s");
+  EXPECT_EQ(run.code, 1) << run.out << run.error;
+  EXPECT_THAT(on_one_line(run), HasSubstr("data_writable no write was acknowledged for 3"));
 }
 
 TEST_F(Data, AReadThatShowsNoWritesIsNoLoss) {

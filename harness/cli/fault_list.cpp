@@ -49,8 +49,10 @@ FaultSupport support_of(const fault::FaultType& type, const Home& home) {
   if (cuts_power_instead) depend("the run installs a healer; otherwise only workers, which are powered off instead");
   if (type.needs) {
     const Prospect prospect = home.prospect(cuts_power_instead ? Capability::power_machines : *type.needs);
-    if (prospect.kind == Prospect::Kind::no) return never(prospect.why);
-    if (prospect.kind == Prospect::Kind::depends) depend(prospect.why);
+    const bool works_on_pods = type.on_pods.needs_only_real_pods && home.prospect(Capability::own_programs).kind != Prospect::Kind::no;
+    if (prospect.kind == Prospect::Kind::no && !works_on_pods) return never(prospect.why);
+    if (prospect.kind == Prospect::Kind::no) depend("the target selects pods, because " + prospect.why);
+    if (prospect.kind == Prospect::Kind::depends) depend(works_on_pods ? "the target selects pods, or " + prospect.why : prospect.why);
   }
   if (!type.needs_our.empty() && home.driver == std::string_view("process")) depend("the " + std::string(type.needs_our) + " is skidpad's own" + (has_proxy ? ", or the process is a controller behind skidpad's proxy" : ""));
   if (!type.needs_in_cluster.empty()) depend("the cluster has " + std::string(type.needs_in_cluster));

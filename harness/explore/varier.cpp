@@ -80,7 +80,8 @@ Varier::Varier(Scenario scenario, std::function<Duration(language::Timer)> timer
   const Duration ask_every = is_simulated ? timer_value_(language::Timer::node_monitor_grace_period) / 5 : Duration::zero();
   for (scenario::Probe& probe : scenario.probes) probe.interval = rounded(std::max(resolved(probe.interval), ask_every));
   for (scenario::Traffic& traffic : scenario.workload.traffic) traffic.every = rounded(std::max(resolved(traffic.every), ask_every));
-  scenario.expect = {.guarantees = scenario.expect.guarantees};
+  scenario.expect = {.guarantees = scenario.expect.guarantees, .commands = scenario.expect.commands};
+  if (scenario.data) scenario.data->gap_max.reset();
   // Who asks for what is judged anyway asks for something to judge, and a variation may have none.
   expect_no(scenario, [](std::string_view name) { return is_judged_anyway(name) || needs_peace(name) || is_about_the_end(name); });
   scenario.stop_when = scenario::StopWhen{};

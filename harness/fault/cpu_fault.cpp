@@ -20,7 +20,7 @@ FaultType cpu_pressure() {
             client::machines::Shortage shortage{.of = client::machines::Supply::processors, .share = *order.settings.share("load")};
             return make_shortage_fault(order.scene, std::move(shortage), std::move(order.targets));
           },
-          .on_pods = {.make = in_pods, .falls_back = any_pod}};
+          .on_pods = {.make = in_pods, .falls_back = any_pod, .needs_only_real_pods = true}};
 }
 
 }  // namespace skidpad::fault::types

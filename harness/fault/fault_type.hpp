@@ -102,6 +102,7 @@ struct OnPods {
   history::Effects effects{};
   /// Whether it hits this pod's node where it cannot hit the pod. Null: never.
   bool (*falls_back)(const Json& pod) = nullptr;
+  bool needs_only_real_pods = false;  ///< and not the capability for nodes
 };
 
 struct FaultType {

@@ -16,13 +16,16 @@ using runtime::text_at;
 using namespace std::chrono_literals;
 
 constexpr Duration hog_felt_within = 30s, hog_answer_time_max = 10s;
+/// Of the script below. Under cgroup v1, the kernel kills only the largest process of a container.
+constexpr int hog_killed_code = 99;
 constexpr std::size_t hog_output_bytes_max = 64 << 10;
 
 // dd holds its buffer while it waits for a reader that never reads. All of it ends with the shell that started it.
 constexpr std::string_view memory_hog_script = R"SH(
+trap 'exit 99' USR1
 while [ "$kib" -gt 0 ]; do
   piece=$((kib > 1048576 ? 1048576 : kib)) kib=$((kib - piece))
-  dd if=/dev/zero bs="$piece"k count=1 | while kill -0 $$; do sleep 1; done &
+  { dd if=/dev/zero bs="$piece"k count=1; [ $? != 137 ] || kill -USR1 $$; } | while kill -0 $$; do sleep 1; done &
 done 2>/dev/null
 wait)SH";
 constexpr std::string_view processor_hog_script = R"SH(
@@ -39,6 +42,7 @@ struct Hog {
   client::ObjectPointer pod;
   std::string container;
   std::int64_t limit = 0, kib = 0;  ///< of the container, in bytes or thousandths of a CPU; what a hog of memory takes
+  bool was_killed = false;
   std::string mark{};               ///< in the environment of its processes
   std::unique_ptr<driver::ContainerShell> running{}, looking{};
 
@@ -79,12 +83,15 @@ class HogFault final : public Fault {
   }
 
   Task<Result<void>> inject() override {
-    const auto keep = [](driver::ContainerShell& shell, std::string command) -> Task<void> { (void)co_await shell.run(std::move(command), hog_output_bytes_max); };
+    const auto keep = [](Hog& hog, std::string command) -> Task<void> {
+      const auto ended = co_await hog.running->run(std::move(command), hog_output_bytes_max);
+      hog.was_killed = ended && ended.value().code == hog_killed_code;
+    };
     for (Hog& hog : hogs_) {
       CO_TRY(hog.running, co_await driver::open_container_shell(scene_.driver, scene_.admin, hog.pod, hog.container));
       const std::string script = "kib=" + std::to_string(hog.kib) + " milli=" + std::to_string(hog.limit) + " percent=" + std::to_string(percent()) +
                                  std::string(takes_memory_ ? memory_hog_script : processor_hog_script);
-      keeping_.spawn("hog", keep(*hog.running, hog.mark + " exec /bin/sh -c " + runtime::shell_quoted(script)));
+      keeping_.spawn("hog", keep(hog, hog.mark + " exec /bin/sh -c " + runtime::shell_quoted(script)));
     }
     co_return runtime::success();
   }
@@ -159,6 +166,7 @@ class HogFault final : public Fault {
     if (kib >= hog.kib) co_return held;
     const bool was_killed = co_await was_oom_killed(hog);
     if (was_killed) co_return std::string("its container was OOMKilled");
+    if (hog.was_killed && hog.limit > 0) co_return std::string("the kernel killed the program at the container's limit");
     co_return Error(ErrorCode::not_found, held);
   }
 

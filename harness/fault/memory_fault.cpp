@@ -22,7 +22,7 @@ std::optional<Objection> check_amount(const Circumstances& it) {
 FaultType memory_pressure() {
   return {.word = "memory_pressure",
           .about = "another program uses up the memory of the pods or nodes",
-          .details = "If a node runs out of memory, the kernel kills that program first. A container that exceeds its limit is OOMKilled, and restarts without the program.",
+          .details = "If a node runs out of memory, the kernel kills that program first. A container that exceeds its limit is OOMKilled, and restarts without the program; under cgroup v1, only its largest process is killed.",
           .witness = "a check on the node or in the pod",
           .lasts = Lasts::always_for_a_time,
           .overlap = Overlap::refused_on_one_node,
@@ -36,7 +36,7 @@ FaultType memory_pressure() {
             client::machines::Shortage shortage{.of = client::machines::Supply::memory, .share = *order.settings.share("used")};
             return make_shortage_fault(order.scene, std::move(shortage), std::move(order.targets));
           },
-          .on_pods = {.make = make_memory_hog, .falls_back = any_pod}};
+          .on_pods = {.make = make_memory_hog, .falls_back = any_pod, .needs_only_real_pods = true}};
 }
 
 }  // namespace skidpad::fault::types

@@ -5,6 +5,7 @@
 #include "harness/fault/container_processes.hpp"
 #include "harness/fault/fault_types.hpp"
 #include "harness/fault/pod_trouble_fault.hpp"
+#include "harness/runtime/joined.hpp"
 
 namespace skidpad::fault {
 namespace {
@@ -17,7 +18,7 @@ using runtime::text_at;
 using namespace std::chrono_literals;
 
 struct MountedClaim {
-  std::string claim;
+  std::string volume, claim;
   std::vector<std::string> containers;
 };
 
@@ -26,7 +27,7 @@ std::vector<MountedClaim> claims_mounted_by(const Json& pod, const std::string& 
   std::vector<MountedClaim> claims;
   for (const Json& volume : list_at(pod, {"spec", "volumes"})) {
     const std::string name = text_at(volume, {"name"});
-    MountedClaim found{volume.contains("ephemeral") ? client::name_of(pod) + "-" + name : text_at(volume, {"persistentVolumeClaim", "claimName"}), {}};
+    MountedClaim found{name, volume.contains("ephemeral") ? client::name_of(pod) + "-" + name : text_at(volume, {"persistentVolumeClaim", "claimName"}), {}};
     bool is_chosen = choice.empty() || choice == name;
     for (const char* list : {"containers", "initContainers"}) {
       for (const Json& container : list_at(pod, {"spec", list})) {
@@ -40,6 +41,14 @@ std::vector<MountedClaim> claims_mounted_by(const Json& pod, const std::string& 
     if (is_chosen && !found.claim.empty() && !found.containers.empty()) claims.push_back(std::move(found));
   }
   return claims;
+}
+
+std::string lack_of_claim(const Json& pod, const std::string& choice) {
+  std::vector<std::string> names;
+  for (const MountedClaim& one : claims_mounted_by(pod, "")) names.push_back(one.volume);
+  const std::string lack = "pod " + client::key_of(pod) + " mounts no claim";
+  if (names.empty()) return lack + "; expected a PersistentVolumeClaim, since other volumes are part of the node's disk";
+  return lack + " as " + choice + "; expected `volume` to be " + runtime::joined(names, " or ");
 }
 
 Task<Result<std::string>> handle_of_claim(client::KubernetesClient& api, std::string home, std::string name) {
@@ -68,7 +77,8 @@ class VolumeFault : public PodTroubleFault {
     if (names.empty()) co_return runtime::success();
     const auto running = co_await container_processes(scene_, pod, names);
     if (!running) co_return runtime::success();  // its node is gone
-    for (const auto& process : running.value()) (void)co_await scene_.driver.machines().signal_process(text_at(*pod, {"spec", "nodeName"}), process, 9);
+    const std::string node = text_at(*pod, {"spec", "nodeName"});
+    for (const auto& process : running.value()) (void)co_await scene_.driver.machines().signal_process(node, process, 9);
     co_return runtime::success();
   }
 
@@ -78,8 +88,7 @@ class VolumeFault : public PodTroubleFault {
     std::set<std::string> handles;
     for (const ObjectPointer& pod : pods) {
       const std::vector<MountedClaim> claims = claims_mounted_by(*pod, choice_);
-      const std::string lack = "pod " + client::key_of(*pod) + " mounts no claim" + (choice_.empty() ? "" : " as " + choice_);
-      if (claims.empty()) co_return Error(runs_etcd(*pod) ? ErrorCode::unsupported : ErrorCode::invalid, lack + "; expected a PersistentVolumeClaim, since other volumes are part of the node's disk");
+      if (claims.empty()) co_return Error(runs_etcd(*pod) ? ErrorCode::unsupported : ErrorCode::invalid, lack_of_claim(*pod, choice_));
       for (const MountedClaim& one : claims) {
         CO_TRY(const std::string handle, co_await handle_of_claim(scene_.admin, client::namespace_of(*pod), one.claim));
         if (!handles.insert(handle).second) continue;

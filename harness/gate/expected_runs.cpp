@@ -148,7 +148,7 @@ std::optional<Refusal> ExpectedRuns::objection_to(const history::Header& header,
     for (const auto& [name, digest] : header.files) {
       std::error_code ignored;
       const bool is_rendering = name.starts_with("install[");  // of a chart or kustomization with remote sources
-      if (!is_rendering && !std::filesystem::is_regular_file(folder / name, ignored)) absent_files_.insert(name);
+      if (!is_rendering && !std::filesystem::exists(folder / name, ignored)) absent_files_.insert(name);
     }
   }
   if (!changes->second.empty()) return Refusal{"other_scenario", "ran with another " + changes->second.front() + " than " + known.file + " has now"};

@@ -168,7 +168,8 @@ class AdoptedNodes final : public NodeBackend {
     const PodTrouble& trouble = request.trouble;
     if (request.step == PodTroubleStep::end) {
       const auto undone = co_await undo(machine_name, pod_links_name(trouble));
-      if (!undone && undone.error().code != ErrorCode::conflict) co_return undone.error();  // otherwise it ended with the power
+      const bool ended_with_node = !undone && (undone.error().code == ErrorCode::conflict || undone.error().code == ErrorCode::not_found);
+      if (!undone && !ended_with_node) co_return undone.error();
       co_return ShortageSight();
     }
     if (const std::string why = why_not_on_real_pod(trouble); !why.empty()) co_return Error(ErrorCode::unsupported, why);

@@ -7,14 +7,15 @@
 namespace skidpad::machines {
 namespace {
 
-// Each network namespace lists its own addresses in fib_trie. The node's is passed over.
+// Each network namespace lists its own addresses in fib_trie. The node's is passed over. Descriptor 9 holds the one that is found, since its process may end.
 constexpr const char* find_pod_network = R"SH(
 seen=$(readlink /proc/self/ns/net) found=
-for process in $(grep -lsF -e "-- $address" /proc/[0-9]*/net/fib_trie | cut -d/ -f3); do
-  network=$(readlink "/proc/$process/ns/net") || continue
+for process in $(grep -lsF -e "-- $address" /proc/[0-9]*/net/fib_trie | cut -d/ -f3 | sort -n); do
+  { command exec 9<"/proc/$process/ns/net"; } 2>/dev/null || continue
+  network=$(readlink /proc/self/fd/9)
   case $seen in *"$network"*) continue ;; esac
   seen="$seen $network"
-  if awk -v wanted="$address" '$2 == wanted { getline; if (/host LOCAL/) is = 1 } END { exit !is }' "/proc/$process/net/fib_trie"; then found=$process; break; fi
+  nsenter --net=/proc/self/fd/9 awk -v wanted="$address" '$2 == wanted { getline; if (/host LOCAL/) is = 1 } END { exit !is }' /proc/net/fib_trie && found=yes && break
 done
 [ -n "$found" ] || { echo "no pod has a network of its own with the address $address" >&2; exit 3; }
 )SH";
@@ -54,7 +55,7 @@ std::string why_not_on_real_pod(const PodTrouble& trouble) {
 }
 
 std::string in_pod_network(const std::string& address, const std::string& script) {
-  return "address=" + runtime::shell_quoted(address) + find_pod_network + "nsenter -t \"$found\" -n /bin/sh -c " + runtime::shell_quoted(script) + "\n";
+  return "address=" + runtime::shell_quoted(address) + find_pod_network + "nsenter --net=/proc/self/fd/9 /bin/sh -c " + runtime::shell_quoted(script) + "\n";
 }
 
 std::string pod_links_name(const PodTrouble& trouble) { return "2-pod-" + short_hash_of(trouble); }

@@ -15,11 +15,6 @@ using runtime::Task;
 constexpr runtime::Duration tracer_time_max = 5s;
 constexpr runtime::Duration tracer_look_interval = 5ms;
 
-bool is_traced(const HostProcess& process) {
-  const auto status = read_text("/proc/" + std::to_string(process.host_pid) + "/status");
-  return !status || status.value().find("TracerPid:\t0\n") == std::string::npos;
-}
-
 /// Files of etcd's data that the processes have open: what they append to others, such as sockets, is none of the disk's business.
 std::set<std::string> open_data_files(const std::vector<HostProcess>& held) {
   std::set<std::string> files;
@@ -68,6 +63,11 @@ std::vector<HostProcess> etcd_and_its_ancestors(std::int64_t init) {
   return listed;
 }
 
+bool is_traced(const HostProcess& process) {
+  const auto status = read_text("/proc/" + std::to_string(process.host_pid) + "/status");
+  return !status || status.value().find("TracerPid:\t0\n") == std::string::npos;
+}
+
 std::string find_tracer() {
   const char* path = std::getenv("PATH");
   std::string_view rest = path == nullptr ? "" : path;
@@ -108,7 +108,7 @@ Task<Result<void>> DiskTrouble::hold() {
   spec.executable = find_tracer();
   spec.environment = {{tag_variable, tag_}};
   spec.arguments = tracer_arguments(full_, sync_delay_, write_delay_, wanted);
-  spec.arguments.push_back("-o" + log_);
+  spec.arguments.insert(spec.arguments.end(), {"-A", "-o" + log_});
   auto started = runtime_.processes().spawn(std::move(spec));
   if (!started) co_return started.error();
   tracer_ = std::move(started.value());

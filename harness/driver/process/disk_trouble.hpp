@@ -19,6 +19,9 @@ std::string find_tracer();
 /// etcd, and what stands between it and the machine's first process.
 std::vector<HostProcess> etcd_and_its_ancestors(std::int64_t init_host_pid);
 
+/// Also if it is gone.
+bool is_traced(const HostProcess& process);
+
 class DiskTrouble {
  public:
   /// @param tag  see process_table.hpp
@@ -27,6 +30,7 @@ class DiskTrouble {
       : runtime_(runtime), tag_(std::move(tag)), processes_(std::move(processes)), log_(std::move(log)) {}
   /// One at a time. Returns when every process is held, or let go again.
   runtime::Task<Result<void>> change(client::machines::DiskChange change);
+  bool has_ended() const { return !tracer_ || tracer_->exit_status().has_value(); }
 
  private:
   runtime::Task<Result<void>> let_go();

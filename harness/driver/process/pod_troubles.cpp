@@ -19,19 +19,25 @@ std::string pod_network_on(const PodHome& home, const std::string& address) {
   return "/proc/" + std::to_string(home.init) + "/root" + runtime::pod_network_path(address);
 }
 
-std::string trace_path_of(const PodHome& home, const client::machines::PodTrouble& trouble) {
-  return home.directory + "/syncs-" + std::to_string(trouble.pids.front());
-}
-
-/// Those first.
-std::vector<HostProcess> with_descendants(std::int64_t init, const std::vector<std::int64_t>& pids) {
+/// The processes with these pids first, then their descendants, and whatever has entered the mount namespace of one of those.
+std::vector<HostProcess> processes_of_containers(std::int64_t init, const std::vector<std::int64_t>& pids) {
   std::vector<HostProcess> all = processes_in_namespace_of(init), found;
-  std::erase_if(all, [](const HostProcess& process) { return process.state == 'Z'; });
   for (const HostProcess& process : all) {
-    if (std::ranges::count(pids, process.pid) == 0) continue;
+    if (process.state == 'Z' || std::ranges::count(pids, process.pid) == 0) continue;
     found.push_back(process);
     std::ranges::copy(descendants_and_tagged(process.host_pid, ""), std::back_inserter(found));
   }
+  std::set<std::string> spaces;
+  for (const HostProcess& process : found) spaces.insert(mount_namespace_of(process.host_pid));
+  for (const HostProcess& process : found) {
+    if (std::ranges::count(pids, process.pid) > 0) spaces.erase(mount_namespace_of(process.host_pid));  // the kubelet's
+  }
+  spaces.erase("");
+  for (const HostProcess& process : all) {
+    const bool is_new = std::ranges::count(found, process.host_pid, &HostProcess::host_pid) == 0;
+    if (is_new && spaces.contains(mount_namespace_of(process.host_pid))) found.push_back(process);
+  }
+  std::erase_if(found, [](const HostProcess& process) { return process.state == 'Z'; });
   return found;
 }
 
@@ -49,6 +55,7 @@ PodTroubles::Sight try_writing_in(const std::string& folder, int expected) {
 
 Task<Result<PodTroubles::Sight>> PodTroubles::carry_out(PodHome home, client::machines::PodTroubleRequest request) {
   if (request.step == PodTroubleStep::look) co_return look(home, request.trouble.id);
+  const runtime::Mutex::Held held = co_await changing_.lock();
   if (request.step == PodTroubleStep::end) {
     CO_TRY(co_await end(home, request.trouble.id));
     co_return Sight();
@@ -81,7 +88,7 @@ Result<void> PodTroubles::check(const PodHome& home, const Trouble& trouble) {
       break;
     default: return Error(ErrorCode::invalid, "volume: is missing");
   }
-  if (with_descendants(home.init, trouble.pids).empty()) return Error(ErrorCode::not_found, "its processes have ended");
+  if (processes_of_containers(home.init, trouble.pids).empty()) return Error(ErrorCode::not_found, "its processes have ended");
   return success();
 }
 
@@ -104,24 +111,44 @@ Result<void> PodTroubles::update_volume(const PodHome& home, const std::string& 
   return disk->set_full(is_wanted(TroubleKind::volume_full));
 }
 
+Task<Result<void>> PodTroubles::add_tracer(Active& active) {
+  std::vector<HostProcess> untraced = processes_of_containers(active.init, active.trouble.pids);
+  std::erase_if(untraced, is_traced);
+  if (untraced.empty()) co_return Error(ErrorCode::conflict, "another fault already slows its processes down");
+  std::erase_if(active.tracers, [](const std::shared_ptr<DiskTrouble>& one) { return one->has_ended(); });
+  const auto tracer = active.tracers.emplace_back(std::make_shared<DiskTrouble>(runtime_, tag_, [untraced] { return untraced; }, active.trace));
+  client::machines::DiskChange slower;
+  slower.sync_delay = active.trouble.sync_delay;
+  co_return co_await tracer->change(slower);
+}
+
+Task<void> PodTroubles::follow_newcomers() {
+  const runtime::Mutex::Held held = co_await changing_.lock();
+  // By ID, because forget() may come at any wait.
+  for (auto next = active_.begin(); next != active_.end();) {
+    const std::string id = next->first;
+    Active& active = next->second;
+    if (active.throttle) active.throttle->add(processes_of_containers(active.init, active.trouble.pids));
+    if (!active.trace.empty()) (void)co_await add_tracer(active);
+    next = active_.upper_bound(id);
+  }
+}
+
 Task<Result<void>> PodTroubles::begin(PodHome home, Trouble trouble) {
-  Active active{home.machine, trouble};
+  Active active{home.machine, trouble, home.init};
   if (trouble.kind == TroubleKind::network) {
     CO_TRY(active.wire, wire_for(home, trouble.packets.address));
     active.wire->set_rule(trouble);
   } else {
     CO_TRY(co_await end(home, trouble.id));
   }
-  const auto processes = [init = home.init, pids = trouble.pids] { return with_descendants(init, pids); };
   if (trouble.kind == TroubleKind::throttled) {
-    const std::vector<HostProcess> running = processes();
+    const std::vector<HostProcess> running = processes_of_containers(home.init, trouble.pids);
     if (running.empty()) co_return Error(ErrorCode::not_found, "its processes have ended");
     CO_TRY(active.throttle, Throttle::begin(home.cgroup, running, trouble.load));
   } else if (trouble.kind == TroubleKind::slow_syncs) {
-    active.tracer = std::make_shared<DiskTrouble>(runtime_, tag_, processes, trace_path_of(home, trouble));
-    client::machines::DiskChange slower;
-    slower.sync_delay = trouble.sync_delay;
-    CO_TRY(co_await active.tracer->change(slower));
+    active.trace = home.directory + "/syncs-" + std::to_string(trouble.pids.front());
+    CO_TRY(co_await add_tracer(active));
   } else if (trouble.kind == TroubleKind::volume_lost) {
     CO_TRY(home.disks->volume(trouble.volume)->replace());
   }
@@ -134,12 +161,12 @@ Task<Result<void>> PodTroubles::end(PodHome home, std::string id) {
   if (!ended) co_return success();
   const Active& active = ended.mapped();
   if (active.wire) active.wire->remove_rule(id);
-  if (active.tracer) {
+  for (const std::shared_ptr<DiskTrouble>& tracer : active.tracers) {
     client::machines::DiskChange sound;
     sound.sync_delay = Duration::zero();
-    CO_TRY(co_await active.tracer->change(sound));
-    ::unlink(trace_path_of(home, active.trouble).c_str());
+    CO_TRY(co_await tracer->change(sound));
   }
+  if (!active.trace.empty()) ::unlink(active.trace.c_str());
   co_return active.trouble.volume.empty() ? success() : update_volume(home, active.trouble.volume);
 }
 
@@ -157,8 +184,8 @@ Result<PodTroubles::Sight> PodTroubles::look(const PodHome& home, const std::str
     return counted(hit, " packets were affected");
   }
   if (active.throttle) return counted(static_cast<std::uint64_t>(active.throttle->periods_frozen()), " times throttled");
-  if (active.tracer) {
-    TRY(const std::string trace, read_text(trace_path_of(home, active.trouble)));
+  if (!active.trace.empty()) {
+    TRY(const std::string trace, read_text(active.trace));
     std::uint64_t delayed = 0;
     for (std::size_t at = trace.find("(DELAYED)"); at != std::string::npos; at = trace.find("(DELAYED)", at + 1)) ++delayed;
     return counted(delayed, " syncs were delayed");

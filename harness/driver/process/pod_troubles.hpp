@@ -30,6 +30,8 @@ class PodTroubles {
   PodTroubles(runtime::Runtime& runtime, std::string tag) : runtime_(runtime), tag_(std::move(tag)) {}
 
   runtime::Task<Result<Sight>> carry_out(PodHome home, client::machines::PodTroubleRequest request);
+  /// Extends the troubles of containers to the commands that have entered them since, as by `kubectl exec`. To be called a few times a second.
+  runtime::Task<void> follow_newcomers();
   /// The machine goes off. The troubles of volumes stay.
   void forget(const std::string& machine);
 
@@ -37,14 +39,18 @@ class PodTroubles {
   struct Active {
     std::string machine;
     Trouble trouble;
+    std::int64_t init = 0;  ///< of the machine, on the host
+    std::string trace{};    ///< the file of its tracers
     std::shared_ptr<PodWire> wire{};  ///< shared by all troubles of the pod's network
-    std::shared_ptr<DiskTrouble> tracer{};
+    std::vector<std::shared_ptr<DiskTrouble>> tracers{};
     std::unique_ptr<Throttle> throttle{};
   };
 
   static Result<void> check(const PodHome& home, const Trouble& trouble);
   runtime::Task<Result<void>> begin(PodHome home, Trouble trouble);
   runtime::Task<Result<void>> end(PodHome home, std::string id);
+  /// Of those processes that have none yet.
+  runtime::Task<Result<void>> add_tracer(Active& active);
   Result<std::shared_ptr<PodWire>> wire_for(const PodHome& home, const std::string& address);
   Result<void> update_volume(const PodHome& home, const std::string& handle) const;
   Result<Sight> look(const PodHome& home, const std::string& id) const;
@@ -52,6 +58,7 @@ class PodTroubles {
   runtime::Runtime& runtime_;
   std::string tag_;
   std::map<std::string, Active> active_;  ///< by ID
+  runtime::Mutex changing_;               ///< held while anything but forget() changes them
 };
 
 }  // namespace skidpad::driver::process

@@ -98,6 +98,13 @@ Task<void> ProcessBackend::serve_volumes() {
   }
 }
 
+Task<void> ProcessBackend::follow_pod_troubles() {
+  for (;;) {
+    co_await runtime_.sleep_for(std::chrono::milliseconds(200));
+    co_await pod_troubles_.follow_newcomers();
+  }
+}
+
 Result<void> ProcessBackend::clean_up() {
   Result<void> cleaned = success();
   const auto keep_first = [&cleaned](Result<void> done) {

@@ -53,6 +53,8 @@ class ProcessBackend final : public machines::MachineBackend {
   const std::string& why_writes_survive() const { return why_writes_survive_; }
   /// Provides the volumes of claims, until stopped.
   Task<void> serve_volumes();
+  /// See PodTroubles::follow_newcomers(); until stopped.
+  Task<void> follow_pod_troubles();
 
   std::string root(const std::string& machine_name) const override;
   std::string address_prefix() const override { return options_.address_prefix; }

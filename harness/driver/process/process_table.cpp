@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include <cstdlib>
+#include <filesystem>
 #include <utility>
 
 namespace skidpad::driver::process {
@@ -104,6 +105,11 @@ std::optional<HostProcess> find_process(std::int64_t host_pid) {
 bool is_alive(std::int64_t host_pid, std::uint64_t start_time) {
   const auto process = find_process(host_pid);
   return process && process->start_time == start_time && process->state != 'Z' && process->state != 'X';
+}
+
+std::string mount_namespace_of(std::int64_t host_pid) {
+  std::error_code gone;
+  return std::filesystem::read_symlink("/proc/" + std::to_string(host_pid) + "/ns/mnt", gone);
 }
 
 std::vector<HostProcess> processes_in_namespace_of(std::int64_t init_host_pid) {

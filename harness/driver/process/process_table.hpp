@@ -28,6 +28,9 @@ inline constexpr const char* program_variable = "SKIDPAD_PROGRAM";
 /// Of its environment as it was at its start; "" if it has none of that name.
 std::string variable_of(std::int64_t host_pid, const std::string& name);
 
+/// As /proc names it; "" if the process is gone.
+std::string mount_namespace_of(std::int64_t host_pid);
+
 /// None if there is no such process.
 std::optional<HostProcess> find_process(std::int64_t host_pid);
 bool is_alive(std::int64_t host_pid, std::uint64_t start_time);

@@ -273,6 +273,7 @@ class Supervisor {
     forwarder_.start();
     runtime::TaskGroup following(runtime_->stop());
     following.spawn("volumes", backend_->serve_volumes());
+    following.spawn("pod troubles", backend_->follow_pod_troubles());
     if (!settings_.forwards.empty()) following.spawn("api_servers", follow_api_servers(provider));
     runtime_->log().info("supervisor_serves", to_json(state_));
     try {

@@ -155,6 +155,10 @@ TEST_F(SupervisorTest, MakesSwitchesReinstallsAndDeletesMachines) {
   auto processes = run(client_->processes("a"));
   ASSERT_TRUE(processes);
   EXPECT_EQ(processes.value()[0].pid, 1);
+  ASSERT_TRUE(eventually([&] { return read_text(disk("a") + "/data").value() == "line\n"; }));
+  client::machines::DiskChange flush;  // a power cut takes what was not synced
+  flush.flush = true;
+  ASSERT_TRUE(run(client_->change_disk("a", flush)));
   EXPECT_EQ(run(client_->set_power("a", false)).value().state, MachineState::off);
   EXPECT_TRUE(run(client_->processes("a")).value().empty());
   EXPECT_EQ(run(client_->set_power("a", true)).value().boot_count, 2U);

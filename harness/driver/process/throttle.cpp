@@ -15,11 +15,15 @@ Result<std::unique_ptr<Throttle>> Throttle::begin(const Cgroup& machine, const s
   TRY(Cgroup own, machine.create_below("throttled-" + std::to_string(processes.front().host_pid)));
   std::unique_ptr<Throttle> throttle(new Throttle(machine, std::move(own)));
   TRY(throttle->own_.add(processes.front().host_pid));
-  for (const HostProcess& process : processes) (void)throttle->own_.add(process.host_pid);  // it may have ended
+  throttle->add(processes);
   const auto percent = std::clamp<std::uint64_t>(100 * load.numerator / load.denominator, 1, throttle_percent_max);
   const auto frozen = throttle_period * static_cast<int>(percent) / 100;
   throttle->thread_ = std::thread([self = throttle.get(), frozen] { self->run(frozen); });
   return throttle;
+}
+
+void Throttle::add(const std::vector<HostProcess>& processes) const {
+  for (const HostProcess& process : processes) (void)own_.add(process.host_pid);
 }
 
 void Throttle::run(std::chrono::milliseconds frozen) {

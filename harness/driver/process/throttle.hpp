@@ -21,6 +21,8 @@ class Throttle {
   Throttle& operator=(const Throttle&) = delete;
   ~Throttle();
 
+  /// Those that have ended are passed over.
+  void add(const std::vector<HostProcess>& processes) const;
   /// How often the kernel has reported them frozen.
   int periods_frozen() const { return periods_frozen_; }
 

@@ -16,6 +16,8 @@ namespace {
 constexpr Duration data_retry_pause = std::chrono::milliseconds(100), data_pod_poll = std::chrono::milliseconds(250);
 /// A key makes way for a new one then, because the cost of judging it doubles with each write of unknown outcome.
 constexpr std::size_t register_requests_max = 500, register_unknown_writes_max = 8;
+/// Such a write has a key of its own, which is read only at the end. No later write can hide its loss.
+constexpr std::uint64_t requests_per_lasting_write = 5;
 
 std::string_view recorded_name(StoreOperation operation) {
   switch (operation) {
@@ -86,7 +88,10 @@ Task<void> DataTraffic::write_from(std::string key, Writer& writer) {
 
 StoreRequest DataTraffic::next_request(const std::string& key) {
   StoreRequest request{.pod = site_.store_pod(key)};
-  if (!site_.spec.is_set()) {
+  if (!site_.spec.is_set() && random_.below(requests_per_lasting_write) == 0) {
+    request.operation = StoreOperation::write;
+    request.key = key_prefix_ + std::to_string(++keys_made_);
+  } else if (!site_.spec.is_set()) {
     Register& chosen = registers_.at(random_.below(registers_.size()));
     const bool is_used_up = ++chosen.requests > register_requests_max || chosen.unknown_writes >= register_unknown_writes_max;
     if (chosen.key.empty() || is_used_up) chosen = {.key = key_prefix_ + std::to_string(++keys_made_)};

@@ -38,6 +38,9 @@ class ChaosTimeline {
     spec.allow_only({"schedule", "type", "concurrencyPolicy", "historyLimit", "startingDeadlineSeconds", spec_key_of(kind)});
     const bool may_overlap = spec["concurrencyPolicy"].is_set() && spec["concurrencyPolicy"].word({"Forbid", "Allow"}) == "Allow";
     constexpr std::string_view every = "@every ";
+    static const std::set<std::string> periods{"@yearly", "@annually", "@monthly", "@weekly", "@daily", "@midnight", "@hourly"};
+    const bool is_cron = when.starts_with('@') ? periods.contains(when) : std::ranges::count(when, ' ') >= 4;
+    if (!is_cron && !when.starts_with(every)) spec["schedule"].refuse("is " + in_quotes(when) + "; expected a cron expression, or one such as @every 30s");
     const std::size_t before = faults_.count(begin);
     Duration over = add_experiment(kind, spec[spec_key_of(kind)], begin, end);
     if (end == chaos_no_end || !when.starts_with(every)) {

@@ -71,12 +71,13 @@ void TroubleWatch::container_ended(const Json& pod, const Json& status) {
     run_.tasks.spawn("log", keep_log(log + ended.container, file, runtime::find(status, {"state", "terminated"}).is_null()));
   }
   run_.recorder.event(run_.now(), id, ended);
+  if (ended.reason == "OOMKilled") run_.observer.note("container " + ended.container + " of pod " + ended.pod + " was OOMKilled");
   if (!ended.fault.empty() || !board_.find(id)->required) return;
 
   const auto began = client::time_at(end, {"startedAt"}), finished = client::time_at(end, {"finishedAt"});
   const Duration ran = began && finished ? *finished - *began : Duration::zero();
   const bool is_explained = run_.now() - reach_.last_disturbance() < std::min(ran - 1s, aftermath);
-  const std::string why = "container " + ended.container + " of pod " + ended.pod + " exited with code " + std::to_string(ended.exit_code);
+  const std::string why = "container " + ended.container + " of pod " + ended.pod + (ended.reason == "OOMKilled" ? " was OOMKilled" : " exited with code " + std::to_string(ended.exit_code));
   proving_.failed(id, why, is_explained ? Duration::zero() : ran);
 }
 

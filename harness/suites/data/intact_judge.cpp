@@ -22,8 +22,9 @@ Duration distance_from(const FaultInterval& fault, Duration time) { return std::
 /// "those from 310 ms before to 11.2 s after partition-1 began, all by the client in db-0"
 std::string when_and_whose(const JudgedRun& run, const std::vector<LostWrite>& lost) {
   const Interval time{lost.front().acknowledged, lost.back().acknowledged};
+  // A power cut ends the writes that it loses, and a partition begins them.
   const auto nearest = std::ranges::min_element(run.faults, {}, [time](const FaultInterval& fault) {
-    return std::pair(time.contains(fault.injected) ? Duration::zero() : std::min(distance_from(fault, time.begin), distance_from(fault, time.end)), fault.injected);
+    return std::min(distance_from(fault, time.begin), distance_from(fault, time.end));
   });
   const auto told = [&](Duration moment) {
     if (nearest == run.faults.end()) return describe(moment);
@@ -55,7 +56,7 @@ void judge_loss(const JudgedRun& run, const DataAccount& data, Findings& found) 
 
 void judge_replica(const DataAccount& data, const ReplicaValues& one, Duration end, Findings& found) {
   const auto accuse = [&](std::string_view rule, const std::string& text) { found.stated({rule, data_subject}, {end, end}, text); };
-  if (!one.unexpected.empty()) accuse("unexpected", one.replica + " has " + values_in_words(one.unexpected) + " that no client added");
+  if (!one.unexpected.empty()) accuse("unexpected", one.replica + " has " + values_in_words(one.unexpected) + " that no client added, or whose add had no_effect");
   if (!one.duplicated.empty() && !data.began.duplicates) accuse("duplicated", one.replica + " has " + values_in_words(one.duplicated) + " more than once");
   if (!one.missing.empty()) accuse("replicas_differ", one.replica + " lacks " + values_in_words(one.missing) + " that another replica has");
 }

@@ -5,19 +5,14 @@
 #include <csignal>
 #include <filesystem>
 
-#include "harness/driver/process/system_call.hpp"
+#include "harness/driver/process/process_table.hpp"
 
 namespace skidpad::driver::process {
 namespace {
 
 constexpr timespec memory_check_interval{0, 50'000'000};
 
-std::string mount_namespace_of(pid_t pid) {
-  std::error_code gone;
-  return std::filesystem::read_symlink("/proc/" + std::to_string(pid) + "/ns/mnt", gone);
-}
-
-/// The sum of two fields, in kB each, of one file of each process.
+/// The sum of some fields, in kB each, of one file of each process.
 std::int64_t bytes_in(const std::vector<pid_t>& pids, const char* file, std::initializer_list<std::string_view> fields) {
   std::int64_t sum = 0;
   for (const pid_t pid : pids) {

@@ -53,7 +53,11 @@ function(skidpad_add_test target kind)
   if(target STREQUAL "skidpad_cli_process_test")
     # The manual's commands have their own timeout, because --all adds slow ones. A second try names its cases in GTEST_FILTER.
     set(manual "Docs/*:WayOfARelease.*")
-    add_test(NAME ${test} COMMAND sh -c [[exec "$0" --gtest_filter="${GTEST_FILTER:-*}-$1"]] $<TARGET_FILE:${target}> ${manual})
+    # These have small clusters and mostly wait, so they run beside the others.
+    set(pods "Data.*:PodFaults.*")
+    add_test(NAME pods_process_test COMMAND ${target} --gtest_filter=${pods})
+    set_tests_properties(pods_process_test PROPERTIES LABELS ${kind} TIMEOUT 1800 COST 950)
+    add_test(NAME ${test} COMMAND sh -c [[exec "$0" --gtest_filter="${GTEST_FILTER:-*}-$1"]] $<TARGET_FILE:${target}> ${manual}:${pods})
     add_test(NAME manual_process_test COMMAND ${target} --gtest_filter=${manual})
     set_tests_properties(${test} manual_process_test PROPERTIES LABELS ${kind} TIMEOUT 1800 RESOURCE_LOCK machine COST 1000)
     return()

@@ -84,7 +84,7 @@ TEST_F(Data, EtcdComesThroughAPowerCycleOnlyIfItSyncs) {
   const Scratch other;
   const Outcome unsynced = run_file(other, other.write("unsynced.yaml", text));
   EXPECT_EQ(unsynced.code, 1) << unsynced.out << unsynced.error;
-  EXPECT_THAT(unsynced.out, HasSubstr("api_down"));
+  EXPECT_THAT(unsynced.out, HasSubstr("no API server has been ready for 25s"));
 }
 
 TEST_F(Data, AProgramFeedsTheLinearizabilityCheckerAndItsHistoryCanBeExported) {

@@ -14,7 +14,7 @@ namespace samples = driver::images::samples;
 using ::testing::HasSubstr;
 
 constexpr char script[] = R"sh(#!/bin/sh
-echo start >>/data/starts
+echo start >>/data/starts && sync /data/starts
 echo "$(id -u) $(hostname) $PWD $* $WORD $(cat /var/run/secrets/kubernetes.io/serviceaccount/namespace) starts=$(wc -l </data/starts)"
 [ -e /tmp/ready ] || echo fresh >/dev/stdout
 grep CapBnd /proc/self/status
@@ -57,7 +57,7 @@ faults:
 
 void write_files(const Scratch& scratch, const std::string& busybox) {
   std::vector<samples::Member> members{{"bin/busybox", busybox}, {"app.sh", script}, {"tmp", "", samples::directory, 01777}, {"run", "", samples::directory}, {"var/run", "/run", samples::symbolic_link}};
-  for (const std::string tool : {"sh", "id", "hostname", "cat", "wc", "grep", "ls", "touch", "sleep"}) members.push_back({"bin/" + tool, "busybox", samples::symbolic_link});
+  for (const std::string tool : {"sh", "id", "hostname", "cat", "wc", "grep", "ls", "touch", "sleep", "sync"}) members.push_back({"bin/" + tool, "busybox", samples::symbolic_link});
   const Json config = Json::parse(R"({"Entrypoint": ["/app.sh"], "Cmd": ["default"], "Env": ["WORD=image"], "User": "1234", "WorkingDir": "/bin"})");
   scratch.write("app.tar", runtime::write_tar(samples::docker_files({samples::layer_of(members)}, config)));
   fs::permissions(scratch.write("app.sh", script), fs::perms::owner_all);

@@ -148,13 +148,27 @@ TEST_F(PodFaults, AWitnessThatHeldBeforeShowsNothing) {
   EXPECT_THAT(run.error, ContainsRegex("failed before the fault, and exits with 0 now.*healed command-1.*before the fault too, so it shows nothing"));
 }
 
+TEST_F(PodFaults, TheStatusOfAPodThatIsCutOffMeetsNoLimit) {
+  const std::vector<std::string> arguments = arguments_for({"kind: partition, duration: 3s", "after: 1s, kind: partition, duration: 1s"});
+  scratch_.write("mine.yaml", read_text(arguments[1]) + "expect: {downtime_max: {StatefulSet/app: 1s}}\n");
+  std::string one_replica = manifests;
+  scratch_.write("app.yaml", one_replica.replace(one_replica.find("replicas: 3"), 11, "replicas: 1").substr(one_replica.find("---")));
+  const Outcome run = run_skidpad(scratch_, arguments, {}, 300s);
+  EXPECT_EQ(run.code, 2) << run.out << run.error;
+  EXPECT_THAT(run.out, HasSubstr("downtime_within_limit"));
+  EXPECT_THAT(run.out, Not(HasSubstr("faults_witnessed")));
+}
+
 TEST_F(PodFaults, AVolumeThatThePodLacksIsRefused) {
   const Outcome run = run_with({"kind: disk_full, volume: wal, duration: 1s"});
   EXPECT_EQ(run.code, 64) << run.out << run.error;
   EXPECT_THAT(run.error, ContainsRegex("mine.yaml:6:[0-9]+: faults\\[0\\].target: pod default/app-0 mounts no claim as wal"));
 }
 
-TEST_F(PodFaults, LeaveNothingWhenSkidpadAndItsSupervisorAreKilled) {
+// A suite of its own, which has the machine to itself: other tests look for what dead supervisors have left.
+using KilledPodFaults = PodFaults;
+
+TEST_F(KilledPodFaults, LeaveNothingOnceTheNextCommandHasRun) {
   std::vector<std::string> arguments = arguments_for({"kind: command, run: 'touch {pod}.broken', witness: 'test -e {pod}.broken', undo: 'rm {pod}.broken'",
                                                       "kind: disk_full, duration: 1m", "kind: partition, duration: 1m", "kind: cpu_pressure, duration: 1m"});
   arguments.insert(arguments.begin(), skidpad);

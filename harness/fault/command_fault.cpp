@@ -80,7 +80,7 @@ class CommandFault final : public Fault {
     Result<void> healed = runtime::success();
     for (CommandTarget& target : targets_) {
       if (undo_.empty() || !target.has_run) continue;
-      const auto undone = co_await execute(undo_, target);
+      const auto undone = co_await undo(target);
       if (!undone && healed) healed = Error(ErrorCode::io, "`undo` for " + target.title() + ": " + undone.error().message);
       target.has_run = false;
       if (target.guard) std::exchange(target.guard, nullptr)->finish("");
@@ -119,6 +119,16 @@ class CommandFault final : public Fault {
     const client::ObjectPointer pod = now ? std::make_shared<const Json>(now.value()) : target.pod;
     const std::string container = containers_.empty() ? driver::default_container(*pod) : containers_.front();
     co_return co_await driver::open_container_shell(scene_.driver, scene_.admin, pod, container);
+  }
+
+  Task<Result<void>> undo(const CommandTarget& target) {
+    runtime::Runtime& runtime = scene_.driver.runtime();
+    CO_TRY(co_await execute(undo_, target));
+    for (const runtime::Instant due = runtime.now() + timeout_; runtime.now() < due; co_await runtime.sleep_for(250ms)) {
+      const auto held = co_await execute(witness_, target);
+      if (!held || !held_before_.empty()) co_return runtime::success();
+    }
+    co_return Error(ErrorCode::io, "`witness` still exits with 0");
   }
 
   Task<Result<void>> guard(CommandTarget& target) {
@@ -187,7 +197,7 @@ FaultType types::command() {
           .lasts = Lasts::as_long_as_asked,
           .lasts_about = "time until `undo`; required for nodes",
           .keys = {Key{"run", Need::required, "injects the fault, and must exit with 0", line},
-                   Key{"witness", Need::required, "must fail before `run` and exit with 0 after it; it is repeated until then", line},
+                   Key{"witness", Need::required, "must fail before `run`, exit with 0 after it, and fail again after `undo`; it is repeated until then", line},
                    Key{"undo", Need::optional, "reverts it after `duration` or at the end of the run, and also if skidpad is killed", line},
                    Key{"in_pod", Need::optional, "true: the commands run in the target's pods instead of on your machine", language::FlagRule{}},
                    Key{"timeout", Need::optional, "for each command, and for the repetitions of `witness`; 1m when absent", language::SpanRule{}}, pod_scope()},

@@ -206,6 +206,7 @@ FaultType packet_duplication() {
 
 FaultType packet_reordering() {
   FaultType type = link_type("packet_reordering", "each packet is overtaken by the next with a certain probability", driver::Capability::disorder_packets, {direction, chance}, {history::Effect::member_hit, history::Effect::packets_spoiled});
+  type.details = "On `process` such a packet is held back for up to 5 ms, so slower traffic stays in order.";
   type.make = type.on_pods.make = [](Order order) {
     client::machines::LinkRule rule{.reorder = *order.settings.share("chance")};
     return make_with_rule(std::move(order), std::move(rule));

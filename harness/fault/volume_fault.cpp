@@ -83,6 +83,20 @@ class VolumeFault : public PodTroubleFault {
   }
 
  private:
+  /// They would keep the dead file system mounted.
+  Task<Result<void>> check_other_users(std::string home, std::string claim, const std::vector<ObjectPointer>& targets) {
+    client::ListOptions options;
+    options.namespace_name = home;
+    CO_TRY(const auto all, co_await scene_.admin.list_all(client::types::pods, options));
+    for (const ObjectPointer& pod : all.items) {
+      const bool is_target = std::ranges::any_of(targets, [&pod](const ObjectPointer& one) { return client::uid_of(*one) == client::uid_of(*pod); });
+      if (is_target || text_at(*pod, {"status", "phase"}) != "Running" || client::is_deleting(*pod)) continue;
+      if (std::ranges::count(claims_mounted_by(*pod, ""), claim, &MountedClaim::claim) == 0) continue;
+      co_return Error(ErrorCode::invalid, "pod " + client::key_of(*pod) + " mounts claim " + claim + " too; expected a target with all pods that mount it");
+    }
+    co_return runtime::success();
+  }
+
   Task<Result<PlacedTroubles>> wanted(std::vector<ObjectPointer> pods) override {
     PlacedTroubles troubles;
     std::set<std::string> handles;
@@ -92,6 +106,9 @@ class VolumeFault : public PodTroubleFault {
       for (const MountedClaim& one : claims) {
         CO_TRY(const std::string handle, co_await handle_of_claim(scene_.admin, client::namespace_of(*pod), one.claim));
         if (!handles.insert(handle).second) continue;
+        if (kind_ != PodTrouble::Kind::volume_full) {
+          CO_TRY(co_await check_other_users(client::namespace_of(*pod), one.claim, pods));
+        }
         troubles.push_back(placed(*pod, handle, {.kind = kind_, .volume = handle}));
         troubles.back().title = "claim " + client::make_key(client::namespace_of(*pod), one.claim);
       }

@@ -50,7 +50,7 @@ struct DataClientFailed : TypedEvent {
 /// Every request has ended, and the final reads begin.
 struct DataEnded : TypedEvent {
   static constexpr std::string_view kind = "data_ended";
-  std::vector<std::string> replicas;  ///< of a set: the targets of those reads
+  std::vector<std::string> replicas;  ///< the targets of those reads
   void fields(EventFields& f) { f.sparse("replicas", replicas); }
 };
 

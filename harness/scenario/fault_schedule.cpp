@@ -534,6 +534,7 @@ Task<std::string> FaultSchedule::await_end_of_rivals(std::size_t index, std::vec
   for (std::size_t other = 0; other < index && overlap != fault::Overlap::adds_up; ++other) {
     const std::string id = id_of(other);
     if (faults[other].kind != faults[index].kind || !lasting_.contains(id)) continue;
+    if (faults[other].aims_at_pods() && faults[index].aims_at_pods()) continue;  // pods on one node do not meet
     const auto is_its_node = [&](const fault::TargetMachine& target) { return std::ranges::count(earlier_[id], target.name) > 0; };
     if (overlap == fault::Overlap::refused_on_one_node && std::ranges::none_of(targets, is_its_node)) continue;
     if (asked_until_.at(id) > run_.runtime.now() + 1s && !unfinished_.contains(id)) co_return id;

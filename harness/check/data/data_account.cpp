@@ -149,7 +149,7 @@ std::optional<DataAccount> data_account_of(const Observed& run) {
   DataAccount account{.began = *began, .attempted = std::size_t(std::ranges::count_if(run.operations, is_data_write))};
   if (const auto* const ended = run.last<history::DataEnded>()) {
     account.ended = ended->time;
-    data_account::compare_replicas(run, *ended, account);
+    if (!began->registers) data_account::compare_replicas(run, *ended, account);
   }
   data_account::find_gaps(run, account);
   return account;

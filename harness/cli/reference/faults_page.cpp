@@ -11,7 +11,7 @@ namespace {
 std::string_view overlap_of(const fault::FaultType& type) {
   switch (type.overlap) {
     case fault::Overlap::adds_up: return "";
-    case fault::Overlap::refused_on_one_node: return "two of this kind cannot overlap on one node";
+    case fault::Overlap::refused_on_one_node: return type.on_pods.make != nullptr ? "two of this kind cannot overlap on one node, unless both hit pods" : "two of this kind cannot overlap on one node";
     case fault::Overlap::refused_in_the_cluster: return "two of this kind cannot overlap, even on different nodes";
   }
   return "";

@@ -143,6 +143,11 @@ Task<Result<void>> PodTroubles::begin(PodHome home, Trouble trouble) {
     CO_TRY(co_await end(home, trouble.id));
   }
   if (trouble.kind == TroubleKind::throttled) {
+    const auto has_them = [&](const auto& entry) {
+      const std::vector<std::int64_t>& theirs = entry.second.trouble.pids;
+      return entry.second.throttle && entry.second.machine == home.machine && std::ranges::find_first_of(theirs, trouble.pids) != theirs.end();
+    };
+    if (std::ranges::any_of(active_, has_them)) co_return Error(ErrorCode::conflict, "another fault already throttles it");
     const std::vector<HostProcess> running = processes_of_containers(home.init, trouble.pids);
     if (running.empty()) co_return Error(ErrorCode::not_found, "its processes have ended");
     CO_TRY(active.throttle, Throttle::begin(home.cgroup, running, trouble.load));

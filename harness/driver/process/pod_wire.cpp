@@ -155,8 +155,9 @@ void PodWire::pass_on(bool inbound, std::string_view packet) {
   for (auto& [id, rule] : rules_) {
     if (rule.inbound != inbound || !rule.matches(packet)) continue;
     const LinkStream::Fate next = rule.stream.decide(fate.due[0], packet.size());
-    if (next.count == 0) return;
-    fate = {.count = std::max(fate.count, next.count), .due = {next.due[0]}};
+    // Later rules count a dropped packet too, because their witnesses wait for one.
+    if (next.count == 0 || fate.count == 0) fate.count = 0;
+    else fate = {.count = std::max(fate.count, next.count), .due = {next.due[0]}};
   }
   for (std::size_t copy = 0; copy < fate.count && waiting_.size() < wire_packets_waiting_max; ++copy) {
     waiting_.emplace(fate.due[0], Waiting{(inbound ? pod_ : node_).device.get(), std::string(packet)});

@@ -225,7 +225,15 @@ TEST_F(SupervisorTest, CutsALinkAndPausesAMachine) {
 }
 
 TEST_F(SupervisorTest, ASigkilledSupervisorLeavesOnlyCgroupsAndDisksAndSweepRemovesThem) {
-  const std::string mounts_before = read_text("/proc/self/mountinfo").value();
+  const auto mounts_beside_other_clusters = [this] {  // those of other tests come and go
+    std::string mounts;
+    std::istringstream lines(read_text("/proc/self/mountinfo").value());
+    for (std::string line; std::getline(lines, line);) {
+      if (line.find("/machines") == std::string::npos || line.find(state_directory()) != std::string::npos) mounts += line + "\n";
+    }
+    return mounts;
+  };
+  const std::string mounts_before = mounts_beside_other_clusters();
   START_OR_RETURN("namespaces");
   boot("a", {{"daemon"}});
   boot("b", {{"daemon"}});
@@ -256,7 +264,7 @@ TEST_F(SupervisorTest, ASigkilledSupervisorLeavesOnlyCgroupsAndDisksAndSweepRemo
   ASSERT_TRUE(swept);
   EXPECT_TRUE(swept.value().remaining.empty());
   EXPECT_EQ(left(), std::vector<std::string>());
-  EXPECT_EQ(read_text("/proc/self/mountinfo").value(), mounts_before);
+  EXPECT_EQ(mounts_beside_other_clusters(), mounts_before);
   EXPECT_TRUE(log_is_kept("a"));
   EXPECT_TRUE(sweep(state_directory(), LivingSupervisor::leave).value().removed.empty());
 }

@@ -24,8 +24,9 @@ bool are_complete(const std::vector<ReplicaRead>& reads, const std::vector<std::
 }  // namespace
 
 std::vector<std::string> DataReads::replicas() const {
-  std::vector<std::string> keys = site_.pods(site_.spec.replicas.value_or(site_.clients));
-  if (!site_.spec.replicas && keys.size() > 1) keys.resize(1);
+  if (site_.spec.replicas) return site_.follow_replicas();
+  std::vector<std::string> keys = site_.pods(site_.clients);
+  if (keys.size() > 1) keys.resize(1);
   return keys;
 }
 
@@ -86,19 +87,21 @@ Task<std::vector<ReplicaRead>> DataReads::read_until_complete(std::vector<std::s
 
 void DataReads::record(ReplicaRead read) const { site_.record(std::move(read.operation), read.values ? nullptr : &read.values.error()); }
 
-Task<void> DataReads::read_registers(std::set<std::string> keys, Duration patience) {
+Task<void> DataReads::read_registers(std::string replica, std::set<std::string> keys, Duration patience) {
   RunContext& run = site_.run;
   Duration answered = run.now();
   for (std::size_t round = 0; !keys.empty() && run.now() - answered < patience; ++round) {
     if (round > 0) co_await run.runtime.sleep_for(250ms);
     const std::vector<std::string> pods = site_.pods(site_.clients);
-    if (pods.empty()) continue;
-    PodClient client(site_, pods[round % pods.size()]);
+    if (pods.empty() && replica.empty()) continue;
+    PodClient client(site_, replica.empty() ? pods[round % pods.size()] : reader_of(replica, round));
+    const workload::StorePod asked = site_.store_pod(replica.empty() ? client.key() : replica);
     const runtime::Result<void> connected = co_await client.connect();
     while (connected && !keys.empty()) {
-      const workload::StoreRequest request{.operation = workload::StoreOperation::read, .pod = site_.store_pod(client.key()), .key = *keys.begin()};
+      const workload::StoreRequest request{.operation = workload::StoreOperation::read, .pod = asked, .key = *keys.begin()};
       history::Operation operation = site_.operation(client.key(), history::data_operation::get);
       operation.key = request.key;
+      operation.target = site_.title(replica);
       const auto answer = co_await client.store().send(request, site_.timeout);
       if (answer && !answer.value().values.empty()) operation.observed = std::to_string(answer.value().values.front());
       if (!answer) site_.note_failure(client.key(), answer.error(), operation.call);

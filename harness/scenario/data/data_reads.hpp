@@ -23,8 +23,8 @@ class DataReads {
   Task<std::vector<ReplicaRead>> read_until_complete(std::vector<std::string> replicas, std::vector<std::int64_t> wanted, Duration patience);
   void record(ReplicaRead read) const;
 
-  /// Records a read of each, through any client that answers. Gives up once none has for `patience`.
-  Task<void> read_registers(std::set<std::string> keys, Duration patience);
+  /// Records a read of each, and gives up once there was no answer for `patience`. @param replica  "" for any client that answers
+  Task<void> read_registers(std::string replica, std::set<std::string> keys, Duration patience);
 
  private:
   std::string reader_of(const std::string& replica, std::size_t round) const;

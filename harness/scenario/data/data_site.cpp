@@ -42,6 +42,17 @@ std::vector<std::string> DataSite::pods(const DataPods& which) const {
   return keys;
 }
 
+std::vector<std::string> DataSite::follow_replicas() {
+  if (!spec.replicas) return {};
+  for (const std::string& key : pods(*spec.replicas)) replica_uids_[key] = client::uid_of(*pod(key));
+  std::vector<std::string> keys;
+  for (const auto& [key, uid] : replica_uids_) {
+    const client::ObjectPointer now = pod(key);
+    if (now && client::uid_of(*now) == uid && !client::is_deleting(*now) && !client::is_pod_finished(*now)) keys.push_back(key);
+  }
+  return keys;
+}
+
 client::ObjectPointer DataSite::pod(const std::string& key) const { return run.view->pod_informer().store().find(key); }
 
 std::string DataSite::title(const std::string& key) const {

@@ -17,6 +17,8 @@ struct DataSite {
 
   /// The keys of the pods that match now, and that are neither finished nor being deleted.
   std::vector<std::string> pods(const DataPods& which) const;
+  /// The keys of the pods that `replicas` matches, or has matched at an earlier call: an operator may take the label from a broken one.
+  std::vector<std::string> follow_replicas();
   /// Null if it is gone.
   client::ObjectPointer pod(const std::string& key) const;
   /// For the record and for people: without the namespace if that is the run's.
@@ -35,6 +37,9 @@ struct DataSite {
   workload::StoreScript script;
   const Duration every, timeout;
   std::string broken;  ///< the first client that died, flooded or printed nonsense, and how; "" if none has
+
+ private:
+  std::map<std::string, std::string> replica_uids_;  ///< by key
 };
 
 class PodClient {

@@ -39,6 +39,7 @@ DataTraffic::DataTraffic(DataSite& site, std::int64_t first_value)
 Task<void> DataTraffic::run() {
   runtime::TaskGroup clients(co_await runtime::CurrentStop());
   while (!ending_.is_set()) {
+    site_.follow_replicas();
     for (const std::string& key : site_.pods(site_.clients)) {
       if (clients.running_count() >= data_pods_max || !site_.broken.empty()) break;
       const auto [writer, is_new] = writers_.try_emplace(key);

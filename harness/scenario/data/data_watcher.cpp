@@ -58,12 +58,18 @@ class DataWatcher final : public Watcher {
 
   Task<void> audit() override {
     DataReads reads(*site_);
-    const std::vector<std::string> replicas = site_->spec.is_set() ? reads.replicas() : std::vector<std::string>();
+    const std::vector<std::string> replicas = site_->spec.is_set() || site_->spec.replicas ? reads.replicas() : std::vector<std::string>();
     history::DataEnded ended;
     for (const std::string& replica : replicas) ended.replicas.push_back(site_->title(replica));
     run_.recorder.event(run_.now(), history::data_subject, std::move(ended));
     run_.observer.note("data: reading the store back");
-    co_await reads.read_registers(traffic_->keys(), patience());
+    if (!site_->spec.is_set()) {
+      runtime::TaskGroup readers(co_await runtime::CurrentStop());
+      for (const std::string& replica : replicas.empty() ? std::vector<std::string>{""} : replicas) {
+        readers.spawn("data read", reads.read_registers(replica, traffic_->keys(), patience()));
+      }
+      co_return co_await readers.join();
+    }
     for (ReplicaRead& read : co_await reads.read_until_complete(replicas, traffic_->acknowledged_values(), patience())) reads.record(std::move(read));
   }
 

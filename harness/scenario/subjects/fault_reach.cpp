@@ -1,6 +1,7 @@
 #include "harness/scenario/subjects/fault_reach.hpp"
 
 #include "harness/scenario/reach.hpp"
+#include "harness/scenario/subjects/subject_board.hpp"
 
 namespace skidpad::scenario {
 namespace {
@@ -40,7 +41,8 @@ std::vector<const Json*> container_statuses(const Json& pod) {
 }
 
 bool FaultReach::Hit::covers(const Json& pod) const {
-  return pods.contains(client::uid_of(pod)) || nodes.contains(runtime::text_at(pod, {"spec", "nodeName"}));
+  const bool is_successor = !followed.empty() && followed.contains(workload_of(pod)) && !spared.contains(client::uid_of(pod));
+  return is_successor || pods.contains(client::uid_of(pod)) || nodes.contains(runtime::text_at(pod, {"spec", "nodeName"}));
 }
 
 FaultReach::Hit FaultReach::hit_of(const history::Event& injected) const {
@@ -59,6 +61,10 @@ FaultReach::Hit FaultReach::hit_of(const history::Event& injected) const {
   }
   if (!hit.pods.empty()) {
     hit.stops_pods = fault.fault_kind == "kill_process" || fault.fault_kind == "stop_process";  // others wait for their moment
+    hit.silences = fault.fault_kind == "partition" && planned != nullptr && !planned->from;  // Ready says nothing about its clients then
+    if (!hit.is_timed || !planned->aims_at_pods()) return hit;
+    for (const auto& [uid, pod] : hit.pods) hit.followed.insert(workload_of(*pod));
+    for (const auto& [key, pod] : pods.objects()) hit.spared.insert(client::uid_of(*pod));
     return hit;
   }
   hit.nodes.insert(fault.targets.begin(), fault.targets.end());

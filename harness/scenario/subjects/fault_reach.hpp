@@ -34,6 +34,7 @@ class FaultReach {
     history::Effects effects;
     std::set<std::string> nodes;                        ///< empty if it hits only certain pods
     std::map<std::string, client::ObjectPointer> pods;  ///< by UID, as they were when it began
+    std::set<std::string> followed, spared;             ///< workloads whose new pods it hits too; UIDs of the pods that are not new
     bool stops_pods = false, silences = false, is_timed = false, is_over = false;
 
     bool covers(const Json& pod) const;

@@ -42,7 +42,9 @@ void judge_loss(const JudgedRun& run, const DataAccount& data, Findings& found) 
   const history::DataBegan& limits = data.began;
   const bool has_window = limits.lost_within > Duration::zero();
   const auto outside = std::ranges::count_if(data.lost, [&](const LostWrite& write) {
-    return std::ranges::none_of(run.faults, [&](const FaultInterval& fault) { return distance_from(fault, write.acknowledged) <= limits.lost_within; });
+    return std::ranges::none_of(run.faults, [&](const FaultInterval& fault) {
+      return !fault.is_step() && !fault.effects.has(Effect::barely_felt) && distance_from(fault, write.acknowledged) <= limits.lost_within;
+    });
   });
   std::string text = std::to_string(data.lost.size()) + " of " + std::to_string(data.acknowledged) + " acknowledged writes ";
   text += (data.lost.size() == 1 ? "is lost: " : "are lost: ") + when_and_whose(run, data.lost);
@@ -71,20 +73,28 @@ std::string judge_set(const JudgedRun& run, const DataAccount& data, Findings& f
 
 std::string judge_registers(const JudgedRun& run, const DataAccount& data, Findings& found) {
   std::vector<Operation> operations;
-  std::set<std::string> unread;
+  std::set<std::string> written;
+  std::map<std::string, std::set<std::string>> read;  ///< at the end, by replica
   for (const Operation& operation : run.operations) {
     if (!history::is_about_data(operation)) continue;
     operations.push_back(operation);
     operations.back().operation.erase(0, std::string_view("data_").size());
-    if (is_data_write(operation) && operation.outcome == history::Outcome::ok) unread.insert(operation.key);
+    if (is_data_write(operation) && operation.outcome == history::Outcome::ok) written.insert(operation.key);
     const bool is_final = operation.operation == history::data_operation::get && operation.call >= data.ended.value_or(Duration::max());
-    if (is_final && operation.outcome == history::Outcome::ok) unread.erase(operation.key);
+    if (is_final && operation.outcome == history::Outcome::ok) read[operation.target].insert(operation.key);
   }
   LinearizabilityResult checked = check_map(operations);
   found.notes = std::move(checked.evidence);
   if (checked.verdict == Verdict::fail) found.stated({"no_order", data_subject}, {data.began.time, run.end}, "not linearizable: " + checked.reason);
   if (checked.verdict == Verdict::unknown) return checked.reason;
-  return unread.empty() ? "" : counted(unread.size(), "key") + " could not be read at the end: " + listed({unread.begin(), unread.end()}, 3);
+  const auto* const ended = run.last<history::DataEnded>();
+  for (const std::string& replica : ended == nullptr || ended->replicas.empty() ? std::vector<std::string>{""} : ended->replicas) {
+    std::vector<std::string> unread;
+    std::ranges::set_difference(written, read[replica], std::back_inserter(unread));
+    const std::string where = replica.empty() ? "" : " from " + replica;
+    if (!unread.empty()) return counted(unread.size(), "key") + " could not be read" + where + " at the end: " + listed(unread, 3);
+  }
+  return "";
 }
 
 Findings judge_intact(const JudgedRun& run) {

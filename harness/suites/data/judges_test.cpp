@@ -19,6 +19,8 @@ struct Store {
   std::map<int, Outcome> outcomes{};  ///< by value, which is also the second; otherwise ok
   std::vector<std::pair<Duration, history::DataClientFailed>> failures{};
   std::vector<Operation> others{};
+  std::vector<std::string> register_replicas{};
+  std::string fault_kind = "partition";
   bool through_api = false, is_cut_off = false;
 
   void fail(int first, int last) {
@@ -30,10 +32,10 @@ struct Store {
       recorder.event(0s, history::data_subject, began);
       recorder.event(0s, "db-0", history::DataClientBegan{.node = "worker-1", .through_api = through_api});
       recorder.phase(20s, "faults");
-      recorder.fault_injected(30s, {.id = "cut", .kind = "partition", .effects = {Effect::node_silent}, .targets = {"worker-1"}});
+      recorder.fault_injected(30s, {.id = "cut", .kind = fault_kind, .effects = {Effect::node_silent}, .targets = {"worker-1"}});
       recorder.fault_healed(35s, "cut");
       for (const auto& [time, failure] : failures) recorder.event(time, "db-0", failure);
-      recorder.event(61s, history::data_subject, history::DataEnded{.replicas = began.registers ? std::vector<std::string>() : std::vector<std::string>{"db-0", "db-1"}});
+      recorder.event(61s, history::data_subject, history::DataEnded{.replicas = began.registers ? register_replicas : std::vector<std::string>{"db-0", "db-1"}});
       if (is_cut_off) return;
       recorder.phase(70s, "cleanup");
       recorder.run_ended(70s, "completed", "");
@@ -128,6 +130,22 @@ TEST(DataIntact, AsksRegistersToBeLinearizable) {
                                               {"stale", reading("59", 62s), Verdict::fail, "not linearizable"},
                                               {"not read at the end", reading("60", 60500ms), Verdict::unknown, "1 key could not be read"},
                                           });
+  Store store;
+  reading("60", 62s)(store);
+  store.others.front().target = "db-0";
+  store.register_replicas = {"db-0", "db-1"};
+  const Guarantee judged = check::testing::judged(guarantee::data_intact, store.record());
+  EXPECT_EQ(name(judged.verdict), name(Verdict::unknown));
+  EXPECT_THAT(judged.reason, HasSubstr("1 key could not be read from db-1"));
+}
+
+TEST(DataIntact, AllowsNoLossAroundAStep) {
+  Store store;
+  lose_three(store);
+  store.began.lost_within = 5s;
+  EXPECT_EQ(name(check::testing::judged(guarantee::data_intact, store.record()).verdict), name(Verdict::pass));
+  store.fault_kind = "patch";
+  EXPECT_EQ(name(check::testing::judged(guarantee::data_intact, store.record()).verdict), name(Verdict::fail));
 }
 
 TEST(DataWritable, MeasuresTheLongestGap) {

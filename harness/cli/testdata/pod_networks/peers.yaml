@@ -26,7 +26,7 @@ spec:
       initContainers:
         - name: count-starts
           image: shell
-          args: [-ec, "printf x >>/data/starts; cat /data/starts >/dev/termination-log"]
+          args: [-ec, "printf x >>/data/starts; sync /data/starts; cat /data/starts >/dev/termination-log"]
           volumeMounts: [{name: data, mountPath: /data, subPath: inner}]
       containers:
         - {name: public, image: server, args: [--address=0.0.0.0, --port=8080], readinessProbe: {httpGet: {port: 8080, path: /readyz}}}

@@ -1,5 +1,7 @@
 #include "harness/fault/container_processes.hpp"
 
+#include "harness/driver/container_access.hpp"
+
 namespace skidpad::fault {
 namespace {
 
@@ -43,13 +45,12 @@ std::vector<MachineProcess> first_processes(const std::vector<MachineProcess>& p
 Task<Result<std::vector<MachineProcess>>> container_processes(Scene scene, client::ObjectPointer pod, std::vector<std::string> containers) {
   const std::string node = text_at(*pod, {"spec", "nodeName"});
   std::vector<std::string> ids = container_ids_of(*pod, containers);
-  const auto is_ours = [](const std::string& id) { return id.starts_with("skidpad://"); };
-  if (std::ranges::none_of(ids, is_ours)) {  // each restart gives another ID
+  if (std::ranges::none_of(ids, driver::is_own_container)) {  // each restart gives another ID
     const auto now = co_await scene.admin.get(client::types::pods, client::namespace_of(*pod), client::name_of(*pod));
     if (now && client::uid_of(now.value()) == client::uid_of(*pod)) ids = container_ids_of(now.value(), containers);
   }
   CO_TRY(std::vector<MachineProcess> all, co_await scene.driver.machines().processes(node));
-  if (std::ranges::none_of(ids, is_ours)) {
+  if (std::ranges::none_of(ids, driver::is_own_container)) {
     std::erase_if(all, [&ids](const MachineProcess& process) {
       return process.container.empty() || std::ranges::none_of(ids, [&process](const std::string& id) { return id.ends_with("://" + process.container); });
     });

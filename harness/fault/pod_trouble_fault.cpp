@@ -1,5 +1,6 @@
 #include "harness/fault/pod_trouble_fault.hpp"
 
+#include "harness/driver/container_access.hpp"
 #include "harness/runtime/joined.hpp"
 #include "harness/runtime/side_by_side.hpp"
 
@@ -126,7 +127,7 @@ bool runs_etcd(const Json& pod) {
 
 bool has_our_kubelet(const Json& pod) {
   return std::ranges::any_of(runtime::list_at(pod, {"status", "containerStatuses"}), [](const Json& status) {
-    return runtime::text_at(status, {"containerID"}).starts_with("skidpad://");
+    return driver::is_own_container(runtime::text_at(status, {"containerID"}));
   });
 }
 

@@ -1,5 +1,7 @@
 #include "reports/data_history.hpp"
 
+#include <ostream>
+
 #include "harness/history/value_ranges.hpp"
 #include "harness/runtime/joined.hpp"
 
@@ -42,33 +44,51 @@ std::string_view jepsen_outcome(const Operation& it) {
   return it.outcome == Outcome::ok && it.applied ? "ok" : "fail";
 }
 
+/// The beginning or the end of an operation or a fault. Its text is made last, because there can be millions.
+struct JepsenEvent {
+  Duration time;
+  const Operation* operation;  ///< null for a fault
+  std::uint32_t number;        ///< of the process, or of the fault
+  bool is_end;
+};
+
+std::string jepsen_words(const JepsenEvent& event, const std::vector<history::FaultInterval>& faults) {
+  if (event.operation == nullptr) {
+    const history::FaultInterval& fault = faults[event.number];
+    const std::string value = edn_text(fault.id + " on " + runtime::joined(fault.targets, ", "));
+    return std::string(":process :nemesis, :type :info, :f ") + (event.is_end ? ":stop" : ":start") + ", :value " + value;
+  }
+  const Operation& it = *event.operation;
+  std::string text = ":process " + std::to_string(event.number) + ", :type :" + std::string(event.is_end ? jepsen_outcome(it) : "invoke");
+  text += ", " + jepsen_request(it, event.is_end) + ", :node " + edn_text(it.client);
+  if (event.is_end && !it.error.empty()) text += ", :error " + edn_text(it.error);
+  return text;
+}
+
 }  // namespace
 
-std::string jepsen_history(const history::RunRecord& record) {
-  std::vector<std::pair<Duration, std::string>> events;
-  std::map<std::string, std::size_t> processes;
-  std::size_t process_count = 0;
+void write_jepsen_history(std::ostream& out, const history::RunRecord& record) {
+  const std::vector<history::FaultInterval> faults = history::fault_intervals(record.events);
+  std::vector<JepsenEvent> events;
+  events.reserve(2 * (record.operations.size() + faults.size()));
+  std::map<std::pair<std::string_view, std::string_view>, std::uint32_t> processes;
+  std::uint32_t process_count = 0;
   for (const Operation& it : record.operations) {
     if (!history::is_about_data(it)) continue;
-    const auto [process, is_new] = processes.try_emplace(it.client + "\n" + it.target, process_count);
+    const auto [process, is_new] = processes.try_emplace({it.client, it.target}, process_count);
     process_count += is_new ? 1 : 0;
-    const std::string who = ":process " + std::to_string(process->second) + ", :type :", node = ", :node " + edn_text(it.client);
-    events.emplace_back(it.call, who + "invoke, " + jepsen_request(it, false) + node);
-    const std::string error = it.error.empty() ? "" : ", :error " + edn_text(it.error);
-    events.emplace_back(it.returned.value_or(it.call), who + std::string(jepsen_outcome(it)) + ", " + jepsen_request(it, true) + node + error);
+    events.push_back({it.call, &it, process->second, false});
+    events.push_back({it.returned.value_or(it.call), &it, process->second, true});
     if (it.outcome == Outcome::unknown) processes.erase(process);
   }
-  for (const history::FaultInterval& fault : history::fault_intervals(record.events)) {
-    const std::string value = ", :value " + edn_text(fault.id + " on " + runtime::joined(fault.targets, ", "));
-    events.emplace_back(fault.injected, ":process :nemesis, :type :info, :f :start" + value);
-    if (fault.healed) events.emplace_back(*fault.healed, ":process :nemesis, :type :info, :f :stop" + value);
+  for (std::uint32_t number = 0; number < faults.size(); ++number) {
+    events.push_back({faults[number].injected, nullptr, number, false});
+    if (const auto healed = faults[number].healed) events.push_back({*healed, nullptr, number, true});
   }
-  std::ranges::stable_sort(events, {}, &std::pair<Duration, std::string>::first);
-  std::string text;
-  for (std::size_t index = 0; const auto& [time, event] : events) {
-    text += "{:index " + std::to_string(index++) + ", :time " + std::to_string(time.count()) + ", " + event + "}\n";
+  std::ranges::stable_sort(events, {}, &JepsenEvent::time);
+  for (std::size_t index = 0; const JepsenEvent& event : events) {
+    out << "{:index " << index++ << ", :time " << event.time.count() << ", " << jepsen_words(event, faults) << "}\n";
   }
-  return text;
 }
 
 std::map<std::string, std::map<int, WriteSlice>> write_slices(const history::RunRecord& record, const check::DataAccount& data,

@@ -250,7 +250,7 @@ void write_reports(const std::string& directory, const history::RunRecord& recor
   history::write_whole_file(directory + "/" + history::file_name::result, result_json(record, judgement, presentation));
   history::write_whole_file(directory + "/" + history::file_name::junit, junit_xml(record, judgement, presentation));
   history::write_whole_file(directory + "/" + history::file_name::report, report_html(record, judgement, presentation));
-  if (judgement.data) history::write_whole_file(directory + "/" + history::file_name::jepsen, jepsen_history(record));
+  if (judgement.data) history::write_whole_file(directory + "/" + history::file_name::jepsen, [&record](std::ostream& out) { write_jepsen_history(out, record); });
 }
 
 }  // namespace skidpad::reports

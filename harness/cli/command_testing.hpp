@@ -167,4 +167,13 @@ inline std::vector<std::string> traces_of(const std::string& directory) {
   return found;
 }
 
+/// Whether this host has what disks that lose writes need. It asks the host and not skidpad, so that a regression cannot look like a skip.
+inline bool host_has_loop_disks() {
+  constexpr std::uint64_t free_kib_min = std::uint64_t{7} << 20;
+  const std::string memory = read_text("/proc/meminfo"), free = "MemAvailable:";
+  if (std::stoull(memory.substr(memory.find(free) + free.size())) < free_kib_min) return false;
+  const int control = ::open("/dev/loop-control", O_RDWR | O_CLOEXEC);
+  return control >= 0 && ::close(control) == 0 && ::geteuid() == 0;
+}
+
 }  // namespace skidpad::cli::testing

@@ -74,11 +74,11 @@ TEST_F(Data, RedisLosesItsDataUnlessItHasAnAppendOnlyFile) {
 }
 
 TEST_F(Data, EtcdComesThroughAPowerCycleOnlyIfItSyncs) {
+  if (!host_has_loop_disks()) GTEST_SKIP() << "needs root, loop devices and 7 GiB of free memory";
   std::string text = read_text(SKIDPAD_SOURCE_DIR "/scenarios/conformance/cluster-power-cycle.yaml");
   text.replace(text.find("\"30s\""), 5, "2s");
   const Outcome synced = run_file(scratch_, scratch_.write("synced.yaml", text));
   EXPECT_EQ(synced.code, 0) << synced.out << synced.error;
-  if (on_one_line(synced).find("unsynced writes may have survived") != std::string::npos) GTEST_SKIP() << synced.out;
   text.replace(text.find("  hosting:"), 0, "  etcd_arguments: [--unsafe-no-fsync=true]\n");
   text += "stop_when: {api_down: 25s}\n";
   const Scratch other;

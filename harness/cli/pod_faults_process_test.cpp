@@ -107,9 +107,6 @@ class PodFaults : public ::testing::Test {
   Scratch scratch_;
 };
 
-#define SKIP_IF_NOT_APPLICABLE(run) \
-  if ((run).code == 3) GTEST_SKIP() << (run).out
-
 TEST_F(PodFaults, OfTheNetworkHitOnePodAndItsSuccessor) {
   const Outcome run = run_with({"kind: partition, from: {pods: app=app, names: [app-1]}, duration: 4s",
                                 "when: recovered, at: 3s, kind: packet_delay, delay: 300ms, duration: 3s",
@@ -127,11 +124,11 @@ TEST_F(PodFaults, OfTheNetworkHitOnePodAndItsSuccessor) {
 }
 
 TEST_F(PodFaults, OfVolumesAndMemoryHitOnePod) {
+  if (!host_has_loop_disks()) GTEST_SKIP() << "needs root, loop devices and 7 GiB of free memory";
   const Outcome run = run_with({"kind: disk_full, volume: /data, duration: 2s", "when: recovered, kind: slow_disk, delay: 600ms, duration: 2s",
                                 "when: recovered, kind: cpu_pressure, duration: 1s", "when: recovered, kind: memory_pressure, used: 30%, duration: 1s",
                                 "when: recovered, kind: memory_pressure, size: 200Mi, duration: 1s", "when: recovered, kind: disk_failing, duration: 2s",
                                 "when: recovered, kind: shutdown, duration: 1s", "when: recovered, kind: disk_lost"});
-  SKIP_IF_NOT_APPLICABLE(run);
   EXPECT_EQ(run.code, 0) << run.out << run.error;
   EXPECT_THAT(run.error, ContainsRegex("times throttled.*a program in it holds.*its container was OOMKilled"));
   EXPECT_THAT(log_of("app-0", "disk"), ContainsRegex("disk No space; .*disk slow; disk fine"));
@@ -169,13 +166,13 @@ TEST_F(PodFaults, AVolumeThatThePodLacksIsRefused) {
 using KilledPodFaults = PodFaults;
 
 TEST_F(KilledPodFaults, LeaveNothingOnceTheNextCommandHasRun) {
+  if (!host_has_loop_disks()) GTEST_SKIP() << "needs root, loop devices and 7 GiB of free memory";
   std::vector<std::string> arguments = arguments_for({"kind: command, run: 'touch {pod}.broken', witness: 'test -e {pod}.broken', undo: 'rm {pod}.broken'",
                                                       "kind: disk_full, duration: 1m", "kind: partition, duration: 1m", "kind: cpu_pressure, duration: 1m"});
   arguments.insert(arguments.begin(), skidpad);
   Command run(scratch_, arguments);
   if (!run.wait_for_message("times throttled", 120s)) {
     const Outcome ended = run.wait();
-    SKIP_IF_NOT_APPLICABLE(ended);
     FAIL() << ended.out << ended.error;
   }
   ASSERT_TRUE(fs::exists(scratch_.path("app-0.broken")));

@@ -1,11 +1,13 @@
 #include "harness/driver/container_shell.hpp"
 
+#include "harness/runtime/last_line.hpp"
 #include "harness/runtime/shell_quoted.hpp"
 
 namespace skidpad::driver {
 
 using runtime::Error;
 using runtime::ErrorCode;
+using runtime::last_line_of;
 using runtime::Result;
 using runtime::shell_quoted;
 using runtime::Task;
@@ -44,20 +46,15 @@ skidpad_mark 0
 
 constexpr std::size_t shell_error_bytes_max = 1 << 20, shell_error_bytes_kept = 4096, shell_mark_bytes_max = 100;
 
-std::string last_line_in(std::string_view text) {
-  text = text.substr(0, text.find_last_not_of(" \r\n") + 1);
-  return std::string(text.substr(text.rfind('\n') + 1));
-}
-
 }  // namespace
 
 std::string CommandEnd::last_words() const {
   // Clients such as psql add lines of advice, which they indent.
-  std::string_view text = last_line_in(complaint).empty() ? output : complaint;
-  for (std::string line = last_line_in(text); line.starts_with('\t') && line.size() < text.size(); line = last_line_in(text)) {
+  std::string_view text = last_line_of(complaint).empty() ? output : complaint;
+  for (std::string line = last_line_of(text); line.starts_with('\t') && line.size() < text.size(); line = last_line_of(text)) {
     text = text.substr(0, text.rfind(line));
   }
-  return last_line_in(text);
+  return last_line_of(text);
 }
 
 ContainerShell::ContainerShell(std::unique_ptr<runtime::StandardStreams> streams, std::string token)
@@ -94,7 +91,7 @@ Task<Result<void>> ContainerShell::wait_for_more() {
     co_return Error(ErrorCode::corrupt, "printed more than " + std::to_string(limit >> 10) + " KiB for one request");
   }
   if (has_output_ended_ && have_errors_ended_) {
-    const std::string said = last_line_in(errors_);
+    const std::string said = last_line_of(errors_);
     co_return Error(ErrorCode::connection_lost, "the shell in the container has ended" + (said.empty() ? "" : ": " + said));
   }
   co_await changed_.wait();

@@ -1,4 +1,6 @@
 // The user's own command as a fault, on this machine or in the pods. Its undo also runs if skidpad is killed.
+#include <boost/algorithm/string/replace.hpp>
+
 #include "harness/driver/container_access.hpp"
 #include "harness/fault/fault_types.hpp"
 #include "harness/fault/pod_trouble_fault.hpp"
@@ -33,11 +35,9 @@ struct CommandTarget {
 };
 
 std::string with_names(std::string command, const CommandTarget& target) {
-  std::map<std::string, std::string> names{{"{node}", target.node}};
-  if (target.pod) names.insert({{"{pod}", client::name_of(*target.pod)}, {"{namespace}", client::namespace_of(*target.pod)}});
-  for (const auto& [mark, name] : names) {
-    for (std::size_t at = command.find(mark); at != std::string::npos; at = command.find(mark, at + name.size())) command.replace(at, mark.size(), name);
-  }
+  boost::replace_all(command, "{node}", target.node);
+  if (target.pod) boost::replace_all(command, "{pod}", client::name_of(*target.pod));
+  if (target.pod) boost::replace_all(command, "{namespace}", client::namespace_of(*target.pod));
   return command;
 }
 

@@ -83,10 +83,14 @@ RunDirectory::RunDirectory(std::string directory, const Header& header) : path_(
 }
 
 void write_whole_file(const std::string& path, std::string_view text) {
+  write_whole_file(path, [text](std::ostream& file) { file << text; });
+}
+
+void write_whole_file(const std::string& path, const std::function<void(std::ostream&)>& write) {
   const std::string temporary = path + ".part";
   {
     std::ofstream file(temporary, std::ios::binary | std::ios::trunc);
-    file.write(text.data(), static_cast<std::streamsize>(text.size()));
+    write(file);
     file.flush();
     const int number = errno;
     if (!file && (number == ENOSPC || number == EDQUOT)) throw std::runtime_error(path + ": cannot write: " + std::strerror(number) + "; fix: free disk space");

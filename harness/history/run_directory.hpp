@@ -3,6 +3,8 @@
 /// Promise: reading is strict (UsageError, one line) except for the one thing a killed recorder leaves: a cut-off last line.
 #pragma once
 
+#include <functional>
+#include <iosfwd>
 #include <memory>
 #include <string>
 
@@ -60,5 +62,7 @@ class RunDirectory {
 std::string read_file(const std::string& path);
 /// Writes a whole file beside its final name and renames it, so that nobody ever reads half of it.
 void write_whole_file(const std::string& path, std::string_view text);
+/// For a text that is too long to keep in memory.
+void write_whole_file(const std::string& path, const std::function<void(std::ostream&)>& write);
 
 }  // namespace skidpad::history

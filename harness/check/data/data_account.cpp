@@ -43,13 +43,11 @@ Adds adds_of(const Observed& run) {
   return adds;
 }
 
-/// What each replica had beyond the values that were there before the run.
 std::vector<Values> read_replicas(const Observed& run, const history::DataEnded& ended, DataAccount& account) {
   std::map<std::string_view, const Operation*> last_reads;
   for (const Operation& read : run.operations) {
     if (read.operation == history::data_operation::read_all && read.call >= ended.time) last_reads[read.target] = &read;
   }
-  const Values present = values_in(account.began.present);
   std::vector<Values> all;
   for (const std::string& replica : ended.replicas) {
     const Operation* const read = last_reads[replica];
@@ -58,7 +56,6 @@ std::vector<Values> read_replicas(const Observed& run, const history::DataEnded&
       continue;
     }
     all.push_back(values_in(read->observed));
-    std::erase_if(all.back(), [&present](std::int64_t value) { return std::ranges::binary_search(present, value); });
     account.replicas.push_back({.replica = replica});
   }
   return all;
@@ -92,17 +89,19 @@ void compare_replicas(const Observed& run, const history::DataEnded& ended, Data
   std::vector<Values> held = read_replicas(run, ended, account);
   if (held.empty()) return;
   const Adds adds = adds_of(run);
+  const Values present = values_in(account.began.present);
   Values added, anywhere;
   for (const auto& [value, add] : adds) added.push_back(value);
   for (std::size_t i = 0; i < held.size(); ++i) {
     Values distinct = each_once(held[i]), together;
-    account.replicas[i].duplicated = each_once(lacking(held[i], distinct));
-    account.replicas[i].unexpected = lacking(distinct, added);
+    account.replicas[i].duplicated = lacking(each_once(lacking(held[i], distinct)), present);  // those may have been there twice
+    account.replicas[i].unexpected = lacking(lacking(distinct, added), present);
     held[i] = lacking(distinct, account.replicas[i].unexpected);
     std::ranges::set_union(anywhere, held[i], std::back_inserter(together));
     anywhere = std::move(together);
   }
   for (std::size_t i = 0; i < held.size(); ++i) account.replicas[i].missing = lacking(anywhere, held[i]);
+  account.lost_from_before = lacking(present, anywhere);
   find_lost(adds, anywhere, account);
 }
 

@@ -33,6 +33,7 @@ struct DataAccount {
   std::vector<ReplicaValues> replicas;                       ///< that were read at the end
   std::vector<std::pair<std::string, std::string>> unread;  ///< the others, each with the error
   std::vector<LostWrite> lost;                               ///< none of `replicas` has them; in order of time
+  std::vector<std::int64_t> lost_from_before;  ///< the store had them before the run, and none of `replicas` has them now
   std::string output_of_lost;                                ///< what one of those printed, if no write that was kept printed its like
 
   /// "764 writes acknowledged, 185 lost"

@@ -38,12 +38,6 @@ std::uint64_t inode_at(const std::string& path) {
   return ::stat(path.c_str(), &facts) == 0 ? facts.st_ino : 0;
 }
 
-Result<void> let_forward(const std::string& device) {
-  using namespace runtime::netlink;
-  const std::string settings = attribute(IFLA_AF_SPEC, attribute(AF_INET, attribute(IFLA_INET_CONF, attribute(IPV4_DEVCONF_FORWARDING, bytes(1U)))));
-  return request(RTM_SETLINK, 0, link_named(device) + settings, "configure " + device);
-}
-
 /// In front of an equal one.
 Result<void> prepend_route(const std::string& to, unsigned char prefix_bits, const std::string& device, const std::string& source) {
   using namespace runtime::netlink;
@@ -94,7 +88,7 @@ Result<std::unique_ptr<PodWire>> PodWire::open(const PodWireEnds& ends) {
   const std::string device = "tun" + std::to_string(ntohl(::inet_addr(ends.pod_address.c_str())));
   const auto on_node = [&]() -> Result<void> {
     TRY(wire->node_.open(device));
-    TRY(let_forward(device));
+    TRY(runtime::netlink::switch_on(device, IPV4_DEVCONF_FORWARDING));
     return prepend_route(ends.pod_address, 32, device, ends.node_address);
   };
   const auto in_pod = [&]() -> Result<void> {

@@ -30,6 +30,11 @@ Result<void> request(std::uint16_t type, int flags, const std::string& body, con
   return success();
 }
 
+Result<void> switch_on(const std::string& device, std::uint16_t setting) {
+  const std::string settings = attribute(IFLA_AF_SPEC, attribute(AF_INET, attribute(IFLA_INET_CONF, attribute(setting, bytes(1U)))));
+  return request(RTM_SETLINK, 0, link_named(device) + settings, "configure " + device);
+}
+
 Result<void> create_veth_pair(const std::string& device, const std::string& peer, int peer_namespace) {
   const std::string far_end = attribute(VETH_INFO_PEER, link_named(peer) + attribute(IFLA_NET_NS_FD, bytes(peer_namespace)));
   const std::string kind = attribute(IFLA_LINKINFO, attribute(IFLA_INFO_KIND, "veth") + attribute(IFLA_INFO_DATA, far_end));

@@ -62,11 +62,6 @@ Result<void> add_default_route(const std::string& gateway) {
   return netlink::request(RTM_NEWROUTE, NLM_F_CREATE, bytes(route) + attribute(RTA_GATEWAY, address_bytes(gateway)), "add the default route");
 }
 
-Result<void> switch_on(const std::string& device, std::uint16_t setting) {
-  const std::string settings = attribute(IFLA_AF_SPEC, attribute(AF_INET, attribute(IFLA_INET_CONF, attribute(setting, bytes(1U)))));
-  return netlink::request(RTM_SETLINK, 0, netlink::link_named(device) + settings, "configure " + device);
-}
-
 /// By default, proxy ARP waits up to 0.8 s.
 Result<void> answer_arp_at_once() {
   const std::string parameters = attribute(NDTPA_IFINDEX, index_bytes(uplink)) + attribute(NDTPA_PROXY_DELAY, bytes(std::uint64_t{0}));
@@ -95,10 +90,10 @@ Result<void> set_up_pod_side(const std::string& address, const std::string& node
 
 Result<void> set_up_node_side(const std::string& address) {
   const std::string device = device_of(address);
-  TRY(switch_on(uplink, IPV4_DEVCONF_FORWARDING));
-  TRY(switch_on(uplink, IPV4_DEVCONF_PROXY_ARP));
+  TRY(netlink::switch_on(uplink, IPV4_DEVCONF_FORWARDING));
+  TRY(netlink::switch_on(uplink, IPV4_DEVCONF_PROXY_ARP));
   TRY(answer_arp_at_once());
-  TRY(switch_on(device, IPV4_DEVCONF_FORWARDING));
+  TRY(netlink::switch_on(device, IPV4_DEVCONF_FORWARDING));
   TRY(bring_up(device));
   return add_route(address, device);
 }

@@ -23,10 +23,9 @@ class DataWatcher final : public Watcher {
     if (spec.replicas) co_await require_pods("data.replicas", *spec.replicas);
     if (spec.clients) co_await require_pods("data.clients", *spec.clients);
     if (spec.setup) co_await set_up(*spec.setup);
-    std::vector<std::int64_t> present;
-    if (spec.is_set()) present = co_await read_first();
-    record_beginning(present);
-    traffic_ = std::make_unique<DataTraffic>(*site_, present.empty() ? 1 : std::max<std::int64_t>(present.back(), 0) + 1);
+    if (spec.is_set()) present_ = co_await read_first();
+    record_beginning(present_);
+    traffic_ = std::make_unique<DataTraffic>(*site_, present_.empty() ? 1 : std::max<std::int64_t>(present_.back(), 0) + 1);
     run_.tasks.spawn("data", traffic_->run());
   }
 
@@ -70,7 +69,9 @@ class DataWatcher final : public Watcher {
       }
       co_return co_await readers.join();
     }
-    for (ReplicaRead& read : co_await reads.read_until_complete(replicas, traffic_->acknowledged_values(), patience())) reads.record(std::move(read));
+    std::vector<std::int64_t> wanted = traffic_->acknowledged_values();
+    wanted.insert(wanted.begin(), present_.begin(), present_.end());
+    for (ReplicaRead& read : co_await reads.read_until_complete(replicas, std::move(wanted), patience())) reads.record(std::move(read));
   }
 
  private:
@@ -172,6 +173,7 @@ class DataWatcher final : public Watcher {
 
   std::unique_ptr<DataSite> site_;
   std::unique_ptr<DataTraffic> traffic_;
+  std::vector<std::int64_t> present_;  ///< before the run; all are below the values that the clients add
   bool is_proven_ = false;
 };
 

@@ -1,13 +1,9 @@
 // Runs a program of this machine. It inherits few variables, because its output is recorded and skidpad can hide only the secrets that it knows.
+#include "harness/runtime/last_line.hpp"
 #include "harness/scenario/probes/command_site.hpp"
 
 namespace skidpad::scenario::probes {
 namespace {
-
-std::string last_line_of(std::string_view text) {
-  text = text.substr(0, text.find_last_not_of(" \r\n") + 1);
-  return std::string(text.substr(text.rfind('\n') + 1));
-}
 
 class CommandQuestion final : public Question {
  public:
@@ -42,7 +38,7 @@ class CommandQuestion final : public Question {
   }
 
   Result<void> check(const runtime::HostCommandEnd& end) const {
-    const std::string output = last_line_of(end.output), complaint = last_line_of(end.error_output);
+    const std::string output = runtime::last_line_of(end.output), complaint = runtime::last_line_of(end.error_output);
     const std::string& said = complaint.empty() ? output : complaint;
     if (end.code != 0) return Error(ErrorCode::unavailable, subject() + " exited with " + std::to_string(end.code) + (said.empty() ? "" : ": " + said));
     auto matched = check_match(probe_, "the output", end.output);

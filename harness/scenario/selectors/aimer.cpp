@@ -25,10 +25,6 @@ std::string internal_address_of(const Json& node) {
   return "";
 }
 
-bool is_among(const std::vector<std::string>& names, const Json& object) {
-  return names.empty() || std::ranges::count(names, client::name_of(object)) + std::ranges::count(names, client::key_of(object)) > 0;
-}
-
 std::size_t number_to_draw(const Selection& selection, std::size_t matches, runtime::Random& random) {
   std::size_t most = selection.count ? *selection.count : matches;
   if (selection.share) most = (matches * selection.share->numerator + selection.share->denominator - 1) / selection.share->denominator;

@@ -2,6 +2,7 @@
 
 #include "harness/client/kubernetes/selector.hpp"
 #include "harness/cluster/client_pod_name.hpp"
+#include "harness/scenario/selectors/selection.hpp"
 
 namespace skidpad::scenario {
 
@@ -23,14 +24,11 @@ FollowedPods::FollowedPods(const client::Store& pods, const client::Store& nodes
 }
 
 bool FollowedPods::is_selected(const Json& pod) const {
-  const auto is_named = [](const std::vector<std::string>& names, const Json& object) {
-    return names.empty() || std::ranges::count(names, client::name_of(object)) + std::ranges::count(names, client::key_of(object)) > 0;
-  };
   const auto matches = [](const std::optional<std::string>& selector, const Json& labels) { return client::Selector::parse(selector.value_or("")).value().matches(labels); };
   const ObjectPointer node = nodes_.find(runtime::text_at(pod, {"spec", "nodeName"}));
   if (!selection_.pods || !node || !namespaces_.contains(client::namespace_of(pod))) return false;
   if (client::is_deleting(pod) || client::is_pod_finished(pod) || cluster::is_client_pod(pod)) return false;
-  return is_named(selection_.names, pod) && is_named(selection_.node_names, *node) && matches(selection_.pods, client::labels_of(pod)) &&
+  return is_among(selection_.names, pod) && is_among(selection_.node_names, *node) && matches(selection_.pods, client::labels_of(pod)) &&
          matches(selection_.annotations, client::annotations_of(pod)) && matches(selection_.nodes, client::labels_of(*node)) &&
          client::FieldSelector::parse(selection_.fields.value_or("")).value().matches(pod);
 }

@@ -1,5 +1,6 @@
 #include "harness/scenario/selectors/selection.hpp"
 
+#include "harness/client/kubernetes/object.hpp"
 #include "harness/client/kubernetes/selector.hpp"
 #include "harness/runtime/printable.hpp"
 #include "harness/scenario/reach.hpp"
@@ -51,6 +52,10 @@ TextRule selector_text_rule() {
 }
 
 std::optional<Problem> check_label_selector(const std::string& text, const std::string& path) { return check_selector_text<client::Selector>(text, path); }
+
+bool is_among(const std::vector<std::string>& names, const Json& object) {
+  return names.empty() || std::ranges::count(names, client::name_of(object)) + std::ranges::count(names, client::key_of(object)) > 0;
+}
 
 std::optional<Target> pods_of_service(std::string_view process) { return process == "cluster_dns" || process == "kube_proxy" ? parse_target(process).value : std::nullopt; }
 

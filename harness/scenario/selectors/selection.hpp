@@ -9,6 +9,9 @@ namespace skidpad::scenario {
 /// Whether only the run can tell the roles of its nodes, and so has to keep the blast radius.
 inline bool is_placed_by_cluster(const Target& target) { return target.choice == Target::Choice::selected || target.choice == Target::Choice::own_leader; }
 
+/// By its name, with or without its namespace. Every object is among no names.
+bool is_among(const std::vector<std::string>& names, const Json& object);
+
 /// The pods of `cluster_dns` and `kube_proxy`; none for other processes.
 std::optional<Target> pods_of_service(std::string_view process);
 

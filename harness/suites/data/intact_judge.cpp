@@ -66,6 +66,9 @@ void judge_replica(const DataAccount& data, const ReplicaValues& one, Duration e
 /// Why the set cannot pass; "" if it can.
 std::string judge_set(const JudgedRun& run, const DataAccount& data, Findings& found) {
   judge_loss(run, data, found);
+  if (!data.lost_from_before.empty()) {
+    found.stated({"lost", data_subject}, {run.end, run.end}, "the store lost " + values_in_words(data.lost_from_before) + " that it had before the run");
+  }
   for (const ReplicaValues& replica : data.replicas) judge_replica(data, replica, run.end, found);
   if (!data.unread.empty()) return data.unread.front().first + " could not be read at the end: " + data.unread.front().second;
   return data.replicas.empty() ? "no replica was read at the end" : "";

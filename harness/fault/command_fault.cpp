@@ -49,6 +49,7 @@ class CommandFault final : public Fault {
         run_(order.settings.text("run")),
         undo_(order.settings.text("undo")),
         witness_(order.settings.text("witness")),
+        directory_(order.settings.text("directory")),
         containers_(order.containers),
         is_in_pod_(order.settings.flag("in_pod")),
         timeout_(order.settings.has("timeout") ? order.resolved(order.settings.span("timeout").value()) : 1min) {
@@ -140,7 +141,7 @@ class CommandFault final : public Fault {
     CO_TRY(const runtime::HostCommandSpec spec, co_await host_command_());
     const std::string seconds = std::to_string(std::chrono::ceil<std::chrono::seconds>(timeout_).count());
     target.guard = std::make_unique<runtime::GuardProcess>(
-        std::vector<std::string>{"/usr/bin/env", "KUBECONFIG=" + spec.environment.at("KUBECONFIG"), "/bin/sh", "-c", undo_guard_script, undo, spec.working_directory, seconds});
+        std::vector<std::string>{"/usr/bin/env", "KUBECONFIG=" + spec.environment.at("KUBECONFIG"), "/bin/sh", "-c", undo_guard_script, undo, directory_, seconds});
     co_return runtime::success();
   }
 
@@ -152,6 +153,7 @@ class CommandFault final : public Fault {
   Task<Result<driver::CommandEnd>> run_here(std::string command) {
     CO_TRY(runtime::HostCommandSpec spec, co_await host_command_());
     spec.words = {"/bin/sh", "-c", std::move(command)};
+    spec.working_directory = directory_;
     spec.time_max = 2 * timeout_;
     CO_TRY(const runtime::HostCommandEnd ended, co_await runtime::await_host_command(scene_.driver.runtime(), spec));
     co_return driver::CommandEnd{ended.code, ended.output, ended.error_output};
@@ -168,7 +170,7 @@ class CommandFault final : public Fault {
 
   Scene scene_;
   HostCommandSite host_command_;
-  std::string run_, undo_, witness_, held_before_;
+  std::string run_, undo_, witness_, directory_, held_before_;
   std::vector<std::string> containers_;
   bool is_in_pod_;
   Duration timeout_;
@@ -188,11 +190,13 @@ std::optional<Objection> check_command(const Circumstances& it) {
 
 FaultType types::command() {
   const language::TextRule line = language::shell_command_rule();
+  language::TextRule folder = line;
+  folder.expected = "the path of a folder";
   return {.word = "command",
           .about = "a command of your own disturbs the target, such as a switchover or a call to a cloud",
           .details =
               "The commands run in `/bin/sh`, once for each pod or node of the target, whose names replace `{pod}`, `{namespace}` and `{node}`. "
-              "On your machine they run in the scenario's folder, with your environment and the cluster's `KUBECONFIG`.",
+              "On your machine they run in `directory`, with your environment and the cluster's `KUBECONFIG`.",
           .witness = "your own command",
           .lasts = Lasts::as_long_as_asked,
           .lasts_about = "time until `undo`; required for nodes",
@@ -200,6 +204,7 @@ FaultType types::command() {
                    Key{"witness", Need::required, "must fail before `run`, exit with 0 after it, and fail again after `undo`; it is repeated until then", line},
                    Key{"undo", Need::optional, "reverts it after `duration` or at the end of the run, and also if skidpad is killed", line},
                    Key{"in_pod", Need::optional, "true: the commands run in the target's pods instead of on your machine", language::FlagRule{}},
+                   Key{"directory", Need::optional, "where the commands run on your machine; the scenario's folder when absent", folder},
                    Key{"timeout", Need::optional, "for each command, and for the repetitions of `witness`; 1m when absent", language::SpanRule{}}, pod_scope()},
           .needs = driver::Capability::own_programs,
           .effects = {history::Effect::node_silent, history::Effect::member_hit},

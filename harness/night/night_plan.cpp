@@ -174,7 +174,8 @@ class CellMaker {
 
 /// Its variants are written elsewhere, so they need whole paths; and with another manifest it is another scenario.
 void load_files_of(WantedScenario& wanted) {
-  if (wanted.scenario.install.empty() && scenario::files_named_by(wanted.scenario).empty()) return;
+  const bool runs_commands = std::ranges::any_of(wanted.scenario.faults, &scenario::Fault::runs_commands);
+  if (!runs_commands && wanted.scenario.install.empty() && scenario::files_named_by(wanted.scenario).empty()) return;
   wanted.scenario = scenario::load_scenario(wanted.file);
   wanted.sha256 = runtime::to_hex(runtime::sha256(wanted.sha256 + Json(wanted.scenario.loaded.files->digests).dump()));
 }

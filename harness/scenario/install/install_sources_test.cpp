@@ -128,6 +128,17 @@ TEST_F(InstallSources, DigestsTellWhichFileHasChanged) {
   EXPECT_THAT(changed_user_files(loaded, files.folder, files.digests), ElementsAre("app/a.yml", "app/b.yml", "app/d.yml"));
 }
 
+TEST_F(InstallSources, ACommandFaultKeepsItsFolderAndTheDigestsOfItsScripts) {
+  for (const char* name : {"stop", "check.py", "state"}) folder_.write(name, "a");
+  std::filesystem::permissions(folder_.path("stop"), std::filesystem::perms::owner_all);
+  const std::string fault = "{kind: command, target: one_worker, duration: 1s, run: './stop {node} >state', witness: 'cd .;python3 \"check.py\"'}";
+  const Scenario loaded = load_scenario(folder_.write("s.yaml", "faults: [" + fault + "]\n"));
+  EXPECT_THAT(loaded.loaded.files->digests, ElementsAre(Key("check.py"), Key("stop")));
+  const Scenario moved = load_scenario(folder_.write("elsewhere/s.yaml", write_scenario(loaded)));
+  EXPECT_EQ(moved.faults, loaded.faults);
+  EXPECT_THAT(moved.loaded.files->digests, ElementsAre(Key("../check.py"), Key("../stop")));
+}
+
 TEST_F(InstallSources, NoCopyHoldsASecret) {
   folder_.write("a.yaml", object("Secret", "a") + "stringData: {a: b}\n");
   folder_.write("b.yaml", object("Pod", "b") + "spec: {containers: [{env: [{name: DB_PASSWORD, value: b}]}]}\n");

@@ -86,7 +86,10 @@ std::vector<std::string> use_copies(Scenario& scenario, const std::map<std::stri
     if (reaches_beyond_cluster(*probe)) lacking.push_back(key);
   }
   for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
-    if (scenario.faults[i].runs_commands()) lacking.push_back("faults[" + std::to_string(i) + "].run");
+    Fault& fault = scenario.faults[i];
+    if (!fault.runs_commands()) continue;
+    lacking.push_back("faults[" + std::to_string(i) + "].run");
+    if (!fault.settings.flag("in_pod")) fault.settings.set("directory", (folder / fault.settings.text("directory")).string());
   }
   if (scenario.data) lacking.emplace_back("data");
   return lacking;

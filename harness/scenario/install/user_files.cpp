@@ -3,6 +3,8 @@
 #include <openssl/evp.h>
 #include <unistd.h>
 
+#include <boost/algorithm/string/classification.hpp>
+#include <boost/algorithm/string/split.hpp>
 #include <fstream>
 
 #include "harness/runtime/printable.hpp"
@@ -79,6 +81,36 @@ void digest_named_file(const NamedFile& named, UserFiles& files) {
   }
 }
 
+/// The scripts that a `command` fault names by a relative path. Other files are left out, because the command may write them.
+void digest_scripts_of(const Fault& fault, UserFiles& files) {
+  static const std::set<std::string> script_endings{".sh", ".bash", ".py", ".pl", ".rb", ".js"};
+  const std::string commands = fault.settings.text("run") + " " + fault.settings.text("undo") + " " + fault.settings.text("witness");
+  std::vector<std::string> words;
+  boost::split(words, commands, boost::is_any_of(" \t\r\n;&|()<>`'\""));
+  for (const std::filesystem::path word : words) {
+    const std::filesystem::path file = fault.settings.text("directory") / word;
+    std::error_code ignored;
+    if (word.is_absolute() || !std::filesystem::is_regular_file(file, ignored)) continue;
+    if (::access(file.c_str(), X_OK) != 0 && !script_endings.contains(file.extension())) continue;
+    files.digests[digest_name(file, files.folder)] = digest_of_user_file(file);
+  }
+}
+
+/// The folder is written into the fault, because a matrix or a shrunk scenario moves it to a file elsewhere.
+void place_command_faults(Scenario& scenario, UserFiles& files) {
+  for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+    Fault& fault = scenario.faults[i];
+    if (!fault.runs_commands() || fault.settings.flag("in_pod")) continue;
+    const std::string directory = (files.folder / fault.settings.text("directory")).lexically_normal();
+    std::error_code ignored;
+    if (!std::filesystem::is_directory(directory, ignored)) {
+      throw UsageError(scenario_error(scenario, "faults[" + std::to_string(i) + "].directory", directory + " is not a folder; expected one, relative to the scenario's"));
+    }
+    fault.settings.set("directory", directory);
+    digest_scripts_of(fault, files);
+  }
+}
+
 /// Those of `install` are kept as they were rendered.
 void copy_named_file(const NamedFile& named, UserFiles& files) {
   const std::filesystem::path file = *named.path;
@@ -126,6 +158,7 @@ void load_user_files(Scenario& scenario, const std::filesystem::path& file, Valu
   find_image_programs(scenario, files->folder);
   const std::vector<NamedFile> named_files = files_named_by(scenario);
   for (const NamedFile& named : named_files) resolve_named_file(scenario, named, *files);
+  place_command_faults(scenario, *files);
   // What the files hold is checked from here on.
   check_probe_files(scenario);
   check_data_files(scenario);

@@ -52,6 +52,31 @@ TEST_P(NodePartitionByTool, CutsEveryAddressOfBothFamiliesOneWay) {
   EXPECT_EQ(machines_->on(1, "{ " + list + "; } 2>&1 | grep -i skidpad"), "");
 }
 
+TEST_P(NodePartitionByTool, CutsOnePodFromItsPeersAndLeavesItsNodeAlone) {
+  start_with_addresses();
+  const std::string make_pod = R"SH(unshare -n sleep 600 </dev/null >/dev/null 2>&1 &
+    until [ "$(readlink /proc/$!/ns/net)" != "$(readlink /proc/self/ns/net)" ]; do sleep 0.05; done
+    echo $! >/run/pod.pid; ip link add pod type veth peer name eth0 netns $!; ip addr add 10.79.0.1/24 dev pod; ip addr add 10.79.0.3/24 dev pod
+    ip link set pod up; nsenter -t $! -n sh -c 'ip addr add 10.79.0.2/24 dev eth0; ip link set eth0 up')SH";
+  ASSERT_EQ(machines_->on(1, make_pod), "");
+  const auto reaches = [this](const std::string& address) {
+    const std::string count = "grep ^Udp: /proc/net/snmp", before = machines_->on(1, count);
+    machines_->on(1, "nsenter -t $(cat /run/pod.pid) -n bash -c 'echo >/dev/udp/" + address + "/7000'");
+    return machines_->on(1, count) != before;
+  };
+  using client::machines::PodTroubleStep;
+  const client::machines::PodTrouble trouble{.id = "cut", .packets = {.address = "10.79.0.2", .peers = {"10.79.0.1"}}, .rule = {.cut = true}};
+  const auto take = [&](PodTroubleStep step) { return done(backend_->trouble_pod("node-1", {step, trouble})); };
+  ASSERT_TRUE(reaches("10.79.0.1"));
+  ASSERT_TRUE(take(PodTroubleStep::begin));
+  EXPECT_TRUE(take(PodTroubleStep::look).value().felt);
+  EXPECT_FALSE(reaches("10.79.0.1"));
+  EXPECT_TRUE(reaches("10.79.0.3"));
+  EXPECT_TRUE(arrives(2, 1, "10.77.0.11"));
+  ASSERT_TRUE(take(PodTroubleStep::end));
+  EXPECT_TRUE(reaches("10.79.0.1"));
+}
+
 // The third machine is the load balancer. The file is that of k3s's pkg/agent/loadbalancer.
 TEST_F(NodePartition, CutsAnAgentOffFromItsRegistrationAddress) {
   machines_->on(1, R"SH(mkdir -p /var/lib/rancher/rke2/agent/etc && cat >/var/lib/rancher/rke2/agent/etc/rke2-agent-load-balancer.json <<END

@@ -7,8 +7,10 @@
 
 #include "harness/check/edn.hpp"
 #include "harness/history/codec.hpp"
+#include "harness/history/data_events.hpp"
 #include "harness/runtime/json.hpp"
 #include "harness/runtime/plain_text.hpp"
+#include "harness/runtime/printable.hpp"
 #include "harness/runtime/usage_error.hpp"
 
 namespace skidpad::check {
@@ -209,7 +211,12 @@ HistoryFile read_own(std::string text, std::string_view file) {
   const std::size_t last = text.rfind('\n') + 1;
   if (last < text.size() && runtime::parse_json(std::string_view(text).substr(last), 200)) text += '\n';
   HistoryFile history;
-  history.operations = key_value_operations(history::decode_history(text, file).items);
+  const std::vector<Operation> all = history::decode_history(text, file).items;
+  if (const auto data = std::ranges::find_if(all, history::is_about_data); data != all.end()) {
+    const auto line = 1 + std::ranges::count(std::string_view(text).substr(0, text.find(data->operation)), '\n');
+    throw UsageError(std::string(file) + ":" + std::to_string(line) + ": op: " + runtime::printable(data->operation) + " is judged with the rest of its run; expected the run's directory");
+  }
+  history.operations = key_value_operations(all);
   return history;
 }
 

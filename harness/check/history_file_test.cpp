@@ -104,6 +104,7 @@ TEST(HistoryFile, NamesWhatIsWrongAndWhere) {
       {"{:f :txn :process 1 :type :invoke :value [[:r 1 nil]]}", "h:1: operation: 'txn' is unknown; expected read, write or cas"},
       {"{:f :read :process 1 :type :invoke}\n7", "h:2: document: '7' is not an event; expected a map with :process, :type, :f and :value"},
       {"{:f :read :process 1 :type :invoke}\n\"a\nb\"", "h:2: document: 'a?b' is not an event; expected a map with :process, :type, :f and :value"},
+      {R"({"call":1,"client":"a","workload":"w","op":"data_get","outcome":"ok","return":2})", "h:1: op: data_get is judged with the rest of its run; expected the run's directory"},
       {"{:a #_ 1}", "h:1: document: discards a value with #_; expected a history without it"},
       {"{:a " + std::string(1'000'000, '['), "h:1: document: is nested too deep; expected at most 100 levels"},
       {std::string(1'000'000, '[') + "{", "h:1: document: is nested too deep; expected at most 100 levels"},

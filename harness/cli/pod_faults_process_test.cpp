@@ -138,6 +138,18 @@ TEST_F(PodFaults, OfVolumesAndMemoryHitOnePod) {
   EXPECT_THAT(log_of("app-1", "disk"), Not(ContainsRegex("No space|Input")));
 }
 
+TEST_F(PodFaults, APowerCutThatFindsAFullVolumeIsCalledUntested) {
+  if (!host_has_loop_disks()) GTEST_SKIP() << "needs root, loop devices and 7 GiB of free memory";
+  const Outcome run = run_with({"kind: disk_full, duration: 1s", "after: 2s, kind: power_off, duration: 1s"});
+  EXPECT_THAT(run.out, HasSubstr("untested power cut: unsynced writes may have survived it, because disk_full-1")) << run.error;
+}
+
+TEST_F(PodFaults, AWitnessThatCouldNotRunBeforeShowsNothing) {
+  const Outcome run = run_with({"kind: command, in_pod: true, run: touch /data/x, witness: 'test -e /data/x || no-such-program'"});
+  EXPECT_EQ(run.code, 2) << run.out << run.error;
+  EXPECT_THAT(run.error, ContainsRegex("exited with 127.*before the fault, so it shows nothing"));
+}
+
 TEST_F(PodFaults, AWitnessThatHeldBeforeShowsNothing) {
   const Outcome run = run_with({"kind: command, in_pod: true, run: touch /data/x, witness: test -e /data/x, undo: rm /data/x, duration: 1s",
                                 "after: 2s, kind: command, in_pod: true, run: 'true', witness: '! test -e /data/x'"});

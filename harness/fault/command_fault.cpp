@@ -41,6 +41,12 @@ std::string with_names(std::string command, const CommandTarget& target) {
   return command;
 }
 
+Error failure_of(const driver::CommandEnd& ended) {
+  constexpr std::size_t words_kept = 200;
+  const std::string said = runtime::printable(driver::CommandEnd{.complaint = ended.complaint}.last_words().substr(0, words_kept));
+  return {ErrorCode::io, "exited with " + std::to_string(ended.code) + (said.empty() ? "" : ": " + said)};
+}
+
 class CommandFault final : public Fault {
  public:
   explicit CommandFault(const Order& order)
@@ -59,8 +65,9 @@ class CommandFault final : public Fault {
 
   Task<void> prepare() override {
     for (const CommandTarget& target : targets_) {
-      const auto held = co_await execute(witness_, target);
-      if (held) held_before_ = target.title();
+      const auto held = co_await does_witness_hold(target);
+      if (!held) objection_ = "`witness` for " + target.title() + " gave no answer (" + held.error().message + ") before the fault";
+      else if (held.value()) objection_ = "`witness` exited with 0 for " + target.title() + " before the fault too";
     }
   }
 
@@ -93,8 +100,8 @@ class CommandFault final : public Fault {
 
   Task<Sighting> witness() override {
     Sighting sighting{.witness = "command", .independent = true};
-    sighting.evidence = "`witness` exited with 0 for " + held_before_ + " before the fault too, so it shows nothing";
-    if (!held_before_.empty()) co_return sighting;
+    sighting.evidence = objection_ + ", so it shows nothing";
+    if (!objection_.empty()) co_return sighting;
     runtime::Runtime& runtime = scene_.driver.runtime();
     const runtime::Instant due = runtime.now() + timeout_;
     for (const CommandTarget& target : targets_) {
@@ -125,11 +132,12 @@ class CommandFault final : public Fault {
   Task<Result<void>> undo(const CommandTarget& target) {
     runtime::Runtime& runtime = scene_.driver.runtime();
     CO_TRY(co_await execute(undo_, target));
+    Result<bool> held = true;
     for (const runtime::Instant due = runtime.now() + timeout_; runtime.now() < due; co_await runtime.sleep_for(250ms)) {
-      const auto held = co_await execute(witness_, target);
-      if (!held || !held_before_.empty()) co_return runtime::success();
+      held = co_await does_witness_hold(target);
+      if ((held && !held.value()) || !objection_.empty()) co_return runtime::success();
     }
-    co_return Error(ErrorCode::io, "`witness` still exits with 0");
+    co_return Error(ErrorCode::io, held ? "`witness` still exits with 0" : "`witness`: " + held.error().message);
   }
 
   Task<Result<void>> guard(CommandTarget& target) {
@@ -159,18 +167,29 @@ class CommandFault final : public Fault {
     co_return driver::CommandEnd{ended.code, ended.output, ended.error_output};
   }
 
-  Task<Result<void>> execute(std::string command, const CommandTarget& target) {
-    constexpr std::size_t words_kept = 200;
+  Task<Result<driver::CommandEnd>> run_to_end(std::string command, const CommandTarget& target) {
     auto running = is_in_pod_ ? run_in_pod(with_names(command, target), target) : run_here(with_names(command, target));
-    CO_TRY(const driver::CommandEnd ended, co_await runtime::with_timeout(scene_.driver.runtime(), timeout_, std::move(running), "no exit"));
+    co_return co_await runtime::with_timeout(scene_.driver.runtime(), timeout_, std::move(running), "no exit");
+  }
+
+  Task<Result<void>> execute(std::string command, const CommandTarget& target) {
+    CO_TRY(const driver::CommandEnd ended, co_await run_to_end(std::move(command), target));
     if (ended.code == 0) co_return runtime::success();
-    const std::string said = runtime::printable(driver::CommandEnd{.complaint = ended.complaint}.last_words().substr(0, words_kept));
-    co_return Error(ErrorCode::io, "exited with " + std::to_string(ended.code) + (said.empty() ? "" : ": " + said));
+    co_return failure_of(ended);
+  }
+
+  /// An error if it hangs, cannot be started or is killed: that does not show that the fault is absent.
+  Task<Result<bool>> does_witness_hold(const CommandTarget& target) {
+    constexpr int not_executable = 126, by_last_signal = 159;
+    CO_TRY(const driver::CommandEnd ended, co_await run_to_end(witness_, target));
+    if (ended.code >= not_executable && ended.code <= by_last_signal) co_return failure_of(ended);
+    co_return ended.code == 0;
   }
 
   Scene scene_;
   HostCommandSite host_command_;
-  std::string run_, undo_, witness_, directory_, held_before_;
+  std::string run_, undo_, witness_, directory_;
+  std::string objection_;  ///< why the witness can show nothing
   std::vector<std::string> containers_;
   bool is_in_pod_;
   Duration timeout_;
@@ -199,7 +218,7 @@ FaultType types::command() {
               "On your machine they run in `directory`, with your environment and the cluster's `KUBECONFIG`.",
           .witness = "your own command",
           .lasts = Lasts::as_long_as_asked,
-          .lasts_about = "time until `undo`; required for nodes",
+          .lasts_about = "time until `undo`, and for which the target may be away; required for nodes",
           .keys = {Key{"run", Need::required, "injects the fault, and must exit with 0", line},
                    Key{"witness", Need::required, "must fail before `run`, exit with 0 after it, and fail again after `undo`; it is repeated until then", line},
                    Key{"undo", Need::optional, "reverts it after `duration` or at the end of the run, and also if skidpad is killed", line},

@@ -183,7 +183,7 @@ namespace types {
 FaultType disk_failing() {
   return {.word = "disk_failing",
           .about = "reads and writes on the pods' claims fail with an I/O error",
-          .details = "No data is lost. Such a file system works again only when it is mounted anew, so the containers that use it are killed at the end.",
+          .details = "What was not synced is lost, as when a real disk fails. Such a file system works again only when it is mounted anew, so the containers that use it are killed at the end.",
           .witness = "a write to the volume",
           .takes_pods = true,
           .lasts = Lasts::always_for_a_time,

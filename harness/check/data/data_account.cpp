@@ -89,12 +89,12 @@ void compare_replicas(const Observed& run, const history::DataEnded& ended, Data
   std::vector<Values> held = read_replicas(run, ended, account);
   if (held.empty()) return;
   const Adds adds = adds_of(run);
-  const Values present = values_in(account.began.present);
+  const Values before = values_in(account.began.present), present = each_once(before), extra_before = lacking(before, present);
   Values added, anywhere;
   for (const auto& [value, add] : adds) added.push_back(value);
   for (std::size_t i = 0; i < held.size(); ++i) {
     Values distinct = each_once(held[i]), together;
-    account.replicas[i].duplicated = lacking(each_once(lacking(held[i], distinct)), present);  // those may have been there twice
+    account.replicas[i].duplicated = each_once(lacking(lacking(held[i], distinct), extra_before));
     account.replicas[i].unexpected = lacking(lacking(distinct, added), present);
     held[i] = lacking(distinct, account.replicas[i].unexpected);
     std::ranges::set_union(anywhere, held[i], std::back_inserter(together));

@@ -128,10 +128,7 @@ Result<void> LoopDisk::restore_power() {
 }
 
 Result<void> LoopDisk::apply_troubles() {
-  if (is_failing_) {
-    ::syncfs(root_.get());
-    return cut_power();
-  }
+  if (is_failing_) return cut_power();
   if (!is_full_) return success();
   // A file without a name, which no program can see or delete.
   if (!ballast_.open()) ballast_ = FileDescriptor(::openat(root_.get(), ".", O_TMPFILE | O_WRONLY | O_CLOEXEC, 0));

@@ -25,7 +25,7 @@ class LoopDisk {
   bool waits_to_grow() const { return waits_to_grow_; }
   /// Takes all free space, or gives it back. It stays so through a power cut.
   Result<void> set_full(bool is_full);
-  /// Syncs it, and lets every access fail, also after a power cut. At the end it is mounted anew, and whoever has it open keeps getting errors.
+  /// Drops what was not synced, and lets every access fail, also after a power cut. At the end it is mounted anew, and whoever has it open keeps getting errors.
   Result<void> set_failing(bool is_failing);
   /// Puts an empty file system of the same size in its place.
   Result<void> replace();

@@ -44,6 +44,15 @@ TEST_F(LoopDiskTest, KeepsWhatWasSyncedAndLosesTheRest) {
   EXPECT_FALSE(fs::exists(place_ + "/unsynced") && fs::file_size(place_ + "/unsynced") > 0);
 }
 
+TEST_F(LoopDiskTest, AFailureSavesNothingThatWasNotSynced) {
+  ASSERT_TRUE(append_durably(place_ + "/synced", "kept"));
+  ASSERT_TRUE(write_text(place_ + "/unsynced", "lost"));
+  ASSERT_TRUE(disk_->set_failing(true));
+  ASSERT_TRUE(disk_->set_failing(false));
+  EXPECT_EQ(read_text(place_ + "/synced").value(), "kept");
+  EXPECT_FALSE(fs::exists(place_ + "/unsynced") && fs::file_size(place_ + "/unsynced") > 0);
+}
+
 TEST_F(LoopDiskTest, HasItsSizeUntilItGrows) {
   const std::string large(20 << 20, 'x');
   EXPECT_FALSE(write_text(place_ + "/large", large));

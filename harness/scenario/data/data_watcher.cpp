@@ -126,13 +126,16 @@ class DataWatcher final : public Watcher {
     co_return all;
   }
 
-  /// A value of an earlier run would hide the loss of the same value in this one.
+  /// Each as often as any replica has it. A value of an earlier run would hide the loss of the same value in this one.
   Task<std::vector<std::int64_t>> read_first() {
-    std::set<std::int64_t> present;
+    std::vector<std::int64_t> present;
     const std::vector<std::int64_t> nothing;
-    for (const ReplicaRead& read : co_await read_all(nothing)) present.insert(read.values.value().begin(), read.values.value().end());
-    if (!present.empty() && *present.rbegin() > std::int64_t{1} << 62) give_up("the store has the value " + std::to_string(*present.rbegin()) + ", which leaves no room");
-    co_return std::vector(present.begin(), present.end());
+    for (const ReplicaRead& read : co_await read_all(nothing)) {
+      const std::vector<std::int64_t> so_far = std::exchange(present, {});
+      std::ranges::set_union(so_far, read.values.value(), std::back_inserter(present));
+    }
+    if (!present.empty() && present.back() > std::int64_t{1} << 62) give_up("the store has the value " + std::to_string(present.back()) + ", which leaves no room");
+    co_return present;
   }
 
   /// Otherwise a wrong command would look like a loss.

@@ -1,5 +1,6 @@
 #include "harness/scenario/subjects/subjects_watcher.hpp"
 
+#include "harness/scenario/subjects/power_cuts.hpp"
 #include "harness/check/describe.hpp"
 #include "harness/check/subjects.hpp"
 #include "harness/cluster/client_pod_name.hpp"
@@ -88,7 +89,7 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
       if (service != nullptr && service->ready > 0 && !service->stand_in && service->probes.empty()) unasked.push_back(manifest_title(manifest.object));
     }
     record_stuck_cron_jobs();
-    if (const std::string why = run_.driver.lacks(driver::Capability::lose_unsynced_writes); has_cut_power_ && !why.empty()) {
+    if (const std::string why = power_cuts_.why_writes_survived(run_.driver); !why.empty()) {
       run_.recorder.event(run_.now(), "power cut", history::Untested{.why = "unsynced writes may have survived it, because " + why});
     }
     const history::Untested by_status{.why = "no probe has it as its `service`, so its row shows only the readiness of its pods"};
@@ -98,7 +99,7 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
 
  private:
   void recorded(const history::Event& event) override {
-    has_cut_power_ |= history::effects_of(event).has(history::Effect::power_lost) && runtime::text_at(event.fields, {"fault_kind"}) != "shutdown";
+    power_cuts_.take(event);
     troubles_.take(event);
     if (reach_.take(event) || (event.kind == history::event_kind::object && event.subject.starts_with("Node/"))) board_.look_again();
   }
@@ -176,7 +177,7 @@ class SubjectsWatcher final : public Watcher, history::EventListener {
   std::vector<client::Informer*> informers_;
   std::set<std::string> earlier_;  ///< what the cluster had before the scenario brought anything
   std::set<std::string> namespaces_;
-  bool has_cut_power_ = false;
+  PowerCuts power_cuts_;
 };
 
 }  // namespace

@@ -84,6 +84,8 @@ TEST(DataIntact, AccusesEachWayInWhichASetCanBeWrong) {
                                               {"there before", [](Store& it) { hold(it, "0..60"), it.began.present = "0"; }, Verdict::pass, ""},
                                               {"there before, and lost", [](Store& it) { it.began.present = "-5..0", it.began.lost_max = 9; }, Verdict::fail, "lost 6 values (-5..0) that it had before"},
                                               {"there before, and on one replica", [](Store& it) { it.replicas["db-0"] = "0..60", it.began.present = "0"; }, Verdict::fail, "db-1 lacks 1 value (0)"},
+                                              {"twice before", [](Store& it) { hold(it, "0 0..60"), it.began.present = "0 0"; }, Verdict::pass, ""},
+                                              {"once before", [](Store& it) { hold(it, "0 0..60"), it.began.present = "0"; }, Verdict::fail, "(0) more than once"},
                                               {"twice", [](Store& it) { hold(it, "1..5 5..60"); }, Verdict::fail, "(5) more than once"},
                                               {"replica behind", [](Store& it) { it.replicas["db-1"] = "1..58"; }, Verdict::fail, "db-1 lacks 2 values (59..60)"},
                                               {"unknown on one replica", [](Store& it) { it.replicas["db-1"] = "1..59", it.fail(60, 60); }, Verdict::fail, "db-1 lacks"},

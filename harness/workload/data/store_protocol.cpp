@@ -1,5 +1,6 @@
 #include "harness/workload/data/store_protocol.hpp"
 
+#include <boost/algorithm/string/replace.hpp>
 #include <charconv>
 
 #include "harness/runtime/json.hpp"
@@ -26,7 +27,9 @@ std::optional<std::int64_t> integer_of(const Json& value) {
 Error nonsense(std::string_view printed, const std::string& expected) {
   constexpr std::size_t quoted_max = 120;
   printed = printed.substr(0, printed.find_first_of("\r\n"));
-  return {ErrorCode::corrupt, "printed `" + std::string(printed.substr(0, quoted_max)) + "`; expected " + expected};
+  std::string quoted(printed.substr(0, quoted_max));
+  boost::replace_all(quoted, std::string(1, '\0'), "\\0");  // what a power cut leaves in a file
+  return {ErrorCode::corrupt, "printed `" + quoted.substr(0, quoted_max) + "`; expected " + expected};
 }
 
 std::string_view word_of(StoreOperation operation) {

@@ -1,0 +1,22 @@
+/// @file power_cuts.hpp
+/// Whether the power cuts of a run could lose what was not synced.
+#pragma once
+
+#include "harness/driver/driver.hpp"
+#include "harness/history/record.hpp"
+
+namespace skidpad::scenario {
+
+class PowerCuts {
+ public:
+  void take(const history::Event& event);
+  /// "" if they could, or if there was none.
+  std::string why_writes_survived(const driver::Driver& driver) const;
+
+ private:
+  bool has_any_ = false;
+  std::map<std::string, std::optional<runtime::Duration>> full_disks_;  ///< when each of those faults ended
+  std::string full_before_cut_;                                         ///< one of them
+};
+
+}  // namespace skidpad::scenario

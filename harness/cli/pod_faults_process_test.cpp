@@ -144,6 +144,13 @@ TEST_F(PodFaults, APowerCutThatFindsAFullVolumeIsCalledUntested) {
   EXPECT_THAT(run.out, HasSubstr("untested power cut: unsynced writes may have survived it, because disk_full-1")) << run.error;
 }
 
+TEST_F(PodFaults, WhatWasStartedInAContainerEndsWithIt) {
+  const Outcome run = run_with({"kind: command, in_pod: true, run: 'setsid -f flock /data/lock sleep 1000 >/dev/null 2>&1', witness: '! flock -n /data/lock true'",
+                                "after: 1s, kind: kill_process",
+                                "when: recovered, at: 2s, kind: command, in_pod: true, run: flock -n /data/lock touch /data/free, witness: test -e /data/free"});
+  EXPECT_EQ(run.code, 0) << run.out << run.error;
+}
+
 TEST_F(PodFaults, AWitnessThatCouldNotRunBeforeShowsNothing) {
   const Outcome run = run_with({"kind: command, in_pod: true, run: touch /data/x, witness: 'test -e /data/x || no-such-program'"});
   EXPECT_EQ(run.code, 2) << run.out << run.error;

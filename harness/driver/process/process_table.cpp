@@ -124,6 +124,14 @@ std::vector<HostProcess> processes_in_namespace_of(std::int64_t init_host_pid) {
   return processes;
 }
 
+std::vector<HostProcess> processes_with_variable(const std::string& name, const std::string& value) {
+  std::vector<HostProcess> found;
+  for (const std::int64_t pid : all_pids()) {
+    if (auto process = variable_of(pid, name) == value ? find_process(pid) : std::nullopt) found.push_back(std::move(*process));
+  }
+  return found;
+}
+
 std::vector<HostProcess> descendants_and_tagged(std::int64_t ancestor_host_pid, const std::string& tag) {
   std::vector<HostProcess> all;
   for (const std::int64_t pid : all_pids()) {

@@ -36,6 +36,8 @@ std::optional<HostProcess> find_process(std::int64_t host_pid);
 bool is_alive(std::int64_t host_pid, std::uint64_t start_time);
 /// In pid order. Zombies of the namespace included.
 std::vector<HostProcess> processes_in_namespace_of(std::int64_t init_host_pid);
+/// Whose environment had this at their start.
+std::vector<HostProcess> processes_with_variable(const std::string& name, const std::string& value);
 /// Descendants of a process, and processes whose environment holds the tag (a prefix ending in '/' names a whole run).
 std::vector<HostProcess> descendants_and_tagged(std::int64_t ancestor_host_pid, const std::string& tag);
 /// not_found if it is gone.

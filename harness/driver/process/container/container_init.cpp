@@ -23,6 +23,8 @@ namespace skidpad::driver::process {
 namespace {
 
 constexpr int start_error_code = 128;
+/// Names the container of what `exec`, a probe or a hook has started. Those are the kubelet's children, and not the container's.
+constexpr char exec_variable[] = "SKIDPAD_EXEC_IN";
 
 int container_exit_code(int status) { return WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status); }
 
@@ -118,15 +120,18 @@ class ContainerInit {
     // The monitor of the last instance may still be at work.
     const FileDescriptor turn(::open(directory_.c_str(), O_DIRECTORY | O_CLOEXEC));
     if (::flock(turn.get(), LOCK_EX) != 0) return system_error("lock " + directory_);
+    end_execs();  // a fault may have killed the last monitor too
     TRY(const auto pipe, make_output_pipe());
     Result<int> code = start_and_wait(self, pipe.first, pipe.second);
     ::unlink(pid_file_.c_str());
     kill_until_gone([] { return descendants_and_tagged(::getpid(), ""); }, std::chrono::seconds(5));
+    end_execs();
     copy_container_output(pipe.first);
     return code;
   }
 
-  Result<int> run_inside(std::vector<std::string> command) const {
+  Result<int> run_inside(std::vector<std::string> command) {
+    launch_.environment[exec_variable] = directory_;
     constexpr int looks_max = 1000;  // a hook or probe may come while the container is set up
     for (int look = 0; look < looks_max && pid_in_file(pid_file_) == 0; ++look) ::usleep(10'000);
     const pid_t first = pid_in_file(pid_file_);
@@ -137,6 +142,10 @@ class ContainerInit {
   }
 
  private:
+  void end_execs() const {
+    kill_until_gone([this] { return processes_with_variable(exec_variable, directory_); }, std::chrono::seconds(5));
+  }
+
   Result<int> execute(std::vector<std::string> command) const {
     if (::chdir(launch_.working_directory.c_str()) != 0) return system_error("enter " + launch_.working_directory);
     TRY(become_container_user(user_, launch_));
